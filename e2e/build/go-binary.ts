@@ -35,7 +35,10 @@ export interface GoProgram {
 /** Seconds: the largest takes a tenth of it on two processors, and modules may have to be fetched first. */
 const LIMIT = 3600;
 const ROOT = resolve(__dirname, '..', '..');
-const BUILD = ['build', '-p', '2', '-trimpath', '-buildvcs=false'];
+/** The linker drops debugging information (-w), so the compiler need not make it. */
+const BUILD = ['build', '-p', '2', '-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false'];
+/** The compiler collects its garbage less often than it would: memory is cheaper here than time. */
+const ENVIRONMENT = { CGO_ENABLED: '0', GOGC: '400' };
 
 /** Where everything that is slow to make outlives the checkout. */
 export function cacheFolder(): string {
@@ -81,7 +84,7 @@ function key(folder: string, flags: readonly string[]): string {
 }
 
 function go(args: readonly string[], cwd: string): string {
-  const { status, stdout, stderr, error } = spawnSync('go', args, { cwd, encoding: 'utf8', env: { ...process.env, CGO_ENABLED: '0' }, maxBuffer: 1 << 28, timeout: LIMIT * 1000 });
+  const { status, stdout, stderr, error } = spawnSync('go', args, { cwd, encoding: 'utf8', env: { ...process.env, ...ENVIRONMENT }, maxBuffer: 1 << 28, timeout: LIMIT * 1000 });
   if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT') throw new Error(`go ${args.join(' ')} in ${cwd} has not ended after ${LIMIT} s`);
   if (error) throw new Error(`Go is needed here and cannot be started: ${error.message}; install Go 1.26 or later`);
   if (status !== 0) throw new Error(`go ${args.join(' ')} in ${cwd} failed:\n${stderr}`);
