@@ -118,6 +118,7 @@ project.addTask('test:validation', { description: 'The validation plugin and che
 project.addTask('test:pipes', { description: 'check behind helm and kustomize, and the commands of the guide about CI', exec: script('test-pipes'), receiveArgs: true });
 
 // --- other languages ------------------------------------------------------------------------------------------
+project.tasks.tryFind('package:python')!.reset(script('package-python'));
 // Their package pages and docstrings show the examples in their own language; one that does not translate fails here.
 for (const language of ['python', 'java', 'go']) project.tasks.tryFind(`package:${language}`)!.prependExec('jsii-rosetta extract --strict');
 project.addTask('test:python', { description: 'Build the Python package, install it and compare its manifests, warnings and time with TypeScript', exec: script('test-python'), receiveArgs: true });

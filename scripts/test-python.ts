@@ -83,6 +83,14 @@ async function runDocumentation(app: string, python: string): Promise<void> {
   }
 }
 
+/** The shortcut of scripts/package-python.ts must let nothing wrong through. */
+async function refuseWrongTypes(app: string, python: string): Promise<void> {
+  for (const [argument, call] of Object.entries({ replicas: '"db", replicas="3"', id: 'None', supplemental_groups: '"db", supplemental_groups=["a"]' })) {
+    const { output } = await run(app, [python, '-c', `import cdk8s, cdk8s_stateful; cdk8s_stateful.StatefulWorkload(cdk8s.Testing.chart(), ${call})`], MINUTE);
+    expect(output.includes(`TypeError: type of argument ${argument} must be`), `a wrong type of ${argument} is not refused by its name`, output);
+  }
+}
+
 async function synthesize(work: string, program: string[]): Promise<Synthesized> {
   const outdir = fs.mkdtempSync(path.join(work, 'charts-'));
   const start = performance.now();
@@ -137,6 +145,8 @@ async function main(keep: boolean): Promise<void> {
     await compareExamples(app, python);
     console.log('the programs of the guide and the package page run');
     await runDocumentation(app, python);
+    console.log('an argument of a wrong type is named');
+    await refuseWrongTypes(app, python);
     console.log('100 charts are written and judged as in TypeScript');
     await compareHundredCharts(work, python);
     console.log('all passed');
