@@ -1,4 +1,4 @@
-import { type PeerName, literalsOf } from './peer-names';
+import { type Literal, type PeerName, literalsOf } from './peer-names';
 import type { SetView } from './set-view';
 import { type Json, list, map, text } from '../values/json';
 
@@ -25,13 +25,17 @@ const known = new WeakMap<SetView, readonly OwnName[]>();
 
 /** Every such address in variables, commands, arguments, probes and hooks of a set; read once, since several rules ask. */
 export function ownNames(set: SetView): readonly OwnName[] {
-  const found = known.get(set) ?? set.containers.flatMap((container) => namesIn(set, container));
+  const found = known.get(set) ?? (literalsOf(set).some(mayBeAddress) ? set.containers.flatMap((container) => namesIn(set, container)) : []);
   known.set(set, found);
   return found;
 }
 
+function mayBeAddress({ literal }: Literal): boolean {
+  return /[$`]/.test(literal) && literal.includes('.');
+}
+
 function namesIn({ object, namespace }: SetView, containing: SetView['containers'][number]): OwnName[] {
-  const literals = literalsOf({ object, containers: [containing] }).filter(({ literal }) => /[$`]/.test(literal) && literal.includes('.'));
+  const literals = literalsOf({ object, containers: [containing] }).filter(mayBeAddress);
   if (literals.length === 0) return [];
   const values = valuesOf(containing.container);
   return literals.flatMap(({ literal, path }) => {

@@ -70,12 +70,11 @@ const MANY = 100;
 
 function namesIn({ literal, object, path, called = '' }: Literal): PodName[] {
   if (!literal.includes('.')) return [];
-  const place = { object, path };
   const before = lines(literal);
   const single = [...literal.matchAll(NAME)].map(({ 0: name, 1: owner, 2: ordinal, 3: service, 4: rest, index }) => ({
-    ...place, name, owner, service, ordinal: Number(ordinal), short: `${owner}-${ordinal}.${service}`, rest: parts(rest), context: `${called} ${before(index)}`,
+    object, path, name, owner, service, ordinal: Number(ordinal), short: `${owner}-${ordinal}.${service}`, rest: parts(rest), context: `${called} ${before(index)}`,
   }));
-  return [...single, ...literal.includes('{') ? rangesIn(literal, place, called) : []]
+  return [...single, ...literal.includes('{') ? rangesIn(literal, { object, path }, called) : []]
     .filter(({ context }) => {
       const other = lastOf(NO_HOSTS, context);
       return other < 0 || other <= lastOf(MEMBERSHIP, context);
@@ -93,7 +92,8 @@ function rangesIn(literal: string, place: Pick<PeerName, 'object' | 'path'>, cal
 
 /** Where a pattern last fits; -1 for nowhere. */
 export function lastOf(pattern: RegExp, told: string): number {
-  return [...told.matchAll(pattern)].at(-1)?.index ?? -1;
+  // matchAll() copies the pattern, which costs more than a search that finds nothing.
+  return told.search(pattern) < 0 ? -1 : [...told.matchAll(pattern)].at(-1)!.index;
 }
 
 /** Gives the line up to a place, of a long one its head and what is near; places are asked for in their order. */
@@ -198,11 +198,16 @@ export function literalsOf(of: Spelling): readonly Literal[] {
 }
 
 function readLiterals({ object, containers }: Spelling): Literal[] {
-  return containers.flatMap(({ container, path }) => [
-    ...list(container.env).map((env, i) => ({ literal: text(env?.value) ?? '', object, path: [...path, 'env', i, 'value'], called: text(env?.name) })),
-    ...COMMANDS.flatMap((field) => list(field.reduce<Json>((found, key) => map(found)[key], container))
-      .map((word, i, words) => ({ literal: withoutRemarks(text(word) ?? ''), object, path: [...path, ...field, i], called: text(words[i - 1]) }))),
-  ]);
+  const found: Literal[] = [];
+  for (const { container, path } of containers) {
+    list(container.env).forEach((env, i) => found.push({ literal: text(env?.value) ?? '', object, path: [...path, 'env', i, 'value'], called: text(env?.name) }));
+    for (const field of COMMANDS) {
+      if (container[field[0]] === undefined) continue;
+      const words = list(field.reduce<Json>((value, key) => map(value)[key], container));
+      words.forEach((word, i) => found.push({ literal: withoutRemarks(text(word) ?? ''), object, path: [...path, ...field, i], called: text(words[i - 1]) }));
+    }
+  }
+  return found;
 }
 
 /** Every text that a set gives to its containers, also in the ConfigMaps and Secrets that they read. */
