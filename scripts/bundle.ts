@@ -26,7 +26,7 @@ const FROM_SOURCES: Readonly<Record<string, BuildOptions>> = {
   'changes/index': { ...ENGINE, external: ['../rules/engine'] },
   'cluster-dns/engine': ENGINE,
   // The largest of the commands: what few runs ask for is read when they ask.
-  'cli/commands': { ...COMMAND, alias: { crypto: './src/cli/late-crypto.ts', picomatch: './src/cli/late-picomatch.ts' } },
+  'cli/commands': { ...COMMAND, external: ['../rules/engine'], alias: { crypto: './src/cli/late-crypto.ts', picomatch: './src/cli/late-picomatch.ts' } },
   'cli/corefile-command': COMMAND,
   'cli/run-init': COMMAND,
   'cli/main': { ...COMMAND, minifyIdentifiers: false, external: ['./commands', './corefile-command', './run-init'], alias: { 'node:child_process': './src/cli/late-child-process.ts' } },
