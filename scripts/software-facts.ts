@@ -1,4 +1,5 @@
-/** The page of a server that has no line of its own: what the rules know of its images, with the source of each fact. */
+/** The page of a server: what the rules know of its images, with the source of each fact. */
+import { BITNAMI_USER } from '../src/software';
 import type { DataDirectory, Decides, Misread, OwnSetting, Software, TaggedUser, Tagged } from '../src/software/software';
 
 export const DECIDES: Readonly<Record<Decides, string>> = {
@@ -28,38 +29,56 @@ function userRow(user: TaggedUser): Row {
 }
 
 function dataRow(data: DataDirectory): Row {
-  const { directory, settings = [], refuses, former, source } = data;
-  const moved = settings.length > 0 ? `${directory === undefined ? 'set by' : '; moved by'} ${many(settings)}` : '';
+  const { directory, refuses, former, source } = data;
+  const settings = [...new Set([...data.settings ?? [], ...data.keys?.slice(0, 1) ?? []])];
+  const moved = settings.length > 0 ? `${directory === undefined ? 'set by' : '; moved by'} ${many(settings)}` : data.argument ? 'an argument of the server' : '';
   const root = refuses ? `. The volume must not be mounted there itself, since ${refuses.says}: use a folder such as ${code(refuses.below)}` : '';
   const old = former ? `. Older versions had it at ${code(former)}` : '';
   return [`data directory${tagsOf(data)}`, `${directory === undefined ? '' : code(directory)}${moved}${root}${old}`, source];
 }
 
-function ownRow({ settings, shared, cure, source }: OwnSetting): Row {
+function ownRow({ keys = [], settings = keys, shared, cure, source }: OwnSetting): Row {
   return [`${many(settings)} of each member`, `must differ: ${shared}. Instead, ${cure.replace(/`/g, '')}`, source];
 }
 
 function misreadRow(misread: Misread): Row {
-  return [`variables of Services${tagsOf(misread)}`, `write ${code('enableServiceLinks: false')}. Otherwise, beside a Service with the name of the server, ${misread.outcome}`, misread.source];
+  return [`variables of Services${tagsOf(misread)}`, `write ${code('enableServiceLinks: false')}. Otherwise, beside a Service that makes ${code(misread.variables.source.replace('^', '').replace('$', '').replace(/_$/, '_…'))}, ${misread.outcome}`, misread.source];
+}
+
+function ofBitnami([what, value, source]: Row): Row {
+  return [`${what}, Bitnami`, value, source];
 }
 
 function rowsOf(server: Software): Row[] {
   const { images, bitnami, users, data = [], changes = [], peerPorts = [], own = [], misreads = [] } = server;
-  const { decides, together, founders, recovery, stop, atOnce } = server;
+  const { ports, decides, together, founders, recovery, stop, atOnce } = server;
   return [
     ['images', `${many(images)}${bitnami ? ', and that of Bitnami' : ''}`, ''],
     ...users.map(userRow),
+    ...bitnami ? [ofBitnami(userRow(BITNAMI_USER))] : [],
     ...data.map(dataRow),
+    ...(bitnami?.data ?? []).map(dataRow).map(ofBitnami),
     ...changes.map((each): Row => [`directory of its log${tagsOf(each)}`, dataRow(each)[1], each.source]),
+    ...ports ? [['ports', Object.entries(ports).map((port) => port.join(' ')).join(', '), ''] as const] : [],
     ...peerPorts.length > 0 ? [['ports between members', peerPorts.join(', '), ''] as const] : [],
     ...decides ? [['who decides about writes', DECIDES[decides], ''] as const] : [],
-    ...together ? [['first start', `no member becomes ready alone: start all at once with ${code('Members.quorum({ bootstrapTogether: true })')}`, together.source] as const] : [],
+    ...together ? [[together.when.every(({ restartOnly }) => restartOnly) ? 'restart of all members' : 'first start', `no member serves alone: start all at once with ${code('Members.quorum({ bootstrapTogether: true })')}`, together.source] as const] : [],
     ...founders ? [['members that found the cluster', 'they are listed for the first start; after that, remove the list', founders.source] as const] : [],
     ...own.map(ownRow),
+    ...(bitnami?.own ?? []).map(ownRow).map(ofBitnami),
     ...misreads.map(misreadRow),
     ...recovery ? [['time until it answers', `up to ${recovery.seconds} s after a crash or an update: give it a startup probe`, recovery.source] as const] : [],
     ...atOnce ? [['readiness', 'it answers as soon as it runs', atOnce.source] as const] : [],
     ...stop ? [['time to shut down', `${stop.seconds} s: ${code('terminationGracePeriod')}`, stop.source] as const] : [],
+  ];
+}
+
+/** The facts of a server as the lines of a table. */
+export function factsTable(server: Software): string[] {
+  return [
+    '| what | value | source |',
+    '|---|---|---|',
+    ...rowsOf(server).map(([what, value, source]) => `| ${[upper(what), value, source].map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`),
   ];
 }
 
@@ -77,9 +96,7 @@ export function factsPage(server: Software, command: string, example?: string): 
     `You declare the containers of ${title} yourself, as in the [README](../../README.md). The [rules](../rules.md) recognize it by its image and use these facts, in`,
     'your code and in `check`:',
     '',
-    '| what | value | source |',
-    '|---|---|---|',
-    ...rowsOf(server).map(([what, value, source]) => `| ${[upper(what), value, source].map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`),
+    ...factsTable(server),
     '',
     example === undefined ? `There is no example with ${title} yet, and it has not run in the [tests with a real cluster](../guides/systems.md).`
       : `[An example](../../examples/${example}) declares it. What of it has run is in [Systems that were run](../guides/systems.md).`,

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { Chart, Testing } from 'cdk8s';
 import { bringFiles } from './owned-files';
-import { DECIDES, factsPage } from './software-facts';
+import { DECIDES, factsPage, factsTable } from './software-facts';
 import { Software, StatefulWorkload } from '../src';
 import { RECIPES } from '../src/recipes';
 import { SOFTWARE } from '../src/software';
@@ -14,6 +14,7 @@ import { passwordSecret } from '../src/templates/example';
 
 const ROOT = resolve(__dirname, '..');
 const COMMAND = 'ts-node -P scripts/tsconfig.json scripts/software-pages.ts';
+const FACTS = '<!-- generated from here on -->';
 const MARK = '<!-- by hand from here on -->';
 
 const file = (id: string) => join(ROOT, 'docs/software', `${id}.md`);
@@ -150,10 +151,17 @@ export function upperPart(software: Software): string {
   ].join('\n');
 }
 
-/** The page with a new upper part; what is written by hand stays. */
+/** The page with a new upper part and new facts at its end; what is written by hand between them stays. */
 export function page(software: Software): string {
   const written = existsSync(file(software)) ? readFileSync(file(software), 'utf8') : `${MARK}\n`;
-  return upperPart(software) + written.slice(written.indexOf(MARK) + MARK.length);
+  const [byHand] = written.slice(written.indexOf(MARK) + MARK.length).split(FACTS);
+  return [
+    upperPart(software) + byHand.trimEnd(),
+    FACTS,
+    '## If you write the containers yourself',
+    `The [rules](../rules.md) recognize ${titleOf(software)} by its image and use these facts, in your code and in \`check\`:`,
+    `${factsTable(SOFTWARE.find(({ id }) => id === software)!).join('\n')}\n`,
+  ].join('\n\n');
 }
 
 function serverRow({ id, title, images, users, data = [], decides, stop }: Server): string {
@@ -185,7 +193,7 @@ export function softwareList(): string {
     'The manifests stay the same in later releases, because a changed pod template would restart your pods. If a value turns out to be wrong, you get a',
     'finding that tells you what to write.',
     '',
-    'RabbitMQ, MongoDB and Elasticsearch have no such line: it could never be changed, and none of their current versions has run in our tests. Each also needs',
+    'RabbitMQ, MongoDB and Elasticsearch have no such line: it could never be changed, and each of them needs',
     'somebody who watches its first start. Use the operator of the project:',
     '',
     '| server | what goes wrong without one | operator |',
@@ -224,7 +232,7 @@ export function softwareList(): string {
     ...SOFTWARE.map(serverRow),
     '',
     '*Its own* means that the image already runs as this user. A `?` means that the value is unknown. If an image differs by tag, the table shows the usual one. The',
-    'page of each server has all values, or what its line creates.',
+    'page of each server has all values, also those of Bitnami\'s image.',
     '',
   ].join('\n');
 }

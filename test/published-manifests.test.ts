@@ -41,3 +41,19 @@ test('the document counts the errors that were found, and explains every rule am
   const told = new Set([...text.matchAll(/`([a-z0-9-]+)`/g)].map(([, word]) => word));
   expect(Object.values(errors).flatMap((rules) => Object.keys(rules)).filter((id) => !told.has(id))).toEqual([]);
 });
+
+const reported = existsSync(join(FOLDER, '../reports')) ? test : test.skip;
+const rulesOf = (report: string) => check(`../reports/${report}.yaml`).findings.map(({ ruleId }) => ruleId);
+
+reported.each([
+  ['02-argocd-outofsync', 'unknown-field'], ['03-claim-template-without-kind', 'vct-type-written'], ['05-postgres17-parent-mount', 'data-off-claim'],
+  ['07-minio-distributed', 'ordered-ready-bootstrap-deadlock'], ['10b-client-service-selects-nothing', 'client-service-selects-pods'],
+  ['13-kafka-one-address-for-all', 'member-setting-shared'], ['14-neo4j-service-links', 'service-links-misread'],
+  ['17-liveness-kills-recovery', 'liveness-differs-from-readiness'], ['24-volume-by-hand-does-not-fit', 'volume-fits-claim'],
+])('the cause of the report %s is named by %s, which is silent on the cured file', (report, rule) => {
+  expect([report, `${report}.fixed`].map((file) => rulesOf(file).includes(rule))).toEqual([true, false]);
+});
+
+reported('the cause of the report without a cured file is named', () => {
+  expect(rulesOf('04c-etcd-ordered-readyz')).toContain('ordered-ready-bootstrap-deadlock');
+});

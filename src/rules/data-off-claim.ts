@@ -1,13 +1,8 @@
-import { type DataPlace, dataPlaces } from './objects/data-place';
-import { type MountView, claimNames, mountsOf, normalPath } from './objects/mounts';
+import { type DataPlace, dataPlaces, isWithin, lastingVolumes, mayBeMoved, mountHolding } from './objects/data-place';
+import { type MountView, mountsOf, normalPath } from './objects/mounts';
 import type { ContainerView, SetView } from './objects/set-view';
-import type { Json, Rule, Severity } from './rule';
-import { list, shown, text } from './values/json';
-
-/** Volumes there hold no settings that could move the data. */
-const NO_SETTINGS = /^(\/docker-entrypoint-initdb\.d|\/tmp|\/dev|\/run|\/var\/run|\/var\/log|\/logs|\/etc\/(localtime|timezone|ssl))(\/|$)|certs?(\/|$)|\/backups?(\/|$)/;
-/** Arguments that name a file of settings. */
-const SETTINGS = /\.(conf|cnf|cfg|ya?ml|json|xml|properties|toml|ini)\b|^--?(config|defaults)/;
+import type { Rule, Severity } from './rule';
+import { shown } from './values/json';
 
 const COPY = '; if it runs already, copy the data out first: the change replaces the pods, and what they wrote is deleted with them';
 
@@ -28,9 +23,9 @@ export const dataOffClaim: Rule = {
     + 'docker-library/postgres#1190; directories: src/software, each with its source',
   set: (set, report) => {
     for (const holder of set.containers.filter(({ init, sidecar }) => !init || sidecar)) {
-      for (const place of dataPlaces(holder.container)) {
+      for (const place of dataPlaces(set, holder)) {
         const lost = lostOf(set, holder, place);
-        if (lost === undefined) continue;
+        if (lost === undefined || mayBeMoved(set, holder, place)) continue;
         report({
           object: set.object,
           path: [...lost.mount.path, 'mountPath'],
@@ -44,34 +39,31 @@ export const dataOffClaim: Rule = {
 };
 
 function lostOf(set: SetView, holder: ContainerView, place: DataPlace): Lost | undefined {
-  const claims = claimNames(set);
-  const mounts = mountsOf(holder).filter(({ at }) => at?.startsWith('/'));
-  const claimed = mounts.filter(({ name }) => claims.has(name));
-  if (claimed.length === 0 || (!place.set && mayBeMoved(holder.container, mounts, claims))) return undefined;
-  const { directory, volume = directory, former, refuses, second, variable } = place;
-  const above = mounts.filter(({ at }) => isWithin(directory, at!)).sort((a, b) => normalPath(b.at!).length - normalPath(a.at!).length).at(0);
-  const hidden = place.volume !== undefined && isWithin(directory, volume) && !(above && isWithin(above.at!, volume));
+  const claims = lastingVolumes(set);
+  const claimed = mountsOf(holder).filter(({ name, at }) => at?.startsWith('/') && claims.has(name));
+  if (claimed.length === 0) return undefined;
+  const { directory, volume = directory, former, refuses, nested } = place;
+  if (nested && claimed.some(({ at }) => isWithin(at!, directory))) return undefined;
+  const above = mountHolding(holder, directory);
+  const hidden = place.volume !== undefined && !(above && isWithin(above.at!, volume));
   if (above && !(hidden && claims.has(above.name))) return undefined;
   const mountAt = `write mountPath: ${volume}${refuses && volume === directory ? `, with subPath: ${refuses.below}` : ''}`;
   if (above) {
     const why = `, on the volume that the image declares at ${volume}; containerd makes that anew for each container, so all data is gone when the container restarts`;
     return { mount: above, severity: 'error', why, fix: `${mountAt}${COPY}` };
   }
-  const older = claimed.find(({ at }) => normalPath(at!) === former);
+  const older = claimed.find(({ at }) => !place.set && normalPath(at!) === former);
   if (older) return { mount: older, severity: 'error', why: '; it does not start with a volume where older versions had their data', fix: mountAt };
   const why = '; nothing of that is on a claim, so it is gone when the container restarts';
   const [mount] = claimed;
-  const fix = second ? `set the variable ${variable} to ${mount.at}, or mount a claim at ${directory} as well`
-    : place.set || place.volume || !variable ? mountAt : `set the variable ${variable} to ${normalPath(mount.at!)}${refuses ? `/${refuses.below}` : ''}`;
-  return { mount, severity: 'warning', why, fix: `${fix}${COPY}` };
+  return { mount, severity: 'warning', why, fix: `${settingFix(place, normalPath(mount.at!)) ?? mountAt}${COPY}` };
 }
 
-/** Whether a file of settings, or a start of its own, may give the server another directory. */
-function mayBeMoved({ command, args }: Json, mounts: readonly MountView[], claims: ReadonlySet<string>): boolean {
-  return list(command).length > 0 || list(args).some((word) => SETTINGS.test(text(word) ?? ''))
-    || mounts.some(({ name, at }) => !claims.has(name) && !NO_SETTINGS.test(normalPath(at!)));
-}
-
-function isWithin(path: string, directory: string): boolean {
-  return `${normalPath(path)}/`.startsWith(`${normalPath(directory)}/`.replace(/^\/\/$/, '/'));
+/** The fix where moving the mount is not the best one. */
+function settingFix({ directory, second, variable, settings = [], set, refuses }: DataPlace, at: string): string | undefined {
+  if (second) return `${variable ? `set the variable ${variable} to ${at}, or ` : ''}mount a claim at ${directory} as well`;
+  // Nobody wants a claim among the temporary files.
+  if (set || settings.length === 0 || !isWithin(directory, '/tmp')) return undefined;
+  const target = refuses ? `${at}/${refuses.below}` : at;
+  return variable ? `set the variable ${variable} to ${target}` : `pass ${settings[0]} ${target}`;
 }

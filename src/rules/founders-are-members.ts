@@ -1,6 +1,8 @@
 import { serverOf } from '../software';
 import { type OrdinalRange, ordinalRange } from './objects/ordinal-range';
 import { type Literal, namedTexts } from './objects/peer-names';
+import { valuesOf } from './objects/server-conditions';
+import type { Software } from '../software/software';
 import type { SetView } from './objects/set-view';
 import type { Problem, Rule } from './rule';
 import { map, text } from './values/json';
@@ -14,15 +16,15 @@ export const foundersAreMembers: Rule = {
   source: 'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java; '
     + 'elastic.co/docs/deploy-manage/distributed-architecture/discovery-cluster-formation/modules-discovery-bootstrap-cluster',
   set: (set, report) => {
-    const called = foundersOf(set);
-    const range = called && ordinalRange(set);
+    const founders = foundedServer(set)?.founders;
+    const range = founders && ordinalRange(set);
     if (!range) return;
     const texts = namedTexts(set);
     // Names of nodes are those of their pods unless somebody says otherwise.
-    if (texts.some(({ called: name, literal }) => isOtherName(name, literal))) return;
+    if (texts.some((one) => isOtherName(one, founders.memberName))) return;
     for (const one of texts) {
-      const names = listIn(one, called);
-      const fault = names.length > 0 ? faultOf(set, range, names, texts) : undefined;
+      const names = listIn(one, founders.called);
+      const fault = names.length > 0 ? faultOf(set, range, names) : undefined;
       if (!fault) continue;
       report({ object: one.object, path: one.path, word: names[0], set, ...fault });
       return;
@@ -30,15 +32,15 @@ export const foundersAreMembers: Rule = {
   },
 };
 
-/** What the list is called in the settings of the set's server. */
-function foundersOf(set: SetView): RegExp | undefined {
-  return set.containers.flatMap(({ container, init }) => init ? [] : serverOf(text(container.image) ?? '')?.software.founders?.called ?? [])[0];
+/** The server of the set, if a list founds its cluster. */
+function foundedServer(set: SetView): Software | undefined {
+  return set.containers.flatMap(({ container, init }) => init ? [] : serverOf(text(container.image) ?? '')?.software ?? []).find(({ founders }) => founders);
 }
 
 /** Whether a text gives the members other names than their pods have. */
-function isOtherName(called: string | undefined, literal: string): boolean {
-  const name = called === 'node.name' ? literal : /(?:^|[\s-]E?)node\.name\s*[:=]\s*(.+)/m.exec(literal)?.[1];
-  return name !== undefined && name !== '' && !/^["']?\$[({]?(HOSTNAME|\w*POD_NAME|NODE_NAME|node\.name)[)}]?["']?\s*$/.test(name);
+function isOtherName({ called, literal }: Literal, setting: string): boolean {
+  const name = called === setting ? literal : new RegExp(`(?:^|[\\s-]E?)${setting}\\s*[:=]\\s*(.+)`, 'm').exec(literal)?.[1];
+  return name !== undefined && name !== '' && !/^["']?\$[({]?(HOSTNAME|\w*POD_NAME|NODE_NAME)[)}]?["']?\s*$/.test(name.replace(setting, 'POD_NAME'));
 }
 
 /** The bare names in a list: on the line of the setting, or as YAML below it; none where something else stands among them. */
@@ -49,13 +51,13 @@ function listIn({ called: name = '', literal }: Literal, called: RegExp): readon
   return words.every((word) => /^[a-z0-9-]*[a-z0-9]-\d+$/.test(word)) ? [...new Set(words)] : [];
 }
 
-function faultOf(set: SetView, range: OrdinalRange, names: readonly string[], texts: readonly Literal[]): Pick<Problem, 'message' | 'fix'> | undefined {
+function faultOf(set: SetView, range: OrdinalRange, names: readonly string[]): Pick<Problem, 'message' | 'fix'> | undefined {
   const members = range.last - range.first + 1;
   const all = Array.from({ length: Math.min(members, 3) }, (_, i) => set.podName(range.first + i));
   const fix = `name the members of the first start: ${all.join(',')}`;
   const own = names.filter((name) => name.startsWith(`${set.name}-`) && /^\d+$/.test(name.slice(set.name.length + 1)));
   if (own.length === 0) {
-    if (!findsOnlyItself(set, texts)) return undefined;
+    if (!findsOnlyItself(set)) return undefined;
     return { message: `the cluster is founded by ${upToThree(names, () => true, (name) => name)}, and the pods of the set are ${upToThree(all, () => true, (name) => name)}; each waits for members that never exist, and no cluster forms`, fix };
   }
   // Members of another set may found it as well.
@@ -75,8 +77,9 @@ function faultOf(set: SetView, range: OrdinalRange, names: readonly string[], te
 }
 
 /** Whether the members look for each other under the Service of their own set alone. */
-function findsOnlyItself(set: SetView, texts: readonly Literal[]): boolean {
-  const seeds = texts.flatMap(({ called = '', literal }) => called.endsWith('seed_hosts') ? [literal] : /seed_hosts["']?\s*[:=]([^\n]*(?:\n\s*-[^\n]*)*)/.exec(literal)?.[1] ?? []);
+function findsOnlyItself(set: SetView): boolean {
+  const called = foundedServer(set)?.seeds;
+  const seeds = called ? valuesOf(set, called) : [];
   const own = new Set([set.serviceName, ...set.services.map((service) => text(map(service.metadata).name))]);
   const hosts = seeds.flatMap((seed) => seed.split(/[\s,[\]"']+/)).filter((host) => host !== '' && host !== '-');
   // Without the member before it: es-0.es is found under es.

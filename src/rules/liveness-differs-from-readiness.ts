@@ -1,8 +1,10 @@
 import { SOFTWARE, serverOf } from '../software';
 import { keepsData } from './objects/keeps-data';
+import { asks } from './objects/needs-members';
 import { peerNames } from './objects/peer-names';
 import { HANDLERS, hasProbe, probesOf } from './objects/probes';
 import { most } from './objects/scale';
+import { votingServer } from './objects/server-conditions';
 import type { ContainerView, SetView } from './objects/set-view';
 import { isMembership } from './peer-list-complete';
 import type { Json, Rule } from './rule';
@@ -54,8 +56,13 @@ export function asksTheSame({ container: { livenessProbe, readinessProbe } }: Co
 /** What a member may lack of the others before it can serve; undefined where nothing tells that it needs them. */
 function wantOf(set: SetView, holder: ContainerView): string | undefined {
   const image = text(holder.container.image) ?? '';
-  const decides = serverOf(image)?.software.decides;
-  if (decides !== undefined) return decides === 'majority' ? 'no quorum, no leader' : decides === 'primary' ? 'no primary' : undefined;
+  const software = serverOf(image)?.software;
+  if (software?.decides !== undefined) {
+    const { decides, voters, together } = software;
+    if (asks(holder.container, 'livenessProbe', { http: together?.alone })) return undefined;
+    if (votingServer(set) === software || (decides === 'majority' && (set.quorum || !voters?.optional))) return 'no quorum, no leader';
+    return decides === 'primary' ? 'no primary' : undefined;
+  }
   if (NO_SERVER.test(image)) return undefined;
   // Of an image that nobody knows, what it says of its members.
   const listed = peerNames(set).some((peer) => isMembership(peer) && holder.path.every((part, i) => peer.path[i] === part));

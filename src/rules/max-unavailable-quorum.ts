@@ -15,6 +15,8 @@ export const maxUnavailableQuorum: Rule = {
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'],
+      // What the image and its settings tell is less certain than a declaration.
+      severity: set.quorum ? 'error' : 'warning',
       message: `maxUnavailable is ${shown(rollingUpdate(set).maxUnavailable)}, that is ${taken} of ${set.replicas} members at once`
         + `${minor < MAX_UNAVAILABLE ? ' where the feature gate MaxUnavailableStatefulSet is on' : ''}; the quorum needs ${majority(set.replicas)}`,
       fix: 'write maxUnavailable: 1, or leave it out',

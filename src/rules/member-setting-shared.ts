@@ -1,18 +1,18 @@
 import { serverOf } from '../software';
+import { type Input, commandLine, variablesOf } from './objects/container-inputs';
 import { keepsData } from './objects/keeps-data';
-import { peerNames } from './objects/peer-names';
 import { most } from './objects/scale';
+import { meets } from './objects/server-conditions';
+import { type Setting, settingOf, startsPlainly } from './objects/server-settings';
 import type { ContainerView, SetView } from './objects/set-view';
-import type { FieldPath, Json, Rule } from './rule';
-import { list, map, shown, text } from './values/json';
+import type { Problem, Rule } from './rule';
+import { list, shown, text } from './values/json';
 import type { OwnSetting } from '../software/software';
 
-/** What a setting holds, and where it is written. */
-interface Written {
-  readonly name: string;
-  readonly value: string;
-  readonly path: FieldPath;
-}
+type Said = Pick<Problem, 'object' | 'path' | 'message' | 'fix'>;
+
+/** `$(NAME)`, which the kubelet replaces. */
+const REFERENCE = /\$\(([A-Z_][A-Z0-9_]*)\)/g;
 
 export const memberSettingShared: Rule = {
   id: 'member-setting-shared',
@@ -23,66 +23,60 @@ export const memberSettingShared: Rule = {
   set: (set, report) => {
     if (most(set) < 2) return;
     for (const holder of set.containers.filter(({ init }) => !init)) {
-      const server = serverOf(text(holder.container.image) ?? '');
-      for (const own of server?.software.own ?? []) {
-        if (own.listed && new Set(peerNames(set).map(({ ordinal }) => ordinal)).size < 2) continue;
-        const written = writtenIn(holder, own);
-        const problem = written ? ofValue(set, holder, own, written) : ofNothing(set, holder, own);
-        if (problem) report({ object: set.object, severity: own.bearable ? 'warning' : 'error', ...problem });
+      const software = serverOf(text(holder.container.image) ?? '')?.software;
+      if (!software?.own) continue;
+      for (const own of software.own) {
+        const setting = settingOf(set, holder, software, own);
+        const problem = setting ? ofValue(set, holder, own, setting, startsPlainly(holder, software)) : ofNothing(set, holder, own);
+        if (problem && meets(set, own)) report({ set, severity: own.bearable ? 'warning' : 'error', ...problem });
       }
     }
   },
 };
 
-interface Said {
-  readonly path: FieldPath;
-  readonly message: string;
-  readonly fix: string;
+/** @param plain whether no script runs before the server */
+function ofValue(set: SetView, holder: ContainerView, own: OwnSetting, setting: Setting, plain: boolean): Said | undefined {
+  const { name, value, object, path } = setting;
+  if (!value || own.free?.test(value)) return undefined;
+  // A script that reads the variable may make something of its own from it.
+  if (setting.form === 'variable' && commandLine(holder).some(({ word }) => word.includes(name))) return undefined;
+  const where = `${name} of container ${shown(holder.container.name)}`;
+  const variables = variablesOf(set, holder);
+  const ofAddress = variables.some((each) => each.field === 'status.podIP' && [`$(${each.name})`, `\${${each.name}}`].some((form) => value.includes(form)));
+  if (own.changes !== undefined && ofAddress && keepsData(set, holder)) {
+    return { object, path, message: `${where} is made of the address of the pod, which changes with each new pod; ${own.changes}`, fix: own.cure };
+  }
+  const shared = `${where} is ${shown(value)} for each of the ${most(set)} members`;
+  if (isConstant(value, variables)) return { object, path, message: `${shared}; ${own.shared}`, fix: own.cure };
+  const left = plain && setting.form === 'variable' ? unexpanded(holder, own, setting, variables) : undefined;
+  return left && { object, path, message: `${shared}, since ${left.why}; ${own.shared}`, fix: left.fix };
 }
 
-function ofValue(set: SetView, holder: ContainerView, own: OwnSetting, { name, value, path }: Written): Said | undefined {
-  const where = `${name} of container ${shown(holder.container.name)}`;
-  const address = own.changes === undefined ? undefined : referenceTo(holder.container, value, 'status.podIP');
-  if (address !== undefined && keepsData(set, holder)) {
-    return { path, message: `${where} is made of the address of the pod, which changes with each new pod; ${own.changes}`, fix: own.cure };
-  }
-  // What a variable or a shell puts in may be each member's own.
-  if (value === '' || /[$`]/.test(value) || own.free?.test(value)) return undefined;
-  return { path, message: `${where} is ${shown(value)} for each of the ${most(set)} members; ${own.shared}`, fix: own.cure };
+/** Whether a value is the same in all pods. What a shell, a template or an unknown variable puts in may be each member's own. */
+function isConstant(value: string, variables: readonly Input[]): boolean {
+  const known = new Map(variables.map((each) => [each.name, each.field === 'metadata.namespace' ? '' : each.value]));
+  return !/[$`{]/.test(value.replace(REFERENCE, (whole, name) => known.get(name) ?? whole));
+}
+
+/** A reference in a variable that reaches the server as it is written. */
+function unexpanded({ container }: ContainerView, own: OwnSetting, { name, value = '' }: Setting, variables: readonly Input[]): { why: string; fix: string } | undefined {
+  const before = variables.slice(0, variables.map((each) => each.name).lastIndexOf(name));
+  const defined = new Set(before.map((each) => each.name));
+  const rest = value.replace(REFERENCE, (whole, each) => defined.has(each) ? whole : '').replace(/\$\{[^${}]*\}/g, '');
+  if (list(container.envFrom).length > 0 || !isConstant(rest, before)) return undefined;
+  if (value.includes('${')) return own.expands || !/\$\{\w+[}#]/.test(value) ? undefined : { why: 'no shell reads it and Kubernetes replaces only $(NAME)', fix: own.cure };
+  const missing = [...value.matchAll(REFERENCE)].find(([, each]) => !defined.has(each))?.[1];
+  return missing === undefined ? undefined : { why: `${missing} is not among the variables above it`, fix: `define ${missing} above ${name} in env, from a field of the pod` };
 }
 
 /** Where nothing is written each member may have the same one. */
-function ofNothing(set: SetView, holder: ContainerView, own: OwnSetting): Said | undefined {
-  const { container, path } = holder;
+function ofNothing(set: SetView, { container, path }: ContainerView, own: OwnSetting): Said | undefined {
   const elsewhere = [container.command, container.args, container.envFrom].some((field) => list(field).length > 0) || set.containers.some(({ init }) => init);
-  if (own.otherwise === undefined || elsewhere || list(container.env).some((env) => own.settings.includes(map(env).name))) return undefined;
+  if (own.otherwise === undefined || elsewhere) return undefined;
   return {
+    object: set.object,
     path: [...path, 'env'],
-    message: `container ${shown(container.name)} has no ${own.settings[0]}, which makes it ${own.otherwise} for each of the ${most(set)} members; ${own.shared}`,
+    message: `container ${shown(container.name)} has no ${own.settings?.[0]}, which makes it ${own.otherwise} for each of the ${most(set)} members; ${own.shared}`,
     fix: own.cure,
   };
-}
-
-/** The setting as a variable, or as an option of the command; undefined where a script may set it. */
-function writtenIn({ container, path }: ContainerView, { settings }: OwnSetting): Written | undefined {
-  const words = (['command', 'args'] as const).flatMap((field) => list(container[field]).map((word, i) => ({ word: text(word) ?? '', path: [...path, field, i] })));
-  for (const name of settings) {
-    if (!name.startsWith('-')) {
-      const i = list(container.env).findIndex((env) => map(env).name === name);
-      const value = i === -1 ? undefined : text(container.env[i].value);
-      if (value !== undefined && !words.some(({ word }) => word.includes(name))) return { name, value, path: [...path, 'env', i, 'value'] };
-      continue;
-    }
-    const at = words.findIndex(({ word }) => word === name || word.startsWith(`${name}=`));
-    const holds = words[at]?.word === name ? words[at + 1] : words[at];
-    if (holds) return { name, value: holds.word === words[at].word ? holds.word.slice(name.length + 1) : holds.word, path: holds.path };
-  }
-  return undefined;
-}
-
-/** The variable by which a value refers to a field of the pod. */
-function referenceTo(container: Json, value: string, field: string): string | undefined {
-  const fields = list(container.env).map(map).filter(({ valueFrom }) => map(map(valueFrom).fieldRef).fieldPath === field);
-  const names = fields.flatMap(({ name }) => text(name) ?? []);
-  return names.find((name) => value.includes(`$(${name})`) || value.includes(`\${${name}}`));
 }

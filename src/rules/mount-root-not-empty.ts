@@ -1,5 +1,7 @@
-import { dataPlaceOf } from './objects/data-place';
-import { claimNames, mountsOf, normalPath } from './objects/mounts';
+import { dataPlaces, lastingVolumes } from './objects/data-place';
+import { mountsOf, normalPath } from './objects/mounts';
+import { literalsOf } from './objects/peer-names';
+import type { SetView } from './objects/set-view';
 import type { Rule } from './rule';
 import { shown } from './values/json';
 
@@ -10,10 +12,10 @@ export const mountRootNotEmpty: Rule = {
   title: 'the data of a server that wants an empty directory is below the root of a claim, not the root itself',
   source: 'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/software, each with its source',
   set: (set, report) => {
-    const claims = claimNames(set);
+    const claims = lastingVolumes(set);
     for (const holder of set.containers.filter(({ init, sidecar }) => !init || sidecar)) {
-      const data = dataPlaceOf(holder.container);
-      if (data?.refuses === undefined) continue;
+      const [data] = dataPlaces(set, holder);
+      if (data?.refuses === undefined || clearsIt(set)) continue;
       const { directory, refuses: { says, below }, variable } = data;
       for (const { mount, name, at, path } of mountsOf(holder)) {
         if (!at || normalPath(at) !== normalPath(directory) || !claims.has(name) || mount.subPath || mount.subPathExpr) continue;
@@ -28,3 +30,8 @@ export const mountRootNotEmpty: Rule = {
     }
   },
 };
+
+/** Whether a command removes `lost+found`, or has the server ignore it. */
+function clearsIt(set: SetView): boolean {
+  return literalsOf(set).some(({ literal }) => /\b(rm|rmdir|ignore-db-dir)\b/.test(literal)) && literalsOf(set).some(({ literal }) => literal.includes('lost+found'));
+}

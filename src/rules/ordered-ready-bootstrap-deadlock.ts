@@ -46,12 +46,14 @@ function ofServer(set: SetView): Said | undefined {
   const { podName, start, replicas, service } = set;
   const known = knownTogether(set);
   if (!known) return undefined;
-  const { software: { title, together }, view, probe } = known;
+  const { software: { title, together }, view, probe, restartOnly } = known;
   const order = `OrderedReady creates ${podName(start + 1)} only when ${podName(start)} is ready`;
   if (probe) {
     return {
+      severity: restartOnly ? 'warning' : 'error',
       message: `${probe} of container ${shown(view.container.name)} succeeds when ${title} serves, which takes others of its ${replicas} members, but ${order}; `
-        + `${podName(start)} never becomes ready, so the set never starts, nor comes back after a full outage`,
+        + (restartOnly ? `the first start may succeed, but after all pods were down ${podName(start)} waits for pods that are never created`
+          : `${podName(start)} never becomes ready, so the set never starts, nor comes back after a full outage`),
       fix: PARALLEL,
     };
   }

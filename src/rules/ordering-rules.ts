@@ -15,6 +15,7 @@ import { preStopWithinGrace } from './pre-stop-within-grace';
 import { revisionHistoryNonnegative } from './revision-history-nonnegative';
 import { revisionHistoryZero } from './revision-history-zero';
 import type { Rule } from './rule';
+import { terminationGraceShort } from './termination-grace-short';
 import { terminationGraceZero } from './termination-grace-zero';
 import { updateStrategyValid } from './update-strategy-valid';
 
@@ -34,6 +35,7 @@ export const ORDERING_RULES: readonly Rule[] = [
   maxUnavailableGated,
   maxUnavailableQuorum,
   terminationGraceZero,
+  terminationGraceShort,
   preStopWithinGrace,
   revisionHistoryNonnegative,
   revisionHistoryZero,

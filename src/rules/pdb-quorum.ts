@@ -20,6 +20,8 @@ export const pdbQuorum: Rule = {
       report({
         object: budget.object,
         path: verdict.path,
+        // What the image and its settings tell is less certain than a declaration.
+        severity: set.quorum ? 'error' : 'warning',
         message: `${verdict.written}: ${allowed} of ${pods} pods may be evicted at once, but the ${members} members of `
           + `StatefulSet ${shown(set.name)} need ${majority(members)} for their majority: a drain stops the quorum`,
         fix: betterBudget(verdict),

@@ -37,8 +37,10 @@ function lists(set: SetView): Array<[PodName, Set<number>]> {
   const found = new Map<string, [PodName, Set<number>]>();
   for (const peer of memberNames(set)) {
     if (namespaceOfName(set, peer) !== set.namespace || !isMembership(peer)) continue;
-    const entry = found.get(placeOf(peer)) ?? [peer, new Set<number>()];
-    found.set(placeOf(peer), entry);
+    // URLs that are arguments of their own make one list.
+    const place = typeof peer.path.at(-1) === 'number' && /^\w+ https?:\/\/$/.test(peer.context) ? placeOf({ ...peer, path: peer.path.slice(0, -1) }) : placeOf(peer);
+    const entry = found.get(place) ?? [peer, new Set<number>()];
+    found.set(place, entry);
     entry[1].add(peer.ordinal);
   }
   return [...found.values()];

@@ -1,3 +1,4 @@
+import { votingServer } from './objects/server-conditions';
 import type { Rule } from './rule';
 import { tolerated } from '../identity/quorum';
 
@@ -10,8 +11,9 @@ export const quorumSize: Rule = {
   scope: 'set',
   title: `members that decide by majority are odd in number and at most ${MOST}`,
   source: 'etcd documentation, FAQ: "an etcd cluster probably should have no more than seven nodes", "why an odd number"',
-  set: ({ object, quorum, replicas }, report) => {
-    if (!quorum || replicas < 3) return;
+  set: (set, report) => {
+    const { object, quorum, replicas } = set;
+    if (replicas < 3 || !(quorum || votingServer(set)?.voters?.few)) return;
     const path = ['spec', 'replicas'];
     if (replicas > MOST) {
       report({

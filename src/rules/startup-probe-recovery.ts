@@ -16,8 +16,9 @@ export const startupProbeRecovery: Rule = {
     for (const holder of set.containers) {
       const { container, path, init } = holder;
       const server = serverOf(text(container.image) ?? '')?.software;
-      // One that asks the same as readiness has a rule of its own.
-      if (init || !server?.recovery || !hasProbe(holder, 'livenessProbe') || hasProbe(holder, 'startupProbe') || asksTheSame(holder) || !keepsData(set, holder)) continue;
+      if (init || !server?.recovery || !hasProbe(holder, 'livenessProbe') || hasProbe(holder, 'startupProbe') || !keepsData(set, holder)) continue;
+      // One that asks the same as readiness has a rule of its own, unless it only opens a port.
+      if (asksTheSame(holder) && !map(container.livenessProbe).tcpSocket) continue;
       const { seconds, checks } = server.recovery;
       const given = patience(map(container.livenessProbe));
       if (given === undefined || given >= seconds || !checks.some((check) => asks(container, 'livenessProbe', check))) continue;

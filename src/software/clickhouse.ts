@@ -4,8 +4,11 @@ export const clickhouse: Software = {
   id: 'clickhouse',
   title: 'ClickHouse',
   images: ['clickhouse', 'clickhouse/clickhouse-server'],
-  bitnami: true,
+  bitnami: {
+    data: [{ directory: '/bitnami/clickhouse', nested: true, source: 'bitnami/charts bitnami/clickhouse: where the claim is mounted' }],
+  },
   words: /clickhouse|\b8123\b/i,
+  ports: { http: 8123, native: 9000, interserver: 9009 },
   users: [
     { tag: /distroless/, start: 101, source: 'ClickHouse/docker-library server/26.7.3.19/Dockerfile.distroless' },
     { start: 'root', runAs: 101, source: 'ClickHouse/docker-library server/26.7.3.19/Dockerfile.ubuntu, entrypoint.sh' },
@@ -13,5 +16,17 @@ export const clickhouse: Software = {
   data: [{ directory: '/var/lib/clickhouse', volume: '/var/lib/clickhouse', source: 'ClickHouse/docker-library server/26.7.3.19/Dockerfile.ubuntu' }],
   directories: ['/var/lib/clickhouse'],
   decides: 'shards',
+  own: [
+    {
+      keys: ['replica'],
+      given: /<macros>/,
+      // Replicas of different shards may have one name.
+      unless: /<shard\s+from_env/,
+      shared: 'a replicated table takes the name of a replica once',
+      cure: 'write <replica from_env="HOSTNAME"/>',
+      bearable: true,
+      source: 'ClickHouse/ClickHouse docs/en/engines/table-engines/mergetree-family/replication.md',
+    },
+  ],
   hungry: true,
 };

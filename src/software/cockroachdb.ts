@@ -1,3 +1,4 @@
+import { OWN_HOST } from './helpers';
 import type { Software } from './software';
 
 export const cockroachdb: Software = {
@@ -5,11 +6,22 @@ export const cockroachdb: Software = {
   title: 'CockroachDB',
   images: ['cockroachdb/cockroach'],
   words: /cockroach|\b26257\b/i,
+  programs: ['cockroach'],
+  ports: { grpc: 26257, http: 8080 },
   users: [
     {
       start: 'root',
       runAs: 1000,
       source: 'cockroachdb/cockroach build/deploy/Dockerfile@05b7c04; cockroachdb/helm-charts cockroachdb/templates/statefulset.yaml',
+    },
+  ],
+  data: [
+    {
+      directory: '/cockroach/cockroach-data',
+      settings: ['--store', '-s'],
+      argument: /--store[= ]path=([^\s,]+)/,
+      keys: [],
+      source: 'cockroachdb/helm-charts cockroachdb/templates/statefulset.yaml',
     },
   ],
   directories: ['/cockroach/cockroach-data'],
@@ -21,6 +33,23 @@ export const cockroachdb: Software = {
       outcome: 'cockroach init and other commands in the container fail with "too many colons in address"',
       bearable: true,
       source: 'cockroachdb/cockroach#20427, #8876',
+    },
+  ],
+  voters: { when: [{ given: /--join/ }] },
+  together: {
+    alone: /^\/health$/,
+    when: [{ given: /--join/, restartOnly: true }],
+    checks: [{ http: /^\/health\?ready=1/, command: /\/health\?ready=1/ }],
+    source: 'cockroachdb/cockroach-operator issues 262 and 470: after all pods were down, the first one is not ready without the others',
+  },
+  own: [
+    {
+      settings: ['--advertise-addr', '--advertise-host'],
+      given: /--join/,
+      free: /^:/,
+      shared: 'the others use it to reach this very node, and get any',
+      cure: OWN_HOST,
+      source: 'cockroachdb/helm-charts cockroachdb/templates/statefulset.yaml',
     },
   ],
   hungry: true,

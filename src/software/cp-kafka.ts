@@ -6,6 +6,7 @@ export const cpKafka: Software = {
   title: 'Kafka',
   images: ['confluentinc/cp-kafka', 'confluentinc/cp-server'],
   words: /cp-kafka|cp-server/i,
+  ports: { broker: 9092, controller: 9093 },
   users: [
     { tag: /^8/, start: 1000, source: 'confluentinc/kafka-images kafka/Dockerfile.ubi9; confluentinc/common-docker base-java-micro/Dockerfile.ubi9' },
   ],
@@ -20,6 +21,8 @@ export const cpKafka: Software = {
   ],
   decides: 'majority',
   together: kafka.together,
+  voters: kafka.voters,
+  recovery: kafka.recovery,
   own: kafka.own,
   misreads: [
     {

@@ -1,22 +1,61 @@
 import type { Software } from './software';
 
+const FOUNDERS = /initial_(master|cluster_manager)_nodes|cluster_master_hosts/i;
+/** The masters may be in another set, or there is no cluster. */
+const ROLES = /node[._](roles|master|type)|\broles:|single-node/i;
+/** A list of roles without one that keeps something on disk. */
+const DISKLESS = /^(?![^]*(?<![a-z_])(master|cluster_manager|data|voting))/;
+
 export const elasticsearch: Software = {
   id: 'elasticsearch',
   title: 'Elasticsearch',
   images: ['elasticsearch', 'docker.elastic.co/elasticsearch/elasticsearch'],
-  bitnami: true,
+  bitnami: {
+    data: [{ directory: '/bitnami/elasticsearch/data', settings: ['ELASTICSEARCH_DATA_DIR_LIST'], source: 'bitnami/charts bitnami/elasticsearch: where the claim is mounted' }],
+  },
   words: /elastic|\b9200\b/i,
+  ports: { http: 9200, transport: 9300 },
   users: [
     { start: 1000, source: 'elastic/dockerfiles elasticsearch/Dockerfile@8.19 (1000:0)' },
   ],
-  data: [{ directory: '/usr/share/elasticsearch/data', settings: ['path.data'], source: 'elastic/dockerfiles elasticsearch/Dockerfile@8.19' }],
+  data: [{ directory: '/usr/share/elasticsearch/data', settings: ['path.data', '-Epath.data'], keys: ['path.data', 'data'], source: 'elastic/dockerfiles elasticsearch/Dockerfile@8.19' }],
   directories: ['/usr/share/elasticsearch/data'],
   peerPorts: [9300],
   decides: 'majority',
   founders: {
+    memberName: 'node.name',
     called: /initial_master_nodes/,
     source: 'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java; run of elasticsearch 7.17.28: es-0 alone in the list founds a second cluster with an empty disk',
   },
+  seeds: /seed_hosts|unicast\.hosts/,
+  voters: { when: [{ listed: FOUNDERS }, { given: /seed_hosts/, unless: ROLES }] },
+  roles: {
+    file: /(elasticsearch|opensearch)\.yml$|\/(elasticsearch|opensearch)\/config\/?$/,
+    diskless: [
+      { 'node.roles': DISKLESS },
+      { 'node.data': /^false$/, 'node.master': /^false$/ },
+      { ELASTICSEARCH_IS_DEDICATED_NODE: /^yes$/, ELASTICSEARCH_NODE_ROLES: DISKLESS },
+      { OPENSEARCH_IS_DEDICATED_NODE: /^yes$/, OPENSEARCH_NODE_ROLES: DISKLESS },
+      { ELASTICSEARCH_NODE_TYPE: /^(coordinating|ingest)/ },
+    ],
+  },
+  together: {
+    alone: /local=true/,
+    when: [{ listed: FOUNDERS }, { given: /minimum_master_nodes\W+[2-9]/, unless: ROLES }, { given: /seed_hosts/, unless: ROLES, restartOnly: true }],
+    checks: [{ http: /^\/_cluster\/health(?!.*local(?!=false))/, command: /\/_cluster\/health(?!\S*local(?!=false))/ }],
+    source: 'elastic/cloud-on-k8s issue 2248: /_cluster/health succeeds only with a master; bitnami/charts issue 1865: Parallel cured it',
+  },
+  own: [
+    {
+      settings: ['node.name', '-Enode.name'],
+      keys: ['node.name'],
+      listed: FOUNDERS,
+      expands: true,
+      shared: 'the first start waits for nodes with the names in the list of founders, so no cluster forms',
+      cure: 'leave it out: the default is the name of the pod',
+      source: 'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java',
+    },
+  ],
   hungry: true,
   stop: { seconds: 180, source: 'elastic/cloud-on-k8s pkg/controller/elasticsearch/nodespec/defaults.go' },
 };

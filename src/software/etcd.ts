@@ -1,26 +1,40 @@
+import { OWN_HOST } from './helpers';
 import type { Software } from './software';
+
+const DATA_DIR = { settings: ['ETCD_DATA_DIR', '--data-dir'], keys: ['data-dir'] };
 
 export const etcd: Software = {
   id: 'etcd',
   title: 'etcd',
   images: ['gcr.io/etcd-development/etcd', 'quay.io/coreos/etcd', 'registry.k8s.io/etcd'],
-  bitnami: true,
+  bitnami: {
+    data: [{ directory: '/bitnami/etcd', nested: true, settings: ['ETCD_DATA_DIR', '--data-dir'], source: 'bitnami/charts bitnami/etcd: where the claim is mounted' }],
+  },
   words: /etcd|\b2379\b/i,
+  programs: ['etcd'],
+  ports: { client: 2379, peer: 2380, metrics: 2381 },
   users: [
     { start: 'root', runAs: 1000, source: 'etcd-io/etcd Dockerfile (distroless/static without USER); run of etcd 3.6.16 as 1000: any number does' },
   ],
-  data: [{ settings: ['ETCD_DATA_DIR', '--data-dir'], source: 'etcd-io/etcd server/etcdmain/help.go' }],
+  data: [
+    { tag: /^v3\.[6-9]/, directory: '/var/lib/etcd', nested: true, ...DATA_DIR, source: 'etcd-io/etcd Dockerfile (WORKDIR), server/etcdmain/help.go' },
+    { ...DATA_DIR, source: 'etcd-io/etcd server/etcdmain/help.go' },
+  ],
   directories: ['/var/lib/etcd'],
   peerPorts: [2380],
   decides: 'majority',
+  voters: { when: [{ given: /initial[-_]cluster|discovery[-_]srv/i, unless: /grpc-proxy/ }], few: true },
   together: {
-    checks: [{ http: /^\/(readyz|health)(?!.*serializable=true)/, command: /etcdctl\b.*\bendpoint health/ }],
-    source: 'etcd-io/etcd server/etcdserver/api/etcdhttp/health.go; run of 3.6.5: one of three alone answers /readyz and /health with 503',
+    alone: /^\/livez|serializable=true/,
+    when: [{ listed: true }],
+    checks: [{ http: /^\/(readyz|health)(?!.*serializable=true)/, command: /etcdctl\b.*\bendpoint health|\/etcd\/healthcheck\.sh/ }],
+    source: 'etcd-io/etcd server/etcdserver/api/etcdhttp/health.go; run of 3.6.5: one of three alone answers /readyz and /health with 503; bitnami/containers scripts/etcd/healthcheck.sh@0315ef7',
   },
   lists: /initial[-_. ]?cluster(?![-_]?(state|token))/,
   own: [
     {
       settings: ['--name', 'ETCD_NAME'],
+      keys: ['name'],
       listed: true,
       shared: 'the list has one address for it, so all but one exit',
       cure: 'write $(POD_NAME), with POD_NAME from the field metadata.name',
@@ -28,9 +42,10 @@ export const etcd: Software = {
     },
     {
       settings: ['--initial-advertise-peer-urls', 'ETCD_INITIAL_ADVERTISE_PEER_URLS'],
+      keys: ['initial-advertise-peer-urls'],
       listed: true,
       shared: 'it is not what the list has for them, so all but one exit',
-      cure: 'put $(POD_NAME). before the governing Service, with POD_NAME from the field metadata.name',
+      cure: OWN_HOST,
       source: 'run of etcd 3.6.16: --initial-cluster has b=… but missing from --initial-advertise-peer-urls',
     },
   ],

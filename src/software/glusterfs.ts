@@ -5,6 +5,7 @@ export const glusterfs: Software = {
   title: 'GlusterFS',
   images: ['gluster/gluster-centos', 'ghcr.io/gluster/gluster-containers'],
   words: /gluster/i,
+  ports: { glusterd: 24007, rdma: 24008 },
   users: [
     { start: 'root', source: 'gluster/gluster-containers CentOS/Dockerfile: systemd, and bricks need trusted attributes' },
   ],

@@ -5,6 +5,7 @@ export const grafana: Software = {
   title: 'Grafana',
   images: ['grafana/grafana'],
   words: /grafana/i,
+  ports: { http: 3000 },
   users: [
     { start: 472, source: 'grafana/grafana Dockerfile@9af98dc (GF_UID)' },
   ],

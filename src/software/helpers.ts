@@ -16,3 +16,5 @@ export const WEB_SERVER = /(^|\/)(nginx|httpd|caddy|lighttpd)(-slim|-unprivilege
  * @see patroni/patroni kubernetes/patroni_k8s.yaml (PATRONI_KUBERNETES_POD_IP)
  */
 export const NAMELESS = /(^|\/)(nginx|httpd|caddy|lighttpd|stolon|patroni|spilo)(-slim|-unprivileged|-\d+)?(?=[:@]|$)/i;
+/** How a member gets an address of its own that outlives its pod. */
+export const OWN_HOST = 'put $(POD_NAME). before the governing Service, with POD_NAME from the field metadata.name';

@@ -4,6 +4,7 @@ import { clickhouseKeeper } from './clickhouse-keeper';
 import { cockroachdb } from './cockroachdb';
 import { consul } from './consul';
 import { cpKafka } from './cp-kafka';
+import { cpZookeeper } from './cp-zookeeper';
 import { elasticsearch } from './elasticsearch';
 import { etcd } from './etcd';
 import { glusterfs } from './glusterfs';
@@ -33,11 +34,20 @@ import { zookeeper } from './zookeeper';
 
 /** Every server that is known. */
 export const SOFTWARE: readonly Software[] = [
-  redis, valkey, postgres, mysql, mariadb, mongo, cassandra, rabbitmq, zookeeper, kafka, cpKafka, etcd, consul, vault, nats, minio,
+  redis, valkey, postgres, mysql, mariadb, mongo, cassandra, rabbitmq, zookeeper, cpZookeeper, kafka, cpKafka, etcd, consul, vault, nats, minio,
   clickhouse, clickhouseKeeper, elasticsearch, opensearch, cockroachdb, neo4j, influxdb, qdrant, prometheus, grafana, loki, glusterfs, memcached, nginx,
 ];
 const BY_IMAGE: ReadonlyMap<string, Software> = new Map(SOFTWARE.flatMap((software) => software.images.map((image) => [image, software] as const)));
 const BUILT_ON: ReadonlyMap<string, Software> = new Map(SOFTWARE.flatMap((software) => (software.builtOn ?? []).map((name) => [name, software] as const)));
+/** The user of all of Bitnami's images. */
+export const BITNAMI_USER = { start: 1001, source: 'bitnami/charts values.yaml of each chart (runAsUser)' };
+const OF_BITNAMI: ReadonlyMap<string, Software> = new Map(SOFTWARE.flatMap((software) => {
+  if (!software.bitnami) return [];
+  const { names = [software.id], data, own = software.own } = software.bitnami;
+  const variant: Software = { ...software, users: [BITNAMI_USER], data, own, changes: undefined, misreads: undefined, programs: undefined };
+  return names.map((name) => [name, variant] as const);
+}));
+const BITNAMI_NAME = /(?:^|\/)bitnami(?:legacy|secure)?\/([^/]+)$/;
 const DOCKER_HUB = new Set(['', 'docker.io', 'index.docker.io', 'registry-1.docker.io']);
 /** Tags of builds that may have another user, wherever the table has none for them. */
 const OTHER_BUILD = /distroless|non-?root|rootless|unprivileged|ubi|windows|nanoserver/;
@@ -67,10 +77,10 @@ export interface Server {
   readonly fact: <T extends Tagged>(facts: readonly T[] | undefined) => T | undefined;
 }
 
-/** The server of an image, also of one that others build on it and that keeps its ways; undefined where nothing is known of it. */
+/** The server of an image, also of Bitnami's and of one that others build on it and that keeps its ways; undefined where nothing is known of it. */
 export function serverOf(image: string): Server | undefined {
   const name = parseImage(image);
-  const software = find(name)?.software ?? BUILT_ON.get(name.repository.split('/').at(-1)!);
+  const software = find(name)?.software ?? OF_BITNAMI.get(BITNAMI_NAME.exec(name.repository)?.[1] ?? '') ?? BUILT_ON.get(name.repository.split('/').at(-1)!);
   return software && { software, fact: (facts = []) => factFor(name, facts) };
 }
 

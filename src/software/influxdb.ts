@@ -4,8 +4,9 @@ export const influxdb: Software = {
   id: 'influxdb',
   title: 'InfluxDB',
   images: ['influxdb'],
-  bitnami: true,
+  bitnami: {},
   words: /influx|\b8086\b/i,
+  ports: { v2: 8086, v3: 8181 },
   users: [
     { tag: /^2/, start: 'root', runAs: 1000, source: 'influxdata/influxdata-docker influxdb/2.9/Dockerfile, entrypoint.sh' },
     {
@@ -23,6 +24,7 @@ export const influxdb: Software = {
       settings: ['INFLUXD_ENGINE_PATH', '--engine-path'],
       source: 'influxdata/influxdata-docker influxdb/2.7/Dockerfile, entrypoint.sh',
     },
+    { tag: /^3/, settings: ['--data-dir'], source: 'docker-library/docs influxdb/README.md' },
   ],
   directories: ['/var/lib/influxdb', '/var/lib/influxdb2'],
   decides: 'nobody',

@@ -1,16 +1,22 @@
+import { mysql } from './mysql';
 import type { Software } from './software';
 
 export const mariadb: Software = {
   id: 'mariadb',
   title: 'MariaDB',
   images: ['mariadb'],
-  bitnami: true,
+  bitnami: {
+    names: ['mariadb', 'mariadb-galera'],
+    data: [{ directory: '/bitnami/mariadb', nested: true, settings: ['MARIADB_DATA_DIR'], source: 'bitnami/charts bitnami/mariadb: where the claim is mounted' }],
+  },
   words: /mariadb|galera/i,
+  programs: ['mariadbd', 'mysqld'],
+  ports: { mysql: 3306, galera: 4567, ist: 4568, sst: 4444 },
   users: [
     { tag: /ubi/, start: 'mysql', runAs: 999, source: 'MariaDB/mariadb-docker 12.3-ubi/Dockerfile' },
     { start: 'root', runAs: 999, source: 'MariaDB/mariadb-docker 11.8/Dockerfile@15e640e; run of mariadbd 10.11 as 999' },
   ],
-  data: [{ directory: '/var/lib/mysql', volume: '/var/lib/mysql', settings: ['--datadir'], source: 'MariaDB/mariadb-docker 11.8/Dockerfile, docker-entrypoint.sh' }],
+  data: [{ directory: '/var/lib/mysql', volume: '/var/lib/mysql', settings: ['--datadir'], keys: ['datadir'], source: 'MariaDB/mariadb-docker 11.8/Dockerfile, docker-entrypoint.sh' }],
   decides: 'primary',
   misreads: [
     {
@@ -20,5 +26,12 @@ export const mariadb: Software = {
       source: 'MariaDB/mariadb-docker 11.8/docker-entrypoint.sh',
     },
   ],
+  voters: { when: [{ given: /gcomm:\/\// }] },
+  own: mysql.own,
+  recovery: {
+    seconds: 310,
+    checks: [{ command: /mysqladmin|mariadb-admin|(mysql|mariadb)\s|healthcheck\.sh/, port: 3306 }],
+    source: 'cozystack/cozystack pull request 3344: killed after 40 s it never came up, 310 s cured it; mariadb-operator/mariadb-operator issue 270',
+  },
   hungry: true,
 };

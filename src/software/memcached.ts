@@ -6,6 +6,7 @@ export const memcached: Software = {
   images: ['memcached'],
   builtOn: ['memcached'],
   words: /memcached/i,
+  ports: { memcache: 11211 },
   users: [
     { start: 'memcache', runAs: 11211, source: 'docker-library/memcached 1/debian/Dockerfile and 1/alpine/Dockerfile; run of memcached 1.6.18 as 12345' },
   ],

@@ -4,14 +4,24 @@ export const mongo: Software = {
   id: 'mongo',
   title: 'MongoDB',
   images: ['mongo'],
-  bitnami: true,
+  bitnami: {
+    names: ['mongodb'],
+    data: [{ directory: '/bitnami/mongodb', nested: true, settings: ['MONGODB_DATA_DIR'], source: 'bitnami/charts bitnami/mongodb: where the claim is mounted' }],
+  },
   words: /mongo|\b27017\b/i,
+  programs: ['mongod'],
+  clients: ['mongo', 'mongosh'],
+  ports: { mongodb: 27017 },
   users: [
     { start: 'root', runAs: 999, source: 'docker-library/mongo 8.0/Dockerfile, docker-entrypoint.sh@2c69a57' },
   ],
-  data: [{ directory: '/data/db', volume: '/data/db', settings: ['--dbpath'], source: 'docker-library/mongo 8.0/Dockerfile' }],
+  data: [{ directory: '/data/db', volume: '/data/db', settings: ['--dbpath'], keys: ['dbPath', 'dbpath'], source: 'docker-library/mongo 8.0/Dockerfile' }],
   directories: ['/data/db', '/var/lib/mongodb'],
   peerPorts: [27017],
   decides: 'majority',
+  // No `together`: in a run of mongod 8.3.7 one of three came back alone as a secondary, which the usual probe accepts.
+  voters: { when: [{ given: /replSet|REPLICA_SET_NAME/ }], optional: true },
+  // `rs.initiate({ members: [{ _id: 0, host: "db-0.db" }] })`, with a line for each member
+  lists: /\b_id\W+\d+\W+host\b/,
   hungry: true,
 };

@@ -4,8 +4,13 @@ export const mysql: Software = {
   id: 'mysql',
   title: 'MySQL',
   images: ['mysql'],
-  bitnami: true,
+  bitnami: {
+    data: [{ directory: '/bitnami/mysql', nested: true, settings: ['MYSQL_DATA_DIR'], source: 'bitnami/charts bitnami/mysql: where the claim is mounted' }],
+  },
   words: /mysql|mariadb|percona|pxc|galera|\b3306\b/i,
+  programs: ['mysqld'],
+  clients: ['mysql', 'mysqladmin'],
+  ports: { mysql: 3306, mysqlx: 33060, gr: 33061 },
   users: [
     { start: 'root', runAs: 999, source: 'docker-library/mysql 8.4/Dockerfile.oracle@7f30fdb; run of mysqld 8.0.15 as 999' },
   ],
@@ -15,10 +20,11 @@ export const mysql: Software = {
       directory: '/var/lib/mysql',
       volume: '/var/lib/mysql',
       settings: ['--datadir'],
+      keys: ['datadir'],
       refuses: { says: 'mysqld --initialize refuses a directory that is not empty', below: 'mysql' },
       source: 'run of mysqld 8.0.15 at the root of an ext4 volume; percona/percona-server sql/sql_initialize.cc: later ones look past lost+found',
     },
-    { directory: '/var/lib/mysql', volume: '/var/lib/mysql', settings: ['--datadir'], source: 'docker-library/mysql 8.4/Dockerfile.oracle, docker-entrypoint.sh' },
+    { directory: '/var/lib/mysql', volume: '/var/lib/mysql', settings: ['--datadir'], keys: ['datadir'], source: 'docker-library/mysql 8.4/Dockerfile.oracle, docker-entrypoint.sh' },
   ],
   directories: ['/var/lib/mysql'],
   decides: 'primary',
@@ -30,5 +36,18 @@ export const mysql: Software = {
     checks: [{ command: /mysqladmin|mysql\s/, port: 3306 }],
     source: 'portworx/helm pull request 151: killed after 30 s its data was damaged, 120 s cured it; docker-library/mysql issue 937; docker-library/mysql 8.4/docker-entrypoint.sh: --skip-networking while it makes the data',
   },
+  voters: { when: [{ given: /group[-_]replication[-_]group[-_]seeds/ }] },
+  own: [
+    {
+      settings: ['--server-id', '--server_id'],
+      keys: ['server-id', 'server_id'],
+      // Members of a Galera cluster may share one.
+      unless: /wsrep|galera/i,
+      shared: 'a replica refuses to copy from a source with its own id',
+      cure: 'pass it from a shell instead: --server-id=$((100 + ${HOSTNAME##*-}))',
+      bearable: true,
+      source: 'run of mysqld 8.4.2: "source and replica have equal MySQL server ids"',
+    },
+  ],
   hungry: true,
 };

@@ -7,8 +7,14 @@ export const postgres: Software = {
   title: 'Postgres',
   images: ['postgres'],
   builtOn: ['postgis', 'timescaledb', 'pgvector'],
-  bitnami: true,
+  bitnami: {
+    names: ['postgresql'],
+    data: [{ directory: '/bitnami/postgresql', nested: true, settings: ['POSTGRESQL_DATA_DIR', 'PGDATA', 'POSTGRESQL_VOLUME_DIR'], source: 'bitnami/charts bitnami/postgresql: where the claim is mounted' }],
+  },
   words: /postgres|pgsql|psql|pgdata|patroni|spilo|timescale|postgis|citus|\b5432\b/i,
+  programs: ['postgres'],
+  clients: ['pg_isready', 'psql'],
+  ports: { postgresql: 5432 },
   users: [
     { tag: /alpine/, start: 'root', runAs: 70, source: 'docker-library/postgres 15/alpine3.24/Dockerfile@0aa5530' },
     { start: 'root', runAs: 999, source: 'docker-library/postgres 17/bookworm/Dockerfile, docker-entrypoint.sh' },

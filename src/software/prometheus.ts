@@ -5,11 +5,18 @@ export const prometheus: Software = {
   title: 'Prometheus',
   images: ['prom/prometheus', 'quay.io/prometheus/prometheus'],
   words: /prometheus/i,
+  programs: ['prometheus'],
+  ports: { web: 9090 },
   users: [
     { start: 'nobody', runAs: 65534, source: 'prometheus/prometheus Dockerfile; run of prometheus 2.42 as 65534' },
   ],
-  data: [{ directory: '/prometheus', volume: '/prometheus', settings: ['--storage.tsdb.path'], source: 'prometheus/prometheus Dockerfile' }],
+  data: [{ directory: '/prometheus', volume: '/prometheus', settings: ['--storage.tsdb.path', '--storage.agent.path'], keys: [], source: 'prometheus/prometheus Dockerfile' }],
   decides: 'nobody',
+  recovery: {
+    seconds: 300,
+    checks: [{ http: /\/-\/ready$/ }],
+    source: 'prometheus-operator/prometheus-operator issue 3211: replaying the log takes five minutes and more, and /-/ready fails meanwhile',
+  },
   hungry: true,
   stop: { seconds: 600, source: 'prometheus-operator/prometheus-operator pkg/prometheus/common.go' },
 };

@@ -4,16 +4,25 @@ export const rabbitmq: Software = {
   id: 'rabbitmq',
   title: 'RabbitMQ',
   images: ['rabbitmq'],
-  bitnami: true,
+  bitnami: {},
   words: /rabbit|\b5672\b/i,
+  programs: ['rabbitmq-server'],
+  ports: { amqp: 5672, amqps: 5671, epmd: 4369, cluster: 25672, management: 15672, metrics: 15692 },
   users: [
     { tag: /alpine/, start: 'root', runAs: 100, source: 'docker-library/rabbitmq 3.13/alpine/Dockerfile@00309be' },
     { start: 'root', runAs: 999, source: 'docker-library/rabbitmq 4.3/ubuntu/Dockerfile; run of rabbitmq-server 3.10.8 as 999' },
   ],
-  data: [{ directory: '/var/lib/rabbitmq', volume: '/var/lib/rabbitmq', settings: ['RABBITMQ_MNESIA_BASE', 'RABBITMQ_MNESIA_DIR'], source: 'docker-library/rabbitmq 4.3/ubuntu/Dockerfile; run of rabbitmq-server 3.10.8' }],
+  data: [{ directory: '/var/lib/rabbitmq/mnesia', volume: '/var/lib/rabbitmq', settings: ['RABBITMQ_MNESIA_BASE', 'RABBITMQ_MNESIA_DIR'], keys: ['MNESIA_BASE', 'MNESIA_DIR'], source: 'docker-library/rabbitmq 4.3/ubuntu/Dockerfile; run of rabbitmq-server 3.10.8' }],
   directories: ['/var/lib/rabbitmq', '/var/lib/rabbitmq/mnesia'],
   peerPorts: [4369, 25672],
   decides: 'majority',
+  voters: { when: [{ given: /cluster_formation/ }] },
+  together: {
+    when: [{ given: /cluster_formation/, unless: /force_boot(?!=(no|false))/i, restartOnly: true }],
+    checks: [{ port: 5672, command: /check_running|check_port_connectivity|rabbitmq(ctl|-diagnostics)( -\S+)* status/ }],
+    source: 'rabbitmq/rabbitmq-website docs/clustering.md; run of rabbitmq-server 4.2.5: after a stop of both, one of two answers only ping until the other is back',
+  },
+  ownChecks: [{ command: /rabbitmq-diagnostics\b.*\bping\b/, atOnce: true }],
   lists: /classic_config\.nodes/,
   own: [
     {

@@ -20,14 +20,32 @@ export interface Tagged extends Sourced {
 
 export interface TaggedUser extends ImageUser, Tagged {}
 
+/** The ways to give a server one setting. */
+export interface SettingNames {
+  /** Variables and options; an option begins with a dash. */
+  readonly settings?: readonly string[];
+  /** Keys in its configuration files. Empty where no file can set it, absent where that is not known. */
+  readonly keys?: readonly string[];
+  /** Captures it from the command line, where it has no name. */
+  readonly argument?: RegExp;
+}
+
+/** What the variables, commands and ConfigMaps of a set show when a fact applies. Variables are matched as `NAME=value`. */
+export interface Condition {
+  readonly given?: RegExp;
+  readonly unless?: RegExp;
+  /** Several pods of the set are named: anywhere, or in the value of this setting. */
+  readonly listed?: true | RegExp;
+}
+
 /** Where an image keeps what must outlive its container. */
-export interface DataDirectory extends Tagged {
+export interface DataDirectory extends Tagged, SettingNames, Condition {
   /** Where it is when nothing says otherwise; absent where a setting decides it. */
   readonly directory?: string;
   /** The VOLUME of the image that holds it: a claim mounted above is hidden by it. */
   readonly volume?: string;
-  /** Variables and options that move it; an option begins with a dash. */
-  readonly settings?: readonly string[];
+  /** Whether the data is in subdirectories, so that a claim mounted below it may be enough. */
+  readonly nested?: boolean;
   /** Where older versions had it: the image does not start with a volume there. */
   readonly former?: string;
   /** Where the server does not start in a directory that is not empty, as the root of a fresh ext4 volume with its `lost+found`. */
@@ -53,24 +71,46 @@ export type Decides = 'majority' | 'primary' | 'shards' | 'nobody';
 export interface Together extends Sourced {
   /** Checks that fail until the others are there. */
   readonly checks: readonly Check[];
-  /** What its settings must hold for that. */
-  readonly given?: RegExp;
-  /** What tells of several members, where they do not name each other. */
-  readonly several?: RegExp;
+  /** Paths that a member answers without the others. */
+  readonly alone?: RegExp;
+  /** One of them must hold, and the first counts. With `restartOnly` the first start may succeed one by one, and a restart of all does not. */
+  readonly when: ReadonlyArray<Condition & { readonly restartOnly?: boolean }>;
   /** Whether the project itself starts its members all at once, whatever is asked. */
   readonly parallel?: boolean;
 }
 
+/** When all pods of a set vote, so that it stops serving without a majority of them. */
+export interface Voters {
+  /** One of them must hold. */
+  readonly when: readonly Condition[];
+  /** Whether sets of it that do not vote are common. */
+  readonly optional?: boolean;
+  /** Whether every write goes to all of them, so that they should be few, and odd in number. */
+  readonly few?: boolean;
+}
+
+/** Roles, of which some keep nothing on disk. */
+export interface Roles {
+  /** Mount paths of the file that may set them. */
+  readonly file: RegExp;
+  /** Alternatives: variables and their values that together leave a member without data. */
+  readonly diskless: ReadonlyArray<Readonly<Record<string, RegExp>>>;
+}
+
+/** Bitnami's image of a server. It has its own user, directories and entry point; other facts are the server's unless they are replaced here. */
+export interface Bitnami extends Pick<Software, 'data' | 'own'> {
+  /** Its names, where they are not just the id of the server. */
+  readonly names?: readonly string[];
+}
+
 /** A setting that each member must have for itself. */
-export interface OwnSetting extends Sourced {
-  /** Variables and options that hold it; an option begins with a dash. */
-  readonly settings: readonly string[];
+export interface OwnSetting extends Sourced, SettingNames, Condition {
   /** What happens to members that share it. */
   readonly shared: string;
   /** How each gets its own. */
   readonly cure: string;
-  /** Whether it matters only to members that name each other. */
-  readonly listed?: boolean;
+  /** Whether the server itself replaces `${NAME}` in it. */
+  readonly expands?: boolean;
   /** What it is where nothing is written, if that is the same for all. */
   readonly otherwise?: string;
   /** Values by which the server chooses one itself. */
@@ -111,6 +151,8 @@ export interface Recovery extends Sourced {
 export interface Founders extends Sourced {
   /** The setting without what stands before its last dot. */
   readonly called: RegExp;
+  /** The setting with the name of a member, which is that of its pod by default. */
+  readonly memberName: string;
 }
 
 /** What is known of a server that people run from the image of its project. What is not known is left out. */
@@ -122,10 +164,14 @@ export interface Software {
   readonly images: readonly string[];
   /** Names of images that others build on it, which keep its data where it does. */
   readonly builtOn?: readonly string[];
-  /** Whether Bitnami has an image of it, which runs as 1001 and keeps its data below `/bitnami`. */
-  readonly bitnami?: boolean;
+  readonly bitnami?: Bitnami;
   /** What tells it in the names of other images, in programs, and among ports. */
   readonly words: RegExp;
+  /** Programs that start it with the defaults of its image. */
+  readonly programs?: readonly string[];
+  /** Its clients that exit with an error when the host does not answer. */
+  readonly clients?: readonly string[];
+  readonly ports?: Readonly<Record<string, number>>;
   readonly users: readonly TaggedUser[];
   readonly data?: readonly DataDirectory[];
   /** A second directory that it needs as much, such as that of its log of changes. */
@@ -135,7 +181,11 @@ export interface Software {
   /** Where members talk to each other. */
   readonly peerPorts?: readonly number[];
   readonly decides?: Decides;
+  readonly voters?: Voters;
+  readonly roles?: Roles;
   readonly together?: Together;
+  /** What the setting is called with the hosts or the Service where a member looks for the others. */
+  readonly seeds?: RegExp;
   /** What a list of all its members is called, or stands behind. */
   readonly lists?: RegExp;
   readonly founders?: Founders;

@@ -4,8 +4,21 @@ export const zookeeper: Software = {
   id: 'zookeeper',
   title: 'ZooKeeper',
   images: ['zookeeper'],
-  bitnami: true,
+  bitnami: {
+    data: [{ directory: '/bitnami/zookeeper/data', source: 'bitnami/containers bitnami/zookeeper/3.9/debian-12/rootfs/opt/bitnami/scripts/zookeeper-env.sh@2d4af38' }],
+    own: [
+      {
+        settings: ['ZOO_SERVER_ID'],
+        listed: true,
+        otherwise: '1',
+        shared: 'all of them take the same place in the list, and no majority forms',
+        cure: 'set it in a command before the entry point of the image: export ZOO_SERVER_ID=$((${HOSTNAME##*-} + 1))',
+        source: 'bitnami/containers bitnami/zookeeper/3.9/debian-12/rootfs/opt/bitnami/scripts/zookeeper-env.sh@2d4af38',
+      },
+    ],
+  },
   words: /zookeeper|zkserver|\bzk|\b2181\b/i,
+  ports: { client: 2181, follower: 2888, election: 3888, admin: 8080, metrics: 7000 },
   users: [
     { start: 'root', runAs: 1000, source: '31z4/zookeeper-docker 3.9.4/Dockerfile@52a8364; run of zookeeper 3.8.0 as 1000' },
   ],
@@ -23,7 +36,9 @@ export const zookeeper: Software = {
   directories: ['/var/lib/zookeeper', '/var/lib/zookeeper/data'],
   peerPorts: [2888, 3888],
   decides: 'majority',
+  voters: { when: [{ listed: true, unless: /observer/i }], few: true },
   together: {
+    when: [{ listed: true }],
     checks: [{ command: /\b(srvr|stat|mntr)\b.*\bMode\b|zkServer\.sh status/ }],
     source: 'bitnami/charts bitnami/zookeeper/values.yaml; run of zookeeper 3.9.4: one of three alone says "not currently serving requests"',
   },

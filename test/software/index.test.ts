@@ -11,7 +11,7 @@ test.each(all)('%s is called by its id, is found by each of its images, and says
   expect(file).toBe(`${id}.ts`);
   expect(SOFTWARE).toContain(software);
   expect(images.map((image) => softwareOf(image)?.id)).toEqual(images.map(() => id));
-  for (const { source } of [users, data, own, misreads, together, stop, founders, recovery, atOnce].flat()) expect(source).toMatch(/\S+\/\S+ \S+|run of \S+ \d/);
+  for (const { source } of [users, data, own, misreads, together, stop, founders, recovery, atOnce, software.bitnami?.data ?? [], software.bitnami?.own ?? []].flat()) expect(source).toMatch(/\S+\/\S+ \S+|run of \S+ \d/);
 });
 
 test('an image of Docker Hub is known under each of its names', () => {
@@ -49,6 +49,13 @@ test('an image that others build on a server has its data where that has it', ()
   ]);
   // Neither tells its version.
   expect(['postgres', 'postgres@sha256:0'].map(directory)).toEqual([undefined, undefined]);
+});
+
+test("Bitnami's image of a server has its own user and directory, also in a mirror, and its tools are no servers", () => {
+  for (const image of ['bitnami/postgresql:16', 'docker.io/bitnamilegacy/postgresql:16', 'registry.example.com/bitnami/postgresql:16']) {
+    expect(serverOf(image)?.software).toMatchObject({ id: 'postgres', users: [{ start: 1001 }], data: [{ directory: '/bitnami/postgresql' }] });
+  }
+  expect(serverOf('bitnami/kafka-exporter:1')).toBeUndefined();
 });
 
 test('the document for contributors shows a file as it stands', () => {

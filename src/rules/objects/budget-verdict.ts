@@ -1,5 +1,6 @@
 import type { BudgetView } from './budget-view';
 import { fewest } from './scale';
+import { needsMajority } from './server-conditions';
 import type { SetView } from './set-view';
 import { majority, tolerated } from '../../identity/quorum';
 import { allowedDisruptions, desiredHealthy } from '../values/budget-arithmetic';
@@ -44,7 +45,8 @@ export function verdictOn({ sets, others, spec }: BudgetView): Verdict | undefin
     return { ...common, outcome: scaling ? 'minimum' : 'never', set: scaling ?? sets[0] };
   }
   if (pods === 1) return { ...common, outcome: 'single', set: sets[0] };
-  const lost = sets.find((set) => set.quorum && fewest(set) > 1 && allowed > tolerated(fewest(set)));
+  // No budget suits two voters, so only those who declared them are told.
+  const lost = sets.find((set) => fewest(set) > (set.quorum ? 1 : 2) && allowed > tolerated(fewest(set)) && needsMajority(set));
   if (lost) return { ...common, outcome: 'quorum', set: lost };
   return { ...common, outcome: allowed >= pods ? 'nothing' : 'fits', set: sets[0] };
 }

@@ -1,9 +1,22 @@
+import { commandLine, filesOf } from './container-inputs';
+import { type MountView, claimNames, mountsOf, normalPath } from './mounts';
+import { meets } from './server-conditions';
+import { settingOf, startsPlainly } from './server-settings';
+import type { ContainerView, SetView } from './set-view';
 import { serverOf } from '../../software';
-import type { DataDirectory } from '../../software/software';
-import { type Json, list, map, text } from '../values/json';
+import { TOOL_PROGRAM } from '../../software/helpers';
+import type { DataDirectory, Software } from '../../software/software';
+import { text } from '../values/json';
+
+/** Volumes there hold no settings that could move the data. */
+const NO_SETTINGS = /^(\/docker-entrypoint-initdb\.d|\/tmp|\/dev|\/run|\/var\/run|\/var\/log|\/logs|\/etc\/(localtime|timezone|ssl))(\/|$)|(certs?|tls)(\/|$)|\/backups?(\/|$)/;
+/** Arguments that name a file of settings. */
+const SETTINGS = /\.(conf|cnf|cfg|ya?ml|json|xml|properties|toml|ini)\b|^--?(config|defaults)[\w.-]*=/;
+const SETTINGS_OPTION = /^--?(config(?!svr)|defaults)[\w.-]*$/;
 
 /** Where the server of a container keeps its data, with what is known of the place. */
 export interface DataPlace extends Omit<DataDirectory, 'directory'> {
+  readonly software: Software;
   readonly directory: string;
   /** Whether a setting of the container says so. */
   readonly set: boolean;
@@ -13,34 +26,48 @@ export interface DataPlace extends Omit<DataDirectory, 'directory'> {
   readonly variable?: string;
 }
 
-/** The data directory of a known server; undefined for others, and where it cannot be told from the container. */
-export function dataPlaceOf(container: Json): DataPlace | undefined {
-  const server = serverOf(text(container.image) ?? '');
-  return placeIn(container, server?.fact(server.software.data), false);
+/** Every directory that must be kept for a known server, as far as the rendering tells. */
+export function dataPlaces(set: SetView, holder: ContainerView): DataPlace[] {
+  const server = serverOf(text(holder.container.image) ?? '');
+  if (!server) return [];
+  const { software } = server;
+  return [software.data, software.changes].flatMap((facts, i) => {
+    const fact = server.fact(facts);
+    if (!fact || !meets(set, fact)) return [];
+    const setting = settingOf(set, holder, software, fact);
+    const directory = setting ? setting.value : fact.directory;
+    // A reference, or a list of several directories.
+    if (directory === undefined || !/^\/[^$,{`]*$/.test(directory)) return [];
+    const volume = fact.volume !== undefined && isWithin(directory, fact.volume) ? fact.volume : undefined;
+    return [{ ...fact, software, directory, volume, set: setting !== undefined, second: i > 0, variable: fact.settings?.find((name) => !name.startsWith('-')) }];
+  });
 }
 
-/** Every directory that must be kept for a known server, as far as the container tells. */
-export function dataPlaces(container: Json): DataPlace[] {
-  const server = serverOf(text(container.image) ?? '');
-  return [server?.software.data, server?.software.changes].flatMap((facts, i) => placeIn(container, server?.fact(facts), i > 0) ?? []);
+/** Whether a script, or a file that cannot be read here, may give the server another directory. */
+export function mayBeMoved(set: SetView, holder: ContainerView, place: DataPlace): boolean {
+  // A backup beside the server often has its image and its variables.
+  if (place.set) return commandLine(holder).some(({ word }) => TOOL_PROGRAM.test(word));
+  if (!startsPlainly(holder, place.software) || holder.container.workingDir) return true;
+  if (place.keys?.length === 0) return false;
+  const claims = lastingVolumes(set);
+  const mounted = mountsOf(holder).filter(({ name, at = '' }) => !claims.has(name) && !NO_SETTINGS.test(normalPath(at)) && !isWithin(place.directory, at))
+    .map((mount) => place.keys && filesOf(set, mount));
+  if (mounted.some((files) => !files || files.some(({ value = '' }) => /^[ \t]*!?include/m.test(value)))) return true;
+  const readable = new Set(mounted.flatMap((files) => files ?? []).map(({ name }) => name));
+  return commandLine(holder).flatMap(({ word }) => word.split(/\s+/))
+    .some((word, i, words) => (SETTINGS.test(word) || SETTINGS_OPTION.test(words[i - 1] ?? '')) && !readable.has(word.slice(word.indexOf('=') + 1)));
 }
 
-function placeIn(container: Json, found: DataDirectory | undefined, second: boolean): DataPlace | undefined {
-  if (found === undefined) return undefined;
-  const variables = (found.settings ?? []).filter((name) => !name.startsWith('-'));
-  const env = list(container.env).map(map).find(({ name }) => variables.includes(name));
-  const option = (found.settings ?? []).filter((name) => name.startsWith('-')).map((name) => valueOf(container, name)).find((value) => value !== undefined);
-  const written = env === undefined ? option : text(env.value) ?? '';
-  const directory = written ?? found.directory;
-  // A reference, or a list of several directories.
-  if (directory === undefined || !/^\/[^$,]*$/.test(directory)) return undefined;
-  return { ...found, directory, set: written !== undefined, second, variable: variables[0] };
+/** Names of the claim templates, and of the volumes that name a claim. */
+export function lastingVolumes(set: SetView): ReadonlySet<string> {
+  return new Set([...claimNames(set), ...set.volumes.flatMap((volume) => volume.persistentVolumeClaim ? text(volume.name) ?? [] : [])]);
 }
 
-/** The value of an option, as `--dir=/data` or `--dir /data`; empty where a script has it, undefined where nothing does. */
-function valueOf({ command, args }: Json, option: string): string | undefined {
-  const words = [...list(command), ...list(args)].map((word) => text(word) ?? '');
-  const at = words.findIndex((word) => word === option || word.startsWith(`${option}=`));
-  if (at !== -1) return words[at] === option ? words[at + 1] : words[at].slice(option.length + 1);
-  return words.some((word) => word.includes(`${option}=`) || word.includes(`${option} `)) ? '' : undefined;
+/** The deepest mount that holds a directory. */
+export function mountHolding(holder: ContainerView, directory: string): MountView | undefined {
+  return mountsOf(holder).filter(({ at }) => at?.startsWith('/') && isWithin(directory, at)).sort((a, b) => normalPath(b.at!).length - normalPath(a.at!).length).at(0);
+}
+
+export function isWithin(path: string, directory: string): boolean {
+  return `${normalPath(path)}/`.startsWith(`${normalPath(directory)}/`.replace(/^\/\/$/, '/'));
 }

@@ -1,3 +1,4 @@
+import { SOFTWARE } from '../../software';
 import { hasProbe } from './probes';
 import type { ContainerView, SetView } from './set-view';
 import { ordered } from './update-strategy';
@@ -13,7 +14,7 @@ export interface Wait {
 }
 
 /** Commands that fail for a name that does not resolve. */
-const FAILS = /^(nslookup|getent|host|nc|ncat|ping|curl|wget|pg_isready|psql|redis-cli|mysqladmin|mysql|mongo|mongosh)$/;
+const FAILS = new Set(['nslookup', 'getent', 'host', 'nc', 'ncat', 'ping', 'curl', 'wget', ...SOFTWARE.flatMap(({ clients = [] }) => clients)]);
 /** Options of the readers of addresses that stand before one; other options take a value. */
 const SWITCH = /^(-[fsSLkIvq]+|--(fail|silent|spider|quiet|insecure|head|location)|-q?O-)$/;
 const WAITS = /(^|[-_/])wait|dockerize/;
@@ -156,7 +157,7 @@ function asks({ command: { words }, at, before }: Naming): 'fails' | 'waits' | '
   if (words.some((word) => WAITS.test(word)) || /\b(until|while)\b/.test(words[at])) return 'waits';
   if (QUIET.test(program)) return undefined;
   if (at <= position) return /[$`]/.test(words[at]) ? 'unknown' : undefined;
-  if (!FAILS.test(program)) return 'unknown';
+  if (!FAILS.has(program)) return 'unknown';
   // `/conf/db-1.db` is a file, and the second of several hosts is asked when the first is silent.
   if (!/(^|["'= @,]|\/\/|^-h)$/.test(before)) return undefined;
   const takesValue = /^(curl|wget)$/.test(program) && (/^-/.test(before) || (/^-/.test(words[at - 1]) && !SWITCH.test(words[at - 1])));
@@ -182,7 +183,7 @@ function inLoop(naming: Naming): Verdict {
   if (command.outer === loop && command.inCondition) {
     const negated = command.words[0] === '!';
     // `while nslookup db-1.db` ends without the pod.
-    if (FAILS.test(programOf(command.words)[0]) && negated === (loop.kind === 'until')) return undefined;
+    if (FAILS.has(programOf(command.words)[0]) && negated === (loop.kind === 'until')) return undefined;
     const only = loop.items.filter(({ inCondition }) => inCondition).length === 1;
     return sure && only && loop.leaves === 0 && command.after !== '|' ? 'certain' : 'possible';
   }

@@ -1,6 +1,7 @@
 import { entrypointWaits } from './init-wait';
-import { peerNames, textsOf } from './peer-names';
+import { peerNames } from './peer-names';
 import { type ProbeKind, hasProbe } from './probes';
+import { meets } from './server-conditions';
 import type { ContainerView, SetView } from './set-view';
 import { SOFTWARE, serverOf } from '../../software';
 import { parseImage } from '../../software/image';
@@ -13,6 +14,8 @@ export interface KnownTogether {
   readonly view: ContainerView;
   /** The probe that fails until then: without the others the pod never becomes ready. */
   readonly probe?: ProbeKind;
+  /** Whether the first start may succeed, and only a restart of all pods needs the others. */
+  readonly restartOnly: boolean;
 }
 
 const known = new WeakMap<SetView, { readonly found?: KnownTogether }>();
@@ -29,7 +32,7 @@ const ASKS_OTHERS = /\b(until|while)\b[^]{0,500}?\b(ping|nslookup|getent|host|di
 
 /** Whether no member may serve before others are there: by what it is declared or known to be, or since its start script waits for them. */
 export function startsTogether(set: SetView): boolean {
-  return set.bootstrapTogether || knownTogether(set) !== undefined || entrypointWaits(set, true).length > 0
+  return set.bootstrapTogether || knownTogether(set)?.restartOnly === false || entrypointWaits(set, true).length > 0
     || set.containers.some(({ container, init }) => !init && [...list(container.command), ...list(container.args)].some((word) => ASKS_OTHERS.test(text(word) ?? '')));
 }
 
@@ -38,10 +41,10 @@ function find(set: SetView): KnownTogether | undefined {
   for (const view of set.containers.filter(({ init }) => !init)) {
     const software = serverOf(text(view.container.image) ?? '')?.software;
     const { together } = software ?? {};
-    const has = (what: RegExp) => textsOf(set).some((word) => what.test(word));
-    if (!software || !together || !(together.several ? has(together.several) : isListed(set)) || (together.given && !has(together.given))) continue;
+    const when = together?.when.find((condition) => meets(set, condition));
+    if (!software || !together || !when) continue;
     const probe = (['readinessProbe', 'startupProbe'] as const).find((kind) => hasProbe(view, kind) && together.checks.some((check) => asks(view.container, kind, check)));
-    return { software, view, probe };
+    return { software, view, probe, restartOnly: when.restartOnly === true };
   }
   return undefined;
 }

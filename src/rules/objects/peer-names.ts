@@ -204,10 +204,18 @@ function readLiterals({ object, containers }: Spelling): Literal[] {
     for (const field of COMMANDS) {
       if (container[field[0]] === undefined) continue;
       const words = list(field.reduce<Json>((value, key) => map(value)[key], container));
-      words.forEach((word, i) => found.push({ literal: withoutRemarks(text(word) ?? ''), object, path: [...path, ...field, i], called: text(words[i - 1]) }));
+      words.forEach((word, i) => found.push({ literal: withoutRemarks(text(word) ?? ''), object, path: [...path, ...field, i], called: calledOf(words, i) }));
     }
   }
   return found;
+}
+
+/** The word before an argument; for URLs in a row, which are one list, the word before the first. */
+function calledOf(words: readonly Json[], index: number): string | undefined {
+  const isUrl = (i: number) => /^https?:\/\//.test(text(words[i]) ?? '');
+  let first = index;
+  while (index - first < MANY && isUrl(first) && isUrl(first - 1)) first--;
+  return text(words[first - 1]);
 }
 
 /** Every text that a set gives to its containers, also in the ConfigMaps and Secrets that they read. */
@@ -236,7 +244,13 @@ function namesOf(object: Json): readonly PodName[] {
   return found;
 }
 
-function entriesOf(object: Json): Literal[] {
+const entries = new WeakMap<Json, readonly Literal[]>();
+
+/** The texts of a ConfigMap or a Secret without comments; read once, since many sets may share it. */
+export function entriesOf(object: Json): readonly Literal[] {
   const field = object.kind === 'Secret' ? 'stringData' : 'data';
-  return Object.entries(map(object[field])).map(([entry, value]) => ({ literal: (text(value) ?? '').replace(REMARK, ''), object, path: [field, entry], called: entry }));
+  const found = entries.get(object)
+    ?? Object.entries(map(object[field])).map(([entry, value]) => ({ literal: (text(value) ?? '').replace(REMARK, ''), object, path: [field, entry], called: entry }));
+  entries.set(object, found);
+  return found;
 }

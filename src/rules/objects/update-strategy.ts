@@ -1,4 +1,5 @@
 import { integer } from './scale';
+import { needsMajority } from './server-conditions';
 import type { SetView } from './set-view';
 import { tolerated } from '../../identity/quorum';
 import { map } from '../values/json';
@@ -33,9 +34,9 @@ export function takenDown(set: SetView, replicas = set.replicas): number {
   return Math.max(1, percent ? Math.floor((Number(percent[1]) * replicas) / 100) : integer(value) ?? 1);
 }
 
-/** Whether `maxUnavailable`, where it is in force, takes more members than a declared quorum tolerates. */
+/** Whether `maxUnavailable`, where it is in force, takes more members than a quorum tolerates. */
 export function takesQuorum(set: SetView, minor: number): boolean {
-  return minor >= 35 && set.quorum && takenDown(set) > Math.max(1, tolerated(set.replicas));
+  return minor >= 35 && takenDown(set) > Math.max(1, tolerated(set.replicas)) && needsMajority(set);
 }
 
 /** Whether an API server that knows `maxUnavailable` takes the value: a whole number from 1 on, or 1% to 100%. */

@@ -1,3 +1,4 @@
+import { dataPlaces, mayBeMoved, mountHolding } from './data-place';
 import { MountView, claimNames, mountsOf } from './mounts';
 import type { SetView } from './set-view';
 import { SOFTWARE } from '../../software';
@@ -13,10 +14,7 @@ const DATA_DIRECTORIES: ReadonlyMap<string, RegExp> = new Map(
 const BITNAMI_DIRECTORY = /^\/bitnami\/([^/]+)(\/data)?$/;
 const BITNAMI: readonly RegExp[] = [...SOFTWARE.filter(({ bitnami }) => bitnami).map(({ words }) => words), OTHER_DATABASES];
 
-/** A file that may give a node of Elasticsearch or OpenSearch its roles. */
-const ROLES_FILE = /(elasticsearch|opensearch)\.yml$|\/(elasticsearch|opensearch)\/config\/?$/;
-/** Roles of Elasticsearch and OpenSearch that keep something on disk. */
-const KEEPING_ROLE = /^(master|cluster_manager|data|voting)/;
+const ROLES = [...new Set(SOFTWARE.flatMap(({ roles }) => roles ?? []))];
 
 const VOLATILE = ['emptyDir', 'hostPath', 'ephemeral'] as const;
 
@@ -42,9 +40,10 @@ export function volatileData(set: SetView): VolatileData[] {
       const source = sources.get(mount.name);
       const server = serverOf(directory);
       // What a container may only read is the data of another one.
-      if (!source || !server || mount.mount.readOnly === true || kept.some((path) => path.startsWith(`${directory}/`))) continue;
+      if (!source || !(server || holdsData(set, mount)) || mount.mount.readOnly === true || kept.some((path) => path.startsWith(`${directory}/`))) continue;
       if ((source === 'hostPath' && isPinned(set)) || keepsNothing(holder.container)) continue;
-      found.push({ mount, directory, source, certain: isServer(holder.container, server, directory) && !mounts.some(({ at }) => ROLES_FILE.test(at ?? '')) });
+      const roles = mounts.some(({ at = '' }) => ROLES.some(({ file }) => file.test(at)));
+      found.push({ mount, directory, source, certain: server !== undefined && isServer(holder.container, server, directory) && !roles });
     }
   }
   return found;
@@ -77,13 +76,17 @@ function keepsNothing(container: Json): boolean {
     || wordsOf(container).some((word) => NO_SERVER_PROGRAM.test(word)) || coordinates(container);
 }
 
-/** Whether a node of Elasticsearch or OpenSearch is given roles without data: one that only passes requests on. */
+/** Whether a member is given roles without data: one that only passes requests on. */
 function coordinates(container: Json): boolean {
   const env = new Map(list(container.env).map(map).map(({ name, value }) => [String(name), text(value)] as const));
-  const bitnami = env.get('ELASTICSEARCH_IS_DEDICATED_NODE') === 'yes' || env.get('OPENSEARCH_IS_DEDICATED_NODE') === 'yes';
-  const roles = env.get('node.roles') ?? (bitnami ? env.get('ELASTICSEARCH_NODE_ROLES') ?? env.get('OPENSEARCH_NODE_ROLES') : undefined);
-  if (roles !== undefined) return !roles.split(/[^a-z_]+/).some((role) => KEEPING_ROLE.test(role));
-  return (env.get('node.data') === 'false' && env.get('node.master') === 'false') || /^(coordinating|ingest)/.test(env.get('ELASTICSEARCH_NODE_TYPE') ?? '');
+  return ROLES.flatMap(({ diskless }) => diskless)
+    .some((variables) => Object.entries(variables).every(([name, value]) => env.get(name) !== undefined && value.test(env.get(name)!)));
+}
+
+/** Whether a recognised server keeps its data on a mount. Caches, monitoring and agents beside another program often do without a claim on purpose. */
+function holdsData(set: SetView, { holder, at }: MountView): boolean {
+  return holder === set.containers[0] && dataPlaces(set, holder)
+    .some((place) => place.software.voters && mountHolding(holder, place.directory)?.at === at && !mayBeMoved(set, holder, place));
 }
 
 function wordsOf({ command, args }: Json): string[] {

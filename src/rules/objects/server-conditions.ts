@@ -1,0 +1,46 @@
+import { namedTexts } from './peer-names';
+import type { SetView } from './set-view';
+import { serverOf } from '../../software';
+import type { Condition, Software } from '../../software/software';
+import { text } from '../values/json';
+
+const read = new WeakMap<SetView, readonly string[]>();
+
+/** What a set gives to its containers, each as `name=value`; read once, since several rules ask. */
+function assignments(set: SetView): readonly string[] {
+  const found = read.get(set) ?? namedTexts(set).map(({ called = '', literal }) => `${called}=${literal}`);
+  read.set(set, found);
+  return found;
+}
+
+/** Whether a set is configured in the way that a fact about its server depends on. */
+export function meets(set: SetView, { given, unless, listed }: Condition): boolean {
+  const has = (pattern: RegExp) => assignments(set).some((each) => pattern.test(each));
+  return (!given || has(given)) && !(unless && has(unless))
+    && (!listed || namesSeveralPods(set, listed === true ? assignments(set) : valuesOf(set, listed)));
+}
+
+/** What follows the name of a setting: the rest of its line, and the entries of a YAML list below it. */
+export function valuesOf(set: SetView, called: RegExp): string[] {
+  const setting = new RegExp(`(?:${called.source})["']?\\s*[:=](?<value>.*(?:\\n[ \\t]*- .*)*)`, called.flags);
+  return assignments(set).flatMap((each) => setting.exec(each)?.groups?.value ?? []);
+}
+
+/** `web-0` and the range `web-{0...3}`, whatever follows: the Service is often a variable. */
+const POD = /(?<![\w.-])([a-z0-9-]+)-(\d+(?![\w-])|\{\d+\.\.)/g;
+
+function namesSeveralPods(set: SetView, texts: readonly string[]): boolean {
+  const ordinals = texts.flatMap((each) => [...each.matchAll(POD)]).filter(([, owner]) => owner === set.name).map(([, , ordinal]) => ordinal);
+  return new Set(ordinals).size > 1 || ordinals.some((ordinal) => ordinal.startsWith('{'));
+}
+
+/** The server of a set whose image and settings show that all its pods vote. */
+export function votingServer(set: SetView): Software | undefined {
+  return set.containers.flatMap(({ container, init }) => init ? [] : serverOf(text(container.image) ?? '')?.software ?? [])
+    .find(({ voters }) => voters?.when.some((condition) => meets(set, condition)));
+}
+
+/** Whether a set needs a majority of its pods: it is declared so, or its server is known for it. */
+export function needsMajority(set: SetView): boolean {
+  return set.quorum || votingServer(set) !== undefined;
+}

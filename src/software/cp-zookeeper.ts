@@ -1,0 +1,30 @@
+import type { Software } from './software';
+import { zookeeper } from './zookeeper';
+
+const IMAGE = 'confluentinc/kafka-images zookeeper/Dockerfile.ubi8@01863fa';
+
+export const cpZookeeper: Software = {
+  id: 'cp-zookeeper',
+  title: 'ZooKeeper',
+  images: ['confluentinc/cp-zookeeper'],
+  words: /cp-zookeeper/i,
+  ports: { client: 2181, follower: 2888, election: 3888 },
+  users: [],
+  data: [{ directory: '/var/lib/zookeeper/data', volume: '/var/lib/zookeeper/data', source: IMAGE }],
+  changes: [{ directory: '/var/lib/zookeeper/log', volume: '/var/lib/zookeeper/log', source: IMAGE }],
+  peerPorts: zookeeper.peerPorts,
+  decides: 'majority',
+  voters: zookeeper.voters,
+  together: zookeeper.together,
+  lists: /zookeeper_servers/,
+  own: [
+    {
+      settings: ['ZOOKEEPER_SERVER_ID'],
+      listed: true,
+      shared: 'all of them take the same place in the list, and no majority forms',
+      cure: "set it before the start, as in command: [sh, -c, 'ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)) exec /etc/confluent/docker/run']",
+      source: 'confluentinc/kafka-images zookeeper/include/etc/confluent/docker/configure@8b85247',
+    },
+  ],
+  hungry: true,
+};
