@@ -1,4 +1,5 @@
 /** The page of a server: what the rules know of its images, with the source of each fact. */
+import { starter } from './software-starters';
 import { BITNAMI_USER } from '../src/software';
 import type { DataDirectory, Decides, Misread, OwnSetting, Software, TaggedUser, Tagged } from '../src/software/software';
 
@@ -34,7 +35,7 @@ function dataRow(data: DataDirectory): Row {
   const moved = settings.length > 0 ? `${directory === undefined ? 'set by' : '; moved by'} ${many(settings)}` : data.argument ? 'an argument of the server' : '';
   const root = refuses ? `. The volume must not be mounted there itself, since ${refuses.says}: use a folder such as ${code(refuses.below)}` : '';
   const old = former ? `. Older versions had it at ${code(former)}` : '';
-  return [`data directory${tagsOf(data)}`, `${directory === undefined ? '' : code(directory)}${moved}${root}${old}`, source];
+  return [`data directory${tagsOf(data)}`, `${directory === undefined ? '' : directory.split('/')[1] === 'tmp' ? 'a temporary directory' : code(directory)}${moved}${root}${old}`, source];
 }
 
 function ownRow({ keys = [], settings = keys, shared, cure, source }: OwnSetting): Row {
@@ -98,7 +99,8 @@ export function factsPage(server: Software, command: string, example?: string): 
     '',
     ...factsTable(server),
     '',
-    example === undefined ? `There is no example with ${title} yet, and it has not run in the [tests with a real cluster](../guides/systems.md).`
+    ...starter(server),
+    example === undefined ? `This image has not run in the [tests with a real cluster](../guides/systems.md).`
       : `[An example](../../examples/${example}) declares it. What of it has run is in [Systems that were run](../guides/systems.md).`,
     '',
   ].join('\n');

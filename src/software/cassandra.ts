@@ -8,7 +8,7 @@ export const cassandra: Software = {
     data: [{ directory: '/bitnami/cassandra', nested: true, source: 'bitnami/charts bitnami/cassandra: where the claim is mounted' }],
   },
   words: /cassandra|k8ssandra|\b9042\b/i,
-  ports: { intra: 7000, tls: 7001, jmx: 7199, cql: 9042 },
+  ports: { cql: 9042, intra: 7000, tls: 7001, jmx: 7199 },
   users: [
     { start: 'root', runAs: 999, source: 'docker-library/cassandra 5.0/Dockerfile, docker-entrypoint.sh@7b9da8f' },
   ],

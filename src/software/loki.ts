@@ -5,7 +5,7 @@ export const loki: Software = {
   title: 'Loki',
   images: ['grafana/loki'],
   words: /\bloki\b/i,
-  ports: { metrics: 3100, memberlist: 7946 },
+  ports: { http: 3100, memberlist: 7946 },
   users: [
     { start: 10001, source: 'grafana/loki cmd/loki/Dockerfile' },
   ],

@@ -20,7 +20,7 @@ export const vault: Software = {
   data: [{ given: /storage\W+(raft|file)/, volume: '/vault/file', settings: ['VAULT_RAFT_PATH'], keys: ['path'], source: 'hashicorp/vault Dockerfile, website/content/docs/configuration/storage/raft.mdx' }],
   peerPorts: [8201],
   decides: 'majority',
-  voters: { when: [{ given: RAFT }], optional: true, few: true },
+  voters: { when: [{ given: RAFT }], few: true },
   own: [
     {
       settings: ['VAULT_RAFT_NODE_ID'],

@@ -1,7 +1,11 @@
 import { readFileSync, readdirSync } from 'fs';
 import { join } from 'path';
+import { Chart, Duration, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { files } from '../../scripts/software-pages';
-import { Software } from '../../src';
+import { starter } from '../../scripts/software-starters';
+import { Disruption, Software, StatefulWorkload } from '../../src';
+import { Check } from '../../src/checker/check';
 import { SOFTWARE } from '../../src/software';
 
 const PAGES = join(__dirname, '../../docs/software');
@@ -12,7 +16,7 @@ test('docs/software.md and the pages say what is known: run ts-node -P scripts/t
 
 test.each(Object.values(Software))('the page of %s tells how to grow it, how to update it and keep its data, and what was tested', (software) => {
   const headings = [...readFileSync(join(PAGES, `${software}.md`), 'utf8').matchAll(/^## (.+)$/gm)].map(([, heading]) => heading);
-  expect(headings.slice(-3)).toEqual(['Growing', 'Updates and backups', 'Tested']);
+  expect(headings.slice(-4)).toEqual(['Growing', 'Updates and backups', 'Tested', 'If you write the containers yourself']);
 });
 
 test('there is a page for every server that the rules know and no other', () => {
@@ -30,4 +34,16 @@ test('a server that is said to have no line of its own has none', () => {
   const without = [...text.matchAll(/^\| (\w+) \|.*\]\(https:/gm)].map(([, title]) => title);
   expect(without).toEqual(['RabbitMQ', 'MongoDB', 'Elasticsearch']);
   expect(without.filter((title) => text.includes(`Software.${title.toUpperCase()}`))).toEqual([]);
+});
+
+test.each(SOFTWARE.filter((server) => starter(server).length > 0))('the example on the page of $id has a claim, and gets no error and no warning', (server) => {
+  const [, code] = /```ts\n([^]*)```/.exec(starter(server).join('\n'))!;
+  const chart = new Chart(Testing.app(), 'docs', { namespace: 'prod' });
+  const names = { chart, kplus, Disruption, Duration, Size, StatefulWorkload };
+  new Function(...Object.keys(names), code)(...Object.values(names));
+  const text = Testing.synth(chart).map((object) => JSON.stringify(object)).join('\n---\n');
+  const check = new Check();
+  check.add({ file: 'example.yaml', text });
+  expect(text).toContain('volumeClaimTemplates');
+  expect(check.run().findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
 });
