@@ -100,7 +100,7 @@ export function factsPage(server: Software, command: string, example?: string): 
     ...factsTable(server),
     '',
     ...starter(server),
-    example === undefined ? `This image has not run in the [tests with a real cluster](../guides/systems.md).`
+    example === undefined ? 'This image has not run in the [tests with a real cluster](../guides/systems.md).'
       : `[An example](../../examples/${example}) declares it. What of it has run is in [Systems that were run](../guides/systems.md).`,
     '',
   ].join('\n');

@@ -1,7 +1,7 @@
-import { SOFTWARE } from '../../software';
 import { hasProbe } from './probes';
 import type { ContainerView, SetView } from './set-view';
 import { ordered } from './update-strategy';
+import { SOFTWARE } from '../../software';
 import { type FieldPath, list, map, text } from '../values/json';
 import { type Block, type Command, type Item, commandsOf, leaves, single } from '../values/shell-script';
 
