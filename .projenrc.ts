@@ -188,9 +188,10 @@ project.eslint?.addRules({
       law('rules', ['rules', 'identity', 'manifests', 'corefile', 'software'], 'rules/ judge plain JSON and import identity/, manifests/, corefile/ and software/ only'),
       law('rules/values', ['rules/values', 'identity', 'software'], 'rules/values/ reads single values and knows no object'),
       law('rules/objects', ['rules/objects', 'rules/values', 'identity', 'corefile', 'software'], 'rules/objects/ reads manifests for rules and knows none of them'),
-      law('rules/runner', ['rules/runner', 'rules/objects', 'rules/values', 'rules/rule.ts', 'rules/finding.ts', 'identity'], 'rules/runner/ asks whatever rules it is given and names none'),
+      law('rules/fields', ['rules/fields', 'rules/objects', 'rules/values', 'identity'], 'rules/fields/ describes the API and imports no rule'),
+      law('rules/runner', ['rules/runner', 'rules/fields', 'rules/objects', 'rules/values', 'rules/rule.ts', 'rules/finding.ts', 'identity'], 'rules/runner/ asks whatever rules it is given and names none'),
       {
-        target: ['./src/rules/!(engine).ts', './src/rules/fields', './src/rules/pod-security'],
+        target: ['./src/rules/!(engine).ts', './src/rules/constraints', './src/rules/pod-security'],
         from: './src/rules/runner',
         message: 'a rule does not know who asks it; engine.ts brings rules and runner together',
       },

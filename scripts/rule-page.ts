@@ -23,7 +23,12 @@ export function readPage(id: string): string {
 
 /** Whether a finding of the rule may carry a severity or a verdict of its own. */
 export function differs(rule: Rule, field: 'severity' | 'rejected'): boolean {
-  return new RegExp(`\\b${field}\\b`).test(`${rule.set} ${rule.all}`);
+  const rows = rule.constraints ?? [];
+  // Every version rejects a value of the wrong type.
+  const byType = field === 'rejected' && !rule.rejected?.(PROVED_MINORS[0]);
+  if (rows.some((row) => row[field] !== undefined || (byType && row.anyType))) return true;
+  const functions = [rule.set, rule.all, rule.misfit, ...rows.map((row) => 'faults' in row && row.faults)];
+  return new RegExp(`\\b${field}\\b`).test(functions.join(' '));
 }
 
 /** What a page said of the version that was the newest one it is taken to say of the next, until the oracle shows otherwise. */

@@ -8,7 +8,7 @@ interface Served {
   readonly gone?: Readonly<Record<string, number>>;
 }
 
-/** The kinds that rules read. A budget of another version of its group has a rule of its own. */
+/** The kinds that rules read. For the versions of a budget, see `pdb-api-version`. */
 const KINDS: Readonly<Record<string, Served>> = {
   StatefulSet: { served: ['apps/v1'], gone: { 'apps/v1beta1': 16, 'apps/v1beta2': 16 } },
   HorizontalPodAutoscaler: { served: ['autoscaling/v2', 'autoscaling/v1'], gone: { 'autoscaling/v2beta1': 25, 'autoscaling/v2beta2': 26 } },
@@ -69,7 +69,7 @@ function wrong(object: Json): Problem | undefined {
   if (given !== kind) {
     return { object, path: ['kind'], severity, rejected, message: `kind is ${shown(given)}; the API has no such kind, and nothing is created`, fix: `write kind: ${kind}${isServed ? '' : ` and apiVersion: ${now}`}` };
   }
-  // Another rule tells of these.
+  // See `pdb-api-version`.
   if (kind === 'PodDisruptionBudget' && (!apiVersion.includes('/') || apiVersion.startsWith('policy/'))) return undefined;
   const minor = Object.hasOwn(gone, apiVersion) ? gone[apiVersion] : undefined;
   return {

@@ -10,7 +10,7 @@ export const clientServiceHidesNotReady: Rule = {
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go L42; hashicorp/vault#8162',
   all: (all, report) => {
     for (const { service, spec, name, set, headless, governs, externalName, member } of serviceViews(all)) {
-      // A governing Service that is not headless has a rule of its own, and publishes rightly once it is. Behind a Service for
+      // A governing Service has to become headless, and then publishes rightly. Behind a Service for
       // one pod there is no other that would be ready, and members reach each other by it (Redis of Argo CD: announce-0).
       if (headless || externalName || governs.length > 0 || member || spec.publishNotReadyAddresses !== true) continue;
       report({

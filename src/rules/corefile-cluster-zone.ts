@@ -20,7 +20,7 @@ export const corefileClusterZone: Rule = {
       const domain = zoneOf(clusterDomain);
       if (answering(file, domain).some((block) => serves(block, domain))) continue;
       const written = served(view);
-      // A server block that does not answer for the zones of its own kubernetes has other faults, with rules of their own.
+      // A server block that does not answer for the zones of its own kubernetes says nothing about the cluster domain.
       if (written.some(({ zones }) => zones.some((zone) => covers(zone, domain)))) continue;
       const [first] = written;
       report(problemAt(view, first?.directive.name ?? START, first === undefined ? {

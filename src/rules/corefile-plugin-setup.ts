@@ -3,9 +3,9 @@ import { overCorefiles } from './objects/corefiles';
 import type { Rule } from './rule';
 import { foreignPlugins, StartProblem, startProblems } from '../corefile/start-problem';
 
-/** What no other rule says. */
+/** The start problems that this rule covers. */
 const OWN: ReadonlySet<StartProblem['code']> = new Set<StartProblem['code']>(['unknown-plugin', 'plugin-arguments', 'kubernetes-zone', 'zone-name']);
-/** What a glued brace brings about, which is a rule of its own. */
+/** Consequences of a glued brace: see `corefile-brace-glued`. */
 const OF_GLUED: ReadonlySet<StartProblem['code']> = new Set<StartProblem['code']>(['unknown-plugin', 'zone-name']);
 
 export const corefilePluginSetup: Rule = {

@@ -9,7 +9,7 @@ export const corefileUnpaired: Rule = {
   source: 'coredns/caddy v1.1.4 caddyfile/parse.go: the end of the file closes a server block, and a "}" too many is a zone; CoreDNS 1.15.0 starts with it',
   all: (all, report) => {
     for (const view of corefileViews(all)) {
-      // A glued "{" leaves its "}" alone, and is reported by its own rule; so is what stops CoreDNS.
+      // A glued "{" is the cause of its lone "}", and what stops CoreDNS has to be fixed first.
       if (gluedBraces(view.file).length > 0 || (view.role !== 'override' && view.file.errors.length > 0)) continue;
       for (const problem of view.unpaired) {
         report(problemAt(view, problem, {

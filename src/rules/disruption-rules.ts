@@ -1,12 +1,11 @@
-import { affinityValid } from './affinity-valid';
-import { pdbApiVersion } from './pdb-api-version';
+import { pdbApiVersion, pdbOneField, pdbUnhealthyPolicyValue, pdbValueFormat } from './constraints/budget';
+import { affinityValid, spreadValid } from './constraints/scheduling';
 import { pdbCountsReady } from './pdb-counts-ready';
 import { pdbHpa } from './pdb-hpa';
 import { pdbNamespace } from './pdb-namespace';
 import { pdbNeverEvictable } from './pdb-never-evictable';
 import { pdbNoProtection } from './pdb-no-protection';
 import { pdbNotForRollouts } from './pdb-not-for-rollouts';
-import { pdbOneField } from './pdb-one-field';
 import { pdbOverlap } from './pdb-overlap';
 import { pdbPercentRounding } from './pdb-percent-rounding';
 import { pdbPresent } from './pdb-present';
@@ -18,16 +17,13 @@ import { pdbSelectorNull } from './pdb-selector-null';
 import { pdbSingleReplica } from './pdb-single-replica';
 import { pdbSomeField } from './pdb-some-field';
 import { pdbUnhealthyPolicy } from './pdb-unhealthy-policy';
-import { pdbUnhealthyPolicyValue } from './pdb-unhealthy-policy-value';
 import { pdbUnmanagedPods } from './pdb-unmanaged-pods';
-import { pdbValueFormat } from './pdb-value-format';
 import { quorumSize } from './quorum-size';
 import { requiredAntiAffinityCapacity } from './required-anti-affinity-capacity';
 import type { Rule } from './rule';
 import { spreadMatchLabelKeys } from './spread-match-label-keys';
 import { spreadPresent } from './spread-present';
 import { spreadSelectorSelf } from './spread-selector-self';
-import { spreadValid } from './spread-valid';
 
 export const DISRUPTION_RULES: readonly Rule[] = [
   pdbPresent,

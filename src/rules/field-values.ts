@@ -1,6 +1,8 @@
-import { allMisfits, given } from './fields/kinds';
+import { describeMisfit } from './fields/kinds';
 import { NO_NETWORK_SYSCTL } from './fields/stateful-set';
 import type { Misfit } from './fields/walk';
+import { isInReplacedVolume } from './objects/mounts';
+import { owningSet } from './objects/owning-set';
 import { FieldPath, Rule, since } from './rule';
 
 /** Below a template: no server looks at it before a pod or a claim is made of it. */
@@ -17,19 +19,19 @@ export const fieldValues: Rule = {
     + 'run of v1.28.15 and v1.36.3 with each of these fields',
   // Of a set's template and claims; those of other objects are refused by every version.
   rejected: since(34),
-  general: true,
-  all: (all, report, { minor }) => allMisfits(all, minor, (object, misfit) => {
+  misfit: (misfit, object, minor, all) => {
     const { path, expected, unreadable } = misfit;
-    if (unreadable) return;
+    if (unreadable) return undefined;
     const ofPods = object.kind === 'StatefulSet' && path[0] === 'spec';
-    report({
+    if (ofPods && isInReplacedVolume(owningSet(all, object)!, path)) return undefined;
+    return {
       object,
       path,
       rejected: ofPods ? (isMetadata(path) ? false : undefined) : true,
-      message: `${given(object, misfit)}; ${ofPods ? outcome(misfit, minor) : `the API server refuses the ${object.kind}`}`,
+      message: `${describeMisfit(object, misfit)}; ${ofPods ? outcome(misfit, minor) : `the API server refuses the ${object.kind}`}`,
       fix: `write ${expected}`,
-    });
-  }),
+    };
+  },
 };
 
 /** Minor versions from which the API server looks at what others refused later before: the kubelet, and the scheduler. */

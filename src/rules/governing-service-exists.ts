@@ -14,7 +14,7 @@ export const governingServiceExists: Rule = {
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   set: (set, report, { closedWorld }) => {
     const { object, serviceName, service } = set;
-    // The same name in another namespace has a rule of its own.
+    // In another namespace it is misplaced, not missing: see `governing-service-namespace`.
     if (serviceName === undefined || service || !DNS_LABEL.test(serviceName) || misplaced(set, serviceName).length > 0) return;
     const [misnamed] = set.services.filter(({ spec }) => map(spec).clusterIP === 'None');
     const other = misnamed && text(map(misnamed.metadata).name);

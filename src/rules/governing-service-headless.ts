@@ -11,8 +11,7 @@ export const governingServiceHeadless: Rule = {
   source: 'coredns v1.11.1 plugin/kubernetes/kubernetes.go L463; kubernetes#60964',
   all: (all, report) => {
     for (const { service, spec, selector, name, governs: [set], headless, externalName } of serviceViews(all)) {
-      // ExternalName and a misspelt None have rules of their own.
-      if (!set || headless || externalName || String(spec.clusterIP).toLowerCase() === 'none') continue;
+      if (!set || headless || externalName) continue;
       const needed = namesNeeded(set, name);
       report({
         object: service,

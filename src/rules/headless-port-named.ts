@@ -10,7 +10,7 @@ export const headlessPortNamed: Rule = {
   source: 'coredns v1.11.1 plugin/kubernetes/kubernetes.go (matchPortAndProtocol)',
   all: (all, report) => {
     for (const { service, name, ports, set, headless } of serviceViews(all)) {
-      // Two and more ports without names are refused, which is another rule.
+      // Only a single port may have no name.
       if (!headless || ports.length !== 1 || ports[0].name) continue;
       report({
         object: service,

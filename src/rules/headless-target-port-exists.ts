@@ -2,7 +2,6 @@ import { namedPort } from './objects/container-ports';
 import { serviceViews } from './objects/services';
 import type { Rule } from './rule';
 import { shown } from './values/json';
-import { isPortName } from './values/ports';
 
 export const headlessTargetPortExists: Rule = {
   id: 'headless-target-port-exists',
@@ -14,8 +13,7 @@ export const headlessTargetPortExists: Rule = {
     for (const { service, ports, headless, governs, selects, set } of serviceViews(all)) {
       const sets = governs.length > 0 ? governs : selects.length > 0 ? selects : [set];
       ports.forEach((port, i) => {
-        // What is no name of a port is refused, which is another rule.
-        if (typeof port.targetPort !== 'string' || !isPortName(port.targetPort) || sets.some((candidate) => namedPort(candidate, port))) return;
+        if (typeof port.targetPort !== 'string' || port.targetPort === '' || sets.some((candidate) => namedPort(candidate, port))) return;
         report({
           object: service,
           path: ['spec', 'ports', i, 'targetPort'],

@@ -26,7 +26,6 @@ export const missingValue: Rule = {
   scope: 'set',
   title: 'no text holds what a program writes in place of a value, such as redis:undefined, and no list of texts has an empty place',
   source: 'ECMAScript, Template Literals and Array.prototype.join; run of encoding/json of Go: null in a list of texts is read as an empty text',
-  general: true,
   all: (all, report) => {
     for (const { service, set } of serviceViews(all)) {
       const name = text(map(service.metadata).name) ?? '';

@@ -4,7 +4,7 @@ import { map, shown, text } from './values/json';
 import { isDnsSubdomain } from './values/label-syntax';
 
 /**
- * Kinds whose name is a DNS subdomain. Those of StatefulSets and Services are stricter, and have rules of their own; the
+ * Kinds whose name is a DNS subdomain. Those of StatefulSets and Services are stricter; the
  * API server takes any path segment for a PodDisruptionBudget (run of v1.28.15).
  */
 const SUBDOMAIN: readonly string[] = [

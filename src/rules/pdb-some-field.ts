@@ -14,7 +14,7 @@ export const pdbSomeField: Rule = {
       report({
         object,
         path: ['spec'],
-        // What selects nothing protects nothing either, which other rules say: both are true one after the other.
+        // What selects nothing protects nothing either: both have to be fixed.
         message: `neither minAvailable nor maxUnavailable is written: ${selects ? 'the budget blocks every eviction for ever' : 'once the budget selects pods it blocks every eviction of them'}, `
           + 'and every node drain with it',
         fix: 'write maxUnavailable: 1',

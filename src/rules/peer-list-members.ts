@@ -104,7 +104,7 @@ function faultOf({ owner, ordinal, service }: PodName, of: SetView, set: SetView
     if (of.serviceName === undefined || !isService()) return undefined;
     return { what: `the pods of ${shown(owner)} have names under ${shown(of.serviceName)}, not under ${shown(service)}`, fix: `write ${owner}-${ordinal}.${of.serviceName}`, of };
   }
-  // Ordinals of the set itself have a rule of their own.
+  // For the ordinals of the set itself, see `peer-list-ordinals`.
   const range = of === set ? undefined : ordinalRange(of);
   return range === undefined || (ordinal >= range.first && ordinal <= range.last) ? undefined
     : { what: `StatefulSet ${shown(owner)} has the ordinals ${range.first} to ${range.last}`, fix: `name ordinals ${range.first} to ${range.last} only`, of };

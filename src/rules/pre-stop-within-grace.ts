@@ -42,7 +42,7 @@ export const preStopWithinGrace: Rule = {
     const grace = integer(set.pod.terminationGracePeriodSeconds) ?? 30;
     for (const { container, path } of set.containers) {
       const preStop = map(map(container.lifecycle).preStop);
-      // Without any grace a rule of its own speaks, except of what the server refuses.
+      // No hook fits into a grace period of 0, so only what the API server refuses counts there.
       const native = nativeSleep(preStop);
       if (grace <= 0 && (native === undefined || native === grace)) continue;
       const found = problem(preStop, grace, minor);

@@ -75,10 +75,10 @@ export const probePortExists: Rule = {
 function askingOf(holder: ContainerView): Asking[] {
   const hooks = ['postStart', 'preStop'].map((kind) => ({ kind, handler: map(map(holder.container.lifecycle)[kind]), path: [...holder.path, 'lifecycle', kind] }));
   const probes = probesOf(holder).map(({ kind, probe, path }) => ({ kind, handler: map(probe), path }));
-  // Which of two would be asked is open, and told by another rule.
+  // With two handlers it is unknown which port counts.
   return [...probes, ...hooks].filter(({ handler }) => HANDLERS.filter((action) => handler[action] !== undefined).length === 1)
     .flatMap(({ kind, handler, path }) => ['httpGet', 'tcpSocket', 'grpc'].map((action) => ({ kind, port: map(handler[action]).port, path: [...path, action, 'port'] })))
-    // That takes no names, which another rule tells of.
+    // A gRPC probe cannot name its port.
     .filter(({ port, path }) => path.at(-2) !== 'grpc' || isPortNumber(port));
 }
 

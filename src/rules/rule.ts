@@ -1,3 +1,5 @@
+import type { Constraint } from './fields/constraint';
+import type { Misfit } from './fields/walk';
 import type { ObjectSet } from './objects/object-set';
 import type { SetView } from './objects/set-view';
 import type { FieldPath, Json } from './values/json';
@@ -41,6 +43,8 @@ export interface Problem {
    * Rules of the `set` form need not say it.
    */
   readonly set?: SetView;
+  /** Whether the value has the wrong type, so that nothing below it can be read either. */
+  readonly unreadable?: boolean;
   /** Another object that is as much to blame, so that both declarations can be named. */
   readonly related?: Json;
 }
@@ -90,13 +94,18 @@ export interface Rule {
   readonly docsUrl?: string;
   /** Whether the API server of this minor version rejects a violation at apply: then nothing can acknowledge it. */
   readonly rejected?: (minor: number) => boolean;
-  /** Whether it holds back where a rule of its own tells an error of the same field, acknowledged or not. */
-  readonly general?: boolean;
+  /** Rows that each constrain one field. A rule has these, or `misfit`, or is a relation with `set` and `all`. */
+  readonly constraints?: readonly Constraint[];
+  /** Words a value that does not fit its shape in `fields/`; undefined where that is not this rule's subject. */
+  readonly misfit?: (misfit: Misfit, object: Json, minor: number, all: ObjectSet) => Problem | undefined;
   /** Called once for every StatefulSet. */
   readonly set?: (set: SetView, report: Report, target: Target) => void;
   /** Called once, for rules that start from other objects; with `scope: 'set'` once for every StatefulSet and what belongs to it. */
   readonly all?: (all: ObjectSet, report: Report, target: Target) => void;
 }
+
+/** Whether a rule is checked in the walk over the fields, which runs before the relations. */
+export const isConstraint = (rule: Rule) => rule.constraints !== undefined || rule.misfit !== undefined;
 
 /** The API server rejects it in every version we know. */
 export const ALWAYS = () => true;

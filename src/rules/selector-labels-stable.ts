@@ -14,7 +14,7 @@ export const selectorLabelsStable: Rule = {
   set: (set, report) => {
     const { matchLabels } = cleaned(set.selector);
     for (const [key, value] of Object.entries(matchLabels).filter(moves)) {
-      // No pod ever carries it as written: that is for another rule.
+      // No pod ever carries it as written, so it cannot change.
       if (CONTROLLER_LABELS.includes(key)) continue;
       report({
         object: set.object,

@@ -15,7 +15,7 @@ export const selectorMatchesTemplate: Rule = {
   set: (set, report) => {
     const { object, selector, templateLabels } = set;
     const readable = cleaned(selector);
-    // A selector that cannot be read has a rule of its own.
+    // What an invalid selector matches is unknown.
     if (isEmptySelector(readable) || selects(readable, templateLabels) || selectorFaults(selector).length > 0) return;
     report({
       object,

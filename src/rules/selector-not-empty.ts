@@ -14,7 +14,7 @@ export const selectorNotEmpty: Rule = {
   rejected: ALWAYS,
   set: (set, report) => {
     const { object, spec, templateLabels } = set;
-    // Of such a version another rule says that it is gone, and what to write with the next.
+    // For a beta version, the fix of `api-version-served` includes the selector.
     if (isBeta(object) || !isEmptySelector(cleaned(spec.selector))) return;
     report({
       object,

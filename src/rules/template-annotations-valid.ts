@@ -4,6 +4,7 @@ import { misfits } from './fields/walk';
 import type { SetView } from './objects/set-view';
 import { ALWAYS, type Json, type Rule } from './rule';
 import { list, map, shown, text } from './values/json';
+import { isBelow } from './values/paths';
 
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
@@ -68,11 +69,6 @@ function faultOf(set: SetView, key: string, value: string, minor: number): Fault
   if (!seccomp) return undefined;
   return differs(seccomp.seccompProfile, value, ['runtime/default', 'docker/default'])
     ? { message: `says ${shown(value)}, and the field seccompProfile another`, fix: 'remove the annotation: the field says it', onlyPods: true } : undefined;
-}
-
-/** Whether a path leads nowhere but below the folder that it is relative to. */
-export function isBelow(path: string): boolean {
-  return !path.startsWith('/') && !path.split('/').includes('..');
 }
 
 /** Tolerations were an annotation; the server still reads it. */

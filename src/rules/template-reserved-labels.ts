@@ -12,7 +12,7 @@ export const templateReservedLabels: Rule = {
   set: ({ object, selector, templateLabels }, report) => {
     const { matchLabels, matchExpressions } = cleaned(selector);
     for (const key of CONTROLLER_LABELS) {
-      // In the selector too, it is an error, and another rule says so.
+      // In the selector too, it is an error: see `selector-reserved-labels`.
       if (!(key in templateLabels) || key in (matchLabels) || matchExpressions.some((e) => e.key === key)) continue;
       report({
         object,

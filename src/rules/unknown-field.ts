@@ -2,7 +2,7 @@ import { type UnknownField, unknownFields } from './fields/known-fields';
 import type { Json, Rule } from './rule';
 import { formatPath } from './values/json';
 
-/** Fields that have a rule of their own, whatever the version. */
+/** `template-hostname-override` advises against it in every version, so an upgrade is no fix. */
 const OWN_RULE = new Set(['spec.template.spec.hostnameOverride']);
 
 export const unknownField: Rule = {

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { affinityValid } from '../../src/rules/affinity-valid';
+import { affinityValid } from '../../src/rules/constraints/scheduling';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';

@@ -1,5 +1,5 @@
 import { type SoundSet, afterChange, findings, sound } from './harness';
-import { annotationKeysValid } from '../../src/rules/annotation-keys-valid';
+import { annotationKeysValid } from '../../src/rules/constraints/labels';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(annotationKeysValid, sound().objects, minor))).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { clusterIpNoneCase } from '../../src/rules/cluster-ip-none-case';
+import { clusterIpNoneCase } from '../../src/rules/constraints/service';
 
 test('None, an address and an omitted clusterIP pass', () => {
   expect(findings(clusterIpNoneCase, sound().objects)).toEqual([]);

@@ -1,11 +1,11 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { containerImagePresent } from '../../src/rules/container-image-present';
+import { containerImagePresent } from '../../src/rules/constraints/container';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(containerImagePresent, sound().objects, minor))).toEqual([]);
 });
 
-test.each([undefined, '', null, 5])('fails the image %p', (image) => {
+test.each([undefined, '', null])('fails the image %p', (image) => {
   const change = ({ container }: SoundSet) => { container.image = image; };
   expect(afterChange(containerImagePresent, change)).toMatchObject([{ path: 'spec.template.spec.containers[0].image', acknowledgeable: true }]);
   expect(afterChange(containerImagePresent, change, 34)).toMatchObject([{ acknowledgeable: false }]);

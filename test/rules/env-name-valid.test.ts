@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { envNameValid } from '../../src/rules/env-name-valid';
+import { envNameValid } from '../../src/rules/constraints/env';
 
 const named = (name: unknown, minor?: number) => afterChange(envNameValid, ({ container }) => { container.env = [{ name: 'POD_NAME' }, { name, value: 'x' }]; }, minor);
 
@@ -12,7 +12,7 @@ test.each(['1ST', 'a b', 'a$'])('fails %s before 1.32, which the pod refuses, an
   expect(named(name, 32)).toEqual([]);
 });
 
-test.each(['A=B', '', undefined, 'naïve', 5])('fails %p in every version, from 1.34 on at the apply', (name) => {
+test.each(['A=B', '', undefined, 'naïve'])('fails %p in every version, from 1.34 on at the apply', (name) => {
   expect(named(name)).toMatchObject([{ acknowledgeable: true }]);
   expect(named(name, 34)).toMatchObject([{ acknowledgeable: false }]);
 });

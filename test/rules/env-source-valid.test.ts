@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { envSourceValid } from '../../src/rules/env-source-valid';
+import { envSourceValid } from '../../src/rules/constraints/env';
 
 const env = (given: any, minor = 28) => afterChange(envSourceValid, ({ container }) => { container.env = [given]; }, minor);
 const from = (valueFrom: any) => env({ name: 'A', valueFrom });

@@ -1,4 +1,6 @@
+import { allAfterChange } from './all-rules';
 import { afterChange, findings, parse, SoundSet } from './harness';
+import { volumeValid } from '../../src/rules/constraints/volumes';
 import { fieldValues } from '../../src/rules/field-values';
 
 test('a sound set holds what is taken', () => {
@@ -7,14 +9,6 @@ test('a sound set holds what is taken', () => {
 });
 
 test.each<[string, Parameters<typeof afterChange>[1], string, string]>([
-  ['a key of a ConfigMap that is not named', ({ container }) => { container.env = [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'a' } } }]; },
-    'spec.template.spec.containers[0].env[0].valueFrom.configMapKeyRef.key', 'key is missing'],
-  ['a hook without a handler', ({ container }) => { container.lifecycle = { preStop: {} }; }, 'spec.template.spec.containers[0].lifecycle.preStop', 'preStop is {}'],
-  ['a weight of nothing', ({ pod }) => {
-    pod.affinity = { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 0, podAffinityTerm: { topologyKey: 'zone' } }] } };
-  }, 'spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight', 'weight is 0'],
-  ['a volume whose Secret is not named', ({ pod }) => { pod.volumes = [{ name: 'keys', secret: {} }]; }, 'spec.template.spec.volumes[0].secret.secretName', 'secretName is missing'],
-  ['a claim of an unknown mode', ({ claim }) => { claim.spec.volumeMode = 'block'; }, 'spec.volumeClaimTemplates[0].spec.volumeMode', 'volumeMode is "block"'],
   ['a grace period of readiness', ({ container }) => { container.readinessProbe.terminationGracePeriodSeconds = 5; }, 'spec.template.spec.containers[0].readinessProbe',
     'readinessProbe is {"httpGet":{"path":"/","port":"http"},"terminationGracePeriodSeconds":5}'],
   ['a gate of scheduling that stands twice', ({ pod }) => { pod.schedulingGates = [{ name: 'a' }, { name: 'a' }]; }, 'spec.template.spec.schedulingGates', 'schedulingGates is [{"name":"a"},{"name":"a"}]'],
@@ -147,8 +141,8 @@ test('fails a Secret that lacks what its type needs, and shows nothing of what i
 test.each([
   'persistentVolumeClaim: { claimName: "" }', 'emptyDir: { sizeLimit: "-1" }', 'secret: { secretName: x, defaultMode: 9999 }', 'csi: { driver: A b }', 'iscsi: { lun: 0 }',
 ])('a volume of %s passes where a claim template has its name: the pod gets the claim instead', (source) => {
-  const set = (claim: string) => refused(`{ apiVersion: apps/v1, kind: StatefulSet, metadata: { name: a }, spec: {
-    volumeClaimTemplates: [{ metadata: { name: ${claim} } }], template: { spec: { volumes: [{ name: other, emptyDir: {} }, { name: datadir, ${source} }] } } } }`, 36);
+  const set = (claim: string) => [fieldValues, volumeValid].flatMap((rule) => findings(rule, parse(`{ apiVersion: apps/v1, kind: StatefulSet, metadata: { name: a }, spec: {
+    volumeClaimTemplates: [{ metadata: { name: ${claim} } }], template: { spec: { volumes: [{ name: other, emptyDir: {} }, { name: datadir, ${source} }] } } } }`), 36));
   expect(set('datadir')).toEqual([]);
   expect(set('other')).not.toEqual([]);
 });
@@ -269,7 +263,8 @@ test('fails a source or a class that a claim of a set cannot have', () => {
   expect(both({ dataSourceRef: { apiGroup: 'A_B', kind: 'Foo', name: 'x' } })).toEqual([0, 1]);
   expect(both({ volumeAttributesClassName: 'A_B' })).toEqual([0, 1]);
   // Older servers drop these from the claim, newer ones look at the set first.
-  expect(both({ dataSource: { kind: 'Foo', name: 'x' } })).toEqual([0, 1]);
+  expect([28, 36].map((minor) => allAfterChange((s) => { s.claim.spec.dataSource = { kind: 'Foo', name: 'x' }; }, minor)))
+    .toMatchObject([[{ ruleId: 'vct-data-source', acknowledgeable: true }], [{ ruleId: 'vct-data-source', acknowledgeable: false }]]);
   expect(both({ dataSourceRef: { kind: 'Foo', name: 'x', namespace: 'y' } })).toEqual([0, 1]);
 });
 

@@ -1,3 +1,4 @@
+import { allAfterChange } from './all-rules';
 import { SOUND, afterChange, findings, parse, sound } from './harness';
 import { governingServiceHeadless } from '../../src/rules/governing-service-headless';
 
@@ -52,7 +53,7 @@ test('a Service that is reached from outside keeps its type in a second one, for
 
 test('an ExternalName and a misspelt None are left to the rules about them', () => {
   expect(afterChange(governingServiceHeadless, ({ service }) => { service.spec = { type: 'ExternalName', externalName: 'x.example' }; })).toEqual([]);
-  expect(afterChange(governingServiceHeadless, ({ service }) => { service.spec.clusterIP = 'NONE'; })).toEqual([]);
+  expect(allAfterChange(({ service }) => { service.spec.clusterIP = 'NONE'; })).toMatchObject([{ ruleId: 'cluster-ip-none-case' }]);
 });
 
 test('a Service for clients beside it keeps its virtual IP', () => {

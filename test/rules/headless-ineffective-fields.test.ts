@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { headlessIneffectiveFields } from '../../src/rules/headless-ineffective-fields';
+import { headlessIneffectiveFields } from '../../src/rules/constraints/service';
 
 const field = (name: string, value: unknown) => afterChange(headlessIneffectiveFields, ({ service }) => { service.spec[name] = value; });
 

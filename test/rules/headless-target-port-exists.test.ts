@@ -1,3 +1,4 @@
+import { allAfterChange } from './all-rules';
 import { afterChange, findings, sound } from './harness';
 import { headlessTargetPortExists } from '../../src/rules/headless-target-port-exists';
 
@@ -42,5 +43,6 @@ test('a Service for the clients of several sets needs the port in one of them', 
 });
 
 test('a text that is no name of a port is left to the rule about names', () => {
-  for (const targetPort of ['5432', '', 'UPPER']) expect(afterChange(headlessTargetPortExists, ({ service }) => { service.spec.ports[0].targetPort = targetPort; })).toEqual([]);
+  const ids = (targetPort: string) => allAfterChange(({ service }) => { service.spec.ports[0].targetPort = targetPort; }).map(({ ruleId }) => ruleId);
+  expect(['5432', '', 'UPPER'].map(ids)).toEqual([['service-port-name-format'], [], ['service-port-name-format']]);
 });

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { headlessTypeClusterip } from '../../src/rules/headless-type-clusterip';
+import { headlessTypeClusterip } from '../../src/rules/constraints/service';
 
 test('a headless Service of type ClusterIP and a NodePort with a virtual IP pass', () => {
   expect(findings(headlessTypeClusterip, sound().objects)).toEqual([]);

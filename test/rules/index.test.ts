@@ -126,23 +126,23 @@ test('every rule is silent on the sound set, under every version', () => {
 
 test('every rule has an id of its own, a sentence and a source', () => {
   expect(new Set(RULES.map(({ id }) => id)).size).toBe(RULES.length);
-  for (const { id, title, source, set, all } of RULES) {
+  for (const { id, title, source, set, all, constraints, misfit } of RULES) {
     expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
     expect(title.length).toBeGreaterThan(10);
     expect(source.length).toBeGreaterThan(5);
-    expect([set, all].some((check) => typeof check === 'function')).toBe(true);
+    expect([set ?? all, constraints, misfit].filter(Boolean)).toHaveLength(1);
   }
 });
 
-test('every rule stands in the file of its id and has a test of its own', () => {
+test('every rule without rows is in the file of its id, and every rule has a test of its own', () => {
   const files = (dir: string) => new Set(readdirSync(join(__dirname, dir)));
   const [sources, tests] = [files('../../src/rules'), files('.')];
-  expect(RULES.map(({ id }) => `${id}.ts`).filter((name) => !sources.has(name))).toEqual([]);
+  expect(RULES.filter(({ constraints }) => !constraints).map(({ id }) => `${id}.ts`).filter((name) => !sources.has(name))).toEqual([]);
   expect(RULES.map(({ id }) => `${id}.test.ts`).filter((name) => !tests.has(name))).toEqual([]);
 });
 
 test('every file of a rule is in the catalogue', () => {
-  const exported = readdirSync(join(__dirname, '../../src/rules')).filter((name) => name.endsWith('.ts')).flatMap((name) => Object.values(jest.requireActual<object>(`../../src/rules/${name}`)));
+  const exported = readdirSync(join(__dirname, '../../src/rules'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts')).flatMap((name) => Object.values(jest.requireActual<object>(`../../src/rules/${name}`)));
   const rules = exported.filter((value: any) => typeof value?.id === 'string' && typeof value?.title === 'string');
   expect(rules.filter((rule: any) => !RULES.includes(rule)).map((rule: any) => rule.id)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { afterChange } from './harness';
-import { integerFields } from '../../src/rules/integer-fields';
+import { integerFields } from '../../src/rules/constraints/types';
 
 test('whole numbers and absent fields are accepted', () => {
   expect(afterChange(integerFields, () => undefined)).toEqual([]);

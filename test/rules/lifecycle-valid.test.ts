@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { lifecycleValid } from '../../src/rules/lifecycle-valid';
+import { lifecycleValid } from '../../src/rules/constraints/probes-and-hooks';
 
 const hooks = (lifecycle: any, minor = 28) => afterChange(lifecycleValid, ({ container }) => { container.lifecycle = lifecycle; }, minor);
 

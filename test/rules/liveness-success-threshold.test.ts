@@ -1,5 +1,5 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { livenessSuccessThreshold } from '../../src/rules/liveness-success-threshold';
+import { livenessSuccessThreshold } from '../../src/rules/constraints/probes-and-hooks';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(livenessSuccessThreshold, sound().objects, minor))).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { minReadySecondsNonnegative } from '../../src/rules/min-ready-seconds-nonnegative';
+import { minReadySecondsNonnegative } from '../../src/rules/constraints/stateful-set';
 
 test('the sound set passes', () => {
   expect(findings(minReadySecondsNonnegative, sound().objects)).toEqual([]);

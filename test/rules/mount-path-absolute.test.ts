@@ -1,5 +1,5 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { mountPathAbsolute } from '../../src/rules/mount-path-absolute';
+import { mountPathAbsolute } from '../../src/rules/constraints/volumes';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(mountPathAbsolute, sound().objects, minor))).toEqual([]);

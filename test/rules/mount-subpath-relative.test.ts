@@ -1,5 +1,5 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { mountSubpathRelative } from '../../src/rules/mount-subpath-relative';
+import { mountSubpathRelative } from '../../src/rules/constraints/volumes';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(mountSubpathRelative, sound().objects, minor))).toEqual([]);

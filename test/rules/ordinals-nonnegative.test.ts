@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { ordinalsNonnegative } from '../../src/rules/ordinals-nonnegative';
+import { ordinalsNonnegative } from '../../src/rules/constraints/stateful-set';
 
 test('numbers from zero on pass, and so do omitted ones', () => {
   expect(findings(ordinalsNonnegative, sound().objects)).toEqual([]);

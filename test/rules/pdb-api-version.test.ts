@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { pdbApiVersion } from '../../src/rules/pdb-api-version';
+import { pdbApiVersion } from '../../src/rules/constraints/budget';
 
 test('the sound set passes', () => {
   expect(findings(pdbApiVersion, sound().objects)).toEqual([]);

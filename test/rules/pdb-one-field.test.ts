@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { pdbOneField } from '../../src/rules/pdb-one-field';
+import { pdbOneField } from '../../src/rules/constraints/budget';
 
 test('the sound set passes', () => {
   expect(findings(pdbOneField, sound().objects)).toEqual([]);

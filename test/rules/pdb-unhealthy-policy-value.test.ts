@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { pdbUnhealthyPolicyValue } from '../../src/rules/pdb-unhealthy-policy-value';
+import { pdbUnhealthyPolicyValue } from '../../src/rules/constraints/budget';
 
 test('the sound set passes', () => {
   expect(findings(pdbUnhealthyPolicyValue, sound().objects)).toEqual([]);

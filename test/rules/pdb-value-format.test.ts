@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { pdbValueFormat } from '../../src/rules/pdb-value-format';
+import { pdbValueFormat } from '../../src/rules/constraints/budget';
 
 test('the sound set passes', () => {
   expect(findings(pdbValueFormat, sound().objects)).toEqual([]);

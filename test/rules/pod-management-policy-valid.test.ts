@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { podManagementPolicyValid } from '../../src/rules/pod-management-policy-valid';
+import { podManagementPolicyValid } from '../../src/rules/constraints/stateful-set';
 
 test('the sound set passes', () => {
   expect(findings(podManagementPolicyValid, sound().objects)).toEqual([]);

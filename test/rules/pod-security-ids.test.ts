@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { podSecurityIds } from '../../src/rules/pod-security-ids';
+import { podSecurityIds } from '../../src/rules/constraints/pod';
 
 const paths = (security: any) => afterChange(podSecurityIds, ({ pod }) => { pod.securityContext = security; }).map(({ path }) => path.replace('spec.template.spec.securityContext.', ''));
 
@@ -21,7 +21,7 @@ test('fails supplemental groups that are no number, and leaves single ids of tha
 });
 
 test('fails an id that needs more than 31 bits; null in the list of groups is read as 0', () => {
-  expect(paths({ fsGroup: 2147483648, runAsUser: 1e15 })).toEqual(['runAsUser', 'fsGroup']);
+  expect(paths({ fsGroup: 2147483648, runAsUser: 1e15 })).toEqual(['fsGroup', 'runAsUser']);
   expect(paths({ supplementalGroups: [null] })).toEqual([]);
 });
 

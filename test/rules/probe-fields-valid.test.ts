@@ -1,5 +1,6 @@
+import { allAfterChange } from './all-rules';
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { probeFieldsValid } from '../../src/rules/probe-fields-valid';
+import { probeFieldsValid } from '../../src/rules/constraints/probes-and-hooks';
 
 const readiness = (probe: any) => ({ container }: SoundSet) => { container.readinessProbe = probe; };
 const AT = 'spec.template.spec.containers[0].readinessProbe';
@@ -27,8 +28,8 @@ test('a bad name that a port of the container has is told once, by the rule abou
 });
 
 test('fails negative numbers and text for numbers', () => {
-  expect(afterChange(probeFieldsValid, readiness({ exec: {}, periodSeconds: -1, initialDelaySeconds: '10', successThreshold: -1, failureThreshold: 1.5 })).map(({ path }) => path))
-    .toEqual(['initialDelaySeconds', 'periodSeconds', 'failureThreshold', 'successThreshold'].map((field) => `${AT}.${field}`));
+  expect(allAfterChange(readiness({ exec: { command: ['a'] }, periodSeconds: -1, initialDelaySeconds: '10', successThreshold: -1, failureThreshold: 1.5 })).map(({ path }) => path))
+    .toEqual(['initialDelaySeconds', 'failureThreshold', 'periodSeconds', 'successThreshold'].map((field) => `${AT}.${field}`));
 });
 
 test('fails a probe of an init container that ends', () => {

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { pvcRetentionValues } from '../../src/rules/pvc-retention-values';
+import { pvcRetentionValues } from '../../src/rules/constraints/stateful-set';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(pvcRetentionValues, sound().objects, minor))).toEqual([]);

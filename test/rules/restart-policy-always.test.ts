@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { restartPolicyAlways } from '../../src/rules/restart-policy-always';
+import { restartPolicyAlways } from '../../src/rules/constraints/pod';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(restartPolicyAlways, sound().objects, minor))).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { revisionHistoryNonnegative } from '../../src/rules/revision-history-nonnegative';
+import { revisionHistoryNonnegative } from '../../src/rules/constraints/stateful-set';
 
 test('the sound set passes', () => {
   expect(findings(revisionHistoryNonnegative, sound().objects)).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { serviceIpFamilies } from '../../src/rules/service-ip-families';
+import { serviceIpFamilies } from '../../src/rules/constraints/service';
 
 const headless = (spec: any) => afterChange(serviceIpFamilies, ({ service }) => { Object.assign(service.spec, spec); });
 

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { serviceMultiportNames } from '../../src/rules/service-multiport-names';
+import { serviceMultiportNames } from '../../src/rules/constraints/service';
 
 const ports = (...values: any[]) => afterChange(serviceMultiportNames, ({ service }) => { service.spec.ports = values; });
 

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { serviceNameDns1035 } from '../../src/rules/service-name-dns1035';
+import { serviceNameDns1035 } from '../../src/rules/constraints/service';
 
 test('a name that starts with a letter passes', () => {
   expect(findings(serviceNameDns1035, sound().objects)).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { serviceNameLabel } from '../../src/rules/service-name-label';
+import { serviceNameLabel } from '../../src/rules/constraints/stateful-set';
 
 test('a bare Service name passes, and a missing one is left to another rule', () => {
   expect(findings(serviceNameLabel, sound().objects)).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { servicePortNameFormat } from '../../src/rules/service-port-name-format';
+import { servicePortNameFormat } from '../../src/rules/constraints/service';
 
 const port = (value: any) => afterChange(servicePortNameFormat, ({ service }) => { service.spec.ports = [{ port: 80, ...value }]; });
 

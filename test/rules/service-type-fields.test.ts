@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { serviceTypeFields } from '../../src/rules/service-type-fields';
+import { serviceTypeFields } from '../../src/rules/constraints/service';
 
 /** A Service for clients beside the set. */
 const client = (spec: any, minor = 28) => afterChange(serviceTypeFields, ({ objects }) => objects.push({

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { spreadValid } from '../../src/rules/spread-valid';
+import { spreadValid } from '../../src/rules/constraints/scheduling';
 
 const HOST = { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway' };
 const spread = (...constraints: any[]) => afterChange(spreadValid, ({ pod }) => {
@@ -14,7 +14,7 @@ test('the sound set passes, and so do one key in two ways and minDomains that mu
 test.each([
   [{ topologyKey: '' }, '[0].topologyKey', 'topologyKey is empty; the pod cannot be created'],
   [{ maxSkew: 0 }, '[0].maxSkew', 'maxSkew is 0, no whole number from 1 on; the pod cannot be created'],
-  [{ maxSkew: undefined }, '[0].maxSkew', 'maxSkew is nothing, no whole number from 1 on; the pod cannot be created'],
+  [{ maxSkew: undefined }, '[0].maxSkew', 'maxSkew is not set; the pod cannot be created'],
   [{ maxSkew: 1.5 }, '[0].maxSkew', 'maxSkew is 1.5, no whole number from 1 on; the pod cannot be created'],
   [{ whenUnsatisfiable: 'Maybe' }, '[0].whenUnsatisfiable', 'whenUnsatisfiable is "Maybe"; the pod cannot be created'],
   [{ minDomains: 2 }, '[0].minDomains', 'minDomains stands beside whenUnsatisfiable "ScheduleAnyway"; the pod cannot be created'],

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { stsNameDnsLabel } from '../../src/rules/sts-name-dns-label';
+import { stsNameDnsLabel } from '../../src/rules/constraints/stateful-set';
 
 test('a name of lower-case letters, digits and inner hyphens passes, also one that starts with a digit', () => {
   expect(findings(stsNameDnsLabel, sound().objects)).toEqual([]);

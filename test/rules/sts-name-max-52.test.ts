@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { stsNameMax52 } from '../../src/rules/sts-name-max-52';
+import { stsNameMax52 } from '../../src/rules/constraints/stateful-set';
 
 test('a name of 52 characters is accepted', () => {
   expect(afterChange(stsNameMax52, ({ set }) => { set.metadata.name = 'a'.repeat(52); })).toEqual([]);

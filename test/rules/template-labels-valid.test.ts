@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { templateLabelsValid } from '../../src/rules/template-labels-valid';
+import { templateLabelsValid } from '../../src/rules/constraints/labels';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(templateLabelsValid, sound().objects, minor))).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { templatePodValid } from '../../src/rules/template-pod-valid';
+import { templatePodValid } from '../../src/rules/constraints/pod';
 
 const pod = (fields: any, minor = 28) => afterChange(templatePodValid, (s) => { Object.assign(s.pod, fields); }, minor);
 

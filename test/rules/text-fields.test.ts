@@ -1,5 +1,5 @@
 import { type SoundSet, afterChange, findings, sound } from './harness';
-import { textFields } from '../../src/rules/text-fields';
+import { textFields } from '../../src/rules/constraints/types';
 
 const of = (change: (s: SoundSet) => void) => afterChange(textFields, change);
 
@@ -31,7 +31,7 @@ test('fails a number in a selector: of the set, its Service and its budget', () 
     service.spec.selector.version = 2;
     budget.spec.selector = { matchExpressions: [{ key: 'version', operator: 'In', values: [2, '3'] }] };
   }).map(({ kind, path }) => [kind, path])).toEqual([
-    ['Service', 'spec.selector.version'], ['PodDisruptionBudget', 'spec.selector.matchExpressions[0].values[0]'], ['StatefulSet', 'spec.selector.matchLabels.version'],
+    ['Service', 'spec.selector.version'], ['StatefulSet', 'spec.selector.matchLabels.version'], ['PodDisruptionBudget', 'spec.selector.matchExpressions[0].values[0]'],
   ]);
 });
 

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { updateStrategyValid } from '../../src/rules/update-strategy-valid';
+import { updateStrategyValid } from '../../src/rules/constraints/stateful-set';
 
 test('the sound set passes', () => {
   expect(findings(updateStrategyValid, sound().objects)).toEqual([]);

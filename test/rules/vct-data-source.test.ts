@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { vctDataSource } from '../../src/rules/vct-data-source';
+import { vctDataSource } from '../../src/rules/constraints/claim-template';
 
 const from = (dataSource: any, minor = 28, more: any = {}) => afterChange(vctDataSource, ({ claim }) => {
   Object.assign(claim.spec, { dataSource, ...more });

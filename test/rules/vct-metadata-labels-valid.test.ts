@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { vctMetadataLabelsValid } from '../../src/rules/vct-metadata-labels-valid';
+import { vctMetadataLabelsValid } from '../../src/rules/constraints/labels';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(vctMetadataLabelsValid, sound().objects, minor))).toEqual([]);

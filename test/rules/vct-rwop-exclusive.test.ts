@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { vctRwopExclusive } from '../../src/rules/vct-rwop-exclusive';
+import { vctRwopExclusive } from '../../src/rules/constraints/claim-template';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(vctRwopExclusive, sound().objects, minor))).toEqual([]);

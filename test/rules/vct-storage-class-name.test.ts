@@ -1,5 +1,5 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { vctStorageClassName } from '../../src/rules/vct-storage-class-name';
+import { vctStorageClassName } from '../../src/rules/constraints/claim-template';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(vctStorageClassName, sound().objects, minor))).toEqual([]);
@@ -14,7 +14,6 @@ test('fails a class that no class can be named', () => {
   const change = ({ claim }: SoundSet) => { claim.spec.storageClassName = 'Fast_SSD'; };
   expect(afterChange(vctStorageClassName, change)).toMatchObject([{ severity: 'error', acknowledgeable: true, path: 'spec.volumeClaimTemplates[0].spec.storageClassName' }]);
   expect(afterChange(vctStorageClassName, change, 34)).toMatchObject([{ acknowledgeable: false }]);
-  expect(afterChange(vctStorageClassName, ({ claim }) => { claim.spec.storageClassName = 5; })).toHaveLength(1);
 });
 
 test('fails "" with a warning, which every version accepts', () => {

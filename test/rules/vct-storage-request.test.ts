@@ -1,5 +1,5 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { vctStorageRequest } from '../../src/rules/vct-storage-request';
+import { vctStorageRequest } from '../../src/rules/constraints/claim-template';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(vctStorageRequest, sound().objects, minor))).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { vctVolumeMode } from '../../src/rules/vct-volume-mode';
+import { vctVolumeMode } from '../../src/rules/constraints/claim-template';
 
 const mode = (volumeMode: unknown, minor = 28) => afterChange(vctVolumeMode, ({ claim }) => { claim.spec.volumeMode = volumeMode; }, minor);
 

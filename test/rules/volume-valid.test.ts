@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { volumeValid } from '../../src/rules/volume-valid';
+import { volumeValid } from '../../src/rules/constraints/volumes';
 
 const volume = (given: any, minor = 28) => afterChange(volumeValid, ({ pod }) => { pod.volumes = [given]; }, minor);
 

@@ -14,7 +14,7 @@ export const exact = (expected: string, holds: (value: string, minor: number) =>
 export const words = (...allowed: readonly string[]): Allow => filled(allowed.join(' or '), (value) => allowed.includes(value));
 /** One of these words, and the empty text is none of them. */
 export const exactWords = (...allowed: readonly string[]): Allow => exact(allowed.join(' or '), (value) => allowed.includes(value));
-/** Anything but an empty text; what else is wrong is for another rule to say. */
+/** For a field where the empty text does not stand for the default. */
 export const notEmpty = (expected: string): Allow => exact(expected, (value) => value !== '');
 export const range = (min: number, max: number): Allow => (value) => value >= min && value <= max ? undefined : `a number from ${min} ${max < 2 ** 31 ? `to ${max}` : 'on'}`;
 
@@ -66,11 +66,11 @@ export const unique = (field: string): Allow => (value: any[]) => {
 };
 
 /** Exactly one of the fields, whatever it holds. */
-export const oneOf = (...fields: readonly string[]): Allow => (value) => given(value, fields) === 1 ? undefined : `one of ${fields.join(', ')}`;
+export const oneOf = (...fields: readonly string[]): Allow => (value) => countSet(value, fields) === 1 ? undefined : `one of ${fields.join(', ')}`;
 /** At least one of the fields. */
-export const anyOf = (...fields: readonly string[]): Allow => (value) => given(value, fields) > 0 ? undefined : `one of ${fields.join(', ')}`;
+export const anyOf = (...fields: readonly string[]): Allow => (value) => countSet(value, fields) > 0 ? undefined : `one of ${fields.join(', ')}`;
 
-function given(value: unknown, fields: readonly string[]): number {
+function countSet(value: unknown, fields: readonly string[]): number {
   return fields.filter((field) => (map(value)[field] ?? undefined) !== undefined).length;
 }
 

@@ -1,5 +1,5 @@
 import {
-  configKey, dnsSubdomain, envPrefix, exactWords, headerName, notEmpty, oneOf, port, range, some, unique, words,
+  configKey, dnsSubdomain, envPrefix, exactWords, headerName, notEmpty, oneOf, port, some, unique, words,
 } from './allow';
 import { Allow, AllowWhole, list, sinceMinor, text } from './shape';
 import { Refused, typed } from './typed';
@@ -20,9 +20,8 @@ const HANDLER = typed('LifecycleHandler', {
   exec: EXEC,
   httpGet: typed('HTTPGetAction', { ...HTTP, port }, ['port']),
   tcpSocket: typed('TCPSocketAction', { port }, ['port']),
-}, [], oneOf('exec', 'httpGet', 'tcpSocket', 'sleep'));
+});
 
-/** Type and file are for another rule. */
 export const SECCOMP = typed('SeccompProfile', {}, [], (value) => {
   const { type, localhostProfile } = map(value);
   return localhostProfile === '' && type !== 'Localhost' ? 'no localhostProfile, unless type is Localhost' : undefined;
@@ -65,9 +64,9 @@ const CLAIM = sinceMinor(CLAIMS, typed('ResourceClaim', {}, ['name']));
 const VALUE_FROM = typed('EnvVarSource', {
   fieldRef: ENV_FIELD,
   resourceFieldRef: RESOURCE_FIELD,
-  configMapKeyRef: typed('ConfigMapKeySelector', { name: dnsSubdomain, key: configKey }, ['name', 'key']),
-  secretKeyRef: typed('SecretKeySelector', { name: dnsSubdomain, key: configKey }, ['name', 'key']),
-}, [], oneOf('fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef', 'fileKeyRef'));
+  configMapKeyRef: typed('ConfigMapKeySelector', { name: dnsSubdomain, key: configKey }),
+  secretKeyRef: typed('SecretKeySelector', { name: dnsSubdomain, key: configKey }),
+});
 const ENV_FROM = typed('EnvFromSource', {
   prefix: envPrefix, configMapRef: typed('ConfigMapEnvSource', SOURCE, ['name']), secretRef: typed('SecretEnvSource', SOURCE, ['name']),
 }, [], oneOf('configMapRef', 'secretRef'));
@@ -77,7 +76,6 @@ const MOUNT = typed('VolumeMount', {
 });
 
 const FIELDS: Readonly<Record<string, Refused>> = {
-  ports: { each: typed('ContainerPort', { hostPort: range(0, 65535) }) },
   env: { each: typed('EnvVar', { valueFrom: VALUE_FROM }) },
   envFrom: { each: ENV_FROM },
   resources: typed('ResourceRequirements', { claims: { each: CLAIM, all: fromMinor(CLAIMS, uniqueClaims) } }),
@@ -101,7 +99,7 @@ export const CONTAINER = typed('Container', {
   restartPolicy: (value, minor) => minor === DROPS ? undefined : minor < RESTARTS ? `no restartPolicy: before 1.${DROPS} init containers alone may have one` : exactWords('Always', 'Never', 'OnFailure')(value, minor),
 }, [], ruled);
 /** The minor version whose API server keeps `restartPolicy` of an init container. */
-const SIDECARS = 29;
+export const SIDECARS = 29;
 
 /** Before 1.34 a sidecar is all that it can say; older versions than 1.29 drop it. */
 const restart: Allow = (value, minor) => minor < SIDECARS || minor === DROPS ? undefined : exactWords(...(minor < RESTARTS ? ['Always'] : ['Always', 'Never', 'OnFailure']))(value, minor);
@@ -113,7 +111,7 @@ export const INIT_CONTAINER = typed('Container', { ...FIELDS, restartPolicy: res
   }
   const rules = ruled(value, minor);
   if (rules) return rules;
-  // Of a hook another rule says it.
+  // The API server refuses even a lifecycle without hooks.
   const hooks = (map(lifecycle).preStop ?? map(lifecycle).postStart ?? undefined) !== undefined;
   return (lifecycle ?? undefined) !== undefined && !hooks && (restartPolicy !== 'Always' || minor < SIDECARS)
     ? { path: ['lifecycle'], expected: 'no lifecycle, unless restartPolicy: Always makes it a sidecar, from 1.29 on' } : undefined;

@@ -1,6 +1,6 @@
 import { KNOWN } from './known';
-import type { FieldPath, Json } from '../rule';
 import { distance } from '../values/distance';
+import type { FieldPath, Json } from '../values/json';
 
 /** A field that the API server of a version does not know. */
 export interface UnknownField {
@@ -90,7 +90,7 @@ class Walk {
     this.lengths.pop();
   }
 
-  /** What is no list where one belongs, or the other way round, is for other rules. */
+  /** A value of the wrong type has no fields to look at. */
   private held(value: any, key: string, { type, list }: Field): void {
     if (value === null || typeof value !== 'object' || Array.isArray(value) !== list) return;
     const fields = fieldsOf(type!)!;

@@ -1,5 +1,5 @@
 import { annotations, labels, labelValue, qualified } from './allow';
-import { Allow, INT64, int64, list, struct, Struct, text } from './shape';
+import { Allow, INT64, int64, list, Struct, text } from './shape';
 import { Refused, typed } from './typed';
 import { map } from '../values/json';
 import { isQualifiedName } from '../values/label-syntax';
@@ -33,23 +33,18 @@ const FINALIZERS = list(text(standardFinalizer), oneWay);
 /** The server counts these itself only for some kinds; of others it reads what is there. */
 const GENERATION = int64((value) => value < 0 ? 'no generation, which the API server counts itself' : undefined);
 
-/** An object whose entries another rule looks at. */
-export const ENTRIES = struct({});
-
-/** What both the objects and the templates of rules have. */
-const LOOKED_AT = { labels: ENTRIES, annotations: ENTRIES, finalizers: FINALIZERS };
-/** `ObjectMeta` of a pod's template, whose owners no pod gets; with labels and annotations that other rules look at. */
-export const POD_METADATA = typed('ObjectMeta', LOOKED_AT);
+/** `ObjectMeta` of a pod's template, whose owners no pod gets. */
+export const POD_METADATA = typed('ObjectMeta', { finalizers: FINALIZERS });
 /** `ObjectMeta` of a claim's template, which the claim gets as it is. */
-export const CLAIM_METADATA = typed('ObjectMeta', { ...LOOKED_AT, generation: GENERATION, ownerReferences: OWNERS });
-/** `ObjectMeta` of a set, whose name other rules look at. */
+export const CLAIM_METADATA = typed('ObjectMeta', { finalizers: FINALIZERS, generation: GENERATION, ownerReferences: OWNERS });
+/** `ObjectMeta` of a set. */
 export const setMetadata = (generated: Names, expected: string): Struct => typed(
-  'ObjectMeta', { ...LOOKED_AT, generateName: prefixOf(generated, expected), ownerReferences: OWNERS }, [], generates(generated, expected),
+  'ObjectMeta', { finalizers: FINALIZERS, generateName: prefixOf(generated, expected), ownerReferences: OWNERS }, [], generates(generated, expected),
 );
 const checked = (generated: Names, expected: string): Readonly<Record<string, Refused>> => ({
   labels, annotations, generateName: prefixOf(generated, expected), ownerReferences: OWNERS, finalizers: FINALIZERS, generation: GENERATION,
 });
-/** `ObjectMeta` of an object that no other rule looks at. */
+/** `ObjectMeta` of any other object. */
 export const metadata = (generated: Names, expected: string, other: Readonly<Record<string, Refused>> = {}): Struct =>
   typed('ObjectMeta', { ...checked(generated, expected), ...other }, [], generates(generated, expected));
 
@@ -87,9 +82,6 @@ const requirement: Allow = (value) => {
   return some === operator.endsWith('In') ? undefined : operator.endsWith('In') ? 'values, which In and NotIn need' : `no values beside ${operator}`;
 };
 
-/** `LabelSelector` that another rule looks at. */
-export const SELECTOR = typed('LabelSelector');
-/** `LabelSelector` that no other rule looks at. */
 export const CHECKED_SELECTOR = typed('LabelSelector', {
   matchLabels: labels, matchExpressions: { each: typed('LabelSelectorRequirement', { key: qualified, values: { each: labelValue } }, ['key'], requirement) },
 });

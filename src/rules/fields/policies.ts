@@ -6,12 +6,12 @@ import { typed } from './typed';
 import { list as listOf, map } from '../values/json';
 import { isDnsSubdomain } from '../values/label-syntax';
 
-/** What other rules do not say of a PodDisruptionBudget. Its name can be any segment of a path. */
+/** The name of a PodDisruptionBudget can be any segment of a path. */
 export const BUDGET = typed('policy/v1/PodDisruptionBudget', {
   metadata: metadata((name) => /^[^/%]+$/.test(name), 'a name without "/" and "%"', { ...COUNTED, ...ANY_FINALIZER }),
 });
 
-/** Ranges that are no ranges are told by their own fields. */
+/** Only valid ranges can be compared. */
 const within: Allow = (value, minor) => {
   const outer = map(value).cidr;
   if (typeof outer !== 'string' || cidr(outer, minor) !== undefined) return undefined;

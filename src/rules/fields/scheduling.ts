@@ -1,12 +1,10 @@
-import { dnsLabel, dnsSubdomain, exactWords, labelValue, qualified, qualifiedOrEmpty, range, some } from './allow';
+import { dnsLabel, dnsSubdomain, exactWords, labelValue, qualified, qualifiedOrEmpty } from './allow';
 import { CHECKED_SELECTOR } from './metadata';
 import type { Allow } from './shape';
 import { Refused, typed } from './typed';
 import { map } from '../values/json';
 
-const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'];
-
-/** What a node must have: Gt and Lt name one value; of the other operators another rule says it. */
+/** What a node must have: Gt and Lt name one value. */
 const nodeRequirement: Allow = (value) => {
   const { operator, values } = map(value);
   const count = Array.isArray(values) ? values.length : 0;
@@ -22,36 +20,32 @@ const FIELD = typed('NodeSelectorRequirement', {
 
 const nodeTerm = (values: Refused) => typed('NodeSelectorTerm', {
   matchFields: { each: FIELD },
-  matchExpressions: { each: typed('NodeSelectorRequirement', { key: qualified, operator: exactWords(...OPERATORS), values }, ['key', 'operator'], nodeRequirement) },
+  matchExpressions: { each: typed('NodeSelectorRequirement', { key: qualified, values }, ['key'], nodeRequirement) },
 });
 
-const POD_TERM = typed('PodAffinityTerm', {
+const POD_TERM = {
   topologyKey: qualified,
   namespaces: { each: dnsLabel },
-  labelSelector: CHECKED_SELECTOR,
   namespaceSelector: CHECKED_SELECTOR,
   matchLabelKeys: { each: qualified },
   mismatchLabelKeys: { each: qualified },
-}, ['topologyKey']);
-const POD_AFFINITY = {
-  requiredDuringSchedulingIgnoredDuringExecution: { each: POD_TERM },
-  preferredDuringSchedulingIgnoredDuringExecution: {
-    each: typed('WeightedPodAffinityTerm', { weight: range(1, 100), podAffinityTerm: POD_TERM }, ['weight', 'podAffinityTerm']),
-  },
 };
+const podTerms = (term: Refused) => ({
+  requiredDuringSchedulingIgnoredDuringExecution: { each: term },
+  preferredDuringSchedulingIgnoredDuringExecution: { each: typed('WeightedPodAffinityTerm', { podAffinityTerm: term }) },
+});
 
 export const AFFINITY = typed('Affinity', {
   nodeAffinity: typed('NodeAffinity', {
-    requiredDuringSchedulingIgnoredDuringExecution: typed('NodeSelector', { nodeSelectorTerms: { each: nodeTerm({ each: labelValue }), all: some } }, ['nodeSelectorTerms']),
-    preferredDuringSchedulingIgnoredDuringExecution: { each: typed('PreferredSchedulingTerm', { weight: range(1, 100), preference: nodeTerm({}) }, ['weight']) },
+    requiredDuringSchedulingIgnoredDuringExecution: typed('NodeSelector', { nodeSelectorTerms: { each: nodeTerm({ each: labelValue }) } }),
+    preferredDuringSchedulingIgnoredDuringExecution: { each: typed('PreferredSchedulingTerm', { preference: nodeTerm({}) }) },
   }),
-  podAffinity: typed('PodAffinity', POD_AFFINITY),
-  podAntiAffinity: typed('PodAntiAffinity', POD_AFFINITY),
+  podAffinity: typed('PodAffinity', podTerms(typed('PodAffinityTerm', { ...POD_TERM, labelSelector: CHECKED_SELECTOR }))),
+  podAntiAffinity: typed('PodAntiAffinity', podTerms(typed('PodAffinityTerm', POD_TERM))),
 });
 
 export const SPREAD = typed('TopologySpreadConstraint', { matchLabelKeys: { each: qualified } });
 
-/** Words of operator and effect are for another rule. */
 export const TOLERATION = typed(
   'Toleration', { key: qualifiedOrEmpty, value: (value) => value === '' ? undefined : labelValue(value, 0) }, [],
   (value) => {

@@ -2,14 +2,14 @@ import { cidr, clusterIp, exactWords, externalIp, filled, labels, notEmpty, port
 import { named } from './metadata';
 import { Allow, AllowWhole, Meant, sinceMinor, text } from './shape';
 import { typed } from './typed';
-import { isReached } from '../service-type-fields';
+import { isReached } from '../values/service-spec';
 import { list as listOf, map } from '../values/json';
 import { isDnsLabel } from '../values/label-syntax';
+import { PROTOCOLS } from '../values/ports';
 
 /** From this minor version on the name of a Service may start with a digit. */
-const DIGITS_FIRST = 36;
+export const DIGITS_FIRST = 36;
 
-const PROTOCOLS = ['TCP', 'UDP', 'SCTP'];
 const NAMES = 'a DNS label that starts with a letter';
 const isName = (name: string, minor: number) => isDnsLabel(name) && (minor >= DIGITS_FIRST || /^[a-z]/.test(name));
 
@@ -17,7 +17,6 @@ const PORT = typed('ServicePort', {
   name: filled('a DNS label', isDnsLabel), port: range(1, 65535), targetPort: portOrNothing, protocol: words(...PROTOCOLS), appProtocol: qualified,
 }, ['port']);
 const protocolOf = (port: any) => port.protocol || 'TCP';
-/** Ports of Services that no set has to do with; those of others have a rule of their own. */
 const ports: Allow = (value: any[]) => {
   const all = value.map(map);
   const once = (keys: readonly string[]) => new Set(keys).size === keys.length;
@@ -71,7 +70,7 @@ const checked: AllowWhole = (value, minor) => {
   return nodePorts(map(value)) ?? clusterIps(map(value));
 };
 
-/** One number of the nodes leads to one port, of which it may serve several protocols; the same protocol twice is told of the ports. */
+/** One number of the nodes leads to one port, of which it may serve several protocols. */
 function nodePorts({ type, ports: given, healthCheckNodePort }: Record<string, any>): Meant | undefined {
   if (type !== 'NodePort' && type !== 'LoadBalancer') return undefined;
   const all = listOf(given).map(map).filter(({ nodePort }) => nodePort);
@@ -95,7 +94,6 @@ function clusterIps({ type, clusterIP, clusterIPs, ipFamilies, ipFamilyPolicy }:
   return all.length > 1 && all.includes('None') ? at('None alone in clusterIPs', 'clusterIPs') : undefined;
 }
 
-/** What other rules do not say of a Service. */
 export const SERVICE = typed('v1/Service', {
   metadata: named(isName, NAMES),
   spec: typed('ServiceSpec', {

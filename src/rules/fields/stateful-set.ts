@@ -73,7 +73,6 @@ const POD = typed('PodSpec', {
   volumes: { each: VOLUME },
 }, [], (value, minor) => network(value, minor) ?? claimed(value, minor));
 
-/** What other rules do not say of a StatefulSet: its counts, names, claims and selector have rules of their own. */
 export const STATEFUL_SET = typed('apps/v1/StatefulSet', {
   metadata: setMetadata(isDnsLabel, 'a DNS label'),
   spec: typed('StatefulSetSpec', {

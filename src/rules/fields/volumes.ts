@@ -13,11 +13,11 @@ import { parseQuantity } from '../values/quantity';
 const RESOURCES = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.+)$/;
 const UNITS_OF_CPU = ['0', '1m', '1'].map(parseQuantity);
 const UNITS = ['0', '1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'].map(parseQuantity);
-const KEYED = /^metadata\.(labels|annotations)\['([^']+)'\]$/;
+export const KEYED = /^metadata\.(labels|annotations)\['([^']+)'\]$/;
 /** The minor version whose API server takes all addresses of a node (gate PodHostIPs). */
 const HOST_IPS = 29;
 const FIELDS = ['metadata.name', 'metadata.namespace', 'metadata.uid'];
-const FIELDS_OF_ENV = [...FIELDS, 'spec.nodeName', 'spec.serviceAccountName', 'status.hostIP', 'status.hostIPs', 'status.podIP', 'status.podIPs'];
+export const FIELDS_OF_ENV = [...FIELDS, 'spec.nodeName', 'spec.serviceAccountName', 'status.hostIP', 'status.hostIPs', 'status.podIP', 'status.podIPs'];
 const FIELDS_OF_FILES = [...FIELDS, 'metadata.labels', 'metadata.annotations'];
 
 const fieldRef = (allowed: readonly string[]) => typed('ObjectFieldSelector', {
@@ -33,11 +33,12 @@ const fieldRef = (allowed: readonly string[]) => typed('ObjectFieldSelector', {
 /** What the downward API tells of resources: in units of one, a thousandth of a CPU, or a power. */
 const resourceField: Allow = (value) => {
   const { resource, divisor } = map(value);
+  if (!resource) return undefined;
   if (!RESOURCES.test(String(resource))) return 'a resource such as limits.memory or requests.cpu';
   const units = String(resource).endsWith('.cpu') ? UNITS_OF_CPU : UNITS;
   return (divisor ?? undefined) === undefined || units.includes(parseQuantity(divisor)) ? undefined : 'a divisor that is a unit: 1m or 1 for CPU, 1, 1Mi and the like for the others';
 };
-export const RESOURCE_FIELD = typed('ResourceFieldSelector', {}, ['resource'], resourceField);
+export const RESOURCE_FIELD = typed('ResourceFieldSelector', {}, [], resourceField);
 export const ENV_FIELD = fieldRef(FIELDS_OF_ENV);
 
 /** A file of a volume says of which container it tells. */
@@ -62,12 +63,12 @@ type Source = Record<string, unknown> | undefined;
 const group = (source: Source) => String(source?.apiGroup ?? '');
 /** What the API server keeps of a `dataSource` that stands alone: others it drops without a word. */
 const isKept = (source: Source) => group(source) === '' ? source?.kind === 'PersistentVolumeClaim' : source?.kind === 'VolumeSnapshot' && group(source) === SNAPSHOTS;
-const given = (value: unknown): Source => value === null || typeof value !== 'object' ? undefined : map(value);
+const asSource = (value: unknown): Source => value === null || typeof value !== 'object' ? undefined : map(value);
 
 /** Both fields of a source name the same one; where the server drops what it cannot use, one from another namespace is gone. */
 export const sourcesOf = (drops: (minor: number) => boolean): AllowWhole => (value, minor) => {
   const { dataSource, dataSourceRef } = map(value);
-  const [old, written] = [given(dataSource), given(dataSourceRef)];
+  const [old, written] = [asSource(dataSource), asSource(dataSourceRef)];
   const ref = drops(minor) && written?.namespace ? undefined : written;
   const kept = !drops(minor) || ref || isKept(old) ? old : undefined;
   if (kept && ref?.namespace) return { path: ['dataSource'], expected: 'dataSourceRef alone, where it names a namespace' };
@@ -83,14 +84,14 @@ export const sourcesOf = (drops: (minor: number) => boolean): AllowWhole => (val
 };
 
 const CLAIM_FIELDS: Readonly<Record<string, Refused>> = {
-  volumeMode: exactWords('Filesystem', 'Block'),
   selector: CHECKED_SELECTOR,
   volumeAttributesClassName: sinceMinor(ATTRIBUTES, text(className)),
 };
-/** The minor version whose API server looks at the claims of a set before it drops anything from them. */
-const TEMPLATES = 34;
-const CLAIM_SPEC = typed('PersistentVolumeClaimSpec', CLAIM_FIELDS, [], sourcesOf((minor) => minor < TEMPLATES));
-/** `PersistentVolumeClaim` below `volumeClaimTemplates`: access modes, class and size are for other rules. */
+/** The minor version whose API server validates the templates of a set, and does so before it drops anything from its claims. */
+const TEMPLATES_VALIDATED = 34;
+const templateSources = sourcesOf((minor) => minor < TEMPLATES_VALIDATED);
+const CLAIM_SPEC = typed('PersistentVolumeClaimSpec', CLAIM_FIELDS, [], (value, minor) => value.dataSourceRef ? templateSources(value, minor) : undefined);
+/** `PersistentVolumeClaim` below `volumeClaimTemplates`. */
 export const CLAIM = typed('PersistentVolumeClaim', { metadata: CLAIM_METADATA, spec: CLAIM_SPEC });
 
 const stored: AllowWhole = (value) => (parseQuantity(map(map(value).requests).storage) ?? 0) > 0 ? undefined : 'requests.storage, a size above nothing';
@@ -103,6 +104,7 @@ const nameless: Allow = (value) => Object.entries(map(value)).every(([key, each]
 /** What is refused in the spec of a claim that no set makes. */
 export const ALONE: Readonly<Record<string, Refused>> = {
   ...CLAIM_FIELDS,
+  volumeMode: exactWords('Filesystem', 'Block'),
   storageClassName: className,
   resources: typed('VolumeResourceRequirements', {}, [], stored),
 };
@@ -121,8 +123,8 @@ const csiDriver = exact('the name of a CSI driver: at most 63 letters, in the fo
 const SIGNED = typed('ServiceAccountTokenProjection', { path: projectedPath, expirationSeconds: range(600, 2 ** 32) }, ['path']);
 const PROJECTED = typed('VolumeProjection', {
   serviceAccountToken: SIGNED,
-  configMap: typed('ConfigMapProjection', ITEMS, ['name']),
-  secret: typed('SecretProjection', ITEMS, ['name']),
+  configMap: typed('ConfigMapProjection', ITEMS),
+  secret: typed('SecretProjection', ITEMS),
   downwardAPI: typed('DownwardAPIProjection', { items: DOWNWARD }),
   clusterTrustBundle: TRUST_BUNDLE,
   podCertificate: POD_CERTIFICATE,
@@ -131,15 +133,14 @@ const TEMPLATE = typed('PersistentVolumeClaimTemplate', { metadata: typed('Objec
 
 export const VOLUME = typed('Volume', {
   ...IN_TREE_SOURCES,
-  configMap: typed('ConfigMapVolumeSource', { defaultMode: fileMode, ...ITEMS }, ['name']),
-  secret: typed('SecretVolumeSource', { defaultMode: fileMode, ...ITEMS }, ['secretName']),
+  configMap: typed('ConfigMapVolumeSource', { defaultMode: fileMode, ...ITEMS }),
+  secret: typed('SecretVolumeSource', { defaultMode: fileMode, ...ITEMS }),
   emptyDir: typed('EmptyDirVolumeSource', { sizeLimit: noLessThanNothing }),
   downwardAPI: typed('DownwardAPIVolumeSource', { defaultMode: fileMode, items: DOWNWARD }),
-  hostPath: typed('HostPathVolumeSource', { path: (value) => value.split('/').includes('..') ? 'a path without ".."' : undefined, type: words(...HOST_TYPES) }, ['path']),
-  nfs: typed('NFSVolumeSource', { path: absolutePath }, ['server', 'path']),
-  persistentVolumeClaim: typed('PersistentVolumeClaimVolumeSource', {}, ['claimName']),
+  hostPath: typed('HostPathVolumeSource', { path: (value) => value.split('/').includes('..') ? 'a path without ".."' : undefined, type: words(...HOST_TYPES) }),
+  nfs: typed('NFSVolumeSource', { path: absolutePath }),
   projected: typed('ProjectedVolumeSource', { defaultMode: fileMode, sources: { each: PROJECTED } }),
   ephemeral: typed('EphemeralVolumeSource', { volumeClaimTemplate: TEMPLATE }, ['volumeClaimTemplate']),
-  csi: typed('CSIVolumeSource', { driver: csiDriver, nodePublishSecretRef: typed('LocalObjectReference', { name: dnsSubdomain }, ['name']) }, ['driver']),
+  csi: typed('CSIVolumeSource', { driver: csiDriver, nodePublishSecretRef: typed('LocalObjectReference', { name: dnsSubdomain }, ['name']) }),
   image: sinceMinor(IMAGES, typed('ImageVolumeSource', { pullPolicy: words('Always', 'IfNotPresent', 'Never') })),
-}, ['name'], initiated);
+}, [], initiated);

@@ -1,89 +1,144 @@
-import type { Shape } from './shape';
-import type { FieldPath } from '../rule';
-import { parseQuantity } from '../values/quantity';
+import { type Constraint, type ConstraintTree, EACH, type Fault, type OfValue, type Place, type ValueRow } from './constraint';
+import { EMPTY, TYPES, isBytes } from './decoding';
+import type { Shape, Struct } from './shape';
+import type { SetView } from '../objects/set-view';
+import { type FieldPath, type Json, isMap, isSet, map, stated } from '../values/json';
 
-/** A value that the API server does not take at its place. */
+/** A value that does not fit the shape of its field. */
 export interface Misfit {
   readonly path: FieldPath;
   /** Undefined where the field is missing. */
   readonly value: unknown;
   readonly expected: string;
-  /** Whether it cannot be read at all, rather than being read and refused. */
+  /** Whether it has the wrong type, so that the API server cannot decode the object. */
   readonly unreadable: boolean;
 }
 
-const INT32 = 2 ** 31;
-const INT64 = 2 ** 63;
+/** Gets what a walk finds: for each field first the faults of its rows, then its misfit. */
+export interface Listener {
+  fault(row: Constraint, path: FieldPath, fault: Fault, unreadable: boolean): void;
+  misfit(misfit: Misfit): void;
+}
 
-const isWhole = (value: unknown, limit: number) => Number.isInteger(value) && Number(value) >= -limit && Number(value) < limit;
-const isMap = (value: unknown) => value !== null && typeof value === 'object' && !Array.isArray(value);
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
-/** Go reads bytes of a list of numbers too. */
-const isBytes = (value: unknown) => value === null || (typeof value === 'string' ? BASE64.test(value.replace(/[\r\n]/g, ''))
-  : Array.isArray(value) && value.every((each) => each === null || (Number.isInteger(each) && each >= 0 && each < 256)));
-/** RFC 3339. */
-const TIME = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-3]):[0-5]\d:[0-5]\d([.,]\d+)?(Z|[+-]\d\d:\d\d)$/;
-const isQuantity = (value: unknown) => value === null || parseQuantity(value) !== undefined;
-
-/** Whether a value can be read as the type, and what it is called in a message. */
-const TYPES: Readonly<Record<Shape['type'], { readonly expected: string; readonly reads: (value: any) => boolean }>> = {
-  'text': { expected: 'text, in quotes where it looks like something else', reads: (value) => typeof value === 'string' },
-  'flag': { expected: 'true or false without quotes', reads: (value) => typeof value === 'boolean' },
-  'time': { expected: 'a time such as 2026-01-31T12:00:00Z', reads: (value) => typeof value === 'string' && TIME.test(value) },
-  'int32': { expected: 'a whole number without quotes', reads: (value) => isWhole(value, INT32) },
-  'int64': { expected: 'a whole number without quotes', reads: (value) => isWhole(value, INT64) },
-  'int-or-text': { expected: 'a whole number or text', reads: (value) => typeof value === 'string' || isWhole(value, INT32) },
-  'quantity': { expected: 'a quantity such as 500m or 10Gi', reads: isQuantity },
-  'texts': { expected: 'keys with text values', reads: (value) => isMap(value) && Object.values(value).every((each) => typeof each === 'string' || each === null) },
-  'bytes': { expected: 'values in base 64, or text below stringData', reads: (value) => isMap(value) && Object.values(value).every(isBytes) },
-  'quantities': { expected: 'resources with quantities', reads: (value) => isMap(value) && Object.values(value).every(isQuantity) },
-  'list': { expected: 'a list', reads: Array.isArray },
-  'struct': { expected: 'an object', reads: isMap },
-};
-
-/** What the server makes of null in a list: the empty value of its type. */
-const EMPTY: ReadonlyMap<Shape['type'], unknown> = new Map<Shape['type'], unknown>([['text', ''], ['struct', {}], ['int32', 0], ['int64', 0], ['int-or-text', 0]]);
-
-/** Everything in a value that its shape does not take. Null is as good as nothing, except in a list. */
+/** Everything in a value that its shape does not accept. */
 export function misfits(value: unknown, shape: Shape, minor: number): Misfit[] {
   const found: Misfit[] = [];
-  walk(value, shape, minor, [], found);
+  new Walk(value, [minor], { fault: () => undefined, misfit: (each) => found.push(each) }).visit(value, shape);
   return found;
 }
 
-/** Nearly every value fits: the path grows and shrinks in place, and is copied for what does not. */
-function walk(value: any, shape: Shape, minor: number, path: Array<string | number>, found: Misfit[]): void {
-  if (value === undefined || value === null || minor < (shape.since ?? 0)) return;
-  const { expected, reads } = TYPES[shape.type];
-  if (!reads(value)) {
-    const key = shape.type === 'bytes' && isMap(value) ? Object.keys(value).filter((each) => !isBytes(value[each])) : [];
-    found.push({ path: [...path, ...key.slice(0, 1)], value, expected, unreadable: true });
-    return;
+/** One pass over a manifest that checks types, shapes and rows. Null counts as absent, except in a list. */
+export class Walk implements Place {
+  /** Nearly every value is valid, so the path changes in place and is only copied for a finding. */
+  public readonly path: Array<string | number> = [];
+  private unreadable = 0;
+
+  /** @param minors the newest first; a predicate that takes the version as a parameter is asked for each, any other once */
+  constructor(
+    public readonly object: Json,
+    private readonly minors: readonly number[],
+    private readonly listener: Listener,
+    private readonly setOf?: (object: Json) => SetView | undefined,
+  ) {}
+
+  public get key(): string {
+    return String(this.path.at(typeof this.path.at(-1) === 'number' ? -2 : -1));
   }
-  const before = found.length;
-  if (shape.type === 'list') {
-    for (let i = 0; i < value.length; i++) {
-      path.push(i);
-      walk(value[i] ?? EMPTY.get(shape.of.type), shape.of, minor, path, found);
-      path.pop();
+
+  public get parent(): Json {
+    return valueAt(this.object, this.path.slice(0, -1)) ?? {};
+  }
+
+  public get set(): SetView | undefined {
+    return this.setOf?.(this.object);
+  }
+
+  public visit(value: Json, shape: Shape, tree?: ConstraintTree): void {
+    if (!isSet(value)) return;
+    const { expected, reads } = TYPES[shape.type];
+    const readable = reads(value);
+    if (tree) for (const row of tree.rows) if (readable || row.anyType) this.checkRow(row, value, readable);
+    if (this.minors[0] < (shape.since ?? 0)) return;
+    if (!readable) {
+      this.unreadable++;
+      const keys = shape.type === 'bytes' && isMap(value) ? Object.keys(value).filter((each) => !isBytes(value[each])) : [];
+      this.listener.misfit({ path: [...this.path, ...keys.slice(0, 1)], value, expected, unreadable: true });
+      return;
     }
-  } else if (shape.type === 'struct') {
-    const { fields, needs } = shape;
+    const before = this.unreadable;
+    if (shape.type === 'list') this.visitEntries(value, shape.of, tree?.fields.get(EACH));
+    else if (shape.type === 'struct') this.visitFields(value, shape, tree);
+    // The API server validates nothing that it cannot decode.
+    if (shape.allow && this.unreadable === before) this.checkShape(value, shape.allow);
+  }
+
+  private visitEntries(entries: readonly Json[], shape: Shape, tree?: ConstraintTree): void {
+    for (let i = 0; i < entries.length; i++) {
+      this.path.push(i);
+      this.visit(entries[i] ?? EMPTY.get(shape.type), shape, tree);
+      this.path.pop();
+    }
+  }
+
+  private visitFields(value: Json, { fields, needs }: Struct, tree?: ConstraintTree): void {
+    if (tree && tree.required.size > 0) this.visitAbsent(value, tree, true);
     for (const field of needs) {
-      if ((value[field] ?? '') === '') found.push({ path: [...path, field], value: undefined, expected: field, unreadable: false });
+      if ((value[field] ?? '') !== '') continue;
+      this.path.push(field);
+      if (value[field] === '') tree?.fields.get(field)?.rows.forEach((row) => this.checkRow(row, '', true));
+      this.listener.misfit({ path: [...this.path], value: undefined, expected: field, unreadable: false });
+      this.path.pop();
     }
     for (const field in value) {
       if (!Object.hasOwn(fields, field) || (value[field] === '' && needs.includes(field))) continue;
-      path.push(field);
-      walk(value[field], fields[field], minor, path, found);
-      path.pop();
+      this.path.push(field);
+      this.visit(value[field], fields[field], tree?.fields.get(field));
+      this.path.pop();
     }
   }
-  // A whole is judged where its parts can be read: the server gets no further either.
-  if (found.length > before && found.slice(before).some(({ unreadable }) => unreadable)) return;
-  if (shape.allow === undefined) return;
-  const refused = shape.allow(value, minor);
-  if (refused === undefined) return;
-  const meant = typeof refused === 'string' ? { path: [], expected: refused } : refused;
-  found.push({ path: [...path, ...meant.path], value: meant.path.reduce<any>((at, key) => at?.[key], value), expected: meant.expected, unreadable: false });
+
+  private visitAbsent(parent: Json, tree: ConstraintTree, parentIsSet: boolean): void {
+    for (const field of tree.required) {
+      if (isSet(parent[field])) continue;
+      const below = tree.fields.get(field)!;
+      this.path.push(field);
+      for (const row of below.rows) if (parentIsSet ? row.required : row.required === 'always') this.checkRow(row, parent[field], true);
+      this.visitAbsent(map(parent[field]), below, false);
+      this.path.pop();
+    }
+  }
+
+  private checkRow(row: Constraint, value: Json, readable: boolean): void {
+    const ofVersion = ('faults' in row ? row.faults : row.accepts).length > 2;
+    for (const minor of this.minors) {
+      if (minor < (row.since ?? 0)) return;
+      const faults = 'faults' in row ? row.faults(value, this, minor) : undefined;
+      const valid = 'faults' in row ? faults!.length === 0 : isSet(value) && row.accepts(value, this, minor);
+      if (valid && !ofVersion) return;
+      if (valid || row.when?.(this, minor) === false) continue;
+      for (const fault of 'faults' in row ? faults! : [this.faultOf(row, value, minor)]) {
+        this.listener.fault(row, [...this.path, ...fault.path ?? []], fault, !readable && fault.rejected !== false);
+      }
+    }
+  }
+
+  private faultOf({ message, fix }: ValueRow, value: Json, minor: number): Fault {
+    const written = (words: string | OfValue<string>) => typeof words === 'string' ? words : words(value, this, minor);
+    return { message: written(message ?? `${this.key} is ${stated(value)}`), fix: written(fix) };
+  }
+
+  private checkShape(value: Json, allow: NonNullable<Struct['allow']>): void {
+    for (const minor of this.minors) {
+      const refused = allow(value, minor);
+      if (refused !== undefined) {
+        const { path, expected } = typeof refused === 'string' ? { path: [], expected: refused } : refused;
+        this.listener.misfit({ path: [...this.path, ...path], value: valueAt(value, path), expected, unreadable: false });
+      }
+      if (allow.length < 2) return;
+    }
+  }
+}
+
+function valueAt(root: Json, path: FieldPath): Json {
+  return path.reduce((value, key) => value?.[key], root);
 }

@@ -37,6 +37,11 @@ export function claimNames(set: SetView): ReadonlySet<string> {
   return names;
 }
 
+/** Whether a path leads into a pod volume with the name of a claim template: the controller replaces it before anything validates it. */
+export function isInReplacedVolume(set: SetView, path: FieldPath): boolean {
+  return path[1] === 'template' && path[3] === 'volumes' && path.length > 4 && claimNames(set).has(set.volumes[Number(path[4])].name);
+}
+
 /** The claim template that a name stands for: of several with one name the controller keeps the last. */
 export function claimsByName(set: SetView): Map<string, Json> {
   return new Map(set.claims.map((claim, i) => [set.claimNameAt(i), claim] as const));

@@ -113,7 +113,7 @@ export class ObjectSet {
 
 /**
  * API group of the kinds that rules ask for: another group may use the same word (Knative has a Service too).
- * A PodDisruptionBudget is missing: a rule of its own judges its version.
+ * A PodDisruptionBudget is missing: `pdb-api-version` must see it whatever its group.
  */
 const GROUPS: Readonly<Record<string, string>> = {
   Service: '',

@@ -35,13 +35,18 @@ export function serviceViews(all: ObjectSet): readonly ServiceView[] {
   return views;
 }
 
-const taken = new WeakMap<ObjectSet, ReadonlySet<Json>>();
+const byService = new WeakMap<ObjectSet, ReadonlyMap<Json, ServiceView>>();
+
+/** The view of one Service; undefined where it concerns no StatefulSet. */
+export function serviceView(all: ObjectSet, service: Json): ServiceView | undefined {
+  const views = byService.get(all) ?? new Map(serviceViews(all).map((view) => [view.service, view]));
+  byService.set(all, views);
+  return views.get(service);
+}
 
 /** Whether some rendered set of its own namespace names the Service as its own. */
 export function isTaken(all: ObjectSet, service: Json): boolean {
-  const services = taken.get(all) ?? new Set(serviceViews(all).filter(({ governs }) => governs.length > 0).map((view) => view.service));
-  taken.set(all, services);
-  return services.has(service);
+  return (serviceView(all, service)?.governs.length ?? 0) > 0;
 }
 
 function join(all: ObjectSet): ServiceView[] {

@@ -96,7 +96,6 @@ const CHAINS: readonly Chain[] = [
   },
   { cause: 'sts-name-dns-label', effects: ['service-name-dns1035', 'service-name-label', 'template-labels-valid', 'selector-valid', 'field-values', 'pod-fqdn-253'], follows: ofItsName },
   { cause: 'service-name-dns1035', effects: ['service-name-label'], follows: ofItsName },
-  { cause: 'integer-fields', effects: ['ordinals-nonnegative', 'revision-history-nonnegative', 'probe-fields-valid', 'fs-group-set'], follows: sameField },
   { cause: 'integer-fields', effects: ['integer-fields'], follows: ofOneUser },
   { cause: 'pod-security-ids', effects: ['pod-security-ids'], follows: ofOneUser },
   { cause: 'integer-fields', effects: OF_MEMBERS, follows: ofMembers },

@@ -1,9 +1,11 @@
+import { checkConstraints } from './constraints';
 import { docsUrl } from './docs-url';
 import { Family, besides, familiesOf } from './families';
 import { Finding } from '../finding';
 import { Group, allTwins, closedFamily } from './one-template';
+import { RefusedFields } from './refused-fields';
 import { SetView } from '../objects/set-view';
-import { ACKNOWLEDGEMENT, FieldPath, Json, Problem, Rule, Target, isForeign } from '../rule';
+import { ACKNOWLEDGEMENT, Json, Rule, Target, isConstraint, isForeign } from '../rule';
 import { Shape, alike, isOrdinary } from './shape';
 import { planFor } from './similar';
 import { type Said, saidOf } from './versions';
@@ -52,32 +54,33 @@ export function judge(objects: readonly Json[], rules: readonly Rule[], target: 
 
 /** Every rule over everything at once: always right, and what the way by families must agree with. */
 export function judgeTogether(all: ObjectSet, rules: readonly Rule[], target: Target): Judged[] {
-  return firstOfMany(hearTogether(all, rules, target), all.objects);
+  return firstOfMany(checkTogether(all, rules, target), all.objects);
 }
 
 function judgeEach(objects: readonly Json[], rules: readonly Rule[], target: Target, known: Silence, groups: readonly Group[]): Judged[] {
   const all = new ObjectSet(objects);
   const [ofSets, ofAll] = [rules.filter(needsSetAlone), rules.filter((rule) => !needsSetAlone(rule))];
-  if (groups.length > 0 && judgeTwins(groups, ofSets, target, known)) return hearTogether(all, ofAll, target);
+  if (groups.length > 0 && judgeTwins(groups, ofSets, target, known)) return checkTogether(all, ofAll, target);
   // Families of sets that are not alike are not either, and finding out who belongs to whom costs more.
-  if (!repeats(all.sets.map(alone), target, known.families.map(({ set }) => alone(set)))) return hearPlanned(all, rules, target);
+  if (!repeats(all.sets.map(alone), target, known.families.map(({ set }) => alone(set)))) return checkPlanned(all, rules, target);
   const families = familiesOf(all, target);
-  if (!families || !repeats(families, target, known.families)) return hearPlanned(all, rules, target, () => families);
-  const hearing = new Hearing(rules, target);
-  judgeFamilies(families, besides(all, families), ofSets, hearing, known.families);
+  if (!families || !repeats(families, target, known.families)) return checkPlanned(all, rules, target, () => families);
+  const run = new Run(rules, target);
+  judgeFamilies(families, besides(all, families), ofSets, run, known.families);
   // Last: whether a family is silent must not depend on what is said of it beside others.
-  hearing.hear(all, ofAll);
-  return hearing.inOrder();
+  run.check(all, ofAll);
+  return run.inOrder();
 }
 
 /** Without asking rules again that cannot say anything else of sets of the same shape. */
-function hearPlanned(all: ObjectSet, rules: readonly Rule[], target: Target, findFamilies?: () => readonly Family[] | undefined): Judged[] {
-  const plan = planFor(all, rules.filter(needsSetAlone), target, findFamilies);
-  if (!plan) return hearTogether(all, rules, target);
-  const hearing = new Hearing(rules, target);
-  if (plan.others.length > 0) hearing.hear(new ObjectSet(plan.others), plan.elsewhere);
-  hearing.hear(all, [...plan.everywhere, ...rules.filter((rule) => !needsSetAlone(rule))]);
-  return hearing.inOrder();
+function checkPlanned(all: ObjectSet, rules: readonly Rule[], target: Target, findFamilies?: () => readonly Family[] | undefined): Judged[] {
+  const plan = planFor(all, rules.filter((rule) => needsSetAlone(rule) && !isConstraint(rule)), target, findFamilies);
+  if (!plan) return checkTogether(all, rules, target);
+  const run = new Run(rules, target);
+  run.check(all, rules.filter(isConstraint));
+  if (plan.others.length > 0) run.check(new ObjectSet(plan.others), plan.elsewhere);
+  run.check(all, [...plan.everywhere, ...rules.filter((rule) => !needsSetAlone(rule))]);
+  return run.inOrder();
 }
 
 function needsSetAlone({ scope }: Rule): boolean {
@@ -101,7 +104,7 @@ function judgeTwins(groups: readonly Group[], rules: readonly Rule[], target: Ta
   if (known.closed && allTwins(known.closed, groups, target)) return true;
   const [first] = groups;
   const closed = closedFamily(first, target);
-  if (!closed || hearTogether(new ObjectSet(first), rules, target).length > 0) return false;
+  if (!closed || checkTogether(new ObjectSet(first), rules, target).length > 0) return false;
   known.closed = closed;
   return allTwins(closed, groups, target);
 }
@@ -112,79 +115,60 @@ export function budgetsOver(objects: readonly Json[]): (budget: Json) => boolean
   return (budget) => all.setsSelectedBy(namespaceOf(budget), budget.spec?.selector).length > 0;
 }
 
-function hearTogether(all: ObjectSet, rules: readonly Rule[], target: Target): Judged[] {
-  const hearing = new Hearing(rules, target);
-  hearing.hear(all, rules);
-  return hearing.found;
+function checkTogether(all: ObjectSet, rules: readonly Rule[], target: Target): Judged[] {
+  const run = new Run(rules, target);
+  run.check(all, rules);
+  return run.found;
 }
 
-/** What rules say, whether they are asked about everything at once or about one part after the other. */
-class Hearing {
-  private readonly told = new Told();
-  private readonly all: Judged[] = [];
-  private readonly general: ReadonlySet<string>;
+/** Collects findings, whether the rules run over all objects at once or over one part after the other. */
+class Run {
+  /** In the order in which they were found. */
+  public readonly found: Judged[] = [];
+  private readonly refused = new RefusedFields();
 
-  constructor(private readonly rules: readonly Rule[], public readonly target: Target) {
-    this.general = new Set(rules.filter((each) => each.general).map(({ id }) => id));
+  constructor(private readonly rules: readonly Rule[], public readonly target: Target) {}
+
+  /** Checks the constraints, then the relations; returns whether nothing was found. */
+  public check(all: ObjectSet, rules: readonly Rule[]): boolean {
+    const before = this.found.length;
+    const ofConstraints = checkConstraints(rules.filter(isConstraint), all, this.target);
+    for (const [rule, problems] of ofConstraints) for (const said of problems) this.refuse(rule, said);
+    for (const rule of rules) {
+      if (isConstraint(rule)) ofConstraints.get(rule)?.forEach((said) => this.report(rule, said));
+      else for (const said of saidOf(rule, all, this.target)) if (this.isKnown(rule, said)) this.report(rule, said);
+    }
+    return this.found.length === before;
   }
 
-  /** Asks rules about objects that are seen together; tells whether all were silent. */
-  public hear(all: ObjectSet, rules: readonly Rule[]): boolean {
-    const before = this.all.length;
-    for (const rule of rules) for (const said of saidOf(rule, all, this.target)) this.take(rule, said);
-    return this.all.length === before || this.withoutCovered(this.all.slice(before)).length === 0;
-  }
-
-  private take(rule: Rule, said: Said): void {
-    const { problem, severity, rejected, set } = said;
-    const reason = acknowledged(problem.object, rule.id) ?? (set && acknowledged(set.object, rule.id));
-    if (!rule.general && severity === 'error') this.told.add(problem, rejected, !rejected && reason !== undefined);
-    if (rejected || !reason) this.all.push(judged(rule, said));
-    if (rejected && reason) this.all.push(futile(rule, said, this.target));
-  }
-
-  /** Everything that was found, as it was found. */
-  public get found(): Judged[] {
-    return this.withoutCovered(this.all);
-  }
-
-  /** Everything that was found, by the order of the rules. */
+  /** Everything that was found, in the order of the rules. */
   public inOrder(): Judged[] {
     const order = new Map(this.rules.map((rule, i) => [rule.id, i]));
     const place = ({ finding }: Judged) => order.get(finding.ruleId) ?? this.rules.length;
     return once(this.found).sort((a, b) => place(a) - place(b));
   }
 
-  private withoutCovered(found: Judged[]): Judged[] {
-    // Most sets are sound.
-    return found.length === 0 ? found : found.filter((each) => !this.general.has(each.finding.ruleId) || !this.told.covers(each));
+  /** A value whose finding is acknowledged is there to stay, so relations go on checking it. */
+  private refuse(rule: Rule, said: Said): void {
+    const { problem: { object, path, unreadable }, severity, rejected } = said;
+    if (severity === 'error' && (rejected || !reasonFor(rule, said))) this.refused.add(object, path, rejected, unreadable);
+  }
+
+  /** A relation has no verdict on a refused field. The user's own rules report whatever they like. */
+  private isKnown(rule: Rule, { problem, rejected }: Said): boolean {
+    return isForeign(rule.id) || !this.refused.has(problem.object, problem.path, rejected);
+  }
+
+  private report(rule: Rule, said: Said): void {
+    const reason = reasonFor(rule, said);
+    if (said.rejected || !reason) this.found.push(judged(rule, said));
+    if (said.rejected && reason) this.found.push(futile(rule, said, this.target));
   }
 }
 
-/** Fields that rules of their own have spoken of. */
-class Told {
-  private readonly byObject = new Map<Json, Array<{ readonly path: FieldPath; readonly rejected: boolean; readonly silenced: boolean }>>();
-
-  public add({ object, path }: Problem, rejected: boolean, silenced: boolean): void {
-    const fields = this.byObject.get(object) ?? [];
-    fields.push({ path, rejected, silenced });
-    this.byObject.set(object, fields);
-  }
-
-  /**
-   * Whether the same field or what it is in was told of, and no milder; what a reason silenced speaks of its own field alone.
-   * Of a whole nothing more need be said where the server refuses it for a field, which nobody can silence.
-   */
-  public covers({ object, path, finding: { acknowledgeable } }: Judged): boolean {
-    return (this.byObject.get(object) ?? []).some((told) => {
-      if (told.path.length > path.length) return told.rejected && isWithin(told.path, path);
-      return (told.rejected || acknowledgeable) && (!told.silenced || told.path.length === path.length) && isWithin(path, told.path);
-    });
-  }
-}
-
-function isWithin(path: FieldPath, of: FieldPath): boolean {
-  return of.every((key, i) => key === path[i]);
+/** The reason with which the object or its set acknowledges the rule. */
+function reasonFor({ id }: Rule, { problem, set }: Said): string | undefined {
+  return acknowledged(problem.object, id) ?? (set && acknowledged(set.object, id));
 }
 
 /** Silent families that the next one is held against: few, since a template's sets come in a row. */
@@ -193,31 +177,31 @@ const REMEMBERED = 16;
 const PROBED = 8;
 
 /** Families that differ by name alone are silent together: platforms render hundreds of them from one template. */
-function judgeFamilies(families: readonly Family[], rest: readonly Json[], rules: readonly Rule[], hearing: Hearing, silent: Family[]): void {
-  if (rest.length > 0) hearing.hear(new ObjectSet(rest), rules);
+function judgeFamilies(families: readonly Family[], rest: readonly Json[], rules: readonly Rule[], run: Run, silent: Family[]): void {
+  if (rest.length > 0) run.check(new ObjectSet(rest), rules);
   let twins = 0;
   for (const [i, family] of families.entries()) {
     if (i === PROBED && twins < PROBED / 2) {
       // A set: several families may refer to one object.
       const objects = new Set(families.slice(i).flatMap((one) => one.objects));
-      hearing.hear(new ObjectSet([...objects]), rules);
+      run.check(new ObjectSet([...objects]), rules);
       return;
     }
-    const ordinary = isOrdinary(family, hearing.target);
+    const ordinary = isOrdinary(family, run.target);
     if (ordinary && silent.some((known) => alike(known, family))) {
       twins++;
       continue;
     }
-    if (hearing.hear(new ObjectSet(family.objects), rules) && ordinary && silent.unshift(family) > REMEMBERED) silent.pop();
+    if (run.check(new ObjectSet(family.objects), rules) && ordinary && silent.unshift(family) > REMEMBERED) silent.pop();
   }
 }
 
 /** Without what a family says again of an object that another one refers to as well. */
 function once(found: readonly Judged[]): Judged[] {
-  const told = new Map<Json, Set<string>>();
+  const seen = new Map<Json, Set<string>>();
   return found.filter(({ object, finding: { ruleId, path, message } }) => {
-    const said = told.get(object) ?? new Set();
-    told.set(object, said);
+    const said = seen.get(object) ?? new Set();
+    seen.set(object, said);
     return said.size !== said.add(`${ruleId} ${path} ${message}`).size;
   });
 }
@@ -227,18 +211,18 @@ function firstOfMany(found: Judged[], objects: readonly Json[]): Judged[] {
   const many = found.filter(({ oneOf }) => oneOf !== undefined);
   if (many.length < 2) return found;
   const order = new Map(objects.map((object, i) => [object, i]));
-  const told = new Map<string, Judged>();
+  const firsts = new Map<string, Judged>();
   const others = new Map<string, Set<string>>();
   for (const each of [...many].sort((a, b) => order.get(a.object)! - order.get(b.object)!)) {
     const { ruleId } = each.finding;
-    const first = told.get(ruleId);
-    if (!first) told.set(ruleId, each);
+    const first = firsts.get(ruleId);
+    if (!first) firsts.set(ruleId, each);
     else if (each.oneOf !== first.oneOf) others.set(ruleId, (others.get(ruleId) ?? new Set()).add(each.oneOf!));
   }
   return found.flatMap((each) => {
     if (each.oneOf === undefined) return [each];
     const { finding } = each;
-    if (told.get(finding.ruleId) !== each) return [];
+    if (firsts.get(finding.ruleId) !== each) return [];
     const names = others.get(finding.ruleId);
     return [names ? { ...each, finding: { ...finding, message: `${finding.message}; the same for ${names.size} more: ${upToThree(names, () => true, (name) => name)}` } } : each];
   });

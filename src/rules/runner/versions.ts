@@ -33,7 +33,7 @@ export function saidOf(rule: Rule, all: ObjectSet, target: Target): readonly Sai
   const oldest = at(older[0]);
   if (newest.length + oldest.length === 0) return newest;
   const versions = [...older, minor];
-  return together(versions.map((version) => version === minor ? newest : version === older[0] ? oldest : at(version)), versions, at(FIRST));
+  return mergeVersions(versions.map((version) => version === minor ? newest : version === older[0] ? oldest : at(version)), versions, at(FIRST));
 }
 
 /** The target as a rule sees it, that knows whether the rule asked for the version. One for all rules: they are asked of every set. */
@@ -72,11 +72,16 @@ function ask(rule: Rule, all: ObjectSet, target: Target, minor = target.minor): 
   const found: Said[] = [];
   let set: SetView | undefined;
   const report = (problem: Problem) => {
-    found.push({ problem, severity: severityOf(rule, problem, target), rejected: isRejected(rule, problem, minor), set: problem.set ?? set });
+    found.push(withVerdict(rule, problem, target, minor, set));
   };
   rule.all?.(all, report, target);
   if (rule.set) for (set of all.sets) rule.set(set, report, target);
   return found;
+}
+
+/** A problem with its severity, and the verdict of the API server of one minor version. */
+export function withVerdict(rule: Rule, problem: Problem, target: Target, minor: number, set?: SetView): Said {
+  return { problem, severity: severityOf(rule, problem, target), rejected: isRejected(rule, problem, minor), set: problem.set ?? set };
 }
 
 /** What may be outside is missing for sure only where everything is known to be inside. */
@@ -91,7 +96,7 @@ function isRejected(rule: Rule, { rejected }: Problem, minor: number): boolean {
 }
 
 /** One problem for what several versions have at the same place, in the words of the newest one. */
-function together(said: ReadonlyArray<readonly Said[]>, versions: readonly number[], first: readonly Said[]): Said[] {
+export function mergeVersions(said: ReadonlyArray<readonly Said[]>, versions: readonly number[], first: readonly Said[]): Said[] {
   const places = new Places();
   const found = new Map<string, Array<Said | undefined>>();
   for (let i = versions.length - 1; i >= 0; i--) {

@@ -6,6 +6,11 @@ export type Json = any;
 /** Path of a field: keys and list indices. */
 export type FieldPath = ReadonlyArray<string | number>;
 
+/** Whether a field has a value: the API server treats null as absent. */
+export function isSet(value: unknown): boolean {
+  return value !== undefined && value !== null;
+}
+
 /** The value as a list; empty when it is none. */
 export function list(value: unknown): any[] {
   return Array.isArray(value) ? value : [];
@@ -31,6 +36,11 @@ export function shown(value: unknown): string {
   // JSON has no word for NaN, and null would be another fault.
   const json = typeof value === 'number' ? String(value) : JSON.stringify(value) ?? 'nothing';
   return json.length > 80 ? `${json.slice(0, 77)}…` : json;
+}
+
+/** What follows "<field> is" in a message. */
+export function stated(value: unknown): string {
+  return value === undefined ? 'not set' : shown(value);
 }
 
 /** `spec.containers[0].name` from its parts; keys that are no plain words stand in brackets. */

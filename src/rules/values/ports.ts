@@ -1,5 +1,7 @@
 import { type Json, list, map, text } from './json';
 
+export const PROTOCOLS: readonly string[] = ['TCP', 'UDP', 'SCTP'];
+
 const NAME = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
 /** Whether a port name is one the API accepts: at most 15 lower-case letters, digits and single inner hyphens, one letter or more. */

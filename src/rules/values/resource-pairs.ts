@@ -32,7 +32,7 @@ export function holder(resources: unknown, path: FieldPath, of: string, isName: 
   if (pages && !shares) fault(path, `${of} asks for hugepages, and for neither cpu nor memory`, 'ask for memory as well');
 }
 
-/** A request above its limit is for another rule. */
+/** A resource that cannot be overcommitted needs a limit, and no smaller request. */
 function unequal(name: string, request: unknown, limit: unknown, at: FieldPath, of: string, fault: Fault): void {
   if (limit === undefined) {
     fault(at, `${of} requests ${name} without a limit`, `write limits: { ${name}: ${shown(request)} }, and no request: it follows the limit`);

@@ -11,7 +11,7 @@ export interface SelectorFault {
 const LISTED = ['In', 'NotIn'];
 const BARE = ['Exists', 'DoesNotExist'];
 
-/** The faults of a label selector; values that are no text are left to the rule about them. */
+/** The faults of a label selector, apart from values of the wrong type. */
 export function selectorFaults(selector: unknown): SelectorFault[] {
   const { matchLabels, matchExpressions } = map(selector);
   return [

@@ -5,9 +5,9 @@ const finding = (ruleId: string, more: Partial<Finding> = {}): Finding => ({
   ruleId, severity: 'error', message: '', fix: '', apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: 'prod', name: 'db', path: 'spec.replicas', acknowledgeable: false, ...more,
 });
 
-test('a number that cannot be read is said once for its field', () => {
-  const [unreadable, negative, single] = [finding('integer-fields'), finding('ordinals-nonnegative'), finding('pdb-single-replica', { kind: 'PodDisruptionBudget', path: 'spec.maxUnavailable' })];
-  expect(withoutConsequences([negative, unreadable, single])).toEqual([unreadable]);
+test('a number that cannot be read is the cause of findings about the count, and not of those about another field', () => {
+  const [unreadable, single] = [finding('integer-fields'), finding('pdb-single-replica', { kind: 'PodDisruptionBudget', path: 'spec.maxUnavailable' })];
+  expect(withoutConsequences([unreadable, single])).toEqual([unreadable]);
   expect(withoutConsequences([finding('ordinals-nonnegative', { path: 'spec.ordinals.start' }), unreadable])).toHaveLength(2);
 });
 

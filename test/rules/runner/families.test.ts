@@ -198,10 +198,10 @@ test.each([
 });
 
 test('what is said of a set beside others does not silence what is said of its twins', () => {
-  const general: Rule = { ...sameImage, id: 'general', scope: 'set', general: true, all: undefined, set: ({ object }, report) => report({ object, path: ['spec'], message: '', fix: '' }) };
+  const general: Rule = { ...sameImage, id: 'general', scope: 'set', all: undefined, set: ({ object }, report) => report({ object, path: ['spec'], message: '', fix: '' }) };
   const first: Rule = { ...sameImage, id: 'first', severity: 'error', all: ({ sets: [{ object }] }, report) => report({ object, path: ['spec'], message: '', fix: '' }) };
   const objects = build(['tenant-a', 'tenant-b'].map((name) => ({ name, namespace: 'prod', change: 0 })));
-  expect(judge(objects, [general, first], target).map(({ finding }) => [finding.ruleId, finding.name])).toEqual([['general', 'tenant-b'], ['first', 'tenant-a']]);
+  expect(judge(objects, [general, first], target).map(({ finding }) => [finding.ruleId, finding.name])).toEqual([['general', 'tenant-a'], ['general', 'tenant-b'], ['first', 'tenant-a']]);
 });
 
 test('many sets of which no two are alike are judged as everything together is, in the same order', () => {

@@ -2,12 +2,12 @@ import { RULES } from '../../../src/rules';
 import { fieldValues } from '../../../src/rules/field-values';
 import { ObjectSet } from '../../../src/rules/objects/object-set';
 import type { SetView } from '../../../src/rules/objects/set-view';
-import { ordinalsNonnegative } from '../../../src/rules/ordinals-nonnegative';
+import { ordinalsNonnegative } from '../../../src/rules/constraints/stateful-set';
 import { replicasZero } from '../../../src/rules/replicas-zero';
 import type { Report, Rule } from '../../../src/rules/rule';
 import { familiesOf } from '../../../src/rules/runner/families';
 import { judge } from '../../../src/rules/runner/run';
-import { vctStorageClassName } from '../../../src/rules/vct-storage-class-name';
+import { vctStorageClassName } from '../../../src/rules/constraints/claim-template';
 import { afterChange, sound } from '../harness';
 
 const IGNORE = 'cdk8s-stateful.dev/ignore';
@@ -36,7 +36,7 @@ test('what one finding of a rule may have acknowledged, another may not', () => 
   expect([named(''), named('Fast_SSD')]).toEqual([[], ['vct-storage-class-name', 'acknowledgement']]);
 });
 
-test('a rule about fields in general holds back where a rule of its own tells an error of the field, acknowledged or not', () => {
+test('a field that a row refuses is not reported by field-values, acknowledged or not', () => {
   const ids = (volumeMode: string, reason?: string) => {
     const { objects, set, claim } = sound();
     claim.spec.volumeMode = volumeMode;
@@ -84,7 +84,7 @@ test('what was acknowledged of a whole does not hide what is wrong with a field 
     if (reason) set.metadata.annotations = { [IGNORE]: reason };
     return judge(objects, [whole, fieldValues], { minor: 28, clusterDomain: 'cluster.local' }).map(({ finding }) => finding.ruleId);
   };
-  expect([paths(), paths('whole: so be it')]).toEqual([['whole'], ['field-values']]);
+  expect([paths(), paths('whole: so be it')]).toEqual([['whole', 'field-values'], ['field-values']]);
 });
 
 test.each<[string, Parameters<typeof afterChange>[1], string]>([

@@ -1,0 +1,75 @@
+import { among, constraintRule } from './rows';
+import { ALWAYS } from '../rule';
+import { isBudgetValue } from '../values/budget-arithmetic';
+import { isSet, shown } from '../values/json';
+
+const BUDGET = 'PodDisruptionBudget.spec';
+
+/** A custom resource of another API group may have the same kind. */
+const isOfOtherGroup = (apiVersion: unknown) => typeof apiVersion === 'string' && apiVersion.includes('/') && !apiVersion.startsWith('policy/');
+
+export const pdbApiVersion = constraintRule({
+  id: 'pdb-api-version',
+  title: 'a PodDisruptionBudget is of policy/v1',
+  source: 'kubernetes v0.36.3 api/policy/v1 types.go; policy/v1beta1 is gone since 1.25',
+  rejected: ALWAYS,
+  effect: 'no API server from 1.25 on knows that kind there, and an empty selector meant no pods in v1beta1',
+  rows: [
+    {
+      field: 'PodDisruptionBudget.apiVersion',
+      required: true,
+      anyType: true,
+      accepts: (version) => version === 'policy/v1' || isOfOtherGroup(version),
+      fix: 'write apiVersion: policy/v1, and check the selector',
+    },
+  ],
+});
+
+export const pdbOneField = constraintRule({
+  id: 'pdb-one-field',
+  title: 'a PodDisruptionBudget has minAvailable or maxUnavailable, not both',
+  source: 'kubernetes v1.28.15 pkg/apis/policy/validation/validation.go L69',
+  rejected: ALWAYS,
+  effect: 'the API server refuses a budget with both',
+  rows: [
+    {
+      field: BUDGET,
+      accepts: (spec) => !isSet(spec.minAvailable) || !isSet(spec.maxUnavailable),
+      message: (spec) => `minAvailable is ${shown(spec.minAvailable)} and maxUnavailable is ${shown(spec.maxUnavailable)}`,
+      fix: 'keep one of them, for most sets maxUnavailable: 1',
+    },
+  ],
+});
+
+export const pdbValueFormat = constraintRule({
+  id: 'pdb-value-format',
+  title: 'minAvailable and maxUnavailable are integers from 0 on or percentages from 0% to 100%',
+  source: 'kubernetes v1.28.15 pkg/apis/policy/validation/validation.go',
+  rejected: ALWAYS,
+  effect: 'the API server refuses it',
+  rows: [
+    {
+      field: `${BUDGET}.{minAvailable,maxUnavailable}`,
+      anyType: true,
+      accepts: isBudgetValue,
+      message: (value, { key }) => `${key} is ${shown(value)}, neither an integer from 0 on nor a percentage from 0% to 100%`,
+      fix: (_, { key }) => `write an integer without quotes, for example ${key}: 1`,
+    },
+  ],
+});
+
+export const pdbUnhealthyPolicyValue = constraintRule({
+  id: 'pdb-unhealthy-policy-value',
+  title: 'unhealthyPodEvictionPolicy is IfHealthyBudget or AlwaysAllow',
+  source: 'kubernetes v1.28.15 pkg/apis/policy/validation/validation.go L86',
+  rejected: ALWAYS,
+  effect: 'the API server refuses every value but IfHealthyBudget and AlwaysAllow',
+  rows: [
+    {
+      field: `${BUDGET}.unhealthyPodEvictionPolicy`,
+      anyType: true,
+      ...among('IfHealthyBudget', 'AlwaysAllow'),
+      fix: 'write unhealthyPodEvictionPolicy: AlwaysAllow or IfHealthyBudget',
+    },
+  ],
+});

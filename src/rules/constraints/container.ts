@@ -1,0 +1,137 @@
+import { CONTAINER, NO_POD, POD, among, constraintRule, containerAt, isFilled, podOf, repeated } from './rows';
+import type { Fault, Place } from '../fields/constraint';
+import { since } from '../rule';
+import { type Json, list, map, shown, text } from '../values/json';
+import { isDnsLabel } from '../values/label-syntax';
+import { PROTOCOLS, isPortName, isPortNumber } from '../values/ports';
+import { parseQuantity } from '../values/quantity';
+
+function repeatedNames({ containers, initContainers }: Json): Fault[] {
+  const main = list(containers).length;
+  const names = [...list(containers), ...list(initContainers)].map((container) => text(container?.name) ?? '');
+  return repeated(names).filter((i) => isDnsLabel(names[i])).map((i) => ({
+    path: i < main ? ['containers', i, 'name'] : ['initContainers', i - main, 'name'],
+    message: `${shown(names[i])} names two containers`,
+    fix: 'rename one of them; containers and initContainers share one list of names',
+  }));
+}
+
+export const containerNameValid = constraintRule({
+  id: 'container-name-valid',
+  title: 'container names are DNS labels, unique over containers and initContainers',
+  source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (validateContainers, validateInitContainers)',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    {
+      field: `${CONTAINER}.name`,
+      required: true,
+      accepts: isDnsLabel,
+      message: (name) => `container name ${shown(name)} is not a DNS label`,
+      fix: 'use lower-case letters, digits and "-", at most 63',
+    },
+    { field: POD, faults: repeatedNames },
+  ],
+});
+
+export const containerImagePresent = constraintRule({
+  id: 'container-image-present',
+  title: 'every container has an image',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateContainerCommon, validateContainersOnlyForPod)',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    {
+      field: `${CONTAINER}.image`,
+      required: true,
+      accepts: isFilled,
+      message: (_, at) => `${containerAt(at)} has no image`,
+      fix: 'write the image with its tag',
+    },
+    {
+      field: `${CONTAINER}.image`,
+      accepts: (image) => image === image.trim(),
+      // Blanks around the name are checked in pods only, not in templates.
+      rejected: false,
+      message: (image, at) => `${containerAt(at)} has the image ${shown(image)}`,
+      fix: (image) => image.trim() === '' ? 'write the image with its tag' : `image: ${image.trim()}`,
+    },
+  ],
+});
+
+const PORT = `${CONTAINER}.ports[]`;
+
+export const containerPortValid = constraintRule({
+  id: 'container-port-valid',
+  title: 'container ports have numbers of 1 to 65535, known protocols and names that are port names, unique in the container',
+  source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (validateContainerPorts)',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    {
+      field: `${PORT}.containerPort`,
+      required: true,
+      anyType: true,
+      accepts: isPortNumber,
+      message: (port, at) => `${port === undefined ? 'a port has no containerPort' : `containerPort ${shown(port)} is no port number`} in ${containerAt(at)}`,
+      fix: 'write a number from 1 to 65535, without quotes',
+    },
+    {
+      field: `${PORT}.hostPort`,
+      anyType: true,
+      accepts: (port) => !port || isPortNumber(port),
+      message: (port, at) => `hostPort ${shown(port)} is no port number in ${containerAt(at)}`,
+      fix: 'write a number from 1 to 65535, or leave it out',
+    },
+    {
+      field: `${POD}.containers[].ports[].hostPort`,
+      when: (at) => podOf(at).hostNetwork === true,
+      accepts: (port, { parent }) => port === 0 || port === parent.containerPort,
+      message: (port, at) => `hostPort ${port} is not containerPort ${shown(at.parent.containerPort)} on the host network in ${containerAt(at)}`,
+      fix: 'write the same number, or leave it out',
+    },
+    {
+      field: `${PORT}.protocol`,
+      ...among('', ...PROTOCOLS),
+      message: (protocol, at) => `protocol ${shown(protocol)} is unknown in ${containerAt(at)}`,
+      fix: `write ${PROTOCOLS.join(', ')} or nothing, which means TCP`,
+    },
+    {
+      field: `${PORT}.name`,
+      accepts: (name) => name === '' || isPortName(name),
+      message: (name, at) => `port name ${shown(name)} is not a port name in ${containerAt(at)}`,
+      fix: 'use at most 15 lower-case letters, digits and single "-", with a letter among them',
+    },
+    {
+      field: `${CONTAINER}.ports`,
+      faults: (ports: Json[], at) => repeated(ports.map((port) => text(port?.name))).filter((i) => isPortName(ports[i].name)).map((i) => ({
+        path: [i, 'name'], message: `${shown(ports[i].name)} names two ports in ${containerAt(at)}`, fix: 'give each port a name of its own',
+      })),
+    },
+  ],
+});
+
+function quantityFaults(amounts: Json, at: Place): Fault[] {
+  return Object.keys(map(amounts)).flatMap((resource) => {
+    const value = amounts[resource];
+    const fault = (what: string, effect: string, fix: string) => ({ path: [resource], message: `${resource} ${what} in ${containerAt(at)}: ${effect}`, fix });
+    // The API server reads null as 0.
+    const amount = value === null ? 0 : parseQuantity(value);
+    if (amount === undefined) return fault(`${shown(value)} is not a quantity`, 'the set cannot be applied', 'write for example 500m, 2 or 512Mi');
+    if (amount < 0) return fault(`${shown(value)} is negative`, NO_POD, 'write zero or more');
+    const written = at.key === 'requests' ? map(at.parent.limits)[resource] : undefined;
+    const limit = written === null ? 0 : written;
+    if (amount <= (parseQuantity(limit) ?? Infinity)) return [];
+    return fault(`request ${shown(value)} is above the limit ${shown(limit)}`, NO_POD, `lower the request to ${shown(limit)}, or raise the limit to ${shown(value)}`);
+  });
+}
+
+export const quantityValid = constraintRule({
+  id: 'quantity-valid',
+  title: 'requests and limits are quantities, not negative, and no request is above its limit',
+  source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (ValidateContainerResourceRequirements); apimachinery pkg/api/resource/quantity.go',
+  rejected: since(34),
+  rows: [
+    { field: `${CONTAINER}.resources.{requests,limits}`, anyType: true, faults: quantityFaults },
+  ],
+});

@@ -1,0 +1,148 @@
+import { CONTAINER, NO_POD, POD, among, constraintRule, isFilled, never } from './rows';
+import type { OfValue, Place } from '../fields/constraint';
+import { ALWAYS, since } from '../rule';
+import { list, shown, stated } from '../values/json';
+import { badLabels, isDnsSubdomain } from '../values/label-syntax';
+import { isBelow } from '../values/paths';
+
+const MAX_ID = 2147483647;
+/** That of the pod, and that of each container. */
+const SECURITY = `${POD}{,.containers[],.initContainers[]}.securityContext`;
+
+export const restartPolicyAlways = constraintRule({
+  id: 'restart-policy-always',
+  title: 'restartPolicy is Always and activeDeadlineSeconds is not set',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L154, L157',
+  rejected: ALWAYS,
+  effect: 'the API server refuses a StatefulSet whose members may end',
+  rows: [
+    { field: `${POD}.restartPolicy`, anyType: true, ...among('', 'Always'), fix: 'restartPolicy: Always, or leave it out; work that ends belongs in a Job' },
+    { field: `${POD}.activeDeadlineSeconds`, accepts: never, fix: 'remove activeDeadlineSeconds' },
+  ],
+});
+
+export const containerPresent = constraintRule({
+  id: 'container-present',
+  title: 'the pod template has a container',
+  source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L214; kubernetes#131790',
+  rejected: since(34),
+  effect: 'before 1.34 the API server accepts the set and no pod can be created',
+  rows: [
+    {
+      field: `${POD}.containers`,
+      required: 'always',
+      accepts: isFilled,
+      message: (containers) => `the pod template has ${containers === undefined ? 'no' : `${shown(containers)} for`} containers`,
+      fix: 'add a container with name and image',
+    },
+  ],
+});
+
+const ID = { accepts: (id: number) => Number.isInteger(id) && id >= 0 && id <= MAX_ID, fix: 'write the number of a user or group, from 0 on, or leave the field out' };
+
+export const podSecurityIds = constraintRule({
+  id: 'pod-security-ids',
+  title: 'user and group ids are whole numbers from 0 to 2147483647',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L4563 (validatePodSpecSecurityContext), L6824 (ValidateSecurityContext); run of v1.28.15',
+  rejected: since(34),
+  effect: `an id is 0 to ${MAX_ID}, and ${NO_POD}`,
+  rows: [
+    { field: `${SECURITY}.{runAsUser,runAsGroup}`, ...ID },
+    { field: `${POD}.securityContext.fsGroup`, ...ID },
+    { field: `${POD}.securityContext.supplementalGroups[]`, anyType: true, ...ID },
+  ],
+});
+
+const PROFILES = ['RuntimeDefault', 'Unconfined', 'Localhost'];
+const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+const isLocalhost = ({ parent }: Place) => parent.type === 'Localhost';
+const isObjectName = (name: string) => name === '' || isDnsSubdomain(name);
+const ofToleration: OfValue<string> = (value, { key }) => `${key} of a toleration is ${shown(value)}`;
+
+export const templatePodValid = constraintRule({
+  id: 'template-pod-valid',
+  title: 'names, words and node labels of the pod template are ones that a pod can have',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L3943 (ValidatePodSpec); v1.36.3 pkg/apis/apps/validation/validation.go L214; run of v1.28.15',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    {
+      field: `${POD}.nodeSelector`,
+      anyType: true,
+      faults: (labels) => badLabels(labels).map(({ key, problem }) => ({ path: [key], message: `nodeSelector: ${problem}`, fix: 'write the label as a node has it' })),
+    },
+    {
+      field: `${POD}.{priorityClassName,runtimeClassName,serviceAccountName,serviceAccount}`,
+      // The deprecated field only counts where the new one is empty.
+      when: ({ key, parent }) => key !== 'serviceAccount' || !parent.serviceAccountName,
+      accepts: isObjectName,
+      message: (name, { key }) => `${key} ${shown(name)} is no name of such an object`,
+      fix: 'write lower-case letters, digits, inner hyphens and dots',
+    },
+    {
+      field: `${POD}.schedulerName`,
+      accepts: isObjectName,
+      // Nothing validates it: the pod waits for a scheduler of that name.
+      severity: 'warning',
+      rejected: false,
+      message: (name) => `schedulerName is ${shown(name)}, which hardly any scheduler is called`,
+      effect: 'the pods stay pending without an event',
+      fix: 'write the name of a scheduler of the cluster, or leave it out',
+    },
+    { field: `${POD}.dnsPolicy`, ...among('', 'ClusterFirst', 'ClusterFirstWithHostNet', 'Default', 'None') },
+    {
+      field: POD,
+      faults: ({ dnsPolicy, dnsConfig }) => dnsPolicy !== 'None' || list(dnsConfig?.nameservers).length > 0 ? [] : [{
+        path: ['dnsConfig', 'nameservers'],
+        message: 'dnsPolicy is None and dnsConfig lists no nameservers',
+        fix: 'list the nameservers, or write dnsPolicy: ClusterFirst',
+      }],
+    },
+    { field: `${POD}.preemptionPolicy`, ...among('', 'PreemptLowerPriority', 'Never') },
+    {
+      field: `${POD}.ephemeralContainers`,
+      accepts: ({ length }) => length === 0,
+      message: 'ephemeralContainers stand in a pod template',
+      fix: 'remove them: kubectl debug adds one to a running pod',
+    },
+    { field: `${CONTAINER}.imagePullPolicy`, ...among('', 'Always', 'IfNotPresent', 'Never') },
+    { field: `${CONTAINER}.terminationMessagePolicy`, ...among('', 'File', 'FallbackToLogsOnError') },
+    { field: `${POD}.securityContext.fsGroupChangePolicy`, ...among('', 'OnRootMismatch', 'Always') },
+    {
+      field: `${SECURITY}.seccompProfile.type`,
+      required: true,
+      ...among(...PROFILES),
+      message: (type) => `type of the seccomp profile is ${stated(type)}`,
+      fix: `write ${PROFILES.join(', ')}`,
+    },
+    {
+      field: `${SECURITY}.seccompProfile.localhostProfile`,
+      when: isLocalhost,
+      required: true,
+      accepts: isFilled,
+      message: 'a seccomp profile of type Localhost names no file',
+      fix: 'write localhostProfile, relative to the folder of the kubelet',
+    },
+    {
+      field: `${SECURITY}.seccompProfile.localhostProfile`,
+      when: isLocalhost,
+      accepts: isBelow,
+      fix: 'write a path relative to the folder of the kubelet, without ".."',
+    },
+    {
+      field: `${SECURITY}.seccompProfile.localhostProfile`,
+      when: (at) => PROFILES.includes(at.parent.type) && !isLocalhost(at),
+      accepts: (file) => file === '',
+      message: (_, { parent }) => `localhostProfile stands beside type ${parent.type}`,
+      fix: 'remove it, or write type: Localhost',
+    },
+    { field: `${POD}.tolerations[].operator`, ...among('', 'Exists', 'Equal'), message: ofToleration },
+    {
+      field: `${POD}.tolerations[].value`,
+      accepts: (value, { parent }) => value === '' || parent.operator !== 'Exists',
+      message: (value) => `a toleration with operator Exists has the value ${shown(value)}`,
+      fix: 'remove the value, or write operator: Equal',
+    },
+    { field: `${POD}.tolerations[].effect`, ...among('', ...EFFECTS), message: ofToleration, fix: `write ${EFFECTS.join(', ')}, or nothing for all` },
+  ],
+});

@@ -1,0 +1,66 @@
+import type { Constraint, Place, ValueRow } from '../fields/constraint';
+import type { Rule } from '../rule';
+import { type Json, isSet, map, shown } from '../values/json';
+
+/** Paths that many rows start with. */
+export const SPEC = 'StatefulSet.spec';
+export const POD = `${SPEC}.template.spec`;
+export const CONTAINER = `${POD}.{containers,initContainers}[]`;
+export const PROBE = `${CONTAINER}.{startupProbe,livenessProbe,readinessProbe}`;
+export const CLAIM = `${SPEC}.volumeClaimTemplates[]`;
+export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+export const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
+/** The terms below a pod affinity or anti-affinity. */
+export const POD_TERMS = `{${REQUIRED}[],${PREFERRED}[].podAffinityTerm}`;
+
+/** Effects that many rules have. */
+export const NO_POD = 'the pod cannot be created';
+export const NO_SET = 'the API server refuses the set';
+export const NO_SERVICE = 'the API server refuses the Service';
+
+interface ConstraintRule extends Pick<Rule, 'id' | 'title' | 'source' | 'rejected'> {
+  /** @default 'error' */
+  readonly severity?: Rule['severity'];
+  /** What breaks, for the rows that do not say it. */
+  readonly effect?: string;
+  /** Where the rows hold that do not say it. */
+  readonly when?: Constraint['when'];
+  readonly rows: readonly Constraint[];
+}
+
+/** A rule that consists of rows. */
+export function constraintRule({ effect, when, rows, ...rule }: ConstraintRule): Rule {
+  return { severity: 'error', scope: 'set', ...rule, constraints: rows.map((row) => ({ effect, when, ...row })) };
+}
+
+/** Predicate and fix for one of a few words. List '' where the API server takes it for the default. */
+export function among(...allowed: readonly string[]): Pick<ValueRow, 'accepts' | 'fix'> {
+  return { accepts: (value) => allowed.includes(value), fix: `write ${allowed.filter(Boolean).join(' or ')}` };
+}
+
+export const never = () => false;
+export const isFilled = (value: string | readonly unknown[]) => value.length > 0;
+export const isNotNegative = (value: number) => value >= 0;
+
+/** Those of the fields that an object sets. */
+export const setFields = (value: Json, fields: readonly string[]) => fields.filter((field) => isSet(value[field]));
+
+/** Indexes of the keys that repeat an earlier one; undefined repeats nothing. */
+export function repeated(keys: readonly unknown[]): number[] {
+  if (keys.length < 2) return [];
+  const seen = new Set<unknown>();
+  return keys.flatMap((key, i) => key !== undefined && seen.size === seen.add(key).size ? i : []);
+}
+
+/** Whether the object belongs to a StatefulSet. */
+export const ofSet = (at: Place) => at.set !== undefined;
+
+/** The pod spec around a place below `POD`. */
+export const podOf = ({ object }: Place): Json => object.spec.template.spec;
+/** The container or the volume around a place. */
+export const entryOf = (at: Place): Json => map(podOf(at)[at.path[3]][at.path[4]]);
+/** `container "db"`, for a place below `CONTAINER`. */
+export const containerAt = (at: Place) => `container ${shown(entryOf(at).name)}`;
+export const isInit = ({ path }: Place) => path[3] === 'initContainers';
+/** `"data"`, for a place below `CLAIM`. */
+export const claimAt = ({ set, path }: Place) => shown(set!.claimNameAt(Number(path[2])));

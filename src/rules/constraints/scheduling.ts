@@ -1,0 +1,134 @@
+import { NO_POD, POD, POD_TERMS, PREFERRED, REQUIRED, among, constraintRule, isFilled, podOf, repeated } from './rows';
+import type { Fault, OfValue, Place } from '../fields/constraint';
+import { since } from '../rule';
+import { type Json, isSet, map, shown } from '../values/json';
+import { labelKeysFault } from '../values/label-keys';
+
+const POD_AFFINITY = `${POD}.affinity.{podAffinity,podAntiAffinity}`;
+const NODE_AFFINITY = `${POD}.affinity.nodeAffinity`;
+const NODE_EXPRESSION = `${NODE_AFFINITY}.{${REQUIRED}.nodeSelectorTerms[],${PREFERRED}[].preference}.matchExpressions[]`;
+const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'];
+/** The minor version whose API server keeps `matchLabelKeys` of an affinity (gate MatchLabelKeysInPodAffinity). */
+const LABEL_KEYS = 31;
+/** The minor version whose API server adds the values of keys to the selector (gate MatchLabelKeysInPodTopologySpreadSelectorMerge). */
+const MERGED = 34;
+
+const isPositive = (value: Json) => Number.isInteger(value) && value >= 1;
+const notWhole = (range: string): OfValue<string> => (value, { key }) => value === undefined ? `${key} is not set` : `${key} is ${shown(value)}, no whole number ${range}`;
+
+function keyFaults(term: Json, at: Place, byNameAlone: boolean): Fault[] {
+  const fault = labelKeysFault(term, map(at.object.spec.template.metadata?.labels), byNameAlone);
+  return fault ? [{ path: [fault.field], message: fault.message, fix: fault.fix, rejected: fault.onlyPods ? false : undefined }] : [];
+}
+
+/** Whether the place is in a preferred term whose fields are one level too high. */
+function isFlattened(at: Place): boolean {
+  const [, , , , affinity, terms, i] = at.path;
+  const { podAffinityTerm, topologyKey } = map(podOf(at).affinity[affinity][terms][i]);
+  return terms === PREFERRED && podAffinityTerm === undefined && topologyKey !== undefined;
+}
+
+export const affinityValid = constraintRule({
+  id: 'affinity-valid',
+  title: 'a term of an affinity has a topologyKey, a preferred one a weight of 1 to 100, and node terms operators that exist',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validatePodAffinityTerm, validateWeightedPodAffinityTerms, validateNodeAffinity)',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    {
+      field: `${POD}.affinity.{podAffinity,podAntiAffinity,nodeAffinity}.${PREFERRED}[].weight`,
+      required: true,
+      anyType: true,
+      accepts: (weight) => isPositive(weight) && weight <= 100,
+      message: notWhole('from 1 to 100'),
+      fix: 'write weight: 100',
+    },
+    {
+      field: `${POD_AFFINITY}.${PREFERRED}[].podAffinityTerm`,
+      when: isFlattened,
+      required: true,
+      accepts: isSet,
+      message: 'the term of a preference stands beside its weight and is dropped',
+      fix: 'write it below podAffinityTerm',
+    },
+    {
+      field: `${POD_AFFINITY}.${POD_TERMS}.topologyKey`,
+      when: (at) => !isFlattened(at),
+      required: 'always',
+      accepts: isFilled,
+      message: 'topologyKey is missing',
+      fix: 'write the label of the nodes that counts, for example kubernetes.io/hostname',
+    },
+    { field: `${POD_AFFINITY}.${POD_TERMS}`, since: LABEL_KEYS, faults: (term, at) => keyFaults(term, at, false) },
+    {
+      field: `${NODE_AFFINITY}.${REQUIRED}.nodeSelectorTerms`,
+      required: true,
+      accepts: isFilled,
+      message: 'nodeSelectorTerms are missing',
+      fix: 'write one term or more, each with matchExpressions',
+    },
+    { field: `${NODE_EXPRESSION}.operator`, required: true, ...among(...OPERATORS), fix: `write ${OPERATORS.join(', ')}` },
+    {
+      field: `${NODE_EXPRESSION}.values`,
+      when: ({ parent }) => ['In', 'NotIn'].includes(parent.operator),
+      required: true,
+      accepts: isFilled,
+      message: (_, { parent }) => `operator ${parent.operator} has no values`,
+      fix: 'list the values',
+    },
+    {
+      field: `${NODE_EXPRESSION}.values`,
+      when: ({ parent }) => ['Exists', 'DoesNotExist'].includes(parent.operator),
+      accepts: ({ length }) => length === 0,
+      message: (_, { parent }) => `operator ${parent.operator} has values`,
+      fix: 'remove them, or write operator In',
+    },
+  ],
+});
+
+const SPREAD = `${POD}.topologySpreadConstraints`;
+
+function repeatedConstraints(entries: readonly Json[]): Fault[] {
+  if (entries.length < 2) return [];
+  const terms = entries.map(map);
+  return repeated(terms.map((term) => JSON.stringify([term.topologyKey, term.whenUnsatisfiable]))).map((i) => ({
+    path: [i],
+    message: `a constraint with topologyKey ${shown(terms[i].topologyKey)} and whenUnsatisfiable ${shown(terms[i].whenUnsatisfiable)} is listed before`,
+    fix: 'merge the two, or remove one',
+  }));
+}
+
+export const spreadValid = constraintRule({
+  id: 'spread-valid',
+  title: 'a topology spread constraint has a key, a maxSkew from 1 on and its own pair of key and whenUnsatisfiable',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L7167 (validateTopologySpreadConstraints); run of v1.28.15',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    { field: `${SPREAD}[].maxSkew`, required: true, anyType: true, accepts: isPositive, message: notWhole('from 1 on'), fix: 'write maxSkew: 1' },
+    {
+      field: `${SPREAD}[].topologyKey`,
+      required: true,
+      accepts: isFilled,
+      message: 'topologyKey is empty',
+      fix: 'write the node label to spread over, for example kubernetes.io/hostname',
+    },
+    { field: `${SPREAD}[].whenUnsatisfiable`, required: true, ...among('ScheduleAnyway', 'DoNotSchedule') },
+    {
+      field: `${SPREAD}[].minDomains`,
+      anyType: true,
+      accepts: isPositive,
+      message: notWhole('from 1 on'),
+      fix: 'write how many domains must exist, or leave it out',
+    },
+    {
+      field: `${SPREAD}[].minDomains`,
+      accepts: (_, { parent }) => parent.whenUnsatisfiable === 'DoNotSchedule',
+      message: (_, { parent }) => `minDomains stands beside whenUnsatisfiable ${shown(parent.whenUnsatisfiable)}`,
+      fix: 'write whenUnsatisfiable: DoNotSchedule, or leave minDomains out',
+    },
+    { field: `${SPREAD}[].{nodeAffinityPolicy,nodeTaintsPolicy}`, ...among('Honor', 'Ignore') },
+    { field: `${SPREAD}[]`, faults: (term, at, minor) => keyFaults(term, at, minor < MERGED) },
+    { field: SPREAD, faults: repeatedConstraints },
+  ],
+});

@@ -1,0 +1,315 @@
+import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
+import type { Fault, OfValue, Place, ValueRow } from '../fields/constraint';
+import { DIGITS_FIRST } from '../fields/service';
+import { isDeclared } from '../objects/declared';
+import { serviceView } from '../objects/services';
+import { ALWAYS } from '../rule';
+import { LETTER_LABEL, labelFault } from '../values/dns-names';
+import { type Json, isSet, list, map, shown, text } from '../values/json';
+import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../values/label-syntax';
+import { PROTOCOLS, isPortName, isPortNumber } from '../values/ports';
+import { isReached, nodePortsOf } from '../values/service-spec';
+
+const SERVICE = 'Service.spec';
+const PORT = `${SERVICE}.ports[]`;
+const WITHOUT_NAMES = `${NO_SERVICE}, so the pods run without names`;
+
+const viewAt = ({ set, object }: Place) => set && serviceView(set.all, object);
+
+function nameFaults(value: unknown, at: Place, minor: number): Fault[] {
+  const name = text(value) ?? '';
+  if (LETTER_LABEL.test(name) || (!value && text(at.parent.generateName))) return [];
+  const fault = labelFault(name) ?? (minor < DIGITS_FIRST ? `starts with a digit, which a Service name cannot before Kubernetes 1.${DIGITS_FIRST}` : undefined);
+  const view = viewAt(at);
+  if (fault === undefined || !view) return [];
+  const message = `${shown(value)} ${fault}`;
+  if (view.governs.length > 0) {
+    return [{
+      message,
+      effect: `${NO_SERVICE} while it accepts the StatefulSet, so the pods run without names`,
+      fix: 'use a name that starts with a letter and has only lower-case letters, digits and inner hyphens, and the same in spec.serviceName',
+    }];
+  }
+  return [{
+    message,
+    effect: `${NO_SERVICE} ${view.peerOf ? 'while it accepts the StatefulSet, so members that know each other by this name never meet' : 'and applies the rest'}`,
+    fix: `use a name that starts with a letter and has at most 63 lower-case letters, digits and inner hyphens${view.peerOf ? '; it comes from that of the StatefulSet' : ''}`,
+  }];
+}
+
+export const serviceNameDns1035 = constraintRule({
+  id: 'service-name-dns1035',
+  title: 'a Service name is a DNS label, before Kubernetes 1.36 one that starts with a letter',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L255; v1.36.3 L291, gate RelaxedServiceNameValidation',
+  rejected: ALWAYS,
+  rows: [
+    { field: 'Service.metadata.name', required: 'always', anyType: true, faults: nameFaults },
+  ],
+});
+
+export const clusterIpNoneCase = constraintRule({
+  id: 'cluster-ip-none-case',
+  title: 'the clusterIP of a headless Service is spelt None',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go',
+  rejected: ALWAYS,
+  effect: WITHOUT_NAMES,
+  when: ofSet,
+  rows: [
+    {
+      field: `${SERVICE}.clusterIP`,
+      accepts: (ip) => ip === 'None' || ip.toLowerCase() !== 'none',
+      message: (ip) => `clusterIP holds ${shown(ip)}, which is neither "None" nor an IP address`,
+      fix: 'write clusterIP: None with a capital N',
+    },
+  ],
+});
+
+const isExternal = (type: unknown) => type === 'NodePort' || type === 'LoadBalancer';
+
+export const headlessTypeClusterip = constraintRule({
+  id: 'headless-type-clusterip',
+  title: 'a headless Service is of type ClusterIP',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5175',
+  rejected: ALWAYS,
+  effect: WITHOUT_NAMES,
+  when: ofSet,
+  rows: [
+    {
+      field: `${SERVICE}.type`,
+      accepts: (type, at) => !isExternal(type) || at.parent.clusterIP !== 'None',
+      message: (type) => `type ${shown(type)} with clusterIP "None"`,
+      fix: (type) => `set type: ClusterIP here, and expose clients through a second Service of type ${type}`,
+    },
+  ],
+});
+
+function repeatedPorts(entries: readonly Json[]): Fault[] {
+  if (entries.length < 2) return [];
+  const ports = entries.map(map);
+  const numbers = ports.map(({ port, protocol }) => `${shown(port)}/${shown(protocol ?? 'TCP')}`);
+  return [
+    ...repeated(ports.map(({ name }) => name || undefined))
+      .map((i) => ({ path: [i, 'name'], message: `${shown(ports[i].name)} is the name of an earlier port too`, fix: 'give every port its own name' })),
+    ...repeated(numbers).map((i) => ({ path: [i], message: `port ${numbers[i]} is listed before`, fix: 'list every number and protocol once' })),
+  ];
+}
+
+export const serviceMultiportNames = constraintRule({
+  id: 'service-multiport-names',
+  title: 'with more than one port, every port of a Service has a unique name and a unique number and protocol',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (ValidateService)',
+  rejected: ALWAYS,
+  effect: NO_SERVICE,
+  rows: [
+    {
+      field: `${PORT}.name`,
+      when: (at) => at.object.spec.ports.length > 1 && ofSet(at),
+      required: true,
+      accepts: isFilled,
+      message: (_, { parent, object }) => `port ${shown(parent.port)} is one of ${object.spec.ports.length} and has no name`,
+      fix: 'name every port, for example by its protocol',
+    },
+    { field: `${SERVICE}.ports`, when: ofSet, faults: repeatedPorts },
+  ],
+});
+
+const isNo = (what: string): OfValue<string> => (value, { key }) => value === undefined ? `${key} is not set` : `${shown(value)} is no ${what}`;
+
+export const servicePortNameFormat = constraintRule({
+  id: 'service-port-name-format',
+  title: 'ports of a Service are numbers of 1 to 65535 with names that are DNS labels, a named targetPort has at most 15 characters, appProtocol is a qualified name',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateServicePort)',
+  rejected: ALWAYS,
+  effect: NO_SERVICE,
+  when: ofSet,
+  rows: [
+    { field: `${PORT}.port`, required: true, accepts: isPortNumber, message: isNo('port number'), fix: 'write a number from 1 to 65535' },
+    {
+      field: `${PORT}.targetPort`,
+      accepts: (port) => typeof port === 'string' || port === 0 || isPortNumber(port),
+      message: isNo('port number'),
+      fix: 'write a number from 1 to 65535, or the name of a port of the container',
+    },
+    {
+      field: `${PORT}.targetPort`,
+      accepts: (port) => typeof port === 'number' || port === '' || isPortName(port),
+      message: isNo('port name (at most 15 lower-case letters, digits and single inner hyphens, at least one letter)'),
+      fix: (port) => /^\d+$/.test(port) ? `write the number: targetPort: ${port}` : 'shorten the name here and in the container, or write the port number',
+    },
+    { field: `${PORT}.protocol`, ...among('', ...PROTOCOLS), message: isNo('protocol'), fix: `write ${PROTOCOLS.join(', ')}, or nothing, which means TCP` },
+    {
+      field: `${PORT}.name`,
+      accepts: (name) => name === '' || isDnsLabel(name),
+      message: (name) => `${shown(name)} ${labelFault(name)}`,
+      fix: 'use lower-case letters, digits and inner hyphens',
+    },
+    {
+      field: `${PORT}.appProtocol`,
+      accepts: isQualifiedName,
+      message: isNo('qualified name'),
+      fix: 'write a registered name such as http, or a prefixed one such as example.com/name',
+    },
+  ],
+});
+
+const TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'];
+const FAMILIES = ['IPv4', 'IPv6'];
+const FAMILY_POLICIES = ['SingleStack', 'PreferDualStack', 'RequireDualStack'];
+
+const typeAt = ({ object }: Place) => text(object.spec?.type) || 'ClusterIP';
+const ofType = (...types: readonly string[]) => (at: Place) => types.includes(typeAt(at));
+const hasAddress = (at: Place) => typeAt(at) !== 'ExternalName';
+
+/** Without a policy a Service is single stack, except a headless one without a selector. */
+function needsDualStack({ ipFamilies, ipFamilyPolicy, clusterIP, selector }: Json): boolean {
+  if (list(ipFamilies).length !== 2 || !FAMILIES.every((family) => ipFamilies.includes(family))) return false;
+  return isSet(ipFamilyPolicy) || clusterIP !== 'None' || Object.keys(map(selector)).length > 0;
+}
+
+export const serviceIpFamilies = constraintRule({
+  id: 'service-ip-families',
+  title: 'ipFamilies of a Service are IPv4 and IPv6, each once, and two of them need a dual-stack policy',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L7302 (ValidateServiceClusterIPsRelatedFields), '
+    + 'pkg/registry/core/service/storage/alloc.go L103 (initIPFamilyFields); run of v1.28.15',
+  rejected: ALWAYS,
+  effect: NO_SERVICE,
+  when: hasAddress,
+  rows: [
+    {
+      field: `${SERVICE}.{ipFamilies,ipFamilyPolicy}`,
+      when: ofType('ExternalName'),
+      accepts: (_, { key, parent }) => key !== (list(parent.ipFamilies).length > 0 ? 'ipFamilies' : 'ipFamilyPolicy'),
+      message: (_, { key }) => `${key} stands on type ExternalName, which has no address`,
+      fix: (_, { key }) => `remove ${key}`,
+    },
+    {
+      field: `${SERVICE}.ipFamilies[]`,
+      anyType: true,
+      accepts: (family, { parent, path }) => FAMILIES.includes(family) && parent.indexOf(family) === path.at(-1),
+      message: (family) => `ipFamilies holds ${shown(family)}${FAMILIES.includes(family) ? ' twice' : ''}`,
+      fix: `write ${FAMILIES.join(' and ')}, each once at most`,
+    },
+    { field: `${SERVICE}.ipFamilyPolicy`, anyType: true, ...among(...FAMILY_POLICIES), fix: `write ${FAMILY_POLICIES.join(', ')}` },
+    {
+      field: `${SERVICE}.ipFamilyPolicy`,
+      when: (at) => needsDualStack(at.object.spec) && hasAddress(at),
+      required: true,
+      accepts: (policy) => policy !== 'SingleStack',
+      message: (policy) => `two ipFamilies stand beside ${policy ? 'ipFamilyPolicy SingleStack' : 'no ipFamilyPolicy, which means SingleStack'}`,
+      fix: 'write ipFamilyPolicy: PreferDualStack or RequireDualStack, or one family',
+    },
+  ],
+});
+
+/** The default range of API servers. */
+const [FIRST_NODE_PORT, LAST_NODE_PORT] = [30_000, 32_767];
+
+const withoutRoot = (name: string) => name.replace(/\.$/, '');
+
+/** A construct reports a set without ports once, not for each of its peer Services. */
+function isPeerOfPortlessSet(at: Place): boolean {
+  const set = viewAt(at)?.peerOf?.set;
+  return set !== undefined && isDeclared(set) && set.containers.every(({ container }) => list(container.ports).length === 0);
+}
+
+function nodePortFaults(spec: Json): Fault[] {
+  if (!isExternal(spec.type) || spec.clusterIP === 'None') return [];
+  return nodePortsOf(spec).filter(({ port }) => port < FIRST_NODE_PORT || port > LAST_NODE_PORT).map(({ path, port }) => ({
+    path,
+    message: `${path.at(-1)} ${port} lies outside ${FIRST_NODE_PORT}-${LAST_NODE_PORT}, so ${NO_SERVICE} unless its --service-node-port-range is another`,
+    fix: `remove it, so that one is chosen, or write one from ${FIRST_NODE_PORT} to ${LAST_NODE_PORT}`,
+  }));
+}
+
+export const serviceTypeFields = constraintRule({
+  id: 'service-type-fields',
+  title: 'a Service has a type that exists, the fields that its type needs and none that its type forbids',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5145 (ValidateService), L5383 (validateServiceExternalTrafficPolicy), pkg/kubeapiserver/options/options.go L26 (DefaultServiceNodePortRange); v1.29.0 pkg/apis/core/validation/validation.go L5549 (ExternallyAccessible); run of v1.28.15 and v1.36.3',
+  rejected: ALWAYS,
+  effect: NO_SERVICE,
+  rows: [
+    { field: `${SERVICE}.type`, ...among('', ...TYPES), fix: `write ${TYPES.join(', ')}` },
+    {
+      field: `${SERVICE}.externalName`,
+      when: ofType('ExternalName'),
+      required: true,
+      accepts: (name) => withoutRoot(name) !== '',
+      message: 'type is ExternalName and externalName is missing',
+      fix: 'write the DNS name that it stands for, or another type',
+    },
+    {
+      field: `${SERVICE}.externalName`,
+      when: ofType('ExternalName'),
+      accepts: (name) => isDnsSubdomain(withoutRoot(name)),
+      message: (name) => `externalName ${shown(name)} is no DNS name`,
+      fix: 'write a DNS name in lower case',
+    },
+    {
+      field: `${SERVICE}.ports`,
+      when: (at) => at.parent.clusterIP !== 'None' && TYPES.includes(typeAt(at)) && hasAddress(at) && !isPeerOfPortlessSet(at),
+      required: 'always',
+      accepts: isFilled,
+      message: 'there are no ports, which only a headless Service can do without',
+      fix: 'list the ports that clients connect to',
+    },
+    { field: `${SERVICE}.sessionAffinity`, ...among('', 'None', 'ClientIP') },
+    { field: `${SERVICE}.internalTrafficPolicy`, ...among('', 'Cluster', 'Local') },
+    { field: `${SERVICE}.externalTrafficPolicy`, when: ({ parent }, minor) => isReached(parent, minor), ...among('', 'Cluster', 'Local') },
+    {
+      field: `${SERVICE}.externalTrafficPolicy`,
+      when: (at) => TYPES.includes(typeAt(at)) && at.parent.clusterIP !== 'None',
+      accepts: (policy, { parent }, minor) => policy === '' || isReached(parent, minor),
+      message: (policy, at) => `externalTrafficPolicy ${shown(policy)} stands on type ${typeAt(at)}`,
+      fix: 'remove it, or choose type LoadBalancer or NodePort',
+    },
+    {
+      field: `${SERVICE}.{loadBalancerClass,allocateLoadBalancerNodePorts}`,
+      when: ofType('ClusterIP', 'NodePort', 'ExternalName'),
+      accepts: never,
+      message: (_, at) => `${at.key} stands on type ${typeAt(at)}`,
+      fix: 'remove it, or choose type LoadBalancer',
+    },
+    { field: SERVICE, faults: nodePortFaults, rejected: false, effect: undefined },
+    {
+      field: `${PORT}.nodePort`,
+      when: ofType('ClusterIP'),
+      accepts: (port) => port === 0,
+      message: (port) => `nodePort ${port} stands on type ClusterIP`,
+      fix: 'remove it, or choose type NodePort',
+    },
+  ],
+});
+
+const isHeadlessOfSet = (at: Place) => at.parent.clusterIP === 'None' && hasAddress(at) && ofSet(at);
+
+/** A field that only means something with a virtual IP, and its default as JSON. */
+const ineffective = (field: string, neutral: string): ValueRow => ({
+  field: `${SERVICE}.${field}`,
+  accepts: (value) => shown(value) === neutral,
+  message: (value) => `${field} ${shown(value)} on a headless Service`,
+  fix: `remove ${field} here, and set it on the Service for clients`,
+});
+
+export const headlessIneffectiveFields = constraintRule({
+  id: 'headless-ineffective-fields',
+  title: 'a headless Service sets no field that only a virtual IP gives a meaning',
+  source: 'kubernetes v1.36.3 pkg/api/service/warnings.go (GetWarningsForService)',
+  severity: 'warning',
+  effect: 'clients connect to the pods directly, so it does nothing',
+  when: isHeadlessOfSet,
+  rows: [
+    {
+      ...ineffective('externalTrafficPolicy', '""'),
+      when: (at, minor) => isHeadlessOfSet(at) && !isReached(at.parent, minor),
+      severity: 'error',
+      rejected: true,
+      effect: NO_SERVICE,
+    },
+    ineffective('externalTrafficPolicy', '""'),
+    ineffective('sessionAffinity', '"None"'),
+    ineffective('externalIPs', '[]'),
+    ineffective('loadBalancerIP', '""'),
+    ineffective('internalTrafficPolicy', '"Cluster"'),
+    ineffective('trafficDistribution', '""'),
+  ],
+});

@@ -1,0 +1,179 @@
+import { NO_SET, SPEC, among, constraintRule, isNotNegative } from './rows';
+import { MAX_LABEL, MAX_SET_NAME } from '../../identity/names';
+import { MAX_UNAVAILABLE, isMaxUnavailable, rolls } from '../objects/update-strategy';
+import { ALWAYS, since } from '../rule';
+import { BEFORE_DELETING } from '../values/argo-cd-tracking';
+import { labelFault } from '../values/dns-names';
+import { shown, text } from '../values/json';
+import { isDnsLabel } from '../values/label-syntax';
+
+export const stsNameDnsLabel = constraintRule({
+  id: 'sts-name-dns-label',
+  title: 'a StatefulSet name is a DNS label: lower case, no dots, at most 63 characters',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L39',
+  rejected: ALWAYS,
+  rows: [
+    {
+      field: 'StatefulSet.metadata.name',
+      required: 'always',
+      anyType: true,
+      when: ({ parent }) => Boolean(parent.name) || !text(parent.generateName),
+      accepts: (name) => isDnsLabel(text(name) ?? ''),
+      message: (name) => `${shown(name)} ${labelFault(text(name) ?? '')}`,
+      effect: `${NO_SET}, and no pod could carry the name as its host name`,
+      fix: 'use lower-case letters, digits and inner hyphens, before the first apply: a set cannot be renamed',
+    },
+  ],
+});
+
+export const stsNameMax52 = constraintRule({
+  id: 'sts-name-max-52',
+  title: `a StatefulSet name has at most ${MAX_SET_NAME} characters`,
+  source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L506; kubernetes#64023',
+  rows: [
+    {
+      field: 'StatefulSet.metadata.name',
+      accepts: ({ length }) => length <= MAX_SET_NAME || length > MAX_LABEL,
+      message: (name) => `"${name}" has ${name.length} characters`,
+      effect: 'every pod carries the label controller-revision-hash with this name and up to 11 more, '
+        + 'a label ends at 63, so the API server accepts the set and the controller creates no pod (or stops to, with the next image)',
+      fix: (name) => `shorten the name by ${name.length - MAX_SET_NAME} or more, before the first apply: a set cannot be renamed`,
+    },
+  ],
+});
+
+export const serviceNameLabel = constraintRule({
+  id: 'service-name-label',
+  title: 'spec.serviceName is a bare Service name, not a domain name',
+  source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L175; kubernetes#130233',
+  rejected: since(33),
+  rows: [
+    {
+      field: `${SPEC}.serviceName`,
+      accepts: (name) => name === '' || isDnsLabel(name),
+      message: (name) => `${shown(name)} ${labelFault(name)}`,
+      effect: 'it becomes the subdomain of every pod: the API server refuses the set from Kubernetes 1.33 on, '
+        + 'and before it creates the claims of the first pod and never the pod',
+      fix: (name) => `write the name of the headless Service alone, for example ${shown(name.split('.')[0].toLowerCase().slice(0, MAX_LABEL))}; `
+        + `an applied set has to be deleted and created again, because the field is immutable; ${BEFORE_DELETING}`,
+    },
+  ],
+});
+
+export const ordinalsNonnegative = constraintRule({
+  id: 'ordinals-nonnegative',
+  title: 'replicas and ordinals.start are not negative',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L133',
+  rejected: ALWAYS,
+  effect: 'the API server refuses a negative number',
+  rows: [
+    { field: `${SPEC}.replicas`, accepts: isNotNegative, fix: 'set replicas to 0 or more' },
+    { field: `${SPEC}.ordinals.start`, accepts: isNotNegative, message: (start) => `ordinals.start is ${start}`, fix: 'set ordinals.start to 0 or more' },
+  ],
+});
+
+export const podManagementPolicyValid = constraintRule({
+  id: 'pod-management-policy-valid',
+  title: 'podManagementPolicy is OrderedReady or Parallel',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L99',
+  rejected: ALWAYS,
+  effect: 'the API server refuses every value but OrderedReady and Parallel',
+  rows: [
+    {
+      field: `${SPEC}.podManagementPolicy`,
+      anyType: true,
+      ...among('', 'OrderedReady', 'Parallel'),
+      fix: 'write podManagementPolicy: OrderedReady (one pod after the other) or Parallel (all at once)',
+    },
+  ],
+});
+
+export const minReadySecondsNonnegative = constraintRule({
+  id: 'min-ready-seconds-nonnegative',
+  title: 'minReadySeconds is 0 or more',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go',
+  rejected: ALWAYS,
+  effect: 'the API server refuses a negative number',
+  rows: [
+    { field: `${SPEC}.minReadySeconds`, accepts: isNotNegative, fix: 'write 0 or a number of seconds, or leave the field out' },
+  ],
+});
+
+export const revisionHistoryNonnegative = constraintRule({
+  id: 'revision-history-nonnegative',
+  title: 'revisionHistoryLimit is 0 or more',
+  source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L198-L202; kubernetes#129018',
+  rows: [
+    {
+      field: `${SPEC}.revisionHistoryLimit`,
+      accepts: isNotNegative,
+      message: (limit, _, minor) => `revisionHistoryLimit is ${limit}; ` + (minor < 33
+        ? 'one such set crashes the kube-controller-manager of 1.28, and of later versions without the fix, for the whole cluster'
+        : 'every revision is kept for ever'),
+      fix: 'write revisionHistoryLimit: 10, or leave it out',
+    },
+  ],
+});
+
+export const updateStrategyValid = constraintRule({
+  id: 'update-strategy-valid',
+  title: 'updateStrategy is RollingUpdate or OnDelete, and only RollingUpdate has parameters',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L112, L122',
+  rejected: ALWAYS,
+  effect: 'the API server refuses it',
+  rows: [
+    {
+      field: `${SPEC}.updateStrategy.type`,
+      anyType: true,
+      ...among('', 'RollingUpdate', 'OnDelete'),
+      message: (type) => `type is ${shown(type)}, neither RollingUpdate nor OnDelete`,
+      fix: 'write type: RollingUpdate or type: OnDelete',
+    },
+    {
+      field: `${SPEC}.updateStrategy.rollingUpdate`,
+      accepts: (_, { parent }) => parent.type !== 'OnDelete',
+      message: 'rollingUpdate is written beside type: OnDelete',
+      fix: 'remove rollingUpdate, or write type: RollingUpdate',
+    },
+    {
+      field: `${SPEC}.updateStrategy.rollingUpdate.partition`,
+      when: ({ set }) => rolls(set!),
+      accepts: isNotNegative,
+      message: (partition) => `partition is ${partition}, below 0`,
+      fix: 'write 0, which updates every pod, or leave the field out',
+    },
+  ],
+});
+
+export const maxUnavailableValid = constraintRule({
+  id: 'max-unavailable-valid',
+  title: 'maxUnavailable of a rolling update is a whole number from 1 on, or a percentage from 1% to 100%',
+  source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L507-L514; run of v1.28.15 (0 is accepted and dropped) and of v1.37.3 (refused)',
+  rejected: since(MAX_UNAVAILABLE),
+  rows: [
+    {
+      field: `${SPEC}.updateStrategy.rollingUpdate.maxUnavailable`,
+      when: ({ set }) => rolls(set!),
+      accepts: isMaxUnavailable,
+      message: (value, _, minor) => `maxUnavailable is ${shown(value)}; `
+        + (minor < MAX_UNAVAILABLE ? 'an API server with the feature gate MaxUnavailableStatefulSet refuses the set, one without it drops the field' : NO_SET),
+      fix: 'write a whole number from 1 on or a percentage from 1% to 100%, or leave it out; to update nothing by itself there is type: OnDelete',
+    },
+  ],
+});
+
+export const pvcRetentionValues = constraintRule({
+  id: 'pvc-retention-values',
+  title: 'whenDeleted and whenScaled are Retain or Delete',
+  source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L70',
+  rejected: ALWAYS,
+  rows: [
+    {
+      field: `${SPEC}.persistentVolumeClaimRetentionPolicy.{whenDeleted,whenScaled}`,
+      anyType: true,
+      ...among('', 'Retain', 'Delete'),
+      message: (value, { key }) => `${key} is ${shown(value)}, which the API server refuses`,
+      fix: (value, { key }) => `${key}: ${text(value)?.toLowerCase() === 'delete' ? 'Delete' : 'Retain'}`,
+    },
+  ],
+});

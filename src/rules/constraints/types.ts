@@ -1,0 +1,71 @@
+import { CONTAINER, POD, PROBE, SPEC, constraintRule, ofSet } from './rows';
+import type { Fault, FaultsRow, Place, ValueRow } from '../fields/constraint';
+import { ALWAYS } from '../rule';
+import { type FieldPath, map, shown } from '../values/json';
+
+const MAX_INT32 = 2147483647;
+const SELECTOR = '{StatefulSet,PodDisruptionBudget}.spec.selector';
+
+const undecodable = ({ object }: Place) => `the API server cannot read the ${object.kind} and refuses it`;
+
+const INT64: Omit<ValueRow, 'field'> = {
+  anyType: true,
+  accepts: Number.isInteger,
+  message: (value, at) => `${at.key} is ${shown(value)}, which is no whole number; ${undecodable(at)}`,
+  fix: 'write a whole number without quotes',
+};
+const INT32: typeof INT64 = { ...INT64, accepts: (value) => Number.isInteger(value) && Math.abs(value) <= MAX_INT32 };
+
+export const integerFields = constraintRule({
+  id: 'integer-fields',
+  title: 'counts, ordinals, seconds and ids are whole numbers without quotes',
+  source: 'kubernetes v1.28.15 staging/src/k8s.io/api/apps/v1/types.go: int32 and int64 fields; the decoder refuses anything else',
+  rejected: ALWAYS,
+  when: ofSet,
+  rows: [
+    { field: `${SPEC}.{replicas,ordinals.start,minReadySeconds,revisionHistoryLimit,updateStrategy.rollingUpdate.partition}`, ...INT32 },
+    { field: `${POD}.{terminationGracePeriodSeconds,activeDeadlineSeconds}`, ...INT64 },
+    { field: `${POD}.securityContext.{runAsUser,runAsGroup,fsGroup}`, ...INT64 },
+    { field: `${CONTAINER}.securityContext.{runAsUser,runAsGroup}`, ...INT64 },
+    { field: `${PROBE}.{initialDelaySeconds,periodSeconds,timeoutSeconds,successThreshold,failureThreshold}`, ...INT32 },
+    { field: 'Service.spec.ports[].{port,nodePort}', ...INT32 },
+    { field: 'HorizontalPodAutoscaler.spec.{minReplicas,maxReplicas}', ...INT32 },
+  ],
+});
+
+function notText(value: unknown, at: Place, path?: FieldPath): Fault {
+  const boolean = typeof value === 'boolean';
+  return {
+    path,
+    message: `${shown(value)} is no text${boolean ? ' (YAML takes true, yes, on and their opposites for booleans)' : ''}`,
+    effect: undecodable(at),
+    fix: typeof value === 'object' ? 'write text' : `put it in quotes: ${boolean ? '"true", or "yes" where that word is meant' : JSON.stringify(String(value))}`,
+  };
+}
+
+const TEXT: Omit<FaultsRow, 'field'> = { anyType: true, faults: (value, at) => typeof value === 'string' ? [] : [notText(value, at)] };
+const TEXTS: typeof TEXT = {
+  anyType: true,
+  faults: (values, at) => Object.keys(map(values)).filter((key) => typeof (values[key] ?? '') !== 'string').map((key) => notText(values[key], at, [key])),
+};
+
+export const textFields = constraintRule({
+  id: 'text-fields',
+  title: 'variables, words of a command, values of a selector and entries of a ConfigMap are text',
+  source: 'kubernetes v1.28.15 staging/src/k8s.io/api/core/v1/types.go (EnvVar.Value, Container.Args, ConfigMap.Data): the decoder refuses anything else',
+  rejected: ALWAYS,
+  rows: [
+    { field: `${CONTAINER}.{env[].value,command[],args[]}`, ...TEXT },
+    {
+      field: `${CONTAINER}.{command,args}`,
+      anyType: true,
+      accepts: Array.isArray,
+      message: (value, { key }) => `${key} is ${shown(value)} and no list`,
+      effect: 'the API server cannot read the object and refuses it',
+      fix: (value) => typeof value === 'string' ? `write a list: ${JSON.stringify(value.split(/\s+/))}` : 'write a list of words',
+    },
+    { field: `${SELECTOR}.matchLabels`, ...TEXTS },
+    { field: `${SELECTOR}.matchExpressions[].values[]`, ...TEXT },
+    { field: '{Service.spec.selector,ConfigMap.data,Secret.stringData}', when: ofSet, ...TEXTS },
+  ],
+});

@@ -1,0 +1,139 @@
+import { CONTAINER, NO_POD, POD, constraintRule, containerAt, entryOf, isFilled } from './rows';
+import { ephemeralClaimName } from '../../identity/names';
+import type { Place, ValueRow } from '../fields/constraint';
+import { VOLUME } from '../fields/volumes';
+import { isInReplacedVolume, onWindows } from '../objects/mounts';
+import type { SetView } from '../objects/set-view';
+import { since } from '../rule';
+import { type Json, isSet, shown, text } from '../values/json';
+import { isDnsLabel } from '../values/label-syntax';
+import { isBelow } from '../values/paths';
+
+const MOUNT = `${CONTAINER}.volumeMounts[]`;
+const DRIVE = /^[A-Za-z]:[\\/]/;
+
+const notAbsolute = (path: unknown, at: Place) => `mountPath ${shown(path)} of ${containerAt(at)} is not an absolute path`;
+
+export const mountPathAbsolute = constraintRule({
+  id: 'mount-path-absolute',
+  title: 'a mount path is absolute',
+  source: 'kubernetes v1.28.15 pkg/kubelet/kubelet_pods.go L249 (MakeAbsolutePath); accepted by 1.28.15 and 1.36.3',
+  rows: [
+    {
+      field: `${MOUNT}.mountPath`,
+      required: true,
+      accepts: isFilled,
+      rejected: since(34),
+      message: (path, at) => path === undefined ? `a mount of ${containerAt(at)} has no mountPath` : notAbsolute(path, at),
+      fix: 'write the full path from "/" on',
+      effect: NO_POD,
+    },
+    {
+      field: `${MOUNT}.mountPath`,
+      accepts: (path, at) => path === '' || path.startsWith('/') || (DRIVE.test(path) && onWindows(at.set!)),
+      message: notAbsolute,
+      effect: 'the kubelet puts "/" in front, whatever the working directory of the server is, and its data may miss the volume',
+      fix: 'write the full path from "/" on',
+    },
+  ],
+});
+
+export const mountSubpathRelative = constraintRule({
+  id: 'mount-subpath-relative',
+  title: 'a subPath is relative, has no ".." and no variable',
+  source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3126',
+  rejected: since(34),
+  rows: [
+    {
+      field: `${MOUNT}.{subPath,subPathExpr}`,
+      accepts: isBelow,
+      message: (path, { key }) => `${key} ${shown(path)} leads out of the volume`,
+      effect: NO_POD,
+      fix: 'write a path below the root of the volume, without a leading "/" and without ".."',
+    },
+    {
+      field: `${MOUNT}.subPathExpr`,
+      accepts: (path, { parent }) => path === '' || !text(parent.subPath),
+      message: (path, { parent }) => `subPath ${shown(parent.subPath)} and subPathExpr ${shown(path)} exclude each other`,
+      effect: NO_POD,
+      fix: 'keep one of them',
+    },
+    {
+      field: `${MOUNT}.subPath`,
+      accepts: (path) => !/\$\([^)]+\)/.test(path),
+      rejected: false,
+      message: (path) => `subPath ${shown(path)} is taken literally: variables are not expanded here, so every member uses a directory of that very name`,
+      fix: (path) => `subPathExpr: ${path}`,
+    },
+  ],
+});
+
+const POD_VOLUME = `${POD}.volumes[]`;
+/** The minor version whose API server checks the reference of an image in a template. */
+const READS_IMAGES = 37;
+
+const volumeAt = (at: Place) => `volume ${shown(entryOf(at).name)}`;
+
+/** The sources that a version knows; it drops other keys unread. */
+function sourcesOf(volume: Json, minor: number): string[] {
+  const { fields } = VOLUME;
+  return Object.keys(volume).filter((key) => key !== 'name' && Object.hasOwn(fields, key) && minor >= (fields[key].since ?? 0) && isSet(volume[key]));
+}
+
+/** The ephemeral volume whose claim, `<pod>-<volume>`, has this name for a pod of the set. */
+function ephemeralOf(set: SetView, claim: string): string | undefined {
+  if (!claim.startsWith(`${set.name}-`)) return undefined;
+  for (const { ephemeral, name } of set.volumes) {
+    if (!ephemeral || typeof name !== 'string' || !claim.endsWith(`-${name}`)) continue;
+    const ordinal = claim.slice(set.name.length + 1, claim.length - name.length - 1);
+    if (/^\d+$/.test(ordinal) && claim === ephemeralClaimName(name, set.name, Number(ordinal)) && Number(ordinal) >= set.start && Number(ordinal) <= set.last) return name;
+  }
+  return undefined;
+}
+
+const NEEDED: Omit<ValueRow, 'field'> = {
+  required: true, accepts: isFilled, message: (_, at) => `${at.path.at(-2)} of ${volumeAt(at)} has no ${at.key}`, fix: (_, { key }) => `write ${key}`,
+};
+
+export const volumeValid = constraintRule({
+  id: 'volume-valid',
+  title: 'a pod volume has a name that is a DNS label, one source, and what its source needs',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (ValidateVolumes, validateVolumeSource); pkg/apis/core/v1/defaults.go (SetDefaults_Volume: emptyDir)',
+  rejected: since(34),
+  effect: NO_POD,
+  when: ({ set, path }) => !isInReplacedVolume(set!, path),
+  rows: [
+    {
+      field: `${POD_VOLUME}.name`,
+      required: true,
+      accepts: isDnsLabel,
+      message: (name) => `${shown(name)} is no name of a volume`,
+      fix: 'use lower-case letters, digits and inner "-", at most 63',
+    },
+    {
+      field: POD_VOLUME,
+      faults: (volume, at, minor) => sourcesOf(volume, minor).slice(1, 2).map((second) => ({
+        path: [second], message: `${volumeAt(at)} has the sources ${sourcesOf(volume, minor).join(' and ')}`, fix: 'keep one of them, or make two volumes',
+      })),
+    },
+    {
+      field: POD_VOLUME,
+      accepts: (volume, _, minor) => sourcesOf(volume, minor).length > 0 || !text(volume.name),
+      severity: 'warning',
+      rejected: false,
+      message: (_, at) => `${volumeAt(at)} has no source, so it is an emptyDir, whose content ends with the pod`,
+      effect: undefined,
+      fix: 'write the source, or emptyDir: {} where that is meant',
+    },
+    { field: `${POD_VOLUME}.{secret.secretName,configMap.name,persistentVolumeClaim.claimName,hostPath.path,nfs.server,nfs.path,csi.driver}`, ...NEEDED },
+    { field: `${POD_VOLUME}.projected.sources[].{configMap,secret}.name`, ...NEEDED },
+    { field: `${POD_VOLUME}.image.reference`, ...NEEDED, rejected: since(READS_IMAGES), fix: 'write the name of the image with its tag' },
+    {
+      field: `${POD_VOLUME}.persistentVolumeClaim.claimName`,
+      accepts: (claim, { set }) => !ephemeralOf(set!, claim),
+      rejected: false,
+      message: (claim, at) => `${volumeAt(at)} names the claim that is made for the ephemeral volume ${shown(ephemeralOf(at.set!, claim))}`,
+      fix: 'mount that volume',
+    },
+  ],
+});

@@ -1,0 +1,108 @@
+import { RefusedFields } from './refused-fields';
+import { PROVED_MINORS } from './target';
+import { type Said, mergeVersions, withVerdict } from './versions';
+import { type Constraint, ConstraintTree, type Fault, pathsOf } from '../fields/constraint';
+import { KINDS, eachDescribed } from '../fields/kinds';
+import type { Struct } from '../fields/shape';
+import { type Listener, Walk } from '../fields/walk';
+import type { ObjectSet } from '../objects/object-set';
+import { owningSet } from '../objects/owning-set';
+import type { Json, Problem, Rule, Target } from '../rule';
+
+const [FIRST] = PROVED_MINORS;
+
+type Described = readonly [object: Json, shape: Struct];
+
+/** Building the trees costs more than checking a chart, and a program uses one list of rules. */
+let latest: Validator | undefined;
+
+/** What each of these constraint rules finds. */
+export function checkConstraints(rules: readonly Rule[], all: ObjectSet, target: Target): ReadonlyMap<Rule, readonly Said[]> {
+  if (rules.length === 0) return new Map();
+  if (latest?.rules.length !== rules.length || latest.rules.some((rule, i) => rule !== rules[i])) latest = new Validator(rules);
+  const validator = latest;
+  const { minor, older } = target;
+  const invalid = validator.invalidObjects(all, older ? [minor, older[0]] : [minor]);
+  if (invalid.length === 0) return new Map();
+  const at = (version: number) => validator.problems(invalid, all, { ...target, minor: version });
+  if (!older) return at(minor);
+  const versions = [...older, minor];
+  const [first, ...found] = [FIRST, ...versions].map(at);
+  return new Map(rules.map((rule) => [rule, mergeVersions(found.map((each) => each.get(rule) ?? []), versions, first.get(rule) ?? [])]));
+}
+
+/** The description of the API with the rows of some rules attached to its fields. */
+class Validator {
+  private readonly trees = new Map(KINDS.map(([, shape]) => [shape, new ConstraintTree()]));
+  private readonly ruleOf = new Map<Constraint, Rule>();
+
+  constructor(public readonly rules: readonly Rule[]) {
+    for (const rule of rules) for (const row of rule.constraints ?? []) this.add(rule, row);
+  }
+
+  /** Most objects are valid: one walk shows that for all versions, and only the others are walked for each. */
+  public invalidObjects(all: ObjectSet, minors: readonly number[]): Described[] {
+    const invalid: Described[] = [];
+    let faults = 0;
+    const count = () => { faults++; };
+    eachDescribed(all, (object, shape) => {
+      faults = 0;
+      this.walk(all, object, shape, minors, { fault: count, misfit: count });
+      if (faults > 0) invalid.push([object, shape]);
+    });
+    return invalid;
+  }
+
+  /** The first constraint that refuses a field is the one that reports it. */
+  public problems(objects: readonly Described[], all: ObjectSet, target: Target): Map<Rule, Said[]> {
+    const found = new Map<Rule, Said[]>();
+    const refused = new RefusedFields();
+    const report = (rule: Rule, problemIn: (minor: number) => Problem) => {
+      // By the oldest version, so that the same rule reports the field in every version.
+      const { rejected, problem: { object, path } } = withVerdict(rule, problemIn(FIRST), target, FIRST);
+      if (refused.has(object, path, rejected)) return;
+      const said = withVerdict(rule, problemIn(target.minor), target, target.minor);
+      if (rule.constraints && said.severity === 'error') refused.add(object, path, rejected);
+      if (found.get(rule)?.push(said) === undefined) found.set(rule, [said]);
+    };
+    for (const [object, shape] of objects) {
+      this.walk(all, object, shape, [target.minor], {
+        fault: (row, path, fault, unreadable) =>
+          report(this.ruleOf.get(row)!, (minor) => ({ object, path, set: owningSet(all, object), ...describe(row, fault, unreadable, minor) })),
+        misfit: (misfit) => {
+          if (refused.holdsRejected(object, misfit.path)) return;
+          for (const rule of this.rules) {
+            const problem = rule.misfit?.(misfit, object, target.minor, all);
+            if (problem) report(rule, () => problem);
+          }
+        },
+      });
+    }
+    return found;
+  }
+
+  private add(rule: Rule, row: Constraint): void {
+    this.ruleOf.set(row, rule);
+    for (const [kind, ...path] of pathsOf(row.field)) {
+      const kinds = KINDS.filter(([name]) => name === kind);
+      if (kinds.length === 0) throw new Error(`${row.field}: fields/kinds.ts has no kind ${kind}`);
+      for (const [, shape] of kinds) this.trees.get(shape)!.add(row, path, shape);
+    }
+  }
+
+  private walk(all: ObjectSet, object: Json, shape: Struct, minors: readonly number[], listener: Listener): void {
+    new Walk(object, minors, listener, () => owningSet(all, object)).visit(object, shape, this.trees.get(shape));
+  }
+}
+
+/** A fault with the defaults of its row. No version can decode a value of the wrong type. */
+function describe(row: Constraint, fault: Fault, unreadable: boolean, minor: number): Omit<Problem, 'object' | 'path'> {
+  const { message, fix, effect = row.effect, severity = row.severity, rejected = row.rejected } = fault;
+  return {
+    message: effect ? `${message}; ${effect}` : message,
+    fix,
+    severity,
+    unreadable,
+    rejected: unreadable || (typeof rejected === 'function' ? rejected(minor) : rejected),
+  };
+}

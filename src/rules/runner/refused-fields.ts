@@ -1,0 +1,52 @@
+import type { FieldPath, Json } from '../values/json';
+
+/** A field that was refused, or that leads to one. */
+interface Node {
+  readonly below: Map<string | number, Node>;
+  /** Undefined unless this very field was refused. */
+  rejected?: boolean;
+  /** Whether the API server rejects this field or one below it. */
+  holdsRejected?: boolean;
+  unreadable?: boolean;
+}
+
+/** The fields that constraints have refused. Their values are unknown to whatever is checked later, so one mistake has one finding. */
+export class RefusedFields {
+  private readonly objects = new Map<Json, Node>();
+
+  /**
+   * @param rejected whether no acknowledgement can accept it
+   * @param unreadable whether the value has the wrong type, which makes everything below it unknown too
+   */
+  public add(object: Json, path: FieldPath, rejected: boolean, unreadable = false): void {
+    let node = nodeOf(this.objects, object);
+    node.holdsRejected ||= rejected;
+    for (const key of path) {
+      node = nodeOf(node.below, key);
+      node.holdsRejected ||= rejected;
+    }
+    node.rejected ||= rejected;
+    node.unreadable ||= unreadable;
+  }
+
+  /** @param rejected true to count only what the API server rejects: a finding that can be acknowledged must not replace one that cannot */
+  public has(object: Json, path: FieldPath, rejected: boolean): boolean {
+    const found = this.find(object, path)?.rejected;
+    return found !== undefined && (found || !rejected);
+  }
+
+  /** Whether the API server rejects the field or a part of it. */
+  public holdsRejected(object: Json, path: FieldPath): boolean {
+    return this.find(object, path)?.holdsRejected === true;
+  }
+
+  private find(object: Json, path: FieldPath): Node | undefined {
+    return path.reduce((node, key) => node?.unreadable ? node : node?.below.get(key), this.objects.get(object));
+  }
+}
+
+function nodeOf<K>(nodes: Map<K, Node>, key: K): Node {
+  const node = nodes.get(key) ?? { below: new Map() };
+  nodes.set(key, node);
+  return node;
+}
