@@ -1,7 +1,7 @@
 import { RULES } from '../rules/engine';
 import type { ManifestRule } from '../rules/manifest-rule';
 import { isForeign, Rule, SEVERITIES } from '../rules/rule';
-import { isMap, map, shown, text } from '../rules/values/json';
+import { isMap, map, shown, stated, text } from '../rules/values/json';
 
 /** A rule that the user wrote, with the file that exports it. */
 export type ForeignRule = Omit<Rule, 'set' | 'all'> & Pick<ManifestRule, 'help' | 'set' | 'all'> & { readonly file: string };
@@ -74,8 +74,8 @@ function problemsOf(rule: unknown): string[] {
     .map((name) => `${name} is ${shown(rule[name])}; write ${what}, or leave it out`);
   return [
     ...idProblems(id),
-    ...SEVERITIES.includes(severity) ? [] : [`severity is ${shown(severity)}; write ${SEVERITIES.join(', ')}`],
-    ...typeof title === 'string' && title.trim() !== '' ? [] : [`title is ${shown(title)}; write one sentence that is true when all is well`],
+    ...SEVERITIES.includes(severity) ? [] : [`severity is ${stated(severity)}; write ${SEVERITIES.join(', ')}`],
+    ...typeof title === 'string' && title.trim() !== '' ? [] : [`title is ${stated(title)}; write one sentence that is true when all is well`],
     ...ofType(TEXTS, 'string', 'a text'),
     ...ofType(FUNCTIONS, 'function', 'a function'),
     ...set === undefined && all === undefined ? ['it looks at nothing; write set: (set, report) => { … } for each StatefulSet, or all: ({ objects }, report) => { … } for every object'] : [],
@@ -83,7 +83,7 @@ function problemsOf(rule: unknown): string[] {
 }
 
 function idProblems(id: unknown): string[] {
-  if (typeof id !== 'string') return [`id is ${shown(id)}; write the name of your organisation and one of the rule, for example 'acme/storage-class'`];
+  if (typeof id !== 'string') return [`id is ${stated(id)}; write the name of your organisation and one of the rule, for example 'acme/storage-class'`];
   if (ID.test(id)) return [];
   if (isForeign(id) || !ID.test(`acme/${id}`)) return [`${shown(id)} is no id; write small letters, digits and - on both sides of one /, for example 'acme/storage-class'`];
   const taken = RULES.some((rule) => rule.id === id) ? 'is a rule of cdk8s-stateful already' : 'could be the name of a rule that a later release of cdk8s-stateful brings';

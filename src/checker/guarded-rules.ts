@@ -5,7 +5,7 @@ import { oneLine } from '../letters/printable';
 import type { ManifestObjects } from '../rules/manifest-rule';
 import type { ObjectSet } from '../rules/objects/object-set';
 import { type Json, type Problem, type Report, type Rule, SEVERITIES } from '../rules/rule';
-import { isMap, shown } from '../rules/values/json';
+import { isMap, shown, stated } from '../rules/values/json';
 
 /** Rules of the user's own that failed: what they would have found is not known. */
 export class RuleError extends Error {}
@@ -72,9 +72,9 @@ export class GuardedRules {
     const { object, path, message, fix, severity } = problem;
     this.known ??= new Set(this.objects);
     if (!this.known.has(object)) return [`whose object is ${isMap(object) ? 'none of those that are judged' : shown(object)}`, 'give the object as the rule got it, not a copy or a part: set.object, or one of objects'];
-    if (!Array.isArray(path) || path.some((part) => typeof part !== 'string' && !Number.isInteger(part))) return [`whose path is ${shown(path)}`, PATH];
-    for (const [name, value] of Object.entries({ message, fix })) if (typeof value !== 'string' || value.trim() === '') return [`whose ${name} is ${shown(value)}`, `write a text for ${name}`];
-    return severity === undefined || SEVERITIES.includes(severity) ? undefined : [`whose severity is ${shown(severity)}`, `write ${SEVERITIES.join(', ')}`];
+    if (!Array.isArray(path) || path.some((part) => typeof part !== 'string' && !Number.isInteger(part))) return [`whose path is ${stated(path)}`, PATH];
+    for (const [name, value] of Object.entries({ message, fix })) if (typeof value !== 'string' || value.trim() === '') return [`whose ${name} is ${stated(value)}`, `write a text for ${name}`];
+    return severity === undefined || SEVERITIES.includes(severity) ? undefined : [`whose severity is ${stated(severity)}`, `write ${SEVERITIES.join(', ')}`];
   }
 
   private fail(rule: ForeignRule, message: string, fix: string, cause = message): void {

@@ -1,7 +1,7 @@
 import { mayNeedNames, namesNeeded } from './objects/names-used';
 import { serviceViews } from './objects/services';
 import type { Rule } from './rule';
-import { shown, text } from './values/json';
+import { shown, stated, text } from './values/json';
 
 export const governingServiceHeadless: Rule = {
   id: 'governing-service-headless',
@@ -19,7 +19,7 @@ export const governingServiceHeadless: Rule = {
         set,
         // Nothing is lost while clients use the Service as a whole and nobody asks for a single pod. Without a selector somebody writes its addresses.
         severity: needed !== undefined ? 'error' : mayNeedNames(set) && Object.keys(selector).length > 0 ? 'warning' : 'info',
-        message: `clusterIP holds ${shown(spec.clusterIP)}, so ${shown(name)} is not headless; its name resolves to one virtual IP instead of the pods, `
+        message: `clusterIP is ${stated(spec.clusterIP)}, so ${shown(name)} is not headless; its name resolves to one virtual IP instead of the pods, `
           + `and whether a single pod has a name is left to the DNS server${needed === undefined ? '' : `, while ${needed}`}`,
         fix: `${headlessBeside(text(spec.type))}; an applied Service has to be deleted and created again, because the field is immutable`,
       });

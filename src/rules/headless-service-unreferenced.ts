@@ -1,7 +1,7 @@
 import { serviceViews } from './objects/services';
 import { workloadsOf } from './objects/workloads';
 import type { Rule } from './rule';
-import { map, shown } from './values/json';
+import { map, shown, stated } from './values/json';
 
 export const headlessServiceUnreferenced: Rule = {
   id: 'headless-service-unreferenced',
@@ -21,7 +21,7 @@ export const headlessServiceUnreferenced: Rule = {
         set,
         // One name for the pods of several workloads is no set's own.
         severity: beside || workloadsOf(all).selectedBy(namespace, { matchLabels: selector }).length > 1 ? 'info' : 'warning',
-        message: `${shown(name)} is headless and selects the pods of StatefulSet ${shown(set.name)}, whose serviceName holds ${shown(set.spec.serviceName)}; `
+        message: `${shown(name)} is headless and selects the pods of StatefulSet ${shown(set.name)}, whose serviceName is ${stated(set.spec.serviceName)}; `
           + `no pod gets a name under ${shown(name)}`,
         fix: `set spec.serviceName: ${name} on the set before its first apply, or drop this Service`,
       });

@@ -1,6 +1,6 @@
 import { serviceViews } from './objects/services';
 import type { Rule } from './rule';
-import { shown } from './values/json';
+import { shown, stated } from './values/json';
 
 export const peerServiceNotReady: Rule = {
   id: 'peer-service-not-ready',
@@ -18,7 +18,7 @@ export const peerServiceNotReady: Rule = {
         path: ['spec', 'publishNotReadyAddresses'],
         set: peerOf.set,
         severity: bootstrapTogether ? 'error' : 'warning',
-        message: `publishNotReadyAddresses of ${shown(name)} holds ${shown(spec.publishNotReadyAddresses)}; connections are refused until the member is ready, `
+        message: `publishNotReadyAddresses of ${shown(name)} is ${stated(spec.publishNotReadyAddresses)}; connections are refused until the member is ready, `
           + (bootstrapTogether
             ? 'and members are declared to need each other before that: each waits for the others forever'
             : 'and members of a quorum that start in parallel usually need each other before that'),

@@ -1,5 +1,5 @@
 import { type FieldPath, type Rule, since } from './rule';
-import { map, shown, text } from './values/json';
+import { map, shown, stated, text } from './values/json';
 
 const POD = ['hostPID', 'hostIPC', 'hostUsers', 'shareProcessNamespace'];
 const POD_SECURITY = [
@@ -46,7 +46,7 @@ export const podOsValid: Rule = {
     const name = map(set.pod.os).name;
     if (!name) return;
     if (name !== 'linux' && name !== 'windows') {
-      refuse(set.podPath('os', 'name'), `the operating system is ${shown(name)}`, 'write linux or windows');
+      refuse(set.podPath('os', 'name'), `the operating system is ${stated(name)}`, 'write linux or windows');
       return;
     }
     const forbid = (holder: unknown, fields: readonly string[], path: FieldPath) => {

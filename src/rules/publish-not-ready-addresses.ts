@@ -4,7 +4,7 @@ import { hasProbe } from './objects/probes';
 import { valuesOf } from './objects/server-conditions';
 import type { SetView } from './objects/set-view';
 import type { Json, Rule } from './rule';
-import { map, shown } from './values/json';
+import { map, shown, stated } from './values/json';
 
 export const publishNotReadyAddresses: Rule = {
   id: 'publish-not-ready-addresses',
@@ -25,7 +25,7 @@ export const publishNotReadyAddresses: Rule = {
       object: service,
       path: ['spec', 'publishNotReadyAddresses'],
       severity: bootstrapTogether || (known?.probe && !known.restartOnly) ? 'error' : 'warning',
-      message: `publishNotReadyAddresses holds ${shown(spec.publishNotReadyAddresses)}; DNS hides members until they are ready, `
+      message: `publishNotReadyAddresses is ${stated(spec.publishNotReadyAddresses)}; DNS hides members until they are ready, `
         + (bootstrapTogether
           ? 'and these are declared to look each other up before that: each waits for the others forever'
           : known?.probe ? `and ${known.software.title}, whose ${known.probe} succeeds when it serves, has to find others before that: each waits for the others forever`

@@ -1,6 +1,6 @@
 import type { SetView } from './objects/set-view';
 import { type FieldPath, type Json, type Rule, since } from './rule';
-import { list, map, shown, text } from './values/json';
+import { list, map, shown, stated, text } from './values/json';
 
 /** Minor versions whose API servers keep these fields: UserNamespacesSupport, ProcMountType; AppArmorFields. */
 const USER_NAMESPACES = 33;
@@ -69,7 +69,7 @@ function appArmor(given: unknown, path: FieldPath, refuse: Refuse): void {
   if (given === undefined || given === null) return;
   const { type, localhostProfile } = map(given);
   if (!PROFILES.includes(type)) {
-    refuse([...path, 'type'], `type of the AppArmor profile is ${shown(type)}`, `write ${PROFILES.join(', ')}`);
+    refuse([...path, 'type'], `type of the AppArmor profile is ${stated(type)}`, `write ${PROFILES.join(', ')}`);
   } else if (type === 'Localhost' && (!text(localhostProfile)?.trim() || localhostProfile.trim() !== localhostProfile)) {
     refuse([...path, 'localhostProfile'], `an AppArmor profile of type Localhost has the localhostProfile ${shown(localhostProfile)}`, 'write the name of a profile that is loaded on the nodes');
   } else if (type !== 'Localhost' && (localhostProfile ?? undefined) !== undefined) {

@@ -2,7 +2,7 @@ import { isBeta } from './api-version-served';
 import { IF_KUSTOMIZED, isUnlabelled } from './objects/unlabelled';
 import { cleaned } from './objects/workloads';
 import { ALWAYS, type Rule } from './rule';
-import { shown, text } from './values/json';
+import { shown, stated, text } from './values/json';
 import { isEmptySelector } from './values/selector';
 
 export const selectorNotEmpty: Rule = {
@@ -19,7 +19,7 @@ export const selectorNotEmpty: Rule = {
     report({
       object,
       path: ['spec', 'selector'],
-      message: `spec.selector holds ${shown(spec.selector)}; the API server refuses a set that does not say which pods are its own`,
+      message: `spec.selector is ${stated(spec.selector)}; the API server refuses a set that does not say which pods are its own`,
       fix: Object.keys(templateLabels).length > 0 ? `write the labels that only this set's pods have: selector: ${shown({ matchLabels: templateLabels })}`
         : `write labels that only this set's pods have, here and below template.metadata.labels: selector: ${shown({ matchLabels: { app: text(object.metadata?.name) || '<name>' } })}`
           + (isUnlabelled(set) ? IF_KUSTOMIZED : ''),

@@ -2,7 +2,7 @@ import { namesNeeded } from './objects/names-used';
 import { namespaceOf } from './objects/object-set';
 import { serviceViews } from './objects/services';
 import type { Rule } from './rule';
-import { map, shown, text } from './values/json';
+import { map, shown, stated, text } from './values/json';
 
 export const serviceSelectorPresent: Rule = {
   id: 'service-selector-present',
@@ -23,7 +23,7 @@ export const serviceSelectorPresent: Rule = {
         set,
         // As with a virtual IP: nothing is lost while nobody asks for a single pod, and what writes the endpoints may be elsewhere.
         severity: needed === undefined ? 'warning' : 'error',
-        message: `the selector of ${shown(name)} holds ${shown(spec.selector)}; it selects no pod, so the Service has no endpoints and no pod has a name`
+        message: `the selector of ${shown(name)} is ${stated(spec.selector)}; it selects no pod, so the Service has no endpoints and no pod has a name`
           + (needed === undefined ? '' : `, while ${needed}`),
         fix: `copy the set's labels: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
       });

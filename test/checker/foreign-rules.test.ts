@@ -41,7 +41,7 @@ test.each([
   [{ id: 'pdb-present' }, '"pdb-present" is a rule of cdk8s-stateful already; write the name of your organisation in front, for example \'acme/pdb-present\''],
   [{ id: 'team' }, '"team" could be the name of a rule that a later release of cdk8s-stateful brings; write the name of your organisation in front, for example \'acme/team\''],
   [{ id: '../x' }, '"../x" is no id; write small letters, digits and - on both sides of one /, for example \'acme/storage-class\''],
-  [{ id: undefined }, 'id is nothing; write the name of your organisation and one of the rule, for example \'acme/storage-class\''],
+  [{ id: undefined }, 'id is not set; write the name of your organisation and one of the rule, for example \'acme/storage-class\''],
   [{ severity: 'fatal' }, 'severity is "fatal"; write error, warning, info'],
   [{ title: ' ' }, 'title is " "; write one sentence that is true when all is well'],
   [{ help: 3 }, 'help is 3; write a text, or leave it out'],

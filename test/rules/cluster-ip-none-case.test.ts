@@ -11,7 +11,7 @@ test.each(['none', 'NONE'])('fails clusterIP %s, which the API server refuses', 
   const [finding, ...others] = afterChange(clusterIpNoneCase, ({ service }) => { service.spec.clusterIP = clusterIP; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'cluster-ip-none-case', severity: 'error', path: 'spec.clusterIP', acknowledgeable: false });
-  expect(finding.message).toContain(`clusterIP holds "${clusterIP}", which is neither "None" nor an IP address`);
+  expect(finding.message).toContain(`clusterIP is "${clusterIP}", which is neither "None" nor an IP address`);
   expect(finding.fix).toBe('write clusterIP: None with a capital N');
 });
 

@@ -13,7 +13,7 @@ test('fails a governing Service with a virtual IP, whose name resolves to it ins
   });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'governing-service-headless', severity: 'error', path: 'spec.clusterIP', kind: 'Service', acknowledgeable: true });
-  expect(finding.message).toContain('clusterIP holds nothing, so "web" is not headless');
+  expect(finding.message).toContain('clusterIP is not set, so "web" is not headless');
   expect(finding.message).toContain('while "web-0.web" is used as a name');
 });
 

@@ -13,7 +13,7 @@ test('fails a headless Service that selects the pods and is not their serviceNam
   const [finding, ...others] = afterChange(headlessServiceUnreferenced, ({ service }) => { service.metadata.name = 'web-headless'; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'headless-service-unreferenced', severity: 'warning', path: 'metadata.name', kind: 'Service', name: 'web-headless' });
-  expect(finding.message).toBe('"web-headless" is headless and selects the pods of StatefulSet "web", whose serviceName holds "web"; '
+  expect(finding.message).toBe('"web-headless" is headless and selects the pods of StatefulSet "web", whose serviceName is "web"; '
     + 'no pod gets a name under "web-headless"');
 });
 

@@ -10,7 +10,7 @@ test('fails members that are declared to bootstrap together behind a Service tha
   const [finding, ...others] = afterChange(publishNotReadyAddresses, ({ set }) => { set.metadata.annotations = { 'cdk8s-stateful.dev/bootstrap': 'together' }; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'publish-not-ready-addresses', severity: 'error', path: 'spec.publishNotReadyAddresses', kind: 'Service' });
-  expect(finding.message).toBe('publishNotReadyAddresses holds nothing; DNS hides members until they are ready, '
+  expect(finding.message).toBe('publishNotReadyAddresses is not set; DNS hides members until they are ready, '
     + 'and these are declared to look each other up before that: each waits for the others forever');
 });
 

@@ -16,7 +16,7 @@ test.each([undefined, null, {}, { matchLabels: {} }, { matchLabels: {}, matchExp
 });
 
 test('fails with a message that shows what was given', () => {
-  expect(selector({})[0].message).toBe('spec.selector holds {}; the API server refuses a set that does not say which pods are its own');
+  expect(selector({})[0].message).toBe('spec.selector is {}; the API server refuses a set that does not say which pods are its own');
 });
 
 const OF_KUSTOMIZE = '; if this is a base of Kustomize, which adds them, judge what it builds: kustomize build FOLDER | cdk8s-stateful check -';

@@ -20,7 +20,7 @@ test('fails with the message that no pod has a name then, and who needs one', ()
     service.spec.selector = {};
     service.spec.publishNotReadyAddresses = true;
   });
-  expect(finding.message).toBe('the selector of "web" holds {}; it selects no pod, so the Service has no endpoints and no pod has a name, '
+  expect(finding.message).toBe('the selector of "web" is {}; it selects no pod, so the Service has no endpoints and no pod has a name, '
     + 'while publishNotReadyAddresses tells that the members look for each other');
 });
 

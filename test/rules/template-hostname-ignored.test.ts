@@ -14,7 +14,7 @@ test('fails a host name, which the controller replaces', () => {
   const [finding, ...others] = afterChange(templateHostnameIgnored, ({ pod }) => { pod.hostname = 'db'; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'template-hostname-ignored', severity: 'warning', path: 'spec.template.spec.hostname', acknowledgeable: true });
-  expect(finding.message).toBe('the template\'s hostname holds "db"; the controller replaces it on every pod, so nothing answers to it');
+  expect(finding.message).toBe('the template\'s hostname is "db"; the controller replaces it on every pod, so nothing answers to it');
 });
 
 test('fails another subdomain, a name and another namespace', () => {

@@ -20,7 +20,7 @@ export const vctNameLabel = constraintRule({
       field: `${CLAIM}.metadata.name`,
       required: 'always',
       accepts: isDnsLabel,
-      message: (name) => `claim template name ${shown(name)} is not a DNS label`,
+      message: (name) => name === undefined ? 'a claim template has no name' : `claim template name ${shown(name)} is not a DNS label`,
       fix: 'use lower-case letters, digits and "-", at most 63, before the first apply: it cannot be renamed later',
     },
   ],

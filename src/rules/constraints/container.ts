@@ -27,7 +27,7 @@ export const containerNameValid = constraintRule({
       field: `${CONTAINER}.name`,
       required: true,
       accepts: isDnsLabel,
-      message: (name) => `container name ${shown(name)} is not a DNS label`,
+      message: (name) => name === undefined ? 'a container has no name' : `container name ${shown(name)} is not a DNS label`,
       fix: 'use lower-case letters, digits and "-", at most 63',
     },
     { field: POD, faults: repeatedNames },

@@ -22,7 +22,7 @@ function nameFaults(value: unknown, at: Place, minor: number): Fault[] {
   const fault = labelFault(name) ?? (minor < DIGITS_FIRST ? `starts with a digit, which a Service name cannot before Kubernetes 1.${DIGITS_FIRST}` : undefined);
   const view = viewAt(at);
   if (fault === undefined || !view) return [];
-  const message = `${shown(value)} ${fault}`;
+  const message = value === undefined ? 'name is not set' : `${shown(value)} ${fault}`;
   if (view.governs.length > 0) {
     return [{
       message,
@@ -58,7 +58,7 @@ export const clusterIpNoneCase = constraintRule({
     {
       field: `${SERVICE}.clusterIP`,
       accepts: (ip) => ip === 'None' || ip.toLowerCase() !== 'none',
-      message: (ip) => `clusterIP holds ${shown(ip)}, which is neither "None" nor an IP address`,
+      message: (ip) => `clusterIP is ${shown(ip)}, which is neither "None" nor an IP address`,
       fix: 'write clusterIP: None with a capital N',
     },
   ],

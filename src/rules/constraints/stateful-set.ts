@@ -19,7 +19,7 @@ export const stsNameDnsLabel = constraintRule({
       anyType: true,
       when: ({ parent }) => Boolean(parent.name) || !text(parent.generateName),
       accepts: (name) => isDnsLabel(text(name) ?? ''),
-      message: (name) => `${shown(name)} ${labelFault(text(name) ?? '')}`,
+      message: (name) => name === undefined ? 'name is not set' : `${shown(name)} ${labelFault(text(name) ?? '')}`,
       effect: `${NO_SET}, and no pod could carry the name as its host name`,
       fix: 'use lower-case letters, digits and inner hyphens, before the first apply: a set cannot be renamed',
     },

@@ -107,7 +107,7 @@ export const volumeValid = constraintRule({
       field: `${POD_VOLUME}.name`,
       required: true,
       accepts: isDnsLabel,
-      message: (name) => `${shown(name)} is no name of a volume`,
+      message: (name) => name === undefined ? 'a volume has no name' : `${shown(name)} is no name of a volume`,
       fix: 'use lower-case letters, digits and inner "-", at most 63',
     },
     {

@@ -1,7 +1,7 @@
 import { partsOf } from '../../../src/checker/reports/parts';
 
 test.each([
-  ['clusterIP holds nothing, so "db" is not headless; its name resolves to one IP', 'clusterIP holds nothing, so "db" is not headless', 'its name resolves to one IP'],
+  ['clusterIP is not set, so "db" is not headless; its name resolves to one IP', 'clusterIP is not set, so "db" is not headless', 'its name resolves to one IP'],
   ['no budget selects the 3 pods: drains may evict all', 'no budget selects the 3 pods', 'drains may evict all'],
   ['replicas is 0: no pod runs; claims stay', 'replicas is 0: no pod runs', 'claims stay'],
   ['"a; b" is no name', '"a; b" is no name', undefined],

@@ -12,7 +12,7 @@ test('no findings look like this', () => {
 test('a finding is place, severity, rule, object and what is wrong in one line; then the source, a caret, why it hurts, and the fix', () => {
   const lines = written('text', BROKEN).split('\n');
   const at = lines.findIndex((text) => text.includes('governing-service-headless'));
-  expect(lines[at]).toBe('./deploy/x.yaml:8:14 error governing-service-headless Service prod/db: clusterIP holds "10.0.0.7", so "db" is not headless');
+  expect(lines[at]).toBe('./deploy/x.yaml:8:14 error governing-service-headless Service prod/db: clusterIP is "10.0.0.7", so "db" is not headless');
   expect(lines.slice(at + 1, at + 3)).toEqual(['    clusterIP: 10.0.0.7', '               ^']);
   expect(lines[at + 3]).toMatch(/^  its name resolves to one virtual IP /);
   expect(lines[at + 4]).toMatch(/^  fix: set clusterIP: None, /);
@@ -26,7 +26,7 @@ test('on a terminal what is wrong stands below the place, and prose is broken at
     './deploy/x.yaml:8:14 error governing-service-headless Service prod/db',
     '    clusterIP: 10.0.0.7',
     '               ^',
-    '  clusterIP holds "10.0.0.7", so "db" is not headless',
+    '  clusterIP is "10.0.0.7", so "db" is not headless',
     '  its name resolves to one virtual IP instead of the pods,',
     '    and whether a single pod has a name is left to the DNS',
   ]);
