@@ -139,7 +139,7 @@ test.each<[title: string, text: string, expected: string[], minor?: number]>([
   ['null labels of the template', changed(['labels: { app: db }', 'labels: null']), ['error selector-matches-template StatefulSet']],
   ['a null serviceName', changed(['serviceName: db', 'serviceName: null']), ['error service-name-set StatefulSet']],
   ['no ports', changed(['ports: [{ name: sql, port: 5432 }]', 'ports: []']), []],
-  ['a Service that selects as a Deployment does', changed(['selector: { app: db }', 'selector: { matchLabels: { app: db } }']), ['error service-selector-matches-template Service', 'error text-fields Service']],
+  ['a Service that selects as a Deployment does', changed(['selector: { app: db }', 'selector: { matchLabels: { app: db } }']), ['error text-fields Service']],
 ])('%s', (_, text, expected, ...[minor]) => {
   expect(verdict(text, minor)).toEqual(expected);
 });

@@ -44,3 +44,8 @@ test('fails a number in a ConfigMap that the set reads, once, and no other', () 
   expect(config('settings')).toMatchObject([{ kind: 'ConfigMap', path: 'data.replicas' }]);
   expect(config('other')).toEqual([]);
 });
+
+test('shows a Service that selects by matchLabels its selector without them', () => {
+  expect(afterChange(textFields, ({ service }) => { service.spec.selector = { matchLabels: { app: 'web' } }; }))
+    .toMatchObject([{ path: 'spec.selector.matchLabels', fix: 'a Service has no matchLabels: write selector: {"app":"web"}' }]);
+});

@@ -35,11 +35,12 @@ export const integerFields = constraintRule({
 
 function notText(value: unknown, at: Place, path?: FieldPath): Fault {
   const boolean = typeof value === 'boolean';
+  const ofObject = at.key === 'selector' && path?.[0] === 'matchLabels' ? `a Service has no matchLabels: write selector: ${shown(value)}` : 'write text';
   return {
     path,
     message: `${shown(value)} is no text${boolean ? ' (YAML takes true, yes, on and their opposites for booleans)' : ''}`,
     effect: undecodable(at),
-    fix: typeof value === 'object' ? 'write text' : `put it in quotes: ${boolean ? '"true", or "yes" where that word is meant' : JSON.stringify(String(value))}`,
+    fix: typeof value === 'object' ? ofObject : `put it in quotes: ${boolean ? '"true", or "yes" where that word is meant' : JSON.stringify(String(value))}`,
   };
 }
 
