@@ -162,7 +162,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
   /** Construct path of the workload that declares it. @internal */
   public _owner = '';
   private readonly placeholder: kplus.Volume;
-  private given = 0;
+  private mountCount = 0;
   private readonly devices: Array<{ readonly container: kplus.Container; readonly path: string }> = [];
 
   private constructor(
@@ -211,7 +211,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
 
   /** Returns the volume for cdk8s-plus, which calls this method. You need not call it. */
   public asVolume(): kplus.Volume {
-    this.given++;
+    this.mountCount++;
     return this.placeholder;
   }
 
@@ -221,8 +221,8 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
   }
 
   /** How often the volume was given to be mounted. @internal */
-  public get _given(): number {
-    return this.given;
+  public get _mountCount(): number {
+    return this.mountCount;
   }
 
   /** Containers that the claim is attached to as a device. @internal */

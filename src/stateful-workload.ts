@@ -101,7 +101,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
     const name = props.metadata?.name ?? id;
     const [app, instance] = [props.app?.name ?? name, props.app?.instance ?? name];
-    const parts = given({ [labels.APP_COMPONENT]: props.app?.component, [labels.APP_PART_OF]: props.app?.partOf });
+    const parts = definedEntries({ [labels.APP_COMPONENT]: props.app?.component, [labels.APP_PART_OF]: props.app?.partOf });
     const own = labels.selectorLabels(app, instance, props.untracked ? labels.SET_LABEL : undefined);
     this.appLabels = { ...own, ...parts };
     this.objectLabels = { ...labels.selectorLabels(app, instance), ...parts, [labels.APP_MANAGED_BY]: 'cdk8s', ...props.metadata?.labels };
@@ -486,6 +486,6 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 }
 
 /** The entries that have a value. */
-function given<T>(entries: { [key: string]: T | undefined }): { [key: string]: T } {
+function definedEntries<T>(entries: { [key: string]: T | undefined }): { [key: string]: T } {
   return compact(entries) ?? {};
 }

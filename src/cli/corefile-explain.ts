@@ -18,14 +18,14 @@ export interface ExplainOptions extends CorefileOptions {
   readonly json?: boolean;
 }
 
-/** Told where no Service is named: any name of the domain that no narrower server block answers for. */
+/** Used where no Service is named: any name of the domain that no narrower server block answers for. */
 const ANY = { service: 'any', namespace: 'default' };
 const CLIENTS = 'not counted are the caches of the clients, such as the JVM\'s, which keeps a negative answer 10 s unless it is told otherwise (networkaddress.cache.negative.ttl)';
 const CUSTOMISED = 'kubeadm from 1.32 on writes a Corefile with both caches switched off for the cluster domain; an upgrade keeps a text that was customised, so the Corefile counts';
 const NOTHING_READ: Explanation = { services: [], sentences: [] };
 
 /** What is to be said of a Corefile. */
-interface Told {
+interface Explained {
   /** Absent where nothing can be said of a text. */
   readonly answer?: Answer;
   readonly today: Explanation;
@@ -50,8 +50,8 @@ function further({ platform, services }: CorefileInput): string {
 }
 
 /** Without a platform or a Service, the text speaks for itself: no time is told for one that does nothing. */
-function read(input: CorefileInput, options: ExplainOptions): Told {
-  const { current, nodeLocal, services, domain, domainTold, platform } = input;
+function read(input: CorefileInput, options: ExplainOptions): Explained {
+  const { current, nodeLocal, services, domain, domainStated, platform } = input;
   const { corednsVersion: coreDnsVersion, nodeLocalCorednsVersion: nodeLocalCoreDnsVersion, kubernetesVersion } = options;
   const versions = { coreDnsVersion, nodeLocalCoreDnsVersion };
   const reading = readings({ ...versions, kubernetesVersion, platform }, domain);
@@ -71,11 +71,11 @@ function read(input: CorefileInput, options: ExplainOptions): Told {
     ...(refusals.length === 0 && { answer: { today: current ? found(today) : platform?.found ?? 'not known without the present Corefile', afterwards: further(input) } }),
     today,
     refusals,
-    notes: [...(domainTold ? [] : domainNotes(file, domain)), ...templateNotes(file, domain), ...foreignNotes(file, front), ...ofPlatform],
+    notes: [...(domainStated ? [] : domainNotes(file, domain)), ...templateNotes(file, domain), ...foreignNotes(file, front), ...ofPlatform],
   };
 }
 
-function tell(input: CorefileInput, options: ExplainOptions): Told {
+function tell(input: CorefileInput, options: ExplainOptions): Explained {
   const asked = input.services.length > 0 ? situation(input, options) : undefined;
   if (!asked) return read(input, options);
   const advice = advise(asked);

@@ -36,7 +36,7 @@ export interface CorefileInput {
   readonly nodeLocal?: Current;
   readonly platform?: Platform;
   readonly domain: string;
-  readonly domainTold: boolean;
+  readonly domainStated: boolean;
   readonly services: readonly ServiceName[];
 }
 
@@ -54,7 +54,7 @@ export function situation({ platform: known, current, nodeLocal, services: given
     withoutNodeLocal: options.nodeLocalDns === false,
     gardenerVersion: options.gardenerVersion,
     services: given,
-    domainTold: options.clusterDomain !== undefined,
+    domainStated: options.clusterDomain !== undefined,
     scope: options.scope ?? 'service',
     key: options.key,
   };
@@ -136,5 +136,5 @@ export async function readInput(terminal: Terminal, path: string | undefined, op
   const nodeLocal = nodeLocalPath === undefined ? undefined : await corefile(terminal, nodeLocalPath);
   const domain = options.clusterDomain ?? (current && likelyDomains(parse(current.corefile))[0]) ?? DEFAULT_CLUSTER_DOMAIN;
   if (!isDomain(domain)) throw new UnusableInput('--cluster-domain', `"${domain}" is no domain`, 'write the kubelet\'s --cluster-domain, for example cluster.local');
-  return { current, nodeLocal, platform: known, domain, domainTold: options.clusterDomain !== undefined, services: await services(terminal, options, domain) };
+  return { current, nodeLocal, platform: known, domain, domainStated: options.clusterDomain !== undefined, services: await services(terminal, options, domain) };
 }

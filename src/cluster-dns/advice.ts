@@ -23,7 +23,7 @@ export interface Situation {
   readonly gardenerVersion?: string;
   readonly services: readonly ServiceName[];
   /** The cluster domain was told, and not taken from the Corefile. */
-  readonly domainTold?: boolean;
+  readonly domainStated?: boolean;
   readonly scope: Scope;
   /** Leave positive answers in the cache. */
   readonly denialOnly?: boolean;

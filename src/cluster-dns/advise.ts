@@ -53,7 +53,7 @@ function notes({ situation, file, nodeLocalFile, services }: Question, after: Ex
   return [
     ...nodeCacheNotes(situation),
     ...autopathNotes(after),
-    ...(situation.domainTold ? [] : domainNotes(file, domain)),
+    ...(situation.domainStated ? [] : domainNotes(file, domain)),
     ...templateNotes(file, domain),
     ...probeNotes(situation.platform, file),
     ...configMapNotes(situation),

@@ -12,7 +12,7 @@ export interface KnownVersion {
 }
 
 /** What is told of the cluster. */
-interface Told {
+interface StatedVersions {
   readonly platform?: Platform;
   readonly coreDnsVersion?: string;
   readonly nodeLocalCoreDnsVersion?: string;
@@ -25,7 +25,7 @@ function ofNodeCache(told: string): KnownVersion | undefined {
 }
 
 /** The version of the CoreDNS that reads the text, as told or as the Kubernetes version tells it. */
-export function knownVersion({ coreDnsVersion: own, nodeLocalCoreDnsVersion, kubernetesVersion, platform }: Told): KnownVersion | undefined {
+export function knownVersion({ coreDnsVersion: own, nodeLocalCoreDnsVersion, kubernetesVersion, platform }: StatedVersions): KnownVersion | undefined {
   // There, the text is that of the node cache.
   const ofNode = platform?.id === NODE_LOCAL_PLATFORM ? nodeLocalCoreDnsVersion ?? own : undefined;
   if (ofNode !== undefined) return ofNodeCache(ofNode);
@@ -43,7 +43,7 @@ export interface Readings {
 }
 
 /** How the texts of a cluster are read. */
-export function readings(told: Told, domain: string | undefined): Readings {
+export function readings(told: StatedVersions, domain: string | undefined): Readings {
   const version = knownVersion(told)?.version;
   const ofNode = told.nodeLocalCoreDnsVersion === undefined ? undefined : nodeCacheVersion(told.nodeLocalCoreDnsVersion)?.version;
   return {

@@ -11,7 +11,7 @@ export function claimsElsewhere(owner: Member & Pod, claims: readonly ClaimTempl
   const volumes = [...new Set(claims.map((claim) => claim._volume))];
   const own = volumes.reduce((sum, volume) => sum + mounting(owner, volume).length, 0);
   // The whole app is looked through only where a claim was given to somebody else.
-  if (claims.reduce((sum, claim) => sum + claim._given, 0) <= own) return [];
+  if (claims.reduce((sum, claim) => sum + claim._mountCount, 0) <= own) return [];
   const { path, root } = owner.node;
   const pods = root.node.findAll().filter((one) => 'containers' in one && 'initContainers' in one && !('_besides' in one)) as unknown as Pod[];
   return pods.flatMap((pod) => volumes.flatMap((volume) => mounting(pod, volume).slice(0, 1).map((container) => ({

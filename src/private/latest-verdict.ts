@@ -3,7 +3,7 @@ import { synthOnly } from './load-synth-only';
 import type { JudgedObject, Member } from './member';
 import { attempt } from './plain';
 import { same } from './plain-equality';
-import { Verdict, pronounce } from './verdict';
+import { Verdict, judgeCharts } from './verdict';
 
 /** The last verdict on all members, and whether what they render is still what was judged. */
 export class LatestVerdict {
@@ -33,9 +33,9 @@ export class LatestVerdict {
     this.judgedIn = undefined;
     this.compared.clear();
     const { changes } = this;
-    const verdict = pronounce(this.members);
+    const verdict = judgeCharts(this.members);
     // A token has declared something while it was rendered: names that it asked for, say.
-    this.verdict = changes === this.changes ? verdict : pronounce(this.members);
+    this.verdict = changes === this.changes ? verdict : judgeCharts(this.members);
     this.judgedIn = pass;
     return this.verdict;
   }

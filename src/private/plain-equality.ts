@@ -20,11 +20,11 @@ export function same(known: any, now: any, again = now): boolean {
  * @param known plain JSON
  * @param value anything that a manifest may hold
  */
-export function comesTo(known: any, value: any): boolean {
+export function equalsAsJson(known: any, value: any): boolean {
   if (value === null || typeof value !== 'object') return known === (value ?? undefined);
   if (Array.isArray(value)) {
     if (!Array.isArray(known) || known.length !== value.length) return false;
-    for (let i = 0; i < value.length; i++) if (!comesTo(known[i], value[i])) return false;
+    for (let i = 0; i < value.length; i++) if (!equalsAsJson(known[i], value[i])) return false;
     return true;
   }
   // A token, or a number or text of cdk8s-plus.
@@ -32,7 +32,7 @@ export function comesTo(known: any, value: any): boolean {
   if (!isFilled(known) || Array.isArray(known)) return false;
   let fields = 0;
   for (const key in value) {
-    if (!comesTo(known[key], value[key])) return false;
+    if (!equalsAsJson(known[key], value[key])) return false;
     if (known[key] !== undefined) fields++;
   }
   for (const _ in known) fields--;

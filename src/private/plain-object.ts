@@ -1,7 +1,7 @@
 import { ApiObject, ApiObjectMetadata, App, JsonPatch, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { metadataJson, plain } from './plain';
-import { comesTo, same } from './plain-equality';
+import { equalsAsJson, same } from './plain-equality';
 import { Registry } from './registry';
 
 /** Makes an object of the set. */
@@ -53,7 +53,7 @@ export class PlainObject extends ApiObject {
    */
   public _stands(known: any): boolean {
     if (this.ops.length > 0 || App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return same(known, this._render());
-    return comesTo(known.spec, this.body()) && same(known.metadata, metadataJson(this.metadata));
+    return equalsAsJson(known.spec, this.body()) && same(known.metadata, metadataJson(this.metadata));
   }
 
   private patched(json: any, op: JsonPatch): any {

@@ -20,7 +20,7 @@ export interface ContainerExtras {
 
 /** A container with everything that is known of it. */
 export interface ContainerInput {
-  /** Wire JSON as cdk8s-plus renders it. */
+  /** The API's JSON as cdk8s-plus renders it. */
   readonly json: any;
   readonly declared?: DeclaredContainer;
   readonly extras: ContainerExtras;
@@ -28,7 +28,7 @@ export interface ContainerInput {
 }
 
 export interface PodInput {
-  /** Wire JSON of the pod spec as cdk8s-plus renders it. */
+  /** The API's JSON of the pod spec as cdk8s-plus renders it. */
   readonly json: any;
   readonly props: kplus.AbstractPodProps;
   readonly recommended: boolean;

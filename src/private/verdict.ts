@@ -22,7 +22,7 @@ export interface Verdict {
 }
 
 /** Renders every object once and holds it against the rules, chart by chart. */
-export function pronounce(all: readonly Member[]): Verdict {
+export function judgeCharts(all: readonly Member[]): Verdict {
   const rendered = new Map<JudgedObject, any>();
   const around = new Map<Chart, readonly Neighbour[]>();
   const sets: RenderedSet[] = [];

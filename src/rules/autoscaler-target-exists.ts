@@ -1,5 +1,5 @@
 import { setsByNamespace } from './objects/budget-view';
-import { isNearly } from './objects/misspelt-names';
+import { isSimilarName } from './objects/misspelt-names';
 import { namespaceOf, type ObjectSet } from './objects/object-set';
 import type { SetView } from './objects/set-view';
 import type { FieldPath, Json, Rule } from './rule';
@@ -61,7 +61,7 @@ function missing(target: string, name: string, namespace: string, all: ObjectSet
   if (elsewhere && namespaceOf(elsewhere) !== namespace) {
     return { message: `${target} is rendered in namespace ${shown(namespaceOf(elsewhere))} and not in ${shown(namespace)}`, fix: `write namespace: ${namespaceOf(elsewhere)} for the autoscaler` };
   }
-  const set = own.length > MANY ? undefined : own.find((each) => isNearly(name, each.name)) ?? (own.length === 1 ? own[0] : undefined);
+  const set = own.length > MANY ? undefined : own.find((each) => isSimilarName(name, each.name)) ?? (own.length === 1 ? own[0] : undefined);
   return {
     set,
     message: `${target} is not rendered`,

@@ -1,5 +1,5 @@
 import { initWaits, probeWaits } from './objects/init-wait';
-import { knownTogether } from './objects/needs-members';
+import { peerDependency } from './objects/needs-members';
 import { hasProbe } from './objects/probes';
 import type { SetView } from './objects/set-view';
 import { ordered } from './objects/update-strategy';
@@ -44,7 +44,7 @@ function ofDeclaration({ podName, start, replicas }: SetView): Said {
 /** What is known of the server that the members are. */
 function ofServer(set: SetView): Said | undefined {
   const { podName, start, replicas, service } = set;
-  const known = knownTogether(set);
+  const known = peerDependency(set);
   if (!known) return undefined;
   const { software: { title, together }, view, probe, restartOnly } = known;
   const order = `OrderedReady creates ${podName(start + 1)} only when ${podName(start)} is ready`;

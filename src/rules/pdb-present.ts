@@ -1,5 +1,5 @@
 import { budgetViews } from './objects/budget-view';
-import { beginsEmpty, isTried } from './objects/nothing-to-lose';
+import { beginsEmpty, isForLocalCluster } from './objects/nothing-to-lose';
 import { fewest } from './objects/scale';
 import { splitsWork } from './objects/shards';
 import type { Rule } from './rule';
@@ -21,7 +21,7 @@ export const pdbPresent: Rule = {
         object: set.object,
         path: ['spec', 'replicas'],
         // No other pod does the part of one that is evicted, or knows what it knew.
-        severity: splitsWork(set) || beginsEmpty(set) || isTried(set) ? 'info' : undefined,
+        severity: splitsWork(set) || beginsEmpty(set) || isForLocalCluster(set) ? 'info' : undefined,
         message: `no PodDisruptionBudget selects the ${replicas} pods: drains of several nodes may evict every member at once`,
         fix: 'add a PodDisruptionBudget of this namespace with the selector of the set and maxUnavailable: 1',
         set,

@@ -14,7 +14,7 @@ export const peerListMembers: Rule = {
   title: 'a pod name in a container is that of a pod that a rendered set makes, under the Service that governs it',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname): a pod has a name under one Service',
   all: (all, report) => {
-    const judge = judgement(all);
+    const judge = memberChecker(all);
     // Of a ConfigMap that several sets read it is said once.
     const reported = new Set<string>();
     const tell = (pod: PodName, namespace: string, set: SetView | undefined, names: readonly PodName[]) => {
@@ -79,7 +79,7 @@ interface Fault {
   readonly of: SetView;
 }
 
-function judgement(all: ObjectSet): (pod: PodName, from: string, set: SetView | undefined, names: readonly PodName[]) => Fault | undefined {
+function memberChecker(all: ObjectSet): (pod: PodName, from: string, set: SetView | undefined, names: readonly PodName[]) => Fault | undefined {
   const { byName, governing } = governed(all);
   return (pod, from, set, names) => {
     const namespace = namespaceOfName({ namespace: from }, pod);

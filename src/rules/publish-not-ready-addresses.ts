@@ -1,4 +1,4 @@
-import { knownTogether } from './objects/needs-members';
+import { peerDependency } from './objects/needs-members';
 import { peerNames } from './objects/peer-names';
 import { hasProbe } from './objects/probes';
 import { valuesOf } from './objects/server-conditions';
@@ -15,7 +15,7 @@ export const publishNotReadyAddresses: Rule = {
   set: (set, report) => {
     const { bootstrapTogether, quorum, parallel, replicas } = set;
     const several = parallel && replicas > 1;
-    const known = several && !bootstrapTogether ? knownTogether(set) : undefined;
+    const known = several && !bootstrapTogether ? peerDependency(set) : undefined;
     const service = (known?.software.seeds && seedService(set, known.software.seeds)) ?? set.service;
     const spec = map(service?.spec);
     if (!service || spec.type === 'ExternalName' || spec.publishNotReadyAddresses === true) return;

@@ -1,6 +1,6 @@
 import { isDeclared } from './objects/declared';
-import { isMade } from './objects/made-objects';
-import { meantBy } from './objects/misspelt-names';
+import { isCreatedElsewhere } from './objects/made-objects';
+import { intendedName } from './objects/misspelt-names';
 import { namespaceOf } from './objects/object-set';
 import { type Reference, referencesOf } from './objects/references';
 import type { SetView } from './objects/set-view';
@@ -72,9 +72,9 @@ function faultOf(reference: Reference, set: SetView, { closedWorld }: Target): F
   const others = set.all.findAnywhere(kind, name);
   if (others.length === 0) {
     // A construct has to be told the name of an object from elsewhere on purpose.
-    const silent = (closedWorld !== true && isDeclared(set)) || isMade(set.all, set.namespace, reference);
+    const silent = (closedWorld !== true && isDeclared(set)) || isCreatedElsewhere(set.all, set.namespace, reference);
     if (silent) return undefined;
-    const meant = meantBy(reference, set);
+    const meant = intendedName(reference, set);
     return { what: `is not rendered${meant === undefined ? '' : `, but ${shown(meant)} is, which no set refers to`}`, outside: true, meant };
   }
   // An omitted namespace is chosen by whoever applies, and may be the other one.

@@ -1,4 +1,4 @@
-import { isHook, isParked, isRival, title } from './objects/other-workloads';
+import { isHook, isParked, isIndependent, title } from './objects/other-workloads';
 import { serviceViews } from './objects/services';
 import { type Workload, workloadsOf } from './objects/workloads';
 import type { Rule } from './rule';
@@ -20,7 +20,7 @@ export const serviceSelectorExact: Rule = {
       const found = known.get(key) ?? workloadsOf(all).selectedBy(namespace, { matchLabels: selector });
       known.set(key, found);
       // Sets that name the Service as theirs share it on purpose, and their pods do get names.
-      const wanted = (workload: Workload) => isRival(workload) && workload.set?.serviceName !== name;
+      const wanted = (workload: Workload) => isIndependent(workload) && workload.set?.serviceName !== name;
       const running = upToThree(found, (workload) => wanted(workload) && !isParked(workload) && !isHook(workload), title);
       const hooks = upToThree(found, (workload) => wanted(workload) && isHook(workload), title);
       const foreign = running ?? hooks ?? upToThree(found, wanted, title);

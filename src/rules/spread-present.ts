@@ -1,5 +1,5 @@
 import { takesNodePort } from './objects/container-ports';
-import { isTried } from './objects/nothing-to-lose';
+import { isForLocalCluster } from './objects/nothing-to-lose';
 import { fewest } from './objects/scale';
 import { splitsWork } from './objects/shards';
 import { antiAffinityTerms, spreadConstraints } from './objects/spread-terms';
@@ -18,7 +18,7 @@ export const spreadPresent: Rule = {
       object: set.object,
       path: set.podPath('topologySpreadConstraints'),
       // The part of a pod that is gone is gone, wherever the others run.
-      severity: splitsWork(set) || isTried(set) ? 'info' : undefined,
+      severity: splitsWork(set) || isForLocalCluster(set) ? 'info' : undefined,
       message: `neither topologySpreadConstraints nor a pod anti-affinity spreads the ${replicas} pods: one node may hold all of them, `
         + 'and a disruption budget does not help when that node fails',
       fix: 'add a topologySpreadConstraint with maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway and the labels of the template; '

@@ -1,6 +1,6 @@
 import { isDeclared } from './objects/declared';
 import { namespaceOf } from './objects/object-set';
-import { isHook, isParked, isRival, title } from './objects/other-workloads';
+import { isHook, isParked, isIndependent, title } from './objects/other-workloads';
 import type { SetView } from './objects/set-view';
 import { type Workload, cleaned, workloadsOf } from './objects/workloads';
 import type { Json, Rule } from './rule';
@@ -43,7 +43,7 @@ export const workloadSelectorOverlap: Rule = {
       const { object, namespace, name, selector, templateLabels } = set;
       const clean = cleaned(selector);
       if (isEmptySelector(clean) || !selects(clean, templateLabels)) continue;
-      const found = selected(namespace, selector, null, (workload) => workload.object.kind !== 'Pod' && isRival(workload));
+      const found = selected(namespace, selector, null, (workload) => workload.object.kind !== 'Pod' && isIndependent(workload));
       const foreign = (other: Workload) => other.set?.name !== name;
       const running = set.spec.replicas === 0 ? undefined : upToThree(found, (other) => foreign(other) && !isParked(other) && !isHook(other), title);
       const others = running ?? upToThree(found, foreign, title);

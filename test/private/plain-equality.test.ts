@@ -1,7 +1,7 @@
 import { Lazy } from 'cdk8s';
 import * as fc from 'fast-check';
 import { plain } from '../../src/private/plain';
-import { comesTo, same } from '../../src/private/plain-equality';
+import { equalsAsJson, same } from '../../src/private/plain-equality';
 
 test('JSON equals a copy of itself, and another JSON only where both are written alike', () => {
   const sorted = (value: unknown): unknown => value === null || typeof value !== 'object' ? value : Array.isArray(value) ? value.map(sorted)
@@ -44,9 +44,9 @@ test('a value comes to a JSON exactly where it is rendered as an equal one', () 
   let equal = 0;
   fc.assert(fc.property(node, node, (a, b) => {
     const known = plain(a, true);
-    expect(comesTo(known, a)).toBe(true);
-    expect(comesTo(known, b)).toBe(same(known, plain(b, true)));
-    if (comesTo(known, b)) equal++;
+    expect(equalsAsJson(known, a)).toBe(true);
+    expect(equalsAsJson(known, b)).toBe(same(known, plain(b, true)));
+    if (equalsAsJson(known, b)) equal++;
   }), { numRuns: 2000, seed: 1 });
   expect(equal).toBeGreaterThan(20);
 });
@@ -58,5 +58,5 @@ test.each<[string, unknown, unknown]>([
   ['an empty map in place of a list', [], {}],
   ['a token of another value', { a: 1 }, { a: Lazy.any({ produce: () => 2 }) }],
 ])('%s is another JSON', (_, known, value) => {
-  expect(comesTo(known, value)).toBe(false);
+  expect(equalsAsJson(known, value)).toBe(false);
 });

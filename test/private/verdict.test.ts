@@ -1,12 +1,12 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { pronounce } from '../../src/private/verdict';
+import { judgeCharts } from '../../src/private/verdict';
 import { chart, db } from '../support';
 
 test('a verdict holds every object as it was shown to the rules, and what stood beside it in its chart', () => {
   const { chart: scope, workload } = db({ untracked: true });
   const beside = new ApiObject(scope, 'config', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'config' } });
-  const { rendered, neighbours, findings, failed } = pronounce([workload]);
+  const { rendered, neighbours, findings, failed } = judgeCharts([workload]);
   expect([...rendered].map(([object, json]) => [object.kind, json.metadata.name])).toEqual([['Service', 'db'], ['StatefulSet', 'db'], ['PodDisruptionBudget', 'db']]);
   expect(neighbours.get(scope)).toEqual([{ path: beside.node.path, json: beside.toJson() }]);
   expect(findings.size).toBe(1);
@@ -17,10 +17,10 @@ test('a verdict holds every object as it was shown to the rules, and what stood 
 test('one error of one member fails it, a warning does not', () => {
   const scope = chart();
   const parked = db({ replicas: 0, untracked: true }, scope, 'parked').workload;
-  expect(pronounce([parked]).failed).toBe(false);
+  expect(judgeCharts([parked]).failed).toBe(false);
   const broken = db({ untracked: true }, scope, 'broken').workload;
   broken.service.addJsonPatch(JsonPatch.remove('/spec/clusterIP'));
-  const { findings, failed } = pronounce([parked, broken]);
+  const { findings, failed } = judgeCharts([parked, broken]);
   expect(failed).toBe(true);
   expect([parked, broken].map((member) => findings.get(member)!.map(({ ruleId }) => ruleId))).toEqual([['replicas-zero'], ['governing-service-headless']]);
 });
@@ -28,5 +28,5 @@ test('one error of one member fails it, a warning does not', () => {
 test('a container that cannot be rendered is named', () => {
   const { workload } = db();
   workload.addContainer({ name: 'two', image: 'example/two:1', readiness: kplus.Probe.fromTcpSocket({ port: 1, periodSeconds: Duration.seconds(NaN) }) });
-  expect(pronounce([workload]).findings.get(workload)!.map(({ message }) => message)).toEqual(['container "two" cannot be rendered: NaN must be a whole number of seconds']);
+  expect(judgeCharts([workload]).findings.get(workload)!.map(({ message }) => message)).toEqual(['container "two" cannot be rendered: NaN must be a whole number of seconds']);
 });

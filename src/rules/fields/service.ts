@@ -1,6 +1,6 @@
 import { cidr, clusterIp, exactWords, externalIp, filled, labels, notEmpty, portOrNothing, qualified, range, words } from './allow';
 import { named } from './metadata';
-import { Allow, AllowWhole, Meant, sinceMinor, text } from './shape';
+import { Allow, AllowWhole, FieldFault, sinceMinor, text } from './shape';
 import { typed } from './typed';
 import { isReached } from '../values/service-spec';
 import { list as listOf, map } from '../values/json';
@@ -35,8 +35,8 @@ const KEEPS_KUBELET = 28;
 
 const areRanges = (value: string, minor: number) => value.trim() === '' || value.split(',').every((each) => cidr(each.trim(), minor) === undefined);
 
-const at = (expected: string, ...path: ReadonlyArray<string | number>): Meant => ({ path, expected });
-const annotation = (expected: string, name: string): Meant => at(expected, 'metadata', 'annotations', name);
+const at = (expected: string, ...path: ReadonlyArray<string | number>): FieldFault => ({ path, expected });
+const annotation = (expected: string, name: string): FieldFault => at(expected, 'metadata', 'annotations', name);
 
 /** What depends on several fields, or on the annotations that are fields of old. */
 const whole: AllowWhole = (value, minor) => {
@@ -71,7 +71,7 @@ const checked: AllowWhole = (value, minor) => {
 };
 
 /** One number of the nodes leads to one port, of which it may serve several protocols. */
-function nodePorts({ type, ports: given, healthCheckNodePort }: Record<string, any>): Meant | undefined {
+function nodePorts({ type, ports: given, healthCheckNodePort }: Record<string, any>): FieldFault | undefined {
   if (type !== 'NodePort' && type !== 'LoadBalancer') return undefined;
   const all = listOf(given).map(map).filter(({ nodePort }) => nodePort);
   if (all.some(({ nodePort }) => nodePort === healthCheckNodePort)) return at('a healthCheckNodePort of its own', 'healthCheckNodePort');
@@ -81,7 +81,7 @@ function nodePorts({ type, ports: given, healthCheckNodePort }: Record<string, a
 }
 
 /** The list repeats the single one; without that it must be empty. */
-function clusterIps({ type, clusterIP, clusterIPs, ipFamilies, ipFamilyPolicy }: Record<string, any>): Meant | undefined {
+function clusterIps({ type, clusterIP, clusterIPs, ipFamilies, ipFamilyPolicy }: Record<string, any>): FieldFault | undefined {
   const all = listOf(clusterIPs);
   if (type === 'ExternalName') {
     const given = [['clusterIP', clusterIP], ['clusterIPs', all[0]], ['ipFamilies', listOf(ipFamilies)[0]], ['ipFamilyPolicy', ipFamilyPolicy ?? undefined]];

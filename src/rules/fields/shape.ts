@@ -2,13 +2,13 @@
 export type Allow = (value: any, minor: number) => string | undefined;
 
 /** What is wrong within an object, and the field of it that is meant. */
-export interface Meant {
+export interface FieldFault {
   readonly path: ReadonlyArray<string | number>;
   readonly expected: string;
 }
 
 /** As `Allow`, of an object whose parts can be read each for itself: where one field is at fault, it is named. */
-export type AllowWhole = (value: any, minor: number) => string | Meant | undefined;
+export type AllowWhole = (value: any, minor: number) => string | FieldFault | undefined;
 
 /** What the API server reads at a place of a manifest. */
 export type Shape = Typed & {

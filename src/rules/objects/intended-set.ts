@@ -1,4 +1,4 @@
-import { isSlip } from './misspelt-names';
+import { isTypoOf } from './misspelt-names';
 import type { ObjectSet } from './object-set';
 import type { SetView } from './set-view';
 import { CONTROLLER_LABELS } from '../../identity/labels';
@@ -51,7 +51,7 @@ function missingIn({ selector: own, templateLabels }: SetView, selector: Labels,
     if (String(map(map(own).matchLabels)[key]) === value || STATE.test(value)) return undefined;
     const renamed = carried === undefined && Object.keys(templateLabels)
       .some((other) => String(templateLabels[other]) === value && !SHARED.test(other) && !(other in selector));
-    const slip = carried !== undefined && isSlip(value, String(carried));
+    const slip = carried !== undefined && isTypoOf(value, String(carried));
     if (carried !== undefined && !slip && !called) return undefined;
     alike ||= renamed || slip;
     missing.push([key, wanted]);

@@ -17,14 +17,14 @@ const WORD = 4;
 const MANY = 4;
 
 /** The name of the rendered object that a reference to a missing one was most likely to hold: nearly the same, and referred to by no set. */
-export function meantBy({ kind, name }: Reference, { all, namespace }: SetView): string | undefined {
+export function intendedName({ kind, name }: Reference, { all, namespace }: SetView): string | undefined {
   const index = known.get(all) ?? build(all);
   known.set(all, index);
   const [whole, ...gaps] = keysOf(kind, kind.endsWith('Class') ? '' : namespace, name);
   const [same] = index.get(whole) ?? [];
   return same ?? gaps.flatMap((key, i) => {
     const near = index.get(key) ?? [];
-    return near.length < MANY ? near.filter((other) => isSlip(wordsOf(name)[i], wordsOf(other)[i])) : [];
+    return near.length < MANY ? near.filter((other) => isTypoOf(wordsOf(name)[i], wordsOf(other)[i])) : [];
   })[0];
 }
 
@@ -52,14 +52,14 @@ function keysOf(kind: string, namespace: string, name: string): string[] {
 }
 
 /** Whether two words are one but for a letter or two; a number tells them apart. */
-export function isSlip(word: string, other: string): boolean {
+export function isTypoOf(word: string, other: string): boolean {
   const letters = (of: string) => of.replace(/[0-9]/g, '');
   return Math.min(word.length, other.length) >= WORD && letters(word) !== letters(other) && distance(word, other, 3) <= (word.length >= 2 * WORD ? 2 : 1);
 }
 
 /** Whether two names are one but for a separator, or for a slip in one of their words. */
-export function isNearly(name: string, other: string): boolean {
+export function isSimilarName(name: string, other: string): boolean {
   const [words, others] = [wordsOf(name), wordsOf(other)];
   const differing = words.flatMap((word, i) => word === others[i] ? [] : [i]);
-  return words.join('') === others.join('') || (words.length === others.length && differing.length === 1 && isSlip(words[differing[0]], others[differing[0]]));
+  return words.join('') === others.join('') || (words.length === others.length && differing.length === 1 && isTypoOf(words[differing[0]], others[differing[0]]));
 }

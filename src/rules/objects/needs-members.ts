@@ -9,7 +9,7 @@ import type { Check, Software } from '../../software/software';
 import { type Json, list, map, text } from '../values/json';
 
 /** Members of a known server that serve only when others are there. */
-export interface KnownTogether {
+export interface PeerDependency {
   readonly software: Software;
   readonly view: ContainerView;
   /** The probe that fails until then: without the others the pod never becomes ready. */
@@ -18,10 +18,10 @@ export interface KnownTogether {
   readonly restartOnly: boolean;
 }
 
-const known = new WeakMap<SetView, { readonly found?: KnownTogether }>();
+const known = new WeakMap<SetView, { readonly found?: PeerDependency }>();
 
 /** Whether the members of a set need each other, by what is known of their server; of several members that know each other only. */
-export function knownTogether(set: SetView): KnownTogether | undefined {
+export function peerDependency(set: SetView): PeerDependency | undefined {
   const before = known.get(set) ?? { found: find(set) };
   known.set(set, before);
   return before.found;
@@ -32,11 +32,11 @@ const ASKS_OTHERS = /\b(until|while)\b[^]{0,500}?\b(ping|nslookup|getent|host|di
 
 /** Whether no member may serve before others are there: by what it is declared or known to be, or since its start script waits for them. */
 export function startsTogether(set: SetView): boolean {
-  return set.bootstrapTogether || knownTogether(set)?.restartOnly === false || entrypointWaits(set, true).length > 0
+  return set.bootstrapTogether || peerDependency(set)?.restartOnly === false || entrypointWaits(set, true).length > 0
     || set.containers.some(({ container, init }) => !init && [...list(container.command), ...list(container.args)].some((word) => ASKS_OTHERS.test(text(word) ?? '')));
 }
 
-function find(set: SetView): KnownTogether | undefined {
+function find(set: SetView): PeerDependency | undefined {
   if (set.replicas < 2) return undefined;
   for (const view of set.containers.filter(({ init }) => !init)) {
     const software = serverOf(text(view.container.image) ?? '')?.software;

@@ -7,7 +7,7 @@ import { text } from '../values/json';
 const OWN_NODE = 'k8s.io/minikube-hostpath';
 
 /** Whether a set is for one machine: its image is never pulled, so somebody has put it on the node, or its class makes volumes of minikube. */
-export function isTried(set: SetView): boolean {
+export function isForLocalCluster(set: SetView): boolean {
   return set.containers.some(({ container, init }) => !init && container.imagePullPolicy === 'Never')
     || set.claims.some((claim) => set.all.find('StorageClass', '', storageClassOf(claim) ?? '')?.provisioner === OWN_NODE);
 }

@@ -2,8 +2,8 @@ import type { Workload } from './workloads';
 import { type Json, list, map, text } from '../values/json';
 
 /** Whether a workload stands for itself beside the set: what another object owns is that object's, and a test of Helm is no part of the release. */
-export function isRival({ object }: Workload): boolean {
-  return list(map(object.metadata).ownerReferences).length === 0 && !isApart({ object });
+export function isIndependent({ object }: Workload): boolean {
+  return list(map(object.metadata).ownerReferences).length === 0 && !isTestOnlyHook({ object });
 }
 
 /** Events of a release at which its own objects are not there: `helm test` starts pods for a question and ends them. */
@@ -15,7 +15,7 @@ export function isHook({ object }: Pick<Workload, 'object'>): boolean {
 }
 
 /** Whether it is a hook that never runs beside the set but for `helm test`. */
-export function isApart({ object }: Pick<Workload, 'object'>): boolean {
+export function isTestOnlyHook({ object }: Pick<Workload, 'object'>): boolean {
   return isHook({ object }) && events(object).every((event) => APART.test(event));
 }
 

@@ -1,6 +1,6 @@
 import type { SetView } from '../objects/set-view';
 import type { FieldPath, Json } from '../rule';
-import { map, shown } from '../values/json';
+import { isSet, map, shown } from '../values/json';
 
 export type Level = 'baseline' | 'restricted';
 
@@ -50,12 +50,9 @@ export const containerHolders = (set: SetView): Holder[] => set.containers.map((
 
 export const holders = (set: SetView): Holder[] => [podHolder(set), ...containerHolders(set)];
 
-/** Whether a field is written: null is as good as nothing. */
-export const given = (value: unknown): boolean => value !== undefined && value !== null;
-
 /** Breaches of the holders whose value of a field is forbidden. */
 export function forbidden(among: readonly Holder[], field: string, wrong: (value: any) => unknown, named = true): Breach[] {
-  return among.filter(({ context }) => given(context[field]) && wrong(context[field])).map(({ who, context, path }) => ({
+  return among.filter(({ context }) => isSet(context[field]) && wrong(context[field])).map(({ who, context, path }) => ({
     path: [...path, field], text: named ? `${who}: ${shown(context[field])}` : who,
   }));
 }

@@ -1,6 +1,6 @@
-import { type Breach, type Check, containerHolders, forbidden, given, holders, ofWindows, ownUsers, podHolder } from './check';
+import { type Breach, type Check, containerHolders, forbidden, holders, ofWindows, ownUsers, podHolder } from './check';
 import type { SetView } from '../objects/set-view';
-import { list, map, shown } from '../values/json';
+import { isSet, list, map, shown } from '../values/json';
 
 /** Capabilities that a container runtime gives by default. */
 const DEFAULT_CAPABILITIES = [
@@ -71,7 +71,7 @@ function escalating(set: SetView): Breach[] {
 /** False is wrong wherever it stands; what is missing in a container the pod can say. */
 function maybeRoot(set: SetView): Breach[] {
   const pod = podHolder(set);
-  const unsaid = containerHolders(set).filter(({ context }) => !given(context.runAsNonRoot) && pod.context.runAsNonRoot !== true);
+  const unsaid = containerHolders(set).filter(({ context }) => !isSet(context.runAsNonRoot) && pod.context.runAsNonRoot !== true);
   return [
     ...forbidden(holders(set), 'runAsNonRoot', (value) => value === false),
     ...unsaid.map(({ who, path }) => ({ path: [...path, 'runAsNonRoot'], text: who })),

@@ -1,6 +1,6 @@
-import { type Breach, type Check, type Policy, containerHolders, forbidden, given, grown, holders, ofWindows, ownUsers, podHolder } from './check';
+import { type Breach, type Check, type Policy, containerHolders, forbidden, grown, holders, ofWindows, ownUsers, podHolder } from './check';
 import type { SetView } from '../objects/set-view';
-import { list, map, shown, text } from '../values/json';
+import { isSet, list, map, shown, text } from '../values/json';
 
 const PROFILES = ['RuntimeDefault', 'Localhost'];
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
@@ -52,8 +52,8 @@ function procMount(set: SetView, policy: Policy): Breach[] {
 function seccomp(set: SetView, policy: Policy): Breach[] {
   if (policy.level === 'restricted' && ofWindows(set, policy)) return [];
   const wrong = forbidden(holders(set), 'seccompProfile', badProfile);
-  if (policy.level === 'baseline' || given(podHolder(set).context.seccompProfile)) return wrong;
-  const unsaid = containerHolders(set).filter(({ context }) => !given(context.seccompProfile));
+  if (policy.level === 'baseline' || isSet(podHolder(set).context.seccompProfile)) return wrong;
+  const unsaid = containerHolders(set).filter(({ context }) => !isSet(context.seccompProfile));
   return [...wrong, ...unsaid.map(({ who, path }) => ({ path: [...path, 'seccompProfile'], text: who }))];
 }
 

@@ -1,6 +1,6 @@
 import { RefusedFields } from './refused-fields';
 import { PROVED_MINORS } from './target';
-import { type Said, mergeVersions, withVerdict } from './versions';
+import { type RuleResult, mergeVersions, withVerdict } from './versions';
 import { type Constraint, ConstraintTree, type Fault, pathsOf } from '../fields/constraint';
 import { KINDS, eachDescribed } from '../fields/kinds';
 import type { Struct } from '../fields/shape';
@@ -17,7 +17,7 @@ type Described = readonly [object: Json, shape: Struct];
 let latest: Validator | undefined;
 
 /** What each of these constraint rules finds. */
-export function checkConstraints(rules: readonly Rule[], all: ObjectSet, target: Target): ReadonlyMap<Rule, readonly Said[]> {
+export function checkConstraints(rules: readonly Rule[], all: ObjectSet, target: Target): ReadonlyMap<Rule, readonly RuleResult[]> {
   if (rules.length === 0) return new Map();
   if (latest?.rules.length !== rules.length || latest.rules.some((rule, i) => rule !== rules[i])) latest = new Validator(rules);
   const validator = latest;
@@ -54,16 +54,16 @@ class Validator {
   }
 
   /** The first constraint that refuses a field is the one that reports it. */
-  public problems(objects: readonly Described[], all: ObjectSet, target: Target): Map<Rule, Said[]> {
-    const found = new Map<Rule, Said[]>();
+  public problems(objects: readonly Described[], all: ObjectSet, target: Target): Map<Rule, RuleResult[]> {
+    const found = new Map<Rule, RuleResult[]>();
     const refused = new RefusedFields();
     const report = (rule: Rule, problemIn: (minor: number) => Problem) => {
       // By the oldest version, so that the same rule reports the field in every version.
       const { rejected, problem: { object, path } } = withVerdict(rule, problemIn(FIRST), target, FIRST);
       if (refused.has(object, path, rejected)) return;
-      const said = withVerdict(rule, problemIn(target.minor), target, target.minor);
-      if (rule.constraints && said.severity === 'error') refused.add(object, path, rejected);
-      if (found.get(rule)?.push(said) === undefined) found.set(rule, [said]);
+      const result = withVerdict(rule, problemIn(target.minor), target, target.minor);
+      if (rule.constraints && result.severity === 'error') refused.add(object, path, rejected);
+      if (found.get(rule)?.push(result) === undefined) found.set(rule, [result]);
     };
     for (const [object, shape] of objects) {
       this.walk(all, object, shape, [target.minor], {

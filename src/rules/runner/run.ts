@@ -8,7 +8,7 @@ import { SetView } from '../objects/set-view';
 import { ACKNOWLEDGEMENT, Json, Rule, Target, isConstraint, isForeign } from '../rule';
 import { Shape, alike, isOrdinary } from './shape';
 import { planFor } from './similar';
-import { type Said, saidOf } from './versions';
+import { type RuleResult, runRule } from './versions';
 import { IGNORE_ANNOTATION } from '../../identity/labels';
 import { acknowledged } from '../objects/acknowledged';
 import { ObjectSet, namespaceOf } from '../objects/object-set';
@@ -30,10 +30,10 @@ export interface Judged {
   readonly oneOf?: string;
 }
 
-/** What the same rules, for the same target, were silent on so far. */
+/** Families in which the same rules, for the same target, found nothing so far. */
 export interface Silence {
   readonly families: Family[];
-  /** The declaration that the last groups were held against. */
+  /** The declaration that the last groups were compared with. */
   closed?: ReturnType<typeof closedFamily>;
 }
 
@@ -43,7 +43,7 @@ export function silence(): Silence {
 }
 
 /**
- * What the rules say of these objects, acknowledgements in their annotations taken into account.
+ * The findings of the rules for these objects, without those that their annotations acknowledge.
  *
  * @param known what the same rules were silent on; grows by what this call finds
  * @param groups the same objects by the declaration that made them, where each declares one set and nothing stands beside
@@ -52,7 +52,7 @@ export function judge(objects: readonly Json[], rules: readonly Rule[], target: 
   return firstOfMany(judgeEach(objects, rules, target, known, groups), objects);
 }
 
-/** Every rule over everything at once: always right, and what the way by families must agree with. */
+/** Every rule over everything at once: the reference that the shortcuts of `judge()` must agree with. */
 export function judgeTogether(all: ObjectSet, rules: readonly Rule[], target: Target): Judged[] {
   return firstOfMany(checkTogether(all, rules, target), all.objects);
 }
@@ -92,7 +92,7 @@ function alone(set: SetView): Shape {
   return { set, objects: [set.object] };
 }
 
-/** Whether there are few, or they are like one before them often enough for holding them against each other to be worth it. */
+/** Whether comparing families pays off: there are few, or enough of them repeat an earlier one. */
 function repeats(shapes: readonly Shape[], target: Target, silent: readonly Shape[]): boolean {
   if (shapes.length <= PROBED) return true;
   const first = shapes.slice(0, PROBED).filter((shape) => isOrdinary(shape, target));
@@ -133,10 +133,10 @@ class Run {
   public check(all: ObjectSet, rules: readonly Rule[]): boolean {
     const before = this.found.length;
     const ofConstraints = checkConstraints(rules.filter(isConstraint), all, this.target);
-    for (const [rule, problems] of ofConstraints) for (const said of problems) this.refuse(rule, said);
+    for (const [rule, problems] of ofConstraints) for (const result of problems) this.refuse(rule, result);
     for (const rule of rules) {
-      if (isConstraint(rule)) ofConstraints.get(rule)?.forEach((said) => this.report(rule, said));
-      else for (const said of saidOf(rule, all, this.target)) if (this.isKnown(rule, said)) this.report(rule, said);
+      if (isConstraint(rule)) ofConstraints.get(rule)?.forEach((result) => this.report(rule, result));
+      else for (const result of runRule(rule, all, this.target)) if (this.isKnown(rule, result)) this.report(rule, result);
     }
     return this.found.length === before;
   }
@@ -149,31 +149,31 @@ class Run {
   }
 
   /** A value whose finding is acknowledged is there to stay, so relations go on checking it. */
-  private refuse(rule: Rule, said: Said): void {
-    const { problem: { object, path, unreadable }, severity, rejected } = said;
-    if (severity === 'error' && (rejected || !reasonFor(rule, said))) this.refused.add(object, path, rejected, unreadable);
+  private refuse(rule: Rule, result: RuleResult): void {
+    const { problem: { object, path, unreadable }, severity, rejected } = result;
+    if (severity === 'error' && (rejected || !reasonFor(rule, result))) this.refused.add(object, path, rejected, unreadable);
   }
 
   /** A relation has no verdict on a refused field. The user's own rules report whatever they like. */
-  private isKnown(rule: Rule, { problem, rejected }: Said): boolean {
+  private isKnown(rule: Rule, { problem, rejected }: RuleResult): boolean {
     return isForeign(rule.id) || !this.refused.has(problem.object, problem.path, rejected);
   }
 
-  private report(rule: Rule, said: Said): void {
-    const reason = reasonFor(rule, said);
-    if (said.rejected || !reason) this.found.push(judged(rule, said));
-    if (said.rejected && reason) this.found.push(futile(rule, said, this.target));
+  private report(rule: Rule, result: RuleResult): void {
+    const reason = reasonFor(rule, result);
+    if (result.rejected || !reason) this.found.push(judged(rule, result));
+    if (result.rejected && reason) this.found.push(uselessAcknowledgement(rule, result, this.target));
   }
 }
 
 /** The reason with which the object or its set acknowledges the rule. */
-function reasonFor({ id }: Rule, { problem, set }: Said): string | undefined {
+function reasonFor({ id }: Rule, { problem, set }: RuleResult): string | undefined {
   return acknowledged(problem.object, id) ?? (set && acknowledged(set.object, id));
 }
 
-/** Silent families that the next one is held against: few, since a template's sets come in a row. */
+/** Silent families that the next one is compared with: few, since a template's sets come in a row. */
 const REMEMBERED = 16;
-/** So many families show whether holding them against each other is worth it. */
+/** So many families show whether comparing them is worth it. */
 const PROBED = 8;
 
 /** Families that differ by name alone are silent together: platforms render hundreds of them from one template. */
@@ -200,9 +200,9 @@ function judgeFamilies(families: readonly Family[], rest: readonly Json[], rules
 function once(found: readonly Judged[]): Judged[] {
   const seen = new Map<Json, Set<string>>();
   return found.filter(({ object, finding: { ruleId, path, message } }) => {
-    const said = seen.get(object) ?? new Set();
-    seen.set(object, said);
-    return said.size !== said.add(`${ruleId} ${path} ${message}`).size;
+    const keys = seen.get(object) ?? new Set();
+    seen.set(object, keys);
+    return keys.size !== keys.add(`${ruleId} ${path} ${message}`).size;
   });
 }
 
@@ -228,10 +228,10 @@ function firstOfMany(found: Judged[], objects: readonly Json[]): Judged[] {
   });
 }
 
-function futile(rule: Rule, said: Said, target: Target): Judged {
-  const { problem, set } = said;
+function uselessAcknowledgement(rule: Rule, result: RuleResult, target: Target): Judged {
+  const { problem, set } = result;
   return judged({ ...rule, id: ACKNOWLEDGEMENT }, {
-    ...said,
+    ...result,
     severity: 'error',
     problem: {
       object: acknowledged(problem.object, rule.id) ? problem.object : set!.object,
@@ -242,7 +242,7 @@ function futile(rule: Rule, said: Said, target: Target): Judged {
   });
 }
 
-function judged(rule: Rule, { problem, severity, rejected, set }: Said): Judged {
+function judged(rule: Rule, { problem, severity, rejected, set }: RuleResult): Judged {
   const { object, path } = problem;
   return {
     object,

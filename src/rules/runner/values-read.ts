@@ -1,7 +1,7 @@
 import { ObjectSet } from '../objects/object-set';
 import type { Json, Rule, Target } from '../rule';
 import { pathKey } from './shape';
-import { saidOf } from './versions';
+import { runRule } from './versions';
 
 /** What a rule did with the objects of one family. */
 export interface Reading {
@@ -26,7 +26,7 @@ export function readingsOf(objects: readonly Json[], rules: readonly Rule[], tar
 
 function isSilent(rule: Rule, all: ObjectSet, target: Target): boolean {
   try {
-    return saidOf(rule, all, target).length === 0;
+    return runRule(rule, all, target).length === 0;
   } catch {
     // What it does is seen where it is asked in earnest.
     return false;

@@ -4,8 +4,8 @@ import type { SetView } from '../objects/set-view';
 import type { Problem, Rule, Severity, Target } from '../rule';
 import { formatPath } from '../values/json';
 
-/** A problem that a rule tells. */
-export interface Said {
+/** A problem that a rule reports, with its severity and verdict. */
+export interface RuleResult {
   readonly problem: Problem;
   readonly severity: Severity;
   /** Whether the API servers that are judged for refuse it at apply, so that no reason makes it work. */
@@ -18,18 +18,18 @@ const [FIRST, LAST] = PROVED_MINORS;
 const MILDEST_FIRST: readonly Severity[] = ['info', 'warning', 'error'];
 
 /**
- * What a rule says for the version of the target, or for every version that is judged for where none was said. What not all of them
- * have is told with its versions, and is a warning at most. What the oldest server takes can be acknowledged: it was judged for once,
- * and the reasons that were written then hold.
+ * Runs a relation for the version of the target, or for every supported version if none is stated. A problem that only some of them
+ * have names those, and is a warning at most. What the oldest tested server accepts can be acknowledged: that version was once the
+ * default, and the acknowledgements written then must keep working.
  */
-export function saidOf(rule: Rule, all: ObjectSet, target: Target): readonly Said[] {
+export function runRule(rule: Rule, all: ObjectSet, target: Target): readonly RuleResult[] {
   const { minor, older } = target;
   if (older === undefined) return ask(rule, all, target);
   const probe = probeOf(target);
   const at = (version: number) => ask(rule, all, probe.at(version), version);
   const newest = at(minor);
   // Most rules never ask for the version, and most sets are sound.
-  if (!probe.asked) return newest.map((said) => said.rejected ? { ...said, rejected: isRejected(rule, said.problem, FIRST) } : said);
+  if (!probe.asked) return newest.map((result) => result.rejected ? { ...result, rejected: isRejected(rule, result.problem, FIRST) } : result);
   const oldest = at(older[0]);
   if (newest.length + oldest.length === 0) return newest;
   const versions = [...older, minor];
@@ -68,8 +68,8 @@ function probeOf(target: Target): Probe {
   return probe;
 }
 
-function ask(rule: Rule, all: ObjectSet, target: Target, minor = target.minor): readonly Said[] {
-  const found: Said[] = [];
+function ask(rule: Rule, all: ObjectSet, target: Target, minor = target.minor): readonly RuleResult[] {
+  const found: RuleResult[] = [];
   let set: SetView | undefined;
   const report = (problem: Problem) => {
     found.push(withVerdict(rule, problem, target, minor, set));
@@ -80,7 +80,7 @@ function ask(rule: Rule, all: ObjectSet, target: Target, minor = target.minor): 
 }
 
 /** A problem with its severity, and the verdict of the API server of one minor version. */
-export function withVerdict(rule: Rule, problem: Problem, target: Target, minor: number, set?: SetView): Said {
+export function withVerdict(rule: Rule, problem: Problem, target: Target, minor: number, set?: SetView): RuleResult {
   return { problem, severity: severityOf(rule, problem, target), rejected: isRejected(rule, problem, minor), set: problem.set ?? set };
 }
 
@@ -96,11 +96,11 @@ function isRejected(rule: Rule, { rejected }: Problem, minor: number): boolean {
 }
 
 /** One problem for what several versions have at the same place, in the words of the newest one. */
-export function mergeVersions(said: ReadonlyArray<readonly Said[]>, versions: readonly number[], first: readonly Said[]): Said[] {
+export function mergeVersions(results: ReadonlyArray<readonly RuleResult[]>, versions: readonly number[], first: readonly RuleResult[]): RuleResult[] {
   const places = new Places();
-  const found = new Map<string, Array<Said | undefined>>();
+  const found = new Map<string, Array<RuleResult | undefined>>();
   for (let i = versions.length - 1; i >= 0; i--) {
-    for (const [place, each] of places.of(said[i])) {
+    for (const [place, each] of places.of(results[i])) {
       if (!found.has(place)) found.set(place, versions.map(() => undefined));
       found.get(place)![i] = each;
     }
@@ -126,9 +126,9 @@ function spanOf(some: readonly number[], all: readonly number[]): string {
 class Places {
   private readonly objects = new Map<unknown, number>();
 
-  public of(said: readonly Said[]): Map<string, Said> {
-    const found = new Map<string, Said>();
-    for (const each of said) {
+  public of(results: readonly RuleResult[]): Map<string, RuleResult> {
+    const found = new Map<string, RuleResult>();
+    for (const each of results) {
       const { object, path, word = '' } = each.problem;
       if (!this.objects.has(object)) this.objects.set(object, this.objects.size);
       const place = `${this.objects.get(object)} ${formatPath(path)} ${word}`;

@@ -1,9 +1,9 @@
-import { isMade } from '../../../src/rules/objects/made-objects';
+import { isCreatedElsewhere } from '../../../src/rules/objects/made-objects';
 import { ObjectSet } from '../../../src/rules/objects/object-set';
 import type { Reference } from '../../../src/rules/objects/references';
 import { parse, sound } from '../harness';
 
-const made = (kind: Reference['kind'], name: string, yaml = '') => isMade(new ObjectSet([...sound().objects, ...parse(yaml)]), 'prod', { kind, name, keys: [], path: [] });
+const made = (kind: Reference['kind'], name: string, yaml = '') => isCreatedElsewhere(new ObjectSet([...sound().objects, ...parse(yaml)]), 'prod', { kind, name, keys: [], path: [] });
 
 test('the API server makes some objects by itself', () => {
   expect([made('ServiceAccount', 'default'), made('ServiceAccount', 'web'), made('PriorityClass', 'system-node-critical'), made('PriorityClass', 'high'), made('ConfigMap', 'kube-root-ca.crt')])

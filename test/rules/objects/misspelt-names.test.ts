@@ -1,4 +1,4 @@
-import { isNearly, isSlip, meantBy } from '../../../src/rules/objects/misspelt-names';
+import { isSimilarName, isTypoOf, intendedName } from '../../../src/rules/objects/misspelt-names';
 import { ObjectSet } from '../../../src/rules/objects/object-set';
 import { sound } from '../harness';
 
@@ -7,13 +7,13 @@ test.each([
   // Short words and numbers tell objects apart.
   ['dev', 'dr', false], ['node1', 'node2', false],
 ])('%j for %j is a slip: %s', (word, other, slip) => {
-  expect(isSlip(word, other)).toBe(slip);
-  expect(isSlip(other, word)).toBe(slip);
+  expect(isTypoOf(word, other)).toBe(slip);
+  expect(isTypoOf(other, word)).toBe(slip);
 });
 
 test.each([
   ['redis-config', 'redisconfig', true], ['redis-config', 'redis-confg', true], ['redis-config', 'rdis-confg', false], ['redis-config', 'redis-secret', false],
-])('%j and %j are nearly one name: %s', (name, other, nearly) => expect(isNearly(name, other)).toBe(nearly));
+])('%j and %j are nearly one name: %s', (name, other, nearly) => expect(isSimilarName(name, other)).toBe(nearly));
 
 describe('the object that a reference was to name', () => {
   /** By what the first set refers to as `name`, where a ConfigMap `there` is rendered. */
@@ -22,7 +22,7 @@ describe('the object that a reference was to name', () => {
     s.container.envFrom = [{ configMapRef: { name } }];
     s.objects.push({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: there, namespace: 'prod' } });
     change(s);
-    return meantBy({ kind: 'ConfigMap', name } as Parameters<typeof meantBy>[0], new ObjectSet(s.objects).sets[0]);
+    return intendedName({ kind: 'ConfigMap', name } as Parameters<typeof intendedName>[0], new ObjectSet(s.objects).sets[0]);
   }
 
   test('has nearly its name, and is referred to by no set', () => {

@@ -1,4 +1,4 @@
-import { knownTogether } from '../../../src/rules/objects/needs-members';
+import { peerDependency } from '../../../src/rules/objects/needs-members';
 import { ObjectSet } from '../../../src/rules/objects/object-set';
 import { sound } from '../harness';
 
@@ -7,7 +7,7 @@ const known = (container: any, change: (s: ReturnType<typeof sound>) => void = (
   const s = sound();
   Object.assign(s.container, container);
   change(s);
-  const found = knownTogether(new ObjectSet(s.objects).sets[0]);
+  const found = peerDependency(new ObjectSet(s.objects).sets[0]);
   return found && [found.software.id, found.probe];
 };
 const http = (path: string) => ({ readinessProbe: { httpGet: { path, port: 80 } } });

@@ -1,4 +1,4 @@
-import { beginsEmpty, isTried } from '../../../src/rules/objects/nothing-to-lose';
+import { beginsEmpty, isForLocalCluster } from '../../../src/rules/objects/nothing-to-lose';
 import { ObjectSet } from '../../../src/rules/objects/object-set';
 import { type SoundSet, sound } from '../harness';
 
@@ -9,12 +9,12 @@ const after = (change: (s: SoundSet) => void) => {
 };
 
 test('an image that is never pulled, and a class of minikube, tell of a cluster on one machine; a class of several nodes does not', () => {
-  const ofClass = (provisioner: string) => isTried(after(({ objects, claim }) => {
+  const ofClass = (provisioner: string) => isForLocalCluster(after(({ objects, claim }) => {
     claim.spec.storageClassName = 'fast';
     objects.push({ apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name: 'fast' }, provisioner });
   }));
-  expect([ofClass('k8s.io/minikube-hostpath'), ofClass('rancher.io/local-path'), isTried(after(() => undefined))]).toEqual([true, false, false]);
-  const pulled = (imagePullPolicy: string) => isTried(after(({ container }) => { container.imagePullPolicy = imagePullPolicy; }));
+  expect([ofClass('k8s.io/minikube-hostpath'), ofClass('rancher.io/local-path'), isForLocalCluster(after(() => undefined))]).toEqual([true, false, false]);
+  const pulled = (imagePullPolicy: string) => isForLocalCluster(after(({ container }) => { container.imagePullPolicy = imagePullPolicy; }));
   expect([pulled('Never'), pulled('IfNotPresent')]).toEqual([true, false]);
 });
 

@@ -1,10 +1,10 @@
-import { isApart, isHook, isParked, isRival, title } from '../../../src/rules/objects/other-workloads';
+import { isTestOnlyHook, isHook, isParked, isIndependent, title } from '../../../src/rules/objects/other-workloads';
 
 const workload = (object: any) => ({ object, namespace: '', labels: {}, bare: false });
 
 test('a workload stands for itself unless another object owns it', () => {
-  const owned = (ownerReferences?: any[]) => isRival(workload({ metadata: { ownerReferences } }));
-  expect([isRival(workload({})), owned([]), owned([{}])]).toEqual([true, true, false]);
+  const owned = (ownerReferences?: any[]) => isIndependent(workload({ metadata: { ownerReferences } }));
+  expect([isIndependent(workload({})), owned([]), owned([{}])]).toEqual([true, true, false]);
 });
 
 test('a message calls it by kind and name', () => {
@@ -18,7 +18,7 @@ test('it is parked where it says that it has no pods', () => {
 
 test('a hook of Helm is one by its annotation, and stands apart where it never runs beside the set but for a test', () => {
   const hook = (value: unknown) => workload({ metadata: { annotations: { 'helm.sh/hook': value } } });
-  expect(['test', 'test-success', 'pre-install, post-delete', 'post-upgrade', 'test,post-install', '', undefined].map((value) => [isHook(hook(value)), isApart(hook(value)), isRival(hook(value))])).toEqual([
+  expect(['test', 'test-success', 'pre-install, post-delete', 'post-upgrade', 'test,post-install', '', undefined].map((value) => [isHook(hook(value)), isTestOnlyHook(hook(value)), isIndependent(hook(value))])).toEqual([
     [true, true, false], [true, true, false], [true, true, false], [true, false, true], [true, false, true], [false, false, true], [false, false, true],
   ]);
 });

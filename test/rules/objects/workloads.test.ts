@@ -1,5 +1,5 @@
 import { ObjectSet } from '../../../src/rules/objects/object-set';
-import { isRival, title } from '../../../src/rules/objects/other-workloads';
+import { isIndependent, title } from '../../../src/rules/objects/other-workloads';
 import { cleaned, workloadsOf } from '../../../src/rules/objects/workloads';
 import { sound } from '../harness';
 
@@ -30,7 +30,7 @@ test('a set is found in whatever namespace it is', () => {
 
 test('what another object owns speaks through it, and a pod that nobody owns is bare', () => {
   const pods = workloadsOf(all).selectedBy('prod', {}).filter(({ object }) => object.kind === 'Pod');
-  expect(pods.map((pod) => [pod.object.metadata.name, isRival(pod), pod.bare])).toEqual([['bare', true, true], ['owned', false, false]]);
+  expect(pods.map((pod) => [pod.object.metadata.name, isIndependent(pod), pod.bare])).toEqual([['bare', true, true], ['owned', false, false]]);
 });
 
 test('junk in a selector is cleaned away', () => {

@@ -1,5 +1,6 @@
 import { viewAfter } from './reasons';
-import { containerHolders, forbidden, given, grown, holders, ofWindows, ownUsers } from '../../../src/rules/pod-security/check';
+import { containerHolders, forbidden, grown, holders, ofWindows, ownUsers } from '../../../src/rules/pod-security/check';
+import { isSet } from '../../../src/rules/values/json';
 
 const policy = (version: number) => ({ level: 'restricted', version, server: 36 }) as const;
 
@@ -15,7 +16,7 @@ test('the pod comes before its containers, and a context that is missing is empt
 });
 
 test('null is as good as nothing, and nothing else is', () => {
-  expect([undefined, null, false, 0, '', {}].map(given)).toEqual([false, false, true, true, true, true]);
+  expect([undefined, null, false, 0, '', {}].map(isSet)).toEqual([false, false, true, true, true, true]);
 });
 
 test('a forbidden value is named with its holder and its path; a value that is missing is not asked about', () => {
