@@ -1,4 +1,4 @@
-import { containerImagePresent, containerNameValid, containerPortValid, quantityValid } from './constraints/container';
+import { containerImagePresent, containerNameValid, containerPortValid, quantityValid, sidecarMinVersion } from './constraints/container';
 import { envNameValid, envSourceValid } from './constraints/env';
 import { annotationKeysValid, templateLabelsValid } from './constraints/labels';
 import { containerPresent, podSecurityIds, restartPolicyAlways, templatePodValid } from './constraints/pod';
@@ -25,7 +25,6 @@ import { runAsNonRoot } from './run-as-non-root';
 import { runAsUserKnown } from './run-as-user-known';
 import { securityContextValid } from './security-context-valid';
 import { serviceLinksMisread } from './service-links-misread';
-import { sidecarMinVersion } from './sidecar-min-version';
 import { startupProbeRecovery } from './startup-probe-recovery';
 import { templateAnnotationsValid } from './template-annotations-valid';
 import { templateNodeName } from './template-node-name';

@@ -1,6 +1,7 @@
+import { allAfterChange } from './all-rules';
 import { afterChange, findings, sound } from './harness';
+import { sidecarMinVersion } from '../../src/rules/constraints/container';
 import { fieldValues } from '../../src/rules/field-values';
-import { sidecarMinVersion } from '../../src/rules/sidecar-min-version';
 
 const init = (restartPolicy: unknown, minor: number) => afterChange(sidecarMinVersion, ({ pod }) => { pod.initContainers = [{ name: 'proxy', image: 'x:1', restartPolicy }]; }, minor);
 
@@ -48,4 +49,8 @@ test('one on a main container is a value like others, for the rule about values'
   const path = 'spec.template.spec.containers[0].restartPolicy';
   expect([main('Always', 28), main('', 28), main('Never', 34)]).toEqual([[[], [['error', path, true]]], [[], [['error', path, true]]], [[], []]]);
   expect([main('Never', 36), main('Sometimes', 36), main('', 36)]).toEqual([[[], []], [[], [['error', path, false]]], [[], [['error', path, false]]]]);
+});
+
+test('a policy that Kubernetes 1.31 refuses is reported by this rule alone', () => {
+  expect(allAfterChange(({ pod }) => { pod.initContainers = [{ name: 'proxy', image: 'x:1', restartPolicy: 'Never' }]; }, 31)).toMatchObject([{ ruleId: 'sidecar-min-version' }]);
 });

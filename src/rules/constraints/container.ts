@@ -1,5 +1,6 @@
 import { CONTAINER, NO_POD, POD, among, constraintRule, containerAt, isFilled, podOf, repeated } from './rows';
-import type { Fault, Place } from '../fields/constraint';
+import type { Fault, OfValue, Place } from '../fields/constraint';
+import { SIDECARS } from '../fields/container';
 import { since } from '../rule';
 import { type Json, list, map, shown, text } from '../values/json';
 import { isDnsLabel } from '../values/label-syntax';
@@ -133,5 +134,45 @@ export const quantityValid = constraintRule({
   rejected: since(34),
   rows: [
     { field: `${CONTAINER}.resources.{requests,limits}`, anyType: true, faults: quantityFaults },
+  ],
+});
+
+/** The minor version that reads other values, which it drops unless a gate is on (ContainerRestartRules, alpha). */
+const RULES_MINOR = 34;
+/** The minor version from which an init container may have every restart policy. */
+const EVERY_MINOR = 35;
+
+const INIT_POLICY = `${POD}.initContainers[].restartPolicy`;
+const policyAt = (policy: string, at: Place) => `restartPolicy ${shown(policy)} stands on ${containerAt(at)}`;
+const dropped = (effect: string): OfValue<string> => (policy, at, minor) => `${policyAt(policy, at)}; Kubernetes 1.${minor} drops the field without a word, ${effect}`;
+
+export const sidecarMinVersion = constraintRule({
+  id: 'sidecar-min-version',
+  title: `an init container has a restartPolicy that the version keeps: Always from Kubernetes 1.${SIDECARS} on, others from 1.${EVERY_MINOR} on`,
+  source: 'kubernetes v1.28.15 and v1.34.12 pkg/features/kube_features.go (SidecarContainers, ContainerRestartRules), pkg/api/pod/util.go (dropDisabledFields, dropContainerRestartRules); '
+    + 'v1.31.14 pkg/apis/core/validation/validation.go L3122 (validateInitContainerRestartPolicy); run of v1.28.15 and v1.36.3',
+  rows: [
+    {
+      field: INIT_POLICY,
+      accepts: (policy, _, minor) => policy !== 'Always' || minor >= SIDECARS,
+      message: dropped('so the pod waits for this container to end and never gets past it'),
+      fix: `move the container to containers, or target Kubernetes 1.${SIDECARS} or later`,
+    },
+    {
+      field: INIT_POLICY,
+      when: (_, minor) => minor < SIDECARS || minor === RULES_MINOR,
+      ...among('Always'),
+      severity: 'warning',
+      message: dropped('and the container is an init container like others'),
+      fix: `remove it, or target Kubernetes 1.${EVERY_MINOR} or later`,
+    },
+    {
+      field: INIT_POLICY,
+      when: (_, minor) => minor >= SIDECARS && minor < RULES_MINOR,
+      ...among('Always'),
+      message: policyAt,
+      effect: `an init container takes Always only before 1.${RULES_MINOR}, and ${NO_POD}`,
+      fix: 'write restartPolicy: Always for a sidecar, or remove it',
+    },
   ],
 });
