@@ -23,6 +23,12 @@ export interface Image {
    */
   readonly folders?: Readonly<Record<string, string>>;
   /**
+   * Folders that every user may write to, besides those of every image.
+   *
+   * @default - none
+   */
+  readonly writable?: readonly string[];
+  /**
    * What runs when a manifest says nothing else.
    *
    * @default - a manifest must say it

@@ -4,9 +4,9 @@ import { DEFAULT_TEXTS, EMPTY_FOLDERS, Image, WRITABLE_FOLDERS } from './image';
 import { sharedLibraries } from './shared-libraries';
 
 /** Writes the file system of an image into a folder. */
-export function fillRootFolder(root: string, { programs, links = {}, texts = {}, folders = {} }: Image): void {
-  for (const folder of [...EMPTY_FOLDERS, ...WRITABLE_FOLDERS]) mkdirSync(join(root, folder), { recursive: true });
-  for (const folder of WRITABLE_FOLDERS) chmodSync(join(root, folder), 0o1777);
+export function fillRootFolder(root: string, { programs, links = {}, texts = {}, folders = {}, writable = [] }: Image): void {
+  for (const folder of [...EMPTY_FOLDERS, ...WRITABLE_FOLDERS, ...writable]) mkdirSync(join(root, folder), { recursive: true });
+  for (const folder of [...WRITABLE_FOLDERS, ...writable]) chmodSync(join(root, folder), 0o1777);
   for (const [place, program] of Object.entries(programs)) {
     copy(root, place, program);
     for (const library of sharedLibraries(program)) copy(root, library, library);

@@ -4,6 +4,7 @@ import { Kubectl } from './kubectl';
 import { Cell, Measured } from './result';
 import { ApiClient } from '../control-plane/api-client';
 import { KubernetesObject } from '../control-plane/resource-paths';
+import { PrivateFolder } from '../process/private-folder';
 import { Ended, waitFor } from '../process/wait';
 
 /** Pods have not come up: the machine may be too busy. Tried once more, which a wrong result never is. */
@@ -19,6 +20,8 @@ type Probe<T> = () => Promise<T | undefined | false> | T | undefined | false;
 
 /** Milliseconds between two questions: nothing that is asserted happens faster. */
 const EVERY = 200;
+/** For `eventually`: time for an election and a stale DNS answer on a busy machine, and few tries, since each starts a process in a pod. */
+const EVENTUALLY = { seconds: 180, every: 2000 };
 
 export interface ContextOptions {
   /** @default - all nodes are its own */
@@ -103,6 +106,12 @@ export class Context {
     return waitFor(what, seconds, () => { this.goesOn(); return probe(); }, EVERY);
   }
 
+  /** Repeats a command or an assertion until it does not throw. */
+  public async eventually(what: string, attempt: () => Promise<unknown>): Promise<void> {
+    this.step(`waiting for ${what}`);
+    await waitFor(what, EVENTUALLY.seconds, () => { this.goesOn(); return attempt().then(() => true); }, EVENTUALLY.every);
+  }
+
   /**
    * Waits for what has to be there before the scenario can show anything.
    *
@@ -141,8 +150,20 @@ export class Context {
   }
 
   /** What a command in a pod writes. */
-  public exec(pod: string, command: readonly string[], seconds = 30): Promise<string> {
-    return this.kubectl.run(['exec', `--namespace=${this.namespace}`, pod, '--', ...command], seconds);
+  public exec(pod: string, command: readonly string[], seconds = 30, input?: string): Promise<string> {
+    return this.kubectl.run(['exec', `--namespace=${this.namespace}`, ...(input === undefined ? [] : ['--stdin']), pod, '--', ...command], seconds, input);
+  }
+
+  /** `kubectl cp` from one `pod:path` to this machine and on to another, as with a backup that is restored. */
+  public async copy(container: string, from: string, to: string): Promise<void> {
+    const folder = new PrivateFolder();
+    const cp = (...paths: string[]) => this.kubectl.run(['cp', `--namespace=${this.namespace}`, `--container=${container}`, ...paths]);
+    try {
+      await cp(from, folder.file('copy'));
+      await cp(folder.file('copy'), to);
+    } finally {
+      folder.remove();
+    }
   }
 
   private goesOn(): void {

@@ -6,8 +6,8 @@ import { StatefulIdentity, StatefulWorkload } from '../../src';
 import { ApiError } from '../control-plane/api-error';
 import { KubernetesObject } from '../control-plane/resource-paths';
 
-/** Seconds until a small pod has started, on a machine that is busy with other things. */
-const POD = 60;
+/** Seconds until a server has started, on a machine that is busy with other things. */
+const POD = 120;
 
 /** A set of this library that runs in a cluster. */
 export class LiveSet {

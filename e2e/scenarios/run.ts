@@ -20,8 +20,8 @@ import { stopOnSignals } from '../process/on-signal';
 // Runs the scenarios: on the cluster of E2E_KUBECONFIG, else on the one that `npm run e2e:up` has started, else on one
 // that is started for them and ends with them.
 
-/** Seconds for all scenarios, five times what they take; no wait of theirs is without a limit either. */
-const LIMIT = 3600;
+/** Seconds for all scenarios, several times what they take; no wait of theirs is without a limit either. */
+const LIMIT = 10_800;
 
 /** The same command once more, in the network of a cluster. */
 function runInside(state: ClusterState): RunInside {

@@ -17,14 +17,14 @@ afterAll(() => jest.useRealTimers());
 /** Lets the clock run until the wait is over. */
 async function later(wait: Promise<unknown>): Promise<Error | undefined> {
   const error = errorOf(wait);
-  await jest.advanceTimersByTimeAsync(190_000);
+  await jest.advanceTimersByTimeAsync(370_000);
   return error;
 }
 
 test('fails as a start does, which is tried once more, where the first pods do not come up', async () => {
   const error = await later((await apply()).whenStarted());
   expect(error).toBeInstanceOf(NotStarted);
-  expect(error!.message).toBe('waited 180 s for 3 pods of member to be ready');
+  expect(error!.message).toBe('waited 360 s for 3 pods of member to be ready');
 });
 
 test('fails as an assertion does, which is never tried again, where pods do not come back', async () => {
@@ -33,7 +33,7 @@ test('fails as an assertion does, which is never tried again, where pods do not 
   const complete = await later(set.whenComplete());
   const replaced = await later(set.whenReplaced(pod));
   expect([complete, replaced].map((error) => error!.message)).toEqual([
-    'waited 180 s for 3 pods of member to be ready', 'waited 60 s for member-0 to be ready again',
+    'waited 360 s for 3 pods of member to be ready', 'waited 120 s for member-0 to be ready again',
   ]);
   for (const error of [complete, replaced]) expect(error).not.toBeInstanceOf(NotStarted);
 });
