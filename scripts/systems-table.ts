@@ -1,8 +1,11 @@
 // Writes the table of real systems into its guide, from docs/measured/systems.json. `npm run test:e2e -- --all` writes both, and
 // `npm run test:e2e -- --only <word> --all --keep --json docs/measured/systems.json` runs some of them anew.
+// A file holds results of one cluster: those of another machine go into docs/measured/systems-<word>.json, until the next whole run.
 // With --check nothing is written: it fails if that is no whole run that passed, if a law or a bound
 // of it is not that of the scenario any more, or if the guide has another table.
 import '../e2e/build/own-sources';
+import { readdirSync } from 'fs';
+import { basename, resolve } from 'path';
 import { asInCode, sourcesOf } from './as-in-code';
 import { nodesOf } from './cluster-table';
 import { MeasuredGuide } from './measured-guide';
@@ -10,7 +13,15 @@ import { Cell, Measured, Result, Run } from '../e2e/scenarios/result';
 import { SYSTEMS } from '../e2e/scenarios/systems';
 
 const JSON_FILE = 'docs/measured/systems.json';
-const MEASURED = new MeasuredGuide('docs/guides/systems.md', JSON_FILE, 'scripts/systems-table.ts');
+
+/** Files with results from other machines than that of the last whole run, from the root of the repository. */
+export function laterFiles(): string[] {
+  return readdirSync(resolve(__dirname, '..', 'docs', 'measured')).filter((name) => /^systems-.+\.json$/.test(name)).sort().map((name) => `docs/measured/${name}`);
+}
+
+function measuredGuide(): MeasuredGuide {
+  return new MeasuredGuide('docs/guides/systems.md', JSON_FILE, 'scripts/systems-table.ts', laterFiles());
+}
 
 /** Columns of the first table, each with what has to be shown of a system. Pods that run were rendered and accepted before. */
 const COLUMNS: ReadonlyArray<readonly [title: string, shown: Cell]> = [
@@ -31,13 +42,14 @@ const NOT_RUN: ReadonlyMap<string, string> = new Map([
  * Reads a run.
  *
  * @param wanted names of the scenarios that it must hold
+ * @param later runs on other machines, whose results replace and add to its own
  * @throws if it is none, or if a scenario of it failed or is missing
  */
-export function readRun(json: string, wanted: readonly string[]): Run {
+export function readRun(json: string, wanted: readonly string[], later: readonly Run[] = []): Run {
   const run = JSON.parse(json) as Partial<Run>;
   const wrong = (what: string) => new Error(`${JSON_FILE} ${what}: write it anew by npm run test:e2e -- --all`);
   if (Number.isNaN(Date.parse(run.date ?? '')) || !Array.isArray(run.results) || !run.versions?.kubernetes) throw wrong('holds no run');
-  const { results } = run as Run;
+  const results = [...new Map([run as Run, ...later].flatMap((each) => each.results).map((result) => [result.scenario, result])).values()];
   const failed = results.find(({ passed }) => passed !== true);
   if (failed) throw wrong(`holds a scenario that failed, ${failed.scenario}`);
   const missing = wanted.filter((name) => results.every(({ scenario }) => scenario !== name));
@@ -49,12 +61,14 @@ export function readRun(json: string, wanted: readonly string[]): Run {
 }
 
 /** A table with a mark for all that was shown of each system, then one of the scenarios and what was measured in them. */
-export function systemsTable({ date, versions, nodes, atOnce = 1, machine, results }: Run): string {
+export function systemsTable(run: Run, later: ReadonlyMap<string, Run> = new Map()): string {
+  const { results } = run;
+  const elsewhere = new Set([...later.values()].flatMap((each) => each.results.map(({ scenario }) => scenario)));
   const systems = [...new Set(results.map(({ system }) => system!))];
-  const components = ['kubernetes', 'coreDns'].filter((name) => versions[name]).map((name) => `${NAMES[name]} ${versions[name].replace(/^v/, '')}`);
   return [
-    `Run on ${days(results, date)} with ${components.join(' and ')}, ${nodesOf(nodes, atOnce)}, ${machine.cpus} CPUs for all of it.`,
+    `Run on ${conditions({ ...run, results: results.filter(({ scenario }) => !elsewhere.has(scenario)) })}.`,
     'The [results](../measured/systems.json) also contain the time and the versions of each scenario.',
+    ...[...later].map(([file, other]) => `[${other.results.length} of the scenarios](../measured/${basename(file)}) ran on another machine, on ${conditions(other)}.`),
     '',
     `| system | version | ${COLUMNS.map(([title]) => title).join(' | ')} |`,
     `|---|---|${COLUMNS.map(() => '---').join('|')}|`,
@@ -69,6 +83,12 @@ export function systemsTable({ date, versions, nodes, atOnce = 1, machine, resul
 }
 
 const NAMES: Readonly<Record<string, string>> = { kubernetes: 'Kubernetes', coreDns: 'CoreDNS' };
+
+/** When a run was, and on what. */
+function conditions({ date, versions, nodes, atOnce = 1, machine, results }: Run): string {
+  const components = ['kubernetes', 'coreDns'].filter((name) => versions[name]).map((name) => `${NAMES[name]} ${versions[name].replace(/^v/, '')}`);
+  return `${days(results, date)} with ${components.join(' and ')}, ${nodesOf(nodes, atOnce)}, ${machine.cpus} CPUs for all of it`;
+}
 
 /** One figure for all rounds of a measurement: `until it is found: 0.7 to 1.0 s (at most 5 s)`. */
 function figures(measured: readonly Measured[]): string[] {
@@ -98,14 +118,15 @@ const SCENARIOS = SYSTEMS.filter(({ system }) => system !== undefined).map(({ na
 
 /** The guide with this table between its marks. */
 export function withTable(guide: string, table: string): string {
-  return MEASURED.withTable(guide, table);
+  return measuredGuide().withTable(guide, table);
 }
 
 /** Writes the guide, or with `check` tells that it differs. @returns the exit code */
 export function updateGuide(check: boolean): number {
-  return MEASURED.update((json) => {
-    const run = readRun(json, SCENARIOS);
-    return systemsTable(check ? asInCode(run, JSON_FILE, SYSTEMS, sourcesOf(SYSTEMS)) : run);
+  return measuredGuide().update((json, ...others) => {
+    const later = new Map(laterFiles().map((file, at) => [file, JSON.parse(others[at]) as Run]));
+    const run = readRun(json, SCENARIOS, [...later.values()]);
+    return systemsTable(check ? asInCode(run, JSON_FILE, SYSTEMS, sourcesOf(SYSTEMS)) : run, later);
   }, check);
 }
 

@@ -1,9 +1,9 @@
 import { spawnSync } from 'child_process';
-import { writeFileSync } from 'fs';
-import { dirname, join, resolve } from 'path';
+import { rmSync, writeFileSync } from 'fs';
+import { basename, dirname, join, resolve } from 'path';
 import { exitCode, Run } from './result';
 import { updateGuide as updateClusterGuide } from '../../scripts/cluster-table';
-import { updateGuide as updateSystemsGuide } from '../../scripts/systems-table';
+import { laterFiles, updateGuide as updateSystemsGuide } from '../../scripts/systems-table';
 import { CLUSTER_VERSIONS, ClusterVersion } from '../build/programs';
 
 const FOLDER = resolve(__dirname, '..', '..', 'docs', 'measured');
@@ -46,5 +46,6 @@ export function writeTables(run: Run, version: ClusterVersion): void {
   const { cluster, systems } = bySystem(run);
   writeFileSync(join(FOLDER, 'cluster.json'), asText(cluster));
   writeFileSync(join(FOLDER, 'systems.json'), asText(systems));
+  for (const file of laterFiles()) rmSync(join(FOLDER, basename(file)));
   for (const update of [updateClusterGuide, updateSystemsGuide]) update(false);
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Run } from '../../e2e/scenarios/result';
 import { SYSTEMS } from '../../e2e/scenarios/systems';
-import { readRun, systemsTable, withTable } from '../../scripts/systems-table';
+import { laterFiles, readRun, systemsTable, withTable } from '../../scripts/systems-table';
 
 const WANTED = ['etcd-quorum', 'etcd-drain'];
 const RUN: Run = {
@@ -43,8 +43,9 @@ const read = (file: string) => readFileSync(join(__dirname, '../..', file), 'utf
 
 test('the guide has the table of the committed run: run scripts/systems-table.ts', () => {
   const guide = read('docs/guides/systems.md');
-  const run = readRun(read('docs/measured/systems.json'), SYSTEMS.map(({ name }) => name));
-  expect(withTable(guide, systemsTable(run))).toBe(guide);
+  const later = new Map(laterFiles().map((file) => [file, JSON.parse(read(file))]));
+  const run = readRun(read('docs/measured/systems.json'), SYSTEMS.map(({ name }) => name), [...later.values()]);
+  expect(withTable(guide, systemsTable(run, later))).toBe(guide);
 });
 
 test('a system has one row, with a mark for each thing that any of its scenarios showed', () => {
@@ -69,6 +70,19 @@ test('what was measured stands beside its scenario, with its bound', () => {
 test('rounds of one measurement are one figure, from the least to the most', () => {
   const measured = [0.68, 1.04, 0.93].map((seconds, at) => ({ what: `until it is found, round ${at + 1}`, seconds, most: 5 }));
   expect(systemsTable({ ...RUN, results: [{ ...RUN.results[0], measured }] })).toContain('| until it is found: 0.7 to 1.0 s (at most 5 s) |');
+});
+
+test('a result from another machine replaces the earlier one, and the table says where it is from', () => {
+  const other = { ...RUN, machine: { node: 'v22.0.0', cpus: 8 }, results: [{ ...RUN.results[0], law: 'it ran again', date: '2027-01-02' }] };
+  const run = readRun(JSON.stringify(RUN), WANTED, [other]);
+  expect(run.results).toEqual([other.results[0], ...RUN.results.slice(1)]);
+  const [first, , third] = systemsTable(run, new Map([['docs/measured/systems-large.json', other]])).split('\n');
+  expect(first).not.toContain('2027');
+  expect(third).toBe('[1 of the scenarios](../measured/systems-large.json) ran on another machine, on 2027-01-02 with Kubernetes 1.28.15 and CoreDNS 1.10.1, 3 nodes, 8 CPUs for all of it.');
+});
+
+test('fails for a result from another machine that did not pass', () => {
+  expect(() => readRun(JSON.stringify(RUN), WANTED, [{ ...RUN, results: [{ ...RUN.results[0], passed: false }] }])).toThrow(/holds a scenario that failed/);
 });
 
 test('a system that did not run says why', () => {
