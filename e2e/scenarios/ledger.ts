@@ -29,9 +29,9 @@ export class Ledger {
 
   public async verify(): Promise<void> {
     const expected = [...this.words].sort();
-    for (const { name } of await this.set.pods()) {
-      await this.context.eventually(`${name} to have every write`, async () => deepStrictEqual([...await this.store.read(name)].sort(), expected));
-    }
+    await Promise.all((await this.set.pods()).map(({ name }) => (
+      this.context.eventually(`${name} to have every write`, async () => deepStrictEqual([...await this.store.read(name)].sort(), expected))
+    )));
   }
 
   /** A new write reaches every member, and none has lost an earlier one. */
