@@ -6,6 +6,7 @@ import { etcdQuorumLost } from './etcd/quorum-lost';
 import { etcdStart } from './etcd/start';
 import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
 import { kafkaQuorum } from './kafka/quorum';
+import { mySqlReplication } from './mysql/replication';
 import { NAMED } from './named/servers';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusReplicas } from './prometheus/replicas';
@@ -38,6 +39,7 @@ export const SYSTEMS: readonly Scenario[] = [
   zooKeeperEnsemble,
   zooKeeperGrow,
   kafkaQuorum,
+  mySqlReplication,
   prometheusArticle,
   prometheusReplicas,
   webOrder,

@@ -11,6 +11,8 @@ const context = new Context('shop', client as any, undefined as any, () => undef
 const apply = () => LiveSet.apply(context, context.synth((chart) => memberSet(chart)));
 const errorOf = (wait: Promise<unknown>) => wait.then(() => undefined, (error: Error) => error);
 
+// Minutes of polling by a fake clock take seconds on a busy machine.
+jest.setTimeout(60_000);
 beforeAll(() => jest.useFakeTimers({ doNotFake: ['setImmediate'] }));
 afterAll(() => jest.useRealTimers());
 

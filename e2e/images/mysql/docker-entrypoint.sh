@@ -1,0 +1,13 @@
+#!/bin/bash
+# The steps of the published entry point that `software: Software.MYSQL` relies on (docker-library/mysql 8.4): at the first start it creates
+# the database, and sources the scripts of a folder while a server without a network runs.
+set -e
+docker_process_sql() { MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql -uroot "$@"; }
+if [ ! -d /var/lib/mysql/mysql ]; then
+  "$@" --initialize-insecure
+  "$@" --daemonize --skip-networking
+  mysql -uroot -e "SET sql_log_bin = OFF; ALTER USER root@localhost IDENTIFIED BY '$MYSQL_ROOT_PASSWORD'"
+  for script in /docker-entrypoint-initdb.d/*.sh; do . "$script"; done
+  MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysqladmin -uroot shutdown
+fi
+exec "$@"
