@@ -10,6 +10,7 @@ import { mySqlReplication } from './mysql/replication';
 import { NAMED } from './named/servers';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusReplicas } from './prometheus/replicas';
+import { redisCluster } from './redis/cluster';
 import { redisEmptyMaster } from './redis/empty-master';
 import { redisReconnect } from './redis/reconnect';
 import { redisReplication } from './redis/replication';
@@ -29,6 +30,7 @@ export const SYSTEMS: readonly Scenario[] = [
   redisUpkeep,
   redisReconnect,
   redisSentinel,
+  redisCluster,
   etcdQuorum,
   etcdQuorumLost,
   etcdDiskLost,

@@ -10,7 +10,7 @@ export function redisImage(): Image {
   const { programs, links } = busybox();
   return {
     name: 'redis:8.10.2',
-    programs: { ...programs, '/usr/local/bin/redis-server': '/usr/bin/redis-server', '/usr/local/bin/redis-cli': '/usr/bin/redis-cli' },
+    programs: { ...programs, '/usr/bin/getent': '/usr/bin/getent', '/usr/local/bin/redis-server': '/usr/bin/redis-server', '/usr/local/bin/redis-cli': '/usr/bin/redis-cli' },
     links,
   };
 }
