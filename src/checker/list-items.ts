@@ -20,7 +20,7 @@ export function itemsOf(value: Json, path: FieldPath = []): Item[] {
   const { kind, apiVersion, items } = value;
   if (!isList(value)) return [{ object: value, path }];
   return items.flatMap((item: Json, i: number) => {
-    const typed = item && typeof item === 'object' && !item.kind && !item.apiVersion && kind?.endsWith('List') && kind !== 'List' ? { ...item, apiVersion, kind: kind.slice(0, -'List'.length) } : item;
+    const typed = item && typeof item === 'object' && !item.kind && !item.apiVersion && typeof kind === 'string' && kind.endsWith('List') && kind !== 'List' ? { ...item, apiVersion, kind: kind.slice(0, -'List'.length) } : item;
     return itemsOf(typed, [...path, 'items', i]);
   });
 }

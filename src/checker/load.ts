@@ -1,4 +1,5 @@
 import { Chunk, documents } from './documents';
+import { duplicateKeyProblems } from './duplicate-keys';
 import { withoutNotes } from './helm-output';
 import { InputProblem, Unreadable } from './input-problem';
 import { CutList, cutList } from './large-list';
@@ -131,14 +132,7 @@ function objectsOf({ value }: YamlDocument, source: Source, chunk: Chunk): Loade
 }
 
 function* documentProblems({ value, duplicates, unread }: YamlDocument, text: string): Generator<InputProblem> {
-  for (const { key, offset } of duplicates) {
-    yield {
-      id: 'yaml-duplicate-key',
-      offset,
-      message: `the key ${JSON.stringify(key)} stands twice in one mapping; kubectl and Helm apply this value and drop the one before it, Kustomize refuses the file`,
-      fix: 'take one of the two out',
-    };
-  }
+  yield* duplicateKeyProblems(duplicates, text);
   if (unread !== undefined) {
     const ended = /^\.\.\.(?:\s|$)/m.test(text.slice(0, unread));
     yield {

@@ -58,3 +58,19 @@ test('a key that stands twice, a text in the place of an object and an unread re
   expect(problems('---\nError: chart not found, said helm\n---\nhello\n')).toEqual([{ id: 'yaml-syntax', offset: 42 }]);
   expect(problems('kind: A\n...\nkind: B\n')).toEqual([{ id: 'yaml-document-end', offset: 12 }]);
 });
+
+test('a list whose kind is not a string is reported, and so is its item without a kind', () => {
+  expect(problems('apiVersion: v1\nkind: 5\nitems:\n- metadata: {name: a}\n').map(({ id }) => id)).toEqual(['input-kind', 'input-kind']);
+});
+
+test('two objects without --- between them are one problem, whose fix keeps both', () => {
+  const text = 'apiVersion: v1\nkind: Service\nmetadata: {name: a}\napiVersion: v1\nkind: Secret\nmetadata: {name: b, name: c}\n';
+  expect(load({ file: 'x.yaml', text }).problems.map(({ problem: { offset, fix } }) => [offset, fix])).toEqual([
+    [49, 'add a line with --- above this one'],
+    [97, 'take one of the two out'],
+  ]);
+});
+
+test('each missing --- of three joined objects is reported', () => {
+  expect(problems('kind: A\nmetadata: {}\n'.repeat(3)).map(({ offset }) => offset)).toEqual([21, 42]);
+});

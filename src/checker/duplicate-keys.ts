@@ -1,0 +1,29 @@
+import type { InputProblem } from './input-problem';
+import type { DuplicateKey } from './read-document';
+
+/** One problem for each repeated key of a document, but only one for each object that lacks the `---` before it, as after `cat *.yaml`. */
+export function duplicateKeyProblems(duplicates: readonly DuplicateKey[], text: string): InputProblem[] {
+  const isTopLevel = ({ offset }: DuplicateKey) => text[offset - 1] === '\n';
+  const top = duplicates.filter(isTopLevel);
+  const joined = ['kind', 'metadata'].every((name) => top.some(({ key }) => key === name));
+  if (!joined) return duplicates.map(repeatedKey);
+  return [...top.filter(({ key }) => key === top[0].key).map(missingSeparator), ...duplicates.filter((one) => !isTopLevel(one)).map(repeatedKey)];
+}
+
+function repeatedKey({ key, offset }: DuplicateKey): InputProblem {
+  return {
+    id: 'yaml-duplicate-key',
+    offset,
+    message: `the key ${JSON.stringify(key)} stands twice in one mapping; kubectl and Helm apply this value and drop the one before it, Kustomize refuses the file`,
+    fix: 'take one of the two out',
+  };
+}
+
+function missingSeparator({ offset }: DuplicateKey): InputProblem {
+  return {
+    id: 'yaml-duplicate-key',
+    offset,
+    message: 'another object starts here without --- before it; its keys replace those of the object above, which is never applied',
+    fix: 'add a line with --- above this one',
+  };
+}
