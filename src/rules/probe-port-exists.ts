@@ -20,6 +20,9 @@ const OUTCOME: Readonly<Record<string, readonly [severity: Severity, outcome: st
   preStop: ['warning', 'it fails, so the member is stopped without it'],
 };
 
+/** Unlike an unknown name, a number is tried, and a refused connection is a failure. */
+const LIVENESS_REFUSED = 'it fails, so the container is restarted again and again';
+
 const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'];
 
 export const probePortExists: Rule = {
@@ -63,7 +66,7 @@ export const probePortExists: Rule = {
             message: `${kind} of container ${shown(container.name)} asks port ${String(port)}, which container ${shown(declaring.get(port))} declares: its answer is taken for that of ${shown(container.name)}`,
             fix: `ask a port of ${shown(container.name)}${numbers.length > 0 ? `, which declares ${numbers.join(', ')}` : ''}; keep it if the one answers for the other`,
           } : {
-            message: `${kind} of container ${shown(container.name)} asks port ${String(port)}, and the container declares ${numbers.join(', ')}: right if the server listens there too; otherwise ${OUTCOME[kind][1]}`,
+            message: `${kind} of container ${shown(container.name)} asks port ${String(port)}, and the container declares ${numbers.join(', ')}: right if the server listens there too; otherwise ${kind === 'livenessProbe' ? LIVENESS_REFUSED : OUTCOME[kind][1]}`,
             fix: `compare it with the server's own settings; declare port ${String(port)} if it is one of them`,
           },
         });

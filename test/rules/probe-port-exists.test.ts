@@ -88,3 +88,8 @@ test('hints at the number of a grpc probe too, whose port has no name', () => {
     .toMatchObject([{ severity: 'info', path: 'spec.template.spec.containers[0].readinessProbe.grpc.port' }]);
   expect(afterChange(probePortExists, ({ container }) => { container.readinessProbe = { grpc: { port: 'web' } }; })).toEqual([]);
 });
+
+test('a liveness probe on a wrong number is said to restart the container, unlike one on a wrong name', () => {
+  const [{ message }] = afterChange(probePortExists, ({ container }) => { container.livenessProbe = { tcpSocket: { port: 81 } }; });
+  expect(message.split('; ')[1]).toBe('otherwise it fails, so the container is restarted again and again');
+});
