@@ -1,6 +1,6 @@
 import { closing, letsMembersThrough, letsNamesResolve, type Listening } from './objects/network-policies';
 import { ownNames } from './objects/own-names';
-import { peerNames } from './objects/peer-names';
+import { NAME, namedTexts, peerNames } from './objects/peer-names';
 import { PEER_PORT_NAME, peerPortsOf } from './objects/peer-ports';
 import { most } from './objects/scale';
 import type { SetView } from './objects/set-view';
@@ -45,6 +45,17 @@ function shutPort(set: SetView, policies: readonly Json[], direction: 'ingress' 
     .filter(({ name, containerPort }) => PEER_PORT_NAME.test(text(name) ?? '') && Number.isInteger(containerPort))
     .map(({ containerPort, protocol }) => ({ port: containerPort, protocol }));
   const wanted = named.length > 0 ? named : peerPortsOf(set).map((port) => ({ port }));
+  if (wanted.length === 0) return shutAddresses(set, policies, direction);
   const shut = wanted.find((port) => !letsMembersThrough(set, policies, direction, port));
   return shut && ` on port ${shut.port}`;
+}
+
+const ADDRESS = new RegExp(`${NAME.source}:(\\d+)`, 'g');
+
+/** The same for addresses such as `db-0.db:5432`. They name no protocol, and some may be meant for clients, so one open port is enough. */
+function shutAddresses(set: SetView, policies: readonly Json[], direction: 'ingress' | 'egress'): string | undefined {
+  const ports = [...new Set(namedTexts(set).flatMap(({ literal }) => [...literal.matchAll(ADDRESS)])
+    .filter(([, owner, , service]) => owner === set.name && service === set.serviceName).map((match) => Number(match.at(-1))))];
+  const open = ports.some((port) => ['TCP', 'UDP'].some((protocol) => letsMembersThrough(set, policies, direction, { port, protocol })));
+  return open || ports.length === 0 ? undefined : ` on port ${ports[0]}`;
 }

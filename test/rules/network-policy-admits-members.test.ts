@@ -69,3 +69,10 @@ test('fails members of a server that is known to form a cluster, and members tha
   const env = [{ name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }, { name: 'NODE', value: 'rabbit@$(POD_NAME).web' }];
   expect(found([ingress(clients)], ({ container }) => { container.env = env; })).toHaveLength(1);
 });
+
+test('where neither the image nor the name of a port tells where members meet, the port in their peer list does', () => {
+  const said = (spec: any) => found([spec], ({ container }) => { container.ports = []; }).map(({ message }) => message.split('"web" ')[1]);
+  expect(said(egress(dns))).toEqual(['out to each other on port 2380; every one stays alone']);
+  expect(said(ingress({ ports: [{ port: 9187 }] }))).toEqual(['in to each other on port 2380; every one stays alone']);
+  expect(['TCP', 'UDP'].flatMap((protocol) => said(ingress({ ports: [{ port: 2380, protocol }] })))).toEqual([]);
+});
