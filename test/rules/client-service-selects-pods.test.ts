@@ -64,3 +64,9 @@ test('a Service for a Deployment beside the set passes, and so do those without 
   expect(found({ selector: undefined, name: 'web-client' })).toEqual([]);
   expect(found({ selector: { app: 'webs' }, spec: { type: 'ExternalName', externalName: 'db.example.com' } })).toEqual([]);
 });
+
+test('fails app.kubernetes.io/name in place of app also when there are several sets', () => {
+  const { set: other } = sound();
+  other.metadata.name = 'other';
+  expect(found({ labels: { app: 'postgres' }, selector: { 'app.kubernetes.io/name': 'postgres' }, beside: [other] })).toMatchObject([{ name: 'clients' }]);
+});

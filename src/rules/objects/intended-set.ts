@@ -8,6 +8,8 @@ import { map } from '../values/json';
 const SHARED = /(^|\/)(part-of|instance|managed-by|version|chart|release|heritage|env|environment|tier|team|owner|project|stack|stage|layer)$/;
 /** What a program writes on the running pods as their state changes, such as Patroni and Vault: no template has it. */
 const STATE = /^(true|false|master|primary|main|leader|follower|replica|secondary|standby(_leader)?|sync_standby|slave|active|passive|rw|ro|voter)$/;
+/** Keys that are mistaken for each other. */
+const NAME_KEYS = ['app', 'app.kubernetes.io/name', 'k8s-app', 'name'];
 /** So many sets are held against one selector. */
 const TRIED = 8;
 
@@ -26,7 +28,8 @@ export interface Meant {
  */
 export function intendedSet(selector: Labels, all: ObjectSet, namespace: string, called?: SetView): Meant | undefined {
   const telling = Object.entries(selector).filter(([key]) => !SHARED.test(key) && !CONTROLLER_LABELS.includes(key));
-  const sharing = telling.flatMap(([key, value]) => all.setsServedBy(namespace, { [key]: value }).slice(0, TRIED));
+  const sharing = telling.flatMap(([key, value]) => [...new Set([key, ...NAME_KEYS.includes(key) ? NAME_KEYS : []])]
+    .flatMap((one) => all.setsServedBy(namespace, { [one]: value }).slice(0, TRIED)));
   const tried = new Set([...called ? [called] : [], ...sharing, ...all.sets.length === 1 && all.sets[0].namespace === namespace ? all.sets : []]);
   for (const set of tried) {
     const missing = missingIn(set, selector, set === called);
