@@ -23,8 +23,9 @@ export const runAsUserKnown: Rule = {
   set: (set, report) => {
     const refused = set.pod.os?.name === 'windows' ? [] : set.containers.flatMap((holder) => refusal(set, holder) ?? []);
     // One number of the pod does for all its containers, if all need the same.
-    const shared = refused.length === set.containers.length && refused.every(({ user }) => user.runAs === refused[0].user.runAs);
-    for (const { holder, image, software, user } of shared ? refused.slice(0, 1) : refused) {
+    const servers = refused.filter(({ software }) => !software.anyUser);
+    const shared = refused.length === set.containers.length && servers.every(({ user }) => user.runAs === servers[0].user.runAs);
+    for (const { holder, image, software, user } of shared ? [...servers, ...refused].slice(0, 1) : refused) {
       report({
         object: set.object,
         path: [...shared ? set.podPath() : holder.path, 'securityContext', 'runAsUser'],
@@ -32,7 +33,7 @@ export const runAsUserKnown: Rule = {
         message: `container ${shown(holder.container.name)} must not run as root (runAsNonRoot), has no runAsUser, and image ${shown(image)} `
           + `${software.original ? 'starts' : `starts, if it is a copy of the ${software.id} image,`} as ${user.start === 'root' ? 'root' : `${shown(user.start)}, a name that may be root's`}: `
           + 'the kubelet does not start it',
-        fix: fixOf(user),
+        fix: software.anyUser ? 'write runAsUser with the user ID of the server, or any other except 0' : fixOf(user),
       });
     }
   },

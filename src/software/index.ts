@@ -56,6 +56,8 @@ const OTHER_BUILD = /distroless|non-?root|rootless|unprivileged|ubi|windows|nano
 export interface Recognised {
   readonly id: string;
   readonly user?: ImageUser;
+  /** Whether every user ID will do. */
+  readonly anyUser?: boolean;
   /** Whether it is the image of the project itself, and not one of the same name in another registry. */
   readonly original: boolean;
 }
@@ -64,10 +66,20 @@ export interface Recognised {
 export function softwareOf(image: string): Recognised | undefined {
   const name = parseImage(image);
   const found = find(name);
-  if (found === undefined) return undefined;
+  if (found === undefined) return baseImage(name);
   const { software: { id, users }, original } = found;
   const user = factFor(name, users.filter(({ tag }) => tag !== undefined || !OTHER_BUILD.test(name.tag)), users.length);
   return { id, user: user && { start: user.start, runAs: user.runAs, variables: user.variables }, original };
+}
+
+/**
+ * The usual images of init containers. They hold no server, and start as root.
+ *
+ * @see docker-library/busybox latest/glibc/Dockerfile, alpinelinux/docker-alpine x86_64/Dockerfile: no USER
+ */
+function baseImage({ registry, repository }: ImageName): Recognised | undefined {
+  const [, id] = /^(?:library\/)?(busybox|alpine)$/.exec(repository) ?? [];
+  return id === undefined ? undefined : { id, user: { start: 'root' }, anyUser: true, original: DOCKER_HUB.has(registry) };
 }
 
 /** A server in a container, with what holds for its image. */

@@ -49,6 +49,7 @@ test('what has the name of the image in another registry may be another one', ()
 test('containers that need different numbers are told one by one, those that need one number once', () => {
   const second = (image: string) => of('redis:8', ({ pod, container }) => { pod.initContainers = [{ ...container, name: 'second', image }]; }).map(({ path, fix }) => [path, fix]);
   expect(second('redis:8-alpine')).toEqual([['spec.template.spec.securityContext.runAsUser', 'write runAsUser: 999']]);
+  expect(second('busybox:1.36')).toEqual([['spec.template.spec.securityContext.runAsUser', 'write runAsUser: 999']]);
   expect(second('postgres:17-alpine')).toEqual([
     ['spec.template.spec.containers[0].securityContext.runAsUser', 'write runAsUser: 999'],
     ['spec.template.spec.initContainers[0].securityContext.runAsUser', 'write runAsUser: 70'],
@@ -59,4 +60,9 @@ test('containers that need different numbers are told one by one, those that nee
 test('pods of Windows have no number for their user', () => {
   expect(of('nats:2.12', ({ pod }) => { pod.os = { name: 'windows' }; })).toEqual([]);
   expect(findings(runAsUserKnown, sound().objects)).toEqual([]);
+});
+
+test.each(['busybox:1.36', 'docker.io/library/alpine:3.22'])('fails an init container of %s, which starts as root', (image) => {
+  expect(of('example/server:1', ({ pod, container }) => { pod.initContainers = [{ ...container, name: 'init', image }]; }))
+    .toMatchObject([{ severity: 'warning', path: 'spec.template.spec.initContainers[0].securityContext.runAsUser' }]);
 });
