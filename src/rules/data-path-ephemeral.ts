@@ -1,5 +1,6 @@
 import { volatileData } from './objects/volatile-data';
 import type { Rule } from './rule';
+import { BEFORE_DELETING } from './values/argo-cd-tracking';
 import { shown } from './values/json';
 
 const OUTCOME = {
@@ -24,7 +25,8 @@ export const dataPathEphemeral: Rule = {
         message: `${directory}, where ${certain ? 'the server keeps its data' : 'a server usually keeps its data'}, is on ${source} volume ${shown(mount.name)}: `
           + OUTCOME[source],
         fix: `declare ${mount.name} in volumeClaimTemplates instead of volumes, before the first apply: the field is immutable; `
-          + 'if the set runs already, copy the data out first, then delete the set and create it again',
+          + 'if the set runs already, copy the data out first, then delete the set and create it again'
+          + (set.claims.length > 0 ? `; ${BEFORE_DELETING}` : ''),
       });
     }
   },

@@ -55,3 +55,8 @@ test('fails with a warning beside a claim template for something else', () => {
     container.volumeMounts.push({ name: 'backup', mountPath: '/backup' });
   })).toMatchObject([{ severity: 'warning', path: 'spec.template.spec.containers[0].volumeMounts[0].mountPath' }]);
 });
+
+test('the advice to delete a set that has other claims says how to check that Argo CD will keep them', () => {
+  const [{ fix }] = at('/var/lib/mysql', { emptyDir: {} }, ({ set, claim }) => { set.spec.volumeClaimTemplates = [{ ...claim, metadata: { name: 'backup' } }]; });
+  expect(fix).toContain('kubectl -n argocd get configmap argocd-cm');
+});
