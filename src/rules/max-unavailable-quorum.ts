@@ -1,7 +1,8 @@
+import { voterCount } from './objects/server-conditions';
 import { MAX_UNAVAILABLE, rollingUpdate, takenDown, takesQuorum } from './objects/update-strategy';
 import type { Rule } from './rule';
 import { shown } from './values/json';
-import { majority } from '../identity/quorum';
+import { majority, tolerated } from '../identity/quorum';
 
 export const maxUnavailableQuorum: Rule = {
   id: 'max-unavailable-quorum',
@@ -12,13 +13,15 @@ export const maxUnavailableQuorum: Rule = {
   set: (set, report, { minor }) => {
     if (!takesQuorum(set, minor)) return;
     const taken = takenDown(set);
+    const voters = voterCount(set);
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'],
       // What the image and its settings tell is less certain than a declaration.
-      severity: set.quorum ? 'error' : 'warning',
+      severity: set.quorum && taken > tolerated(set.replicas) ? 'error' : 'warning',
       message: `maxUnavailable is ${shown(rollingUpdate(set).maxUnavailable)}, that is ${taken} of ${set.replicas} members at once`
-        + `${minor < MAX_UNAVAILABLE ? ' where the feature gate MaxUnavailableStatefulSet is on' : ''}; the quorum needs ${majority(set.replicas)}`,
+        + `${minor < MAX_UNAVAILABLE ? ' where the feature gate MaxUnavailableStatefulSet is on' : ''}; the quorum needs ${majority(voters)}`
+        + (voters < set.replicas ? ` of the ${voters} that vote` : ''),
       fix: 'write maxUnavailable: 1, or leave it out',
     });
   },

@@ -1,9 +1,10 @@
 import { betterBudget, verdictOn } from './objects/budget-verdict';
 import { budgetViews } from './objects/budget-view';
 import { fewest } from './objects/scale';
+import { voterCount } from './objects/server-conditions';
 import type { Rule } from './rule';
 import { shown } from './values/json';
-import { majority } from '../identity/quorum';
+import { majority, tolerated } from '../identity/quorum';
 
 export const pdbQuorum: Rule = {
   id: 'pdb-quorum',
@@ -16,13 +17,13 @@ export const pdbQuorum: Rule = {
       const verdict = verdictOn(budget);
       if (verdict?.outcome !== 'quorum') continue;
       const { set, allowed, pods } = verdict;
-      const members = fewest(set);
+      const members = voterCount(set, fewest(set));
       report({
         object: budget.object,
         path: verdict.path,
         // What the image and its settings tell is less certain than a declaration.
-        severity: set.quorum ? 'error' : 'warning',
-        message: `${verdict.written}: ${allowed} of ${pods} pods may be evicted at once, but the ${members} members of `
+        severity: set.quorum && allowed > tolerated(fewest(set)) ? 'error' : 'warning',
+        message: `${verdict.written}: ${allowed} of ${pods} pods may be evicted at once, but the ${members} ${members < fewest(set) ? 'voters' : 'members'} of `
           + `StatefulSet ${shown(set.name)} need ${majority(members)} for their majority: a drain stops the quorum`,
         fix: betterBudget(verdict),
         set,

@@ -1,5 +1,6 @@
 import { isDeclared } from './objects/declared';
 import { type PodName, MEMBERSHIP, lastOf, memberNames, namespaceOfName, placeOf } from './objects/peer-names';
+import { voterCount } from './objects/server-conditions';
 import type { SetView } from './objects/set-view';
 import type { Rule } from './rule';
 import { shown } from './values/json';
@@ -20,6 +21,7 @@ export const peerListComplete: Rule = {
       const absent = missing(set, ordinals);
       // A list that names a member which never exists is told so first.
       if (ordinals.size < 2 || absent.length === 0 || [...ordinals].some((ordinal) => ordinal < set.start || ordinal > set.last)) continue;
+      if (ordinals.size === voterCount(set)) continue;
       report({
         object: first.object,
         path: first.path,

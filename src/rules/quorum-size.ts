@@ -1,4 +1,4 @@
-import { votingServer } from './objects/server-conditions';
+import { voterCount, votingServer } from './objects/server-conditions';
 import type { Rule } from './rule';
 import { tolerated } from '../identity/quorum';
 
@@ -15,20 +15,21 @@ export const quorumSize: Rule = {
     const { object, quorum, replicas } = set;
     if (replicas < 3 || !(quorum || votingServer(set)?.voters?.few)) return;
     const path = ['spec', 'replicas'];
-    if (replicas > MOST) {
+    const voters = voterCount(set);
+    if (voters > MOST) {
       report({
         object,
         path,
-        message: `${replicas} members decide by majority: every write waits for ${replicas - tolerated(replicas)} of them`,
+        message: `${voters} members decide by majority: every write waits for ${voters - tolerated(voters)} of them`,
         fix: `run 3, 5 or ${MOST} voting members; further ones as members that do not vote, in a set of their own`,
       });
-    } else if (replicas % 2 === 0) {
+    } else if (voters % 2 === 0) {
       report({
         object,
         path,
         severity: 'info',
-        message: `${replicas} members tolerate the loss of ${tolerated(replicas)}, as ${replicas - 1} do: the last one only adds something that can fail`,
-        fix: `run ${replicas - 1} or ${replicas + 1} members`,
+        message: `${voters} members tolerate the loss of ${tolerated(voters)}, as ${voters - 1} do: the last one only adds something that can fail`,
+        fix: `run ${voters - 1} or ${voters + 1} members`,
       });
     }
   },

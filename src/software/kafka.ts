@@ -43,7 +43,12 @@ export const kafka: Software = {
   ],
   directories: ['/var/lib/kafka', '/var/lib/kafka/data'],
   decides: 'majority',
-  voters: { when: [{ given: /process[._]roles\W+(broker\W+)?controller/i }], optional: true, few: true },
+  voters: {
+    when: [{ given: /process[._]roles\W+(broker\W+)?controller/i }],
+    some: { given: /process[._]roles\W+broker(?!\s*,)/i, list: /quorum[._]voters/i },
+    optional: true,
+    few: true,
+  },
   together: {
     when: [{ listed: /voters|quorum[._]bootstrap[._]servers/i }],
     checks: [{ port: 9092, command: /kafka-(topics|broker-api-versions|metadata-quorum)/ }],

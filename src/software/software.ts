@@ -87,6 +87,8 @@ export interface Voters {
   readonly optional?: boolean;
   /** Whether every write goes to all of them, so that they should be few, and odd in number. */
   readonly few?: boolean;
+  /** For sets in which only some pods vote: what shows that, and the setting that lists those pods. */
+  readonly some?: Condition & { readonly list: RegExp };
 }
 
 /** Roles, of which some keep nothing on disk. */

@@ -217,6 +217,23 @@ test('nine members are too many for etcd, and not for a server that spreads its 
   expect([severity('quorum-size', ETCD, { env: CLUSTER, change }), severity('quorum-size', COCKROACH, { command: sh(JOIN), change })]).toEqual(['warning', '']);
 });
 
+test('of nine Kafka brokers only the three controllers count for the majority', () => {
+  const nine = (down: number): Setup => ({
+    env: VOTERS,
+    command: sh('if [ ${POD_NAME##*-} -gt 2 ]; then export KAFKA_CFG_PROCESS_ROLES=broker; fi; exec run.sh'),
+    change: ({ budget, set }) => {
+      set.spec.replicas = 9;
+      set.spec.updateStrategy.rollingUpdate = { maxUnavailable: down };
+      budget.spec.maxUnavailable = down;
+    },
+  });
+  const said = (setup: Setup) => ['quorum-size', 'peer-list-complete', 'pdb-quorum', 'max-unavailable-quorum'].map((rule) => severity(rule, 'bitnami/kafka:3.9', setup));
+  expect(said(nine(1))).toEqual(['', '', '', '']);
+  expect(said(nine(2))).toEqual(['', '', 'warning', 'warning']);
+  expect(said({ ...nine(2), command: undefined })).toEqual(['warning', 'warning', '', '']);
+  expect(found('pdb-quorum', 'bitnami/kafka:3.9', nine(2))[0].message).toContain('2 of 9 pods may be evicted at once, but the 3 voters');
+});
+
 test('liveness is not said to need a majority where none decides, or where it asks the process alone', () => {
   const said = (image: string, path: string, setup: Setup) => severity('liveness-differs-from-readiness', image, { ...setup, livenessProbe: http(path), readinessProbe: http(path), startupProbe: http(path) });
   expect([said('nats:2.12', '/healthz', { args: ['-js', '--routes', ROUTES] }), said('nats:2.12', '/healthz', {}), said(ETCD, '/livez', { env: CLUSTER })]).toEqual(['warning', '', '']);

@@ -1,6 +1,6 @@
 import type { BudgetView } from './budget-view';
 import { fewest } from './scale';
-import { needsMajority } from './server-conditions';
+import { needsMajority, voterCount } from './server-conditions';
 import type { SetView } from './set-view';
 import { majority, tolerated } from '../../identity/quorum';
 import { allowedDisruptions, desiredHealthy } from '../values/budget-arithmetic';
@@ -46,7 +46,7 @@ export function verdictOn({ sets, others, spec }: BudgetView): Verdict | undefin
   }
   if (pods === 1) return { ...common, outcome: 'single', set: sets[0] };
   // No budget suits two voters, so only those who declared them are told.
-  const lost = sets.find((set) => fewest(set) > (set.quorum ? 1 : 2) && allowed > tolerated(fewest(set)) && needsMajority(set));
+  const lost = sets.find((set) => fewest(set) > (set.quorum ? 1 : 2) && allowed > tolerated(voterCount(set, fewest(set))) && needsMajority(set));
   if (lost) return { ...common, outcome: 'quorum', set: lost };
   return { ...common, outcome: allowed >= pods ? 'nothing' : 'fits', set: sets[0] };
 }
@@ -54,7 +54,7 @@ export function verdictOn({ sets, others, spec }: BudgetView): Verdict | undefin
 /** What to write instead, for this set. */
 export function betterBudget({ set, pods }: Verdict): string {
   if (pods === 1) return 'remove the budget, or write maxUnavailable: 1 and accept the outage';
-  const members = fewest(set);
+  const members = voterCount(set, fewest(set));
   if (!set.quorum || members < 2) return 'write maxUnavailable: 1 instead';
   if (members === 2) {
     return 'run 3 members with maxUnavailable: 1, as 2 members keep their majority only while nothing can be evicted; or choose explicitly and acknowledge it';

@@ -34,10 +34,19 @@ function namesSeveralPods(set: SetView, texts: readonly string[]): boolean {
   return new Set(ordinals).size > 1 || ordinals.some((ordinal) => ordinal.startsWith('{'));
 }
 
-/** The server of a set whose image and settings show that all its pods vote. */
+/** The server of a set whose image and settings show that its pods vote. */
 export function votingServer(set: SetView): Software | undefined {
   return set.containers.flatMap(({ container, init }) => init ? [] : serverOf(text(container.image) ?? '')?.software ?? [])
     .find(({ voters }) => voters?.when.some((condition) => meets(set, condition)));
+}
+
+/** How many of the pods vote: all, unless the settings name some of them, such as three controllers among nine Kafka brokers. */
+export function voterCount(set: SetView, pods = set.replicas): number {
+  const some = pods > 3 ? votingServer(set)?.voters?.some : undefined;
+  if (!some || !meets(set, some)) return pods;
+  const listed = valuesOf(set, some.list).at(0)?.split(',') ?? [];
+  // No budget suits fewer than three voters.
+  return listed.length >= 3 && listed.every((entry) => entry.includes(`${set.name}-`)) ? Math.min(pods, listed.length) : pods;
 }
 
 /** Whether a set needs a majority of its pods: it is declared so, or its server is known for it. */

@@ -1,5 +1,5 @@
 import { integer } from './scale';
-import { needsMajority } from './server-conditions';
+import { needsMajority, voterCount } from './server-conditions';
 import type { SetView } from './set-view';
 import { tolerated } from '../../identity/quorum';
 import { map } from '../values/json';
@@ -36,7 +36,7 @@ export function takenDown(set: SetView, replicas = set.replicas): number {
 
 /** Whether `maxUnavailable`, where it is in force, takes more members than a quorum tolerates. */
 export function takesQuorum(set: SetView, minor: number): boolean {
-  return minor >= 35 && takenDown(set) > Math.max(1, tolerated(set.replicas)) && needsMajority(set);
+  return minor >= 35 && takenDown(set) > 1 && takenDown(set) > tolerated(voterCount(set)) && needsMajority(set);
 }
 
 /** Whether an API server that knows `maxUnavailable` takes the value: a whole number from 1 on, or 1% to 100%. */
