@@ -40,7 +40,7 @@ function lists(set: SetView): Array<[PodName, Set<number>]> {
   for (const peer of memberNames(set)) {
     if (namespaceOfName(set, peer) !== set.namespace || !isMembership(peer)) continue;
     // URLs that are arguments of their own make one list.
-    const place = typeof peer.path.at(-1) === 'number' && /^\w+ https?:\/\/$/.test(peer.context) ? placeOf({ ...peer, path: peer.path.slice(0, -1) }) : placeOf(peer);
+    const place = typeof peer.path.at(-1) === 'number' && /^(\w+|\S*:\d+) https?:\/\/$/.test(peer.context) ? placeOf({ ...peer, path: peer.path.slice(0, -1) }) : placeOf(peer);
     const entry = found.get(place) ?? [peer, new Set<number>()];
     found.set(place, entry);
     entry[1].add(peer.ordinal);

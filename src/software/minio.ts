@@ -27,6 +27,6 @@ export const minio: Software = {
     parallel: true,
     source: 'minio/minio cmd/healthcheck-handler.go, cmd/server-main.go (waitForQuorum), helm/minio/templates/statefulset.yaml@7aac2a2',
   },
-  // `minio server http://minio-{0...3}.minio/data`
-  lists: /(^|\s)server https?:\/\/|minio_(volumes|distributed_nodes)/,
+  // `minio server http://minio-{0...3}.minio/data`, also with `--console-address :9001` before the list
+  lists: /(^|\s)(server|(--(console-)?address=)?["']?:\d+["']?) https?:\/\/|minio_(volumes|distributed_nodes)/,
 };

@@ -186,6 +186,8 @@ test('a reference to a variable that is defined too late is named as the cause',
 
 test.each<[string, (count: number) => Setup]>([
   [MINIO, (count) => ({ args: ['server', ...members('http://db-%.db/data', count)] })],
+  [MINIO, (count) => ({ args: ['server', '--console-address', ':9001', ...members('http://db-%.db/data', count)] })],
+  [MINIO, (count) => ({ command: sh(`minio server --console-address ":9001" http://db-{0...${count - 1}}.db/data`) })],
   [MINIO, (count) => ({ env: { MINIO_VOLUMES: `http://db-{0...${count - 1}}.db/data` } })],
   ['mongo:8.0', (count) => ({ file: ['/init.js', `rs.initiate({ members: [\n${members('{ _id: %, host: "db-%.db:27017" }', count).join(',\n')}\n] })`] })],
   [KEEPER, (count) => ({ file: ['/etc/k.xml', members('<server><id>%</id><hostname>db-%.db</hostname></server>', count).join('\n')] })],
