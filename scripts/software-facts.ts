@@ -35,7 +35,7 @@ function dataRow(data: DataDirectory): Row {
   const moved = settings.length > 0 ? `${directory === undefined ? 'set by' : '; moved by'} ${many(settings)}` : data.argument ? 'an argument of the server' : '';
   const root = refuses ? `. The volume must not be mounted there itself, since ${refuses.says}: use a folder such as ${code(refuses.below)}` : '';
   const old = former ? `. Older versions had it at ${code(former)}` : '';
-  return [`data directory${tagsOf(data)}`, `${directory === undefined ? '' : directory.split('/')[1] === 'tmp' ? 'a temporary directory' : code(directory)}${moved}${root}${old}`, source];
+  return [`data directory${tagsOf(data)}${data.special ? `, ${data.special}` : ''}`, `${directory === undefined ? '' : directory.split('/')[1] === 'tmp' ? 'a temporary directory' : code(directory)}${moved}${root}${old}`, source];
 }
 
 function ownRow({ keys = [], settings = keys, shared, cure, source }: OwnSetting): Row {

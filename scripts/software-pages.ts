@@ -170,7 +170,7 @@ function serverRow({ id, title, images, users, data = [], decides, stop }: Serve
   return `| ${[
     `[${title}](software/${id}.md)`,
     images.map(code).join(', '),
-    user?.runAs ?? (typeof user?.start === 'number' ? `${user.start}, its own` : '?'),
+    user?.runAs ?? (typeof user?.start === 'number' ? `${user.start}, its own${user.tag ? ' in some tags' : ''}` : '?'),
     directory === undefined ? '–' : directory.directory!.split('/')[1] === 'tmp' ? `a temporary directory: set ${code(directory.settings![0])}` : code(directory.directory),
     decides ? DECIDES[decides] : '?',
     stop ? `${stop.seconds} s` : '–',

@@ -10,7 +10,7 @@ export const clickhouseKeeper: Software = {
   users: [
     { start: 'root', runAs: 101, source: 'ClickHouse/ClickHouse docker/keeper/Dockerfile, docker/keeper/entrypoint.sh@1e72c5f' },
   ],
-  data: [{ directory: '/var/lib/clickhouse', volume: '/var/lib/clickhouse', nested: true, settings: ['CLICKHOUSE_DATA_DIR'], source: 'ClickHouse/ClickHouse docker/keeper/Dockerfile, docker/keeper/entrypoint.sh' }],
+  data: [{ directory: '/var/lib/clickhouse', volume: '/var/lib/clickhouse', nested: true, keys: ['log_storage_path', 'storage_path'], source: 'ClickHouse/ClickHouse docker/keeper/Dockerfile, programs/keeper/keeper_config.xml' }],
   peerPorts: [9234],
   decides: 'majority',
   voters: { when: [{ listed: true }], few: true },

@@ -25,6 +25,7 @@ export const influxdb: Software = {
       source: 'influxdata/influxdata-docker influxdb/2.7/Dockerfile, entrypoint.sh',
     },
     { tag: /^3/, settings: ['--data-dir'], source: 'docker-library/docs influxdb/README.md' },
+    { tag: /^1/, directory: '/var/lib/influxdb', volume: '/var/lib/influxdb', nested: true, settings: ['INFLUXDB_DATA_DIR'], source: 'influxdata/influxdata-docker influxdb/1.8/Dockerfile@032b0c1' },
   ],
   directories: ['/var/lib/influxdb', '/var/lib/influxdb2'],
   decides: 'nobody',

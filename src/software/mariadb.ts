@@ -7,7 +7,7 @@ export const mariadb: Software = {
   images: ['mariadb'],
   bitnami: {
     names: ['mariadb', 'mariadb-galera'],
-    data: [{ directory: '/bitnami/mariadb', nested: true, settings: ['MARIADB_DATA_DIR'], source: 'bitnami/charts bitnami/mariadb: where the claim is mounted' }],
+    data: [{ directory: '/bitnami/mariadb', nested: true, source: 'bitnami/charts bitnami/mariadb: where the claim is mounted' }],
   },
   words: /mariadb|galera/i,
   programs: ['mariadbd', 'mysqld'],

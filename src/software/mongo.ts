@@ -15,7 +15,18 @@ export const mongo: Software = {
   users: [
     { start: 'root', runAs: 999, source: 'docker-library/mongo 8.0/Dockerfile, docker-entrypoint.sh@2c69a57' },
   ],
-  data: [{ directory: '/data/db', volume: '/data/db', settings: ['--dbpath'], keys: ['dbPath', 'dbpath'], source: 'docker-library/mongo 8.0/Dockerfile' }],
+  data: [
+    { directory: '/data/db', volume: '/data/db', settings: ['--dbpath'], keys: ['dbPath', 'dbpath'], source: 'docker-library/mongo 8.0/Dockerfile' },
+    {
+      special: 'config server without a dbPath',
+      given: /--configsvr|clusterRole\W+configsvr/,
+      unless: /dbpath/i,
+      directory: '/data/configdb',
+      volume: '/data/configdb',
+      keys: ['dbPath'],
+      source: 'docker-library/mongo 8.0/docker-entrypoint.sh (_dbPath); docker-library/docs mongo/content.md',
+    },
+  ],
   directories: ['/data/db', '/var/lib/mongodb'],
   peerPorts: [27017],
   decides: 'majority',

@@ -5,7 +5,7 @@ export const mysql: Software = {
   title: 'MySQL',
   images: ['mysql'],
   bitnami: {
-    data: [{ directory: '/bitnami/mysql', nested: true, settings: ['MYSQL_DATA_DIR'], source: 'bitnami/charts bitnami/mysql: where the claim is mounted' }],
+    data: [{ directory: '/bitnami/mysql', nested: true, source: 'bitnami/charts bitnami/mysql: where the claim is mounted' }],
   },
   words: /mysql|mariadb|percona|pxc|galera|\b3306\b/i,
   programs: ['mysqld'],
@@ -16,7 +16,7 @@ export const mysql: Software = {
   ],
   data: [
     {
-      tag: /^(5\.|8\.0\.([0-9]|1[0-5])\b)/,
+      tag: /^(5(?!\.[56])\b|8\.0\.([0-9]|1[0-5])\b)/,
       directory: '/var/lib/mysql',
       volume: '/var/lib/mysql',
       settings: ['--datadir'],

@@ -40,6 +40,8 @@ export interface Condition {
 
 /** Where an image keeps what must outlive its container. */
 export interface DataDirectory extends Tagged, SettingNames, Condition {
+  /** Names the special case that its condition describes; it then replaces the general directory. */
+  readonly special?: string;
   /** Where it is when nothing says otherwise; absent where a setting decides it. */
   readonly directory?: string;
   /** The VOLUME of the image that holds it: a claim mounted above is hidden by it. */

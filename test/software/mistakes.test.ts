@@ -122,6 +122,12 @@ test.each<[string, string, string, Setup]>([
   ['grafana/loki:3.6.0', '/data', '/loki', {}],
   ['cassandra:5.0', '/cassandra_data', '/var/lib/cassandra', {}],
   ['clickhouse:25.8', '/data', '/var/lib/clickhouse', {}],
+  ['mongo:8.0', '/data/db', '/data/configdb', { command: ['mongod', '--configsvr', '--replSet', 'config'] }],
+  ['bitnami/mysql:8.4', '/data', '/bitnami/mysql', { env: { MYSQL_DATA_DIR: '/data' } }],
+  [KEEPER, '/data', '/var/lib/clickhouse', { env: { CLICKHOUSE_DATA_DIR: '/data' } }],
+  [KEEPER, '/var/lib/clickhouse', '/data', { file: ['/etc/k.xml', '<log_storage_path>/data/log</log_storage_path>'] }],
+  ['influxdb:1.8', '/var/lib/influxdb2', '/var/lib/influxdb', {}],
+  ['qdrant/qdrant:v1.19.0', '/data', '/qdrant/storage', {}],
   ['neo4j:5.26', '/var/lib/neo4j', '/data', {}],
 ])('the data of %s is off a claim at %s, and on one at %s', (image, wrong, right, setup) => {
   expect([wrong, right].map((at) => found('data-off-claim', image, { ...setup, at }).length)).toEqual([1, 0]);
@@ -146,6 +152,10 @@ test('a backup with the image and the variables of the server keeps no data of i
 test('an emptyDir at /data loses the data of ZooKeeper, and may be meant for a cache', () => {
   const setup: Setup = { at: '/data', change: ({ set, pod }) => { delete set.spec.volumeClaimTemplates; pod.volumes = [{ name: 'data', emptyDir: {} }]; } };
   expect(['zookeeper:3.9', 'redis:8.2'].map((image) => severity('data-path-ephemeral', image, setup))).toEqual(['warning', '']);
+});
+
+test('MySQL 5.6 has no --initialize that could refuse the root of a volume, and the tag 5 is 5.7', () => {
+  expect(['mysql:5.6.51', 'mysql:5'].map((image) => severity('mount-root-not-empty', image, { at: '/var/lib/mysql' }))).toEqual(['', 'warning']);
 });
 
 test('the root of a volume is fine where lost+found is ignored', () => {

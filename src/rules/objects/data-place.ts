@@ -32,7 +32,7 @@ export function dataPlaces(set: SetView, holder: ContainerView): DataPlace[] {
   if (!server) return [];
   const { software } = server;
   return [software.data, software.changes].flatMap((facts, i) => {
-    const fact = server.fact(facts);
+    const fact = server.fact(facts?.filter((each) => each.special && meets(set, each))) ?? server.fact(facts?.filter((each) => !each.special));
     if (!fact || !meets(set, fact)) return [];
     const setting = settingOf(set, holder, software, fact);
     const directory = setting ? setting.value : fact.directory;
