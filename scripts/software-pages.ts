@@ -145,6 +145,8 @@ export function upperPart(software: Software): string {
     'pods of the same namespace with the label `app: shop`. Write `kplus.Namespaces.all(this, \'everybody\')` to let in all pods of the cluster. For other',
     'namespaces and a `Deployment` of your chart, see [Choose who may connect](../guides/clients-and-configuration.md#choose-who-may-connect).',
     '',
+    'With `replicas: 1`, as in a test environment, every node drain is an outage. Accept that with `disruption: Disruption.allowOutage(\'<why>\')`.',
+    '',
     '`npm run synth` writes the manifest into `dist/`. To apply it: `kubectl create namespace prod`, then `kubectl apply -f dist/`.',
     '',
     MARK,

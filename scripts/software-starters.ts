@@ -5,10 +5,13 @@ import type { Software } from '../src/software/software';
 /** What an example chooses besides. */
 interface Choices {
   readonly tag: string;
+  readonly command?: string;
   readonly args?: readonly string[];
   readonly variables?: Readonly<Record<string, string>>;
   /** Variables from a Secret. */
   readonly secret?: readonly string[];
+  /** A configuration file from a ConfigMap. */
+  readonly file?: { readonly directory: string; readonly name: string; readonly text: string };
   /** The directory of the data, where these choices set it. */
   readonly at?: string;
 }
@@ -16,7 +19,13 @@ interface Choices {
 const CHOICES: Readonly<Record<string, Choices>> = {
   'cassandra': { tag: '5.0', variables: { MAX_HEAP_SIZE: '1G', HEAP_NEWSIZE: '256M' } },
   'clickhouse': { tag: '26.3', secret: ['CLICKHOUSE_PASSWORD'] },
-  'cockroachdb': { tag: 'v26.2.1', args: ['start-single-node', '--insecure'] },
+  'clickhouse-keeper': {
+    tag: '26.3',
+    // By default it listens on loopback only.
+    file: { directory: '/etc/clickhouse-keeper/keeper_config.d', name: 'listen.xml', text: '<clickhouse><listen_host>0.0.0.0</listen_host></clickhouse>' },
+  },
+  // Not the entry point of the image: for a single node it writes to /cockroach, outside the claim.
+  'cockroachdb': { tag: 'v26.2.1', command: '/cockroach/cockroach', args: ['start-single-node', '--insecure'] },
   'consul': { tag: '1.21', args: ['agent', '-server', '-bootstrap-expect=1', '-client=0.0.0.0'] },
   'cp-kafka': {
     tag: '7.6.1',
@@ -36,6 +45,7 @@ const CHOICES: Readonly<Record<string, Choices>> = {
   'mongo': { tag: '8.0', secret: ['MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD'] },
   'neo4j': { tag: '5.26', secret: ['NEO4J_AUTH'] },
   'opensearch': { tag: '3.6.0', variables: { 'discovery.type': 'single-node' }, secret: ['OPENSEARCH_INITIAL_ADMIN_PASSWORD'] },
+  'qdrant': { tag: 'v1.19.0-unprivileged', secret: ['QDRANT__SERVICE__API_KEY'] },
   // Not the volume above it: the Erlang cookie is there, which must not become writable for the group.
   'rabbitmq': { tag: '4.2', secret: ['RABBITMQ_DEFAULT_USER', 'RABBITMQ_DEFAULT_PASS'], at: '/var/lib/rabbitmq/mnesia' },
   'valkey': { tag: '9.1', args: ['--appendonly', 'yes'] },
@@ -49,7 +59,7 @@ const CHOICES: Readonly<Record<string, Choices>> = {
 /** The section of a page; empty for a server without one. */
 export function starter({ id, images, users, ports = {}, data, changes, stop }: Software): string[] {
   if (!(id in CHOICES)) return [];
-  const { tag, args, variables, secret = [], at } = CHOICES[id];
+  const { tag, command, args, file, variables, secret = [], at } = CHOICES[id];
   const image = `${images[0]}:${tag}`;
   const { fact } = serverOf(image)!;
   const user = fact(users);
@@ -75,6 +85,7 @@ export function starter({ id, images, users, ports = {}, data, changes, stop }: 
     '});',
     'const server = workload.addContainer({',
     `  image: '${image}',`,
+    ...command ? [`  command: ['${command}'],`] : [],
     ...args ? [`  args: [${args.map((arg) => `'${arg}'`).join(', ')}],`] : [],
     `  ports: [{ name: '${port}', number: ${number} }],`,
     `  readiness: kplus.Probe.fromTcpSocket({ port: ${number} }),`,
@@ -82,6 +93,10 @@ export function starter({ id, images, users, ports = {}, data, changes, stop }: 
     '});',
     ...secret.length > 0 ? [`const secret = kplus.Secret.fromSecretName(chart, 'secret', '${id}'); // create it before the pod`] : [],
     ...env.map((each) => `server.env.addVariable(${each});`),
+    ...file ? [
+      `const config = new kplus.ConfigMap(chart, 'config', { data: { '${file.name}': '${file.text}' } });`,
+      `server.mount('${file.directory}', kplus.Volume.fromConfigMap(chart, 'config-files', config, { name: 'config' }));`,
+    ] : [],
     ...claims.map(([name, path]) => `workload.claim('${name}', { storage: Size.gibibytes(10) }).mount(server, '${path}');`),
     '```',
     '',
