@@ -155,11 +155,12 @@ const EVERYTHING = 'tsconfig.check.json';
 new javascript.TypescriptConfig(project, {
   fileName: EVERYTHING,
   include: ['.projenrc.ts', ...['src', 'test', ...NAMING].map((dir) => `${dir}/**/*.ts`)],
-  compilerOptions: { noEmit: true, rootDir: '.', isolatedModules: true, paths: { 'cdk8s-stateful': ['./src'] } },
+  compilerOptions: { noEmit: true, declaration: false, rootDir: '.', isolatedModules: true, paths: { 'cdk8s-stateful': ['./src'] } },
 }).addExtends(project.tsconfig!);
 // So the types are known when jest begins.
 project.jest!.config.transform = { '^.+\\.ts$': '<rootDir>/test/transform.js' };
-project.testTask.updateStep(0, { name: 'Type-check everything', exec: `tsc -p ${EVERYTHING}` });
+project.testTask.updateStep(0, { name: 'Type-check and lint everything', exec: 'ts-node -T -P scripts/tsconfig.json scripts/check-sources.ts' });
+project.testTask.removeStep(project.testTask.steps.findIndex(({ spawn }) => spawn === 'eslint'));
 
 // Tests name the package like the examples do; without this they would read what the last build left in lib/.
 project.tryFindObjectFile('test/tsconfig.json')!.addOverride('compilerOptions.paths', { 'cdk8s-stateful': ['../src'] });
@@ -175,6 +176,8 @@ for (const dir of ['checker', 'cli', 'cluster-dns']) project.eslint?.allowDevDep
 project.eslint?.addRules({
   '@typescript-eslint/no-unused-expressions': 'error',
   '@stylistic/max-len': ['error', { code: 160, ignoreUrls: true, ignoreStrings: true, ignoreTemplateLiterals: true, ignoreRegExpLiterals: true }],
+  // The compiler finds these.
+  'import/no-unresolved': 'off',
   'no-bitwise': 'off',
   'max-lines': ['error', { max: 400, skipBlankLines: true, skipComments: true }],
   'import/no-restricted-paths': ['error', {
