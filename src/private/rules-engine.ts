@@ -5,7 +5,7 @@ export type Engine = typeof engines;
 
 let loaded: Engine | undefined;
 
-/** A file a rule, read when a synth first asks and not when the library is imported. */
+/** Loaded when a synth first needs the rules, not when the library is imported. */
 export function rulesEngine(): Engine {
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   return loaded ??= require('../rules/engine');

@@ -17,7 +17,7 @@ export const startupProbeRecovery: Rule = {
       const { container, path, init } = holder;
       const server = serverOf(text(container.image) ?? '')?.software;
       if (init || !server?.recovery || !hasProbe(holder, 'livenessProbe') || hasProbe(holder, 'startupProbe') || !keepsData(set, holder)) continue;
-      // One that asks the same as readiness has a rule of its own, unless it only opens a port.
+      // One that repeats the readiness probe has to change anyway, unless it only opens a port.
       if (asksTheSame(holder) && !map(container.livenessProbe).tcpSocket) continue;
       const { seconds, checks } = server.recovery;
       const given = patience(map(container.livenessProbe));

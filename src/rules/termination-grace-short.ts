@@ -15,7 +15,7 @@ export const terminationGraceShort: Rule = {
   source: 'kubernetes v1.28.15 pkg/kubelet/kuberuntime/kuberuntime_container.go (killContainer); times: src/software, each with its source',
   set: (set, report) => {
     const seconds = integer(set.pod.terminationGracePeriodSeconds) ?? DEFAULT;
-    // No time at all has a rule of its own.
+    // For 0, see `termination-grace-zero`.
     if (seconds <= 0 || seconds >= DEFAULT) return;
     for (const holder of set.containers) {
       const software = serverOf(text(holder.container.image) ?? '')?.software;
