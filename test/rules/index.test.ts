@@ -196,7 +196,7 @@ test('no rule throws, whatever stands in the place of any value', () => {
   const rules = readers(base);
   for (const place of places(base).filter((path) => path.length > 1)) {
     for (const junk of JUNK) {
-      const objects = structuredClone(base);
+      const objects = base.map((object, i) => `${i}` === place[0] ? JSON.parse(JSON.stringify(object)) : object);
       const parent = place.slice(0, -1).reduce((value: any, key) => value[key], objects);
       parent[place[place.length - 1]] = junk;
       try {
