@@ -136,5 +136,7 @@ export async function readInput(terminal: Terminal, path: string | undefined, op
   const nodeLocal = nodeLocalPath === undefined ? undefined : await corefile(terminal, nodeLocalPath);
   const domain = options.clusterDomain ?? (current && likelyDomains(parse(current.corefile))[0]) ?? DEFAULT_CLUSTER_DOMAIN;
   if (!isDomain(domain)) throw new UnusableInput('--cluster-domain', `"${domain}" is no domain`, 'write the kubelet\'s --cluster-domain, for example cluster.local');
-  return { current, nodeLocal, platform: known, domain, domainStated: options.clusterDomain !== undefined, services: await services(terminal, options, domain) };
+  return {
+    current, nodeLocal, platform: known, domain, domainStated: options.clusterDomain !== undefined, services: await services(terminal, options, domain),
+  };
 }

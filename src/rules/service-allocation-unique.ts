@@ -2,8 +2,8 @@ import { addressKey } from './fields/addresses';
 import { identityOf, namespaceOf } from './objects/object-set';
 import { isHook } from './objects/other-workloads';
 import { ALWAYS, type FieldPath, type Json, type Rule } from './rule';
-import { nodePortsOf } from './values/service-spec';
 import { list, map, shown, text } from './values/json';
+import { nodePortsOf } from './values/service-spec';
 
 /** An address, or a port of all nodes, that a Service asks for by itself. */
 export interface Allocation {

@@ -1,6 +1,6 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { fieldValues } from '../../src/rules/field-values';
 import { quantityValid } from '../../src/rules/constraints/container';
+import { fieldValues } from '../../src/rules/field-values';
 import { resourcesValid } from '../../src/rules/resources-valid';
 import type { Rule } from '../../src/rules/rule';
 

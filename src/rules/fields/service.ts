@@ -2,10 +2,10 @@ import { cidr, clusterIp, exactWords, externalIp, filled, labels, notEmpty, port
 import { named } from './metadata';
 import { Allow, AllowWhole, FieldFault, sinceMinor, text } from './shape';
 import { typed } from './typed';
-import { isReached } from '../values/service-spec';
 import { list as listOf, map } from '../values/json';
 import { isDnsLabel } from '../values/label-syntax';
 import { PROTOCOLS } from '../values/ports';
+import { isReached } from '../values/service-spec';
 
 /** From this minor version on the name of a Service may start with a digit. */
 export const DIGITS_FIRST = 36;

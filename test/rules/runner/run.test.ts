@@ -1,13 +1,13 @@
 import { RULES } from '../../../src/rules';
+import { vctStorageClassName } from '../../../src/rules/constraints/claim-template';
+import { ordinalsNonnegative } from '../../../src/rules/constraints/stateful-set';
 import { fieldValues } from '../../../src/rules/field-values';
 import { ObjectSet } from '../../../src/rules/objects/object-set';
 import type { SetView } from '../../../src/rules/objects/set-view';
-import { ordinalsNonnegative } from '../../../src/rules/constraints/stateful-set';
 import { replicasZero } from '../../../src/rules/replicas-zero';
 import type { Report, Rule } from '../../../src/rules/rule';
 import { familiesOf } from '../../../src/rules/runner/families';
 import { judge } from '../../../src/rules/runner/run';
-import { vctStorageClassName } from '../../../src/rules/constraints/claim-template';
 import { afterChange, sound } from '../harness';
 
 const IGNORE = 'cdk8s-stateful.dev/ignore';
