@@ -2,11 +2,12 @@ import { serverOf } from '../software';
 import { type Input, commandLine, variablesOf } from './objects/container-inputs';
 import { keepsData } from './objects/keeps-data';
 import { most } from './objects/scale';
-import { meets } from './objects/server-conditions';
+import { meets, valuesOf } from './objects/server-conditions';
 import { type Setting, settingOf, startsPlainly } from './objects/server-settings';
 import type { ContainerView, SetView } from './objects/set-view';
 import type { Problem, Rule } from './rule';
 import { list, shown, text } from './values/json';
+import { POD_INDEX_LABEL } from '../identity/labels';
 import type { OwnSetting } from '../software/software';
 
 type Said = Pick<Problem, 'object' | 'path' | 'message' | 'fix'>;
@@ -29,6 +30,8 @@ export const memberSettingShared: Rule = {
         const setting = settingOf(set, holder, software, own);
         const problem = setting ? ofValue(set, holder, own, setting, startsPlainly(holder, software)) : ofNothing(set, holder, own);
         if (problem && meets(set, own)) report({ set, severity: own.bearable ? 'warning' : 'error', ...problem });
+        const unlisted = !problem && setting && startsPlainly(holder, software) && ofList(set, holder, own, setting);
+        if (unlisted) report({ set, severity: 'warning', ...unlisted });
       }
     }
   },
@@ -50,6 +53,23 @@ function ofValue(set: SetView, holder: ContainerView, own: OwnSetting, setting: 
   if (isConstant(value, variables)) return { object, path, message: `${shared}; ${own.shared}`, fix: own.cure };
   const left = plain && setting.form === 'variable' ? unexpanded(holder, own, setting, variables) : undefined;
   return left && { object, path, message: `${shared}, since ${left.why}; ${own.shared}`, fix: left.fix };
+}
+
+/** An id that comes from the name or the ordinal of the pod, while the list of members gives that pod another one. */
+function ofList(set: SetView, holder: ContainerView, { keyIn }: OwnSetting, { name, value, field, object, path }: Setting): Said | undefined {
+  if (!keyIn) return undefined;
+  const from = field ?? variablesOf(set, holder).find((each) => value === `$(${each.name})`)?.field;
+  const pod = set.podName(set.start);
+  const id = from === 'metadata.name' ? pod : from?.includes(POD_INDEX_LABEL) ? `${set.start}` : undefined;
+  const entries = valuesOf(set, keyIn.list).at(0)?.split(',').map((entry) => entry.trim().split(keyIn.separator)) ?? [];
+  const listed = entries.find(([, address = '']) => address.replace(/^\w+:\/\//, '').startsWith(`${pod}.`))?.[0];
+  if (id === undefined || listed === undefined || listed === id || !/^[\w-]+$/.test(listed)) return undefined;
+  return {
+    object,
+    path,
+    message: `${name} is ${id} in pod ${pod}, but the list of members calls that pod ${listed}; a member that does not find itself in the list exits`,
+    fix: `in the list, write ${id}${keyIn.separator} before the address of ${pod}, and likewise for the other pods`,
+  };
 }
 
 /** Whether a value is the same in all pods. What a shell, a template or an unknown variable puts in may be each member's own. */

@@ -35,6 +35,8 @@ export const etcd: Software = {
     {
       settings: ['--name', 'ETCD_NAME'],
       keys: ['name'],
+      // Otherwise: "couldn't find local name".
+      keyIn: { list: /initial[-_]cluster/i, separator: '=' },
       listed: true,
       shared: 'the list has one address for it, so all but one exit',
       cure: 'write $(POD_NAME), with POD_NAME from the field metadata.name',

@@ -13,6 +13,8 @@ const OWN: readonly OwnSetting[] = [
   {
     settings: ['KAFKA_NODE_ID', 'KAFKA_BROKER_ID'],
     free: /^-1$/,
+    // KafkaConfig.scala: "must be included in the set of voters".
+    keyIn: { list: /quorum[._]voters/i, separator: '@' },
     shared: 'an id is taken by one broker, and the others are refused',
     cure: "take it from the label of the pod: valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
     source: 'apache/kafka core/src/main/scala/kafka/zk/KafkaZkClient.scala (registerBroker)@00864f4',

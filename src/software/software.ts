@@ -121,6 +121,8 @@ export interface OwnSetting extends Sourced, SettingNames, Condition {
   readonly free?: RegExp;
   /** What comes of one that is made of the address of the pod, where the server holds on to the old one. */
   readonly changes?: string;
+  /** The list of members that must contain it, and the character that follows it in each entry. */
+  readonly keyIn?: { readonly list: RegExp; readonly separator: string };
   /** Whether the members run all the same. */
   readonly bearable?: boolean;
 }

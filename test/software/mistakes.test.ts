@@ -188,6 +188,18 @@ test.each<[string, string, string, (value: string) => Setup]>([
   expect([wrong, right].map((value) => found('member-setting-shared', image, setup(value)).length)).toEqual([1, 0]);
 });
 
+test('an id that comes from the pod must be the one that the list of members gives that pod', () => {
+  const etcd = (name: string) => found('member-setting-shared', ETCD, { args: ['--name=$(POD_NAME)', '--initial-cluster', members(`${name}=http://db-%.db:2380`).join()] });
+  const kafka = (id: string) => found('member-setting-shared', 'apache/kafka:4.1.0', {
+    env: { KAFKA_CONTROLLER_QUORUM_VOTERS: members(`${id}@db-%.db:9093`).join() },
+    change: ({ container }) => container.env.push({ name: 'KAFKA_NODE_ID', valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } } }),
+  });
+  expect([...etcd('db-%'), ...kafka('%')]).toEqual([]);
+  expect([...etcd('infra%'), ...kafka('10%')].map(({ message }) => message.split(';')[0])).toEqual([
+    '--name is db-0 in pod db-0, but the list of members calls that pod infra0', 'KAFKA_NODE_ID is 0 in pod db-0, but the list of members calls that pod 100',
+  ]);
+});
+
 test('a reference to a variable that is defined too late is named as the cause', () => {
   expect(found('member-setting-shared', 'rabbitmq:4.2', { env: { RABBITMQ_NODENAME: 'rabbit@$(POD_NAME).db' }, change: ({ container }) => container.env.reverse() })).toMatchObject([{
     message: expect.stringContaining('since POD_NAME is not among the variables above it'), fix: 'define POD_NAME above RABBITMQ_NODENAME in env, from a field of the pod',
