@@ -6,6 +6,7 @@ import { etcdQuorumLost } from './etcd/quorum-lost';
 import { etcdStart } from './etcd/start';
 import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
 import { kafkaQuorum } from './kafka/quorum';
+import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mySqlReplication } from './mysql/replication';
 import { NAMED } from './named/servers';
 import { prometheusArticle } from './prometheus/article';
@@ -42,6 +43,7 @@ export const SYSTEMS: readonly Scenario[] = [
   zooKeeperGrow,
   kafkaQuorum,
   mySqlReplication,
+  mongoDbReplicaSet,
   prometheusArticle,
   prometheusReplicas,
   webOrder,

@@ -6,7 +6,7 @@ import { RunningProcess } from '../../process/processes';
 const run = promisify(execFile);
 /** The namespace of containerd in which a kubelet looks for images. */
 const NAMESPACE = 'k8s.io';
-const MILLISECONDS = 120_000;
+const MILLISECONDS = 300_000;
 
 function ctr(socket: string, ...args: readonly string[]): Promise<{ readonly stdout: string }> {
   return run('ctr', ['--address', socket, '--namespace', NAMESPACE, ...args], { timeout: MILLISECONDS });

@@ -1,0 +1,19 @@
+import { resolve } from 'path';
+import { condaPackages } from '../../build/conda-packages';
+import { npmPackages } from '../../build/npm-packages';
+import { condaPrograms } from '../../images/conda';
+import { DEFAULT_TEXTS, Image } from '../../images/image';
+
+const SHELL = resolve(__dirname, '..', '..', 'images', 'mongodb', 'mongosh.sh');
+
+/** The image that the example names, with conda-forge's build of that version. */
+export function mongoDbImage(): Image {
+  const { programs, links } = condaPrograms(condaPackages('mongodb=8.0.23'), ['mongod']);
+  return {
+    name: 'mongo:8.0.23',
+    programs: { ...programs, '/usr/bin/node': process.execPath, '/usr/bin/mongosh': SHELL },
+    links,
+    folders: { '/opt/mongosh': npmPackages('mongosh') },
+    texts: { '/etc/passwd': `${DEFAULT_TEXTS['/etc/passwd']}mongodb:x:999:999::/data/db:/bin/sh\n` },
+  };
+}

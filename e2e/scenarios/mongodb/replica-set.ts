@@ -1,0 +1,61 @@
+import { deepStrictEqual, notStrictEqual, rejects, strictEqual } from 'assert';
+import { mongoDbImage } from './image';
+import { MongoDbChart } from '../../../examples/mongodb/main';
+import { showLess } from '../columns';
+import { loseDisk } from '../disk';
+import { startExample } from '../example';
+import { Ledger, wordsIn } from '../ledger';
+import { Scenario } from '../scenario';
+import { createSecret } from '../secrets';
+
+const PASSWORD = 'open-sesame';
+
+export const mongoDbReplicaSet: Scenario = {
+  name: 'mongodb-replica-set',
+  law: 'MongoDB initiates one replica set by host names, requires its password, elects another primary during a drain, refills pod 0 after it lost its disk, and adds and removes a fourth member',
+  system: 'MongoDB',
+  images: () => [mongoDbImage()],
+  disturbs: true,
+  slow: true,
+  run: async (context) => {
+    await createSecret(context, 'mongo-passwords', { root: PASSWORD, key: 'sharedByTheMembers' });
+    const set = await startExample(context, MongoDbChart);
+    const shell = async (pod: string, address: string, script: string) => (
+      await context.exec(pod, ['mongosh', '--quiet', `mongodb://${address}&serverSelectionTimeoutMS=40000`, '--eval', script], 120)
+    ).trim();
+    const hosts = set.identity.peers('{fqdn}:27017');
+    const onPrimary = async (script: string) => {
+      const { name } = (await set.pods()).find(({ ready, ending }) => ready && !ending)!;
+      return shell(name, `root:${PASSWORD}@${hosts}/shop?authSource=admin&replicaSet=rs0&w=majority`, script);
+    };
+    const primary = async () => Number(/^mongo-(\d+)\./.exec(await onPrimary('db.hello().primary'))![1]);
+    const configuration = async () => wordsIn(await onPrimary('const { members, settings } = rs.conf(); `${members.map((m) => m.host)} ${settings.replicaSetId}`'));
+    const ledger = new Ledger(context, set, {
+      add: (word) => onPrimary(`db.words.replaceOne({ _id: "${word}" }, {}, { upsert: true })`),
+      read: async (pod) => wordsIn(await shell(pod, `root:${PASSWORD}@127.0.0.1/shop?authSource=admin&readPreference=nearest`, 'db.words.distinct("_id").join(" ")')),
+    });
+    context.runs('mongodb', /version v(\S+)/.exec(await context.exec('mongo-0', ['mongod', '--version']))![1]);
+    await ledger.replicate('first');
+    const first = await configuration();
+    strictEqual(first[0], hosts);
+    await rejects(shell('mongo-0', `${hosts}/shop?replicaSet=rs0`, 'db.words.findOne()'), /requires authentication/);
+    context.shows('members see each other');
+
+    const drained = await primary();
+    await ledger.showDrain(await set.pod(drained));
+    const elected = await primary();
+    notStrictEqual(elected, drained);
+    await ledger.showKill(await set.pod(elected));
+    await loseDisk(context, set, await set.pod(0));
+    await ledger.showUpdate();
+
+    const fourth = `mongo-3.${set.identity.serviceFqdn}:27017`;
+    await set.scale(4);
+    await onPrimary(`rs.add("${fourth}")`);
+    await set.whenComplete();
+    await ledger.verify();
+    await context.eventually('the fourth member to be removed', () => onPrimary(`rs.remove("${fourth}")`));
+    await showLess(context, set, () => ledger.replicate('three'));
+    deepStrictEqual(await configuration(), first);
+  },
+};
