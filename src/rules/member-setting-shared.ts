@@ -30,8 +30,8 @@ export const memberSettingShared: Rule = {
         const setting = settingOf(set, holder, software, own);
         const problem = setting ? ofValue(set, holder, own, setting, startsPlainly(holder, software)) : ofNothing(set, holder, own);
         if (problem && meets(set, own)) report({ set, severity: own.bearable ? 'warning' : 'error', ...problem });
-        const unlisted = !problem && setting && startsPlainly(holder, software) && ofList(set, holder, own, setting);
-        if (unlisted) report({ set, severity: 'warning', ...unlisted });
+        const milder = !problem && setting && startsPlainly(holder, software) && (ofList(set, holder, own, setting) ?? ofAddresses(set, holder, own, setting));
+        if (milder) report({ set, severity: 'warning', ...milder });
       }
     }
   },
@@ -70,6 +70,14 @@ function ofList(set: SetView, holder: ContainerView, { keyIn }: OwnSetting, { na
     message: `${name} is ${id} in pod ${pod}, but the list of members calls that pod ${listed}; a member that does not find itself in the list exits`,
     fix: `in the list, write ${id}${keyIn.separator} before the address of ${pod}, and likewise for the other pods`,
   };
+}
+
+/** One address that all members share, in a list whose others are their own. */
+function ofAddresses(set: SetView, holder: ContainerView, own: OwnSetting, { name, value = '', object, path }: Setting): Said | undefined {
+  if (!own.addresses) return undefined;
+  const variables = variablesOf(set, holder);
+  const shared = value.split(',').find((address) => /:\/\/(?!localhost:|127\.|\[::1]|:)/.test(address) && isConstant(address, variables));
+  return shared === undefined ? undefined : { object, path, message: `${name} has ${shown(shared)} for each of the ${most(set)} members; ${own.shared}`, fix: own.cure };
 }
 
 /** Whether a value is the same in all pods. What a shell, a template or an unknown variable puts in may be each member's own. */

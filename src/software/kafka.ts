@@ -4,6 +4,7 @@ import type { OwnSetting, Software } from './software';
 const OWN: readonly OwnSetting[] = [
   {
     settings: ['KAFKA_ADVERTISED_LISTENERS'],
+    addresses: true,
     // Without a host it is the name of the pod.
     free: /:\/\/:/,
     shared: 'where ZooKeeper keeps the brokers the second one is refused and exits, and elsewhere clients that need one broker reach any',

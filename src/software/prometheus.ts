@@ -1,5 +1,7 @@
 import type { Software } from './software';
 
+const DATA = { volume: '/prometheus', settings: ['--storage.tsdb.path', '--storage.agent.path'], keys: [] };
+
 export const prometheus: Software = {
   id: 'prometheus',
   title: 'Prometheus',
@@ -10,7 +12,17 @@ export const prometheus: Software = {
   users: [
     { start: 'nobody', runAs: 65534, source: 'prometheus/prometheus Dockerfile; run of prometheus 2.42 as 65534' },
   ],
-  data: [{ directory: '/prometheus', volume: '/prometheus', settings: ['--storage.tsdb.path', '--storage.agent.path'], keys: [], source: 'prometheus/prometheus Dockerfile' }],
+  data: [
+    { ...DATA, directory: '/prometheus', source: 'prometheus/prometheus Dockerfile' },
+    {
+      ...DATA,
+      special: 'with arguments of your own',
+      given: /--config\.file/,
+      unless: /--agent|feature=agent/,
+      directory: '/prometheus/data',
+      source: 'prometheus/prometheus Dockerfile (WORKDIR, CMD), cmd/prometheus/main.go (the default is data/)',
+    },
+  ],
   decides: 'nobody',
   recovery: {
     seconds: 300,

@@ -113,6 +113,8 @@ export interface OwnSetting extends Sourced, SettingNames, Condition {
   readonly shared: string;
   /** How each gets its own. */
   readonly cure: string;
+  /** Whether it is a list of addresses with commas between them, each of which must be the member's own. */
+  readonly addresses?: boolean;
   /** Whether the server itself replaces `${NAME}` in it. */
   readonly expands?: boolean;
   /** What it is where nothing is written, if that is the same for all. */

@@ -273,3 +273,16 @@ test.each<[string, object]>([
 test('it does so too where readiness opens the same port', () => {
   expect(severity('startup-probe-recovery', 'apache/kafka:4.1.0', { livenessProbe: tcp(9092), readinessProbe: tcp(9092) })).toBe('warning');
 });
+
+test('Prometheus writes below data/ when arguments replace those of its image', () => {
+  const args = ['--config.file=/etc/prometheus/prometheus.yml'];
+  expect(severity('data-off-claim', 'prom/prometheus:v3.5.0', { at: '/prometheus/data', args })).toBe('');
+  expect(severity('data-off-claim', 'prom/prometheus:v3.5.0', { at: '/prometheus/data' })).toBe('warning');
+});
+
+test.each([
+  ['kafka.example.org:9094', 'warning'], ['$(POD_NAME).example.org:9094', ''], ['localhost:9094', ''], [':9094', ''],
+])('a second listener of Kafka that is advertised as %s gets "%s"', (address, expected) => {
+  const env = { KAFKA_ADVERTISED_LISTENERS: `INTERNAL://$(POD_NAME).db:9092,EXTERNAL://${address}` };
+  expect(severity('member-setting-shared', 'apache/kafka:4.1.0', { env })).toBe(expected);
+});
