@@ -35,11 +35,10 @@ export function markdownChanges(report: ChangesReport): string {
   const page = new Page();
   page.add([MARKER, `**${counts}**: ${seen}, judged for Kubernetes 1.${report.minor}`, ...report.notices.flatMap((notice) => ['', `> ${plain(cut(notice))}`])].join('\n'));
   for (const { title, folded, wanted } of SECTIONS) {
-    const items = parts.flatMap((part) => {
-      const points = part.points.filter(wanted).map((point) => item(part, point));
-      return part.procedure === undefined || !part.points.filter(wanted).some(needsPerson) ? points : [...points, script(part.procedure)];
-    });
+    const items = parts.flatMap((part) => part.points.filter(wanted).map((point) => item(part, point)));
     if (items.length > 0) page.section(folded ? `<details><summary>${title}: ${items.length}</summary>` : `**${title}**`, folded ? '</details>' : '', items);
+    // Behind all refusals and hazards: a procedure is as long as ten of them.
+    if (wanted === needsPerson) parts.forEach(({ procedure }) => procedure && page.add(script(procedure), 'more procedure'));
   }
   return page.text();
 }
@@ -47,12 +46,13 @@ export function markdownChanges(report: ChangesReport): string {
 /** Takes what fits. */
 class Page {
   private written = '';
-  private left = 0;
+  /** How many did not fit, by what they are called. */
+  private readonly left = new Map<string, number>();
 
-  add(text: string): boolean {
-    const fits = this.left === 0 && this.written.length + text.length + 1 <= LIMIT - REST;
+  add(text: string, what = 'more change'): boolean {
+    const fits = this.left.size === 0 && this.written.length + text.length + 1 <= LIMIT - REST;
     if (fits) this.written += `${text}\n`;
-    else this.left++;
+    else this.left.set(what, (this.left.get(what) ?? 0) + 1);
     return fits;
   }
 
@@ -64,7 +64,8 @@ class Page {
   }
 
   text(): string {
-    return this.left === 0 ? this.written : `${this.written}\n${counted(this.left, 'more change')} did not fit into a comment; \`cdk8s-stateful diff\` without \`--format markdown\` tells all.\n`;
+    const left = [...this.left].map(([what, count]) => counted(count, what)).join(' and ');
+    return left === '' ? this.written : `${this.written}\n${left} did not fit into a comment; \`cdk8s-stateful diff\` without \`--format markdown\` tells all.\n`;
   }
 }
 
@@ -85,7 +86,7 @@ function item({ title, alike }: Part, point: Point): string {
 }
 
 function script(procedure: Procedure): string {
-  return ['', `<details><summary>StatefulSet ${plain(procedure.name)}: ${TRIED}</summary>`, '', '```sh', ...scriptOf(procedure), '```', '', '</details>', ''].join('\n');
+  return ['', `<details><summary>StatefulSet ${plain([procedure.namespace, procedure.name].filter(Boolean).join('/'))}: ${TRIED}</summary>`, '', '```sh', ...scriptOf(procedure), '```', '', '</details>', ''].join('\n');
 }
 
 function few(lines: readonly string[], most: number, mark = ''): readonly string[] {

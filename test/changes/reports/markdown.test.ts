@@ -43,5 +43,14 @@ test('nothing that was given is markup, calls somebody or links an issue', () =>
 
 test('a procedure is folded below the changes that need it, in a block that can be copied', () => {
   const text = markdownChanges(compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }));
-  expect(text).toMatch(/\n\n<details><summary>StatefulSet db: procedure, run in tests from the old state to the new one and back<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/);
+  expect(text).toMatch(/\n\n<details><summary>StatefulSet prod\/db: procedure, run in tests from the old state to the new one and back<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/);
+});
+
+test('procedures take no room from the refusals of other sets, and those that do not fit are counted', () => {
+  const names = Array.from({ length: 60 }, (_, i) => `s${i}`);
+  const report = compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }, {}, names);
+  const text = markdownChanges({ ...report, changes: report.changes.map((change, i) => ({ ...change, message: `refusal ${i}` })), setOf: () => undefined });
+  expect(text.match(/^- StatefulSet /gm)).toHaveLength(60);
+  expect(text.length).toBeLessThanOrEqual(65536);
+  expect(text).toContain(`\n${60 - text.match(/^```sh$/gm)!.length} more procedures did not fit into a comment;`);
 });
