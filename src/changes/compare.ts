@@ -5,7 +5,7 @@ import { isLive, withAllocated, withKept } from './kept';
 import { NeighbourChange, changesOfBudget, changesOfClaim, changesOfService } from './neighbour-changes';
 import { notices } from './notices';
 import { Pairs, nameOf, paired } from './pairs';
-import { Procedure, procedureOf } from './procedures';
+import { Procedure, Situation, procedureOf, procedureOfRenamed } from './procedures';
 import { orderOf } from './restarts';
 import { changesOfSet, restartsOf, setRemoved, setRenamed } from './set-changes';
 import { Sets } from './sets';
@@ -171,14 +171,14 @@ class Comparer {
         from,
         to,
         ...now.kind === 'StatefulSet' ? setRenamed(nameOf(old), filledIn(old), isElsewhere) : inPlace('diff-renamed', 'goes with its set'),
-      });
+      }, now.kind === 'StatefulSet' ? this.handOver(old, now) : undefined);
       return;
     }
     const kept = withKept(old, now);
     let hasDropped = false;
     const [was, is] = [old, kept].map((object) => filledIn(object, this.minor, () => { hasDropped = true; }));
     const drafts = now.kind === 'StatefulSet' ? [...this.ofSet(old, now, was, is), ...hasDropped ? this.dropped(old, kept, was, is) : []] : this.ofNeighbour(old, now, was, is);
-    const procedure = now.kind === 'StatefulSet' && drafts.some(needsPerson) ? this.procedure(old, now, was, is, drafts) : undefined;
+    const procedure = now.kind === 'StatefulSet' && drafts.some(needsPerson) ? this.listed(procedureOf(this.situation(old, now, was, is), drafts)) : undefined;
     for (const draft of drafts) {
       const [from, to] = [valueAt(old, draft.before), valueAt(now, draft.path)];
       // A default that follows another field is no change of its own.
@@ -187,9 +187,17 @@ class Comparer {
     }
   }
 
-  private procedure(old: Json, now: Json, was: Json, is: Json, drafts: readonly Draft[]): Procedure | undefined {
+  private handOver(old: Json, now: Json): Procedure | undefined {
+    const situation = this.situation(old, now, filledIn(old, this.minor), filledIn(now, this.minor));
+    return this.listed(procedureOfRenamed(situation, { name: nameOf(old), namespace: namespaceOf(old) || situation.namespace }));
+  }
+
+  private situation(old: Json, now: Json, was: Json, is: Json): Situation {
     const named = { namespace: namespaceOf(now) || namespaceOf(old), name: nameOf(now), file: this.options.fileOf?.(now) };
-    const found = procedureOf({ ...named, old: was, now: is, declared: now, minor: this.minor }, drafts);
+    return { ...named, old: was, now: is, declared: now, minor: this.minor };
+  }
+
+  private listed(found: Procedure | undefined): Procedure | undefined {
     if (found !== undefined) this.procedures.push(found);
     return found;
   }

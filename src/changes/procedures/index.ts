@@ -1,5 +1,6 @@
-import type { Procedure } from './procedure';
+import type { Procedure, Way } from './procedure';
 import { recreated } from './recreated';
+import { renamed } from './renamed';
 import { scaledDown } from './scaled-down';
 import type { Situation } from './situation';
 import { staged } from './staged';
@@ -7,6 +8,7 @@ import { namespaceOf } from '../../rules/objects/object-set';
 import type { Draft } from '../change';
 
 export type { Procedure, Step } from './procedure';
+export type { Situation } from './situation';
 
 /** Names that need no quotes in a shell, and that the API server takes. */
 const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
@@ -17,11 +19,24 @@ const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
  * @param drafts what an apply would do
  */
 export function procedureOf(situation: Situation, drafts: readonly Draft[]): Procedure | undefined {
-  const { name, namespace, old, now } = situation;
-  const claims = [...old.spec.volumeClaimTemplates, ...now.spec.volumeClaimTemplates].map((claim) => claim?.metadata?.name);
-  if (![name, ...claims].every((each) => NAME.test(each)) || (namespace !== '' && !NAME.test(namespace))) return undefined;
-  if (!Number.isInteger(old.spec.replicas) || old.spec.replicas < 1) return undefined;
+  if (!isUsable(situation)) return undefined;
   const way = drafts.some(({ effect }) => effect === 'rejected') ? recreated(situation)
     : drafts.some(({ ruleId }) => ruleId === 'diff-replicas-down') ? scaledDown(situation, drafts) : staged(situation, drafts);
-  return way && { namespace: namespaceOf(situation.declared), name, ...way };
+  return owned(situation, way);
+}
+
+/** The same for a set that had another name or namespace. */
+export function procedureOfRenamed(situation: Situation, was: Pick<Situation, 'name' | 'namespace'>): Procedure | undefined {
+  return isUsable(situation) && isUsable({ ...situation, ...was }) ? owned(situation, renamed(situation, was)) : undefined;
+}
+
+/** Whether pods run, and all names can stand in a command. */
+function isUsable({ name, namespace, old, now }: Situation): boolean {
+  const claims = [...old.spec.volumeClaimTemplates, ...now.spec.volumeClaimTemplates].map((claim) => claim?.metadata?.name);
+  return [name, ...claims].every((each) => typeof each === 'string' && NAME.test(each)) && (namespace === '' || NAME.test(namespace))
+    && Number.isInteger(old.spec.ordinals.start) && Number.isInteger(old.spec.replicas) && old.spec.replicas > 0;
+}
+
+function owned({ declared, name }: Situation, way: Way | undefined): Procedure | undefined {
+  return way && { namespace: namespaceOf(declared), name, ...way };
 }

@@ -1,8 +1,6 @@
 import { grownClaims } from './grown-claims';
 import type { Condition, Step, Way } from './procedure';
-import { Situation, Target } from './situation';
-import { TRACKING } from '../../rules/values/argo-cd-tracking';
-import { map } from '../../rules/values/json';
+import { notByLabel, PAUSED, Situation, Target } from './situation';
 import { isSame } from '../differences';
 import { filledIn } from '../filled-in';
 import { changesOfSet } from '../set-changes';
@@ -12,9 +10,6 @@ const REFUSED = new Set(['diff-pod-management-policy', 'diff-revision-history-li
 
 /** Fields that may change in the same step. */
 const BESIDE = new Set(['diff-metadata', 'diff-template', 'diff-update-strategy', 'diff-min-ready-seconds', 'diff-revision-history-limit']);
-
-/** The label by which Argo CD may take pods and claims for its own. */
-const INSTANCE = 'app.kubernetes.io/instance';
 
 /**
  * The set is deleted without its pods and made again, for fields that the API server lets nobody change.
@@ -45,37 +40,22 @@ export function recreated(situation: Situation): Way | undefined {
   return {
     ruleIds: [...new Set(drafts.flatMap(({ ruleId, effect }) => effect === 'rejected' ? ruleId : []))],
     before: [...before(situation, target), ...growth.before],
-    steps: [keep(target), target.noted(members), ...growth.steps, remove(target), { what: effects.join('; '), command: target.apply, ...settled }],
+    steps: [target.kept, target.noted(members), ...growth.steps, remove(target), { what: effects.join('; '), command: target.apply, ...settled }],
     back: [remove(target), { what: 'make the old set again', command: `kubectl create -f ${target.manifest}`, ...settled }],
   };
 }
 
 function before({ old }: Situation, target: Target): Condition[] {
-  const isTracked = [old.spec.selector?.matchLabels, old.spec.template.metadata?.labels].some((labels) => INSTANCE in map(labels));
   return [
-    { what: 'nothing else applies the old set meanwhile: Argo CD, Flux and operators are paused' },
-    ...isTracked ? [{
-      what: 'Argo CD, where it runs, does not track by label, which deletes pods and claims with their data; from 3.0 on an empty answer is right too',
-      command: TRACKING,
-      prints: 'annotation',
-    }] : [],
-    { what: 'deleting the set keeps its claims', command: `kubectl get statefulset ${target.set} -o jsonpath='{.spec.persistentVolumeClaimRetentionPolicy.whenDeleted}'`, prints: 'Retain' },
+    PAUSED,
+    ...notByLabel(old),
+    target.retains('whenDeleted'),
     target.ready,
     {
       what: 'no ReplicaSet or DaemonSet takes the pods over: what this prints selects other labels',
       command: `kubectl get replicasets,daemonsets${target.at} -o jsonpath='{range .items[*]}{.metadata.name} {.spec.selector}{"\\n"}{end}' | grep -v pod-template-hash`,
     },
   ];
-}
-
-/** For the way back. Whoever begins once more finds the file still there, and must not have the new set in it. */
-function keep({ set, manifest }: Target): Step {
-  return {
-    what: 'keep the old set; a file that is there already stays as it is',
-    command: `(set -C; kubectl get statefulset ${set} -o yaml > ${manifest})`,
-    check: `grep -c "uid: $(kubectl get statefulset ${set} -o jsonpath='{.metadata.uid}')" ${manifest}`,
-    prints: '1',
-  };
 }
 
 function remove(target: Target): Step {

@@ -1,5 +1,5 @@
 import type { Step, Way } from './procedure';
-import { Situation, Target } from './situation';
+import { PAUSED, Situation, Target } from './situation';
 import type { Draft } from '../change';
 import { isQuorum } from '../set-changes';
 
@@ -21,10 +21,7 @@ export function scaledDown(situation: Situation, drafts: readonly Draft[]): Way 
   const scale = (replicas: number) => `kubectl scale statefulset ${target.set} --replicas=${replicas}`;
   return {
     ruleIds: ['diff-replicas-down'],
-    before: [
-      target.ready,
-      { what: 'claims stay when their pods go', command: `kubectl get statefulset ${target.set} -o jsonpath='{.spec.persistentVolumeClaimRetentionPolicy.whenScaled}'`, prints: 'Retain' },
-    ],
+    before: [PAUSED, target.ready, target.retains('whenScaled')],
     steps: [
       target.noted(staying),
       ...stops.map((replicas): Step => ({

@@ -3,7 +3,8 @@ import { quoted } from './shell';
 import { claimName, podName } from '../../identity/names';
 import { namespaceOf } from '../../rules/objects/object-set';
 import type { Json } from '../../rules/rule';
-import { list } from '../../rules/values/json';
+import { TRACKING } from '../../rules/values/argo-cd-tracking';
+import { list, map } from '../../rules/values/json';
 
 /** A set that is to become another one. */
 export interface Situation {
@@ -22,6 +23,22 @@ export interface Situation {
   /** As it is declared, without what an apply leaves of the old one. */
   readonly declared: Json;
   readonly minor: number;
+}
+
+/** A controller that heals would undo the steps, or make the whole change at once. */
+export const PAUSED: Condition = { what: 'nothing else applies the set meanwhile: pause Argo CD, Flux and operators before the merge, and resume them after the last step' };
+
+/** The label by which Argo CD may take pods and claims for its own. */
+const INSTANCE = 'app.kubernetes.io/instance';
+
+/** For a set that is deleted or made by hand. A pause is not enough: Argo CD 2.14 was seen to prune the claims of the new set when it was resumed. */
+export function notByLabel(...sets: readonly Json[]): Condition[] {
+  const labels = sets.flatMap(({ spec }) => [spec.selector?.matchLabels, spec.template?.metadata?.labels]);
+  return labels.some((each) => INSTANCE in map(each)) ? [{
+    what: 'Argo CD, where it runs, does not track by label, which deletes pods and claims with their data even after a pause; from 3.0 on an empty answer is right too',
+    command: TRACKING,
+    prints: 'annotation',
+  }] : [];
 }
 
 /** Whom a command looks at. */
@@ -48,6 +65,7 @@ export class Target {
   readonly at: string;
   readonly ordinals: readonly number[];
   readonly pods: readonly string[];
+  readonly claims: readonly string[];
   /** Where the old set is kept for the way back. */
   readonly manifest: string;
   /** Where it is written down who was there. */
@@ -57,6 +75,7 @@ export class Target {
     const { name, namespace, old } = situation;
     this.ordinals = Array.from({ length: old.spec.replicas }, (_, i): number => old.spec.ordinals.start + i);
     this.pods = this.ordinals.map((ordinal) => podName(name, ordinal));
+    this.claims = list(old.spec.volumeClaimTemplates).flatMap(({ metadata }: Json) => this.ordinals.map((ordinal) => claimName(metadata.name, name, ordinal)));
     this.at = namespace === '' ? '' : ` -n ${namespace}`;
     this.set = `${name}${this.at}`;
     const saved = `before-${[namespace, name].filter(Boolean).join('-')}`;
@@ -65,9 +84,14 @@ export class Target {
 
   /** Applies the file of the new set. */
   get apply(): string {
+    return `kubectl apply${this.file}`;
+  }
+
+  /** The options that name the file of the new set, behind a space. */
+  get file(): string {
     const { file = 'NEW', declared } = this.situation;
     const at = namespaceOf(declared) === '' ? this.at : '';
-    return `kubectl apply${at} -f ${quoted(file.startsWith('-') ? `./${file}` : file)}`;
+    return `${at} -f ${quoted(file.startsWith('-') ? `./${file}` : file)}`;
   }
 
   /** Whether everybody is there before it begins. */
@@ -75,11 +99,28 @@ export class Target {
     return { what: 'all pods are ready', command: `kubectl get statefulset ${this.set} -o jsonpath='{.status.readyReplicas}'`, prints: String(this.pods.length) };
   }
 
+  /** For the way back. Whoever begins once more finds the file still there, and must not have the new set in it. */
+  get kept(): Step {
+    const { set, manifest } = this;
+    return {
+      what: 'keep the old set; a file that is there already stays as it is',
+      command: `(set -C; kubectl get statefulset ${set} -o yaml > ${manifest})`,
+      check: `grep -c "uid: $(kubectl get statefulset ${set} -o jsonpath='{.metadata.uid}')" ${manifest}`,
+      prints: '1',
+    };
+  }
+
+  retains(when: 'whenDeleted' | 'whenScaled'): Condition {
+    return {
+      what: when === 'whenDeleted' ? 'deleting the set keeps its claims' : 'claims stay when their pods go',
+      command: `kubectl get statefulset ${this.set} -o jsonpath='{.spec.persistentVolumeClaimRetentionPolicy.${when}}'`,
+      prints: 'Retain',
+    };
+  }
+
   /** A command that prints names and uids of pods and of all claims; names alone where there is nothing that stays the same. */
   members({ names = this.pods, pods = names }: Members = {}): string {
-    const claims = list(this.situation.old.spec.volumeClaimTemplates)
-      .flatMap(({ metadata }: Json) => this.ordinals.map((ordinal) => `pvc/${claimName(metadata.name, this.situation.name, ordinal)}`));
-    const all = [...pods.map((pod) => `pod/${pod}`), ...claims];
+    const all = [...pods.map((pod) => `pod/${pod}`), ...this.claims.map((claim) => `pvc/${claim}`)];
     if (all.length === 0) return `kubectl get ${names.length === 0 ? `statefulset ${this.situation.name}` : `pod ${names.join(' ')}`}${this.at} -o name`;
     return `kubectl get ${all.join(' ')}${this.at} --no-headers -o custom-columns=:.metadata.name,:.metadata.uid`;
   }

@@ -1,5 +1,5 @@
 import type { Step, Way } from './procedure';
-import { Situation, Target } from './situation';
+import { PAUSED, Situation, Target } from './situation';
 import { map } from '../../rules/values/json';
 import type { Draft } from '../change';
 
@@ -29,7 +29,7 @@ export function staged(situation: Situation, drafts: readonly Draft[]): Way | un
   }));
   return {
     ruleIds: ['diff-template'],
-    before: [target.ready, {
+    before: [PAUSED, target.ready, {
       what: 'each has been ready for minReadySeconds',
       command: `kubectl wait statefulset/${target.set} --for=jsonpath='{.status.availableReplicas}'=${count}`,
       prints: `statefulset.apps/${situation.name} condition met`,
@@ -43,6 +43,7 @@ export function staged(situation: Situation, drafts: readonly Draft[]): Way | un
       },
       { ...hold, what: 'hold all members back, and see that the file leaves it so', check: `${target.apply} --dry-run=server -o yaml | grep -c 'partition: ${count}$'`, prints: '1' },
       { what: 'apply the file: no pod restarts yet', command: target.apply, check: partition, prints: String(count) },
+      { what: 'remove from the template what the file no longer has: an apply leaves it if Flux or Helm wrote it', command: replaceTemplate(situation, target), check: partition, prints: String(count) },
       ...members,
     ],
     back: [hold, {
@@ -53,6 +54,13 @@ export function staged(situation: Situation, drafts: readonly Draft[]): Way | un
       prints: String(count),
     }, ...members],
   };
+}
+
+/** Otherwise the next sync removes it, which is a second update that nobody stages. */
+function replaceTemplate({ name, namespace }: Situation, { set, file }: Target): string {
+  const templates = `kubectl create --dry-run=client${file} -o jsonpath='{.kind}/{.metadata.namespace}/{.metadata.name} {.spec.template}{"\\n"}'`;
+  const template = `${templates} | sed -n 's|^StatefulSet/${namespace || '[^/]*'}/${name} ||p' | tail -n 1`;
+  return `kubectl patch statefulset ${set} --type json -p "[{op: replace, path: /spec/template, value: $(${template})}]"`;
 }
 
 function move({ set }: Target, partition: number): string {

@@ -9,6 +9,8 @@ test('a template that would take a majority reaches one member after the other, 
   expect(commandsOf(way)).toEqual([
     "(set -C; kubectl get statefulset db -n prod -o jsonpath='{.status.updateRevision}' > before-prod-db.txt)",
     partition(5), 'kubectl apply -f dist/db.yaml',
+    'kubectl patch statefulset db -n prod --type json -p "[{op: replace, path: /spec/template, value: $(kubectl create --dry-run=client -f dist/db.yaml '
+      + '-o jsonpath=\'{.kind}/{.metadata.namespace}/{.metadata.name} {.spec.template}{"\\n"}\' | sed -n \'s|^StatefulSet/prod/db ||p\' | tail -n 1)}]"',
     partition(4), partition(3), partition(2), partition(1), partition(0),
   ]);
   expect(way?.steps[1].check).toBe("kubectl apply -f dist/db.yaml --dry-run=server -o yaml | grep -c 'partition: 5$'");
