@@ -1,23 +1,30 @@
-import { ApiClient } from '../../../e2e/control-plane/api-client';
-import { isGone } from '../../../e2e/control-plane/api-error';
-import { Follow } from '../../../e2e/control-plane/follow';
-import { KubernetesObject } from '../../../e2e/control-plane/resource-paths';
+import { ApiClient } from '../control-plane/api-client';
+import { isGone } from '../control-plane/api-error';
+import { Follow } from '../control-plane/follow';
+import { KubernetesObject } from '../control-plane/resource-paths';
 
-/** A driver without disks: each claim of its class gets a volume, and one that asks for more is larger at once. */
+const DRIVER = 'example.org/none';
+
+/** A driver without disks: each claim of its class gets a volume, which goes with it, and one that asks for more is larger at once. */
 export class Volumes {
   public static async start(client: ApiClient, storageClassName: string): Promise<Volumes> {
     await client.create({
-      apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name: storageClassName }, provisioner: 'example.org/none', allowVolumeExpansion: true,
+      apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name: storageClassName }, provisioner: DRIVER, allowVolumeExpansion: true,
     } as KubernetesObject);
     const volumes = new Volumes(client, storageClassName);
     volumes.follow = await Follow.start(client, '/api/v1/persistentvolumeclaims', (claim, change) => {
       if (change !== 'DELETED' && claim.spec.storageClassName === storageClassName) void volumes.serve(claim).catch((error: Error) => { volumes.failure ??= error; });
+    });
+    volumes.reclaim = await Follow.start(client, '/api/v1/persistentvolumes', ({ metadata, spec, status }, change) => {
+      if (change === 'DELETED' || metadata.deletionTimestamp || status?.phase !== 'Released' || spec.persistentVolumeReclaimPolicy !== 'Delete') return;
+      void client.delete(`/api/v1/persistentvolumes/${metadata.name}`).catch((error: Error) => { volumes.failure ??= error; });
     });
     return volumes;
   }
 
   private readonly made = new Set<string>();
   private follow?: Follow;
+  private reclaim?: Follow;
   private failure?: Error;
 
   private constructor(private readonly client: ApiClient, private readonly storageClassName: string) {}
@@ -25,23 +32,25 @@ export class Volumes {
   /** @throws the first error that was met */
   public stop(): void {
     this.follow?.stop();
+    this.reclaim?.stop();
     if (this.failure && !isGone(this.failure)) throw this.failure;
   }
 
-  private async serve({ metadata: { name, namespace, uid }, spec, status }: KubernetesObject): Promise<void> {
-    const volume = `pv-${uid}`;
+  private async serve({ metadata: { name, namespace, uid, annotations }, spec, status }: KubernetesObject): Promise<void> {
+    const volume = spec.volumeName ?? `pv-${uid}`;
     const { storage } = spec.resources.requests;
-    if (!this.made.has(volume)) {
+    // The controller asks the driver only where no volume fits the claim.
+    if (!this.made.has(volume) && annotations?.['volume.kubernetes.io/storage-provisioner'] === DRIVER) {
       this.made.add(volume);
       await this.client.create({
         apiVersion: 'v1',
         kind: 'PersistentVolume',
-        metadata: { name: volume },
+        metadata: { name: volume, annotations: { 'pv.kubernetes.io/provisioned-by': DRIVER } },
         spec: {
           capacity: { storage },
           accessModes: spec.accessModes,
           storageClassName: this.storageClassName,
-          persistentVolumeReclaimPolicy: 'Retain',
+          persistentVolumeReclaimPolicy: 'Delete',
           claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, uid },
           hostPath: { path: `/nowhere/${volume}` },
         },

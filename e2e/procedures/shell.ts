@@ -1,10 +1,10 @@
 import { execFile } from 'child_process';
 import { mkdirSync, writeFileSync } from 'fs';
 import { dirname } from 'path';
-import { goBinary } from '../../../e2e/build/go-binary';
-import { kubectl, KubernetesVersion } from '../../../e2e/build/programs';
-import { ADMIN, kubeconfig } from '../../../e2e/control-plane/access';
-import { ControlPlane } from '../../../e2e/control-plane/control-plane';
+import { goBinary } from '../build/go-binary';
+import { kubectl } from '../build/programs';
+import { ADMIN, kubeconfig } from '../control-plane/access';
+import { ControlPlane } from '../control-plane/control-plane';
 
 /** Milliseconds: a check may wait for pods. */
 const LIMIT = 180_000;
@@ -14,11 +14,17 @@ export class Shell {
   private readonly env: NodeJS.ProcessEnv;
 
   /** @param folder name of the folder that it is in */
-  public constructor(plane: ControlPlane, version: KubernetesVersion, private readonly folder: string) {
-    mkdirSync(folder);
+  public constructor(plane: ControlPlane, private readonly folder: string) {
+    mkdirSync(folder, { recursive: true });
     const config = `${folder}/kubeconfig`;
     writeFileSync(config, kubeconfig(plane.accessOf(ADMIN)), { mode: 0o600 });
-    this.env = { ...process.env, PATH: `${dirname(goBinary(kubectl(version)))}:${process.env.PATH}`, KUBECONFIG: config, KUBECACHEDIR: plane.folder.file('kubectl-cache'), HOME: folder };
+    this.env = { ...process.env, PATH: `${dirname(goBinary(kubectl(plane.version)))}:${process.env.PATH}`, KUBECONFIG: config, KUBECACHEDIR: plane.folder.file('kubectl-cache'), HOME: folder };
+  }
+
+  /** @throws if the line fails */
+  public async succeed(line: string): Promise<void> {
+    const { code, stderr } = await this.run(line);
+    if (code !== 0) throw new Error(`${line}\nends with ${code}: ${stderr}`);
   }
 
   /**
