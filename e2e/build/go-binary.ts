@@ -30,6 +30,12 @@ export interface GoProgram {
    * @default - the last part of the package
    */
   readonly name?: string;
+  /**
+   * `false` compiles without optimizing and inlining, which is faster: for a large program whose speed is not measured.
+   *
+   * @default true
+   */
+  readonly optimized?: boolean;
 }
 
 /** Seconds: the largest takes a tenth of it on two processors, and modules may have to be fetched first. */
@@ -51,6 +57,7 @@ export function goBinary(program: GoProgram): string {
   const { variables = {}, tags = [] } = program;
   const flags = ['-ldflags', ['-s', '-w', ...Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`)].join(' ')];
   if (tags.length > 0) flags.push('-tags', tags.join());
+  if (program.optimized === false) flags.push('-gcflags=all=-N -l -dwarf=false');
   const name = program.name ?? basename(program.package === '.' ? program.module : program.package);
   const binary = join(cacheFolder(), 'bin', key(folder, [program.package, ...flags]), name);
   if (existsSync(binary)) return binary;

@@ -1,10 +1,10 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'fs';
-import { connect } from 'net';
+import { readFileSync } from 'fs';
 import { join } from 'path';
 import { parse } from 'yaml';
-import { goBinary, goSources } from '../build/go-binary';
-import { ARGO_CD, ARGO_CD_SOURCES } from '../build/programs';
-import { ADMIN, kubeconfig } from '../control-plane/access';
+import { App, Controller, LIMIT } from './controller';
+import { Repository } from './repository';
+import { define, environment, listens, namespace, place } from './set-up';
+import { isGone } from '../control-plane/api-error';
 import { ControlPlane } from '../control-plane/control-plane';
 import { KubernetesObject } from '../control-plane/resource-paths';
 import { until } from '../control-plane/start-programs';
@@ -15,12 +15,10 @@ const API = 'argoproj.io/v1alpha1';
 const NAMESPACE = 'argocd';
 const APPLICATIONS = `/apis/${API}/namespaces/${NAMESPACE}/applications`;
 const REFRESH = 'argocd.argoproj.io/refresh';
-/** Seconds for a sync on a machine that is busy with other things. */
-const LIMIT = 300;
 
 /** What the controller reads beside Applications, as its own manifests have it: every setting is the default. */
 const SETTINGS: readonly KubernetesObject[] = [
-  { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE } },
+  namespace(NAMESPACE),
   ...['argocd-cm', 'argocd-rbac-cm', 'argocd-cmd-params-cm', 'argocd-gpg-keys-cm', 'argocd-ssh-known-hosts-cm', 'argocd-tls-certs-cm'].map((name) => (
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace: NAMESPACE, labels: { 'app.kubernetes.io/part-of': 'argocd' } } }
   )),
@@ -39,7 +37,7 @@ const SETTINGS: readonly KubernetesObject[] = [
 ];
 
 /** An Application that prunes and heals by itself, and takes its objects with it when it is deleted. */
-export function application(name: string, namespace: string, repoURL: string): KubernetesObject {
+export function application(name: string, destination: string, repoURL: string): KubernetesObject {
   return {
     apiVersion: API,
     kind: 'Application',
@@ -47,8 +45,9 @@ export function application(name: string, namespace: string, repoURL: string): K
     spec: {
       project: 'default',
       source: { repoURL, targetRevision: 'HEAD', path: '.' },
-      destination: { server: 'https://kubernetes.default.svc', namespace },
-      syncPolicy: { automated: { prune: true, selfHeal: true } },
+      destination: { server: 'https://kubernetes.default.svc', namespace: destination },
+      // Validating reads the OpenAPI schema anew for each object. The oracle proves that no field is unknown.
+      syncPolicy: { automated: { prune: true, selfHeal: true }, syncOptions: ['Validate=false'] },
     },
   };
 }
@@ -59,17 +58,17 @@ export function isSettled({ operation, status }: KubernetesObject, revision: str
 }
 
 /** When the last sync has ended. */
-export function syncedAt({ status }: KubernetesObject): string | undefined {
+function syncedAt({ status }: KubernetesObject): string | undefined {
   return status?.operationState?.finishedAt;
 }
 
-/** Argo CD 2.14: its application-controller and repo-server, and the Redis between them. */
-export class ArgoCd {
-  public static async start(plane: ControlPlane): Promise<ArgoCd> {
-    const program = goBinary(ARGO_CD);
-    await applySettings(plane);
+/** Argo CD: its application-controller and repo-server, and the Redis between them. */
+export class ArgoCd implements Controller {
+  public static async start(plane: ControlPlane, program: string, sources: string): Promise<ArgoCd> {
+    await define(plane, API, ['application-crd.yaml', 'appproject-crd.yaml'].map((file) => parse(readFileSync(join(sources, 'manifests', 'crds', file), 'utf8'))));
+    await plane.apply(SETTINGS);
     const [redis, repoServer, repoMetrics, metrics] = [await freePort(), await freePort(), await freePort(), await freePort()];
-    const env = environment(plane);
+    const env = variables(plane);
     const { processes } = plane;
     const cache = processes.start('redis', 'redis-server', ['--bind', '127.0.0.1', '--port', `${redis}`, '--save', '', '--appendonly', 'no', '--dir', env.HOME]);
     await until(cache, 'Redis to listen', () => listens(redis));
@@ -88,92 +87,99 @@ export class ArgoCd {
 
   private constructor(private readonly plane: ControlPlane, private readonly check: () => void) {}
 
-  /** Looks at the repository and the cluster until an Application is as its repository says, and nothing is being done. */
-  public async whenSettled(name: string, revision: string): Promise<KubernetesObject> {
-    return waitFor(`the Application ${name} to be Synced to ${revision.slice(0, 7)}`, LIMIT, async () => {
-      const found = await this.compared(name);
-      if (isSettled(found, revision)) return found;
-      const { sync, operationState, conditions } = found.status ?? {};
-      throw new Error(JSON.stringify({ sync, operationState, conditions }));
+  public async create(name: string, objects: readonly KubernetesObject[]): Promise<App> {
+    const repository = new Repository(this.plane.folder.file('repositories', name));
+    const app = new Application(this.plane, this.check, name, repository);
+    await app.commit(objects);
+    await this.plane.apply([namespace(name), application(name, name, repository.url)]);
+    return app;
+  }
+}
+
+class Application implements App {
+  private readonly path: string;
+  private revision = '';
+
+  public constructor(private readonly plane: ControlPlane, private readonly check: () => void, private readonly name: string, private readonly repository: Repository) {
+    this.path = `${APPLICATIONS}/${name}`;
+  }
+
+  public async commit(objects: readonly KubernetesObject[]): Promise<void> {
+    this.revision = this.repository.commit(objects);
+  }
+
+  /** Argo CD takes the annotation away when it has compared. */
+  public async refresh(): Promise<KubernetesObject> {
+    const { client } = this.plane;
+    await client.patch(this.path, { metadata: { annotations: { [REFRESH]: 'normal' } } });
+    return waitFor(`the Application ${this.name} to be compared`, LIMIT, async () => {
+      this.check();
+      const found = await client.get<KubernetesObject>(this.path);
+      return found.metadata.annotations?.[REFRESH] === undefined && found;
     }, 500);
   }
 
-  /** The API server does not take a revision. */
-  public async whenRefused(name: string, revision: string): Promise<void> {
-    await waitFor(`${revision.slice(0, 7)} of the Application ${name} to be refused`, LIMIT, async () => {
-      const { status: { operationState } } = await this.compared(name);
-      return operationState?.syncResult?.revision === revision && /Forbidden|Invalid|immutable/i.test(JSON.stringify(operationState));
-    }, 500);
+  public whenApplied(): Promise<void> {
+    return this.when('applied', ({ status: { operationState } }) => operationState?.phase === 'Succeeded' && operationState.syncResult?.revision === this.revision);
   }
 
-  public delete(name: string): Promise<unknown> {
-    return this.plane.client.delete(`${APPLICATIONS}/${name}`);
+  public whenSettled(): Promise<void> {
+    return this.when('Synced', (found) => isSettled(found, this.revision));
+  }
+
+  public whenRefused(): Promise<void> {
+    return this.when('refused', ({ status: { operationState } }) => (
+      operationState?.syncResult?.revision === this.revision && /Forbidden|Invalid|immutable/i.test(JSON.stringify(operationState))
+    ));
+  }
+
+  public async drift(): Promise<string[]> {
+    const first = await this.plane.client.get<KubernetesObject>(this.path);
+    const again = [await this.refresh(), await this.refresh()];
+    return [
+      ...again.filter((each) => !isSettled(each, this.revision)).map(state),
+      ...again.some((each) => syncedAt(each) !== syncedAt(first)) ? ['it was synced once more'] : [],
+    ];
   }
 
   /** Its finalizer goes when Argo CD has deleted what it takes for its own. */
-  public async whenGone(name: string): Promise<void> {
-    await waitFor(`the Application ${name} to be gone`, LIMIT, async () => {
+  public async delete(): Promise<void> {
+    await this.plane.client.delete(this.path);
+    await waitFor(`the Application ${this.name} to be gone`, LIMIT, () => {
       this.check();
-      const { items } = await this.plane.client.get(APPLICATIONS);
-      return !items.some(({ metadata }: KubernetesObject) => metadata.name === name);
-    }, 250);
+      return this.plane.client.get(this.path).then(() => false, isGone);
+    }, 500);
   }
 
-  /** An Application after it has been compared once more; Argo CD takes the annotation away when it has done so. */
-  public async compared(name: string): Promise<KubernetesObject> {
-    const { client } = this.plane;
-    await client.patch(`${APPLICATIONS}/${name}`, { metadata: { annotations: { [REFRESH]: 'hard' } } });
-    return waitFor(`the Application ${name} to be compared`, LIMIT, async () => {
-      this.check();
-      const found = await client.get<KubernetesObject>(`${APPLICATIONS}/${name}`);
-      return found.metadata.annotations?.[REFRESH] === undefined && found;
-    }, 100);
+  private async when(what: string, holds: (found: KubernetesObject) => boolean): Promise<void> {
+    await waitFor(`${this.revision.slice(0, 7)} of the Application ${this.name} to be ${what}`, LIMIT, async () => {
+      const last = await this.plane.client.get<KubernetesObject>(this.path);
+      // Comparing during a sync would only slow it down.
+      const found = last.operation ? last : await this.refresh();
+      if (holds(found)) return true;
+      throw new Error(state(found));
+    }, 2000);
   }
 }
 
-async function applySettings(plane: ControlPlane): Promise<void> {
-  const crds = join(goSources(ARGO_CD, ARGO_CD_SOURCES), 'manifests', 'crds');
-  await plane.apply(['application-crd.yaml', 'appproject-crd.yaml'].map((file) => parse(readFileSync(join(crds, file), 'utf8'))));
-  // The client asks once what there is, and the server tells of one kind after the other.
-  await waitFor('the API of Argo CD', LIMIT, async () => {
-    const { resources } = await plane.client.get(`/apis/${API}`);
-    return ['Application', 'AppProject'].every((kind) => resources.some((each: { kind: string }) => each.kind === kind));
-  });
-  await plane.apply(SETTINGS);
+/** Why an Application is not settled. */
+function state({ status: { sync, resources = [], operationState, conditions } = {} }: KubernetesObject): string {
+  const differing = resources.filter(({ status }: Record<string, string>) => status !== 'Synced').map(({ kind, name }: Record<string, string>) => `${kind} ${name}`);
+  return JSON.stringify({ status: sync?.status, revision: sync?.revision, differing, phase: operationState?.phase, message: operationState?.message, conditions });
 }
 
-/** Nothing of this process's environment but the way to programs; files go into the folder of the run. */
-function environment(plane: ControlPlane): Record<string, string> & { readonly HOME: string } {
-  const place = (name: string) => {
-    const folder = plane.folder.file('argo-cd', name);
-    mkdirSync(folder, { recursive: true });
-    return folder;
-  };
-  const home = place('home');
-  const access = join(home, 'kubeconfig');
-  writeFileSync(access, kubeconfig(plane.accessOf(ADMIN)), { mode: 0o600 });
+function variables(plane: ControlPlane): Record<string, string> {
   return {
-    PATH: process.env.PATH!,
-    HOME: home,
-    TMPDIR: place('tmp'),
-    KUBECONFIG: access,
+    ...environment(plane),
     // The cluster that it would find itself in is the one of the kubeconfig.
     ARGOCD_FAKE_IN_CLUSTER: 'true',
     ARGOCD_GPG_ENABLED: 'false',
-    ARGOCD_TLS_DATA_PATH: place('tls'),
-    ARGOCD_SSH_DATA_PATH: place('ssh'),
-    ARGOCD_GNUPGHOME: place('gpg'),
-    ARGOCD_PLUGINSOCKFILEPATH: place('plugins'),
-    ARGOCD_ASK_PASS_SOCK: join(home, 'ask-pass.sock'),
+    ARGOCD_TLS_DATA_PATH: place(plane, 'tls'),
+    ARGOCD_SSH_DATA_PATH: place(plane, 'ssh'),
+    ARGOCD_GNUPGHOME: place(plane, 'gpg'),
+    ARGOCD_PLUGINSOCKFILEPATH: place(plane, 'plugins'),
+    ARGOCD_ASK_PASS_SOCK: join(place(plane, 'home'), 'ask-pass.sock'),
     // Its number among the controllers is read from this name.
     HOSTNAME: 'argocd-application-controller-0',
   };
-}
-
-/** @throws if nobody does */
-function listens(port: number): Promise<true> {
-  return new Promise((resolve, reject) => {
-    const socket = connect(port, '127.0.0.1', () => { socket.destroy(); resolve(true); });
-    socket.once('error', reject);
-  });
 }

@@ -30,29 +30,31 @@ export interface ClaimCase extends Named {
 export const HAPPENINGS: readonly Happening[] = [
   {
     id: 'orphan',
-    what: 'deleted with --cascade=orphan, made again',
+    what: 'deleted with `--cascade=orphan`, made again',
     act: (site) => site.orphan(),
     // They go on, and the new set takes them.
     untracked: { claims: 'kept', pods: 'kept' },
   },
   {
     id: 'recreate',
-    what: 'an immutable field changed, deleted with --cascade=orphan',
+    what: 'an immutable field changed, deleted with `--cascade=orphan`',
     act: (site) => site.recreate(),
     untracked: { claims: 'kept', pods: 'kept' },
   },
   { id: 'out', what: 'taken out of the repository', act: (site) => site.takeOut(), untracked: { claims: 'kept' } },
-  { id: 'application', what: 'its Application deleted', act: (site) => site.deleteApplication(), untracked: { claims: 'kept' } },
+  { id: 'application', what: 'its app deleted', act: (site) => site.deleteApplication(), untracked: { claims: 'kept' } },
 ];
 
-/** Each happening twice: the same set without `untracked` loses its claims, or nothing is shown. */
-export const CLAIM_CASES: readonly ClaimCase[] = HAPPENINGS.flatMap((happening) => {
-  const { id, what } = happening;
-  return [
-    { name: `${id}-default`, subject: 'default', what, happening, untracked: false, promised: { claims: 'deleted' } },
-    { name: `${id}-untracked`, subject: 'untracked: true', what, happening, untracked: true, promised: happening.untracked },
-  ] as const;
-});
+/** Each happening twice. Under label tracking the set without `untracked` must lose its claims, or the other one shows nothing. */
+export function claimCases(tracksByLabel: boolean): ClaimCase[] {
+  return HAPPENINGS.flatMap((happening): ClaimCase[] => {
+    const { id, what, untracked: kept } = happening;
+    return [
+      { name: `${id}-default`, subject: 'default', what, happening, untracked: false, promised: tracksByLabel ? { claims: 'deleted' } : kept },
+      { name: `${id}-untracked`, subject: 'untracked: true', what, happening, untracked: true, promised: kept },
+    ];
+  });
+}
 
 /** Holds what has become of claims and pods against what is promised. */
 export function judged(each: ClaimCase, seen: Seen): Result {

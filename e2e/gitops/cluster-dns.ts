@@ -1,21 +1,18 @@
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { parse } from 'yaml';
-import { application, ArgoCd } from './argo-cd';
-import { Repository } from './repository';
+import { Controller } from './controller';
 import { failed, Named, Result, result } from './result';
 import { ControlPlane } from '../control-plane/control-plane';
 import { KubernetesObject } from '../control-plane/resource-paths';
-import { waitFor } from '../process/wait';
 
 const NAME = 'cluster-dns';
-const LIMIT = 300;
 const MANIFEST = resolve(__dirname, '..', '..', 'examples', 'coredns-negative-cache', 'manifests', 'cluster-dns.k8s.yaml');
 
-export const CLUSTER_DNS: Named = { name: NAME, subject: 'ConfigMap coredns', what: 'changed, taken out of the repository, its Application deleted' };
+export const CLUSTER_DNS: Named = { name: NAME, subject: 'ConfigMap coredns', what: 'changed, taken out of the repository, its app deleted' };
 
 /** The ConfigMap that a CoreDnsPatch renders is the cluster's own: a key of somebody else stays, and so does the ConfigMap. */
-export async function keepsClusterDns(plane: ControlPlane, argoCd: ArgoCd): Promise<Result> {
+export async function keepsClusterDns(plane: ControlPlane, controller: Controller): Promise<Result> {
   try {
     const wanted: KubernetesObject = parse(readFileSync(MANIFEST, 'utf8'));
     const { annotations, ...metadata } = wanted.metadata;
@@ -24,25 +21,23 @@ export async function keepsClusterDns(plane: ControlPlane, argoCd: ArgoCd): Prom
     const same = (there: KubernetesObject) => there.metadata.uid === before.metadata.uid && !there.metadata.deletionTimestamp;
 
     const other: KubernetesObject = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'other', namespace: NAME } };
-    const repository = new Repository(plane.folder.file('repositories', NAME));
-    const revision = repository.commit([other, wanted]);
-    await plane.apply([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAME } }, application(NAME, NAME, repository.url)]);
-    await argoCd.whenSettled(NAME, revision);
+    const app = await controller.create(NAME, [other, wanted]);
+    await app.whenSettled();
     const changed = await now();
-    for (let times = 0; times < 2; times++) await argoCd.compared(NAME);
+    const drift = await app.drift();
     const still = await now();
 
-    const without = repository.commit([other]);
-    await waitFor('the ConfigMap to be out of the repository', LIMIT, async () => {
-      const { status: { operationState } } = await argoCd.compared(NAME);
-      return operationState.phase === 'Succeeded' && operationState.syncResult?.revision === without;
-    }, 500);
+    await app.commit([other]);
+    await app.whenApplied();
     const out = await now();
-    await argoCd.delete(NAME);
-    await argoCd.whenGone(NAME);
+    // Flux forgets what has left the repository, and would have no reason to delete it with the app.
+    await app.commit([other, wanted]);
+    await app.whenSettled();
+    await app.delete();
     const left = await now();
 
     const wrong = [
+      ...drift,
       ...(changed.data.Corefile === wanted.data.Corefile ? [] : ['its Corefile is not that of the repository']),
       ...(changed.data.other === 'of somebody else' ? [] : ['a key of somebody else is gone']),
       ...(still.metadata.resourceVersion === changed.metadata.resourceVersion ? [] : ['it is written again and again']),

@@ -1,10 +1,8 @@
 import { readdirSync, readFileSync } from 'fs';
 import { basename, join, resolve } from 'path';
 import { parseAllDocuments } from 'yaml';
-import { application, ArgoCd, isSettled, syncedAt } from './argo-cd';
-import { Repository } from './repository';
+import { Controller } from './controller';
 import { failed, Named, Result, result } from './result';
-import { ControlPlane } from '../control-plane/control-plane';
 import { KubernetesObject } from '../control-plane/resource-paths';
 
 const EXAMPLES = resolve(__dirname, '..', '..', 'examples');
@@ -31,22 +29,13 @@ export function examples(): readonly Example[] {
 }
 
 /** Applies an example: it is Synced without `ignoreDifferences`, and stays so with no other sync. */
-export async function staysSynced(plane: ControlPlane, argoCd: ArgoCd, example: Example): Promise<Result> {
-  const { name, objects } = example;
+export async function staysSynced(controller: Controller, example: Example): Promise<Result> {
   try {
-    const repository = new Repository(plane.folder.file('repositories', name));
-    const revision = repository.commit(objects);
-    await plane.apply([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, application(name, name, repository.url)]);
-    const first = await argoCd.whenSettled(name, revision);
-    const again = [await argoCd.compared(name), await argoCd.compared(name)];
-    const wrong = again.filter((each) => !isSettled(each, revision)).map(({ status }) => `it is ${status.sync.status}: ${notSynced(status.resources)}`);
-    const fought = again.some((each) => syncedAt(each) !== syncedAt(first)) ? ['it was synced once more'] : [];
-    return result(example, wrong.length > 0 ? 'OutOfSync' : 'Synced', [...wrong, ...fought]);
+    const app = await controller.create(example.name, example.objects);
+    await app.whenSettled();
+    const drift = await app.drift();
+    return result(example, drift.length > 0 ? 'OutOfSync' : 'Synced', drift);
   } catch (error) {
     return failed(example, error as Error);
   }
-}
-
-function notSynced(resources: readonly any[] = []): string {
-  return resources.filter(({ status }) => status !== 'Synced').map(({ kind, name }) => `${kind} ${name}`).join(', ');
 }

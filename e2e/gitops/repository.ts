@@ -6,7 +6,7 @@ import { KubernetesObject } from '../control-plane/resource-paths';
 
 const AUTHOR = ['-c', 'user.name=e2e', '-c', 'user.email=e2e@example.com', '-c', 'commit.gpgsign=false'];
 
-/** A git repository of a run, with one file of manifests. It is read as files: nothing serves it. */
+/** A git repository of a run, with one file of manifests. */
 export class Repository {
   public constructor(private readonly folder: string) {
     mkdirSync(folder, { recursive: true });
@@ -27,12 +27,18 @@ export class Repository {
     writeFileSync(join(this.folder, 'manifests.yaml'), objects.map((object) => `---\n${JSON.stringify(object, undefined, 2)}\n`).join(''));
     this.git('add', '--all');
     this.git(...AUTHOR, 'commit', '--quiet', '--allow-empty', '--message', 'manifests');
-    return this.git('rev-parse', 'HEAD').trim();
+    return this.git('rev-parse', 'HEAD').toString().trim();
   }
 
-  private git(...args: readonly string[]): string {
-    const { status, stdout, stderr, error } = spawnSync('git', args, { cwd: this.folder, encoding: 'utf8' });
-    if (error || status !== 0) throw new Error(`git ${args.join(' ')}: ${error?.message ?? stderr.trim()}`);
+  /** The files of a revision, as .tar.gz. */
+  public archive(revision: string): Buffer {
+    // Of the tree: that of a commit begins with a header that is no file.
+    return this.git('archive', '--format=tar.gz', `${revision}^{tree}`);
+  }
+
+  private git(...args: readonly string[]): Buffer {
+    const { status, stdout, stderr, error } = spawnSync('git', args, { cwd: this.folder });
+    if (error || status !== 0) throw new Error(`git ${args.join(' ')}: ${error?.message ?? stderr.toString().trim()}`);
     return stdout;
   }
 }

@@ -15,6 +15,17 @@ export interface Result extends Named {
   readonly why?: string;
 }
 
+/** All cases under one tool. */
+export interface ToolRun {
+  readonly id: string;
+  /** With its version. */
+  readonly tool: string;
+  readonly kubernetes: string;
+  readonly date: string;
+  readonly seconds: number;
+  readonly results: readonly Result[];
+}
+
 /** @param wrong each thing that is not as promised */
 export function result({ name, subject, what }: Named, seen: string, wrong: readonly string[]): Result {
   return { name, subject, what, seen, passed: wrong.length === 0, ...(wrong.length > 0 && { why: wrong.join('; ') }) };

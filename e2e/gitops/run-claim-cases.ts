@@ -1,14 +1,11 @@
-import { ArgoCd } from './argo-cd';
 import { ClaimCase, judged } from './claim-cases';
+import { Controller, LIMIT } from './controller';
 import { fate } from './fate';
 import { REPLICAS, volumes } from './rendered-set';
 import { failed, Result } from './result';
 import { Living, Site } from './site';
 import { ControlPlane } from '../control-plane/control-plane';
 import { waitFor } from '../process/wait';
-
-/** Seconds in which Argo CD deletes what it takes for its own. */
-const LIMIT = 300;
 
 /** A set to which something has happened. */
 interface Done {
@@ -18,11 +15,11 @@ interface Done {
 
 /**
  * All cases beside each other. Claims that are to be deleted are waited for; those that are to be kept are looked at only after that, and
- * after Argo CD has compared their Application once more: it had its time.
+ * after the controller has compared their app once more: it had its time.
  */
-export async function runClaimCases(plane: ControlPlane, argoCd: ArgoCd, cases: readonly ClaimCase[]): Promise<Result[]> {
+export async function runClaimCases(plane: ControlPlane, controller: Controller, cases: readonly ClaimCase[]): Promise<Result[]> {
   await plane.apply(volumes(cases.length * REPLICAS));
-  const done = new Map(cases.map((each) => [each, happen(new Site(plane, argoCd, each.name, each.untracked), each)]));
+  const done = new Map(cases.map((each) => [each, happen(new Site(plane, controller, each.name, each.untracked), each)]));
   const lost = Promise.allSettled(cases.filter(({ promised }) => promised.claims === 'deleted').map(async (each) => whenLost(await done.get(each)!)));
   return Promise.all(cases.map(async (each) => {
     try {

@@ -1,39 +1,48 @@
-import { writeFileSync } from 'fs';
-import { Command } from 'commander';
-import { ArgoCd } from './argo-cd';
-import { CLAIM_CASES, ClaimCase } from './claim-cases';
+import { existsSync, readFileSync, writeFileSync } from 'fs';
+import { Command, Option } from 'commander';
+import { ClaimCase, claimCases } from './claim-cases';
 import { CLUSTER_DNS, keepsClusterDns } from './cluster-dns';
 import { Example, examples, staysSynced } from './examples';
 import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
-import { Named, Result, summary, table } from './result';
+import { procedureNamed, runProcedure } from './procedures';
+import { Named, Result, summary, table, ToolRun } from './result';
 import { runClaimCases } from './run-claim-cases';
+import { Tool, TOOLS } from './tools';
 import { goBinary, goSources } from '../build/go-binary';
-import { ARGO_CD, ARGO_CD_SOURCES, ETCD, kubernetes } from '../build/programs';
+import { ETCD, kubectl, kubernetes, KUBERNETES_VERSIONS, KubernetesVersion } from '../build/programs';
 import { installPackages } from '../cluster/debian-packages';
 import { missingPackages, THIS_MACHINE } from '../cluster/requirements';
 import { ControlPlane } from '../control-plane/control-plane';
 import { ScriptedKubelet } from '../control-plane/scripted-kubelet';
+import { Case, casesOn, CLASS } from '../procedures/cases';
+import { Volumes } from '../procedures/volumes';
 import { RunInside, thisCommand } from '../process/inside';
 import { exitOnSignals, stopOnSignals } from '../process/on-signal';
 
-/** The oldest that is proved: Argo CD 2.14 was made for it. */
-const KUBERNETES = '1.28';
 const PACKAGES: ReadonlyMap<string, string> = new Map([['redis-server', 'redis-server'], ['git', 'git'], ['unshare', 'util-linux'], ['ip', 'iproute2']]);
-/** Seconds for everything; no wait is without a limit either. */
+/** Seconds for each tool; no wait is without a limit either. */
 const LIMIT = 1800;
 
 interface Options {
   readonly json?: string;
-  readonly only?: string;
+  readonly only?: readonly string[];
+  readonly tools?: readonly string[];
+  readonly kubernetes: KubernetesVersion;
+}
+
+function toolsOf({ tools }: Options): Tool[] {
+  return TOOLS.filter(({ id }) => tools?.includes(id) ?? true);
 }
 
 /** Makes ready what needs a network, and runs the same command once more without one. */
-async function runCutOff(): Promise<number> {
+async function runCutOff(tools: readonly Tool[], version: KubernetesVersion): Promise<number> {
   if (THIS_MACHINE.platform !== 'linux') throw new Error(`Linux is needed here, and this is ${THIS_MACHINE.platform}: the controllers run in a network namespace`);
   installPackages(missingPackages(THIS_MACHINE, PACKAGES));
-  for (const program of [ETCD, kubernetes('kube-apiserver', KUBERNETES), kubernetes('kube-controller-manager', KUBERNETES), ARGO_CD]) goBinary(program);
-  goSources(ARGO_CD, ARGO_CD_SOURCES);
-  const inside = new RunInside(withLoopbackAlone(thisCommand()), { env: { [CUT_OFF]: 'true' }, what: 'the run without a network', limit: LIMIT });
+  for (const { program, sources } of tools) {
+    for (const each of [ETCD, kubernetes('kube-apiserver', version), kubernetes('kube-controller-manager', version), kubectl(version), program]) goBinary(each);
+    goSources(program, sources);
+  }
+  const inside = new RunInside(withLoopbackAlone(thisCommand()), { env: { [CUT_OFF]: 'true' }, what: 'the run without a network', limit: LIMIT * tools.length });
   stopOnSignals(() => inside.stop());
   return inside.ended;
 }
@@ -43,28 +52,47 @@ interface Chosen {
   readonly claims: readonly ClaimCase[];
   readonly manifests: readonly Example[];
   readonly clusterDns: boolean;
+  readonly procedures: readonly Case[];
 }
 
-function choose(only: string): Chosen {
-  const [all, manifests] = [[...CLAIM_CASES, CLUSTER_DNS], examples()];
-  const wanted = ({ name }: Named) => name.includes(only);
-  if (![...all, ...manifests].some(wanted)) throw new Error(`no case holds "${only}" in its name: ${[...all, ...manifests].map(({ name }) => name).join(', ')}`);
-  return { claims: CLAIM_CASES.filter(wanted), manifests: manifests.filter(wanted), clusterDns: wanted(CLUSTER_DNS) };
+function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
+  const [claims, manifests, procedures] = [claimCases(tool.tracksByLabel), examples(), casesOn(version)];
+  const names = [...claims, CLUSTER_DNS, ...manifests, ...procedures.map(procedureNamed)].map(({ name }) => name);
+  const unknown = only.find((text) => !names.some((name) => name.includes(text)));
+  if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
+  const wanted = ({ name }: Named) => only.some((text) => name.includes(text));
+  return {
+    claims: claims.filter(wanted), manifests: manifests.filter(wanted), clusterDns: wanted(CLUSTER_DNS), procedures: procedures.filter((each) => wanted(procedureNamed(each))),
+  };
 }
 
-async function resultsOf({ claims, manifests, clusterDns }: Chosen): Promise<{ kubernetes: string; results: Result[] }> {
-  const plane = await ControlPlane.start({ version: KUBERNETES });
+/** Tells of a case when it ends: the table comes minutes later. */
+function told(result: Result): Result {
+  console.error(`  ${result.name}: ${result.why ?? result.seen}`);
+  return result;
+}
+
+/** Each tool has a control plane of its own: Argo CD looks at labels in the whole cluster. */
+async function runUnder(tool: Tool, version: KubernetesVersion, { claims, manifests, clusterDns, procedures }: Chosen): Promise<ToolRun> {
+  const start = performance.now();
+  const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
+  const plane = await ControlPlane.start({ version });
   try {
     const kubelet = await ScriptedKubelet.start(plane);
-    const argoCd = await ArgoCd.start(plane);
-    const results = await runClaimCases(plane, argoCd, claims);
+    const volumes = await Volumes.start(plane.client, CLASS);
+    const controller = await tool.start(plane, binary, sources);
+    const results = (await runClaimCases(plane, controller, claims)).map(told);
+    results.push(...await Promise.all(procedures.map((each) => runProcedure(plane, tool, controller, each).then(told))));
     results.push(...await Promise.all([
-      ...manifests.map((each) => staysSynced(plane, argoCd, each)),
-      ...(clusterDns ? [keepsClusterDns(plane, argoCd)] : []),
+      ...manifests.map((each) => staysSynced(controller, each).then(told)),
+      ...(clusterDns ? [keepsClusterDns(plane, controller).then(told)] : []),
     ]));
+    volumes.stop();
     await kubelet.stop();
     if (results.some(({ passed }) => !passed)) console.error(`all logs: ${plane.folder.keepLogs()}`);
-    return { kubernetes: plane.gitVersion, results };
+    const seconds = Math.round((performance.now() - start) / 1000);
+    // Go names the folder of a module by its version.
+    return { id: tool.id, tool: `${tool.title} ${sources.split('@v').pop()}`, kubernetes: plane.gitVersion, date: new Date().toISOString(), seconds, results };
   } catch (error) {
     throw new Error(`${(error as Error).message}\nall logs: ${plane.folder.keepLogs()}`);
   } finally {
@@ -72,26 +100,34 @@ async function resultsOf({ claims, manifests, clusterDns }: Chosen): Promise<{ k
   }
 }
 
-async function runHere({ json, only = '' }: Options): Promise<number> {
+/** Writes the run of one tool, and leaves those of the others. */
+function record(file: string, run: ToolRun): void {
+  const runs: readonly ToolRun[] = [run, ...existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : []];
+  writeFileSync(file, `${JSON.stringify(TOOLS.flatMap((tool) => runs.find(({ id }) => id === tool.id) ?? []), undefined, 2)}\n`);
+}
+
+async function runHere(tools: readonly Tool[], { json, kubernetes: version, only = [''] }: Options): Promise<number> {
   exitOnSignals();
   assertLoopbackAlone();
-  const chosen = choose(only);
-  const start = performance.now();
-  const run = await resultsOf(chosen);
-  const seconds = Math.round((performance.now() - start) / 1000);
-  console.log(`Argo CD 2.14, which tracks by label, on Kubernetes ${run.kubernetes}; ${seconds} s in all\n`);
-  console.log(`${table(run.results)}\n`);
-  if (json) writeFileSync(json, `${JSON.stringify({ date: new Date().toISOString(), seconds, ...run }, undefined, 2)}\n`);
-  console.log(summary(run.results));
-  return run.results.every(({ passed }) => passed) ? 0 : 1;
+  const results: Result[] = [];
+  for (const tool of tools) {
+    const run = await runUnder(tool, version, choose(tool, version, only));
+    console.log(`${run.tool} on Kubernetes ${run.kubernetes}; ${run.seconds} s\n\n${table(run.results)}\n`);
+    if (json) record(json, run);
+    results.push(...run.results);
+  }
+  console.log(summary(results));
+  return results.every(({ passed }) => passed) ? 0 : 1;
 }
 
 const options: Options = new Command('test:gitops')
   .description('Holds what is said of sets and their claims under GitOps against real controllers, without a network.')
-  .option('--json <file>', 'write the results, with versions')
-  .option('--only <text>', 'run the cases that hold this text in their names')
+  .option('--json <file>', 'write the results, with versions; those of other tools stay in the file')
+  .addOption(new Option('--only <texts...>', 'run the cases that hold one of these texts in their names').conflicts('json'))
+  .addOption(new Option('--tools <ids...>', 'run under these tools alone').choices(TOOLS.map(({ id }) => id)))
+  .addOption(new Option('--kubernetes <version>', 'of the control plane').choices(KUBERNETES_VERSIONS).default(KUBERNETES_VERSIONS[0]))
   .parse().opts();
-(process.env[CUT_OFF] ? runHere(options) : runCutOff()).then((code) => process.exit(code), (error) => {
+(process.env[CUT_OFF] ? runHere(toolsOf(options), options) : runCutOff(toolsOf(options), options.kubernetes)).then((code) => process.exit(code), (error) => {
   console.error(`error: ${error.message}`);
   console.log('0 passed, 1 failed');
   process.exit(1);

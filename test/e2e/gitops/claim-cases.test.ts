@@ -1,6 +1,12 @@
-import { CLAIM_CASES, HAPPENINGS, judged } from '../../../e2e/gitops/claim-cases';
+import { claimCases, HAPPENINGS, judged } from '../../../e2e/gitops/claim-cases';
 
-test('whatever happens to an untracked set happens to one beside it that loses its claims', () => {
+const CLAIM_CASES = claimCases(true);
+
+test('a tool that does not track by label must keep the claims of every set', () => {
+  expect(claimCases(false).map(({ promised }) => promised.claims)).toEqual(Array(8).fill('kept'));
+});
+
+test('under label tracking, whatever happens to an untracked set happens to one beside it that loses its claims', () => {
   for (const happening of HAPPENINGS) {
     expect(CLAIM_CASES.filter((each) => each.happening === happening).map(({ untracked, promised: { claims } }) => ({ untracked, claims })))
       .toEqual([{ untracked: false, claims: 'deleted' }, { untracked: true, claims: 'kept' }]);

@@ -1,0 +1,28 @@
+import { KubernetesObject } from '../control-plane/resource-paths';
+
+/** Seconds for a sync on a machine that is busy with other things. */
+export const LIMIT = 600;
+
+/** A running GitOps controller. */
+export interface Controller {
+  /** Makes a repository with these objects, and an app and a namespace of this name. The app prunes and heals by itself. */
+  create(name: string, objects: readonly KubernetesObject[]): Promise<App>;
+}
+
+/** An Application of Argo CD or a Kustomization of Flux, with its repository. */
+export interface App {
+  /** Commits these objects in place of those that were there. */
+  commit(objects: readonly KubernetesObject[]): Promise<void>;
+  /** Has the controller look at repository and cluster now, as it does every few minutes. */
+  refresh(): Promise<unknown>;
+  /** Waits until the last commit is applied, even if something is left that must not be pruned. */
+  whenApplied(): Promise<void>;
+  /** Waits until the cluster matches the last commit, and the controller has nothing left to do. */
+  whenSettled(): Promise<void>;
+  /** Waits until the API server has refused the last commit. */
+  whenRefused(): Promise<void>;
+  /** What the controller finds different, or writes again, when it looks twice more at a settled app. */
+  drift(): Promise<string[]>;
+  /** Deletes the app with what the controller takes for its objects, and waits until it is gone. */
+  delete(): Promise<void>;
+}

@@ -1,0 +1,45 @@
+import { mkdirSync, writeFileSync } from 'fs';
+import { connect } from 'net';
+import { join } from 'path';
+import { LIMIT } from './controller';
+import { ADMIN, kubeconfig } from '../control-plane/access';
+import { ControlPlane } from '../control-plane/control-plane';
+import { KubernetesObject } from '../control-plane/resource-paths';
+import { waitFor } from '../process/wait';
+
+export function namespace(name: string): KubernetesObject {
+  return { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
+}
+
+/** Applies CustomResourceDefinitions and waits until all are served: a client asks only once what an API version has. */
+export async function define(plane: ControlPlane, apiVersion: string, definitions: readonly KubernetesObject[]): Promise<void> {
+  await plane.apply(definitions);
+  await waitFor(`the API ${apiVersion}`, LIMIT, async () => {
+    const { resources } = await plane.client.get(`/apis/${apiVersion}`);
+    return definitions.every(({ spec }) => resources.some(({ kind }: { kind: string }) => kind === spec.names.kind));
+  });
+}
+
+/** A folder for the controller, in that of the run. */
+export function place(plane: ControlPlane, name: string): string {
+  const folder = plane.folder.file('controller', name);
+  mkdirSync(folder, { recursive: true });
+  return folder;
+}
+
+/** Nothing of this process's environment but the way to programs. */
+export function environment(plane: ControlPlane): Record<string, string> {
+  const home = place(plane, 'home');
+  const access = join(home, 'kubeconfig');
+  writeFileSync(access, kubeconfig(plane.accessOf(ADMIN)), { mode: 0o600 });
+  // Less collecting of garbage: processors are scarcer here than memory.
+  return { GOGC: '400', PATH: process.env.PATH!, HOME: home, TMPDIR: place(plane, 'tmp'), KUBECONFIG: access };
+}
+
+/** @throws if nobody does */
+export function listens(port: number): Promise<true> {
+  return new Promise((resolve, reject) => {
+    const socket = connect(port, '127.0.0.1', () => { socket.destroy(); resolve(true); });
+    socket.once('error', reject);
+  });
+}

@@ -1,0 +1,44 @@
+import { ArgoCd } from './argo-cd';
+import { Controller } from './controller';
+import { Flux } from './flux';
+import { GoProgram } from '../build/go-binary';
+import { argoCd, KUSTOMIZE_CONTROLLER } from '../build/programs';
+import { ControlPlane } from '../control-plane/control-plane';
+
+/** A GitOps tool, with its default settings. */
+export interface Tool {
+  /** For `--tools`. */
+  readonly id: string;
+  readonly title: string;
+  readonly program: GoProgram;
+  /** The Go module that has its CustomResourceDefinitions. */
+  readonly sources: string;
+  readonly tracksByLabel: boolean;
+  /** @param sources the folder of that module */
+  readonly start: (plane: ControlPlane, binary: string, sources: string) => Promise<Controller>;
+  /** The commands of the guide that pause an app and resume it. */
+  readonly pause: (app: string) => string;
+  readonly resume: (app: string) => string;
+}
+
+const ARGO_CD = {
+  title: 'Argo CD',
+  start: ArgoCd.start,
+  pause: (app: string) => `kubectl -n argocd patch application ${app} --type merge -p '{"spec":{"syncPolicy":{"automated":null}}}'`,
+  resume: (app: string) => `kubectl -n argocd patch application ${app} --type merge -p '{"spec":{"syncPolicy":{"automated":{"prune":true,"selfHeal":true}}}}'`,
+};
+
+export const TOOLS: readonly Tool[] = [
+  { ...ARGO_CD, id: 'argo-cd-2', program: argoCd('2.14'), sources: 'github.com/argoproj/argo-cd/v2', tracksByLabel: true },
+  { ...ARGO_CD, id: 'argo-cd-3', program: argoCd('3.2'), sources: 'github.com/argoproj/argo-cd/v3', tracksByLabel: false },
+  {
+    id: 'flux',
+    title: 'Flux kustomize-controller',
+    program: KUSTOMIZE_CONTROLLER,
+    sources: KUSTOMIZE_CONTROLLER.package,
+    tracksByLabel: false,
+    start: Flux.start,
+    pause: (app) => `kubectl -n flux-system patch kustomization ${app} --type merge -p '{"spec":{"suspend":true}}'`,
+    resume: (app) => `kubectl -n flux-system patch kustomization ${app} --type merge -p '{"spec":{"suspend":false}}'`,
+  },
+];
