@@ -21,11 +21,11 @@ export function recreated(situation: Situation): Way | undefined {
   // Nothing is left of the old object then: neither what an autoscaler has written, nor a restart by hand.
   const now = filledIn(declared, minor);
   const drafts = changesOfSet({ name, old, now, minor, unsaid: false });
-  const isForLocalCluster = drafts.every(({ ruleId, effect }) => effect === 'rejected' ? REFUSED.has(ruleId) : effect !== 'hazard' && BESIDE.has(ruleId));
+  const isTried = drafts.every(({ ruleId, effect }) => effect === 'rejected' ? REFUSED.has(ruleId) : effect !== 'hazard' && BESIDE.has(ruleId));
   const restarts = !isSame(old.spec.template, now.spec.template);
   const isMoved = old.spec.serviceName !== now.spec.serviceName;
   // Members that restart with new names find no others before those have restarted too.
-  if (!isForLocalCluster || declared.spec.replicas === undefined || (isMoved && restarts)) return undefined;
+  if (!isTried || declared.spec.replicas === undefined || (isMoved && restarts)) return undefined;
   if (now.spec.updateStrategy.type !== 'RollingUpdate' || old.spec.persistentVolumeClaimRetentionPolicy.whenDeleted !== 'Retain') return undefined;
   const target = new Target(situation);
   const growth = grownClaims(situation, target);
