@@ -100,7 +100,9 @@ class Application implements App {
   private readonly path: string;
   private revision = '';
 
-  public constructor(private readonly plane: ControlPlane, private readonly check: () => void, private readonly name: string, private readonly repository: Repository) {
+  public constructor(
+    private readonly plane: ControlPlane, private readonly check: () => void, private readonly name: string, private readonly repository: Repository,
+  ) {
     this.path = `${APPLICATIONS}/${name}`;
   }
 
@@ -165,7 +167,8 @@ class Application implements App {
 /** Why an Application is not settled. */
 function state({ status: { sync, resources = [], operationState, conditions } = {} }: KubernetesObject): string {
   const differing = resources.filter(({ status }: Record<string, string>) => status !== 'Synced').map(({ kind, name }: Record<string, string>) => `${kind} ${name}`);
-  return JSON.stringify({ status: sync?.status, revision: sync?.revision, differing, phase: operationState?.phase, message: operationState?.message, conditions });
+  const { phase, message } = operationState ?? {};
+  return JSON.stringify({ status: sync?.status, revision: sync?.revision, differing, phase, message, conditions });
 }
 
 function variables(plane: ControlPlane): Record<string, string> {

@@ -62,7 +62,10 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
   if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
   const wanted = ({ name }: Named) => only.some((text) => name.includes(text));
   return {
-    claims: claims.filter(wanted), manifests: manifests.filter(wanted), clusterDns: wanted(CLUSTER_DNS), procedures: procedures.filter((each) => wanted(procedureNamed(each))),
+    claims: claims.filter(wanted),
+    manifests: manifests.filter(wanted),
+    clusterDns: wanted(CLUSTER_DNS),
+    procedures: procedures.filter((each) => wanted(procedureNamed(each))),
   };
 }
 

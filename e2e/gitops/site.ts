@@ -22,7 +22,9 @@ export interface Living {
 export class Site {
   private app?: App;
 
-  public constructor(private readonly plane: ControlPlane, private readonly controller: Controller, public readonly name: string, private readonly untracked: boolean) {}
+  public constructor(
+    private readonly plane: ControlPlane, private readonly controller: Controller, public readonly name: string, private readonly untracked: boolean,
+  ) {}
 
   /** @returns what runs, as soon as all of it does */
   public async start(): Promise<Living> {

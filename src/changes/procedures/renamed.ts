@@ -14,7 +14,9 @@ const RETAIN = '-p \'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}\'';
  */
 export function renamed(situation: Situation, was: Pick<Situation, 'name' | 'namespace'>): Way | undefined {
   const { old, now } = situation;
-  const [before, after] = [old, now].map(({ spec }) => [spec.replicas, spec.ordinals.start, spec.volumeClaimTemplates.map((claim: Json) => [claim.metadata.name, claim.spec])]);
+  const [before, after] = [old, now].map(({ spec }) => [
+    spec.replicas, spec.ordinals.start, spec.volumeClaimTemplates.map((claim: Json) => [claim.metadata.name, claim.spec]),
+  ]);
   if (old.spec.volumeClaimTemplates.length === 0 || !isSame(before, after)) return undefined;
   if ([old, now].some(({ spec }) => spec.updateStrategy.type !== 'RollingUpdate') || old.spec.persistentVolumeClaimRetentionPolicy.whenDeleted !== 'Retain') return undefined;
   const [from, to] = [new Target({ ...situation, ...was }), new Target(situation)];

@@ -43,7 +43,7 @@ export function staged(situation: Situation, drafts: readonly Draft[]): Way | un
       },
       { ...hold, what: 'hold all members back, and see that the file leaves it so', check: `${target.apply} --dry-run=server -o yaml | grep -c 'partition: ${count}$'`, prints: '1' },
       { what: 'apply the file: no pod restarts yet', command: target.apply, check: partition, prints: String(count) },
-      { what: 'remove from the template what the file no longer has: an apply leaves it if Flux or Helm wrote it', command: replaceTemplate(situation, target), check: partition, prints: String(count) },
+      { what: 'remove from the template what the file no longer has: an apply leaves it if Flux wrote it', command: replaceTemplate(situation, target), check: partition, prints: String(count) },
       ...members,
     ],
     back: [hold, {
