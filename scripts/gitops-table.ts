@@ -21,7 +21,7 @@ export function gitOpsTables(json: string): string {
     ...head(''),
     row('Kubernetes', ({ kubernetes }) => kubernetes.slice(1)),
     row('day of the run', ({ date }) => date.slice(0, 10)),
-    row('[examples](../../examples) that stay in sync, with no ignored field', ({ results }) => `all ${results.filter(({ name }) => name.startsWith('example-')).length}`),
+    row('[examples](../../examples) run, all of which stay in sync with no ignored field', ({ results }) => String(results.filter(({ name }) => name.startsWith('example-')).length)),
     ...rows('ConfigMap coredns', ({ what }) => `the ConfigMap of a \`CoreDnsPatch\`: ${what}`),
     '',
     ...head('a set with the default labels'), ...rows('default'),
