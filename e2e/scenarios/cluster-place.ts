@@ -9,8 +9,8 @@ import { ApiClient } from '../control-plane/api-client';
 import { isGone } from '../control-plane/api-error';
 import { waitFor, within } from '../process/wait';
 
-/** Seconds until a namespace is empty and gone. */
-const LIMIT = 120;
+/** Seconds until a namespace is empty and gone: more than the grace period of Kafka, which is two minutes. */
+const LIMIT = 300;
 /** Seconds in which a run that has been asked to end takes back what it has changed. */
 const ABANDON = 30;
 /** On the namespaces that are made here, and on no others. */
