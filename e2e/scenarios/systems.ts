@@ -15,6 +15,7 @@ import { redisCluster } from './redis/cluster';
 import { redisEmptyMaster } from './redis/empty-master';
 import { redisReconnect } from './redis/reconnect';
 import { redisReplication } from './redis/replication';
+import { redisSecure } from './redis/secure';
 import { redisSentinel } from './redis/sentinel';
 import { redisUpkeep } from './redis/upkeep';
 import { Scenario } from './scenario';
@@ -32,6 +33,7 @@ export const SYSTEMS: readonly Scenario[] = [
   redisReconnect,
   redisSentinel,
   redisCluster,
+  redisSecure,
   etcdQuorum,
   etcdQuorumLost,
   etcdDiskLost,
