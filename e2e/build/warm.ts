@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import { goBinary } from './go-binary';
 import {
   CLUSTER_VERSIONS, ClusterVersion, CONFIGMAP_RELOAD, CONFIG_RELOADER, COREDNS_VERSIONS, ETCD, ETCDCTL, HELM, KUBECONFORM, KUBECTL_YAML, KUBERNETES_VERSIONS,
-  KUBE_SCORE, KUSTOMIZE, KubernetesCommand, MYSQLD_EXPORTER, PROMETHEUS, coreDns, kubectl, kubernetes,
+  ETCDUTL, KUBE_SCORE, KUSTOMIZE, KubernetesCommand, MYSQLD_EXPORTER, PROMETHEUS, coreDns, kubectl, kubernetes,
 } from './programs';
 import { kubernetesOption } from '../cluster/cluster-version';
 import { coreDnsOf } from '../images/library';
@@ -14,7 +14,7 @@ const COMMANDS: readonly KubernetesCommand[] = ['kube-controller-manager', 'kube
 const planes = KUBERNETES_VERSIONS.flatMap((each) => [kubernetes('kube-controller-manager', each), kubernetes('kube-apiserver', each), kubectl(each)]);
 const cluster = [...COMMANDS.map((command) => kubernetes(command, version)), kubectl(version), coreDns(coreDnsOf(version))];
 const checkers = [KUBE_SCORE, KUBECONFORM, HELM, KUSTOMIZE, KUBECTL_YAML];
-const systems = [ETCDCTL, MYSQLD_EXPORTER, CONFIGMAP_RELOAD, PROMETHEUS, CONFIG_RELOADER];
+const systems = [ETCDCTL, ETCDUTL, MYSQLD_EXPORTER, CONFIGMAP_RELOAD, PROMETHEUS, CONFIG_RELOADER];
 for (const program of [ETCD, ...COREDNS_VERSIONS.map(coreDns), ...planes, ...cluster, ...systems, ...checkers]) {
   console.log(goBinary(program));
 }

@@ -3,6 +3,7 @@ import { etcdDrain } from './etcd/drain';
 import { etcdGrow } from './etcd/grow';
 import { etcdQuorum } from './etcd/quorum';
 import { etcdQuorumLost } from './etcd/quorum-lost';
+import { etcdSecure } from './etcd/secure';
 import { etcdStart } from './etcd/start';
 import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
 import { kafkaQuorum } from './kafka/quorum';
@@ -41,6 +42,7 @@ export const SYSTEMS: readonly Scenario[] = [
   etcdUpdateBesideEviction,
   etcdStart,
   etcdGrow,
+  etcdSecure,
   zooKeeperEnsemble,
   zooKeeperGrow,
   kafkaQuorum,

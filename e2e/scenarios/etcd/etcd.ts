@@ -12,9 +12,9 @@ import { Scenario } from '../scenario';
 const IMAGE = 'gcr.io/etcd-development/etcd:v3.6.16';
 
 /** The image that the examples name, of the same version, with a shell for the client. */
-function etcdImage(): Image {
+export function etcdImage(tools: Image['programs'] = {}): Image {
   const { programs, links } = busybox();
-  return { name: IMAGE, programs: { ...programs, '/usr/local/bin/etcd': goBinary(ETCD), '/usr/local/bin/etcdctl': goBinary(ETCDCTL) }, links };
+  return { name: IMAGE, programs: { ...programs, ...tools, '/usr/local/bin/etcd': goBinary(ETCD), '/usr/local/bin/etcdctl': goBinary(ETCDCTL) }, links };
 }
 
 /** What every scenario of etcd is: the published image is distroless since 3.5.7 (etcd-io/etcd, pull request 13556). */
