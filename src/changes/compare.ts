@@ -170,7 +170,8 @@ class Comparer {
         before: path,
         from,
         to,
-        ...now.kind === 'StatefulSet' ? setRenamed(nameOf(old), filledIn(old), isElsewhere) : inPlace('diff-renamed', 'goes with its set'),
+        ...now.kind === 'StatefulSet' ? setRenamed(nameOf(old), filledIn(old), isElsewhere, otherFields(old, now))
+          : inPlace('diff-renamed', 'goes with its set'),
       }, now.kind === 'StatefulSet' ? this.handOver(old, now) : undefined);
       return;
     }
@@ -244,6 +245,15 @@ class Comparer {
     this.changes.push(change);
     this.places.set(change, { object, path });
   }
+}
+
+/** The fields of a renamed set that differ in more than its name and namespace: a new image would start on the old data unnoticed. */
+function otherFields(old: Json, now: Json): string[] {
+  const names = [old, now].flatMap((set) => [nameOf(set), namespaceOf(set)]).filter((name) => name !== '').sort((a, b) => b.length - a.length);
+  const nameless = (value: unknown) => names.reduce((rest, name) => rest.split(name).join('*'), JSON.stringify(value) ?? '');
+  const found = differences(filledIn(old), filledIn(withKept(old, now)))
+    .filter(({ path, from, to }) => path[0] === 'spec' && (path.includes('image') || nameless(from) !== nameless(to)));
+  return [...new Set(found.map(({ path }) => formatPath(path)))];
 }
 
 function valueAt(object: Json, path: FieldPath): unknown {

@@ -37,7 +37,7 @@ function isPart(both: number, all: number): boolean {
 }
 
 function part(lacking: string, whole: string, both: number, all: number, told: string): string {
-  return `the ${lacking} rendering holds ${both} of the ${all} objects of the ${whole} one: if a part of it is missing, what is told as ${told} is not`;
+  return `the ${lacking} rendering holds ${both} of the ${all} objects of the ${whole} one: if it is incomplete, the others only seem to be ${told}`;
 }
 
 function nameOf(object: Json): string {

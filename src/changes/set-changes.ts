@@ -6,6 +6,8 @@ import { MEMBERS_ANNOTATION, QUORUM } from '../identity/labels';
 import { claimName, podName } from '../identity/names';
 import { tolerated } from '../identity/quorum';
 import { acknowledged } from '../rules/objects/acknowledged';
+import { ObjectSet } from '../rules/objects/object-set';
+import { meets, needsMajority, valuesOf } from '../rules/objects/server-conditions';
 import { parallelUpdateAtOnce } from '../rules/parallel-update-at-once';
 import type { Json } from '../rules/rule';
 import { list, map } from '../rules/values/json';
@@ -77,14 +79,24 @@ const FIELDS: Readonly<Record<string, (change: SetChange, difference: Difference
     ? rejected('diff-template-labels', `the API server refuses the whole set: ${labels}`) : ofTemplate(change),
   replicas: ofReplicas,
   ordinals: ofOrdinals,
-  updateStrategy: ({ minor }, { path }) => path[4] === undefined && path[3] === 'maxUnavailable' && minor < UNAVAILABLE_COUNTS
+  updateStrategy: (change, { path }) => path[4] === undefined && path[3] === 'maxUnavailable' && change.minor < UNAVAILABLE_COUNTS
     ? none('diff-update-strategy', `the API server drops maxUnavailable before Kubernetes 1.${UNAVAILABLE_COUNTS}`)
-    : inPlace('diff-update-strategy', 'holds for the next new template, and for one that still waits at a partition'),
+    : ofStrategy(change),
   minReadySeconds: () => inPlace('diff-min-ready-seconds', 'counts at once, and restarts no pod'),
   revisionHistoryLimit: () => inPlace('diff-revision-history-limit', 'old revisions are kept or removed; no pod restarts'),
   persistentVolumeClaimRetentionPolicy: (_, { path, to }) => to !== 'Delete' ? inPlace('diff-retention', 'the claims are kept from now on')
-    : hazard('diff-retention-to-delete', path[3] === 'whenScaled' ? 'a scale-down deletes the claims of the pods that go, with their data' : 'deleting the set deletes its claims, with their data', 'warning'),
+    : hazard('diff-retention-to-delete',
+      path[2] === 'whenScaled' ? 'a scale-down deletes the claims of the pods that go, with their data' : 'deleting the set deletes its claims, with their data', 'warning'),
 };
+
+/** Manifests do not show whether a partition or OnDelete still holds pods on an earlier template. */
+function ofStrategy({ old, now, minor }: SetChange): Verdict {
+  const free = new Set(replacedPods(old.spec, old.spec, minor).flat());
+  const released = replacedPods(old.spec, now.spec, minor).flat().filter((ordinal) => !free.has(ordinal));
+  return released.length > 0 && isSame(old.spec.template, now.spec.template)
+    ? inPlace('diff-update-strategy', `these pods are no longer held, and restart if they still run an earlier template: ${released.join(', ')}`, 'warning')
+    : inPlace('diff-update-strategy', 'holds for the next new template, and for one that still waits at a partition');
+}
 
 function ofTemplate(change: SetChange): Verdict {
   const { old, now, minor } = change;
@@ -111,10 +123,22 @@ function ofTemplate(change: SetChange): Verdict {
   return { ruleId: 'diff-template', severity: 'info', effect: 'rolling-restart', message: order + parallel };
 }
 
-/** Whether a majority of the members decides: it is declared, or the software is known for it. */
+/**
+ * Whether a majority of the members decides: it is declared, the settings show it, or the software is known for it. ConfigMaps are not at hand,
+ * so such software counts unless the pod template shows that others vote, as for Kafka brokers with controllers elsewhere.
+ */
 export function isQuorum({ metadata, spec }: Json): boolean {
-  return map(metadata?.annotations)[MEMBERS_ANNOTATION] === QUORUM
-    || list(map(map(spec).template).spec?.containers).some((container) => serverOf(String(container?.image ?? ''))?.software.decides === 'majority');
+  if (map(metadata?.annotations)[MEMBERS_ANNOTATION] === QUORUM) return true;
+  return list(map(map(spec).template).spec?.containers).some((container) => {
+    const software = serverOf(String(container?.image ?? ''))?.software;
+    const [known, voters] = [software?.decides === 'majority', software?.voters];
+    if (voters === undefined || (known && voters.some === undefined)) return known;
+    const [set] = new ObjectSet([{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec }]).sets;
+    // A filled-in set has no name, so voters that may be its own pods are known by its Service.
+    const othersVote = voters.some !== undefined && meets(set, voters.some)
+      && !valuesOf(set, voters.some.list).some((listed) => listed.split(/[.:]/).includes(set.serviceName ?? ''));
+    return needsMajority(set) || (known && !othersVote);
+  });
 }
 
 /** What becomes of the claims of pods that go. */
@@ -150,9 +174,12 @@ export function setRemoved(name: string, old: Json): Verdict {
 }
 
 /** A set that has another name or namespace now: to the API server one goes and another one comes. */
-export function setRenamed(name: string, old: Json, isMoved: boolean): Verdict {
+export function setRenamed(name: string, old: Json, isMoved: boolean, otherFields: readonly string[] = []): Verdict {
   const claims = claimsLeft(name, old);
-  return hazard(isMoved ? 'diff-namespace' : 'diff-sts-rename', `this is a new set, with new pods and new names; whoever prunes deletes the old one${claims && `; ${claims}, and the new ones start empty`}`);
+  const empty = claims && `; ${claims}, and the new ones start empty`;
+  const also = otherFields.length === 0 ? '' : `; it also differs in ${otherFields.join(', ')}`;
+  return hazard(isMoved ? 'diff-namespace' : 'diff-sts-rename',
+    `this is a new set, with new pods and new names; whoever prunes deletes the old one${empty}${also}`);
 }
 
 function claimsLeft(name: string, { spec }: Json): string {

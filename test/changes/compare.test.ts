@@ -124,3 +124,15 @@ test('odd objects are no reason to fail', () => {
   expect(() => compare([set(), service(), budget()], odd, { minor: 37 })).not.toThrow();
   expect(() => compare(odd, odd.map((each) => each && typeof each === 'object' ? { ...each, extra: 1 } : each), { minor: 37 })).not.toThrow();
 });
+
+test('a rename names the other fields that change with it, except those that only follow the name', () => {
+  const named = (name: string, image: string) => ({
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: { name },
+    spec: { serviceName: `${name}-headless`, selector: { matchLabels: { app: 'x' } }, template: { spec: { containers: [{ name: 'main', image }] } } },
+  });
+  const lastWords = (image: string) => compare([named('db', 'postgres:17')], [named('pg', image)], { minor: 37 }).changes[0].message.split('; ').pop();
+  expect(lastWords('postgres:18')).toBe('it also differs in spec.template.spec.containers[0].image');
+  expect(lastWords('postgres:17')).toBe('whoever prunes deletes the old one');
+});

@@ -6,8 +6,9 @@ const sets = (count: number) => Array.from({ length: count }, (_, i) => object('
 const lines = (before: object[], after: object[], live = false) => notices(paired(before, after), live).lines;
 
 test('half a rendering is told, a few objects that are gone are not', () => {
-  expect(lines(sets(8), sets(2))).toEqual(['the new rendering holds 2 of the 8 objects of the old one: if a part of it is missing, what is told as removed is not']);
-  expect(lines(sets(2), sets(8))).toEqual(['the old rendering holds 2 of the 8 objects of the new one: if a part of it is missing, what is told as new is not']);
+  expect(lines(sets(8), sets(2)))
+    .toEqual(['the new rendering holds 2 of the 8 objects of the old one: if it is incomplete, the others only seem to be removed']);
+  expect(lines(sets(2), sets(8))).toEqual(['the old rendering holds 2 of the 8 objects of the new one: if it is incomplete, the others only seem to be new']);
   expect([lines(sets(8), sets(4)), lines(sets(2), sets(0))]).toEqual([[], []]);
 });
 

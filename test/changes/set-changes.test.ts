@@ -110,3 +110,31 @@ test('what becomes of the claims of a set that goes', () => {
   expect(setRemoved('db', set()).message).toBe('the set is no longer rendered: whoever prunes deletes its pods; its claims stay behind (data-db-0, …)');
   expect(setRenamed('db', set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }), false).message).toContain('whenDeleted deletes its claims with the data');
 });
+
+test('whenScaled: Delete warns of a scale-down, and whenDeleted: Delete of a deletion', () => {
+  expect(['whenScaled', 'whenDeleted'].flatMap((when) => said(set({ persistentVolumeClaimRetentionPolicy: { [when]: 'Delete' } }))))
+    .toEqual(['a scale-down deletes the claims of the pods that go, with their data', 'deleting the set deletes its claims, with their data']);
+});
+
+test('a lower partition and the end of OnDelete name the pods that may restart, and a higher partition names none', () => {
+  const held = set({ updateStrategy: { rollingUpdate: { partition: 2 } } });
+  expect(said(set(), 36, held)).toEqual(['these pods are no longer held, and restart if they still run an earlier template: 1, 0']);
+  expect(said(set(), 36, set({ updateStrategy: { type: 'OnDelete' } }))[0]).toMatch(/earlier template: 2, 1, 0$/);
+  expect(said(held)).toEqual(['holds for the next new template, and for one that still waits at a partition']);
+});
+
+const votes = (image: string, env: Record<string, string> = {}) => isQuorum(set({
+  template: { spec: { containers: [{ name: 'db', image, env: Object.entries(env).map(([name, value]) => ({ name, value })) }] } },
+}));
+
+test('Kafka is a quorum unless its pods are brokers whose controllers are elsewhere', () => {
+  const kafka = (roles: string, owner: string) => votes('apache/kafka:4.0.0', {
+    KAFKA_PROCESS_ROLES: roles, KAFKA_CONTROLLER_QUORUM_VOTERS: `0@${owner}-0.${owner}:9093,1@${owner}-1.${owner}:9093,2@${owner}-2.${owner}:9093`,
+  });
+  expect(kafka('broker', 'controllers')).toBe(false);
+  expect([kafka('broker,controller', 'db'), kafka('controller', 'db'), kafka('broker', 'db'), votes('apache/kafka:4.0.0')]).toEqual([true, true, true, true]);
+});
+
+test('MariaDB is a quorum only with Galera', () => {
+  expect([votes('mariadb:11.4', { CLUSTER_ADDRESS: 'gcomm://db-0.db,db-1.db' }), votes('mariadb:11.4')]).toEqual([true, false]);
+});
