@@ -13,7 +13,9 @@ export const RESTRICTED = {
  *
  * @returns its name
  */
-export async function startClient(context: Context, image: string, labels: Readonly<Record<string, string>> = {}): Promise<string> {
+export async function startClient(
+  context: Context, image: string, labels: Readonly<Record<string, string>> = {}, security: Record<'pod' | 'container', object> = RESTRICTED,
+): Promise<string> {
   const [node] = await nodeNames(context);
   await context.client.create({
     apiVersion: 'apps/v1',
@@ -25,9 +27,9 @@ export async function startClient(context: Context, image: string, labels: Reado
         metadata: { labels: { ...labels, ...LABELS } },
         spec: {
           nodeSelector: { 'kubernetes.io/hostname': node },
-          securityContext: RESTRICTED.pod,
+          securityContext: security.pod,
           terminationGracePeriodSeconds: 1,
-          containers: [{ name: 'client', image, command: ['sleep', '86400'], securityContext: RESTRICTED.container }],
+          containers: [{ name: 'client', image, command: ['sleep', '86400'], securityContext: security.container }],
         },
       },
     },

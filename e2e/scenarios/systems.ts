@@ -6,6 +6,7 @@ import { etcdQuorumLost } from './etcd/quorum-lost';
 import { etcdSecure } from './etcd/secure';
 import { etcdStart } from './etcd/start';
 import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
+import { glusterVolume } from './glusterfs/volume';
 import { kafkaQuorum } from './kafka/quorum';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mySqlReplication } from './mysql/replication';
@@ -48,6 +49,7 @@ export const SYSTEMS: readonly Scenario[] = [
   kafkaQuorum,
   mySqlReplication,
   mongoDbReplicaSet,
+  glusterVolume,
   prometheusArticle,
   prometheusReplicas,
   webOrder,
