@@ -47,16 +47,16 @@ function bundle(from: string, to: string, options: BuildOptions): string[] {
 const SPREAD = /^var (__spreadValues|__spreadProps) = [\s\S]*?;$(?=\nvar )/gm;
 
 /**
- * Writes one of the commands. Node 20 takes long for `{ ...object }`, of which the reader of YAML makes one for every node: a tenth of a run
+ * Writes a command, or the rules. Node 20 takes long for `{ ...object }`, of which the reader of YAML makes one for every node: a tenth of a run
  * went into it. `Object.assign()` does the same where no getter stands in such an object.
  */
 function bundleCommand(from: string, to: string, options: BuildOptions): string[] {
-  const { minifyIdentifiers, minifySyntax, minifyWhitespace, ...others } = options;
+  const { minifyIdentifiers, minifySyntax, minifyWhitespace, lineLimit, ...others } = options;
   const files = bundle(from, to, { ...others, supported: { 'object-rest-spread': false } });
   const text = readFileSync(to, 'utf8');
   if (/__spreadProps\([^\n]*, \{\n\s*get \w+\(/.test(text)) throw new Error(`${to}: a getter stands in an object that others are spread into`);
   const assigning = text.replace(SPREAD, 'var $1 = Object.assign;');
-  writeFileSync(to, transformSync(assigning, { minifyIdentifiers, minifySyntax, minifyWhitespace, target: 'node20', format: 'cjs' }).code);
+  writeFileSync(to, transformSync(assigning, { minifyIdentifiers, minifySyntax, minifyWhitespace, lineLimit, target: 'node20', format: 'cjs' }).code);
   return files;
 }
 
@@ -122,7 +122,7 @@ export function prune(lib: string): void {
 
 function main(lib: string): void {
   bundleLibrary(lib);
-  const files = Object.entries(FROM_SOURCES).flatMap(([name, options]) => (name.startsWith('cli/') ? bundleCommand : bundle)(`src/${name}.ts`, join(lib, `${name}.js`), options));
+  const files = Object.entries(FROM_SOURCES).flatMap(([name, options]) => (/^(cli|rules)\//.test(name) ? bundleCommand : bundle)(`src/${name}.ts`, join(lib, `${name}.js`), options));
   prune(lib);
   admitOldest(lib);
   writeFileSync(join(lib, LICENSES), licenses(files));

@@ -24,8 +24,8 @@ const SMALLEST = -(2n ** 63n);
 /** The value of an unquoted, untagged scalar. */
 export function plainScalar(text: string): Scalar {
   const first = text.charCodeAt(0);
-  // Most scalars are words, and few letters begin a word that means something else.
-  if (first >= 0x41 && !'yYnNtTfFoO~'.includes(text[0])) return text;
+  // Most scalars are words, and those that mean something else are short and begin with one of few letters.
+  if (first >= 0x41 && (text.length > 'false'.length || !'yYnNtTfFoO~'.includes(text[0]))) return text;
   const word = WORDS.get(text);
   if (word !== undefined) return word;
   if (first === 0x2e) return POINT_FIRST.test(text) ? float(text.replace(/_/g, '')) ?? text : text;

@@ -55,8 +55,8 @@ function ofSet(set: SetView, report: Report): void {
   const names = new Set<string>();
   const visit = (value: unknown, path: Array<string | number>, kind: Kind) => {
     if (typeof value === 'string') {
-      const own = kind === 'text' || kind === 'argument' ? [...names].reduce((rest, name) => rest.replaceAll(name, 'x'), value) : value;
-      const word = names.has(value) ? undefined : unfilledPart(own, kind);
+      const own = names.size > 0 && (kind === 'text' || kind === 'argument') ? [...names].reduce((rest, name) => rest.replaceAll(name, 'x'), value) : value;
+      const word = names.size > 0 && names.has(value) ? undefined : unfilledPart(own, kind);
       if (word === undefined) {
         if (kind === 'image' && hasEmptyPart(value)) report({ object: set.object, path: [...path], ...emptyPart(value) });
         return;

@@ -15,6 +15,7 @@ import { kafka } from './kafka';
 import { loki } from './loki';
 import { mariadb } from './mariadb';
 import { memcached } from './memcached';
+import { memoized } from './memoized';
 import { minio } from './minio';
 import { mongo } from './mongo';
 import { mysql } from './mysql';
@@ -90,11 +91,11 @@ export interface Server {
 }
 
 /** The server of an image, also of Bitnami's and of one that others build on it and that keeps its ways; undefined where nothing is known of it. */
-export function serverOf(image: string): Server | undefined {
+export const serverOf = memoized((image: string): Server | undefined => {
   const name = parseImage(image);
   const software = find(name)?.software ?? OF_BITNAMI.get(BITNAMI_NAME.exec(name.repository)?.[1] ?? '') ?? BUILT_ON.get(name.repository.split('/').at(-1)!);
   return software && { software, fact: (facts = []) => factFor(name, facts) };
-}
+});
 
 function factFor<T extends Tagged>({ tag, digest }: ImageName, facts: readonly T[], variants = facts.length): T | undefined {
   // A digest alone does not say which build it is.

@@ -55,19 +55,20 @@ export class Walk implements Place {
 
   public visit(value: Json, shape: Shape, tree?: ConstraintTree): void {
     if (!isSet(value)) return;
-    const { expected, reads } = TYPES[shape.type];
+    const { type } = shape;
+    const { expected, reads } = TYPES[type];
     const readable = reads(value);
-    if (tree) for (const row of tree.rows) if (readable || row.anyType) this.checkRow(row, value, readable);
+    if (tree && tree.rows.length > 0) for (const row of tree.rows) if (readable || row.anyType) this.checkRow(row, value, readable);
     if (this.minors[0] < (shape.since ?? 0)) return;
     if (!readable) {
       this.unreadable++;
-      const keys = shape.type === 'bytes' && isMap(value) ? Object.keys(value).filter((each) => !isBytes(value[each])) : [];
+      const keys = type === 'bytes' && isMap(value) ? Object.keys(value).filter((each) => !isBytes(value[each])) : [];
       this.listener.misfit({ path: [...this.path, ...keys.slice(0, 1)], value, expected, unreadable: true });
       return;
     }
     const before = this.unreadable;
-    if (shape.type === 'list') this.visitEntries(value, shape.of, tree?.fields.get(EACH));
-    else if (shape.type === 'struct') this.visitFields(value, shape, tree);
+    if (type === 'list') this.visitEntries(value, shape.of, tree?.fields.get(EACH));
+    else if (type === 'struct') this.visitFields(value, shape, tree);
     // The API server validates nothing that it cannot decode.
     if (shape.allow && this.unreadable === before) this.checkShape(value, shape.allow);
   }

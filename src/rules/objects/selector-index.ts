@@ -56,7 +56,7 @@ export class SelectorIndex<T> {
   constructor(things: readonly T[], selectorOf: (thing: T) => unknown, scopeOf: (thing: T) => string) {
     const asked = new Map<string, number>();
     const needs = things.map((thing) => needsOf(selectorOf(thing)).map((need) => need.map((entry) => `${scopeOf(thing)}/${entry}`)));
-    for (const key of needs.flat(2)) asked.set(key, (asked.get(key) ?? 0) + 1);
+    for (const ofThing of needs) for (const need of ofThing) for (const key of need) asked.set(key, (asked.get(key) ?? 0) + 1);
     const rivals = (need: readonly string[]) => need.reduce((sum, key) => sum + asked.get(key)!, 0);
     things.forEach((thing, i) => {
       // All may ask for `app: x`, few for every label.
@@ -67,7 +67,9 @@ export class SelectorIndex<T> {
 
   /** Those whose selector may match; the caller asks the selector itself. */
   public candidates(scope: string, labels: Labels): T[] {
-    return entriesOf(labels).flatMap((entry) => this.found.get(`${scope}/${entry}`) ?? []);
+    const things: T[] = [];
+    for (const entry of entriesOf(labels)) this.found.get(`${scope}/${entry}`)?.forEach((thing) => things.push(thing));
+    return things;
   }
 }
 

@@ -107,7 +107,8 @@ class NamePair {
   }
 
   private sameText(x: string, y: string, place: Place): boolean {
-    const [hasA, hasB] = [x.includes(this.a.name), y.includes(this.b)];
+    const hasA = x.includes(this.a.name);
+    const hasB = y.includes(this.b);
     if (!hasA && !hasB) return x === y;
     if (!hasA || !hasB) return false;
     const parts = this.a.partsOf(x, place);

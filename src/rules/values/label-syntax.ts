@@ -1,5 +1,6 @@
 import { map, shown } from './json';
 import { MAX_LABEL, MAX_NAME } from '../../identity/names';
+import { memoized } from '../../software/memoized';
 
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const DNS_SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
@@ -31,11 +32,11 @@ export function isDnsSubdomain(value: string): boolean {
 }
 
 /** Whether a key is `name` or `prefix/name` as labels and annotations need it. */
-export function isQualifiedName(key: string): boolean {
+export const isQualifiedName = memoized((key: string): boolean => {
   const parts = key.split('/');
   const name = parts.pop() ?? '';
   return parts.length <= 1 && parts.every(isDnsSubdomain) && name.length <= MAX_LABEL && WORD.test(name);
-}
+});
 
 export function isLabelValue(value: string): boolean {
   return value === '' || (value.length <= MAX_LABEL && WORD.test(value));
@@ -43,11 +44,17 @@ export function isLabelValue(value: string): boolean {
 
 /** The entries of a `labels` field that the API server refuses. */
 export function badLabels(labels: unknown): BadEntry[] {
-  return Object.entries(map(labels)).flatMap(([key, value]) => {
-    if (!isQualifiedName(key)) return { key, problem: `label key ${shown(key)} is not a qualified name` };
-    if (typeof value !== 'string') return value === null ? [] : { key, problem: `label ${key} has the value ${shown(value)}, which is not text` };
-    return isLabelValue(value) ? [] : { key, problem: `label ${key} has the value ${shown(value)}, which is not a label value` };
-  });
+  const bad: BadEntry[] = [];
+  const all = map(labels);
+  for (const key of Object.keys(all)) {
+    const value = all[key];
+    if (!isQualifiedName(key)) {
+      bad.push({ key, problem: `label key ${shown(key)} is not a qualified name` });
+    } else if (typeof value === 'string' ? !isLabelValue(value) : value !== null) {
+      bad.push({ key, problem: `label ${key} has the value ${shown(value)}, which is not ${typeof value === 'string' ? 'a label value' : 'text'}` });
+    }
+  }
+  return bad;
 }
 
 /** What the API server refuses in an `annotations` field: keys may have upper case, values may be any text that is not too long. */

@@ -10,15 +10,13 @@ export interface Selector {
 
 /** True when every key of a Service's map selector has the same value in `labels`; an empty map selects nothing. */
 export function mapSelects(selector: unknown, labels: Labels): boolean {
-  const entries = Object.entries(map(selector));
-  return entries.length > 0 && entries.every(([key, value]) => has(labels, key) && String(labels[key]) === String(value));
+  return Object.keys(map(selector)).length > 0 && hasAll(labels, map(selector));
 }
 
 /** True when a label selector matches `labels`. Empty matches everything, absent matches nothing. */
 export function selects(selector: Selector | null | undefined, labels: Labels): boolean {
   if (selector === null || typeof selector !== 'object') return false;
-  return Object.entries(map(selector.matchLabels)).every(([key, value]) => has(labels, key) && String(labels[key]) === String(value))
-    && list(selector.matchExpressions).every((e) => requirement(map(e), labels));
+  return hasAll(labels, map(selector.matchLabels)) && list(selector.matchExpressions).every((e) => requirement(map(e), labels));
 }
 
 function requirement(e: Record<string, any>, labels: Labels): boolean {
@@ -33,6 +31,10 @@ function requirement(e: Record<string, any>, labels: Labels): boolean {
   }
 }
 
+function hasAll(labels: Labels, wanted: Labels): boolean {
+  return Object.keys(wanted).every((key) => has(labels, key) && String(labels[key]) === String(wanted[key]));
+}
+
 function has(labels: Labels, key: string): boolean {
   return Object.prototype.hasOwnProperty.call(labels, key);
 }
@@ -44,5 +46,6 @@ export function isEmptySelector(selector: Selector | null | undefined): boolean 
 
 /** Every label as `key=value`. */
 export function pairs(labels: unknown): string[] {
-  return Object.entries(map(labels)).map(([key, value]) => `${key}=${String(value)}`);
+  const all = map(labels);
+  return Object.keys(all).map((key) => `${key}=${String(all[key])}`);
 }
