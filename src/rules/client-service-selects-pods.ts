@@ -15,6 +15,7 @@ export const clientServiceSelectsPods: Rule = {
   scope: 'set',
   title: 'a Service that is there for the clients of a set selects its pods',
   source: 'stefanprodan/mgob#114; kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',
+  dependsOn: ['Service.spec.selector'],
   all: (all, report) => {
     const lone = loneServices(all);
     if (lone.length === 0) return;

@@ -12,6 +12,7 @@ export const governingServiceExists: Rule = {
   scope: 'set',
   title: 'the Service that spec.serviceName names exists',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
+  dependsOn: ['Service.metadata.name'],
   set: (set, report, { closedWorld }) => {
     const { object, serviceName, service } = set;
     // In another namespace it is misplaced, not missing: see `governing-service-namespace`.

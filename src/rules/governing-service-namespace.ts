@@ -11,6 +11,7 @@ export const governingServiceNamespace: Rule = {
   scope: 'set',
   title: 'the Service that spec.serviceName names is in the namespace of the set',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
+  dependsOn: ['StatefulSet.metadata.namespace'],
   set: (set, report) => {
     const { object, serviceName, service, namespace } = set;
     if (serviceName === undefined || service) return;

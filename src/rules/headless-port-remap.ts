@@ -9,6 +9,7 @@ export const headlessPortRemap: Rule = {
   scope: 'set',
   title: 'on a headless Service port equals targetPort',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5363',
+  dependsOn: ['Service.spec.ports[].port'],
   all: (all, report) => {
     for (const { service, ports, headless, set } of serviceViews(all)) {
       if (!headless) continue;

@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { serviceViews } from './objects/services';
 import { workloadsOf } from './objects/workloads';
 import type { Rule } from './rule';
@@ -9,6 +10,7 @@ export const headlessServiceUnreferenced: Rule = {
   scope: 'set',
   title: "a headless Service that selects a set's pods is its spec.serviceName",
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
+  dependsOn: [`${SPEC}.serviceName`],
   all: (all, report) => {
     for (const { service, name, namespace, selector, headless, governs, selects: [set] } of serviceViews(all)) {
       // A set that names no Service at all is told so.

@@ -1,3 +1,4 @@
+import { CONTAINER } from './constraints/rows';
 import { namedPort } from './objects/container-ports';
 import { serviceViews } from './objects/services';
 import type { Rule } from './rule';
@@ -9,6 +10,7 @@ export const headlessTargetPortExists: Rule = {
   scope: 'set',
   title: 'a named targetPort is declared by a container',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go (findPort)',
+  dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].protocol'],
   all: (all, report) => {
     for (const { service, ports, headless, governs, selects, set } of serviceViews(all)) {
       const sets = governs.length > 0 ? governs : selects.length > 0 ? selects : [set];

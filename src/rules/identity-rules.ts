@@ -4,6 +4,7 @@ import { barePodNameCollision } from './bare-pod-name-collision';
 import { clientServiceHidesNotReady } from './client-service-hides-not-ready';
 import { clientServiceSelectsPods } from './client-service-selects-pods';
 import { selectorValid } from './constraints/labels';
+import { templateHostnameOverride } from './constraints/pod';
 import { clusterIpNoneCase, headlessIneffectiveFields, headlessTypeClusterip, serviceIpFamilies, serviceMultiportNames, serviceNameDns1035, servicePortNameFormat, serviceTypeFields } from './constraints/service';
 import { ordinalsNonnegative, serviceNameLabel, stsNameDnsLabel, stsNameMax52 } from './constraints/stateful-set';
 import { integerFields, textFields } from './constraints/types';
@@ -54,7 +55,6 @@ import { serviceSelectorMatchesTemplate } from './service-selector-matches-templ
 import { serviceSelectorPresent } from './service-selector-present';
 import { statefulSetKind } from './stateful-set-kind';
 import { templateHostnameIgnored } from './template-hostname-ignored';
-import { templateHostnameOverride } from './template-hostname-override';
 import { templateReservedLabels } from './template-reserved-labels';
 import { workloadSelectorOverlap } from './workload-selector-overlap';
 

@@ -1,4 +1,5 @@
 import { serverOf } from '../software';
+import { CONTAINER } from './constraints/rows';
 import { type Input, commandLine, variablesOf } from './objects/container-inputs';
 import { keepsData } from './objects/keeps-data';
 import { most } from './objects/scale';
@@ -21,6 +22,7 @@ export const memberSettingShared: Rule = {
   scope: 'set',
   title: 'what each member of a server must have of its own is not the same for all, and does not change with its pod',
   source: 'bitnami/charts#1024; run of etcd 3.6.16 and zookeeper 3.9.4; settings: src/software, each with its source',
+  dependsOn: [`${CONTAINER}.{command,args}`],
   set: (set, report) => {
     if (most(set) < 2) return;
     for (const holder of set.containers.filter(({ init }) => !init)) {

@@ -1,3 +1,4 @@
+import { CLAIM, POD } from './constraints/rows';
 import { claimNames, devicesOf, mountsOf } from './objects/mounts';
 import { Rule, since } from './rule';
 import { shown } from './values/json';
@@ -9,6 +10,7 @@ export const mountVolumeExists: Rule = {
   title: 'every volume mount and volume device names a pod volume or a claim template',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3098; kubernetes#131761',
   rejected: since(34),
+  dependsOn: [`${CLAIM}.metadata.name`, `${POD}.volumes[].name`],
   set: (set, report) => {
     const known = new Set(claimNames(set));
     for (const volume of set.volumes) known.add(volume.name);

@@ -1,3 +1,4 @@
+import { CONTAINER } from './constraints/rows';
 import { isDeclared } from './objects/declared';
 import { closing, letsOthersIn, type Listening, nameMembers } from './objects/network-policies';
 import { textsOf } from './objects/peer-names';
@@ -12,6 +13,7 @@ export const networkPolicyAdmitsClients: Rule = {
   severity: 'warning',
   title: 'NetworkPolicies that let the members of a set in also let in the clients of its Services',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
+  dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].{protocol,targetPort}', 'NetworkPolicy.spec.ingress'],
   all: (all, report) => {
     if (all.ofKind('NetworkPolicy').length === 0) return;
     const told = new Set<SetView>();

@@ -12,6 +12,7 @@ export const networkPolicyAdmitsMembers: Rule = {
   severity: 'warning',
   title: 'NetworkPolicies let members that know each other through to each other, and to DNS',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
+  dependsOn: ['NetworkPolicy.spec.{ingress,egress}'],
   all: (all, report) => {
     if (all.ofKind('NetworkPolicy').length === 0) return;
     for (const set of all.sets) {

@@ -12,6 +12,7 @@ export const networkPolicySelectsPods: Rule = {
   severity: 'warning',
   title: 'a NetworkPolicy that is there for the pods of a set selects them',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (podSelector)',
+  dependsOn: ['NetworkPolicy.spec.podSelector'],
   all: (all, report) => {
     const policies = all.ofKind('NetworkPolicy');
     if (policies.length === 0) return;

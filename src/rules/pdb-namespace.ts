@@ -9,6 +9,7 @@ export const pdbNamespace: Rule = {
   scope: 'set',
   title: 'a PodDisruptionBudget is in the namespace of its set',
   source: 'kubernetes v1.36.3 pkg/registry/core/pod/storage/eviction.go L487',
+  dependsOn: ['StatefulSet.metadata.namespace'],
   all: (all, report) => {
     for (const { object, namespace, elsewhere: set } of budgetViews(all)) {
       if (!set) continue;

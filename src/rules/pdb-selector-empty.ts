@@ -8,6 +8,7 @@ export const pdbSelectorEmpty: Rule = {
   scope: 'set',
   title: 'the selector of a PodDisruptionBudget is not empty',
   source: 'kubernetes v0.36.3 api/policy/v1 types.go',
+  dependsOn: ['PodDisruptionBudget.spec.selector'],
   all: (all, report) => {
     const sets = setsByNamespace(all);
     for (const { object, namespace, everything, meant } of budgetViews(all)) {

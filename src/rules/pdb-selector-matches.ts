@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { budgetViews, setsByNamespace } from './objects/budget-view';
 import type { SetView } from './objects/set-view';
 import { cleaned } from './objects/workloads';
@@ -11,6 +12,7 @@ export const pdbSelectorMatches: Rule = {
   scope: 'set',
   title: 'a PodDisruptionBudget selects pods of its namespace',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L710',
+  dependsOn: ['PodDisruptionBudget.spec.selector', `${SPEC}.template.metadata.labels`],
   all: (all, report, { closedWorld }) => {
     const sets = setsByNamespace(all);
     let copied: ReadonlySet<string> | undefined;

@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { verdictOn } from './objects/budget-verdict';
 import { budgetViews } from './objects/budget-view';
 import { isDeclared } from './objects/declared';
@@ -9,6 +10,7 @@ export const pdbSingleReplica: Rule = {
   scope: 'set',
   title: 'a set of one replica says whether a drain may stop it',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go',
+  dependsOn: [`${SPEC}.replicas`],
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
       const verdict = verdictOn(budget);

@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { governed } from './objects/governing-names';
 import { type ObjectSet, namespaceOf } from './objects/object-set';
 import { ordinalRange } from './objects/ordinal-range';
@@ -13,6 +14,7 @@ export const peerListMembers: Rule = {
   scope: 'set',
   title: 'a pod name in a container is that of a pod that a rendered set makes, under the Service that governs it',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname): a pod has a name under one Service',
+  dependsOn: ['StatefulSet.metadata.name', `${SPEC}.{serviceName,replicas,ordinals}`],
   all: (all, report) => {
     const judge = memberChecker(all);
     // Of a ConfigMap that several sets read it is said once.

@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { isDeclared } from './objects/declared';
 import { ordinalRange } from './objects/ordinal-range';
 import { type PodName, memberNames, placeOf } from './objects/peer-names';
@@ -11,6 +12,7 @@ export const peerListOrdinals: Rule = {
   scope: 'set',
   title: 'a peer name in a container, or in a ConfigMap that it reads, names an ordinal that exists',
   source: 'cozystack/etcd-operator#351: a static peer list that expects members which are gone',
+  dependsOn: [`${SPEC}.{replicas,ordinals}`],
   set: (set, report) => {
     const range = ordinalRange(set);
     if (!range) return;

@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { isDeclared } from './objects/declared';
 import { namespaceOf, type ObjectSet } from './objects/object-set';
 import { ordinalRange } from './objects/ordinal-range';
@@ -13,6 +14,7 @@ export const perPodServiceOrdinal: Rule = {
   scope: 'set',
   title: 'a Service for one pod names a set and an ordinal that exist, and where several pods have one, each has',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L452',
+  dependsOn: ['StatefulSet.metadata.{name,namespace}', `${SPEC}.{replicas,ordinals}`],
   all: (all, report) => {
     const covered = new Map<SetView, Set<number>>();
     for (const { service, selector, member } of serviceViews(all)) {

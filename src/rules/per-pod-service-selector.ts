@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { serviceViews } from './objects/services';
 import type { Rule } from './rule';
 import { shown } from './values/json';
@@ -10,6 +11,7 @@ export const perPodServiceSelector: Rule = {
   scope: 'set',
   title: 'a Service for one pod asks for no other label than the pod carries',
   source: 'kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',
+  dependsOn: [`${SPEC}.template.metadata.labels`],
   all: (all, report) => {
     for (const { service, selector, member } of serviceViews(all)) {
       if (!member) continue;

@@ -1,8 +1,10 @@
 import { containerImagePresent, containerNameValid, containerPortValid, quantityValid, sidecarMinVersion } from './constraints/container';
 import { envNameValid, envSourceValid } from './constraints/env';
 import { annotationKeysValid, templateLabelsValid } from './constraints/labels';
-import { containerPresent, podSecurityIds, restartPolicyAlways, templatePodValid } from './constraints/pod';
+import { podOsValid } from './constraints/operating-system';
+import { containerPresent, podSecurityIds, restartPolicyAlways, templatePodValid, templateNodeName } from './constraints/pod';
 import { lifecycleValid, livenessSuccessThreshold, probeFieldsValid } from './constraints/probes-and-hooks';
+import { securityContextValid } from './constraints/security-context';
 import { envNameUnique } from './env-name-unique';
 import { fieldTypes } from './field-types';
 import { fieldValues } from './field-values';
@@ -12,7 +14,6 @@ import { imageTagFixed } from './image-tag-fixed';
 import { livenessDiffersFromReadiness } from './liveness-differs-from-readiness';
 import { memoryRequestPresent } from './memory-request-present';
 import { missingValue } from './missing-value';
-import { podOsValid } from './pod-os-valid';
 import { priorityFromClass } from './priority-from-class';
 import { probePortExists } from './probe-port-exists';
 import { psaBaseline } from './psa-baseline';
@@ -23,11 +24,9 @@ import { resourcesValid } from './resources-valid';
 import type { Rule } from './rule';
 import { runAsNonRoot } from './run-as-non-root';
 import { runAsUserKnown } from './run-as-user-known';
-import { securityContextValid } from './security-context-valid';
 import { serviceLinksMisread } from './service-links-misread';
 import { startupProbeRecovery } from './startup-probe-recovery';
 import { templateAnnotationsValid } from './template-annotations-valid';
-import { templateNodeName } from './template-node-name';
 import { unknownField } from './unknown-field';
 
 export const POD_RULES: readonly Rule[] = [

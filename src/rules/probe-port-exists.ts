@@ -1,3 +1,4 @@
+import { CONTAINER } from './constraints/rows';
 import { probesOf } from './objects/probes';
 import type { ContainerView } from './objects/set-view';
 import type { FieldPath, Json, Rule, Severity } from './rule';
@@ -32,6 +33,7 @@ export const probePortExists: Rule = {
   title: 'a port that a probe or a hook names is a port of the same container',
   source: 'kubernetes v1.28.15 pkg/probe/util.go (ResolveContainerPort), pkg/kubelet/prober/worker.go L288: a probe that cannot be made counts as none; '
     + 'pkg/kubelet/lifecycle/handlers.go (resolvePort); accepted by 1.28.15 and 1.36.3',
+  dependsOn: [`${CONTAINER}.ports[].{name,containerPort}`],
   set: (set, report) => {
     const holders = set.containers.filter(({ init, sidecar }) => !init || sidecar);
     const declaring = new Map<unknown, unknown>(holders.flatMap(({ container }) => (

@@ -98,6 +98,13 @@ export interface Rule {
   readonly constraints?: readonly Constraint[];
   /** Words a value that does not fit its shape in `fields/`; undefined where that is not this rule's subject. */
   readonly misfit?: (misfit: Misfit, object: Json, minor: number, all: ObjectSet) => Problem | undefined;
+  /**
+   * Fields that a relation draws its conclusion from, written like the `field` of a row. Where a constraint has refused one of them,
+   * its value is unknown, and the relation has no verdict on that set or object.
+   *
+   * @default - only the field that it reports
+   */
+  readonly dependsOn?: readonly string[];
   /** Called once for every StatefulSet. */
   readonly set?: (set: SetView, report: Report, target: Target) => void;
   /** Called once, for rules that start from other objects; with `scope: 'set'` once for every StatefulSet and what belongs to it. */

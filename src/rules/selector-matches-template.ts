@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { IF_KUSTOMIZED, isUnlabelled } from './objects/unlabelled';
 import { cleaned } from './objects/workloads';
 import { ALWAYS, type Rule } from './rule';
@@ -12,6 +13,7 @@ export const selectorMatchesTemplate: Rule = {
   title: 'spec.selector matches the labels of the pod template',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L56',
   rejected: ALWAYS,
+  dependsOn: [`${SPEC}.selector`, `${SPEC}.template.metadata.labels`],
   set: (set, report) => {
     const { object, selector, templateLabels } = set;
     const readable = cleaned(selector);

@@ -1,4 +1,5 @@
 import { isBeta } from './api-version-served';
+import { SPEC } from './constraints/rows';
 import { IF_KUSTOMIZED, isUnlabelled } from './objects/unlabelled';
 import { cleaned } from './objects/workloads';
 import { ALWAYS, type Rule } from './rule';
@@ -12,6 +13,7 @@ export const selectorNotEmpty: Rule = {
   title: 'spec.selector is present and not empty',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L142',
   rejected: ALWAYS,
+  dependsOn: [`${SPEC}.selector`],
   set: (set, report) => {
     const { object, spec, templateLabels } = set;
     // For a beta version, the fix of `api-version-served` includes the selector.

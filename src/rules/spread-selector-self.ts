@@ -1,3 +1,4 @@
+import { POD } from './constraints/rows';
 import type { ObjectSet } from './objects/object-set';
 import type { SetView } from './objects/set-view';
 import { type SpreadTerm, antiAffinityTerms, isSelector, spreadConstraints, spreadsItself } from './objects/spread-terms';
@@ -13,6 +14,7 @@ export const spreadSelectorSelf: Rule = {
   scope: 'set',
   title: 'what spreads the pods of a set selects the pods of that set',
   source: 'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/common.go L151-L166 (countPodsMatchSelector); v1.36.3 pkg/api/pod/warnings.go',
+  dependsOn: [`${POD}.topologySpreadConstraints[].labelSelector`],
   all: (all, report) => {
     for (const set of all.sets) {
       // A template without the labels of its own set is told so, and what is copied from the set is no second mistake.

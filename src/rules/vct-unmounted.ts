@@ -1,3 +1,4 @@
+import { CONTAINER } from './constraints/rows';
 import { usedVolumes } from './objects/mounts';
 import type { Rule } from './rule';
 import { shown } from './values/json';
@@ -8,6 +9,7 @@ export const vctUnmounted: Rule = {
   scope: 'set',
   title: 'some container mounts every claim template',
   source: 'k8s.io/api apps/v1 types.go, comment on volumeClaimTemplates: "must have at least one matching (by name) volumeMount"',
+  dependsOn: [`${CONTAINER}.{volumeMounts,volumeDevices}[].name`],
   set: (set, report) => {
     if (set.containers.length === 0) return;
     const used = usedVolumes(set);

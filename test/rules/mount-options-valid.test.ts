@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { mountOptionsValid } from '../../src/rules/mount-options-valid';
+import { mountOptionsValid } from '../../src/rules/constraints/volumes';
 
 const AT = 'spec.template.spec.containers[0].volumeMounts[0]';
 const of = (mount: any, minor = 28, securityContext: any = {}) => afterChange(mountOptionsValid, ({ container }) => {

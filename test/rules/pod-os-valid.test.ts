@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { podOsValid } from '../../src/rules/pod-os-valid';
+import { podOsValid } from '../../src/rules/constraints/operating-system';
 
 const POD = 'spec.template.spec';
 const of = (pod: any, securityContext: any = {}, minor = 36) => afterChange(podOsValid, (s) => {
@@ -16,7 +16,7 @@ test('the sound set is accepted, in every version, and so is it as a pod of linu
 
 test('fails fields of linux in a pod of windows', () => {
   expect(paths({ ...WINDOWS, hostPID: true, shareProcessNamespace: false, securityContext: { fsGroup: 0 } }, { runAsUser: 1 }))
-    .toEqual([`${POD}.hostPID`, `${POD}.shareProcessNamespace`, `${POD}.securityContext.fsGroup`, `${POD}.containers[0].securityContext.runAsUser`]);
+    .toEqual([`${POD}.securityContext.fsGroup`, `${POD}.containers[0].securityContext.runAsUser`, `${POD}.hostPID`, `${POD}.shareProcessNamespace`]);
   expect(of({ ...WINDOWS, securityContext: { fsGroup: 0 } }, {}, 28)).toMatchObject([{ acknowledgeable: true }]);
   expect(paths({ ...WINDOWS, hostPID: false, securityContext: { sysctls: [], runAsNonRoot: true } }, { runAsNonRoot: true })).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { SoundSet, afterChange, findings, sound } from './harness';
-import { securityContextValid } from '../../src/rules/security-context-valid';
+import { securityContextValid } from '../../src/rules/constraints/security-context';
 
 const POD = 'spec.template.spec';
 const change = (of: (s: SoundSet) => void, minor = 36) => afterChange(securityContextValid, of, minor);

@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { templateHostnameOverride } from '../../src/rules/template-hostname-override';
+import { templateHostnameOverride } from '../../src/rules/constraints/pod';
 
 test('a template without hostnameOverride passes', () => {
   expect(findings(templateHostnameOverride, sound().objects, 36)).toEqual([]);

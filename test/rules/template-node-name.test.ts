@@ -1,5 +1,5 @@
 import { afterChange, findings, sound } from './harness';
-import { templateNodeName } from '../../src/rules/template-node-name';
+import { templateNodeName } from '../../src/rules/constraints/pod';
 
 test('the sound set is accepted, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(templateNodeName, sound().objects, minor))).toEqual([]);

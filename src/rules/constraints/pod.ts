@@ -1,4 +1,4 @@
-import { CONTAINER, NO_POD, POD, among, constraintRule, isFilled, never } from './rows';
+import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, isFilled, never } from './rows';
 import type { OfValue, Place } from '../fields/constraint';
 import { ALWAYS, since } from '../rule';
 import { list, shown, stated } from '../values/json';
@@ -6,8 +6,6 @@ import { badLabels, isDnsSubdomain } from '../values/label-syntax';
 import { isBelow } from '../values/paths';
 
 const MAX_ID = 2147483647;
-/** That of the pod, and that of each container. */
-const SECURITY = `${POD}{,.containers[],.initContainers[]}.securityContext`;
 
 export const restartPolicyAlways = constraintRule({
   id: 'restart-policy-always',
@@ -47,7 +45,7 @@ export const podSecurityIds = constraintRule({
   rejected: since(34),
   effect: `an id is 0 to ${MAX_ID}, and ${NO_POD}`,
   rows: [
-    { field: `${SECURITY}.{runAsUser,runAsGroup}`, ...ID },
+    { field: `${SECURITY_CONTEXT}.{runAsUser,runAsGroup}`, ...ID },
     { field: `${POD}.securityContext.fsGroup`, ...ID },
     { field: `${POD}.securityContext.supplementalGroups[]`, anyType: true, ...ID },
   ],
@@ -109,14 +107,14 @@ export const templatePodValid = constraintRule({
     { field: `${CONTAINER}.terminationMessagePolicy`, ...among('', 'File', 'FallbackToLogsOnError') },
     { field: `${POD}.securityContext.fsGroupChangePolicy`, ...among('', 'OnRootMismatch', 'Always') },
     {
-      field: `${SECURITY}.seccompProfile.type`,
+      field: `${SECURITY_CONTEXT}.seccompProfile.type`,
       required: true,
       ...among(...PROFILES),
       message: (type) => `type of the seccomp profile is ${stated(type)}`,
       fix: `write ${PROFILES.join(', ')}`,
     },
     {
-      field: `${SECURITY}.seccompProfile.localhostProfile`,
+      field: `${SECURITY_CONTEXT}.seccompProfile.localhostProfile`,
       when: isLocalhost,
       required: true,
       accepts: isFilled,
@@ -124,13 +122,13 @@ export const templatePodValid = constraintRule({
       fix: 'write localhostProfile, relative to the folder of the kubelet',
     },
     {
-      field: `${SECURITY}.seccompProfile.localhostProfile`,
+      field: `${SECURITY_CONTEXT}.seccompProfile.localhostProfile`,
       when: isLocalhost,
       accepts: isBelow,
       fix: 'write a path relative to the folder of the kubelet, without ".."',
     },
     {
-      field: `${SECURITY}.seccompProfile.localhostProfile`,
+      field: `${SECURITY_CONTEXT}.seccompProfile.localhostProfile`,
       when: (at) => PROFILES.includes(at.parent.type) && !isLocalhost(at),
       accepts: (file) => file === '',
       message: (_, { parent }) => `localhostProfile stands beside type ${parent.type}`,
@@ -145,4 +143,38 @@ export const templatePodValid = constraintRule({
     },
     { field: `${POD}.tolerations[].effect`, ...among('', ...EFFECTS), message: ofToleration, fix: `write ${EFFECTS.join(', ')}, or nothing for all` },
   ],
+});
+
+export const templateNodeName = constraintRule({
+  id: 'template-node-name',
+  title: 'the pod template names no node',
+  source: 'accepted by 1.28.15 and 1.36.3; kubernetes.io/docs/concepts/storage/storage-classes (WaitForFirstConsumer and nodeName)',
+  rows: [{
+    field: `${POD}.nodeName`,
+    faults: (name) => name === '' ? [] : [{
+      rejected: !isDnsSubdomain(name) && since(34),
+      message: `nodeName is ${shown(name)}: every member goes to this node past the scheduler, `
+        + 'claims of a class with WaitForFirstConsumer stay Pending, and all members end with the node',
+      fix: `remove nodeName; to choose nodes use nodeSelector, for example kubernetes.io/hostname: ${name}`,
+    }],
+  }],
+});
+
+/** The minor version from which `hostnameOverride` has an effect by default. */
+const OVERRIDE = 35;
+
+export const templateHostnameOverride = constraintRule({
+  id: 'template-hostname-override',
+  title: 'the pod template sets no hostnameOverride',
+  source: 'kubernetes v1.36.3 pkg/kubelet/kubelet_pods.go L583, gate HostnameOverride',
+  effect: 'every pod sees this one host name without a domain, so none can tell its ordinal',
+  rows: [{
+    field: `${POD}.hostnameOverride`,
+    faults: (name, { parent: pod }, minor) => [{
+      severity: minor >= OVERRIDE ? 'error' : 'warning',
+      rejected: (pod.setHostnameAsFQDN === true || pod.hostNetwork === true || name.length > 64 || !isDnsSubdomain(name)) && since(OVERRIDE),
+      message: `hostnameOverride ${shown(name)}${minor >= OVERRIDE ? '' : `, which has no effect before Kubernetes 1.${OVERRIDE} and takes it with the upgrade`}`,
+      fix: 'remove hostnameOverride',
+    }],
+  }],
 });

@@ -6,6 +6,8 @@ import { type Json, isSet, map, shown } from '../values/json';
 export const SPEC = 'StatefulSet.spec';
 export const POD = `${SPEC}.template.spec`;
 export const CONTAINER = `${POD}.{containers,initContainers}[]`;
+/** That of the pod, and that of each container. */
+export const SECURITY_CONTEXT = `${POD}{,.containers[],.initContainers[]}.securityContext`;
 export const PROBE = `${CONTAINER}.{startupProbe,livenessProbe,readinessProbe}`;
 export const CLAIM = `${SPEC}.volumeClaimTemplates[]`;
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';

@@ -137,3 +137,39 @@ export const volumeValid = constraintRule({
     },
   ],
 });
+
+/** The minor version whose API server keeps `recursiveReadOnly`; older ones drop it. */
+const RECURSIVE = 31;
+const isNotRecursive = (mode: string) => mode !== 'Enabled' && mode !== 'IfPossible';
+
+export const mountOptionsValid = constraintRule({
+  id: 'mount-options-valid',
+  title: 'mounts propagate to the node from privileged containers alone, and are read-only with all below them only where they are read-only',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateMountPropagation); v1.36.3 L1427, L1458 (validateMountRecursiveReadOnly)',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    {
+      field: `${MOUNT}.mountPropagation`,
+      accepts: (mode, at) => mode !== 'Bidirectional' || entryOf(at).securityContext?.privileged === true,
+      message: (_, at) => `${containerAt(at)}: mountPropagation is Bidirectional, and the container is not privileged`,
+      fix: 'write HostToContainer, which mounts of the node need, or privileged: true',
+    },
+    {
+      field: `${MOUNT}.recursiveReadOnly`,
+      since: RECURSIVE,
+      when: ({ parent }) => parent.readOnly !== true,
+      accepts: isNotRecursive,
+      message: (mode, at) => `${containerAt(at)}: recursiveReadOnly is ${mode}, and the mount is not read-only`,
+      fix: 'write readOnly: true beside it',
+    },
+    {
+      field: `${MOUNT}.recursiveReadOnly`,
+      since: RECURSIVE,
+      when: ({ parent }) => (parent.mountPropagation || 'None') !== 'None',
+      accepts: isNotRecursive,
+      message: (mode, at) => `${containerAt(at)}: recursiveReadOnly is ${mode} beside mountPropagation ${shown(at.parent.mountPropagation)}`,
+      fix: 'leave one of them out',
+    },
+  ],
+});

@@ -64,7 +64,7 @@ function ofTwins(cause: Finding, effect: Finding): boolean {
 const ofField = (start: string) => (cause: Finding) => cause.path.startsWith(start);
 
 /** What is said of members whose number nobody can know. */
-const OF_MEMBERS = ['ordinal-unknown', 'peer-list-ordinals', 'peer-list-members', 'bootstrap-range-unstated'];
+const OF_MEMBERS = ['ordinal-unknown', 'bootstrap-range-unstated'];
 
 const CHAINS: readonly Chain[] = [
   { cause: 'declaration', effects: ['pdb-single-replica', 'peer-list-empty'], follows: ofField('replicas') },
@@ -100,8 +100,8 @@ const CHAINS: readonly Chain[] = [
   { cause: 'pod-security-ids', effects: ['pod-security-ids'], follows: ofOneUser },
   { cause: 'integer-fields', effects: OF_MEMBERS, follows: ofMembers },
   { cause: 'ordinals-nonnegative', effects: OF_MEMBERS, follows: ofMembers },
-  { cause: 'integer-fields', effects: ['pdb-single-replica', 'peer-list-empty'], follows: ofReplicas },
-  { cause: 'ordinals-nonnegative', effects: ['pdb-single-replica', 'peer-list-empty'], follows: ofReplicas },
+  { cause: 'integer-fields', effects: ['peer-list-empty'], follows: ofReplicas },
+  { cause: 'ordinals-nonnegative', effects: ['peer-list-empty'], follows: ofReplicas },
   { cause: 'replicas-or-autoscale', effects: ['pdb-single-replica', 'peer-list-empty', 'autoscaler-missing'] },
   // The autoscaler that the set lacks is there and names something else.
   { cause: 'autoscaler-missing', effects: ['autoscaler-target-exists'] },

@@ -154,9 +154,13 @@ class Run {
     if (severity === 'error' && (rejected || !reasonFor(rule, result))) this.refused.add(object, path, rejected, unreadable);
   }
 
-  /** A relation has no verdict on a refused field. The user's own rules report whatever they like. */
-  private isKnown(rule: Rule, { problem, rejected }: RuleResult): boolean {
-    return isForeign(rule.id) || !this.refused.has(problem.object, problem.path, rejected);
+  /** A relation has no verdict on a refused field, nor one that depends on it. The user's own rules report whatever they like. */
+  private isKnown({ id, dependsOn = [] }: Rule, { problem, rejected, set }: RuleResult): boolean {
+    if (isForeign(id)) return true;
+    // A problem of one Service does not depend on the other Services of its set.
+    const involved = () => [problem.object, set?.object, ...set && problem.object?.kind !== 'Service' ? set.services : []];
+    return !this.refused.has(problem.object, problem.path, rejected)
+      && !dependsOn.some((field) => involved().some((object) => this.refused.hasWithin(object, field, rejected)));
   }
 
   private report(rule: Rule, result: RuleResult): void {

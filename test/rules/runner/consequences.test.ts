@@ -6,8 +6,8 @@ const finding = (ruleId: string, more: Partial<Finding> = {}): Finding => ({
 });
 
 test('a number that cannot be read is the cause of findings about the count, and not of those about another field', () => {
-  const [unreadable, single] = [finding('integer-fields'), finding('pdb-single-replica', { kind: 'PodDisruptionBudget', path: 'spec.maxUnavailable' })];
-  expect(withoutConsequences([unreadable, single])).toEqual([unreadable]);
+  const [unreadable, empty] = [finding('integer-fields'), finding('peer-list-empty', { path: 'peers' })];
+  expect(withoutConsequences([unreadable, empty])).toEqual([unreadable]);
   expect(withoutConsequences([finding('ordinals-nonnegative', { path: 'spec.ordinals.start' }), unreadable])).toHaveLength(2);
 });
 

@@ -1,3 +1,4 @@
+import { RULES } from '../../../src/rules';
 import { CONTAINER, POD, SPEC, among, constraintRule, never } from '../../../src/rules/constraints/rows';
 import { fieldTypes } from '../../../src/rules/field-types';
 import type { Constraint } from '../../../src/rules/fields/constraint';
@@ -104,4 +105,31 @@ test.each<[string, string, Change]>([
   for (const minor of [28, 34, 37]) {
     expect(allAfterChange(change, minor).filter(({ path }) => path.endsWith(field))).toMatchObject([{ ruleId, acknowledgeable: false }]);
   }
+});
+
+describe('a relation that depends on a field', () => {
+  const ids = (change: Change) => allAfterChange(change, 37).map(({ ruleId }) => ruleId);
+
+  test.each<[string, string, Change]>([
+    ['replicas as text are not one replica', 'integer-fields', ({ set }) => { set.spec.replicas = '3'; }],
+    ['mounts as a mapping leave no claim unmounted', 'field-types', ({ container }) => { container.volumeMounts = container.volumeMounts[0]; }],
+    ['ports as a mapping leave no probe without its port', 'field-types', ({ container }) => { container.ports = container.ports[0]; }],
+    ['claim templates as a mapping leave no mount without its volume', 'field-types', ({ set, claim }) => { set.spec.volumeClaimTemplates = claim; }],
+    ['a Service whose name is a number is not missing', 'service-name-dns1035', ({ service }) => { service.metadata.name = 1; }],
+  ])('has no verdict where it is refused: %s', (_, ruleId, change) => {
+    expect(ids(change)).toEqual([ruleId]);
+  });
+
+  test('keeps its verdict where another field is refused, or that field of another set', () => {
+    expect(ids(({ container, objects }) => {
+      const other = sound('other');
+      other.container.volumeMounts = 5;
+      objects.push(...other.objects);
+      Object.assign(container, { workingDir: 5, volumeMounts: [] });
+    }).sort()).toEqual(['field-types', 'field-types', 'vct-unmounted']);
+  });
+
+  test('names a field that the API has', () => {
+    for (const field of RULES.flatMap(({ dependsOn = [] }) => dependsOn)) expect(messages({ field, accepts: () => true, fix: '' })).toEqual([]);
+  });
 });

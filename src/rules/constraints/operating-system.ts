@@ -1,0 +1,68 @@
+import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, podOf } from './rows';
+import type { Fault, ValueRow } from '../fields/constraint';
+import { since } from '../rule';
+import { type Json, list, shown } from '../values/json';
+
+const hostProcessOf = (holder: Json): unknown => holder?.securityContext?.windowsOptions?.hostProcess;
+
+/** @param harmless values that the API server cannot tell from an absent field */
+const notOn = (os: string, harmless?: (value: Json) => boolean): Pick<ValueRow, 'accepts' | 'message' | 'fix'> => ({
+  accepts: (value, at) => podOf(at).os?.name !== os || harmless?.(value) === true,
+  message: (_, { key }) => `${key} is set in a pod of os.name ${os}`,
+  fix: (_, { key }) => `remove ${key}, or take os.name out`,
+});
+
+export const podOsValid = constraintRule({
+  id: 'pod-os-valid',
+  title: 'a pod of a named operating system has the fields of that system alone',
+  source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateOS, validateWindows, validateLinux, validateWindowsHostProcessPod); v1.36.3 L8558, L8637, L8703',
+  rejected: since(34),
+  effect: NO_POD,
+  rows: [
+    { field: `${POD}.os.name`, ...among('', 'linux', 'windows'), message: (name) => `the operating system is ${shown(name)}` },
+    { field: `${POD}.{hostPID,hostIPC}`, ...notOn('windows', (shared) => !shared) },
+    { field: `${POD}.securityContext.sysctls`, ...notOn('windows', (sysctls) => sysctls.length === 0) },
+    { field: `${POD}.shareProcessNamespace`, ...notOn('windows') },
+    { field: `${POD}.securityContext.{fsGroup,fsGroupChangePolicy,supplementalGroups}`, ...notOn('windows') },
+    { field: `${SECURITY_CONTEXT}.{seLinuxOptions,seccompProfile,runAsUser,runAsGroup}`, ...notOn('windows') },
+    { field: `${CONTAINER}.securityContext.{capabilities,readOnlyRootFilesystem,privileged,allowPrivilegeEscalation}`, ...notOn('windows') },
+    // Earlier versions drop these fields.
+    { field: `${SECURITY_CONTEXT}.appArmorProfile`, since: 30, ...notOn('windows') },
+    { field: `${POD}.{hostUsers,securityContext.supplementalGroupsPolicy,securityContext.seLinuxChangePolicy}`, since: 33, ...notOn('windows') },
+    { field: `${CONTAINER}.securityContext.procMount`, since: 33, ...notOn('windows') },
+    { field: `${POD}.resources`, since: 34, ...notOn('windows') },
+    { field: `${SECURITY_CONTEXT}.windowsOptions`, ...notOn('linux') },
+    {
+      field: `${SECURITY_CONTEXT}.windowsOptions.runAsUserName`,
+      accepts: isWindowsUser,
+      message: (name) => `runAsUserName ${shown(name)} is not a Windows user name`,
+      fix: 'write USER or DOMAIN\\USER',
+    },
+    {
+      field: `${CONTAINER}.securityContext.windowsOptions.hostProcess`,
+      accepts: (value, at) => hostProcessOf(podOf(at)) !== !value,
+      message: (value) => `hostProcess is ${value} for the container and ${!value} for the pod`,
+      fix: 'write it once, for the pod',
+    },
+    { field: POD, faults: hostProcessFaults },
+  ],
+});
+
+function hostProcessFaults(pod: Json): Fault[] {
+  const containers = [...list(pod.containers), ...list(pod.initContainers)];
+  const count = containers.filter((container) => (hostProcessOf(container) ?? hostProcessOf(pod)) === true).length;
+  const faults: Fault[] = [];
+  if (count > 0 && count < containers.length) {
+    faults.push({ path: ['securityContext'], message: `${count} of ${containers.length} containers are HostProcess containers`, fix: 'write hostProcess for the pod: all containers are, or none' });
+  }
+  if (count > 0 && pod.hostNetwork !== true) faults.push({ path: ['hostNetwork'], message: 'HostProcess containers need the network of the node', fix: 'write hostNetwork: true' });
+  return faults;
+}
+
+function isWindowsUser(name: string): boolean {
+  const parts = name.split('\\');
+  const user = parts[parts.length - 1];
+  // eslint-disable-next-line no-control-regex
+  return parts.length <= 2 && user !== '' && user.length <= 104 && !/[\u0000-\u001f\u007f]/.test(name) && !/^[. ]+$/.test(user) && !/["/\\:;|=,+*?<>@[\]]/.test(user)
+    && (parts.length === 1 || /^([^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}|[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(\.[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)*)$/.test(parts[0]));
+}
