@@ -82,7 +82,8 @@ function settings({ kubernetesVersion, closedWorld, config, disable = [], record
   if (unknown !== undefined) throw new UsageError(`${flag} ${unknown}: there is no such rule${nearest(unknown, known)}; cdk8s-stateful rules lists all of them`);
   const minor = minorOf(kubernetesVersion);
   const target = { ...base.target, ...minor === undefined ? {} : { minor, older: undefined }, closedWorld: closedWorld ?? base.target.closedWorld };
-  return { ...base, target, disabled: new Map([...disable.map((id) => [id, { path: '--disable' }] as const), ...base.disabled]) };
+  const byFlag = { path: '--disable' };
+  return { ...base, target, disabled: new Map([...disable.map((id) => [id, byFlag] as const), ...base.disabled]) };
 }
 
 /** How many warnings a run may have; as for ESLint, any number where it is below 0. */
