@@ -78,7 +78,7 @@ export function goBinary(program: GoProgram): string {
  *
  * @param path of the module: `github.com/argoproj/argo-cd/v2`
  */
-export function goSources({ module }: GoProgram, path: string): string {
+export function goSources({ module }: Pick<GoProgram, 'module'>, path: string): string {
   return JSON.parse(go(['mod', 'download', '-json', path], join(ROOT, module))).Dir;
 }
 
