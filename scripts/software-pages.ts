@@ -29,7 +29,7 @@ function rendered(software: Software): Record<string, any> {
 }
 
 /** Folders of examples with servers that have no line of their own. */
-const EXAMPLES: Readonly<Record<string, string>> = { elasticsearch: 'elasticsearch', mongo: 'mongodb', glusterfs: 'glusterfs', nginx: 'web' };
+const EXAMPLES: Readonly<Record<string, string>> = { elasticsearch: 'elasticsearch', mongo: 'mongodb', glusterfs: 'glusterfs', mariadb: 'mariadb', nginx: 'web' };
 
 /** What a probe asks, as short as it can be said. */
 function asked(probe: any): string {

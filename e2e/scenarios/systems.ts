@@ -9,6 +9,7 @@ import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
 import { glusterVolume } from './glusterfs/volume';
 import { kafkaQuorum } from './kafka/quorum';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
+import { mariaDbReplication } from './mysql/mariadb';
 import { mySqlReplication } from './mysql/replication';
 import { NAMED } from './named/servers';
 import { prometheusArticle } from './prometheus/article';
@@ -48,6 +49,7 @@ export const SYSTEMS: readonly Scenario[] = [
   zooKeeperGrow,
   kafkaQuorum,
   mySqlReplication,
+  mariaDbReplication,
   mongoDbReplicaSet,
   glusterVolume,
   prometheusArticle,
