@@ -9,7 +9,7 @@ import { ApiClient } from '../control-plane/api-client';
 import { isGone } from '../control-plane/api-error';
 import { waitFor, within } from '../process/wait';
 
-/** Seconds until a namespace is empty and gone: more than the grace period of Kafka, which is two minutes. */
+/** Seconds until a namespace is empty and gone on a busy machine. */
 const LIMIT = 300;
 /** Seconds in which a run that has been asked to end takes back what it has changed. */
 const ABANDON = 30;
@@ -106,6 +106,8 @@ export class ClusterPlace implements Place {
       const { metadata } = await this.client.get(`/api/v1/namespaces/${namespace}`);
       if (metadata.labels?.[OURS] === undefined) throw new Error(`the namespace ${namespace} is there already, and was not made by a scenario: it stays as it is`);
       await this.client.delete(`/api/v1/namespaces/${namespace}`);
+      // Their data goes with the namespace, and the last Kafka brokers would wait two minutes for a quorum that is gone.
+      await this.client.delete(`/api/v1/namespaces/${namespace}/pods`, { gracePeriodSeconds: 5 });
     } catch (error) {
       if (!isGone(error)) throw error;
     }

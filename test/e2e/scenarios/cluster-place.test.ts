@@ -48,6 +48,14 @@ test('the namespace is removed though a step fails, and all that went wrong is t
   expect([...namespaces.keys()]).toEqual([]);
 });
 
+test('pods get five seconds to stop once their namespace is being removed', async () => {
+  const { client } = server();
+  const deleted = jest.spyOn(client, 'delete');
+  const place = placeOf(client);
+  await place.leave(await place.enter(scenario, 1, 0, quiet), false);
+  expect(deleted.mock.calls).toEqual([['/api/v1/namespaces/drain'], ['/api/v1/namespaces/drain/pods', { gracePeriodSeconds: 5 }]]);
+});
+
 test('what a failed scenario held is kept', async () => {
   const { client } = server();
   const place = placeOf(client);
