@@ -8,11 +8,11 @@ import { IdentitySnapshot, StatefulWorkload } from 'cdk8s-stateful';
 
 const README_LINES = 40;
 const MAIN_LINES = 90;
-/** An adopted manifest says every field of it; a failover is three scripts of shell. */
-const LONG: Readonly<Record<string, number>> = { 'prometheus-article': 120, 'redis-sentinel': 100 };
+/** An adopted manifest says every field of it; a failover is three scripts of shell; Kafka takes twenty settings for TLS and a password. */
+const LONG: Readonly<Record<string, number>> = { 'kafka-secure': 110, 'prometheus-article': 120, 'redis-sentinel': 100 };
 
 test('there is an example for every system of the articles', () => {
-  expect(exampleNames()).toEqual(['coredns-negative-cache', 'elasticsearch', 'etcd', 'etcd-secure', 'glusterfs', 'kafka', 'mariadb', 'mongodb', 'mysql', 'prometheus', 'prometheus-article', 'redis-cluster', 'redis-replication', 'redis-secure', 'redis-sentinel', 'web', 'zookeeper']);
+  expect(exampleNames()).toEqual(['coredns-negative-cache', 'elasticsearch', 'etcd', 'etcd-secure', 'glusterfs', 'kafka', 'kafka-secure', 'mariadb', 'mongodb', 'mysql', 'prometheus', 'prometheus-article', 'redis-cluster', 'redis-replication', 'redis-secure', 'redis-sentinel', 'web', 'zookeeper']);
 });
 
 describe.each(exampleNames())('the example %s', (name) => {
@@ -61,7 +61,7 @@ describe.each(exampleNames())('the example %s', (name) => {
 
   test('acknowledges nothing but what its members choose', () => {
     const acknowledged = [...[...synthesized().manifests.values()].join('').matchAll(/cdk8s-stateful\.dev\/ignore: (.*)/g)].map(([, value]) => value);
-    expect(acknowledged).toEqual(['coredns-negative-cache', 'elasticsearch', 'etcd', 'etcd-secure', 'glusterfs', 'kafka', 'mongodb', 'redis-sentinel', 'zookeeper'].includes(name)
+    expect(acknowledged).toEqual(['coredns-negative-cache', 'elasticsearch', 'etcd', 'etcd-secure', 'glusterfs', 'kafka', 'kafka-secure', 'mongodb', 'redis-sentinel', 'zookeeper'].includes(name)
       ? ['"parallel-update-drops-quorum: the members bootstrap together, which needs Parallel"'] : []);
   });
 

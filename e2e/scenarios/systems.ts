@@ -7,6 +7,7 @@ import { etcdSecure } from './etcd/secure';
 import { etcdStart } from './etcd/start';
 import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
 import { glusterVolume } from './glusterfs/volume';
+import { kafkaGrow } from './kafka/grow';
 import { kafkaQuorum } from './kafka/quorum';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mariaDbReplication } from './mysql/mariadb';
@@ -48,6 +49,7 @@ export const SYSTEMS: readonly Scenario[] = [
   zooKeeperEnsemble,
   zooKeeperGrow,
   kafkaQuorum,
+  kafkaGrow,
   mySqlReplication,
   mariaDbReplication,
   mongoDbReplicaSet,

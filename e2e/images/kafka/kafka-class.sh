@@ -7,6 +7,7 @@ case "${0##*/}" in
   kafka-console-producer.sh) class=org.apache.kafka.tools.ConsoleProducer ;;
   kafka-console-consumer.sh) class=org.apache.kafka.tools.consumer.ConsoleConsumer ;;
   kafka-metadata-quorum.sh) class=org.apache.kafka.tools.MetadataQuorumCommand ;;
+  kafka-reassign-partitions.sh) class=org.apache.kafka.tools.reassign.ReassignPartitionsCommand ;;
   *) echo "$0: no such script" >&2; exit 1 ;;
 esac
-exec java ${KAFKA_HEAP_OPTS:-${heap:--Xmx256M}} -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp '/opt/kafka/libs/*' "$class" "$@"
+exec java ${KAFKA_HEAP_OPTS:-${heap:--Xmx256M}} $KAFKA_OPTS -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp '/opt/kafka/libs/*' "$class" "$@"

@@ -8,20 +8,25 @@ import { startClient } from '../client-pod';
 import { Context } from '../context';
 import { Scenario } from '../scenario';
 
-const IMAGE = 'apache/kafka:4.3.1';
+export const IMAGE = 'apache/kafka:4.3.1';
 const SCRIPT = resolve(__dirname, '..', '..', 'images', 'kafka', 'kafka-class.sh');
-const COMMANDS = ['server-start', 'storage', 'topics', 'console-producer', 'console-consumer', 'metadata-quorum'] as const;
+export const COMMANDS = ['server-start', 'storage', 'topics', 'console-producer', 'console-consumer', 'metadata-quorum', 'reassign-partitions'] as const;
 /** Seconds for a command, each of which starts a Java of its own. */
-const COMMAND = 90;
+export const COMMAND = 180;
 
-/** The image that the example names: the jars of that version, with one small script for those of its bin/. */
+/** The image that the example names: the jars of that version, with one small script for those of its bin/, and the JMX exporter. */
 function kafkaImage(): Image {
   const [shell, runtime] = [busybox(), java()];
   return {
     name: IMAGE,
-    programs: { ...shell.programs, ...runtime.programs, ...Object.fromEntries(COMMANDS.map((name) => [`/opt/kafka/bin/kafka-${name}.sh`, SCRIPT])) },
+    programs: {
+      ...shell.programs,
+      ...runtime.programs,
+      '/etc/kafka/docker/run': resolve(SCRIPT, '..', 'run.sh'),
+      ...Object.fromEntries(COMMANDS.map((name) => [`/opt/kafka/bin/kafka-${name}.sh`, SCRIPT])),
+    },
     links: { ...shell.links, ...runtime.links },
-    folders: { ...runtime.folders, '/opt/kafka/libs': javaLibraries('kafka') },
+    folders: { ...runtime.folders, '/opt/kafka/libs': javaLibraries('kafka'), '/opt/jmx': javaLibraries('jmx-exporter') },
   };
 }
 
