@@ -34,6 +34,6 @@ export function options(args: string[]): Options {
 }
 
 function positive(option: string, text: string): number {
-  if (!/^[1-9][0-9]*$/.test(text)) throw new Error(`${option} ${text} is not a whole number from 1 on`);
+  if (!/^[1-9][0-9]*$/.test(text)) throw new Error(`${option} ${text} is not a positive whole number`);
   return Number(text);
 }

@@ -93,7 +93,7 @@ function main(): number {
     write('overlays/prod/kustomization.yaml', 'resources: [../../base]\n');
     write('twice/x.yaml', 'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {type: ClusterIP, type: NodePort, ports: [{port: 1}]}\n');
     write('twice/kustomization.yaml', 'resources: [x.yaml]\n');
-    expect('Kustomize refuses a key that stands twice, as our finding says', 'kustomize build twice', 1, 'already defined');
+    expect('Kustomize refuses a key that appears twice, as our finding says', 'kustomize build twice', 1, 'already defined');
     expect('and so do we say', 'npx cdk8s-stateful check twice/x.yaml', 0, 'yaml-duplicate-key', 'Kustomize refuses the file');
 
     for (const guide of GUIDES) for (const line of commands(guide)) expect(guide, line, 0);

@@ -77,7 +77,7 @@ function expectNone(manifests: any, props: ManifestCheckerProps | undefined, sev
   const results = judged(manifests, new ManifestChecker(props));
   // What cannot be read has a finding, and holds no object that was read.
   if (results.every(({ summary, unusable }) => summary.objects === 0 && !unusable)) {
-    throw new Error('the manifests hold no object, so there was nothing to judge; give what the app renders, for example the chart after its constructs were added');
+    throw new Error('the manifests hold no object, so there was nothing to check; give what the app renders, for example the chart after its constructs were added');
   }
   const found = results.flatMap(({ findings }) => findings).filter(({ severity }) => severities.includes(severity));
   if (found.length === 0) return;

@@ -74,8 +74,8 @@ export class ManifestChecker {
    * @throws if `text` or `file` is not a string
    */
   public checkYaml(text: string, file?: string): Finding[] {
-    if (typeof text !== 'string') throw new Error(`checkYaml() was given ${describeArgument(text)}, which is no text; write checkYaml(readFileSync(file, 'utf8'))`);
-    if (file !== undefined && file !== null && typeof file !== 'string') throw new Error(`checkYaml() was given ${describeArgument(file)} as the name of the text, which is no text; leave it out, or write a path`);
+    if (typeof text !== 'string') throw new Error(`checkYaml() was given ${describeArgument(text)}, which is not a string; write checkYaml(readFileSync(file, 'utf8'))`);
+    if (file !== undefined && file !== null && typeof file !== 'string') throw new Error(`checkYaml() was given ${describeArgument(file)} as the name of the text, which is not a string; leave it out, or write a path`);
     return this._checkFiles([[file ?? '-', text]]);
   }
 
@@ -88,7 +88,7 @@ export class ManifestChecker {
    */
   public checkObjects(objects: any[]): Finding[] {
     if (!Array.isArray(objects)) {
-      throw new Error(`checkObjects() was given ${describeArgument(objects)}, which is no list of objects; write checkObjects([object]), or checkObjects(Testing.synth(chart))`);
+      throw new Error(`checkObjects() was given ${describeArgument(objects)}, which is not a list of objects; write checkObjects([object]), or checkObjects(Testing.synth(chart))`);
     }
     return [...this._judge([], objects).findings];
   }

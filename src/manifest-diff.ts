@@ -34,7 +34,7 @@ export class ManifestDiff {
     const { kubernetesVersion } = props ?? {};
     const minor = parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && kubernetesVersion !== null && minor === undefined) {
-      throw new Error(`kubernetesVersion ${describeArgument(kubernetesVersion)} is no version of Kubernetes from 1.27 on; write for example '1.31'`);
+      throw new Error(`kubernetesVersion ${describeArgument(kubernetesVersion)} is not a version of Kubernetes from 1.27 on; write for example '1.31'`);
     }
     this.minor = versionsOf(minor).minor;
   }
@@ -48,7 +48,7 @@ export class ManifestDiff {
    */
   public compareYaml(before: string, after: string): ManifestComparison {
     for (const text of [before, after]) {
-      if (typeof text !== 'string') throw new Error(`compareYaml() was given ${describeArgument(text)}, which is no text; write compareYaml(readFileSync(file, 'utf8'), …)`);
+      if (typeof text !== 'string') throw new Error(`compareYaml() was given ${describeArgument(text)}, which is not a string; write compareYaml(readFileSync(file, 'utf8'), …)`);
     }
     return this._compare(before, after);
   }
@@ -62,7 +62,7 @@ export class ManifestDiff {
    */
   public compareObjects(before: any[], after: any[]): ManifestComparison {
     for (const objects of [before, after]) {
-      if (!Array.isArray(objects)) throw new Error(`compareObjects() was given ${describeArgument(objects)}, which is no list of objects; write compareObjects([object], …)`);
+      if (!Array.isArray(objects)) throw new Error(`compareObjects() was given ${describeArgument(objects)}, which is not a list of objects; write compareObjects([object], …)`);
     }
     return this._compare(before, after);
   }

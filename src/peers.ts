@@ -30,7 +30,7 @@ export class PeerSelection {
   public static first(count: number = 1): PeerSelection {
     return new PeerSelection({
       pick: (all) => all.slice(0, count),
-      problem: Number.isInteger(count) && count >= 1 ? undefined : `PeerSelection.first(${count}) is no number of members, from 1 on`,
+      problem: Number.isInteger(count) && count >= 1 ? undefined : `PeerSelection.first(${count}) is not a number of members, from 1 on`,
     });
   }
 

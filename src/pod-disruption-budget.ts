@@ -99,7 +99,7 @@ export class PodDisruptionBudget extends PlainObject {
     if (this.name.length > MAX_NAME || !this.name.split('.').every((part) => DNS_PART.test(part))) {
       problems.push({
         field: 'metadata.name',
-        message: `${JSON.stringify(this.name)} is no DNS name of at most ${MAX_NAME} characters: the API server refuses the budget`,
+        message: `${JSON.stringify(this.name)} is not a DNS name of at most ${MAX_NAME} characters: the API server refuses the budget`,
         fix: 'use lower-case letters, digits, inner hyphens and dots, in metadata.name or the construct id',
       });
     }
@@ -115,7 +115,7 @@ export class PodDisruptionBudget extends PlainObject {
       problems.push({
         ruleId: 'pdb-some-field',
         field: 'disruption',
-        message: 'Disruption.none() is no budget: one without a number blocks every eviction',
+        message: 'Disruption.none() is not a budget: one without a number blocks every eviction',
         fix: 'leave the PodDisruptionBudget out, or choose another Disruption',
       });
     }
@@ -127,7 +127,7 @@ export class PodDisruptionBudget extends PlainObject {
     const { minAvailable, maxUnavailable } = budgetSpec(withSelector(this.input));
     const stay = minAvailable ?? replicas - maxUnavailable;
     if (!(Number.isInteger(replicas) && replicas >= 1)) {
-      return [{ field: 'replicas', message: `replicas is ${replicas}: nothing can be derived from it`, fix: 'write how many pods there are, a whole number from 1 on' }];
+      return [{ field: 'replicas', message: `replicas is ${replicas}: nothing can be derived from it`, fix: 'write how many pods there are, a positive whole number' }];
     }
     if (stay >= replicas) {
       return [{
@@ -135,7 +135,7 @@ export class PodDisruptionBudget extends PlainObject {
         acknowledgeable: true,
         field: 'disruption',
         message: `${stay} of ${replicas} pods must stay: no node with one of them ever drains`,
-        fix: 'let one go, or say Disruption.blockDrains() with a reason',
+        fix: 'let one go, or use Disruption.blockDrains() with a reason',
       }];
     }
     if (members?.decidesByMajority && stay < majority(replicas) && replicas > 1) {
@@ -144,10 +144,10 @@ export class PodDisruptionBudget extends PlainObject {
         acknowledgeable: true,
         field: 'disruption',
         message: `only ${stay} of ${replicas} members must stay, and a majority is ${majority(replicas)}: a drain takes the quorum`,
-        fix: 'use Disruption.oneAtATime() with three members or more, or say Disruption.allowOutage() with a reason',
+        fix: 'use Disruption.oneAtATime() with three members or more, or use Disruption.allowOutage() with a reason',
       }];
     }
-    return singleReplica({ replicas, disruption }).map((problem) => ({ ...problem, fix: 'run two replicas or more, or say Disruption.allowOutage() or Disruption.blockDrains() with a reason' }));
+    return singleReplica({ replicas, disruption }).map((problem) => ({ ...problem, fix: 'run two replicas or more, or use Disruption.allowOutage() or Disruption.blockDrains() with a reason' }));
   }
 }
 

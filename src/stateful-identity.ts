@@ -370,7 +370,7 @@ export class StatefulIdentity {
       this.refuse({
         ruleId: 'peer-list-empty',
         field,
-        message: `StatefulSet ${this.setName} has no pods: the list would be empty, and whoever reads it stands alone`,
+        message: `StatefulSet ${this.setName} has no pods: the list would be empty, and whoever reads it finds no peer`,
         fix: 'write replicas: 1 or more; to park a set, scale it to 0 in the cluster and leave its declaration',
       });
     } else {

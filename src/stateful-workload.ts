@@ -192,7 +192,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (restartPolicy !== undefined) {
       this.declaration.report({
         field: `addContainer(${JSON.stringify(cont.name ?? 'main')}).restartPolicy`,
-        message: `${restartPolicy} on a container beside the others: only an init container takes it, and the API server refuses the pod`,
+        message: `${restartPolicy} on a regular container: only an init container takes it, and the API server refuses the pod`,
         fix: 'make a sidecar of it with addInitContainer(), or leave restartPolicy out',
       });
     }
@@ -241,7 +241,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Gives each pod a volume of its own that keeps its data: a PersistentVolumeClaim called `<name>-<set>-<ordinal>`.
+   * Gives each pod its own volume that keeps its data: a PersistentVolumeClaim called `<name>-<set>-<ordinal>`.
    *
    * @param name name of the claim template: a DNS label, unique in the set
    * @param options size, storage class and others

@@ -139,11 +139,11 @@ describe('what is refused before anything is rendered', () => {
     expect(errors(options)).toEqual([{ ruleId: 'declaration', path: 'claim("d").storage', message, fix: 'write a Size, for example storage: Size.gibibytes(10)' }]);
   });
 
-  test('fails a size that is no whole number of any unit, and names one that is', () => {
+  test('fails a size that is not a whole number of any unit, and names one that is', () => {
     expect(errors({ storage: Size.tebibytes(0.3) })).toEqual([{
       ruleId: 'declaration',
       path: 'claim("d").storage',
-      message: '322122547.2 KiB is no whole number: the size would be rounded by somebody else, and differ from what was declared',
+      message: '322122547.2 KiB is not a whole number: the size would be rounded by somebody else, and differ from what was declared',
       fix: 'write a whole number of a smaller unit, for example Size.mebibytes(314573)',
     }]);
     expect(errors({ storage: Size.tebibytes(0.5) })).toEqual([]);

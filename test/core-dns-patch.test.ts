@@ -141,7 +141,7 @@ test('a node cache in front is an object of its own', () => {
   expect(Testing.synth(dns).map(({ metadata }) => metadata.name)).toEqual(['coredns', 'node-local-dns']);
 });
 
-test('a change of the node cache alone is no text of CoreDNS', () => {
+test('a change of the node cache alone is not a string of CoreDNS', () => {
   const { prod, dns, patch } = declare({
     current: CurrentCorefile.fromText(kubeadm(FIXED_CACHE)), platform: DnsPlatform.kubeadm({ nodeLocalDns: CurrentCorefile.fromText(NODE_LOCAL) }),
   });

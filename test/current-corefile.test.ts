@@ -28,7 +28,7 @@ test('a file in UTF-16, as Windows PowerShell writes it, is the same Corefile', 
 
 test('fails on a Corefile with a letter that is lost, since it would be written again, and not on one in a comment beside it', () => {
   expect(file(Buffer.from('. {\n  # für alle\n}\n', 'latin1'))).toEqual({
-    unusable: 'line 2 of the Corefile has a letter that is no UTF-8 (# f\ufffdr alle): it would be written as \ufffd', fix: 'save the file as UTF-8',
+    unusable: 'line 2 of the Corefile has a letter that is not valid UTF-8 (# f\ufffdr alle): it would be written as \ufffd', fix: 'save the file as UTF-8',
   });
   expect(file(Buffer.from(`# für alle\n${object}`, 'latin1'))).toEqual(file(object));
 });

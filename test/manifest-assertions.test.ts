@@ -92,11 +92,11 @@ test('fails on a construct that is neither Chart, App nor ApiObject, whose kind 
   expect(() => ManifestAssertions.expectNoErrors(construct)).toThrow('the Construct "test/db" holds no manifests, so nothing would be checked; give a Chart');
 });
 
-test('fails on manifests without an object, since there was nothing to judge', () => {
+test('fails on manifests without an object, since there was nothing to check', () => {
   const empty = new App();
   new Chart(empty, 'empty');
   for (const manifests of ['', '# nothing\n', '---\na: 1\n', [], {}, [[]], new Chart(new App(), 'empty'), new App(), empty]) {
-    for (const assertion of [ManifestAssertions.expectNoErrors, ManifestAssertions.expectNoWarnings]) expect(() => assertion(manifests)).toThrow(/^the manifests hold no object, so there was nothing to judge; give /);
+    for (const assertion of [ManifestAssertions.expectNoErrors, ManifestAssertions.expectNoWarnings]) expect(() => assertion(manifests)).toThrow(/^the manifests hold no object, so there was nothing to check; give /);
   }
 });
 
@@ -109,13 +109,13 @@ test('objects that no rule reads are judged, and so is an app with a chart that 
 });
 
 test('fails on a text that cannot be read with what is wrong about it', () => {
-  expect(() => ManifestAssertions.expectNoErrors('a: b: c')).toThrow(/^the manifests have 1 finding:\n  1:5 error yaml-syntax: this is no YAML: /);
+  expect(() => ManifestAssertions.expectNoErrors('a: b: c')).toThrow(/^the manifests have 1 finding:\n  1:5 error yaml-syntax: this is not valid YAML: /);
 });
 
 test('fails on a chart without objects and on a list that stands in itself, among what can be judged', () => {
   const list: any[] = [GADGET, new Chart(new App(), 'empty')];
   list.push(list);
-  expect(() => ManifestAssertions.expectNoErrors(list)).toThrow(/^element 1 is the Chart "empty", in which there is no object\nelement 2 is a list that it stands in\n/);
+  expect(() => ManifestAssertions.expectNoErrors(list)).toThrow(/^element 1 is the Chart "empty", in which there is no object\nelement 2 is a list that contains itself\n/);
 });
 
 test('an update that only restarts pods is safe, and one that the API server refuses or that removes members is not', () => {

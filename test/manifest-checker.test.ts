@@ -31,13 +31,13 @@ test('junk among the objects is passed over', () => {
   expect(new ManifestChecker().checkObjects([null, 3, 'x', [], {}, { kind: 5 }, { kind: '' }])).toEqual([]);
 });
 
-test('fails on what is no text and no list, and says what to write', () => {
+test('fails on what is not a string and no list, and says what to write', () => {
   const checker = new ManifestChecker();
-  expect(() => checker.checkYaml(undefined as any)).toThrow(new Error("checkYaml() was given undefined, which is no text; write checkYaml(readFileSync(file, 'utf8'))"));
-  expect(() => checker.checkYaml(Buffer.from('a: 1') as any)).toThrow('checkYaml() was given a Buffer, which is no text');
+  expect(() => checker.checkYaml(undefined as any)).toThrow(new Error("checkYaml() was given undefined, which is not a string; write checkYaml(readFileSync(file, 'utf8'))"));
+  expect(() => checker.checkYaml(Buffer.from('a: 1') as any)).toThrow('checkYaml() was given a Buffer, which is not a string');
   expect(() => checker.checkObjects({ kind: 'Service' } as any)).toThrow(new Error(
-    'checkObjects() was given {"kind":"Service"}, which is no list of objects; write checkObjects([object]), or checkObjects(Testing.synth(chart))'));
-  expect(() => checker.checkObjects(new Chart(new App(), 'test') as any)).toThrow('checkObjects() was given the Chart "test", which is no list of objects');
+    'checkObjects() was given {"kind":"Service"}, which is not a list of objects; write checkObjects([object]), or checkObjects(Testing.synth(chart))'));
+  expect(() => checker.checkObjects(new Chart(new App(), 'test') as any)).toThrow('checkObjects() was given the Chart "test", which is not a list of objects');
 });
 
 test('the output of a workload is judged as at synth', () => {
@@ -70,11 +70,11 @@ test('the domain of the cluster decides which host names are in it', () => {
 });
 
 test.each([
-  [{ kubernetesVersion: '2' }, "kubernetesVersion \"2\" is no version of Kubernetes from 1.27 on, so nobody knows what its API server accepts; write for example '1.31'"],
+  [{ kubernetesVersion: '2' }, "kubernetesVersion \"2\" is not a version of Kubernetes from 1.27 on, so nobody knows what its API server accepts; write for example '1.31'"],
   [{ closedworld: true } as any, 'there is no property "closedworld", for example closedWorld; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules'],
-  [{ clusterDomain: 'a b' }, 'clusterDomain "a b" is no domain, and no name under it can resolve; write it as the kubelet has it, for example cluster.local'],
+  [{ clusterDomain: 'a b' }, 'clusterDomain "a b" is not a domain, and no name under it can resolve; write it as the kubelet has it, for example cluster.local'],
   [{ disable: ['pdb-presnt'] }, 'disable names pdb-presnt: there is no such rule, for example pdb-present'],
-  [{ disable: 'pdb-present' as any, closedWorld: 1 as any }, 'disable "pdb-present" is no list of rule ids; write them in a list, for example [pdb-present]\nclosedWorld 1 is neither true nor false; write true or false'],
+  [{ disable: 'pdb-present' as any, closedWorld: 1 as any }, 'disable "pdb-present" is not a list of rule ids; write them in a list, for example [pdb-present]\nclosedWorld 1 is neither true nor false; write true or false'],
 ])('fails on %j', (props, message) => {
   expect(() => new ManifestChecker(props)).toThrow(message);
 });
@@ -89,7 +89,7 @@ test('rules of an organisation are named by their files, and can be disabled and
 
 test('fails on a file of rules that cannot be used, and on rules of it that do not exist', () => {
   expect(() => new ManifestChecker({ rules: ['gone.js'], disable: ['acme/x'] })).toThrow(/^rules\[0\] gone\.js: there is no such file: .*gone\.js; correct its path\ndisable names acme\/x: there is no such rule/);
-  expect(() => new ManifestChecker({ rules: 'gone.js' as any })).toThrow('rules "gone.js" is no list of files; write their paths in a list, for example [rules/acme.js]');
+  expect(() => new ManifestChecker({ rules: 'gone.js' as any })).toThrow('rules "gone.js" is not a list of files; write their paths in a list, for example [rules/acme.js]');
 });
 
 test('a declaration acknowledges a rule of an organisation, which only its own check knows', () => {

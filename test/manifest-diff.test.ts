@@ -42,9 +42,9 @@ test('the version decides what is refused', () => {
 
 test('fails on what cannot be compared, and says what to write', () => {
   const diff = new ManifestDiff();
-  expect(() => new ManifestDiff({ kubernetesVersion: '2' })).toThrow("kubernetesVersion \"2\" is no version of Kubernetes from 1.27 on; write for example '1.31'");
-  expect(() => diff.compareYaml(manifest(), undefined as any)).toThrow('compareYaml() was given undefined, which is no text');
-  expect(() => diff.compareObjects([], {} as any)).toThrow('compareObjects() was given {}, which is no list of objects');
+  expect(() => new ManifestDiff({ kubernetesVersion: '2' })).toThrow("kubernetesVersion \"2\" is not a version of Kubernetes from 1.27 on; write for example '1.31'");
+  expect(() => diff.compareYaml(manifest(), undefined as any)).toThrow('compareYaml() was given undefined, which is not a string');
+  expect(() => diff.compareObjects([], {} as any)).toThrow('compareObjects() was given {}, which is not a list of objects');
   expect(() => diff.compareYaml(manifest(), 'a: b: c')).toThrow('the new rendering, -:1:5: ');
   expect(() => diff.compareYaml('', manifest())).toThrow('the text holds no object of Kubernetes');
   expect(() => diff.compareObjects([], [{ kind: 'A' }])).toThrow('the old manifests hold no object');

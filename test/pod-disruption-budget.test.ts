@@ -39,7 +39,7 @@ const refused = (props: object, id = 'web') => {
 test('fails one for a single pod, unless somebody chooses what a drain does', () => {
   expect(refused({ replicas: 1 })).toEqual([
     'pdb-single-replica: PodDisruptionBudget prod/web replicas: replicas is 1, and disruption does not say whether a drain may stop the only pod: this budget allows it, '
-    + 'so each drained node is an outage; run two replicas or more, or say Disruption.allowOutage() or Disruption.blockDrains() with a reason',
+    + 'so each drained node is an outage; run two replicas or more, or use Disruption.allowOutage() or Disruption.blockDrains() with a reason',
   ]);
   expect(spec({ replicas: 1, disruption: Disruption.allowOutage('a cache') }).spec.maxUnavailable).toBe(1);
   expect(spec({ replicas: 1, disruption: Disruption.blockDrains('moved by hand') }).spec.minAvailable).toBe(1);
@@ -53,7 +53,7 @@ test('fails an empty selector, which is every pod of the namespace', () => {
 });
 
 test.each(['Web', 'web_1', 'web-', 'a..b', 'x'.repeat(254)])('fails the name %s, which the API server refuses', (name) => {
-  expect(refused({ metadata: { name } })).toEqual([expect.stringMatching(/^declaration: PodDisruptionBudget prod\/\S+ metadata\.name: ".*" is no DNS name of at most 253 characters: the API server refuses the budget; /)]);
+  expect(refused({ metadata: { name } })).toEqual([expect.stringMatching(/^declaration: PodDisruptionBudget prod\/\S+ metadata\.name: ".*" is not a DNS name of at most 253 characters: the API server refuses the budget; /)]);
 });
 
 test.each(['web', '9web', 'web.eu', 'x'.repeat(253)])('takes the name %s', (name) => {

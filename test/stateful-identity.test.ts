@@ -80,9 +80,9 @@ describe('peer lists', () => {
   test.each([
     ['an empty template', '', {}, 'the template is empty'],
     ['spaces for a template', ' ', {}, 'the template is empty'],
-    ['none of the first', '{name}', { members: PeerSelection.first(0) }, 'PeerSelection.first(0) is no number of members, from 1 on'],
-    ['fewer than none of the first', '{name}', { members: PeerSelection.first(-1) }, 'PeerSelection.first(-1) is no number of members, from 1 on'],
-    ['half a member', '{name}', { members: PeerSelection.first(1.5) }, 'PeerSelection.first(1.5) is no number of members, from 1 on'],
+    ['none of the first', '{name}', { members: PeerSelection.first(0) }, 'PeerSelection.first(0) is not a number of members, from 1 on'],
+    ['fewer than none of the first', '{name}', { members: PeerSelection.first(-1) }, 'PeerSelection.first(-1) is not a number of members, from 1 on'],
+    ['half a member', '{name}', { members: PeerSelection.first(1.5) }, 'PeerSelection.first(1.5) is not a number of members, from 1 on'],
     ['a role without members', '{name}', { members: PeerSelection.only() }, 'PeerSelection.only() names no ordinal'],
     ['others than one that is not there', '{name}', { members: PeerSelection.others(9) }, 'StatefulSet zk has no pod of ordinal 9: it has ordinals 0 to 2, so nobody would be left out; write an ordinal from 0 to 2'],
     ['half an ordinal', '{name}', { members: PeerSelection.only(1.5) }, 'StatefulSet zk has no pod of ordinal 1.5'],
@@ -91,7 +91,7 @@ describe('peer lists', () => {
   });
 
   test('fails any list of a set without pods', () => {
-    expect(() => of({ replicas: 0 }).peers('{name}')).toThrow('StatefulSet kafka has no pods: the list would be empty, and whoever reads it stands alone');
+    expect(() => of({ replicas: 0 }).peers('{name}')).toThrow('StatefulSet kafka has no pods: the list would be empty, and whoever reads it finds no peer');
   });
 
   test('more of the first than there are is all of them, and a set of one has no others', () => {

@@ -47,7 +47,7 @@ describe('one cause is one finding', () => {
   test('two sets of one name, with both declarations', () => {
     const scope = chart();
     expect(all(db({}, scope), db({ metadata: { name: 'db' } }, scope, 'other'))).toEqual([
-      ['duplicate-object', 'test/db and test/other both declare the workload "db": an apply overwrites the first with the last without a word'],
+      ['duplicate-object', 'test/db and test/other both declare the workload "db": an apply silently overwrites the first with the last'],
     ]);
   });
 
@@ -63,7 +63,7 @@ describe('one cause is one finding', () => {
   test('a port whose number was missing', () => {
     const it = db();
     it.workload.addContainer({ name: 'two', image: 'example/two:1', ports: [{ name: 'x', number: NaN }] });
-    expect(all(it)).toEqual([['container-port-valid', 'containerPort NaN is no port number in container "two"; the pod cannot be created']]);
+    expect(all(it)).toEqual([['container-port-valid', 'containerPort NaN is not a port number in container "two"; the pod cannot be created']]);
   });
 });
 
@@ -199,7 +199,7 @@ describe('patches and versions', () => {
     expect(refusal(scope)).toContain('the JSON patch {"op":"replace","path":"/spec/nope/x","value":1} does not fit');
   });
 
-  test('fails a version that drops ordinals and retention without a word', () => {
+  test('fails a version that drops ordinals and retention without warning', () => {
     expect(ruleIds(db({ kubernetesVersion: '1.26' }).workload)).toEqual(['target']);
   });
 });

@@ -193,7 +193,7 @@ describe('what is refused', () => {
     const { workload } = db();
     workload.addPeerServices({ appProtocols: { sql: 'tcp', sqll: 'tcp' } });
     expect(workload.findings.filter((f) => f.severity === 'error')).toMatchObject([{
-      ruleId: 'declaration', message: 'appProtocols names sqll, which no container port is called: nothing would be rendered', fix: 'name ports of the containers: sql',
+      ruleId: 'declaration', message: 'appProtocols names sqll, but no container port has that name: nothing would be rendered', fix: 'name ports of the containers: sql',
     }]);
   });
 

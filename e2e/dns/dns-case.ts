@@ -63,6 +63,6 @@ export const BEHIND_NODE_CACHE = {
   worst: { newName: { least: 31, most: 37 }, changedAddress: added(HALF_A_MINUTE, FIVE_SECONDS), others: ALL_KEPT },
   clusterFixed: { newName: FIVE_SECONDS, changedAddress: HALF_A_MINUTE, others: ALL_KEPT },
   bothFixed: promised(DISABLE_BOTH, 30),
-  // The node's cache has a server block of its own for names outside, which is not edited.
+  // The node's cache has a separate server block for names outside, which is not edited.
   bothShort: { newName: added(ONE_SECOND, ONE_SECOND), changedAddress: added(HALF_A_MINUTE, FIVE_SECONDS), others: { ...ALL_KEPT, otherDenial: false } },
 } as const;

@@ -31,7 +31,7 @@ export function blocksOf(id: string, file: string, text: string): PageBlock[] {
   });
 }
 
-/** The documents of a block; throws where it is no YAML. */
+/** The documents of a block; throws where it is not valid YAML. */
 export function objectsOf({ yaml }: PageBlock): any[] {
   return parseAllDocuments(yaml).map((document) => {
     if (document.errors.length > 0) throw document.errors[0];

@@ -138,17 +138,17 @@ class Comparer {
 
   private ofRemoved(old: Json): Verdict | undefined {
     const twin = this.comers.get(`${OTHER_KIND[old.kind]}/${namespaceOf(old)}/${nameOf(old)}`);
-    if (twin !== undefined) return hazard('diff-kind-changed', `this ${old.kind} is a ${twin.kind} now: its claims and their data do not go over`);
+    if (twin !== undefined) return hazard('diff-kind-changed', `this ${old.kind} is a ${twin.kind} now: its claims and their data are not carried over`);
     if (old.kind === 'Deployment') return undefined;
     // The controller of a set makes its claims, and nobody renders them.
     if (this.live && old.kind === 'PersistentVolumeClaim' && this.before.of(old) !== undefined) return undefined;
-    if (this.live) return none('diff-not-rendered', 'runs in the cluster, and is not in the new rendering: an apply leaves it there, and whoever prunes may delete it');
+    if (this.live) return none('diff-not-rendered', 'runs in the cluster, and is not in the new rendering: an apply leaves it there, and pruning may delete it');
     switch (old.kind) {
       case 'StatefulSet': return setRemoved(nameOf(old), filledIn(old));
-      case 'PersistentVolumeClaim': return hazard('diff-claim-removed', 'the claim is no longer rendered: whoever prunes deletes it, with its data where the volume is not retained');
+      case 'PersistentVolumeClaim': return hazard('diff-claim-removed', 'the claim is no longer rendered: pruning deletes it, with its data where the volume is not retained');
       case 'Service': return this.staying(this.before.namedBy(old)).length > 0
-        ? hazard('diff-prune-order', 'a set that stays has its names from this Service: whoever prunes takes them away at once')
-        : inPlace('diff-removed', 'the Service is no longer rendered: whoever prunes deletes it, and clients that use it find nothing');
+        ? hazard('diff-prune-order', 'a remaining set gets its DNS names from this Service: pruning takes them away at once')
+        : inPlace('diff-removed', 'the Service is no longer rendered: pruning deletes it, and clients that use it find nothing');
       default: return this.ofBudget(old);
     }
   }
@@ -209,7 +209,7 @@ class Comparer {
     const drafts = changesOfSet(change);
     if (drafts.length > 0) this.forecasts.push({ namespace: namespaceOf(now), name, restarts: orderOf(restartsOf(change)) });
     if (!drafts.some(({ effect }) => effect === 'rejected')) return drafts;
-    return drafts.map((draft) => draft.effect === 'rejected' ? draft : { ...draft, message: `${draft.message} (not before the API server takes the set)` });
+    return drafts.map((draft) => draft.effect === 'rejected' ? draft : { ...draft, message: `${draft.message} (only once the API server accepts the set)` });
   }
 
   /** What differs in fields that never reach the server's store. */

@@ -34,7 +34,7 @@ interface Where {
   readonly template: boolean;
 }
 
-/** Known, and dropped without a word before this minor version: their gates are off. Runs of 1.28.15 and 1.37.3 showed the first of both groups. */
+/** Known, and dropped without warning before this minor version: their gates are off. Runs of 1.28.15 and 1.37.3 showed the first of both groups. */
 const GATED: ReadonlyMap<string, number> = new Map([
   ...[
     'PodSpec evictionResponders', 'EmptyDirVolumeSource mode', 'VolumeMount bindMountOptions', 'HTTPGetAction protocol', 'GRPCAction mode', 'Lifecycle stopSignal',

@@ -52,22 +52,22 @@ function ofService({ old, now, sets, governs, minor }: NeighbourChange, { path: 
       if (now.spec.clusterIP === 'None' && to !== 'ClusterIP' && to !== 'ExternalName') {
         return rejected('diff-service-type', `the API server refuses the Service: spec.clusterIPs[0]: Invalid value: "None": may not be set to 'None' for ${to} services`);
       }
-      return governs && to === 'ExternalName' ? hazard('diff-service-type', 'the pods of the set lose their names') : inPlace('diff-service-type', 'holds at once; no pod restarts');
+      return governs && to === 'ExternalName' ? hazard('diff-service-type', 'the pods of the set lose their names') : inPlace('diff-service-type', 'takes effect at once; no pod restarts');
     case 'selector': {
       const served = sets.filter((set) => mapSelects(old.spec.selector, labelsOf(set)));
       return served.length > 0 && !served.some((set) => mapSelects(now.spec.selector, labelsOf(set)))
-        ? hazard('diff-service-selector', 'no running pod has these labels: the Service is empty until pods with a new template run') : inPlace('diff-service-selector', 'holds at once; no pod restarts');
+        ? hazard('diff-service-selector', 'no running pod has these labels: the Service is empty until pods with a new template run') : inPlace('diff-service-selector', 'takes effect at once; no pod restarts');
     }
     case 'healthCheckNodePort':
       return [old, now].every(({ spec }) => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local')
-        ? rejected('diff-service-health-port', 'the API server refuses the Service: spec.healthCheckNodePort: Forbidden: field is immutable') : inPlace('diff-service', 'holds at once; no pod restarts');
+        ? rejected('diff-service-health-port', 'the API server refuses the Service: spec.healthCheckNodePort: Forbidden: field is immutable') : inPlace('diff-service', 'takes effect at once; no pod restarts');
     case 'loadBalancerClass':
       return [old, now].every(({ spec }) => spec.type === 'LoadBalancer')
-        ? rejected('diff-service-load-balancer-class', 'the API server refuses the Service: spec.loadBalancerClass: Invalid value: …: may not change once set') : inPlace('diff-service', 'holds at once; no pod restarts');
+        ? rejected('diff-service-load-balancer-class', 'the API server refuses the Service: spec.loadBalancerClass: Invalid value: …: may not change once set') : inPlace('diff-service', 'takes effect at once; no pod restarts');
     case 'publishNotReadyAddresses':
-      return inPlace('diff-service-publish-not-ready', from === true && governs ? 'members that are not ready have no name from now on, also during a rolling restart' : 'holds at once; no pod restarts',
+      return inPlace('diff-service-publish-not-ready', from === true && governs ? 'members that are not ready have no name from now on, also during a rolling restart' : 'takes effect at once; no pod restarts',
         from === true && governs ? 'warning' : 'info');
-    default: return inPlace('diff-service', 'holds at once; no pod restarts');
+    default: return inPlace('diff-service', 'takes effect at once; no pod restarts');
   }
 }
 
@@ -84,7 +84,7 @@ function ofBudget(old: Json, now: Json, sets: readonly Json[], { path: [top, fie
   }
   const lost = guarded.find((set) => isQuorum(set) && keepsMajority(old, set) && !keepsMajority(now, set));
   if (lost !== undefined) return hazard('diff-pdb-quorum', `evictions may take so many of the ${lost.spec.replicas} members that no majority is left`);
-  return inPlace('diff-pdb-mutable', 'holds for the next eviction; no pod restarts');
+  return inPlace('diff-pdb-mutable', 'applies to the next eviction; no pod restarts');
 }
 
 function keepsMajority({ spec }: Json, set: Json): boolean {

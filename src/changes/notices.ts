@@ -28,7 +28,7 @@ export function notices({ pairs, others, repeatedBefore }: Pairs, live: boolean)
   if (unasked.size > 0) lines.push(`the old objects are from a cluster, and hold no ${[...unasked].sort().join(', no ')}: those of the new rendering are not compared`);
   if (repeatedBefore.length > 0) lines.push(`the old rendering holds ${[...new Set(repeatedBefore.map(nameOf))].sort().join(', ')} twice: the last one was applied last, and is compared`);
   const differing = others.filter((pair) => differs(pair, live)).map((pair) => nameOf(pair.now ?? pair.old));
-  if (differing.length > 0) lines.push(`not looked at, though ${differing.length === 1 ? 'it differs' : 'they differ'}: ${differing.sort().join(', ')}`);
+  if (differing.length > 0) lines.push(`not compared, though ${differing.length === 1 ? 'it differs' : 'they differ'}: ${differing.sort().join(', ')}`);
   return { lines, unasked };
 }
 

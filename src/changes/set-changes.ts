@@ -82,7 +82,7 @@ const FIELDS: Readonly<Record<string, (change: SetChange, difference: Difference
   updateStrategy: (change, { path }) => path[4] === undefined && path[3] === 'maxUnavailable' && change.minor < UNAVAILABLE_COUNTS
     ? none('diff-update-strategy', `the API server drops maxUnavailable before Kubernetes 1.${UNAVAILABLE_COUNTS}`)
     : ofStrategy(change),
-  minReadySeconds: () => inPlace('diff-min-ready-seconds', 'counts at once, and restarts no pod'),
+  minReadySeconds: () => inPlace('diff-min-ready-seconds', 'takes effect at once, and restarts no pod'),
   revisionHistoryLimit: () => inPlace('diff-revision-history-limit', 'old revisions are kept or removed; no pod restarts'),
   persistentVolumeClaimRetentionPolicy: (_, { path, to }) => to !== 'Delete' ? inPlace('diff-retention', 'the claims are kept from now on')
     : hazard('diff-retention-to-delete',
@@ -95,7 +95,7 @@ function ofStrategy({ old, now, minor }: SetChange): Verdict {
   const released = replacedPods(old.spec, now.spec, minor).flat().filter((ordinal) => !free.has(ordinal));
   return released.length > 0 && isSame(old.spec.template, now.spec.template)
     ? inPlace('diff-update-strategy', `these pods are no longer held, and restart if they still run an earlier template: ${released.join(', ')}`, 'warning')
-    : inPlace('diff-update-strategy', 'holds for the next new template, and for one that still waits at a partition');
+    : inPlace('diff-update-strategy', 'applies to the next new template, and for one that still waits at a partition');
 }
 
 function ofTemplate(change: SetChange): Verdict {
@@ -111,7 +111,7 @@ function ofTemplate(change: SetChange): Verdict {
   const quorum = isQuorum(now);
   const together = pods[0].length;
   if (quorum && together > tolerated(now.spec.replicas) && now.spec.replicas > 2) {
-    return hazard('diff-template', `${order}; ${together} of ${now.spec.replicas} members are away at once, and no majority is left; with maxUnavailable: 1 they go one after the other`);
+    return hazard('diff-template', `${order}; ${together} of ${now.spec.replicas} members are down at once, and no majority is left; with maxUnavailable: 1 they go one after the other`);
   }
   if (quorum && minor >= UNAVAILABLE_COUNTS && podManagementPolicy === 'Parallel' && now.spec.minReadySeconds > 0 && pods.flat().length > tolerated(now.spec.replicas)
     && now.spec.replicas > 2 && !acknowledged(now, parallelUpdateAtOnce.id)) {
@@ -170,7 +170,7 @@ function ofOrdinals(change: SetChange): Verdict {
 /** A set that is no longer rendered. */
 export function setRemoved(name: string, old: Json): Verdict {
   const claims = claimsLeft(name, old);
-  return hazard('diff-sts-removed', `the set is no longer rendered: whoever prunes deletes its pods${claims && `; ${claims}`}`);
+  return hazard('diff-sts-removed', `the set is no longer rendered: pruning deletes its pods${claims && `; ${claims}`}`);
 }
 
 /** A set that has another name or namespace now: to the API server one goes and another one comes. */
@@ -179,7 +179,7 @@ export function setRenamed(name: string, old: Json, isMoved: boolean, otherField
   const empty = claims && `; ${claims}, and the new ones start empty`;
   const also = otherFields.length === 0 ? '' : `; it also differs in ${otherFields.join(', ')}`;
   return hazard(isMoved ? 'diff-namespace' : 'diff-sts-rename',
-    `this is a new set, with new pods and new names; whoever prunes deletes the old one${empty}${also}`);
+    `this is a new set, with new pods and new names; pruning deletes the old one${empty}${also}`);
 }
 
 function claimsLeft(name: string, { spec }: Json): string {

@@ -6,7 +6,7 @@ import type { Finding } from '../rules/finding';
 export interface Problems {
   /** Why it cannot be compared: what is not read would be told as removed. */
   readonly unusable: readonly string[];
-  /** What of it is compared otherwise than it looks. */
+  /** What of it is compared differently from how it looks. */
   readonly notes: readonly string[];
 }
 
@@ -24,8 +24,8 @@ export function problemsOf(which: string, all: Texts, command: string): Problems
   const found = [...all.findings(new Places())];
   const line = ({ ruleId, file, line: at, column, message, fix }: Finding) => {
     const place = ruleId === 'input-unreadable' ? file : `${file}:${at}:${column}`;
-    const what = message.replace('nothing was judged', 'there is nothing to compare').replace('are judged as written', 'are compared as written');
-    return `the ${which} rendering, ${place}: ${what}; ${fix.replace(/^judge/, 'compare')}`.replace('cdk8s-stateful check -', `cdk8s-stateful ${command}`);
+    const what = message.replace('nothing was checked', 'there is nothing to compare').replace('are checked as written', 'are compared as written');
+    return `the ${which} rendering, ${place}: ${what}; ${fix.replace(/^check(?= what is applied)/, 'compare')}`.replace('cdk8s-stateful check -', `cdk8s-stateful ${command}`);
   };
   return {
     unusable: all.unusable || isEmpty ? found.filter((finding) => !all.unusable || isUnusable(finding)).map(line) : [],

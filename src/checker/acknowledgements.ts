@@ -12,7 +12,7 @@ export interface AcknowledgementProblem {
 }
 
 export const NO_REASON = 'an acknowledgement without a reason has no effect';
-export const NO_RULE = 'there is no rule of this id';
+export const NO_RULE = 'there is no rule with this id';
 
 const READ = [IGNORE_ANNOTATION, MEMBERS_ANNOTATION, BOOTSTRAP_ANNOTATION, REPLICAS_ANNOTATION];
 /** Read by the API server, where a set is protected. */
@@ -30,7 +30,7 @@ export function acknowledgementProblems(object: Json, known: ReadonlySet<string>
 function problemsOf(key: string, value: unknown, known: ReadonlySet<string>): Array<Omit<AcknowledgementProblem, 'path'>> {
   if (key === IGNORE_ANNOTATION) return typeof value === 'string' ? value.split('\n').map((line) => line.trim()).filter((line) => line !== '').flatMap((line) => lineProblems(line, known)) : [];
   // Values are compared as Kubernetes compares its own words: letter by letter.
-  if (key === MEMBERS_ANNOTATION && value !== QUORUM) return [{ severity: 'warning', message: `${key} is ${JSON.stringify(value)}, which is no value of it: the members are held to be independent`, fix: `write ${QUORUM}, or take the annotation out` }];
+  if (key === MEMBERS_ANNOTATION && value !== QUORUM) return [{ severity: 'warning', message: `${key} is ${JSON.stringify(value)}, which is not a valid value: the members are treated as independent`, fix: `write ${QUORUM}, or take the annotation out` }];
   return READ.includes(key) || OF_THE_CLUSTER.includes(key) ? [] : [{ severity: 'warning', message: `no rule reads the annotation ${key}`, fix: `write one of ${READ.join(', ')}` }];
 }
 
@@ -41,5 +41,5 @@ function lineProblems(line: string, known: ReadonlySet<string>): Array<Omit<Ackn
   if (isUnknown(id, known)) return problem(`${NO_RULE}: the acknowledgement does nothing`, `write the id as the finding prints it${nearest(id, known)}`);
   if (!reason) return problem(NO_REASON, `write "${id}: why it is acceptable here"`);
   const [swallowed] = [...reason.matchAll(/(?<=^|[\s;,])([a-z0-9-]+(?:\/[a-z0-9-]+)?)\s*:/g)].map(([, word]) => word).filter((word) => known.has(word));
-  return swallowed === undefined ? [] : problem(`the reason holds the acknowledgement of ${swallowed}, which counts for nothing there`, 'write each rule on a line of its own, below "|-", which keeps lines where ">-" joins them', 'warning');
+  return swallowed === undefined ? [] : problem(`the reason contains the acknowledgement of ${swallowed}, which has no effect there`, 'write each rule on a separate line, below "|-", which keeps lines where ">-" joins them', 'warning');
 }

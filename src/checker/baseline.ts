@@ -47,7 +47,7 @@ export class Baseline {
   }
 
   /**
-   * Reads what `toString` wrote. Of a line that stands twice, as after a merge, the larger number counts.
+   * Reads what `toString` wrote. Of a line that appears twice, as after a merge, the larger number counts.
    *
    * @throws ConfigError where it is something else
    */
@@ -58,13 +58,13 @@ export class Baseline {
       if (line.trim() === '') return;
       const fail = (message: string) => new ConfigError(oneLine(`${file}:${i + 1}:1 ${message}`));
       const row = objectOf(line);
-      if (row === undefined) throw fail(CONFLICT.test(line) ? 'a merge left its mark here; keep the lines of both sides, and delete this one' : `this line is no object of JSON; ${AGAIN}`);
+      if (row === undefined) throw fail(CONFLICT.test(line) ? 'this is a merge conflict marker; keep the lines of both sides, and delete this one' : `this line is not a JSON object; ${AGAIN}`);
       if (row.version > VERSION) throw fail(`a later release wrote this baseline, and this one reads version ${VERSION}; install the later one`);
       if (row.version === VERSION) {
         isBegun = true;
         return;
       }
-      if (!isBegun) throw fail(`this is no baseline, which begins with its version; name another file, or ${AGAIN}`);
+      if (!isBegun) throw fail(`this is not a baseline, which begins with its version; name another file, or ${AGAIN}`);
       if (PARTS.some((part) => typeof row[part] !== 'string')) throw fail(`a finding has ${PARTS.join(', ')}, each a text; ${AGAIN}`);
       const key = keyOf(row);
       counts.set(key, Math.max(counts.get(key) ?? 0, Number.isInteger(row.count) ? row.count : 1));

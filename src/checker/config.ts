@@ -52,8 +52,8 @@ class ConfigReader {
     try {
       const { value = {}, unread, duplicates } = readDocument(this.text);
       this.locator = new Locator(this.text);
-      if (unread !== undefined) this.problemAt(unread, 'another document begins here, and one is read; write all settings in one document, without --- between them');
-      for (const { key, offset } of duplicates) this.problemAt(offset, `${JSON.stringify(key)} stands twice, and one of the two is read; take one out`);
+      if (unread !== undefined) this.problemAt(unread, 'another document begins here, and only one is read; write all settings in one document, without --- between them');
+      for (const { key, offset } of duplicates) this.problemAt(offset, `${JSON.stringify(key)} appears twice, and only one is read; take one out`);
       if (value === null) return {};
       if (typeof value === 'object' && !Array.isArray(value)) return value;
       this.problem([], 'the file holds no mapping', `write ${FIELDS.join(', ')}`);
@@ -70,12 +70,12 @@ class ConfigReader {
     const minor = kubernetesVersion === undefined ? undefined : parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && minor === undefined) {
       // 1.30 without quotes is the number 1.3.
-      this.problem(['kubernetesVersion'], `${JSON.stringify(kubernetesVersion)} is no version of Kubernetes from 1.27 on`, "write it in quotes, for example '1.31'");
+      this.problem(['kubernetesVersion'], `${JSON.stringify(kubernetesVersion)} is not a version of Kubernetes from 1.27 on`, "write it in quotes, for example '1.31'");
     }
     if (closedWorld !== undefined && typeof closedWorld !== 'boolean') this.problem(['closedWorld'], `${JSON.stringify(closedWorld)} is neither true nor false`, 'write true or false');
     const domain = typeof clusterDomain === 'string' ? parseDomain(clusterDomain) : undefined;
     if (clusterDomain !== undefined && domain === undefined) {
-      const what = typeof clusterDomain === 'string' ? 'is no domain, and no name under it can resolve' : 'is no text';
+      const what = typeof clusterDomain === 'string' ? 'is not a domain, and no name under it can resolve' : 'is not a string';
       this.problem(['clusterDomain'], `${JSON.stringify(clusterDomain)} ${what}`, 'write it as the kubelet has it, for example cluster.local');
     }
     const { target } = DEFAULT_SETTINGS;
@@ -93,7 +93,7 @@ class ConfigReader {
   private ownRules(given: Json): readonly ForeignRule[] | undefined {
     if (given === undefined || given === null) return undefined;
     if (!Array.isArray(given) || given.some((file) => typeof file !== 'string' || file === '')) {
-      this.problem(['rules'], 'this is no list of files', 'write the path of one a line, each behind a dash');
+      this.problem(['rules'], 'this is not a list of files', 'write one path per line, each after a dash');
       return undefined;
     }
     if (this.load === undefined) return undefined;
@@ -105,12 +105,12 @@ class ConfigReader {
   private disabled(given: Json): Map<string, SettingPlace> {
     if (given === undefined || given === null) return new Map();
     if (!Array.isArray(given) || given.some((id) => typeof id !== 'string')) {
-      this.problem(['disable'], 'this is no list of rule ids', 'write one id a line, each behind a dash');
+      this.problem(['disable'], 'this is not a list of rule ids', 'write one id per line, each after a dash');
       return new Map();
     }
     given.forEach((id, i) => {
       this.requireRule(id, ['disable', i]);
-      if (given.indexOf(id) < i) this.problem(['disable', i], `${JSON.stringify(id)} is in the list already`, 'take one of the two out, or write the id that was meant');
+      if (given.indexOf(id) < i) this.problem(['disable', i], `${JSON.stringify(id)} is in the list already`, 'remove one of the two, or write the id that was meant');
     });
     return new Map(given.map((id, i) => [id, this.at(['disable', i])]));
   }
@@ -118,7 +118,7 @@ class ConfigReader {
   private severities(given: Json): Map<string, Severity> {
     if (given === undefined || given === null) return new Map();
     if (typeof given !== 'object' || Array.isArray(given)) {
-      this.problem(['severities'], 'this is no mapping of rule ids', 'write "rule-id: warning"');
+      this.problem(['severities'], 'this is not a mapping of rule ids', 'write "rule-id: warning"');
       return new Map();
     }
     for (const [id, severity] of Object.entries(given)) {
@@ -131,14 +131,14 @@ class ConfigReader {
   private suppressions(given: Json): Suppression[] {
     if (given === undefined || given === null) return [];
     if (Array.isArray(given)) return given.flatMap((one, i) => this.suppression(one, ['suppressions', i]) ?? []);
-    this.problem(['suppressions'], 'this is no list', 'write "- rule: …" and "reason: …" below it');
+    this.problem(['suppressions'], 'this is not a list', 'write "- rule: …" and "reason: …" below it');
     return [];
   }
 
   private suppression(given: Json, path: FieldPath): Suppression | undefined {
     const { rule, reason, ...narrowing } = given !== null && typeof given === 'object' ? given : {} as Json;
     const odd = Object.entries(narrowing).filter(([key, value]) => !NARROWING.some((known) => known === key) || typeof value !== 'string');
-    for (const [key] of odd) this.problem([...path, key], `${JSON.stringify(key)} narrows nothing down, or is no text`, `write rule, reason, and any of ${NARROWING.join(', ')}`);
+    for (const [key] of odd) this.problem([...path, key], `${JSON.stringify(key)} is not a known filter, or its value is not a string`, `write rule, reason, and any of ${NARROWING.join(', ')}`);
     if (typeof rule !== 'string') {
       this.problem(path, 'this suppression names no rule', 'write "rule: <id>" as the finding prints it');
       return undefined;

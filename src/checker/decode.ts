@@ -13,7 +13,7 @@ export function decode(bytes: Uint8Array): string | InputProblem {
   const unmarked = bytes[nul ^ 1] !== 0 && bytes[nul ^ 2] === 0 && bytes[nul ^ 3] !== 0;
   return unmarked
     ? notText('the file is UTF-16 without a byte order mark, and kubectl refuses it', SAVE_AS_UTF8)
-    : notText(`byte ${nul} is 0, so this is no text`, 'leave the file out');
+    : notText(`byte ${nul} is 0, so this is not a text file`, 'leave the file out');
 }
 
 function notText(message: string, fix: string): InputProblem {

@@ -48,7 +48,7 @@ function* separated(text: string): Generator<Chunk> {
     problem = rest === '' || rest.startsWith('#') ? undefined : {
       id: 'yaml-syntax',
       offset: at,
-      message: `${JSON.stringify(text.slice(at, start).trim().slice(0, 60))} begins like the line between two documents and goes on; kubectl refuses the whole file`,
+      message: `${JSON.stringify(text.slice(at, start).trim().slice(0, 60))} is a document separator with more text after it; kubectl refuses the whole file`,
       fix: 'write --- alone on its line',
     };
   }

@@ -14,8 +14,8 @@ function repeatedKey({ key, offset }: DuplicateKey): InputProblem {
   return {
     id: 'yaml-duplicate-key',
     offset,
-    message: `the key ${JSON.stringify(key)} stands twice in one mapping; kubectl and Helm apply this value and drop the one before it, Kustomize refuses the file`,
-    fix: 'take one of the two out',
+    message: `the key ${JSON.stringify(key)} appears twice in one mapping; kubectl and Helm apply this value and drop the one before it, Kustomize refuses the file`,
+    fix: 'remove one of the two',
   };
 }
 

@@ -32,7 +32,7 @@ export function foreignRules(files: readonly string[], load: LoadModule): Foreig
   files.forEach((file, index) => {
     const tell = (message: string) => problems.push({ index, message: `${file}: ${message}` });
     if (files.indexOf(file) < index) {
-      tell('the file is in the list already; take one of the two out');
+      tell('the file is in the list already; remove one of the two');
       return;
     }
     const loaded = load(file);
@@ -68,7 +68,7 @@ function isLikeRule(value: unknown): boolean {
 }
 
 function problemsOf(rule: unknown): string[] {
-  if (!isMap(rule)) return [`this is ${shown(rule)}, and no rule; ${SHAPE}`];
+  if (!isMap(rule)) return [`this is ${shown(rule)}, not a rule; ${SHAPE}`];
   const { id, severity, title, set, all } = rule;
   const ofType = (names: readonly string[], type: string, what: string) => names.filter((name) => rule[name] !== undefined && typeof rule[name] !== type)
     .map((name) => `${name} is ${shown(rule[name])}; write ${what}, or leave it out`);
@@ -78,14 +78,14 @@ function problemsOf(rule: unknown): string[] {
     ...typeof title === 'string' && title.trim() !== '' ? [] : [`title is ${stated(title)}; write one sentence that is true when all is well`],
     ...ofType(TEXTS, 'string', 'a text'),
     ...ofType(FUNCTIONS, 'function', 'a function'),
-    ...set === undefined && all === undefined ? ['it looks at nothing; write set: (set, report) => { … } for each StatefulSet, or all: ({ objects }, report) => { … } for every object'] : [],
+    ...set === undefined && all === undefined ? ['it checks nothing; write set: (set, report) => { … } for each StatefulSet, or all: ({ objects }, report) => { … } for every object'] : [],
   ];
 }
 
 function idProblems(id: unknown): string[] {
   if (typeof id !== 'string') return [`id is ${stated(id)}; write the name of your organisation and one of the rule, for example 'acme/storage-class'`];
   if (ID.test(id)) return [];
-  if (isForeign(id) || !ID.test(`acme/${id}`)) return [`${shown(id)} is no id; write small letters, digits and - on both sides of one /, for example 'acme/storage-class'`];
+  if (isForeign(id) || !ID.test(`acme/${id}`)) return [`${shown(id)} is not an id; write lower-case letters, digits and - on both sides of one /, for example 'acme/storage-class'`];
   const taken = RULES.some((rule) => rule.id === id) ? 'is a rule of cdk8s-stateful already' : 'could be the name of a rule that a later release of cdk8s-stateful brings';
   return [`${shown(id)} ${taken}; write the name of your organisation in front, for example 'acme/${id}'`];
 }

@@ -71,7 +71,7 @@ export class GuardedRules {
     if (!isMap(problem)) return [`that is ${shown(problem)}`, 'write report({ object, path, message, fix })'];
     const { object, path, message, fix, severity } = problem;
     this.known ??= new Set(this.objects);
-    if (!this.known.has(object)) return [`whose object is ${isMap(object) ? 'none of those that are judged' : shown(object)}`, 'give the object as the rule got it, not a copy or a part: set.object, or one of objects'];
+    if (!this.known.has(object)) return [`whose object is ${isMap(object) ? 'not among the checked objects' : shown(object)}`, 'give the object as the rule got it, not a copy or a part: set.object, or one of objects'];
     if (!Array.isArray(path) || path.some((part) => typeof part !== 'string' && !Number.isInteger(part))) return [`whose path is ${stated(path)}`, PATH];
     for (const [name, value] of Object.entries({ message, fix })) if (typeof value !== 'string' || value.trim() === '') return [`whose ${name} is ${stated(value)}`, `write a text for ${name}`];
     return severity === undefined || SEVERITIES.includes(severity) ? undefined : [`whose severity is ${stated(severity)}`, `write ${SEVERITIES.join(', ')}`];

@@ -48,8 +48,8 @@ export function kustomized(sources: readonly Source[]): Kustomized {
       source: top.source,
       problem: {
         id: KUSTOMIZED,
-        message: `${folders} sources of Kustomize, which are judged as written${without}: what is applied may have other names, namespaces, labels and numbers`,
-        fix: `judge what is applied: kustomize build ${argument(top.folder)} | cdk8s-stateful check -`,
+        message: `${folders} sources of Kustomize, which are checked as written${without}: what is applied may have other names, namespaces, labels and numbers`,
+        fix: `check what is applied: kustomize build ${argument(top.folder)} | cdk8s-stateful check -`,
       },
     },
   };

@@ -138,13 +138,13 @@ function* documentProblems({ value, duplicates, unread }: YamlDocument, text: st
     yield {
       id: 'yaml-document-end',
       offset: unread,
-      ...ended ? { message: 'this stands behind the end of the document ("..."); kubectl never reads it', fix: 'write --- instead of ...' }
-        : { message: 'this is another document, and the --- before it begins no line to kubectl, which never reads it: lines end with a line feed (LF)', fix: 'save the file with the line ends of Unix or Windows' },
+      ...ended ? { message: 'this comes after the end of the document ("..."); kubectl never reads it', fix: 'write --- instead of ...' }
+        : { message: 'this is another document, but kubectl never reads it: it sees a --- only after a line feed (LF)', fix: 'save the file with the line ends of Unix or Windows' },
     };
   }
   if (value !== undefined && value !== null && typeof value !== 'object') {
     yield {
-      id: 'yaml-syntax', offset: 0, message: 'this document is a single value and no object of Kubernetes; kubectl refuses it', fix: 'check what wrote this text, or leave the file out',
+      id: 'yaml-syntax', offset: 0, message: 'this document is a single value, not a Kubernetes object; kubectl refuses it', fix: 'check what wrote this text, or leave the file out',
     };
   }
 }

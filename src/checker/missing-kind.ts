@@ -1,7 +1,7 @@
 import type { FieldPath, Json } from '../rules/rule';
 import { isMap } from '../rules/values/json';
 
-/** Something that is written like an object of Kubernetes and says no kind that it could be sent as. */
+/** Something that looks like a Kubernetes object but has no kind that it could be sent as. */
 export interface KindProblem {
   readonly object: Json;
   /** From the top of the document. */
@@ -40,7 +40,7 @@ export function* kindProblems(value: Json, path: FieldPath = []): Generator<Kind
     yield {
       object: value,
       path,
-      message: 'the objects stand in a list, and a document is one object; kubectl refuses all of them',
+      message: 'the objects are in a list, and a document is one object; kubectl refuses all of them',
       fix: 'write --- in place of each dash, or the list below kind: List and items:',
     };
   }
@@ -51,8 +51,8 @@ export function* kindProblems(value: Json, path: FieldPath = []): Generator<Kind
     yield { object: value, path: [...path, 'kind'], message: `kind is ${JSON.stringify(kind)}, which the API does not have; kubectl refuses the list, and nothing in it is applied`, fix: 'write kind: List' };
   }
   if (kind === 'List' && !listed && items !== null) {
-    const what = items === undefined ? 'the List has no items' : 'items of the List is no list';
-    yield { object: value, path: items === undefined ? path : [...path, 'items'], message: `${what}; nothing of it is applied`, fix: 'write the objects below items:, each behind a dash' };
+    const what = items === undefined ? 'the List has no items' : 'items of the List is not a list';
+    yield { object: value, path: items === undefined ? path : [...path, 'items'], message: `${what}; nothing of it is applied`, fix: 'write the objects below items:, each after a dash' };
   }
   if (isMissing(kind) && (path.length > 0 || isObject(value))) yield missing(value, path);
   if (!listed) return;
@@ -77,7 +77,7 @@ function isSet(spec: Json): boolean {
 
 function missing(value: Json, path: FieldPath): KindProblem {
   const near = Object.keys(value).find((key) => key !== 'kind' && key.replace(/[^a-z]/gi, '').toLowerCase() === 'kind');
-  const what = near === undefined ? 'this is written like an object of Kubernetes and says no kind' : `the key ${JSON.stringify(near)} is not "kind"`;
+  const what = near === undefined ? 'this looks like a Kubernetes object but has no kind' : `the key ${JSON.stringify(near)} is not "kind"`;
   return {
     object: value,
     path: near === undefined ? path : [...path, near],

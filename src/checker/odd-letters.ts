@@ -45,8 +45,8 @@ function lostLetter(raw: string, at: number, start: number): InputProblem {
   return {
     id: 'yaml-lost-letter',
     offset: start + at,
-    message: `${quoted(raw, at)} has a letter that the encoding of the file does not hold; what is applied has ${LOST} in its place`,
-    fix: 'write the letter again, and save the file as UTF-8',
+    message: `${quoted(raw, at)} has a character that is invalid in the encoding of the file; what is applied has ${LOST} in its place`,
+    fix: 'type the character again, and save the file as UTF-8',
   };
 }
 
@@ -54,7 +54,7 @@ function invisibleLetter(raw: string, at: number, start: number, isKey: boolean)
   return {
     id: 'yaml-odd-letter',
     offset: start + at,
-    message: `${quoted(raw, at)} holds a ${nameOf(raw[at])}, which nobody sees and Kubernetes takes for a letter of the ${isKey ? 'key' : 'value'}`,
+    message: `${quoted(raw, at)} holds a ${nameOf(raw[at])}, which is invisible and which Kubernetes reads as part of the ${isKey ? 'key' : 'value'}`,
     fix: 'delete it, or type a space in its place',
   };
 }
@@ -63,7 +63,7 @@ function typesetLetter(raw: string, start: number): InputProblem {
   return {
     id: 'yaml-odd-letter',
     offset: start,
-    message: `${quoted(raw, 0)} has the ${/^[\u2013\u2014]/.test(raw) ? 'dash' : 'quotes'} of a word processor, which Kubernetes takes for a letter of the value`,
+    message: `${quoted(raw, 0)} has the ${/^[\u2013\u2014]/.test(raw) ? 'dash' : 'quotes'} of a word processor, which Kubernetes reads as part of the value`,
     fix: 'type it again on the keyboard',
   };
 }

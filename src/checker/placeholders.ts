@@ -28,7 +28,7 @@ export function placeholderProblem(paths: readonly FieldPath[]): InputProblem {
   const named = fields.slice(0, 3).join(', ') + (fields.length > 3 ? ', …' : '');
   return {
     id: PLACEHOLDER,
-    message: `${named} ${fields.length === 1 ? 'holds a placeholder' : 'hold placeholders'}: what is filled in before this is applied is not judged, and no API server takes it as it stands`,
-    fix: 'judge what is applied, for example: envsubst < FILE | cdk8s-stateful check -',
+    message: `${named} ${fields.length === 1 ? 'holds a placeholder' : 'hold placeholders'}: the final value is not checked, and no API server accepts the placeholder`,
+    fix: 'check what is applied, for example: envsubst < FILE | cdk8s-stateful check -',
   };
 }

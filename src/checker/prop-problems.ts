@@ -11,7 +11,7 @@ const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]
   ['clusterDomain', domain],
   ['closedWorld', (value: unknown): Problem => typeof value === 'boolean' ? undefined : 'is neither true nor false; write true or false'],
   ['disable', disable],
-  ['rules', (value: unknown): Problem => isFiles(value) ? undefined : 'is no list of files; write their paths in a list, for example [rules/acme.js]'],
+  ['rules', (value: unknown): Problem => isFiles(value) ? undefined : 'is not a list of files; write their paths in a list, for example [rules/acme.js]'],
 ]);
 
 /** The rules of the user's own that the props name. */
@@ -43,25 +43,25 @@ function written(value: unknown): string {
   try {
     return JSON.stringify(value) ?? 'nothing';
   } catch {
-    return typeof value === 'bigint' ? `${value}n` : 'something that is no JSON';
+    return typeof value === 'bigint' ? `${value}n` : 'something that is not valid JSON';
   }
 }
 
 function version(value: unknown): Problem {
-  return parseMinor(value) === undefined ? "is no version of Kubernetes from 1.27 on, so nobody knows what its API server accepts; write for example '1.31'" : undefined;
+  return parseMinor(value) === undefined ? "is not a version of Kubernetes from 1.27 on, so nobody knows what its API server accepts; write for example '1.31'" : undefined;
 }
 
 function domain(value: unknown): Problem {
   const known = typeof value === 'string' && parseDomain(value) !== undefined;
-  const what = typeof value === 'string' ? 'is no domain, and no name under it can resolve' : 'is no text';
+  const what = typeof value === 'string' ? 'is not a domain, and no name under it can resolve' : 'is not a string';
   return known ? undefined : `${what}; write it as the kubelet has it, for example cluster.local`;
 }
 
 function disable(value: unknown, others: readonly ForeignRule[]): Problem {
-  if (!Array.isArray(value) || value.some((id) => typeof id !== 'string')) return 'is no list of rule ids; write them in a list, for example [pdb-present]';
+  if (!Array.isArray(value) || value.some((id) => typeof id !== 'string')) return 'is not a list of rule ids; write them in a list, for example [pdb-present]';
   const known = ruleIds(others);
   const unknown = value.filter((id) => !known.has(id));
   const twice = value.find((id, i) => value.indexOf(id) < i);
-  if (unknown.length === 0 && twice !== undefined) return `names ${twice} twice: take one of the two out, or write the id that was meant`;
+  if (unknown.length === 0 && twice !== undefined) return `names ${twice} twice: remove one of the two, or write the id that was meant`;
   return unknown.length > 0 ? `names ${unknown.join(', ')}: there is no such rule${nearest(unknown[0], known)}` : undefined;
 }

@@ -7,7 +7,7 @@ import { taggedScalar } from './tagged-scalar';
 import { ScalarEvent, YamlEvent, anchorName, isAlias, isEnd, isMapping, isPlain, isQuoted, isScalar, scalarText, tagOf, yamlEvents } from './yaml-events';
 import type { Json } from '../rules/rule';
 
-/** A key that stands twice in one mapping. */
+/** A key that appears twice in one mapping. */
 export interface DuplicateKey {
   readonly key: string;
   /** Where the later one stands, which is the one that counts. */
@@ -103,7 +103,7 @@ class Reader {
   private requireEscapes(event: ScalarEvent): void {
     const found = JSON_ESCAPE.exec(this.text.slice(event.valueStart, event.valueEnd));
     if (found === null || /^\s*\{/.test(this.text)) return;
-    throw this.refusal(event, `the escape ${found[1]} is none in the YAML that kubectl reads; it refuses the whole file`, 'write the character itself');
+    throw this.refusal(event, `the escape ${found[1]} is not valid in the YAML that kubectl reads; it refuses the whole file`, 'write the character itself');
   }
 
   private sequence(): Json[] {
@@ -153,7 +153,7 @@ class Reader {
     if (typeof value === 'string') return value;
     if (typeof value === 'boolean') return String(value);
     if (typeof value === 'number') return keyOfNumber(value);
-    throw this.refusal(event, 'a key that is null, a list or a mapping is none in JSON; kubectl refuses the whole file', 'quote the key, or the value if braces or brackets are meant as text');
+    throw this.refusal(event, 'a key that is null, a list or a mapping is not valid in JSON; kubectl refuses the whole file', 'quote the key, or the value if braces or brackets are meant as text');
   }
 
   private aliased(event: YamlEvent): Json {
@@ -161,7 +161,7 @@ class Reader {
     const name = anchorName(this.text, event)!;
     const value = this.anchors.get(name);
     if (value === undefined) {
-      throw this.refusal(event, `*${name} ${this.anchors.has(name) ? 'stands inside of what it names' : 'names no anchor before it'}; kubectl refuses the whole file`,
+      throw this.refusal(event, `*${name} ${this.anchors.has(name) ? 'is inside the value that it refers to' : 'names no anchor before it'}; kubectl refuses the whole file`,
         `write &${name} before the value that is meant, or quote the text`);
     }
     if (!this.budget.spend(name)) {
@@ -200,5 +200,5 @@ function keyOfNumber(value: number): string {
 
 function finite(value: Scalar, offset: number): Scalar {
   if (typeof value !== 'number' || Number.isFinite(value)) return value;
-  throw new Unreadable({ id: 'yaml-syntax', offset, message: `${value} is no number of JSON; kubectl refuses the whole file`, fix: 'quote it if text is meant' });
+  throw new Unreadable({ id: 'yaml-syntax', offset, message: `${value} is not a JSON number; kubectl refuses the whole file`, fix: 'quote it if text is meant' });
 }

@@ -32,14 +32,14 @@ export class Suppressor {
     return severity === finding.severity ? finding : { ...finding, severity };
   }
 
-  /** What hides nothing, because no reason makes it work or because there is nothing to hide. */
+  /** What hides nothing, because accepting the finding cannot make it work or because there is nothing to hide. */
   findings(): Finding[] {
     const { minor } = this.settings.target;
     return [
       ...[...this.futile].map(([at, rule]) => settingsFinding(at,
-        `${rule} reports what cannot be applied to 1.${minor} as it stands: no reason makes it work`, `correct what ${rule} names, and take it out of ${at.path}`)),
+        `${rule} reports what cannot be applied to 1.${minor} as it stands: accepting the finding cannot make it work`, `correct what ${rule} names, and take it out of ${at.path}`)),
       ...this.settings.suppressions.filter((suppression) => !this.used.has(suppression)).map(({ at, rule }) => settingsFinding(at,
-        `no finding of ${rule} is where this suppression says: it hides nothing`, 'take it out, or correct kind, namespace, name and file', 'info')),
+        `no finding of ${rule} matches this suppression: it hides nothing`, 'take it out, or correct kind, namespace, name and file', 'info')),
     ];
   }
 }

@@ -73,7 +73,7 @@ export class Texts {
       source,
       problem: {
         id: 'input-without-objects',
-        message: `${what} of Kubernetes, with apiVersion and kind: nothing was judged`,
+        message: `${what} of Kubernetes, with apiVersion and kind: nothing was checked`,
         fix: 'name the manifests that are applied, or render them first',
       },
     });

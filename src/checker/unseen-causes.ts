@@ -24,7 +24,7 @@ export function unseenCauses(findings: readonly Finding[]): ReadonlyMap<Finding,
     const worst = told.reduce((a, b) => RANK[b.severity] > RANK[a.severity] ? b : a);
     for (const finding of told) changed.set(finding, undefined);
     if (RANK[worst.severity] < RANK[letter.severity]) continue;
-    changed.set(letter, undefined).set(worst, { ...worst, fix: `take the ${name} out of ${value}: nobody sees it, and Kubernetes reads it` });
+    changed.set(letter, undefined).set(worst, { ...worst, fix: `take the ${name} out of ${value}: it is invisible, but Kubernetes reads it` });
   }
   return changed;
 }

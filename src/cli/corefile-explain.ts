@@ -46,7 +46,7 @@ function versionNotes(platform: Platform | undefined, kubernetesVersion: string 
 /** What is missing for more than the text says. */
 function further({ platform, services }: CorefileInput): string {
   const missing = [...(platform ? [] : ['--platform <name>']), ...(services.length > 0 ? [] : ['--for <service>.<namespace>'])];
-  return `not known: with ${missing.join(' and ')}, what can be done is told too`;
+  return `not known: with ${missing.join(' and ')}, the possible changes are shown too`;
 }
 
 /** Without a platform or a Service, the text speaks for itself: no time is told for one that does nothing. */

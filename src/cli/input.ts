@@ -68,7 +68,7 @@ const BINARY = /[\x00-\x08\x0e-\x1f]/;
 
 async function read(terminal: Terminal, path: string): Promise<string> {
   const text = await rawText(terminal, path);
-  if (BINARY.test(text)) throw new UnusableInput(path === STDIN ? 'standard input' : path, 'it is no text in UTF-8', 'give the text itself, unpacked, saved as UTF-8');
+  if (BINARY.test(text)) throw new UnusableInput(path === STDIN ? 'standard input' : path, 'it is not a string in UTF-8', 'give the text itself, unpacked, saved as UTF-8');
   return text;
 }
 
@@ -135,7 +135,7 @@ export async function readInput(terminal: Terminal, path: string | undefined, op
   const current = path === undefined ? undefined : await corefile(terminal, path);
   const nodeLocal = nodeLocalPath === undefined ? undefined : await corefile(terminal, nodeLocalPath);
   const domain = options.clusterDomain ?? (current && likelyDomains(parse(current.corefile))[0]) ?? DEFAULT_CLUSTER_DOMAIN;
-  if (!isDomain(domain)) throw new UnusableInput('--cluster-domain', `"${domain}" is no domain`, 'write the kubelet\'s --cluster-domain, for example cluster.local');
+  if (!isDomain(domain)) throw new UnusableInput('--cluster-domain', `"${domain}" is not a domain`, 'write the kubelet\'s --cluster-domain, for example cluster.local');
   return {
     current, nodeLocal, platform: known, domain, domainStated: options.clusterDomain !== undefined, services: await services(terminal, options, domain),
   };

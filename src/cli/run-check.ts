@@ -88,7 +88,7 @@ function settings({ kubernetesVersion, closedWorld, config, disable = [], record
 
 /** How many warnings a run may have; as for ESLint, any number where it is below 0. */
 function mostWarnings(wanted = '-1'): number {
-  if (!/^-?\d+$/.test(wanted)) throw new UsageError(`--max-warnings ${wanted} is no whole number; write 0 to fail on any warning`);
+  if (!/^-?\d+$/.test(wanted)) throw new UsageError(`--max-warnings ${wanted} is not a whole number; write 0 to fail on any warning`);
   return Number(wanted) < 0 ? Infinity : Number(wanted);
 }
 

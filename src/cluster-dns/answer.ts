@@ -9,7 +9,7 @@ export interface Answer {
 }
 
 function late({ seconds }: Wait): string {
-  if (seconds === undefined) return 'after a time that cannot be told';
+  if (seconds === undefined) return 'after an unknown time';
   return seconds === 0 ? 'at once' : `up to ${seconds} s late`;
 }
 
@@ -25,7 +25,7 @@ export function found({ services }: Explanation): string {
   const hedge = [negative, positive].every(({ exact, seconds }) => exact || seconds === undefined) ? '' : ', as far as the texts tell';
   const times = late(negative) === late(positive) ? `a peer that was looked up too early and one that restarted are both found ${late(negative)}`
     : `a peer that was looked up too early is found ${late(negative)}, one that restarted ${late(positive)}`;
-  return `${times}${hedge}${differs ? ' (the worst of the Services; each is told below)' : ''}`;
+  return `${times}${hedge}${differs ? ' (the worst of the Services; each is explained below)' : ''}`;
 }
 
 function isAtOnce({ negative, positive }: ServiceWait): boolean {
@@ -37,7 +37,7 @@ function afterwards({ kind, after, refusals, dangers, platform: { unknownCache }
   const besides = `${unknownCache === undefined ? '' : `; ${unknownCache}, where it is on, adds a time that is not known`}${dangers.length > 0 ? '; but it may stop DNS: see below' : ''}`;
   if (kind === 'nothing') {
     const remains = after !== undefined && !after.services.every(isAtOnce);
-    return `the same: there is nothing to change${remains ? ' in this text for these names; what remains, and why, is told below' : ''}${besides}`;
+    return `the same: there is nothing to change${remains ? ' in this text for these names; what remains, and why, is explained below' : ''}${besides}`;
   }
   return `${after ? found(after) : 'a peer that was looked up too early is found sooner; the present Corefile would tell how much'}${besides}`;
 }

@@ -51,11 +51,11 @@ export function fromCorefile(text: string): Current | Unusable {
 
 function fromObject(object: Record<string, any>): Current | Unusable {
   const { kind, metadata, data, binaryData } = object;
-  if (kind !== 'ConfigMap') return unusable(`the object is a ${typeof kind === 'string' ? kind : 'map without a kind'} and no ConfigMap`);
+  if (kind !== 'ConfigMap') return unusable(`the object is a ${typeof kind === 'string' ? kind : 'map without a kind'} instead of a ConfigMap`);
   const name = isMap(metadata) && typeof metadata.name === 'string' ? metadata.name : undefined;
   if (isMap(binaryData) && KEY in binaryData) return unusable(`the ConfigMap ${name ?? ''} has its ${KEY} in binaryData`.replace('  ', ' '));
   if (isMap(data) && KEY in data && typeof data[KEY] !== 'string') {
-    return unusable(`the ${KEY} of the ConfigMap ${name ?? 'without a name'} is ${data[KEY] === null ? 'null' : `a ${Array.isArray(data[KEY]) ? 'list' : typeof data[KEY]}`} and no text`);
+    return unusable(`the ${KEY} of the ConfigMap ${name ?? 'without a name'} is ${data[KEY] === null ? 'null' : `a ${Array.isArray(data[KEY]) ? 'list' : typeof data[KEY]}`}, not a string`);
   }
   if (!isMap(data) || typeof data[KEY] !== 'string') {
     const keys = isMap(data) && Object.keys(data).length > 0 ? `it has ${Object.keys(data).join(', ')}` : 'it has no data';
@@ -131,5 +131,5 @@ export function lostLetter(read: Current | Unusable): Unusable | undefined {
   const [key, text] = [[KEY, read.corefile], ...Object.entries(read.otherData)].find(([, each]) => each.includes('\ufffd')) ?? [];
   if (text === undefined) return undefined;
   const line = text.slice(0, text.indexOf('\ufffd')).split('\n').length;
-  return unusable(`line ${line} of the ${key} has a letter that is no UTF-8 (${text.split('\n')[line - 1].trim()}): it would be written as \ufffd`, 'save the file as UTF-8');
+  return unusable(`line ${line} of the ${key} has a letter that is not valid UTF-8 (${text.split('\n')[line - 1].trim()}): it would be written as \ufffd`, 'save the file as UTF-8');
 }

@@ -24,7 +24,7 @@ export interface Explanation {
 const NAMED = 3;
 
 function told({ seconds, exact, because }: Wait, subject: string, stays: string, gone: string): string {
-  if (seconds === undefined) return `how long ${subject} ${stays} cannot be told, because ${because}`;
+  if (seconds === undefined) return `how long ${subject} ${stays} is unknown, because ${because}`;
   const hedge = exact ? '' : ', as far as the Corefile tells';
   if (seconds === 0) return `${subject} ${gone}${hedge}, because ${because}`;
   return `${subject} ${stays} for up to ${seconds} s${hedge}, because ${because}`;

@@ -10,8 +10,8 @@ const COPIES: ReadonlyArray<readonly [from: Version, before: Version]> = [[[1, 1
 const FORWARDS: Version = [1, 145, 0];
 const COPIED = /(^|\/)custom-server-block\.server$/;
 const SAID = 'Gardener 1.132 to 1.144 copies this server block into its node cache, whose image has no plugin kubernetes: where NodeLocal DNSCache is on, it does not start any more, '
-  + 'and a node that comes anew has no DNS';
-const HOW = 'tell the version of Gardener (--gardener-version, gardenerVersion), which status.gardener.version of the Shoot has, '
+  + 'and a new node has no DNS';
+const HOW = 'state the version of Gardener (--gardener-version, gardenerVersion), which status.gardener.version of the Shoot has, '
   + 'or that there is no node cache (--no-node-local-dns, withoutNodeLocalDns)';
 
 type Asked = Pick<Situation, 'platform' | 'gardenerVersion' | 'withoutNodeLocal' | 'nodeLocal'>;
@@ -30,10 +30,10 @@ export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefin
   const { platform, gardenerVersion, withoutNodeLocal, nodeLocal } = asked;
   const version = known(asked);
   if (gardenerVersion !== undefined && platform.id !== 'gardener') {
-    return [{ code: 'gardener-version', where: 'gardenerVersion', message: `a version of Gardener was told, and ${platform.title} is none`, fix: 'leave it out, or name the platform gardener' }];
+    return [{ code: 'gardener-version', where: 'gardenerVersion', message: `a version of Gardener was given, and ${platform.title} is none`, fix: 'leave it out, or name the platform gardener' }];
   }
   if (gardenerVersion !== undefined && !version) {
-    return [{ code: 'gardener-version', where: 'gardenerVersion', message: `"${gardenerVersion}" is no version of Gardener`, fix: 'write a version such as 1.145' }];
+    return [{ code: 'gardener-version', where: 'gardenerVersion', message: `"${gardenerVersion}" is not a version of Gardener`, fix: 'write a version such as 1.145' }];
   }
   if (platform.id !== 'gardener' || withoutNodeLocal) return [];
   const copies = version ? COPIES.some(([from, before]) => atLeast(version, from) && !atLeast(version, before)) : hasCopiedBlocks(nodeLocalFile);

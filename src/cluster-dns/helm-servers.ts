@@ -114,7 +114,7 @@ export function lostFiles({ metadata, binaryData }: Current, file: Corefile): st
 export function helmValues(text: string, chart: HelmChart = {}): HelmValues | AdviceRefusal {
   const file = parse(text);
   const refusal = (where: string, message: string, fix: string): AdviceRefusal => ({ code: 'helm-values', where, message, fix });
-  const by = 'the Corefile cannot be said as servers of the Helm chart';
+  const by = 'the Corefile cannot be expressed as servers of the Helm chart';
   const [problem] = [...file.errors, ...file.warnings];
   if (problem) return refusal(`Corefile line ${problem.line}`, `${by}: ${problem.message}`, `correct line ${problem.line}, then try again`);
   try {

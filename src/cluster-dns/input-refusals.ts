@@ -15,7 +15,7 @@ import { directives } from '../corefile/server-block';
 import { startProblems } from '../corefile/start-problem';
 
 /** A text that runs may be for an old version. */
-const OLDER = '; or, if an older CoreDNS runs with it, tell its version (--coredns-version, coreDnsVersion)';
+const OLDER = '; or, if an older CoreDNS runs with it, state its version (--coredns-version, coreDnsVersion)';
 /** What messages call the text of a node cache. */
 export const NODE_CACHE = 'NodeLocal DNSCache, Corefile';
 const BY_HAND = 'let the members look for their peers until they answer, or give each member a Service of its own, whose name exists before the pod does';
@@ -32,7 +32,7 @@ function collector(refusals: AdviceRefusal[]): Refuse {
 function services({ services: given }: Question, refuse: Refuse): void {
   if (given.length === 0) refuse('no-service', 'services', 'there is no headless Service whose names could be taken out of the caches', 'name one, as <service>.<namespace>');
   for (const service of given.filter((each) => !isService(each))) {
-    refuse('service-name', 'services', `"${serviceText(service)}" below ${service.domain} is no name of a Service`, 'write <service>.<namespace> of DNS labels, and the kubelet\'s --cluster-domain');
+    refuse('service-name', 'services', `"${serviceText(service)}" below ${service.domain} is not a valid Service name`, 'write <service>.<namespace> of DNS labels, and the kubelet\'s --cluster-domain');
   }
 }
 
@@ -43,7 +43,7 @@ function plainVersion(text: string): NodeCacheVersion | undefined {
 
 /** Refuses a version that is none, or that an option of the text contradicts. */
 function told(refuse: Refuse, field: string, text: string, found: NodeCacheVersion | undefined, file: Corefile | undefined): void {
-  if (found === undefined) return refuse('coredns-version', field, `"${text}" is no version of CoreDNS`, 'write a version such as 1.11.3');
+  if (found === undefined) return refuse('coredns-version', field, `"${text}" is not a version of CoreDNS`, 'write a version such as 1.11.3');
   const later = provenBy(file);
   if (later === undefined || atLeast(found.version, DISABLE_SINCE)) return undefined;
   return refuse('coredns-version', field, `${nodeCacheName(found)} does not start with ${later.text} of line ${later.line}, which is known since ${versionText(DISABLE_SINCE)}`,
@@ -56,11 +56,11 @@ export function versionRefusals(situation: Versions, file: Corefile | undefined,
   const refuse = collector(refusals);
   const { kubernetesVersion } = situation;
   if (kubernetesVersion !== undefined && kubernetesMinor(kubernetesVersion) === undefined) {
-    refuse('kubernetes-version', 'kubernetesVersion', `"${kubernetesVersion}" is no version of Kubernetes, so it tells no CoreDNS`, 'write a version such as 1.29');
+    refuse('kubernetes-version', 'kubernetesVersion', `"${kubernetesVersion}" is not a version of Kubernetes, so the CoreDNS version cannot be derived`, 'write a version such as 1.29');
   }
   const { coreDnsVersion: own, nodeLocalCoreDnsVersion: ofNode } = situation;
   if (own !== undefined && !ofNodeCache && isNodeCacheImage(own)) {
-    refuse('coredns-version', 'coreDnsVersion', `"${own}" is the image of a node cache, whose tag tells nothing of the CoreDNS behind it`,
+    refuse('coredns-version', 'coreDnsVersion', `"${own}" is the image of a node cache, whose tag says nothing about the CoreDNS behind it`,
       'give the tag of the image of the CoreDNS pods, and this one as that of the node cache (--node-local-coredns-version, nodeLocalCoreDnsVersion)');
   } else if (own !== undefined) {
     // Of a node cache's text it is the version only where the other is not told.
@@ -73,7 +73,7 @@ export function versionRefusals(situation: Versions, file: Corefile | undefined,
 function platform({ situation: { platform: given, current, nodeLocal, scope } }: Question, refuse: Refuse): void {
   if (given.delivery === 'no-setting') refuse('no-setting', given.title, given.because, BY_HAND);
   if (given.delivery === 'no-corefile' && current) {
-    refuse('no-corefile', given.title, 'a Corefile was given, and there is none', 'leave it out, or name the platform that it is of');
+    refuse('no-corefile', given.title, 'a Corefile was given, but the platform has none', 'leave it out, or name the platform that it comes from');
   }
   if (given.delivery === 'no-corefile' && nodeLocal) {
     refuse('no-node-cache', given.title, 'the text of a node cache was given, and that of GKE cannot be changed', `leave it out; or, if it is one of your own, name the platform ${NODE_LOCAL_PLATFORM} and give its text as the Corefile`);
@@ -86,7 +86,7 @@ function platform({ situation: { platform: given, current, nodeLocal, scope } }:
     refuse('node-local-twice', given.title, 'a node cache was given in front of the node cache: both changes would be of one ConfigMap, and one would undo the other', 'leave it out, or name the platform of CoreDNS and give its Corefile');
   }
   if (given.delivery === 'own-server-block' && scope === 'cluster') {
-    refuse('scope', 'scope', 'a server block of its own for the cluster domain would take every name from the main one, with all that its plugins do', 'choose the scope service or namespace');
+    refuse('scope', 'scope', 'a separate server block for the cluster domain would take every name from the main one, with all that its plugins do', 'choose the scope service or namespace');
   }
 }
 
@@ -96,7 +96,7 @@ function unfilled({ blocks }: Corefile): Token | undefined {
   return words.find(({ text }) => text.includes('{{'));
 }
 
-/** Refuses a text that CoreDNS does not read, does not start with, or reads otherwise than it looks: it does nothing for anybody. */
+/** Refuses a text that CoreDNS does not read, does not start with, or reads differently from how it looks: it does nothing for anybody. */
 export function textRefusals(file: Corefile | undefined, nodeLocalFile: Corefile | undefined): AdviceRefusal[] {
   const refusals: AdviceRefusal[] = [];
   for (const [what, text] of [['Corefile', file], [NODE_CACHE, nodeLocalFile]] as const) {

@@ -109,7 +109,7 @@ export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName
     const blocks = answering(file, zoneOf(name));
     const where = blocks.length > 0 ? `${what} line ${blocks[0].keys[0].token.line}` : what;
     if (blocks.some((block) => kubernetesOf(block, zoneOf(name)))) {
-      return [{ code: 'no-node-cache', where, message: `kubernetes answers for ${name} itself: this is no text of a node cache, which forwards to CoreDNS`, fix: 'give the ConfigMap node-local-dns, or name the platform of CoreDNS' }];
+      return [{ code: 'no-node-cache', where, message: `kubernetes answers for ${name} itself: this is not the Corefile of a node cache, which forwards to CoreDNS`, fix: 'give the ConfigMap node-local-dns, or name the platform of CoreDNS' }];
     }
     const outside = blocks.length > 0 && domains.length > 0 && blocks.every((block) => blockZones(block).includes(ROOT));
     if (outside && !blocks.some((block) => forwardsTo(block) === forwardsTo(answering(file, domains[0])[0]))) {
@@ -121,7 +121,7 @@ export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName
       }];
     }
     if (blocks.some((block) => directives(block, 'forward').length === 0 && !mayHoldMore(file, block)) || blocks.length === 0) {
-      return [{ code: 'no-node-cache', where, message: `nothing forwards ${name} to CoreDNS: this is no text of a node cache`, fix: 'give the ConfigMap node-local-dns' }];
+      return [{ code: 'no-node-cache', where, message: `nothing forwards ${name} to CoreDNS: this is not the Corefile of a node cache`, fix: 'give the ConfigMap node-local-dns' }];
     }
   }
   return [];

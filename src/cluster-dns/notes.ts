@@ -98,5 +98,5 @@ export function bundleNotes({ platform: { bundle }, kubernetesVersion, coreDnsVe
   const option = provenBy(file);
   if (!option || !bundled || atLeast(bundled, DISABLE_SINCE) || coreDnsVersion !== undefined) return [];
   return [`Kubernetes 1.${minor} comes with CoreDNS ${versionText(bundled)} there, which does not start with ${option.text} of line ${option.line} (known since ${versionText(DISABLE_SINCE)}): `
-    + 'the text is read as that of a later one; look at the tag of its image, and tell it (--coredns-version, coreDnsVersion)'];
+    + 'the text is read as that of a later one; look at the tag of its image, and state it (--coredns-version, coreDnsVersion)'];
 }

@@ -20,9 +20,9 @@ const SERVERS = /\.server$/;
 
 /** Why a wish for a key of coredns-custom cannot be met; undefined if it can. */
 export function keyProblem(key: string, platform: Platform): { readonly message: string; readonly fix: string } | undefined {
-  if (platform.delivery !== 'own-server-block') return { message: `${platform.title} has no ConfigMap coredns-custom that a key could be of`, fix: 'leave it out' };
+  if (platform.delivery !== 'own-server-block') return { message: `${platform.title} has no ConfigMap coredns-custom to put a key in`, fix: 'leave it out' };
   if (key.endsWith('.server')) return { message: `"${key}" would be the key ${key}.server`, fix: `write ${key.replace(SERVERS, '') || 'a name before .server'}` };
-  if (!/^[-._a-zA-Z0-9]{1,240}$/.test(key)) return { message: `"${key}" is no key of a ConfigMap`, fix: 'write letters, digits, "-", "_" and "."' };
+  if (!/^[-._a-zA-Z0-9]{1,240}$/.test(key)) return { message: `"${key}" is not a key of a ConfigMap`, fix: 'write letters, digits, "-", "_" and "."' };
   return undefined;
 }
 
@@ -46,7 +46,7 @@ export function lostOptions(file: Corefile | undefined, zones: readonly string[]
   return [...new Set(optionsOfMain(file, zones).map(({ name }) => name.text).filter((name) => !TAKEN_OVER.has(name) && !OWN.has(name)))];
 }
 
-/** Why a server block of its own would not work beside this Corefile. */
+/** Why a separate server block would not work beside this Corefile. */
 export function serverBlockRefusals(file: Corefile, zones: readonly string[]): AdviceRefusal[] {
   const refusals: AdviceRefusal[] = [];
   if (!file.imports.some(({ pattern }) => SERVERS.test(pattern.text))) {
@@ -54,7 +54,7 @@ export function serverBlockRefusals(file: Corefile, zones: readonly string[]): A
       code: 'no-server-import',
       where: 'Corefile',
       message: 'no line between the server blocks imports *.server, so a key of coredns-custom would never be read',
-      fix: 'give the Corefile of the cluster as it is, or name the platform that it is of',
+      fix: 'give the Corefile of the cluster as it is, or name the platform that it comes from',
     });
   }
   for (const block of file.blocks) {

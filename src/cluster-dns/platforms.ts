@@ -6,7 +6,7 @@ const KUBEADM_KEEPS = 'kubeadm upgrade replaces a Corefile that equals one of it
   + 'where it has to migrate the text, it keeps the key Corefile alone and drops comments';
 
 const CUSTOM_BECAUSE = 'the Corefile itself is restored by the platform, and a cache in *.override is a second one in its server block, '
-  + 'with which CoreDNS does not start: only a server block of its own in coredns-custom works';
+  + 'with which CoreDNS does not start: only a separate server block in coredns-custom works';
 
 /** What kubespray runs on each node as it is installed: nodelocaldns-config.yml.j2, and so the published manifest. */
 const NODE_CACHE = `__PILLAR__DNS__DOMAIN__:53 {
@@ -68,7 +68,7 @@ const self: Platform[] = [
     title: 'CoreDNS of your own',
     delivery: 'config-map',
     because: 'the ConfigMap is yours',
-    notes: ['what else writes this ConfigMap undoes the change'],
+    notes: ['anything else that writes this ConfigMap undoes the change'],
     source: 'coredns/deployment kubernetes/coredns.yaml.sed:52-69',
   },
   {
@@ -155,7 +155,7 @@ const values: Platform[] = [
   },
 ];
 
-const AKS_CACHE = 'AKS LocalDNS, which is on in AKS Automatic and, from Kubernetes 1.37 on, in every node pool of AKS Standard that can have it and was not told otherwise';
+const AKS_CACHE = 'AKS LocalDNS, which is on in AKS Automatic and, from Kubernetes 1.37 on, in every node pool of AKS Standard that can have it and has not opted out';
 
 const custom: Platform[] = ([
   ['aks', 'AKS', 53, [`${AKS_CACHE}, caches in front of CoreDNS on each node and is configured there; its times add and were not measured`],
@@ -208,8 +208,8 @@ const node: Platform[] = [
     configMap: 'auto-mode-coredns',
     because: 'each node runs a CoreDNS of its own, with the Corefile of a ConfigMap in kube-system that its NodeClass names, or else a built-in one',
     notes: [
-      `not checked: which field of the NodeClass names the ConfigMap, under which key its text stands, and what the agent of the node asks of it: see ${AUTO_PAGE}`,
-      'the agent of each node refuses or takes back a text that it finds wrong, and tells it by an event of the node',
+      `not checked: which field of the NodeClass names the ConfigMap, which key holds its text, and what the agent of the node asks of it: see ${AUTO_PAGE}`,
+      'the agent of each node refuses or takes back a text that it finds wrong, and reports it in a node event',
       'the whole Corefile is yours from then on, and for the nodes of that NodeClass alone',
     ],
     firstText: {

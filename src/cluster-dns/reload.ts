@@ -20,8 +20,8 @@ export function reloadSeconds(file: Corefile): number | undefined {
 /** How a new text comes alive. */
 export function liveSentences(file: Corefile | undefined, other?: string): string[] {
   if (other !== undefined) return [other];
-  if (!file) return [`${KUBELET}; CoreDNS takes it up by its plugin reload, or at its next start`];
+  if (!file) return [`${KUBELET}; CoreDNS loads it by its plugin reload, or at its next start`];
   const within = reloadSeconds(file);
-  if (within !== undefined) return [`${KUBELET}; CoreDNS takes it up within ${within} s after that, by its plugin reload, and starts with empty caches`];
+  if (within !== undefined) return [`${KUBELET}; CoreDNS loads it within ${within} s after that, by its plugin reload, and starts with empty caches`];
   return [`${KUBELET}; the Corefile has no plugin reload, so restart the CoreDNS pods after that`];
 }

@@ -82,9 +82,9 @@ function toldBy({ platform }: Situation): string {
 /** The version is not known, and what telling it would change. */
 function untold(zones: readonly string[], situation: Situation): Remedy {
   const { kubernetesVersion, platform } = situation;
-  const silent = kubernetesVersion === undefined || platform.bundle ? '' : ` (Kubernetes ${kubernetesVersion} does not tell it of ${platform.title})`;
-  const { reason, ...rest } = shorten(zones, `no version of CoreDNS was told${silent}, and one before ${versionText(DISABLE_SINCE)} does not start with disable`);
-  return { ...rest, reason: `${reason}; if it is ${versionText(DISABLE_SINCE)} or later, tell it (${toldBy(situation)}), and these names alone are taken out of the cache, positive answers too` };
+  const silent = kubernetesVersion === undefined || platform.bundle ? '' : ` (Kubernetes ${kubernetesVersion} does not determine it on ${platform.title})`;
+  const { reason, ...rest } = shorten(zones, `no version of CoreDNS was given${silent}, and one before ${versionText(DISABLE_SINCE)} does not start with disable`);
+  return { ...rest, reason: `${reason}; if it is ${versionText(DISABLE_SINCE)} or later, state it (${toldBy(situation)}), and these names alone are taken out of the cache, positive answers too` };
 }
 
 function shorten(zones: readonly string[], reason: string): Remedy {
@@ -126,7 +126,7 @@ export function upgradeRefusals(situation: Situation, file: Corefile | undefined
     where: `Corefile line ${line.name.line}`,
     message: `the control plane is about to be upgraded, and kubeadm up to 1.${MIGRATES_WITHOUT_DISABLE} stops at disable (CoreDNSUnsupportedPlugins)`,
     fix: known ? 'take this line out by hand: it is in no cache that answers for the Services'
-      : 'tell the Kubernetes version (--kubernetes-version, kubernetesVersion): up to 1.31 the disable lines are taken out for the upgrade, from 1.32 on they may stay',
+      : 'state the Kubernetes version (--kubernetes-version, kubernetesVersion): up to 1.31 the disable lines are taken out for the upgrade, from 1.32 on they may stay',
   }];
 }
 

@@ -20,7 +20,7 @@ export function gluedBrace(token: Token | undefined): boolean {
   return token !== undefined && !token.quoted && /[^{]\{$/.test(token.text);
 }
 
-/** The first token of a directive that stands where CoreDNS reads it otherwise than it looks. */
+/** The first token of a directive that stands where CoreDNS reads it differently from how it looks. */
 export function misplaced({ tokens, args, block }: Directive): Token | undefined {
   if (!block) return tokens[args.length + 1];
   const inner = tokens.slice(tokens.indexOf(block.open) + 1, tokens.indexOf(block.close));

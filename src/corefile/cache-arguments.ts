@@ -8,9 +8,9 @@ type Args = readonly string[];
 
 /** What each option of cache takes, as a sentence for the one who wrote something else. */
 export const CACHE_ARGUMENTS: Readonly<Record<string, { readonly takes: string; readonly accepts: (args: Args) => boolean }>> = {
-  success: { takes: 'a capacity, then if wanted a TTL from 1 and a shortest TTL from 0, whole numbers of seconds', accepts: limits },
-  denial: { takes: 'a capacity, then if wanted a TTL from 1 and a shortest TTL from 0, whole numbers of seconds', accepts: limits },
-  prefetch: { takes: 'an amount from 0, then if wanted a duration such as 1m and a percentage from 10% to 90%', accepts: prefetch },
+  success: { takes: 'a capacity, then optionally a TTL from 1 and a shortest TTL from 0, whole numbers of seconds', accepts: limits },
+  denial: { takes: 'a capacity, then optionally a TTL from 1 and a shortest TTL from 0, whole numbers of seconds', accepts: limits },
+  prefetch: { takes: 'an amount from 0, then optionally a duration such as 1m and a percentage from 10% to 90%', accepts: prefetch },
   serve_stale: { takes: 'at most a duration such as 1h, immediate or verify, and three durations more', accepts: serveStale },
   serve_stale_policy: { takes: 'prefer_positive, beside serve_stale', accepts: ([policy, ...more]) => policy?.toLowerCase() === 'prefer_positive' && more.length === 0 },
   servfail: { takes: 'a duration from 0 to 5m', accepts: ([duration, ...more]) => more.length === 0 && within(duration, 300) },

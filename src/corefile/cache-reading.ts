@@ -21,7 +21,7 @@ function unknown(cache: Directive): string | undefined {
   const unread = cache.imports.find((line) => !line.snippet);
   if (unread) return `options come into cache by import of ${unread.pattern.text}`;
   const token = misplaced(cache);
-  return token && `line ${token.line}: CoreDNS reads "${token.text}" of cache otherwise than it looks`;
+  return token && `line ${token.line}: CoreDNS reads "${token.text}" of cache differently from how it looks`;
 }
 
 function read(cache: Directive): CacheReading {

@@ -10,7 +10,7 @@ export interface Problem {
   readonly offset: number;
 }
 
-/** Why the parser of CoreDNS refuses a text, or reads it otherwise than it looks. */
+/** Why the parser of CoreDNS refuses a text, or reads it differently from how it looks. */
 export type ProblemCode =
   | 'expected-open-brace'
   | 'expected-close-brace'
@@ -102,7 +102,7 @@ export interface Corefile {
   readonly imports: readonly Import[];
   /** Why CoreDNS refuses the text; the tree ends at the first. */
   readonly errors: readonly Problem[];
-  /** Where CoreDNS accepts the text but reads it otherwise than it looks. */
+  /** Where CoreDNS accepts the text but reads it differently from how it looks. */
   readonly warnings: readonly Problem[];
   /** Who reads it: older versions know other plugins and times. */
   readonly reading: Reading;

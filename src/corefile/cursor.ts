@@ -47,7 +47,7 @@ export class Cursor {
     this.at--;
   }
 
-  /** Moves to the next token if it stands on the line of this one. */
+  /** Moves to the next token if it is on the line of this one. */
   public nextOnLine(): boolean {
     const [here, there] = [this.words[this.at], this.words[this.at + 1]];
     if (here === undefined || there === undefined || lastLine(here.token) !== there.token.line) return false;

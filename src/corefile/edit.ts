@@ -43,7 +43,7 @@ const ZONE = /^(?=.{1,253}$)[a-z0-9_*-]{1,63}(\.[a-z0-9_*-]{1,63})*$/i;
 /** The request with each zone once, and none inside another. */
 function tidy(request: CacheRequest): CacheRequest {
   const bad = request.zones.find((zone) => !ZONE.test(zone));
-  if (bad !== undefined) throw new RangeError(`"${bad}" is no zone: a DNS name without a trailing dot is needed`);
+  if (bad !== undefined) throw new RangeError(`"${bad}" is not a zone: a DNS name without a trailing dot is needed`);
   if (request.zones.length === 0) throw new RangeError('a zone is needed: without one, CoreDNS would stop caching everything');
   const { capacity, ttl } = request.denial ?? { capacity: 1, ttl: 1 };
   if (![capacity, ttl].every((number) => Number.isSafeInteger(number) && number >= 1)) {

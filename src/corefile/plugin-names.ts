@@ -73,12 +73,12 @@ export function nameProblem(name: string, version?: Version): NameProblem | unde
   if (removed) return { surely: true, message: `stock CoreDNS from ${removed.until.slice(0, 2).join('.')} on has no such plugin any more and does not start`, ...removed };
   const owner = OPTION_OWNERS.get(name);
   if (owner !== undefined) {
-    return { surely: true, message: `it is an option of ${owner} and stands where a plugin must stand: ${unknown}`, fix: `put it into the option block of ${owner}, with a blank before its "{"` };
+    return { surely: true, message: `it is an option of ${owner} but is where a plugin is expected: ${unknown}`, fix: `put it into the option block of ${owner}, with a space before its "{"` };
   }
   if (!EXTERNAL.has(name)) {
     const plugin = meant(name);
     if (plugin !== undefined) return { surely: true, message: unknown, fix: `write ${plugin}` };
-    if (!/^[a-z][-_a-z0-9]*$/.test(name)) return { surely: true, message: unknown, fix: 'write one plugin a line, and "{" and "}" apart by blanks' };
+    if (!/^[a-z][-_a-z0-9]*$/.test(name)) return { surely: true, message: unknown, fix: 'write one plugin per line, with spaces around "{" and "}"' };
   }
-  return { surely: false, message: 'it is no plugin of stock CoreDNS: an image that is not built with it does not start', fix: 'make sure that the image has it' };
+  return { surely: false, message: 'it is not a plugin of stock CoreDNS: an image that is not built with it does not start', fix: 'make sure that the image has it' };
 }

@@ -54,7 +54,7 @@ export function unreadable({ errors, warnings, blocks }: Corefile): Refusal | un
   return { code: 'no-server-block', line: 1, column: 1, message: 'there is no server block: CoreDNS would serve its built-in default', fix: 'give the whole Corefile' };
 }
 
-/** Refuses a text that CoreDNS does not read, or reads otherwise than it looks. */
+/** Refuses a text that CoreDNS does not read, or reads differently from how it looks. */
 export function refuseBroken(file: Corefile): void {
   const problem = unreadable(file);
   if (problem) throw new Refused(problem);
@@ -112,5 +112,5 @@ export function refuseGlued(file: Corefile, lines: ReadonlySet<number>): void {
   // A quote ends its word, so `"30"#` is no such comment yet, but text put in between would make it one.
   const glued = (word: Token) => word.glued || (word.quoted && file.source[word.end] === '#');
   const token = file.tokens.find((word) => glued(word) && (lines.has(word.line) || lines.has(lastLine(word))));
-  if (token) refuse('glued-comment', token, 'a comment without white space before it ends at the next blank', 'put a blank before "#"');
+  if (token) refuse('glued-comment', token, 'a comment without white space before it ends at the next space', 'put a space before "#"');
 }

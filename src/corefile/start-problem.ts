@@ -81,7 +81,7 @@ class Reader {
     for (const { text, token } of block.keys.filter((key) => !hasVariable(key.text))) {
       const problem = keyProblem(text);
       if (problem !== undefined) {
-        this.say('zone-name', token, `${text}: ${problem}, and CoreDNS does not start`, /\{$/.test(text) ? `write ${text.replace(/\{$/, ' {')}` : 'write a zone, then a port if wanted');
+        this.say('zone-name', token, `${text}: ${problem}, and CoreDNS does not start`, /\{$/.test(text) ? `write ${text.replace(/\{$/, ' {')}` : 'write a zone, then optionally a port');
       } else if (!sharesZones(block)) {
         const before = this.served.get(keyAddress(text));
         if (before === undefined) this.served.set(keyAddress(text), token.line);
@@ -92,7 +92,7 @@ class Reader {
 
   private openedLate({ name, args, tokens }: Directive): void {
     this.say(name.text === 'cache' ? 'cache-malformed' : 'brace-next-line', tokens[args.length + 1],
-      `the "{" of ${name.text} stands on the next line: CoreDNS does not start`, `write "{" on the line of ${name.text}`);
+      `the "{" of ${name.text} is on the next line: CoreDNS does not start`, `write "{" on the line of ${name.text}`);
   }
 
   private name({ name }: Directive): void {
@@ -141,7 +141,7 @@ class Reader {
     if (!isKnown(args) || (args.length === 0 && block.keys.some(({ text }) => hasVariable(text)))) return;
     const zones = args.length > 0 ? args.map(({ text }) => zoneOf(text)) : blockZones(block);
     if (zones.every((zone) => REVERSE.test(zone))) {
-      this.say('kubernetes-zone', args[0] ?? name, `${written([name, ...args])} has reverse zones alone: CoreDNS does not start`, 'write the cluster domain in front of them');
+      this.say('kubernetes-zone', args[0] ?? name, `${written([name, ...args])} has only reverse zones: CoreDNS does not start`, 'write the cluster domain in front of them');
     }
   }
 }

@@ -24,7 +24,7 @@ function fails(what: string): never {
 export function verify(before: Corefile, after: Corefile, caches: ReadonlyMap<Directive, CacheRequest>): void {
   if (after.errors.length + after.warnings.length > 0) fails('the edited text is broken');
   const edited = (block: number, at: number) => caches.has(before.blocks[block]?.directives[at]);
-  if (outline(before, edited) !== outline(after, edited)) fails('something else than the cache changed');
+  if (outline(before, edited) !== outline(after, edited)) fails('something other than the cache changed');
   before.blocks.forEach(({ directives }, block) => directives.forEach((cache, at) => {
     const request = caches.get(cache);
     if (!request) return;

@@ -23,11 +23,11 @@ export function keyAddress(key: string): string {
 /** Why a server block's key is none for CoreDNS (plugin/normalize.go SplitHostPort), or undefined. */
 export function keyProblem(key: string): string | undefined {
   const place = key.replace(/^[a-z0-9]+:\/\//i, '');
-  if (place.endsWith(':')) return 'nothing stands behind the last colon';
+  if (place.endsWith(':')) return 'nothing follows the last colon';
   const zone = place.replace(/:\d+$/, '');
   if (zone.length > 255) return 'a zone has at most 255 characters';
   if (zone === '.' || zone === '') return undefined;
-  return zone.replace(/\.$/, '').split('.').every((label) => label.length > 0 && label.length < 64) ? undefined : 'the zone is no domain name';
+  return zone.replace(/\.$/, '').split('.').every((label) => label.length > 0 && label.length < 64) ? undefined : 'the zone is not a domain name';
 }
 
 /** Whether a zone is or holds a name; both as `zoneOf` gives them. */

@@ -82,7 +82,7 @@ const AT_SYNTH = 'it is known at synth time only: use peers() or byOrdinal()';
 function withoutLabel(nameEnv: string, offset: number): string {
   const asked = offset === 0 ? '{ordinal}' : `{ordinal${offset > 0 ? '+' : ''}${offset}}`;
   return `this Kubernetes version has no pod-index label, and the kubelet cannot cut the ordinal out of $(${nameEnv}): `
-    + `start a shell and write selfShell('${asked}') in its script (sh -c), or say the commands by byOrdinal()`;
+    + `start a shell and write selfShell('${asked}') in its script (sh -c), or set the commands with byOrdinal()`;
 }
 
 function common(names: Names, word: string, host: string): string | undefined {

@@ -23,7 +23,7 @@ export function isTechnical(text: string): boolean {
 
 /** `no-break space (U+00A0)`. */
 export function nameOf(letter: string): string {
-  return `${NAMES[letter] ?? (letter.search(SPACE) < 0 ? 'letter without a width' : 'space of another kind')} (U+${letter.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')})`;
+  return `${NAMES[letter] ?? (letter.search(SPACE) < 0 ? 'zero-width character' : 'non-standard space')} (U+${letter.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')})`;
 }
 
 /** The text as it should have been typed. */

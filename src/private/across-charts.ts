@@ -35,7 +35,7 @@ export function acrossCharts(sets: Iterable<RenderedSet>): Array<{ readonly memb
         ruleId: RULE,
         severity: 'warning',
         message: `the charts ${charts} both declare StatefulSet ${JSON.stringify(name)} of namespace ${JSON.stringify(namespace)}: `
-          + 'in one cluster an apply of the second overwrites the first without a word',
+          + 'in one cluster an apply of the second silently overwrites the first',
         fix: 'give one of them another name or namespace; or, if the charts go to different clusters, give them different names of ClusterContext.CLUSTER, or acknowledge it with these',
         apiVersion: json.apiVersion,
         kind: json.kind,

@@ -7,7 +7,7 @@ import { isToken, resolvedValue } from './tokens';
 const KIBI_OF_MEBI = 1024;
 
 /** What is said of a size whose number was missing. */
-export const MISSING_SIZE = { message: 'the size is NaN: the number that it is made of was missing', fix: 'see which number it is, or write for example Size.gibibytes(10)' };
+export const MISSING_SIZE = { message: 'the size is NaN: the number that it is computed from was missing', fix: 'see which number it is, or write for example Size.gibibytes(10)' };
 
 export function isMissingSize(size: Size): boolean {
   return Number.isNaN(size.toKibibytes({ rounding: SizeRoundingBehavior.NONE }));
@@ -34,8 +34,8 @@ export function duplicateClaim(name: string): Problem {
   return {
     ruleId: 'vct-duplicate-name',
     field: `claim(${given})`,
-    message: `two claim templates are called ${given}: the API server keeps the last one without a word`,
-    fix: 'give each claim a name of its own',
+    message: `two claim templates are called ${given}: the API server keeps the last one without warning`,
+    fix: 'give each claim a unique name',
   };
 }
 
@@ -56,7 +56,7 @@ function sizeFault(storage: unknown): { readonly message: string; readonly fix: 
   const kibibytes = size.toKibibytes({ rounding: SizeRoundingBehavior.NONE });
   if (isMissingSize(size)) return MISSING_SIZE;
   return Number.isInteger(kibibytes) ? undefined : {
-    message: `${kibibytes} KiB is no whole number: the size would be rounded by somebody else, and differ from what was declared`,
+    message: `${kibibytes} KiB is not a whole number: the size would be rounded by somebody else, and differ from what was declared`,
     fix: `write a whole number of a smaller unit, for example Size.mebibytes(${Math.ceil(kibibytes / KIBI_OF_MEBI)})`,
   };
 }

@@ -9,7 +9,7 @@ function worded(finding: Finding): Finding {
   const both = isTwin(finding) ? declarers(finding) : undefined;
   return both === undefined ? finding : {
     ...finding,
-    message: `${both} both declare the workload ${JSON.stringify(finding.name)}: an apply overwrites the first with the last without a word`,
+    message: `${both} both declare the workload ${JSON.stringify(finding.name)}: an apply silently overwrites the first with the last`,
     fix: 'give one of them another name or namespace',
   };
 }

@@ -34,6 +34,6 @@ function faultOf(size: Size | undefined, part: typeof PARTS[number]): Fault | un
   if (isMissingSize(size)) return MISSING_SIZE;
   const whole = attempt(() => part === 'memory' ? size.toMebibytes() : size.toGibibytes());
   return whole !== undefined ? undefined : {
-    message: `${size.asString()} is no whole number of ${UNITS[part]}, which cdk8s-plus writes`, fix: `write a whole number of ${UNITS[part]}`,
+    message: `${size.asString()} is not a whole number of ${UNITS[part]}, which cdk8s-plus writes`, fix: `write a whole number of ${UNITS[part]}`,
   };
 }

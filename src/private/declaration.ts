@@ -76,7 +76,7 @@ export class Declaration {
   public textOf(call: string, value: unknown): string {
     const known = resolvedValue(value);
     if (typeof known === 'string') return known;
-    this.report({ field: call, message: `the name is ${describeArgument(known)}: nothing can be called so`, fix: 'write the name as text' });
+    this.report({ field: call, message: `the name is ${describeArgument(known)}: that is not a valid name`, fix: 'write the name as text' });
     return `${call}-${this.nameless++}`;
   }
 
@@ -168,7 +168,7 @@ export class Declaration {
         acknowledgeable: true,
         field: 'members.bootstrapSize',
         message: `${replicas} members are in the list for the first start, but bootstrapSize is not set: `
-          + 'a list that grows with the set restarts every member, and members with different lists may found two clusters',
+          + 'a list that grows with the set restarts every member, and members with different lists may form two clusters',
         fix: `write bootstrapSize: ${replicas} for a new set, or the number of members with which the set was first started`,
       });
     }
@@ -192,7 +192,7 @@ export class Declaration {
       .map((ruleId) => ({
         ruleId: ACKNOWLEDGEMENT,
         field: `acknowledge["${ruleId}"]`,
-        message: 'there is no rule of this id: the acknowledgement does nothing',
+        message: 'there is no rule with this id: the acknowledgement does nothing',
         fix: 'write the id as the finding prints it',
       }));
   }

@@ -78,7 +78,7 @@ export function dnsQuestion(scope: IConstruct, props: CoreDnsPatchProps): DnsQue
   const nodeLocal = reader.current(nodeLocalDns, 'nodeLocalDns');
   const services = reader.services();
   if (key !== undefined && !/^[-._a-zA-Z0-9]{1,240}$/.test(key)) {
-    reader.refusals.push({ code: 'key', where: 'key', message: `"${key}" is no key of a ConfigMap`, fix: 'write letters, digits, "-", "_" and "."' });
+    reader.refusals.push({ code: 'key', where: 'key', message: `"${key}" is not a key of a ConfigMap`, fix: 'write letters, digits, "-", "_" and "."' });
   }
   const version = kubernetesVersion ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION);
   if (reader.refusals.length > 0) return { refusals: reader.refusals };

@@ -70,7 +70,7 @@ function unsetVariables({ name: container, env }: kplus.Container): Problem[] {
   return Object.entries(env.variables).filter(([, variable]) => isUnset(variable)).map(([name]) => ({
     ...SAID,
     field: `envVariables[${JSON.stringify(name)}]`,
-    message: `variable ${JSON.stringify(name)} of container ${JSON.stringify(container)} has no value: the server would find an empty text there`,
+    message: `variable ${JSON.stringify(name)} of container ${JSON.stringify(container)} has no value: the server would find an empty string there`,
     fix: "give EnvValue.fromValue() a text, '' where an empty one is meant; or leave the variable out",
   }));
 }
@@ -80,7 +80,7 @@ export function entriesWithoutValue(field: string, entries: object | undefined):
   return Object.entries(entries ?? {}).filter(([, value]) => isMissing(value)).map(([key]) => ({
     ...SAID,
     field: `${field}[${JSON.stringify(key)}]`,
-    message: `${JSON.stringify(key)} has no value: it would be left out without a word`,
+    message: `${JSON.stringify(key)} has no value: it would be left out without warning`,
     fix: 'give it a value, or leave the key out',
   }));
 }

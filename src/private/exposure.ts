@@ -93,7 +93,7 @@ export function exposureProblems(exposure: Exposure, published: readonly Service
     }] : [],
     ...strangers.length === 0 ? [] : [{
       field,
-      message: `appProtocols names ${strangers.join(', ')}, which no container port is called: nothing would be rendered`,
+      message: `appProtocols names ${strangers.join(', ')}, but no container port has that name: nothing would be rendered`,
       fix: `name ports of the containers: ${there}`,
     }],
   ];

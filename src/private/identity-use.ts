@@ -89,7 +89,7 @@ export class IdentityUse implements IdentityWatch {
       acknowledgeable: true,
       field: 'addPeerServices',
       message: 'nothing asks for the names of the peer Services, so the members still know each other by names whose address changes',
-      fix: `name the members by {peer} or {peerFqdn} in their templates, or by peerFqdn(); or, where the names stand elsewhere, acknowledge('${PEER_SERVICES_UNUSED}', '<where>')`,
+      fix: `name the members by {peer} or {peerFqdn} in their templates, or by peerFqdn(); or, if the names are used elsewhere, acknowledge('${PEER_SERVICES_UNUSED}', '<where>')`,
     }];
   }
 

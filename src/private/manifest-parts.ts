@@ -26,7 +26,7 @@ function gather(items: any[], list: string, parts: Parts): void {
   // Holes of a list count too.
   Array.from(items).forEach((item, i) => {
     const name = list === '' ? `element ${i}` : `${list}[${i}]`;
-    if (parts.open.has(item)) return void parts.problems.push(`${name} is a list that it stands in`);
+    if (parts.open.has(item)) return void parts.problems.push(`${name} is a list that contains itself`);
     if (Array.isArray(item)) return gather(item, name, parts);
     if (typeof item === 'string') return void parts.texts.push([name, item]);
     if (item instanceof App) return void parts.apps.push(item);

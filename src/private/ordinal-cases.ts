@@ -22,7 +22,7 @@ export function ordinalCases(options: ByOrdinalOptions, identity: StatefulIdenti
     problem('a command is empty: the container would run its args', 'give every command at least its program');
   }
   if ([...cases, { command: others ?? [] }].some(({ command }) => command.some((word) => typeof word !== 'string'))) {
-    problem('a word of a command is missing or no text: the shell would run something else', 'give every word as text');
+    problem('an argument of a command is missing or not a string: the shell would run something else', 'give every argument as a string');
   }
   const without = others ? undefined : upToThree(identity._possible, (ordinal) => !said.has(ordinal), String);
   if (without !== undefined) {

@@ -19,12 +19,12 @@ export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadPro
   const missing = (field: string, message: string, fix: string) => tokens.push(() => [{ field, message, fix }]);
   const named = <T extends { readonly name?: string } | undefined>(of: T, field: string, otherwise: string): T => {
     if (of?.name !== '') return of;
-    missing(field, 'the name is "": nothing can be called so', `write the name, or leave it out: ${otherwise}`);
+    missing(field, 'the name is "": that is not a valid name', `write the name, or leave it out: ${otherwise}`);
     return { ...of, name: undefined };
   };
   const counted = <T extends Record<string, any>>(of: T): T => {
     const none = ['runAs', 'minReady', 'terminationGracePeriod'].filter((field) => Number.isNaN(secondsOf(of[field])));
-    for (const field of none) missing(field, 'the number is NaN: what it is made of was missing', 'see which value it is: a variable that is not set, or a name that is spelt otherwise');
+    for (const field of none) missing(field, 'the number is NaN: a value that it is computed from was missing', 'see which value it is: a variable that is not set, or a misspelt name');
     return none.length === 0 ? of : { ...of, ...Object.fromEntries(none.map((field) => [field, field === 'runAs' ? ANY_USER : undefined])) };
   };
   const known = <T extends Record<string, any> | undefined>(of: T, prefix: string, fields: readonly string[]): T => {
@@ -37,8 +37,8 @@ export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadPro
   const { metadata, headlessService, autoscale, app, ...numbers } = props;
   const result: StatefulWorkloadProps = {
     ...counted(known(numbers, '', ['replicas', 'ordinalsStart', 'runAs', 'kubernetesVersion', 'clusterDomain'])),
-    metadata: named(known(metadata, 'metadata.', ['name']), 'metadata.name', 'the set is then called like the construct'),
-    headlessService: named(known(headlessService, 'headlessService.', ['name']), 'headlessService.name', 'the Service is then called like the set'),
+    metadata: named(known(metadata, 'metadata.', ['name']), 'metadata.name', 'the set is then named after the construct'),
+    headlessService: named(known(headlessService, 'headlessService.', ['name']), 'headlessService.name', 'the Service is then named after the set'),
     autoscale: known(autoscale, 'autoscale.', ['min', 'max']),
     app: known(app, 'app.', ['name', 'instance', 'component', 'partOf']),
   };
@@ -69,7 +69,7 @@ export function changed(field: string, before: unknown, after: unknown): Problem
   }
   return before === after ? [] : [{
     field,
-    message: `the value was ${JSON.stringify(before)} when names were made of it, and is ${JSON.stringify(after) ?? 'nothing'} now: both would stand in the manifests`,
+    message: `the value was ${JSON.stringify(before)} when names were made of it, and is ${JSON.stringify(after) ?? 'nothing'} now: both would appear in the manifests`,
     fix: 'give the final value before the workload is declared',
   }];
 }

@@ -41,7 +41,7 @@ function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Problem[
     found.push({
       ruleId: 'replicas-or-autoscale',
       field: 'autoscale',
-      message: `{ min: ${autoscale.min}, max: ${autoscale.max} } is no range of whole numbers: no autoscaler can hold it`,
+      message: `{ min: ${autoscale.min}, max: ${autoscale.max} } is not a range of whole numbers: no autoscaler can hold it`,
       fix: 'write min from 1 on, and max from min on',
     });
   }

@@ -26,7 +26,7 @@ const REFUSED: readonly Refused[] = [
     text: /^Port with name (\S+) already exists/,
     part: () => 'ports',
     message: ([, name]) => `two ports are called ${JSON.stringify(name)}: the API server refuses the pod`,
-    fix: 'give each port a name of its own, also where the protocols differ',
+    fix: 'give each port a unique name, also where the protocols differ',
     without: (props, [, name]) => onlyFirst(props, (port) => port.name === name),
   },
   {

@@ -40,7 +40,7 @@ export const apiVersionServed: Rule = {
   id: 'api-version-served',
   severity: 'error',
   scope: 'set',
-  title: 'kinds of Kubernetes that a StatefulSet needs are of a version that is served',
+  title: 'a StatefulSet and the objects that it needs use an apiVersion that is still served',
   source: 'kubernetes.io/docs/reference/using-api/deprecation-guide: apps/v1beta1 and v1beta2 until 1.15, autoscaling/v2beta1 until 1.24, v2beta2 until 1.25; '
     + 'kubernetes v1.36.3 staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go: the group of a custom resource has a dot',
   rejected: ALWAYS,

@@ -13,7 +13,7 @@ const AUTOSCALERS: ReadonlyArray<readonly [kind: string, group: string, field: s
 export const autoscalerTargetExists: Rule = {
   id: 'autoscaler-target-exists',
   severity: 'warning',
-  title: 'an autoscaler that is there for a set names it as it is',
+  title: 'the target of an autoscaler matches the kind, name and namespace of its set',
   source: 'kubernetes v1.28.15 pkg/controller/podautoscaler/horizontal.go L763 (reconcileAutoscaler)',
   all: (all, report) => {
     if (AUTOSCALERS.every(([kind]) => all.ofKind(kind).length === 0)) return;

@@ -9,7 +9,7 @@ import { selects } from './values/selector';
 export const barePodNameCollision: Rule = {
   id: 'bare-pod-name-collision',
   severity: 'error',
-  title: 'no separate Pod is called like a pod of a set',
+  title: 'no separate Pod has the name of a pod of a set',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L126 (isMemberOf), stateful_pod_control.go L124; run of v1.28.15 and v1.36.3',
   all: (all, report) => {
     const pods = all.ofKind('Pod');
@@ -28,7 +28,7 @@ export const barePodNameCollision: Rule = {
         severity: isHook({ object }) ? 'warning' : 'error',
         message: `${shown(name)} is the name of a pod of StatefulSet ${shown(set.name)}; ${adopted(set, labels)
           ? 'its labels match, so the set adopts it and then fails to update it'
-          : 'the set cannot create its own and says so in no event'}`,
+          : 'the set cannot create its own and no event reports it'}`,
         fix: 'give the Pod another name',
       });
     }

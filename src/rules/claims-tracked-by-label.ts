@@ -10,7 +10,7 @@ const ID = 'claims-tracked-by-label';
 export const claimsTrackedByLabel: Rule = {
   id: ID,
   severity: 'info',
-  title: 'claims carry no label by which Argo CD can take them for its own',
+  title: 'claims have no label that makes Argo CD track them',
   source: 'run of Argo CD 2.14.21 and 3.2.11 on Kubernetes v1.36.3; gitops-engine pkg/cache/references.go',
   all: ({ sets }, report) => {
     const tracked = sets.filter((set) => set.claims.length > 0 && APP_INSTANCE in cleaned(set.selector).matchLabels);

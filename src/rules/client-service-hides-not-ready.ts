@@ -6,7 +6,7 @@ export const clientServiceHidesNotReady: Rule = {
   id: 'client-service-hides-not-ready',
   severity: 'warning',
   scope: 'set',
-  title: 'a Service for clients of all members does not publish those that are not ready',
+  title: 'a client Service does not publish members that are not ready',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go L42; hashicorp/vault#8162',
   all: (all, report) => {
     for (const { service, spec, name, set, headless, governs, externalName, member } of serviceViews(all)) {

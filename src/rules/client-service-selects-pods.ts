@@ -13,7 +13,7 @@ export const clientServiceSelectsPods: Rule = {
   id: 'client-service-selects-pods',
   severity: 'warning',
   scope: 'set',
-  title: 'a Service that is there for the clients of a set selects its pods',
+  title: 'a client Service selects the pods of its set',
   source: 'stefanprodan/mgob#114; kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',
   dependsOn: ['Service.spec.selector'],
   all: (all, report) => {

@@ -13,7 +13,7 @@ interface Glued {
 /** Options that have the name of a plugin, which a server block may hold. */
 const ALSO_PLUGINS = new Set(['reload', 'tls']);
 
-/** The root with a brace is no domain name; any other zone may have a brace in its name. */
+/** The root with a brace is not a domain name; any other zone may have a brace in its name. */
 const ROOT_KEY = /^(?:[a-z0-9]+:\/\/)?\./i;
 
 /** The words behind which a `{` is missing because it is glued to them. */
@@ -36,7 +36,7 @@ function gluedInside({ directives }: ServerBlock): Glued[] {
 export const corefileBraceGlued: Rule = {
   id: 'corefile-brace-glued',
   severity: 'error',
-  title: 'a blank stands before each "{"',
+  title: 'each "{" has a space before it',
   source: 'coredns/caddy v1.1.4 caddyfile/lexer.go: white space alone ends a word; each form started in CoreDNS 1.15.0, ".:53{" refused by 1.11.1 too',
   all: (all, report) => overCorefiles(all, report, ({ file }, say) => {
     for (const { token, refused } of gluedBraces(file)) {

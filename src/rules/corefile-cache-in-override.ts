@@ -18,7 +18,7 @@ function importingBlocks(views: readonly CorefileView[]): readonly ServerBlock[]
 export const corefileCacheInOverride: Rule = {
   id: 'corefile-cache-in-override',
   severity: 'error',
-  title: 'no override brings a cache into a server block that has one',
+  title: 'no override adds a second cache to a server block',
   source: 'Azure/AKS#3661; coredns v1.15.0 plugin/cache/setup.go ErrOnce; cases 71 and 72 of test/corefile/cases.json, refused by CoreDNS 1.15.0',
   all: (all, report) => {
     const views = corefileViews(all);
@@ -33,7 +33,7 @@ export const corefileCacheInOverride: Rule = {
       if (!taken) continue;
       report(problemAt(view, cache.name, {
         message: `${view.key} is read inside a server block that has a cache already, and CoreDNS takes one: it exits at its next start`,
-        fix: 'give the zone a server block of its own with its own cache, under a key that ends in .server',
+        fix: 'give the zone a separate server block with its own cache, under a key that ends in .server',
       }));
     }
   },

@@ -8,7 +8,7 @@ import { hasVariable } from '../corefile/zone';
 export const corefileCacheOption: Rule = {
   id: 'corefile-cache-option',
   severity: 'error',
-  title: 'cache has options that CoreDNS knows, with arguments that it takes',
+  title: 'cache has only valid options and arguments',
   source: 'coredns v1.15.0 plugin/cache/setup.go cacheParse; cases 84 to 87, 92 and 96 of test/corefile/cases.json, refused by CoreDNS 1.15.0',
   all: (all, report) => overCorefiles(all, report, (view, say) => {
     for (const { cache } of soundCaches(view)) {

@@ -5,7 +5,7 @@ import { hasVariable } from '../corefile/zone';
 export const corefileCacheVariable: Rule = {
   id: 'corefile-cache-variable',
   severity: 'info',
-  title: 'the TTL and the zones of cache are written, not left to the environment of CoreDNS',
+  title: 'the TTL and the zones of cache do not come from environment variables',
   source: 'coredns/caddy v1.1.4 caddyfile/parse.go replaceEnvVars; cases 78 and 79 of test/corefile/cases.json: not set, it is an empty zone',
   all: (all, report) => overCorefiles(all, report, (view, say) => {
     for (const { cache } of soundCaches(view)) {

@@ -16,7 +16,7 @@ function strange({ args }: Directive): Token | undefined {
 export const corefileCacheZone: Rule = {
   id: 'corefile-cache-zone',
   severity: 'warning',
-  title: 'what stands behind cache is a TTL as a bare number, then zones',
+  title: 'the arguments of cache are a TTL as a bare number, then zones',
   source: 'coredns v1.15.0 plugin/cache/setup.go cacheParse: what is no integer is a zone; cases 12, 18, 28, 30 and 31 of test/corefile/cases.json',
   all: (all, report) => overCorefiles(all, report, (view, say) => {
     for (const { cache } of soundCaches(view)) {
@@ -24,7 +24,7 @@ export const corefileCacheZone: Rule = {
       if (!token) continue;
       say(token, {
         message: `CoreDNS takes ${shown(token.text)} for a zone, so cache is limited to it: nothing else is cached, and each lookup goes to the backend`,
-        fix: 'write the TTL as a bare number of seconds right behind cache, then zones if any; put a blank before "#"',
+        fix: 'write the TTL as a bare number of seconds right after cache, then zones if any; put a space before "#"',
       });
     }
   }),

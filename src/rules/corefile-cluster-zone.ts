@@ -29,7 +29,7 @@ export const corefileClusterZone: Rule = {
       } : {
         // The kubelet has the domain from a flag that no manifest shows.
         severity: 'warning',
-        message: `kubernetes serves ${written.flatMap(({ zones }) => zones).map((zone) => zone || '.').join(' ')}, and the manifests are judged for a cluster with the domain ${clusterDomain}: its names are answered by nobody here`,
+        message: `kubernetes serves ${written.flatMap(({ zones }) => zones).map((zone) => zone || '.').join(' ')}, and the manifests are checked for a cluster with the domain ${clusterDomain}: nothing here answers for its names`,
         fix: `write kubernetes ${clusterDomain}, or set clusterDomain to the domain that the kubelets have`,
       }));
     }

@@ -14,7 +14,7 @@ export const corefileCustomSuffix: Rule = {
       // No plugin has such a name.
       if (!/[.:/]/.test(name.text) || hasVariable(name.text)) continue;
       say(name, {
-        message: `${shown(name.text)} is a zone and no plugin: ${key} is read inside a server block, and CoreDNS exits at its next start`,
+        message: `${shown(name.text)} is a zone, not a plugin: ${key} is read inside a server block, and CoreDNS exits at its next start`,
         fix: 'give the server block a key that ends in .server',
       });
     }
@@ -22,8 +22,8 @@ export const corefileCustomSuffix: Rule = {
       if (open) continue;
       say(first.token, {
         severity: 'warning',
-        message: `no "{" stands on the line of ${shown(first.text)}: ${key} is read behind the server blocks, and CoreDNS takes the words of the line for zones`,
-        fix: 'write "{" behind the zones of the server block, or give plugins a key that ends in .override',
+        message: `no "{" is on the line of ${shown(first.text)}: ${key} is read after the server blocks, and CoreDNS takes the words of the line for zones`,
+        fix: 'write "{" after the zones of the server block, or give plugins a key that ends in .override',
       });
     }
   }),

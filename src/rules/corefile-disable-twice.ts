@@ -8,7 +8,7 @@ const KINDS: readonly CacheKind[] = ['success', 'denial'];
 export const corefileDisableTwice: Rule = {
   id: 'corefile-disable-twice',
   severity: 'warning',
-  title: 'all zones of disable denial stand on one line, and so do those of disable success',
+  title: 'all zones of disable denial are on one line, and so are those of disable success',
   source: 'coredns v1.15.0 plugin/cache/setup.go:302 assigns the zones of a line in place of those before; measured with CoreDNS 1.15.0',
   all: (all, report) => overCorefiles(all, report, (view, say) => {
     for (const { cache } of soundCaches(view)) {

@@ -6,7 +6,7 @@ const KINDS = ['success', 'denial'];
 export const corefileDisableTwoKinds: Rule = {
   id: 'corefile-disable-two-kinds',
   severity: 'warning',
-  title: 'success and denial are switched off on lines of their own',
+  title: 'success and denial are disabled on separate lines',
   source: 'coredns v1.15.0 plugin/cache/setup.go: what follows the first word of disable is a zone; measured with CoreDNS 1.15.0',
   all: (all, report) => overCorefiles(all, report, (view, say) => {
     for (const { name, args } of soundCaches(view).flatMap(({ cache }) => cache.block?.options ?? [])) {

@@ -3,14 +3,14 @@ import type { Rule } from './rule';
 import type { ProblemCode } from '../corefile/cst';
 
 const FIXES: Partial<Record<ProblemCode, string>> = {
-  'expected-open-brace': 'write "{" behind the name of the snippet',
-  'expected-close-brace': 'close every "{" with a "}" that stands alone on its line',
-  'extra-comma': 'write "{" behind the last zone, without a comma before it',
-  'import-argument': 'write one snippet, file or glob pattern behind import',
+  'expected-open-brace': 'write "{" after the name of the snippet',
+  'expected-close-brace': 'close every "{" with a "}" that is alone on its line',
+  'extra-comma': 'write "{" after the last zone, without a comma before it',
+  'import-argument': 'write one snippet, file or glob pattern after import',
   'import-depth': 'take the import of itself out of the snippet',
   'import-glob': 'write a pattern with one "*" and nothing else that is special',
-  'snippet-redeclared': 'give each snippet a name of its own',
-  'unexpected-end': 'close every "{" with a "}" that stands alone on its line',
+  'snippet-redeclared': 'give each snippet a unique name',
+  'unexpected-end': 'close every "{" with a "}" that is alone on its line',
   'unexpected-close-brace': 'write each "}" alone on its line, one for every "{"',
 };
 

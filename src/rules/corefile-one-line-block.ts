@@ -17,7 +17,7 @@ function reading(plugin: string, { name, args }: Option, stopping: ReadonlySet<T
 export const corefileOneLineBlock: Rule = {
   id: 'corefile-one-line-block',
   severity: 'error',
-  title: 'the "}" of an option block stands on a line of its own',
+  title: 'the "}" of an option block is on a separate line',
   source: 'coredns/caddy v1.1.4 caddyfile/dispenser.go: arguments go on to the end of the line; each plugin of the page started in CoreDNS 1.15.0',
   all: (all, report) => overCorefiles(all, report, ({ file }, say) => {
     const stopping = new Set(startProblems(file).filter(({ code }) => code === 'one-line-block').map(({ token }) => token));
@@ -29,8 +29,8 @@ export const corefileOneLineBlock: Rule = {
       const { refused, text } = reading(plugin, option, stopping);
       say(brace, {
         severity: refused ? 'error' : 'warning',
-        message: `the "}" stands behind ${option.name.text} on its line, so CoreDNS takes it for an argument of ${option.name.text}${text}`,
-        fix: `write "{" on the line of ${plugin}, each option on a line of its own, and "}" alone on the last`,
+        message: `the "}" follows ${option.name.text} on its line, so CoreDNS takes it for an argument of ${option.name.text}${text}`,
+        fix: `write "{" on the line of ${plugin}, each option on a separate line, and "}" alone on the last`,
       });
     }
   }),

@@ -5,7 +5,7 @@ import { ONCE } from '../corefile/start-problem';
 export const corefilePluginOnce: Rule = {
   id: 'corefile-plugin-once',
   severity: 'error',
-  title: 'a server block has one cache, one kubernetes, one hosts, and one of each plugin that CoreDNS takes once',
+  title: 'a server block does not repeat cache, kubernetes, hosts, or another plugin that CoreDNS allows only once',
   source: 'coredns v1.15.0 plugin/plugin.go:167 ErrOnce, returned by the setup of each of these plugins; the same in 1.8.0 and 1.11.1',
   all: (all, report) => overCorefiles(all, report, ({ file }, say) => {
     for (const block of file.blocks) {

@@ -5,7 +5,7 @@ import { cacheOptions } from '../corefile/cache-options';
 export const corefileRefreshLeak: Rule = {
   id: 'corefile-refresh-leak',
   severity: 'warning',
-  title: 'where prefetch or serve_stale refreshes, a zone of disable denial is also one of disable success',
+  title: 'with prefetch or serve_stale, each zone of disable denial is also listed in disable success',
   source: 'coredns v1.15.0 plugin/cache/cache.go:365 and 525: the writer of a refresh does not know the zones of disable; measured with CoreDNS 1.11.1 and 1.15.0',
   all: (all, report) => overCorefiles(all, report, (view, say) => {
     for (const { cache } of soundCaches(view)) {

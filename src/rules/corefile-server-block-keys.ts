@@ -32,7 +32,7 @@ export const corefileServerBlockKeys: Rule = {
       } else if (first) {
         report(problemAt(view, first, {
           severity: 'warning',
-          message: 'no zone stands before this "{", so CoreDNS drops the server block without a word',
+          message: 'there is no zone before this "{", so CoreDNS drops the server block without warning',
           fix: 'write the zones of the server block before the "{"',
         }));
       }

@@ -32,7 +32,7 @@ export const corefileTtlRaised: Rule = {
         if (!serviceZones(kubernetes, block).some(isKept)) continue;
         say(option.name, {
           message: `ttl ${ttl} does not keep answers out of the cache: cache raises it to ${kept}, also for a name that does not exist yet`,
-          fix: 'write disable denial with the zone into cache, or a third number behind denial, such as denial 9984 30 0',
+          fix: 'write disable denial with the zone into cache, or a third number after denial, such as denial 9984 30 0',
         });
       }
     }

@@ -5,7 +5,7 @@ import type { Rule } from './rule';
 export const corefileUnpaired: Rule = {
   id: 'corefile-unpaired',
   severity: 'warning',
-  title: 'every brace and every quote of a Corefile has its partner',
+  title: 'the braces and quotes of a Corefile are balanced',
   source: 'coredns/caddy v1.1.4 caddyfile/parse.go: the end of the file closes a server block, and a "}" too many is a zone; CoreDNS 1.15.0 starts with it',
   all: (all, report) => {
     for (const view of corefileViews(all)) {

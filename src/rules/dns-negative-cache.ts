@@ -12,7 +12,7 @@ const LEAST = 5;
 export const dnsNegativeCache: Rule = {
   id: 'dns-negative-cache',
   severity: 'warning',
-  title: 'cluster DNS does not go on denying members that ask for each other before all are there',
+  title: 'cluster DNS does not cache NXDOMAIN for members that look each other up before all exist',
   source: 'coredns v1.15.0 plugin/cache (denial TTL); coredns/coredns#2434; kubernetes#92559; measured with CoreDNS 1.15.0',
   all: (all, report, { clusterDomain }) => {
     for (const { object, path, role, file } of corefileViews(all)) {
@@ -26,8 +26,8 @@ export const dnsNegativeCache: Rule = {
         path,
         set,
         message: `a member of StatefulSet ${shown(set.name)} that is asked for before it exists is denied for ${seconds} more seconds (${because}); `
-          + 'who looks its peers up once at the start gives up or starts a cluster of its own',
-        fix: `write disable denial and disable success for svc.${clusterDomain} in cache, each on a line of its own (cdk8s-stateful corefile patch does it), or let the members ask again`,
+          + 'a member that looks its peers up once at the start gives up or starts a separate cluster',
+        fix: `write disable denial and disable success for svc.${clusterDomain} in cache, each on a separate line (cdk8s-stateful corefile patch does it), or let the members ask again`,
       });
     }
   },

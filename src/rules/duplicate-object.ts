@@ -34,7 +34,7 @@ export const duplicateObject: Rule = {
           set,
           related: original,
           message: `${object.kind} ${shown(object.metadata.name)} is rendered ${others.length + 1} times in namespace ${shown(namespaceOf(object))}; `
-            + 'an apply overwrites the first with the last without a word',
+            + 'an apply silently overwrites the first with the last',
           fix: 'give each its own name, or merge them into one',
         });
       }

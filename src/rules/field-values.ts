@@ -12,7 +12,7 @@ export const fieldValues: Rule = {
   id: 'field-values',
   severity: 'error',
   scope: 'set',
-  title: 'fields that no other rule looks at hold values that the API server takes',
+  title: 'fields that no other rule covers have values that the API server accepts',
   source: 'kubernetes v1.28.15 and v1.36.3 pkg/apis/core/validation/validation.go (ValidatePodSpec, ValidateService), pkg/apis/networking, pkg/apis/autoscaling '
     + 'and pkg/apis/storage/validation/validation.go; '
     + 'v1.28.15 pkg/volume/util/atomic_writer.go (validatePath), v1.30.0 L1156 (AllowNonLocalProjectedTokenPath); '

@@ -12,7 +12,7 @@ export const foundersAreMembers: Rule = {
   id: 'founders-are-members',
   severity: 'warning',
   scope: 'set',
-  title: 'the members that found a cluster are pods of the set, most of them exist, and there is more than one',
+  title: 'the members that bootstrap a cluster are pods of the set, a majority of them exist, and there is more than one',
   source: 'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java; '
     + 'elastic.co/docs/deploy-manage/distributed-architecture/discovery-cluster-formation/modules-discovery-bootstrap-cluster',
   set: (set, report) => {
@@ -58,7 +58,7 @@ function faultOf(set: SetView, range: OrdinalRange, names: readonly string[]): P
   const own = names.filter((name) => name.startsWith(`${set.name}-`) && /^\d+$/.test(name.slice(set.name.length + 1)));
   if (own.length === 0) {
     if (!findsOnlyItself(set)) return undefined;
-    return { message: `the cluster is founded by ${upToThree(names, () => true, (name) => name)}, and the pods of the set are ${upToThree(all, () => true, (name) => name)}; each waits for members that never exist, and no cluster forms`, fix };
+    return { message: `the cluster is bootstrapped by ${upToThree(names, () => true, (name) => name)}, and the pods of the set are ${upToThree(all, () => true, (name) => name)}; each waits for members that never exist, and no cluster forms`, fix };
   }
   // Members of another set may found it as well.
   if (own.length < names.length) return undefined;
@@ -67,11 +67,11 @@ function faultOf(set: SetView, range: OrdinalRange, names: readonly string[]): P
     return ordinal >= range.first && ordinal <= range.last;
   });
   if (there.length * 2 <= names.length) {
-    return { message: `the cluster is founded by most of ${upToThree(names, () => true, (name) => name)}, and the set has ${members} of them; a first start waits for the others for ever`, fix };
+    return { message: `the cluster is bootstrapped by a majority of ${upToThree(names, () => true, (name) => name)}, and the set has ${members} of them; a first start waits for the others for ever`, fix };
   }
   if (names.length > 1 || members < 2) return undefined;
   return {
-    message: `${names[0]} founds the cluster alone; if it ever starts with an empty disk it founds a second one, beside the cluster that has the data`,
+    message: `${names[0]} bootstraps the cluster alone; if it ever starts with an empty disk it forms a second one, beside the cluster that has the data`,
     fix: `${fix}; remove the list once the cluster has formed`,
   };
 }

@@ -19,7 +19,7 @@ export const fqdnHostname64: Rule = {
     report({
       object: set.object,
       path: set.podPath('setHostnameAsFQDN'),
-      message: `setHostnameAsFQDN true makes ${shown(fqdn)} with its ${fqdn.length} characters the host name; a host name ends at ${MAX_HOSTNAME}, `
+      message: `setHostnameAsFQDN true makes ${shown(fqdn)} with its ${fqdn.length} characters the host name; a host name is limited to ${MAX_HOSTNAME}, `
         + 'so the pod stays in ContainerCreating',
       fix: `remove setHostnameAsFQDN, or shorten the names of set, Service and namespace by ${fqdn.length - MAX_HOSTNAME} or more together`,
     });

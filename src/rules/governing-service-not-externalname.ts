@@ -17,7 +17,7 @@ export const governingServiceNotExternalname: Rule = {
         set,
         rejected: spec.clusterIP === 'None',
         message: `${shown(name)} is of type "ExternalName"; it is an alias without endpoints, so no pod of the set has a name`,
-        fix: 'set type: ClusterIP and clusterIP: None, and give the alias a name of its own',
+        fix: 'set type: ClusterIP and clusterIP: None, and give the alias a unique name',
       });
     }
   },

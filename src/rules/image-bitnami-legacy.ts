@@ -8,7 +8,7 @@ export const imageBitnamiLegacy: Rule = {
   id: 'image-bitnami-legacy',
   severity: 'warning',
   scope: 'set',
-  title: 'no image is a versioned one of docker.io/bitnami or one of docker.io/bitnamilegacy',
+  title: 'no image is a versioned tag of docker.io/bitnami or comes from docker.io/bitnamilegacy',
   source: 'bitnami/charts#35164: the free versioned images moved to bitnamilegacy, without updates, in August and September 2025',
   set: (set, report) => {
     for (const { container, path } of set.containers) {

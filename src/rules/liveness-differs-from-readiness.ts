@@ -21,7 +21,7 @@ export const livenessDiffersFromReadiness: Rule = {
   id: 'liveness-differs-from-readiness',
   severity: 'warning',
   scope: 'set',
-  title: 'the liveness probe asks something else than the readiness probe',
+  title: 'the liveness probe differs from the readiness probe',
   source: 'kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes; kube-score pod-probes-identical',
   set: (set, report) => {
     for (const holder of set.containers) {
@@ -37,8 +37,8 @@ export const livenessDiffersFromReadiness: Rule = {
       report({
         object: set.object,
         path: [...holder.path, 'livenessProbe'],
-        message: `livenessProbe of container ${shown(holder.container.name)} asks the same as its readinessProbe; `
-          + (want ? `when a member cannot serve for want of the others (${want}) the kubelet restarts it, and soon all of them`
+        message: `livenessProbe of container ${shown(holder.container.name)} runs the same check as its readinessProbe; `
+          + (want ? `when a member cannot serve without the others (${want}) the kubelet restarts it, and soon all of them`
             : 'while it recovers its data after a crash it cannot serve, and the kubelet kills it before it is done, again and again'),
         fix: want ? 'let liveness only ask whether the process answers at all, or leave livenessProbe out'
           : 'add a startupProbe that leaves it the time of its longest recovery, or leave livenessProbe out',

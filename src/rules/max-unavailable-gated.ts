@@ -18,7 +18,7 @@ export const maxUnavailableGated: Rule = {
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'],
-      message: `maxUnavailable is ${shown(given)}, but ${off} drops the field without a word unless the feature gate `
+      message: `maxUnavailable is ${shown(given)}, but ${off} drops the field without warning unless the feature gate `
         + 'MaxUnavailableStatefulSet is on: the update takes one pod at a time',
       fix: 'leave maxUnavailable out, or target Kubernetes 1.37 or later',
     });

@@ -20,7 +20,7 @@ export const memberSettingShared: Rule = {
   id: 'member-setting-shared',
   severity: 'error',
   scope: 'set',
-  title: 'what each member of a server must have of its own is not the same for all, and does not change with its pod',
+  title: 'a setting that identifies a member is unique, and stays the same when its pod is replaced',
   source: 'bitnami/charts#1024; run of etcd 3.6.16 and zookeeper 3.9.4; settings: src/software, each with its source',
   dependsOn: [`${CONTAINER}.{command,args}`],
   set: (set, report) => {

@@ -28,7 +28,7 @@ export const memoryRequestPresent: Rule = {
         object: set.object,
         path: [...holder.path, 'resources', 'requests', 'memory'],
         oneOf: `StatefulSet ${shown(set.name)}`,
-        message: `container ${shown(container.name)} is a database and requests no memory: the scheduler takes it to need none, and on a node that runs short it is among the first to be killed`,
+        message: `container ${shown(container.name)} is a database and requests no memory: the scheduler assumes that it needs none, and on a node that runs short it is among the first to be killed`,
         fix: 'write resources.requests.memory with what it uses at its busiest, and the same as its limit',
       });
     }

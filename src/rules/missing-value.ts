@@ -13,7 +13,7 @@ const ARGUMENTS = new Set(['command', 'args', 'value']);
 const WORDS = new Set(['labels', 'matchLabels', 'nodeSelector']);
 
 const MISSING = [
-  'a value was missing when the text was put together', 'see which value it is: a variable that is not set, or a name that is spelt otherwise',
+  'a value was missing when the text was put together', 'see which value it is: a variable that is not set, or a misspelt name',
 ] as const;
 const OBJECT = ['an object was put into the text, not its value', 'put the value itself into the text; what is known only later cannot be part of one'] as const;
 const ADDRESS = [
@@ -24,8 +24,8 @@ export const missingValue: Rule = {
   id: 'missing-value',
   severity: 'error',
   scope: 'set',
-  title: 'no text holds what a program writes in place of a value, such as redis:undefined, and no list of texts has an empty place',
-  source: 'ECMAScript, Template Literals and Array.prototype.join; run of encoding/json of Go: null in a list of texts is read as an empty text',
+  title: 'no string shows a missing value, as in redis:undefined, and no list of strings has a missing item',
+  source: 'ECMAScript, Template Literals and Array.prototype.join; run of encoding/json of Go: null in a list of texts is read as an empty string',
   all: (all, report) => {
     for (const { service, set } of serviceViews(all)) {
       const name = text(map(service.metadata).name) ?? '';
@@ -95,18 +95,18 @@ function said(field: string, value: string, word: string): { readonly message: s
   const at = value.indexOf(word);
   const given = value.length > 80 ? `…${value.slice(Math.max(0, at - 40), at + word.length + 20)}…` : value;
   const [cause, fix] = isPointer(word) ? ADDRESS : isObject(word) ? OBJECT : MISSING;
-  return { message: `${field} is ${JSON.stringify(given)}: ${cause}, and ${word} stands in its place`, fix };
+  return { message: `${field} is ${JSON.stringify(given)}: ${cause}, and ${word} is in its place`, fix };
 }
 
 function emptyPart(image: string): { readonly message: string; readonly fix: string } {
   const [cause, fix] = MISSING;
-  return { message: `image is ${JSON.stringify(image)}: ${cause}, and nothing stands in its place, so no runtime can read the name`, fix };
+  return { message: `image is ${JSON.stringify(image)}: ${cause}, and nothing is in its place, so no runtime can read the name`, fix };
 }
 
 function emptyPlace(path: FieldPath): { readonly message: string; readonly fix: string } {
   const field = String(path.at(-2));
   return {
-    message: `item ${Number(path.at(-1)) + 1} of ${field} is missing: the API server puts an empty text in its place, and the pods get that`,
-    fix: 'give the value, or take the item out; an empty text that is meant is written as ""',
+    message: `item ${Number(path.at(-1)) + 1} of ${field} is missing: the API server puts an empty string in its place, and the pods get that`,
+    fix: 'give the value, or take the item out; an empty string that is meant is written as ""',
   };
 }

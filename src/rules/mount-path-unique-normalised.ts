@@ -22,7 +22,7 @@ export const mountPathUniqueNormalised: Rule = {
           path: [...path, 'mountPath'],
           message: `${shown(first)} and ${shown(at)} of container ${shown(holder.container.name)} are the same directory; `
             + 'the API server compares the texts and accepts both, and one mount hides the other',
-          fix: 'give each mount a directory of its own, or remove one',
+          fix: 'give each mount a separate directory, or remove one',
         });
       }
     }

@@ -23,7 +23,7 @@ export const mountPathUnique: Rule = {
           object: set.object,
           path: [...path, 'mountPath'],
           message: `container ${shown(holder.container.name)} mounts both ${shown(first)} and ${shown(name)} at ${shown(at)}; the pod cannot be created`,
-          fix: 'give each mount a path of its own, or remove one',
+          fix: 'give each mount a unique path, or remove one',
         });
       }
     }

@@ -11,7 +11,7 @@ import { list, map, shown, text } from './values/json';
 export const networkPolicyAdmitsClients: Rule = {
   id: 'network-policy-admits-clients',
   severity: 'warning',
-  title: 'NetworkPolicies that let the members of a set in also let in the clients of its Services',
+  title: 'NetworkPolicies that admit the members of a set also admit the clients of its Services',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
   dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].{protocol,targetPort}', 'NetworkPolicy.spec.ingress'],
   all: (all, report) => {

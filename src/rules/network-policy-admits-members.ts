@@ -10,7 +10,7 @@ import { list, map, shown, text } from './values/json';
 export const networkPolicyAdmitsMembers: Rule = {
   id: 'network-policy-admits-members',
   severity: 'warning',
-  title: 'NetworkPolicies let members that know each other through to each other, and to DNS',
+  title: 'NetworkPolicies let members reach their peers and DNS',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
   dependsOn: ['NetworkPolicy.spec.{ingress,egress}'],
   all: (all, report) => {

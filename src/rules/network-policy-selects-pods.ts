@@ -10,7 +10,7 @@ const AROUND = /^(allow|deny)-|-(allow|deny|netpol|np|policy|network-?policy|ing
 export const networkPolicySelectsPods: Rule = {
   id: 'network-policy-selects-pods',
   severity: 'warning',
-  title: 'a NetworkPolicy that is there for the pods of a set selects them',
+  title: 'a NetworkPolicy that is meant for a set selects its pods',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (podSelector)',
   dependsOn: ['NetworkPolicy.spec.podSelector'],
   all: (all, report) => {

@@ -21,7 +21,7 @@ export const objectNameValid: Rule = {
   id: 'object-name-valid',
   severity: 'error',
   scope: 'set',
-  title: 'the name of every object is one that its kind can have, and its namespace a DNS label',
+  title: 'every object has a name that is valid for its kind, and a namespace that is a DNS label',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (NameIsDNSSubdomain), pkg/apis/networking/validation/validation.go L65; run of v1.28.15',
   rejected: ALWAYS,
   all: (all, report) => {
@@ -33,11 +33,11 @@ export const objectNameValid: Rule = {
       const shape = SHAPES.get(kind)?.(text(name) ?? '') ?? true;
       const generated = (name ?? '') === '' && Boolean(text(generateName));
       if (!shape && !generated) {
-        refused('name', `${shown(name)} is no name that a ${kind} can have`,
+        refused('name', `${shown(name)} is not a valid ${kind} name`,
           'write at most 253 lower-case letters, digits, inner hyphens and dots, with a letter or digit at both ends');
       }
       if (text(namespace) && !DNS_LABEL.test(namespace)) {
-        refused('namespace', `namespace ${shown(namespace)} is no DNS label, so it cannot exist`, 'write at most 63 lower-case letters, digits and inner hyphens');
+        refused('namespace', `namespace ${shown(namespace)} is not a DNS label, so it cannot exist`, 'write at most 63 lower-case letters, digits and inner hyphens');
       }
     }
   },

@@ -16,7 +16,7 @@ export const parallelUpdateDropsQuorum: Rule = {
       object,
       path: ['spec', 'updateStrategy'],
       message: `a rolling update of a Parallel set does not look at the pods below the one it replaces: while ${podName(start)} is unready it still `
-        + `deletes ${podName(last)}, and no disruption budget is asked; the quorum needs ${majority(replicas)} of ${replicas} members`,
+        + `deletes ${podName(last)}, and no disruption budget is consulted; the quorum needs ${majority(replicas)} of ${replicas} members`,
       fix: `write updateStrategy type: OnDelete and delete one pod at a time, or roll out step by step from partition: ${replicas - 1}`,
     });
   },

@@ -13,7 +13,7 @@ export const partitionIsOffset: Rule = {
   id: 'partition-is-offset',
   severity: 'error',
   scope: 'set',
-  title: 'the partition counts from ordinals.start on',
+  title: 'the partition is an offset from ordinals.start',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679, stateful_set_utils.go L535; kubernetes#128529',
   set: (set, report) => {
     if (!misreadPartition(set)) return;
@@ -22,7 +22,7 @@ export const partitionIsOffset: Rule = {
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'partition'],
-      message: `partition is ${given} with ${most(set)} replicas and ordinals from ${set.start}: it is an index and no ordinal, `
+      message: `partition is ${given} with ${most(set)} replicas and ordinals from ${set.start}: it is an index, not an ordinal, `
         + 'so it lies above every pod and nothing is ever updated',
       fix: index < most(set) ? `write partition: ${index} to update from ${set.podName(given)} on`
         : `write an index from 0 (${set.podName(set.start)}) to ${most(set) - 1} (${set.podName(set.start + most(set) - 1)})`,

@@ -12,7 +12,7 @@ export const peerListComplete: Rule = {
   id: 'peer-list-complete',
   severity: 'warning',
   scope: 'set',
-  title: 'a list of members by name has all of them',
+  title: 'a list of member names includes every member',
   source: 'etcd.io/docs/v3.5/op-guide/clustering (static: "--initial-cluster" is the whole cluster); zookeeper.apache.org/doc/r3.9.3/zookeeperStarted.html (server.N)',
   set: (set, report) => {
     // How many are on purpose fewer is in the declaration; an autoscaler makes another number every day.

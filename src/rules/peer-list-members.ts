@@ -12,7 +12,7 @@ export const peerListMembers: Rule = {
   id: 'peer-list-members',
   severity: 'error',
   scope: 'set',
-  title: 'a pod name in a container is that of a pod that a rendered set makes, under the Service that governs it',
+  title: 'a pod name used in a container belongs to a rendered set and to its governing Service',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname): a pod has a name under one Service',
   dependsOn: ['StatefulSet.metadata.name', `${SPEC}.{serviceName,replicas,ordinals}`],
   all: (all, report) => {

@@ -64,7 +64,7 @@ function gap(set: SetView, ordinals: ReadonlySet<number>, report: Report): void 
     path: ['spec', 'replicas'],
     set,
     severity: 'warning',
-    message: `${ordinals.size} pods have a Service of their own and ${set.podName(ordinal)} has none; who reaches members by these Services never reaches it`,
+    message: `${ordinals.size} pods have a Service of their own and ${set.podName(ordinal)} has none; a client that reaches members by these Services never reaches it`,
     fix: `render a Service that selects ${POD_NAME_LABEL}: ${set.podName(ordinal)}`,
   });
 }

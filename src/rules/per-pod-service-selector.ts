@@ -9,7 +9,7 @@ export const perPodServiceSelector: Rule = {
   id: 'per-pod-service-selector',
   severity: 'error',
   scope: 'set',
-  title: 'a Service for one pod asks for no other label than the pod carries',
+  title: 'a Service for one pod selects only labels that the pod has',
   source: 'kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',
   dependsOn: [`${SPEC}.template.metadata.labels`],
   all: (all, report) => {

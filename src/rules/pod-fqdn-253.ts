@@ -17,7 +17,7 @@ export const podFqdn253: Rule = {
     report({
       object: set.object,
       path: ['spec', 'serviceName'],
-      message: `the name "${longest.slice(0, 40)}…" has ${longest.length} characters; a DNS name ends at ${MAX_NAME}, so it never resolves`,
+      message: `the name "${longest.slice(0, 40)}…" has ${longest.length} characters; a DNS name is limited to ${MAX_NAME}, so it never resolves`,
       fix: `shorten the names of set, Service, port, namespace or cluster domain by ${longest.length - MAX_NAME} or more together`,
     });
   },

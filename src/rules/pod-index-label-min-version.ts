@@ -23,7 +23,7 @@ export const podIndexLabelMinVersion: Rule = {
       report({
         object: set.object,
         path,
-        message: `${REF} is read, and Kubernetes 1.${minor} sets no such label; the container gets an empty text for its ordinal`,
+        message: `${REF} is read, and Kubernetes 1.${minor} sets no such label; the container gets an empty string for its ordinal`,
         fix: 'read metadata.name and cut the ordinal from its end',
       });
     }

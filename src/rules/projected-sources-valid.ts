@@ -24,7 +24,7 @@ export const projectedSourcesValid: Rule = {
         const at = { object: set.object, path: set.podPath('volumes', i, 'projected', 'sources', j) };
         const refused = (message: string, fix: string) => report({ ...at, message: `source ${j} of volume ${shown(volume.name)} ${message}; the pod cannot be created`, fix });
         const kinds = known.filter((kind) => (source[kind] ?? undefined) !== undefined);
-        if (kinds.length > 1) refused(`has ${kinds.join(' and ')}`, 'write each as a source of its own');
+        if (kinds.length > 1) refused(`has ${kinds.join(' and ')}`, 'write each as a separate source');
         for (const { path, isToken } of writtenBy(source, minor)) {
           const before = files.get(path);
           if (before && (isToken || before.isToken)) {

@@ -21,7 +21,7 @@ export const quorumSize: Rule = {
         object,
         path,
         message: `${voters} members decide by majority: every write waits for ${voters - tolerated(voters)} of them`,
-        fix: `run 3, 5 or ${MOST} voting members; further ones as members that do not vote, in a set of their own`,
+        fix: `run 3, 5 or ${MOST} voting members; further ones as members that do not vote, in a separate set`,
       });
     } else if (voters % 2 === 0) {
       report({

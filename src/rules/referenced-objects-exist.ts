@@ -13,7 +13,7 @@ export const referencedObjectsExist: Rule = {
   id: 'referenced-objects-exist',
   severity: 'warning',
   scope: 'set',
-  title: 'what the pods refer to is there: in their namespace, or a class of the cluster, with the keys that they ask for',
+  title: 'the objects, classes and keys that the pods refer to exist',
   source: 'kubernetes v1.28.15 pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), pkg/volume/configmap/configmap.go (MakePayload); '
     + 'plugin/pkg/admission/serviceaccount/admission.go, plugin/pkg/admission/priority/admission.go',
   set: (set, report, target) => {
@@ -32,7 +32,7 @@ export const referencedObjectsExist: Rule = {
           severity: 'info',
           oneOf: title,
           message: `${title} ${fault.what}; unless it is in the cluster already, ${outcome(reference)}`,
-          fix: 'have in the cluster what is not rendered, or correct the name; --closed-world fails for each of them',
+          fix: 'create the missing objects in the cluster, or correct the name; --closed-world fails for each of them',
         });
         continue;
       }

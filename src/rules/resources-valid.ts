@@ -9,7 +9,7 @@ export const resourcesValid: Rule = {
   id: 'resources-valid',
   severity: 'error',
   scope: 'set',
-  title: 'containers ask for resources that there are, for whole devices and pages, as many as their limit, and for no more than the pod has',
+  title: 'containers request valid resources, whole devices and huge pages equal to their limits, and no more than the pod has',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L7935 (validateResourceRequirements), L4780 (validatePodResourceConsistency); '
     + 'plugin/pkg/admission/runtimeclass/admission.go (validateOverhead)',
   rejected: since(34),
@@ -26,7 +26,7 @@ export const resourcesValid: Rule = {
         if ((amountOf(amount) ?? 0) < 0) fault(set.podPath('overhead', name), `overhead of ${shown(amount)} for ${name} is negative`, 'write zero or more');
       }
       if (!runtimeClassName || has(set, runtimeClassName, overhead) === false) {
-        fault(set.podPath('overhead'), 'overhead stands there without a RuntimeClass that has the same', 'remove it: a RuntimeClass brings its own', true);
+        fault(set.podPath('overhead'), 'overhead is set without a RuntimeClass that has the same', 'remove it: a RuntimeClass brings its own', true);
       }
     }
     if (resources && minor >= POD_RESOURCES) ofPod(set, fault);

@@ -49,7 +49,7 @@ export interface Problem {
   readonly related?: Json;
 }
 
-/** The target that manifests are judged for. */
+/** The target that manifests are checked for. */
 export interface Target {
   /** Minor version of Kubernetes 1.x. */
   readonly minor: number;

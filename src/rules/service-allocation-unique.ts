@@ -18,7 +18,7 @@ export interface Allocation {
 export const serviceAllocationUnique: Rule = {
   id: 'service-allocation-unique',
   severity: 'error',
-  title: 'no two Services ask for the same port of the nodes or the same cluster IP',
+  title: 'no two Services request the same node port or cluster IP',
   source: 'kubernetes v1.28.15 pkg/registry/core/service/storage/alloc.go (txnAllocNodePorts, allocClusterIPs), pkg/registry/core/service/portallocator/allocator.go '
     + 'and ipallocator/interfaces.go (ErrAllocated); run of v1.28.15 and v1.36.3',
   rejected: ALWAYS,
@@ -35,7 +35,7 @@ export const serviceAllocationUnique: Rule = {
           object: service,
           path: ['spec', ...path],
           related: holder,
-          message: `${field} ${shown(value)} is the one of ${nameOf(holder)} as well, and the cluster has it once; the API server refuses the Service that comes later`,
+          message: `${field} ${shown(value)} is the one of ${nameOf(holder)} as well, but must be unique in the cluster; the API server refuses the Service that comes later`,
           fix: 'remove it from one of them, so that the API server chooses, or write another',
         });
       }

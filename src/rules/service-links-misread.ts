@@ -14,7 +14,7 @@ interface Link {
 export const serviceLinksMisread: Rule = {
   id: 'service-links-misread',
   severity: 'error',
-  title: 'no Service makes a variable that an image takes for a setting of its own',
+  title: 'no Service injects an environment variable that an image misreads as a setting',
   source: 'kubernetes pkg/kubelet/envvars/envvars.go (FromServices), pkg/kubelet/kubelet_pods.go (getServiceEnvVarMap); helm/charts#21130; images: src/software, each with its source',
   all: (all, report) => {
     const linksOf = reader(all);
@@ -29,7 +29,7 @@ export const serviceLinksMisread: Rule = {
           set,
           path: set.podPath('enableServiceLinks'),
           severity: misread.bearable ? 'warning' : 'error',
-          message: `Service ${shown(link.service)} gives each container here the variable ${link.variable}, which image ${shown(container.image)} takes for a setting of its own; ${misread.outcome}`,
+          message: `Service ${shown(link.service)} gives each container here the variable ${link.variable}, which image ${shown(container.image)} misreads as one of its settings; ${misread.outcome}`,
           fix: 'write enableServiceLinks: false',
         });
         break;

@@ -22,7 +22,7 @@ export const serviceSelectorMatchesTemplate: Rule = {
           path: ['spec', 'selector', missing[0][0]],
           set,
           message: `the selector asks for ${shown(Object.fromEntries(missing))}, which the pod template of StatefulSet ${shown(set.name)} does not carry; `
-            + 'its pods are no endpoints of the Service, so their names never resolve',
+            + 'its pods are not endpoints of the Service, so their names never resolve',
           fix: `copy the set's labels: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
         });
       }

@@ -32,7 +32,7 @@ export const sharedClaimInTemplate: Rule = {
         message: `all ${members} members mount the one claim ${shown(claim.claimName)}; `
           + (reached ? 'they write to one directory' : alone ? 'it is ReadWriteOncePod, so one of them starts and the others never do'
             : 'unless it is ReadWriteMany, members on other nodes never start, and if it is they write to one directory'),
-        fix: 'declare it in volumeClaimTemplates, so that every member gets a volume of its own',
+        fix: 'declare it in volumeClaimTemplates, so that every member gets its own volume',
       });
     });
   },

@@ -12,7 +12,7 @@ export const spreadSelectorSelf: Rule = {
   id: 'spread-selector-self',
   severity: 'error',
   scope: 'set',
-  title: 'what spreads the pods of a set selects the pods of that set',
+  title: 'the spread constraints and anti-affinity of a set select its own pods',
   source: 'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/common.go L151-L166 (countPodsMatchSelector); v1.36.3 pkg/api/pod/warnings.go',
   dependsOn: [`${POD}.topologySpreadConstraints[].labelSelector`],
   all: (all, report) => {

@@ -27,7 +27,7 @@ export const startupProbeRecovery: Rule = {
         path: [...path, 'livenessProbe'],
         message: `livenessProbe of container ${shown(container.name)} gives up after ${given} s, and ${server.title} can need ${seconds} s before it answers, when it recovers `
           + 'from a crash; the kubelet kills it before it is done, again and again',
-        fix: `add a startupProbe that asks the same, with periodSeconds: 10 and failureThreshold: ${Math.ceil(seconds / 10)} or more`,
+        fix: `add a startupProbe with the same check, with periodSeconds: 10 and failureThreshold: ${Math.ceil(seconds / 10)} or more`,
       });
     }
   },

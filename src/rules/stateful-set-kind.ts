@@ -8,7 +8,7 @@ export const statefulSetKind: Rule = {
   id: 'stateful-set-kind',
   severity: 'error',
   scope: 'set',
-  title: 'what has the fields of a StatefulSet is one, and says of which apiVersion',
+  title: 'an object with the fields of a StatefulSet has that kind, and an apiVersion',
   source: 'kubernetes v1.28.15: a Deployment with serviceName is accepted, and the field dropped (run); k8s.io/kubectl v0.28.15 pkg/validation/validation.go (apiVersion not set)',
   all: (all, report) => {
     for (const object of all.objects) {

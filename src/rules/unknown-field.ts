@@ -9,7 +9,7 @@ export const unknownField: Rule = {
   id: 'unknown-field',
   severity: 'warning',
   scope: 'set',
-  title: 'every field is one that the API server knows',
+  title: 'the API server knows every field',
   source: '/openapi/v3 of kube-apiserver v1.28.15 and v1.36.3; kubernetes v1.28.15 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go (fieldValidation)',
   all: (all, report, { minor }) => {
     for (const object of all.objects) {
@@ -23,10 +23,10 @@ export const unknownField: Rule = {
 function words(object: Json, { path, since, until, meant }: UnknownField, minor: number): { message: string; fix: string } {
   const field = formatPath(path.slice(-1));
   const outcome = `the API server drops it; kubectl refuses to apply the ${object.kind}`;
-  if (since !== undefined) return { message: `${field} arrives with Kubernetes 1.${since}: in 1.${minor} ${outcome}`, fix: `take it out, or target Kubernetes 1.${since} or later` };
-  if (until !== undefined) return { message: `${field} is gone since Kubernetes 1.${until}: ${outcome}`, fix: 'take it out' };
+  if (since !== undefined) return { message: `${field} was added in Kubernetes 1.${since}: in 1.${minor} ${outcome}`, fix: `take it out, or target Kubernetes 1.${since} or later` };
+  if (until !== undefined) return { message: `${field} was removed in Kubernetes 1.${until}: ${outcome}`, fix: 'take it out' };
   const holder = path.length === 1 ? `a ${object.kind}` : formatPath(path.slice(0, -1));
-  return { message: `${field} is no field of ${holder}: ${outcome}`, fix: meant === undefined ? 'take it out' : cure(path, meant) };
+  return { message: `${field} is not a field of ${holder}: ${outcome}`, fix: meant === undefined ? 'take it out' : cure(path, meant) };
 }
 
 function cure(path: UnknownField['path'], meant: UnknownField['path']): string {

@@ -18,7 +18,7 @@ export const vctAttributesClassGated: Rule = {
       report({
         object: set.object,
         path: ['spec', 'volumeClaimTemplates', i, 'spec', 'volumeAttributesClassName'],
-        message: `claim template ${shown(set.claimNameAt(i))} names the class ${shown(name)}, but the API server of 1.${minor} drops it from every claim without a word `
+        message: `claim template ${shown(set.claimNameAt(i))} names the class ${shown(name)}, but the API server of 1.${minor} drops it from every claim without warning `
           + 'unless the feature gate VolumeAttributesClass is on: the volumes are as their storage class says',
         fix: `take it out, or target Kubernetes 1.${KEPT} or later`,
       });

@@ -17,7 +17,7 @@ export const vctDuplicateName: Rule = {
           path: ['spec', 'volumeClaimTemplates', i, 'metadata', 'name'],
           message: `${shown(name)} names two claim templates; the API server accepts both, the controller creates one claim `
             + 'and takes size, class and modes from the last',
-          fix: 'give each claim template a name of its own, before the first apply: they cannot be changed later',
+          fix: 'give each claim template a unique name, before the first apply: they cannot be changed later',
         });
       }
       seen.add(name);

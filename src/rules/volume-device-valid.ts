@@ -7,7 +7,7 @@ export const volumeDeviceValid: Rule = {
   id: 'volume-device-valid',
   severity: 'error',
   scope: 'set',
-  title: 'devices of a container are claims, with names and absolute paths that no other device or mount of it has',
+  title: 'volume devices refer to claims, with names and absolute paths that are unique in the container',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2748 (ValidateVolumeDevices), pkg/kubelet/kubelet_pods.go L116; run of v1.28.15 and v1.36.3',
   rejected: since(34),
   set: (set, report) => {
@@ -31,7 +31,7 @@ export const volumeDeviceValid: Rule = {
         else if (path.split('/').includes('..')) at('devicePath', `devicePath ${shown(path)} goes up by ".."`, 'write the path without ".."');
         // The API server takes it, the kubelet does not.
         else if (!path.startsWith('/')) at('devicePath', `devicePath ${shown(path)} is not absolute`, `write /${path}, the full path`, false);
-        if (path !== '' && paths.has(path)) at('devicePath', `${shown(path)} is the path of an earlier device or of a mount`, 'give every device and mount a path of its own');
+        if (path !== '' && paths.has(path)) at('devicePath', `${shown(path)} is the path of an earlier device or of a mount`, 'give every device and mount a unique path');
         if (name && names.has(name)) at('name', `the volume ${shown(name)} is used by an earlier device or by a mount`, 'use a volume once, as a device or as a file system');
         foreign ??= withoutClaim(set);
         if (foreign.has(name)) at('name', `the volume ${shown(name)} is neither a claim nor ephemeral, so it has no device`, 'use a claim template with volumeMode: Block, or mount the volume by volumeMounts');

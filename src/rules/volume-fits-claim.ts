@@ -21,7 +21,7 @@ const CLAIM = /^(.*)-(?:0|[1-9]\d*)$/;
 export const volumeFitsClaim: Rule = {
   id: 'volume-fits-claim',
   severity: 'warning',
-  title: 'a PersistentVolume that is made by hand for a claim is large enough, and has its modes',
+  title: 'a PersistentVolume that is made by hand for a claim is large enough, and has the requested modes',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go L185 (FindMatchingVolume)',
   all: (all, report) => {
     const volumes = all.ofKind('PersistentVolume').filter((volume) => !isProvisioned(volume, all));

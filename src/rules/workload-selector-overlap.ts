@@ -12,7 +12,7 @@ import { parseImage } from '../software/image';
 
 const BREAKS = 'budgets, autoscalers and Services built from it count foreign pods, and pods that a delete with --cascade=orphan leaves behind '
   + 'can be adopted and deleted by the other controller';
-const FIX = 'add one label to the selector and the template of each that the other has not; an applied set has to be deleted and created again for it; '
+const FIX = 'add one label to the selector and the template of each that the other lacks; an applied set has to be deleted and created again for it; '
   + BEFORE_DELETING;
 
 /**
@@ -53,8 +53,8 @@ export const workloadSelectorOverlap: Rule = {
           set,
           path: ['spec', 'selector'],
           severity: 'warning',
-          message: `${shown(selector)} also matches the pods of ${running}; both run one image, as two ways to run the same: where both are applied, Services lead to the pods of either, and budgets count them together`,
-          fix: 'apply one of the two; if both are meant, add one label to the selector and the template of each that the other has not',
+          message: `${shown(selector)} also matches the pods of ${running}; both run one image, so they look like alternatives: where both are applied, Services lead to the pods of either, and budgets count them together`,
+          fix: 'apply one of the two; if both are meant, add one label to the selector and the template of each that the other lacks',
         });
         continue;
       }

@@ -62,7 +62,7 @@ test('where the server refuses one field, no pod restarts for another one', () =
   const { changes, forecasts } = compare([set()], [set({ serviceName: 'other', template: template('db:2') })], { minor: 37 });
   expect(changes.map(({ effect, message }) => `${effect}: ${message}`)).toEqual([
     'rejected: the API server refuses the whole set: spec.serviceName: Invalid value: "other": field is immutable',
-    'rolling-restart: pods restart in this order: 2, 1, 0 (not before the API server takes the set)',
+    'rolling-restart: pods restart in this order: 2, 1, 0 (only once the API server accepts the set)',
   ]);
   expect(forecasts[0].restarts).toBe('none');
 });
@@ -80,7 +80,7 @@ test('another name or namespace is a rename with its claims, not a set that goes
     ['diff-namespace', 'hazard', 'data/db', 'prod/db'], ['diff-renamed', 'in-place', 'data/db', 'prod/db'],
   ]);
   const [renamed] = compare([set()], [set({}, { name: 'store' })], { minor: 37 }).changes;
-  expect(renamed.message).toBe('this is a new set, with new pods and new names; whoever prunes deletes the old one; its claims stay behind (data-db-0, …), and the new ones start empty');
+  expect(renamed.message).toBe('this is a new set, with new pods and new names; pruning deletes the old one; its claims stay behind (data-db-0, …), and the new ones start empty');
 });
 
 test('a set that is gone, its Service and its claims', () => {
@@ -134,5 +134,5 @@ test('a rename names the other fields that change with it, except those that onl
   });
   const lastWords = (image: string) => compare([named('db', 'postgres:17')], [named('pg', image)], { minor: 37 }).changes[0].message.split('; ').pop();
   expect(lastWords('postgres:18')).toBe('it also differs in spec.template.spec.containers[0].image');
-  expect(lastWords('postgres:17')).toBe('whoever prunes deletes the old one');
+  expect(lastWords('postgres:17')).toBe('pruning deletes the old one');
 });

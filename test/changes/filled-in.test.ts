@@ -127,7 +127,7 @@ test('an object of a kind that is not known, or that is no object, is compared a
   }
 });
 
-test('null is what Go reads it as: an empty text in a map or a list of texts, an empty struct in a list of them (a run of 1.37.3)', () => {
+test('null is what Go reads it as: an empty string in a map or a list of texts, an empty struct in a list of them (a run of 1.37.3)', () => {
   expect(filledIn({ apiVersion: 'v1', kind: 'Service', spec: { selector: { app: null } } }).spec.selector).toEqual({ app: '' });
   expect(filledIn({ apiVersion: 'apps/v1', kind: 'StatefulSet', spec: { template: { spec: { imagePullSecrets: [null] } } } }).spec.template.spec.imagePullSecrets).toEqual([{}]);
 });
@@ -145,7 +145,7 @@ test('a sidecar is an ordinary init container to 1.28, which drops what makes it
   expect([made(28), made(29)]).toEqual([undefined, 'Always']);
 });
 
-test('what a pod template must say and does not is stored as 0, or as an empty text: nobody looks at it before the pods (a run of 1.28.15)', () => {
+test('what a pod template must say and does not is stored as 0, or as an empty string: nobody looks at it before the pods (a run of 1.28.15)', () => {
   const spec = (written: object) => (filledIn({ ...rendered, spec: { ...rendered.spec, template: { spec: written } } }) as any).spec.template.spec;
   const empty = { maxSkew: 0, topologyKey: '', whenUnsatisfiable: '' };
   expect(spec({ topologySpreadConstraints: [{}] })).toEqual(spec({ topologySpreadConstraints: [empty] }));

@@ -15,7 +15,7 @@ test('half a rendering is told, a few objects that are gone are not', () => {
 test('objects of other kinds that differ are named: nobody looked at what that does', () => {
   const kafka = (replicas: number, status: object = {}) => ({ ...object('Kafka', 'k', { spec: { replicas }, status }), apiVersion: 'kafka.strimzi.io/v1' });
   expect(lines([kafka(1)], [kafka(1, { ready: true })])).toEqual([]);
-  expect(lines([kafka(1), object('ConfigMap', 'a')], [kafka(2)])).toEqual(['not looked at, though they differ: ConfigMap prod/a, Kafka prod/k']);
+  expect(lines([kafka(1), object('ConfigMap', 'a')], [kafka(2)])).toEqual(['not compared, though they differ: ConfigMap prod/a, Kafka prod/k']);
 });
 
 test('of a cluster only what was asked for is compared, and what nobody rendered is anybody\'s', () => {
@@ -27,7 +27,7 @@ test('of a cluster only what was asked for is compared, and what nobody rendered
 
 test('a kind of another API group is named with the group, where its name alone means another one', () => {
   const kruise = (replicas: number) => ({ ...object('StatefulSet', 'db', { spec: { replicas } }), apiVersion: 'apps.kruise.io/v1beta1' });
-  expect(lines([kruise(1)], [kruise(2)])).toEqual(['not looked at, though it differs: StatefulSet.apps.kruise.io prod/db']);
+  expect(lines([kruise(1)], [kruise(2)])).toEqual(['not compared, though it differs: StatefulSet.apps.kruise.io prod/db']);
 });
 
 test('an object that the old rendering holds twice is named', () => {

@@ -55,7 +55,7 @@ test('a set with another image, or without claims, is another one', () => {
   expect(pairs([like('a', 'db:1', [])], [like('b', 'db:1', [])])).toEqual([[undefined, 'x/b'], ['x/a', undefined]]);
 });
 
-test('of an object that stands twice the last one counts, also in a List', () => {
+test('of an object that appears twice the last one counts, also in a List', () => {
   const [first, last] = [set('a', 'x'), set('a', 'x')];
   const { pairs: found, repeated } = paired([], [{ apiVersion: 'v1', kind: 'List', items: [first, last] }]);
   expect(found).toHaveLength(1);

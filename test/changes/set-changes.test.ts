@@ -107,7 +107,7 @@ test('etcd decides by majority, also where nobody declares it', () => {
 });
 
 test('what becomes of the claims of a set that goes', () => {
-  expect(setRemoved('db', set()).message).toBe('the set is no longer rendered: whoever prunes deletes its pods; its claims stay behind (data-db-0, …)');
+  expect(setRemoved('db', set()).message).toBe('the set is no longer rendered: pruning deletes its pods; its claims stay behind (data-db-0, …)');
   expect(setRenamed('db', set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }), false).message).toContain('whenDeleted deletes its claims with the data');
 });
 
@@ -120,7 +120,7 @@ test('a lower partition and the end of OnDelete name the pods that may restart, 
   const held = set({ updateStrategy: { rollingUpdate: { partition: 2 } } });
   expect(said(set(), 36, held)).toEqual(['these pods are no longer held, and restart if they still run an earlier template: 1, 0']);
   expect(said(set(), 36, set({ updateStrategy: { type: 'OnDelete' } }))[0]).toMatch(/earlier template: 2, 1, 0$/);
-  expect(said(held)).toEqual(['holds for the next new template, and for one that still waits at a partition']);
+  expect(said(held)).toEqual(['applies to the next new template, and for one that still waits at a partition']);
 });
 
 const votes = (image: string, env: Record<string, string> = {}) => isQuorum(set({

@@ -19,8 +19,8 @@ test('lines with a rule and a reason are in order, and so are empty ones', () =>
 test.each([
   ['pdb-present', '"pdb-present": an acknowledgement without a reason has no effect'],
   ['pdb-present:  ', '"pdb-present": an acknowledgement without a reason has no effect'],
-  ['pdb-presnt: x', '"pdb-presnt": there is no rule of this id: the acknowledgement does nothing'],
-  [': x', '"": there is no rule of this id: the acknowledgement does nothing'],
+  ['pdb-presnt: x', '"pdb-presnt": there is no rule with this id: the acknowledgement does nothing'],
+  [': x', '"": there is no rule with this id: the acknowledgement does nothing'],
 ])('fails on the line %j', (line, message) => {
   expect(problems(line)).toEqual([message]);
 });
@@ -37,7 +37,7 @@ test.each([
 ])('warns of a second acknowledgement in the reason of the first, which counts for nothing: %j', (written) => {
   const { findings } = checked(written);
   expect(findings.filter(({ ruleId }) => /^(pdb-present|readiness-probe-present|acknowledgement)$/.test(ruleId)).map(({ severity, ruleId, message }) => [severity, ruleId, message.slice(0, 90)])).toEqual([
-    ['warning', 'acknowledgement', '"pdb-present": the reason holds the acknowledgement of readiness-probe-present, which coun'],
+    ['warning', 'acknowledgement', '"pdb-present": the reason contains the acknowledgement of readiness-probe-present, which coun'],
     ['warning', 'readiness-probe-present', expect.anything()],
   ]);
 });
@@ -50,7 +50,7 @@ test('the value of the members annotation counts letter by letter, and any other
   const annotated = (key: string, value: unknown) => acknowledgementProblems({ metadata: { annotations: { [key]: value } } }, KNOWN).map(({ severity, message }) => `${severity}: ${message}`);
   expect(annotated('cdk8s-stateful.dev/members', 'quorum')).toEqual([]);
   for (const value of ['Quorum', 'QUORUM', ' quorum', '', 3]) {
-    expect(annotated('cdk8s-stateful.dev/members', value)).toEqual([`warning: cdk8s-stateful.dev/members is ${JSON.stringify(value)}, which is no value of it: the members are held to be independent`]);
+    expect(annotated('cdk8s-stateful.dev/members', value)).toEqual([`warning: cdk8s-stateful.dev/members is ${JSON.stringify(value)}, which is not a valid value: the members are treated as independent`]);
   }
 });
 
@@ -64,6 +64,6 @@ test('an annotation of ours that no rule reads is a warning, and those of others
   }]);
 });
 
-test('an annotation that is no text, and an object without any, are left to other rules', () => {
+test('an annotation that is not a string, and an object without any, are left to other rules', () => {
   expect([problems(3), problems(undefined), acknowledgementProblems({}, KNOWN)]).toEqual([[], [], []]);
 });

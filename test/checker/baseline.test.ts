@@ -58,10 +58,10 @@ test('what is gone can be taken out, and the rest stays', () => {
 
 test.each([
   ['', 'b.jsonl:1:1 the file is empty; delete the file and record again'],
-  ['kind: Service\n', 'b.jsonl:1:1 this line is no object of JSON; delete the file and record again'],
-  ['{"findings":[]}\n', 'b.jsonl:1:1 this is no baseline, which begins with its version; name another file, or delete the file and record again'],
+  ['kind: Service\n', 'b.jsonl:1:1 this line is not a JSON object; delete the file and record again'],
+  ['{"findings":[]}\n', 'b.jsonl:1:1 this is not a baseline, which begins with its version; name another file, or delete the file and record again'],
   ['{"version":2}\n', 'b.jsonl:1:1 a later release wrote this baseline, and this one reads version 1; install the later one'],
-  [`${Baseline.of([A])}<<<<<<< HEAD\n`, 'b.jsonl:3:1 a merge left its mark here; keep the lines of both sides, and delete this one'],
+  [`${Baseline.of([A])}<<<<<<< HEAD\n`, 'b.jsonl:3:1 this is a merge conflict marker; keep the lines of both sides, and delete this one'],
   [`${Baseline.of([])}{"file":"a","rule":1}\n`, 'b.jsonl:2:1 a finding has file, rule, object, field, each a text; delete the file and record again'],
 ])('fails on %j', (text, message) => {
   expect(() => read(text)).toThrow(message);

@@ -155,9 +155,9 @@ test('findings come in the order of files, lines and columns', () => {
 test('a run without any object says so, and one with an object beside other texts does not', () => {
   const said = (texts: Parameters<typeof check>[0]) => check(texts).findings.filter(({ ruleId }) => ruleId === 'input-without-objects').map(({ severity, file, line: number, message }) => [severity, file, number, message]);
   for (const text of ['', '# later\n', 'replicas: 3\n', '{"kind":}']) {
-    expect(said(text)).toEqual([['warning', 'x.yaml', 1, 'the text holds no object of Kubernetes, with apiVersion and kind: nothing was judged']]);
+    expect(said(text)).toEqual([['warning', 'x.yaml', 1, 'the text holds no object of Kubernetes, with apiVersion and kind: nothing was checked']]);
   }
-  expect(said({ 'a.yaml': '', 'b.yaml': 'a: 1\n' })).toEqual([['warning', 'a.yaml', 1, 'none of the 2 texts holds an object of Kubernetes, with apiVersion and kind: nothing was judged']]);
+  expect(said({ 'a.yaml': '', 'b.yaml': 'a: 1\n' })).toEqual([['warning', 'a.yaml', 1, 'none of the 2 texts holds an object of Kubernetes, with apiVersion and kind: nothing was checked']]);
   expect([said({ 'a.yaml': '', 'b.yaml': manifest() }), said('a: b: c\n')]).toEqual([[], []]);
 });
 
@@ -211,7 +211,7 @@ describe('a folder of Kustomize', () => {
   test('is judged without its patches, and an info leads to what is applied', () => {
     const result = judged(KUSTOMIZATION);
     expect(told(result)).toEqual(['k8s/kustomization.yaml:1:1 info input-kustomization Kustomization']);
-    expect(result.findings.find(({ ruleId }) => ruleId === 'input-kustomization')!.fix).toBe('judge what is applied: kustomize build k8s | cdk8s-stateful check -');
+    expect(result.findings.find(({ ruleId }) => ruleId === 'input-kustomization')!.fix).toBe('check what is applied: kustomize build k8s | cdk8s-stateful check -');
     expect(result.summary).toMatchObject({ statefulSets: 1, files: 3 });
   });
 
@@ -225,7 +225,7 @@ describe('a folder of Kustomize', () => {
     expect(told(judged(`${KUSTOMIZATION}${accepted}`))).toEqual([]);
   });
 
-  test('fails with a warning where nothing else is there: then nothing was judged', () => {
+  test('fails with a warning where nothing else is there: then nothing was checked', () => {
     const run = new Check();
     for (const [file, text] of [['k8s/kustomization.yaml', 'patches: [{path: replicas.yaml}]\n'], ['k8s/replicas.yaml', manifest()]]) run.add({ file, text });
     expect(run.run().findings.map(({ severity, ruleId }) => `${severity} ${ruleId}`).sort()).toEqual(['info input-kustomization', 'warning input-without-objects']);

@@ -81,7 +81,7 @@ test('a suppression that hides nothing is told as an info, and one that hides so
   run.add({ file: 'x.yaml', text: BROKEN });
   const about = run.run().findings.filter(({ ruleId }) => ruleId === 'acknowledgement');
   expect(about.map(({ severity, line, message }) => [severity, line, message])).toEqual([
-    ['info', 4, 'no finding of governing-service-headless is where this suppression says: it hides nothing'],
+    ['info', 4, 'no finding of governing-service-headless matches this suppression: it hides nothing'],
   ]);
 });
 
@@ -95,22 +95,22 @@ test('fails on everything that cannot be followed, at once and with places', () 
   expect(() => readConfig(FILE, config)).toThrow(ConfigError);
   expect(() => readConfig(FILE, config)).toThrow(new ConfigError([
     `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules`,
-    `${FILE}:1:20 kubernetesVersion: 1.3 is no version of Kubernetes from 1.27 on; write it in quotes, for example '1.31'`,
+    `${FILE}:1:20 kubernetesVersion: 1.3 is not a version of Kubernetes from 1.27 on; write it in quotes, for example '1.31'`,
     `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
-    `${FILE}:4:10 disable: this is no list of rule ids; write one id a line, each behind a dash`,
+    `${FILE}:4:10 disable: this is not a list of rule ids; write one id per line, each after a dash`,
     `${FILE}:5:29 severities["replicas-zero"]: "fatal" is no severity; write error, warning, info`,
     `${FILE}:7:3 suppressions[0]: this suppression names no rule; write "rule: <id>" as the finding prints it`,
-    `${FILE}:8:40 suppressions[1].path: "path" narrows nothing down, or is no text; write rule, reason, and any of kind, namespace, name, file`,
+    `${FILE}:8:40 suppressions[1].path: "path" is not a known filter, or its value is not a string; write rule, reason, and any of kind, namespace, name, file`,
   ].join('\n')));
 });
 
-test.each([['a: b: c\n', /:1:5 this is no YAML: bad indentation of a mapping entry$/], ['- a\n', /the file holds no mapping/]])('fails on %j', (config, message) => {
+test.each([['a: b: c\n', /:1:5 this is not valid YAML: bad indentation of a mapping entry$/], ['- a\n', /the file holds no mapping/]])('fails on %j', (config, message) => {
   expect(() => readConfig(FILE, config)).toThrow(message);
 });
 
 test.each(['a b', 'Cluster.Local', 'a..b', '', 'cluster_local', 'https://x'])('fails on the domain %j, under which no name resolves', (domain) => {
   expect(() => readConfig(FILE, `clusterDomain: ${JSON.stringify(domain)}\n`)).toThrow(new ConfigError(
-    `${FILE}:1:16 clusterDomain: ${JSON.stringify(domain)} is no domain, and no name under it can resolve; write it as the kubelet has it, for example cluster.local`));
+    `${FILE}:1:16 clusterDomain: ${JSON.stringify(domain)} is not a domain, and no name under it can resolve; write it as the kubelet has it, for example cluster.local`));
 });
 
 test('a domain is taken without the dots around it', () => {
@@ -119,16 +119,16 @@ test('a domain is taken without the dots around it', () => {
 
 test('fails on one id twice in the list of disabled rules, since another may have been meant', () => {
   expect(() => readConfig(FILE, 'disable:\n- pdb-present\n- quorum-size\n- pdb-present\n')).toThrow(new ConfigError(
-    `${FILE}:4:3 disable[2]: "pdb-present" is in the list already; take one of the two out, or write the id that was meant`));
+    `${FILE}:4:3 disable[2]: "pdb-present" is in the list already; remove one of the two, or write the id that was meant`));
 });
 
 test.each(['---', '...\n---'])('fails on a second document behind %j, whose settings would not be read', (between) => {
   const first = `# ours\n---\nclosedWorld: true\n${between}\n`;
   expect(() => readConfig(FILE, `${first}disable: [pdb-present]\n`)).toThrow(new RegExp(
-    `^${FILE}:\\d+:1 another document begins here, and one is read; write all settings in one document, without --- between them$`));
+    `^${FILE}:\\d+:1 another document begins here, and only one is read; write all settings in one document, without --- between them$`));
   expect(readConfig(FILE, `${first}# nothing\n`).target.closedWorld).toBe(true);
 });
 
-test('fails on a setting that stands twice, since one of the two would not be read', () => {
-  expect(() => readConfig(FILE, 'disable: [pdb-present]\nclosedWorld: true\ndisable: [quorum-size]\n')).toThrow(new ConfigError(`${FILE}:3:1 "disable" stands twice, and one of the two is read; take one out`));
+test('fails on a setting that appears twice, since one of the two would not be read', () => {
+  expect(() => readConfig(FILE, 'disable: [pdb-present]\nclosedWorld: true\ndisable: [quorum-size]\n')).toThrow(new ConfigError(`${FILE}:3:1 "disable" appears twice, and only one is read; take one out`));
 });

@@ -20,8 +20,8 @@ test.each([
   ['UTF-16 without a byte order mark, big end first', utf16('kind: A\n').swap16(), 'the file is UTF-16 without a byte order mark, and kubectl refuses it'],
   ['UTF-32', bytes(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0), 'the file is UTF-32, and kubectl refuses it'],
   ['UTF-32, big end first', bytes(0, 0, 0xfe, 0xff, 0, 0, 0, 0x61), 'the file is UTF-32, and kubectl refuses it'],
-  ['zero bytes', bytes(0x61, 0, 0x62), 'byte 1 is 0, so this is no text'],
-  ['a picture', bytes(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 0x0d), 'byte 8 is 0, so this is no text'],
+  ['zero bytes', bytes(0x61, 0, 0x62), 'byte 1 is 0, so this is not a text file'],
+  ['a picture', bytes(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 0x0d), 'byte 8 is 0, so this is not a text file'],
 ])('fails on %s', (_, given, message) => {
   expect(decode(given)).toMatchObject({ id: 'input-not-text', message });
 });

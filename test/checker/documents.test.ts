@@ -19,7 +19,7 @@ test('fails on a separator that goes on, at its place', () => {
   expect([...documents('a: 1\n----\nb: 2\n')][1].problem).toEqual({
     id: 'yaml-syntax',
     offset: 5,
-    message: '"----" begins like the line between two documents and goes on; kubectl refuses the whole file',
+    message: '"----" is a document separator with more text after it; kubectl refuses the whole file',
     fix: 'write --- alone on its line',
   });
 });

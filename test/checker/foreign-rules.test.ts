@@ -40,13 +40,13 @@ test('a method of a rule finds the rule', () => {
 test.each([
   [{ id: 'pdb-present' }, '"pdb-present" is a rule of cdk8s-stateful already; write the name of your organisation in front, for example \'acme/pdb-present\''],
   [{ id: 'team' }, '"team" could be the name of a rule that a later release of cdk8s-stateful brings; write the name of your organisation in front, for example \'acme/team\''],
-  [{ id: '../x' }, '"../x" is no id; write small letters, digits and - on both sides of one /, for example \'acme/storage-class\''],
+  [{ id: '../x' }, '"../x" is not an id; write lower-case letters, digits and - on both sides of one /, for example \'acme/storage-class\''],
   [{ id: undefined }, 'id is not set; write the name of your organisation and one of the rule, for example \'acme/storage-class\''],
   [{ severity: 'fatal' }, 'severity is "fatal"; write error, warning, info'],
   [{ title: ' ' }, 'title is " "; write one sentence that is true when all is well'],
   [{ help: 3 }, 'help is 3; write a text, or leave it out'],
   [{ set: 'x' }, 'set is "x"; write a function, or leave it out'],
-  [{ set: undefined }, 'it looks at nothing; write set: (set, report) => { … } for each StatefulSet, or all: ({ objects }, report) => { … } for every object'],
+  [{ set: undefined }, 'it checks nothing; write set: (set, report) => { … } for each StatefulSet, or all: ({ objects }, report) => { … } for every object'],
 ])('fails on a rule with %j', (change, message) => {
   expect(messages([{ ...RULE, ...change }])).toEqual([expect.stringContaining(message)]);
 });

@@ -42,7 +42,7 @@ test.each<[Partial<ManifestRule>, string]>([
   [{ all: () => { throw undefined; } }, 'acme.js: acme/x: it throws: undefined; correct'],
   [{ all: async () => { throw new Error('late'); } }, 'acme.js: acme/x: it is asynchronous, and what it reports comes too late; take out async'],
   [{ all: (_, report) => report('x' as any) }, 'it reports a problem that is "x"; write report({ object, path, message, fix })'],
-  [{ all: ({ objects }, report) => objects.forEach((object) => report(problem({ ...object }))) }, 'it reports a problem whose object is none of those that are judged, and 1 more time; give the object as the rule got it'],
+  [{ all: ({ objects }, report) => objects.forEach((object) => report(problem({ ...object }))) }, 'it reports a problem whose object is not among the checked objects, and 1 more time; give the object as the rule got it'],
   [{ set: ({ object }, report) => report({ ...problem(object), path: 'spec.replicas' as any }) }, 'it reports a problem whose path is "spec.replicas"; write the keys and indices'],
   [{ set: ({ object }, report) => report({ ...problem(object), fix: undefined as any }) }, 'it reports a problem whose fix is not set; write a text for fix'],
   [{ set: ({ object }, report) => report({ ...problem(object), severity: 'fatal' as any }) }, 'it reports a problem whose severity is "fatal"; write error, warning, info'],

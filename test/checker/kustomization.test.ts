@@ -21,13 +21,13 @@ test('files that a kustomization names as patches are left out, however they are
   })).toEqual({
     left: ['k8s/a.yaml', 'k8s/b.yaml', 'k8s/c.yaml', 'k8s/d.yaml'],
     at: 'k8s/kustomization.yaml',
-    message: 'this folder holds sources of Kustomize, which are judged as written, without the 4 patches that are named there: what is applied may have other names, namespaces, labels and numbers',
-    fix: 'judge what is applied: kustomize build k8s | cdk8s-stateful check -',
+    message: 'this folder holds sources of Kustomize, which are checked as written, without the 4 patches that are named there: what is applied may have other names, namespaces, labels and numbers',
+    fix: 'check what is applied: kustomize build k8s | cdk8s-stateful check -',
   });
 });
 
 test.each(['kustomization.yaml', './kustomization.yml', 'Kustomization'])('%s is one, with neither apiVersion nor kind', (file) => {
-  expect(ask({ [file]: 'patches: [{path: a.yaml}]\n', 'a.yaml': '' })).toMatchObject({ left: ['a.yaml'], at: file, fix: 'judge what is applied: kustomize build . | cdk8s-stateful check -' });
+  expect(ask({ [file]: 'patches: [{path: a.yaml}]\n', 'a.yaml': '' })).toMatchObject({ left: ['a.yaml'], at: file, fix: 'check what is applied: kustomize build . | cdk8s-stateful check -' });
 });
 
 test('paths are followed from folder to folder, up too, with either slash', () => {
@@ -49,8 +49,8 @@ test('what no other one builds upon is the one to build, and what a component pa
   })).toEqual({
     left: ['app/parts/p.yaml'],
     at: 'app/prod x/kustomization.yaml',
-    message: 'this folder and 2 more hold sources of Kustomize, which are judged as written, without the patch that is named there: what is applied may have other names, namespaces, labels and numbers',
-    fix: "judge what is applied: kustomize build 'app/prod x' | cdk8s-stateful check -",
+    message: 'this folder and 2 more hold sources of Kustomize, which are checked as written, without the patch that is named there: what is applied may have other names, namespaces, labels and numbers',
+    fix: "check what is applied: kustomize build 'app/prod x' | cdk8s-stateful check -",
   });
 });
 
@@ -72,9 +72,9 @@ test('junk in the place of lists and paths names nothing', () => {
 });
 
 test.each([["it's", "'it'\\''s'"], ['-x', './-x'], ['a b', "'a b'"]])('the folder %s is named as a shell reads it', (folder, expected) => {
-  expect(ask({ [`${folder}/kustomization.yaml`]: 'patches: []\n' }).fix).toBe(`judge what is applied: kustomize build ${expected} | cdk8s-stateful check -`);
+  expect(ask({ [`${folder}/kustomization.yaml`]: 'patches: []\n' }).fix).toBe(`check what is applied: kustomize build ${expected} | cdk8s-stateful check -`);
 });
 
-test('an apiVersion that is no text makes no kustomization, and throws nothing', () => {
+test('an apiVersion that is not a string makes no kustomization, and throws nothing', () => {
   expect(ask({ 'kustomization.yaml': 'apiVersion: {toString: 1}\n' }).fix).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 import { itemsOf } from '../../src/checker/list-items';
 
-test('an object that is no list is itself', () => {
+test('an object that is not a list is itself', () => {
   expect(itemsOf({ kind: 'A' })).toEqual([{ object: { kind: 'A' }, path: [] }]);
 });
 
@@ -14,10 +14,10 @@ test('an item of a typed list that says neither kind nor apiVersion has those of
   expect(itemsOf({ apiVersion: 'v1', kind: 'List', items: [{ x: 1 }] }).map(({ object }) => object)).toEqual([{ x: 1 }]);
 });
 
-test('what is no mapping holds no object', () => {
+test('what is not a mapping holds no object', () => {
   for (const junk of [null, undefined, 3, 'x', [], { kind: 'List', items: [null, 3, []] }]) expect(itemsOf(junk)).toEqual([]);
 });
 
-test('an object whose kind ends in List and that has no items is no list', () => {
+test('an object whose kind ends in List and that has no items is not a list', () => {
   expect(itemsOf({ kind: 'AllowList', spec: {} })).toEqual([{ object: { kind: 'AllowList', spec: {} }, path: [] }]);
 });

@@ -17,7 +17,7 @@ test('an item of a typed list that says neither kind nor apiVersion has those of
   expect(objects.map(({ object }) => [object.apiVersion, object.kind])).toEqual([['apps/v1', 'StatefulSet'], ['v1', 'Service']]);
 });
 
-test('an object with items that is no list is one object', () => {
+test('an object with items that is not a list is one object', () => {
   expect(kinds('kind: Playlist\nmetadata: {name: a}\nitems: 3\n')).toEqual(['Playlist a']);
 });
 
@@ -53,7 +53,7 @@ test('the notes behind what helm install --dry-run prints are no YAML and no pro
   expect([kinds(text), problems(text)]).toEqual([['Service db'], []]);
 });
 
-test('a key that stands twice, a text in the place of an object and an unread rest are told', () => {
+test('a key that appears twice, a text in the place of an object and an unread rest are told', () => {
   expect(problems('kind: A\nkind: B\n')).toEqual([{ id: 'yaml-duplicate-key', offset: 8 }]);
   expect(problems('---\nError: chart not found, said helm\n---\nhello\n')).toEqual([{ id: 'yaml-syntax', offset: 42 }]);
   expect(problems('kind: A\n...\nkind: B\n')).toEqual([{ id: 'yaml-document-end', offset: 12 }]);
@@ -67,7 +67,7 @@ test('two objects without --- between them are one problem, whose fix keeps both
   const text = 'apiVersion: v1\nkind: Service\nmetadata: {name: a}\napiVersion: v1\nkind: Secret\nmetadata: {name: b, name: c}\n';
   expect(load({ file: 'x.yaml', text }).problems.map(({ problem: { offset, fix } }) => [offset, fix])).toEqual([
     [49, 'add a line with --- above this one'],
-    [97, 'take one of the two out'],
+    [97, 'remove one of the two'],
   ]);
 });
 

@@ -4,8 +4,8 @@ const SET = { apiVersion: 'apps/v1', metadata: { name: 'db' }, spec: { serviceNa
 const told = (value: unknown) => [...kindProblems(value)].map(({ path, message, fix }) => `${path.join('.')}: ${message.split(';')[0]}; ${fix}`);
 
 test('an object that lost its kind is told, with the kind where its fields say it', () => {
-  expect(told(SET)).toEqual([': this is written like an object of Kubernetes and says no kind; write kind: StatefulSet']);
-  expect(told({ apiVersion: 'v1', metadata: { name: 'a' }, data: {} })).toEqual([': this is written like an object of Kubernetes and says no kind; write kind: and what it is, below apiVersion']);
+  expect(told(SET)).toEqual([': this looks like a Kubernetes object but has no kind; write kind: StatefulSet']);
+  expect(told({ apiVersion: 'v1', metadata: { name: 'a' }, data: {} })).toEqual([': this looks like a Kubernetes object but has no kind; write kind: and what it is, below apiVersion']);
   expect(told({ ...SET, kind: '' })).toHaveLength(1);
   expect(told({ ...SET, apiVersion: undefined })).toHaveLength(1);
 });
@@ -18,7 +18,7 @@ test('a key that only looks like kind is named', () => {
 test('a list of another kind, or of none, is told, and so are its items without a kind', () => {
   expect(told({ apiVersion: 'v1', kind: 'list', items: [{ ...SET, kind: 'StatefulSet' }] })).toEqual(['kind: kind is "list", which the API does not have; write kind: List']);
   expect(told({ apiVersion: 'v1', items: [SET] })).toEqual([
-    ': this is written like an object of Kubernetes and says no kind; write kind: List', 'items.0: this is written like an object of Kubernetes and says no kind; write kind: StatefulSet',
+    ': this looks like a Kubernetes object but has no kind; write kind: List', 'items.0: this looks like a Kubernetes object but has no kind; write kind: StatefulSet',
   ]);
   expect(told({ apiVersion: 'apps/v1', kind: 'StatefulSetList', items: [{ metadata: { name: 'a' } }] })).toEqual([]);
 });
@@ -26,9 +26,9 @@ test('a list of another kind, or of none, is told, and so are its items without 
 test('objects that stand under another kind of v1, in no list or in a document of their own list are told', () => {
   const set = { ...SET, kind: 'StatefulSet' };
   expect(told({ apiVersion: 'v1', kind: 'Lists', items: [set] })).toEqual(['kind: kind is "Lists", which the API does not have; write kind: List']);
-  expect(told([set])).toEqual([': the objects stand in a list, and a document is one object; write --- in place of each dash, or the list below kind: List and items:']);
-  expect(told({ apiVersion: 'v1', kind: 'List', items: set })).toEqual(['items: items of the List is no list; write the objects below items:, each behind a dash']);
-  expect(told({ apiVersion: 'v1', kind: 'List', item: [set] })).toEqual([': the List has no items; write the objects below items:, each behind a dash']);
+  expect(told([set])).toEqual([': the objects are in a list, and a document is one object; write --- in place of each dash, or the list below kind: List and items:']);
+  expect(told({ apiVersion: 'v1', kind: 'List', items: set })).toEqual(['items: items of the List is not a list; write the objects below items:, each after a dash']);
+  expect(told({ apiVersion: 'v1', kind: 'List', item: [set] })).toEqual([': the List has no items; write the objects below items:, each after a dash']);
   expect(told({ apiVersion: 'v1', kind: 'List', items: null })).toEqual([]);
 });
 

@@ -28,7 +28,7 @@ spec:
       spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: "${fields.size ?? '1Gi'}" } } }
 `;
 
-const SAID = 'what is filled in before this is applied is not judged, and no API server takes it as it stands';
+const SAID = 'the final value is not checked, and no API server accepts the placeholder';
 
 test('a set without placeholders is sound', () => {
   expect(found(set())).toEqual([]);
@@ -51,7 +51,7 @@ test.each(['three', 'MY_REPLICAS', '<nil>', '"<no value>"'])('%s is a mistake', 
 test('words in the data of a Secret that can be no base 64 stand for it, and other values are a mistake', () => {
   const secret = (value: string) => found(`${set()}---\napiVersion: v1\nkind: Secret\nmetadata: { name: db }\ndata: { tls.crt: "${value}" }\n`.replace('name: db, image', 'name: db, envFrom: [{ secretRef: { name: db } }], image'));
   expect([secret('CA_BUNDLE'), secret('${CA_BUNDLE}')]).toEqual(Array(2).fill([`25 input-placeholder: tls.crt holds a placeholder: ${SAID}`]));
-  expect(secret('my password!')).toEqual(['25 field-types: tls.crt holds something that is not shown here, which the API server cannot read; it refuses the Secret']);
+  expect(secret('my password!')).toEqual(['25 field-types: tls.crt has a value that is not shown here, which the API server cannot read; it refuses the Secret']);
 });
 
 test('a text whose placeholders no API server takes is an error, so that a run in which they were not filled in does not pass', () => {

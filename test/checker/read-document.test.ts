@@ -8,7 +8,7 @@ import { readDocument } from '../../src/checker/read-document';
 interface Reading {
   readonly name: string;
   readonly text?: string;
-  /** A file that is no text in UTF-8. */
+  /** A file that is not a string in UTF-8. */
   readonly base64?: string;
   readonly documents: unknown[];
   readonly refused: boolean;
@@ -48,7 +48,7 @@ test.each(KUBECTL)('is read as kubectl reads it: $name', ({ text, base64 = '', d
   if (!refused) expect(JSON.parse(JSON.stringify(ours.documents))).toEqual(expected);
 });
 
-test('a key that stands twice is told with the place of the later one', () => {
+test('a key that appears twice is told with the place of the later one', () => {
   expect(readDocument('a: 1\nb:\n  c: 1\n  c: 2\na: 2\n').duplicates).toEqual([{ key: 'c', offset: 17 }, { key: 'a', offset: 22 }]);
 });
 
@@ -81,7 +81,7 @@ test('accepts a few thousand aliases of a small mapping, as generated manifests 
 });
 
 test.each([
-  ['a:\n\tb: 1\n', 'indent with spaces: YAML takes no tab there', 3],
+  ['a:\n\tb: 1\n', 'indent with spaces: YAML allows no tab there', 3],
   ['a: b: c\n', 'correct the line, or quote the value if it is text', 4],
   ['a: *b\n', 'write &b before the value that is meant, or quote the text', 3],
   ['a: &a [*a]\n', 'write &a before the value that is meant, or quote the text', 7],

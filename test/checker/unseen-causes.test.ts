@@ -10,13 +10,13 @@ function told(changes: Readonly<Record<string, string>>): string[][] {
 
 test('a number with a letter that nobody sees is one error, and its cure is to take the letter out', () => {
   expect(told({ 'replicas: 3': 'replicas: 3\u00a0' })).toEqual([
-    ['error', 'integer-fields', 'take the no-break space (U+00A0) out of "3\\u00a0": nobody sees it, and Kubernetes reads it'],
+    ['error', 'integer-fields', 'take the no-break space (U+00A0) out of "3\\u00a0": it is invisible, but Kubernetes reads it'],
   ]);
 });
 
 test('a kind with such a letter is told of once', () => {
   expect(told({ 'kind: StatefulSet': 'kind: StatefulSet\u200b' })).toEqual([
-    ['error', 'api-version-served', 'take the zero-width space (U+200B) out of "StatefulSet\\u200b": nobody sees it, and Kubernetes reads it'],
+    ['error', 'api-version-served', 'take the zero-width space (U+200B) out of "StatefulSet\\u200b": it is invisible, but Kubernetes reads it'],
   ]);
 });
 

@@ -39,7 +39,7 @@ test('offsets are those of the text that was given, also where a line was joined
 });
 
 test.each([
-  ['a:\n\tb: 1\n', 3, 'indent with spaces: YAML takes no tab there'],
+  ['a:\n\tb: 1\n', 3, 'indent with spaces: YAML allows no tab there'],
   [`a: ${'['.repeat(600)}`, 502, 'look for brackets that are never closed'],
   ['a: [1\n', 6, 'correct the line, or quote the value if it is text'],
 ])('fails on %j at its place, with a way out', (text, offset, fix) => {

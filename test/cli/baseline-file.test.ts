@@ -143,7 +143,7 @@ test('another file can be named, and none', async () => {
 test.each<[BaselineArguments, string]>([
   [{ baseline: 'gone' }, '--baseline gone: there is no such file yet; --record-baseline writes it'],
   [{ baseline: '.' }, '--baseline .: it is a folder, where a file is wanted'],
-  [{ baseline: 'deploy/db.yaml' }, 'deploy/db.yaml:1:1 this line is no object of JSON'],
+  [{ baseline: 'deploy/db.yaml' }, 'deploy/db.yaml:1:1 this line is not a JSON object'],
   [{ pruneBaseline: true }, '--prune-baseline: there is no such file yet; --record-baseline writes it'],
   [{ recordBaseline: true, pruneBaseline: true }, '--record-baseline and --prune-baseline exclude each other; write one of them'],
   [{ baseline: false, recordRule: [RULE] }, '--no-baseline and --record-rule exclude each other; write one of them'],

@@ -24,7 +24,7 @@ test('tells both sides of a Corefile, and what is not counted', async () => {
   expect([status, err]).toEqual([0, '']);
   expect(out.split('\n')).toEqual([
     'today: a peer that was looked up too early and one that restarted are both found up to 30 s late',
-    'after the change: not known: with --platform <name> and --for <service>.<namespace>, what can be done is told too',
+    'after the change: not known: with --platform <name> and --for <service>.<namespace>, the possible changes are shown too',
     'why: a peer looked up too early stays invisible for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
     'why: the address of a restarted member is still answered for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
     'note: not counted are the caches of the clients, such as the JVM\'s, which keeps a negative answer 10 s unless it is told otherwise (networkaddress.cache.negative.ttl)',
@@ -35,8 +35,8 @@ test('tells both sides of a Corefile, and what is not counted', async () => {
 test('what is missing for an advice is named', async () => {
   const second = async (line: string) => (await ran(`corefile explain ${line} Corefile`, files)).out.split('\n')[1];
   expect([await second('--platform kubeadm'), await second('--for redis.prod')]).toEqual([
-    'after the change: not known: with --for <service>.<namespace>, what can be done is told too',
-    'after the change: not known: with --platform <name>, what can be done is told too',
+    'after the change: not known: with --for <service>.<namespace>, the possible changes are shown too',
+    'after the change: not known: with --platform <name>, the possible changes are shown too',
   ]);
 });
 
@@ -60,7 +60,7 @@ test('a version alone only informs', async () => {
   const { out } = await ran('corefile explain --platform kubeadm --kubernetes-version 1.34 --for redis.prod Corefile', files);
   expect(out).toContain('why: a peer looked up too early stays invisible for up to 30 s');
   expect(out).toContain('note: kubeadm from 1.32 on writes a Corefile with both caches switched off');
-  expect((await ran('corefile explain --platform kubeadm --for redis.prod fixed', files)).out).toContain('way: CoreDNS lets go of these names soon enough already');
+  expect((await ran('corefile explain --platform kubeadm --for redis.prod fixed', files)).out).toContain('way: CoreDNS expires these names soon enough already');
 });
 
 test('a cache in front is counted', async () => {
@@ -93,7 +93,7 @@ test('fails with 1 for a version that the text contradicts, with a platform and 
 
 test('a text that the CoreDNS of this Kubernetes would not start with is noted, by patch too', async () => {
   const note = 'note: Kubernetes 1.26 comes with CoreDNS 1.9.3 there, which does not start with disable of line 17 (known since 1.9.4): '
-    + 'the text is read as that of a later one; look at the tag of its image, and tell it (--coredns-version, coreDnsVersion)\n';
+    + 'the text is read as that of a later one; look at the tag of its image, and state it (--coredns-version, coreDnsVersion)\n';
   const cluster = '--platform kubeadm --kubernetes-version 1.26';
   expect((await ran(`corefile explain ${cluster} fixed`, files)).out).toContain(note);
   expect((await ran(`corefile explain ${cluster} --for redis.prod fixed`, files)).out).toContain(note);
@@ -123,13 +123,13 @@ test.each<[string, string, string]>([
   ['a cluster domain from the environment', 'domain', '{$DOM} of kubernetes'],
 ])('fails with 1 where %s tells no time', async (_, file, variable) => {
   const { status, out } = await ran(`corefile explain ${file}`, files);
-  expect([status, out.split('\n')[0]]).toEqual([1, 'today: a peer that was looked up too early and one that restarted are both found after a time that cannot be told']);
-  expect([status, out.split('\n')[2]]).toEqual([1, `why: how long a peer looked up too early stays invisible cannot be told, because ${variable} depends on the environment of CoreDNS`]);
+  expect([status, out.split('\n')[0]]).toEqual([1, 'today: a peer that was looked up too early and one that restarted are both found after an unknown time']);
+  expect([status, out.split('\n')[2]]).toEqual([1, `why: how long a peer looked up too early stays invisible is unknown, because ${variable} depends on the environment of CoreDNS`]);
 });
 
 test('a plugin of a custom build is noted', async () => {
   const { status, out } = await ran('corefile explain custom', files);
-  expect([status, out.split('\n')[4]]).toEqual([0, 'note: Corefile line 16: lighthouse: it is no plugin of stock CoreDNS: an image that is not built with it does not start; make sure that the image has it']);
+  expect([status, out.split('\n')[4]]).toEqual([0, 'note: Corefile line 16: lighthouse: it is not a plugin of stock CoreDNS: an image that is not built with it does not start; make sure that the image has it']);
 });
 
 test('the same comes as data', async () => {

@@ -59,7 +59,7 @@ test('a platform in capitals and the name of an image are understood', async () 
 
 test('nothing to do writes nothing, except for the Corefile itself', async () => {
   const { status, out, err } = await ran(`corefile patch ${known} --for redis.prod fixed`, files);
-  expect([status, out, err.includes('way: CoreDNS lets go of these names soon enough already: nothing to change in its Corefile\n')]).toEqual([0, '', true]);
+  expect([status, out, err.includes('way: CoreDNS expires these names soon enough already: nothing to change in its Corefile\n')]).toEqual([0, '', true]);
   expect((await ran(`corefile patch ${known} --for redis.prod --format corefile fixed`, files)).out).toBe(files.fixed);
 });
 
@@ -109,11 +109,11 @@ test.each<[string, string, string]>([
   ['a file of half a Service', `${known} --for-file wrong-names Corefile`, 'unusable: wrong-names line 1: "redis" names no Service'],
   ['a version that is none', '--platform kubeadm --kubernetes-version new --for redis.prod Corefile', 'unusable: --kubernetes-version: "new" is no version'],
   ['a version of CoreDNS that is none', '--platform kubeadm --coredns-version new --for redis.prod Corefile', 'unusable: --coredns-version: "new" is no version'],
-  ['a domain that is none', `${known} --cluster-domain a..b --for redis.prod Corefile`, 'unusable: --cluster-domain: "a..b" is no domain'],
+  ['a domain that is none', `${known} --cluster-domain a..b --for redis.prod Corefile`, 'unusable: --cluster-domain: "a..b" is not a domain'],
   ['a missing file', `${known} --for redis.prod nowhere`, 'unusable: nowhere: it cannot be read: ENOENT: no such file or directory; give the path'],
   ['no file where one is needed', `${known} --for redis.prod`, 'unusable: FILE: a Corefile can only be replaced as a whole'],
-  ['bytes', `${known} --for redis.prod binary`, 'unusable: binary: it is no text in UTF-8; give the text itself, unpacked, saved as UTF-8\n'],
-  ['UTF-16', `${known} --for-file utf-16 Corefile`, 'unusable: utf-16: it is no text in UTF-8'],
+  ['bytes', `${known} --for redis.prod binary`, 'unusable: binary: it is not a string in UTF-8; give the text itself, unpacked, saved as UTF-8\n'],
+  ['UTF-16', `${known} --for-file utf-16 Corefile`, 'unusable: utf-16: it is not a string in UTF-8'],
   ['a Secret', `${known} --for redis.prod secret`, 'unusable: secret: the object is a Secret and no ConfigMap'],
   ['the standard input twice', `${known} --for redis.prod --node-local-dns - -`, 'unusable: -: the standard input can be read once'],
   ['a format of another platform', `${known} --for redis.prod --format kops Corefile`, 'unusable: --format: kubeadm takes no kops; write one of configmap, json-patch'],
@@ -122,8 +122,8 @@ test.each<[string, string, string]>([
   ['a folder whose file was read', `${known} --for redis.prod --out folder folder/coredns.yaml`, 'unusable: --out: folder/coredns.yaml was read, and would be overwritten: it is the way back; name another folder\n'],
   ['a folder that cannot be written', `${known} --for redis.prod --out forbidden Corefile`, 'unusable: --out: EACCES: permission denied'],
   ['a key that has the suffix already', '--platform k3s --for redis.prod --key x.server', 'unusable: --key: "x.server" would be the key x.server.server; write x\n'],
-  ['a key that is none', '--platform k3s --for redis.prod --key a/b', 'unusable: --key: "a/b" is no key of a ConfigMap; write letters, digits'],
-  ['a key where there are none', `${known} --for redis.prod --key a Corefile`, 'unusable: --key: kubeadm has no ConfigMap coredns-custom that a key could be of; leave it out\n'],
+  ['a key that is none', '--platform k3s --for redis.prod --key a/b', 'unusable: --key: "a/b" is not a key of a ConfigMap; write letters, digits'],
+  ['a key where there are none', `${known} --for redis.prod --key a Corefile`, 'unusable: --key: kubeadm has no ConfigMap coredns-custom to put a key in; leave it out\n'],
   ['an unknown flag', '--what', 'error: unknown option \'--what\''],
 ])('fails with 2 for %s, and writes nothing', async (_, line, message) => {
   const result = await ran(`corefile patch ${line}`, files);
@@ -134,7 +134,7 @@ test.each<[string, string, string]>([
 test('fails on a letter that is lost, with its line, where explain reads on', async () => {
   const given = { x: kubeadm('cache 30').replace('errors', 'errors # f\ufffdr alle') };
   const { status, err } = await ran('corefile patch --platform kubeadm --kubernetes-version 1.31 --for redis.prod x', given);
-  expect([status, err]).toEqual([2, 'unusable: x: line 2 of the Corefile has a letter that is no UTF-8 (errors # f\ufffdr alle): it would be written as \ufffd; save the file as UTF-8\n']);
+  expect([status, err]).toEqual([2, 'unusable: x: line 2 of the Corefile has a letter that is not valid UTF-8 (errors # f\ufffdr alle): it would be written as \ufffd; save the file as UTF-8\n']);
   expect((await ran('corefile explain x', given)).status).toBe(0);
 });
 

@@ -17,6 +17,6 @@ test('the JSON tells the version that it is for', () => {
   expect(rules.find(({ id }: any) => id === 'mount-volume-exists').rejected).toBe(true);
 });
 
-test.each([['yaml', undefined, '--format yaml is neither text nor json'], ['text', '1.2', '--kubernetes-version 1.2 is no version of Kubernetes from 1.27 on; write for example 1.31']])('fails on %s %s', (format, version, message) => {
+test.each([['yaml', undefined, '--format yaml is neither text nor json'], ['text', '1.2', '--kubernetes-version 1.2 is not a version of Kubernetes from 1.27 on; write for example 1.31']])('fails on %s %s', (format, version, message) => {
   expect(() => listRules(format, version)).toThrow(message);
 });

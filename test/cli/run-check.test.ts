@@ -80,7 +80,7 @@ test('fails on --disable of what the API server rejects, which stays', async () 
   expect([code, ids(findings)]).toEqual([1, ['acknowledgement', 'sts-name-dns-label']]);
   expect(findings[0]).toMatchObject({
     path: '--disable',
-    message: 'sts-name-dns-label reports what cannot be applied to 1.37 as it stands: no reason makes it work',
+    message: 'sts-name-dns-label reports what cannot be applied to 1.37 as it stands: accepting the finding cannot make it work',
     fix: 'correct what sts-name-dns-label names, and take it out of --disable',
   });
 });
@@ -145,8 +145,8 @@ test.each<[Partial<CheckArguments>, string]>([
   [{ paths: [] }, 'nothing to check: name files, folders or globs, or - for stdin'],
   [{ format: 'xml' }, '--format xml is none of text, json, sarif, github, junit'],
   [{ minSeverity: 'fatal' }, '--min-severity fatal is none of error, warning, info'],
-  [{ maxWarnings: 'few' }, '--max-warnings few is no whole number; write 0 to fail on any warning'],
-  [{ kubernetesVersion: '2.0' }, '--kubernetes-version 2.0 is no version of Kubernetes from 1.27 on; write for example 1.31'],
+  [{ maxWarnings: 'few' }, '--max-warnings few is not a whole number; write 0 to fail on any warning'],
+  [{ kubernetesVersion: '2.0' }, '--kubernetes-version 2.0 is not a version of Kubernetes from 1.27 on; write for example 1.31'],
   [{ disable: ['pdb-presnt'] }, '--disable pdb-presnt: there is no such rule, for example pdb-present; cdk8s-stateful rules lists all of them'],
   [{ config: 'gone' }, '--config gone: there is no such file or folder'],
   [{ config: '.' }, '--config .: it is a folder, where a file is wanted'],

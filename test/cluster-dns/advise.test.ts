@@ -105,9 +105,9 @@ test('with nothing to do behind it, a NodeLocal DNSCache is still to be changed'
   const advice = adviceFor('kubeadm', { current: text(kubeadm(FIXED_CACHE)), nodeLocal: text(NODE_LOCAL) });
   expect([advice.kind, advice.edit, waits(advice)]).toEqual(['edit', undefined, ['5 30', '1 30']]);
   expect(advice.reasons).toEqual([
-    'CoreDNS lets go of these names soon enough already: nothing to change in its Corefile',
-    'NodeLocal DNSCache: no version of CoreDNS was told, and one before 1.9.4 does not start with disable: negative answers are kept 1 s, the shortest time that every CoreDNS takes; '
-    + 'if it is 1.9.4 or later, tell it (--node-local-coredns-version, nodeLocalCoreDnsVersion), and these names alone are taken out of the cache, positive answers too',
+    'CoreDNS expires these names soon enough already: nothing to change in its Corefile',
+    'NodeLocal DNSCache: no version of CoreDNS was given, and one before 1.9.4 does not start with disable: negative answers are kept 1 s, the shortest time that every CoreDNS takes; '
+    + 'if it is 1.9.4 or later, state it (--node-local-coredns-version, nodeLocalCoreDnsVersion), and these names alone are taken out of the cache, positive answers too',
   ]);
 });
 
@@ -137,7 +137,7 @@ test('how the change comes alive is told only if there is one', () => {
 test('a plugin of a custom build is accepted, and told with its place', () => {
   const advice = adviceFor('kubeadm', { kubernetesVersion: '1.31', current: text(kubeadm('lighthouse\n    cache 30')) });
   expect([advice.kind, advice.notes]).toEqual(['edit', [
-    'Corefile line 16: lighthouse: it is no plugin of stock CoreDNS: an image that is not built with it does not start; make sure that the image has it',
+    'Corefile line 16: lighthouse: it is not a plugin of stock CoreDNS: an image that is not built with it does not start; make sure that the image has it',
   ]]);
 });
 
@@ -166,12 +166,12 @@ describe('refusals', () => {
     ['the same with a version before it, in a cache of other names', 'kubeadm', { aboutToUpgrade: true, kubernetesVersion: '1.30', current: text(`${kubeadm('cache 30')}a.test {\n cache {\n  disable denial\n }\n}\n`) }, ['upgrade-refuses-disable']],
     ['no Service', 'kubeadm', { services: [] }, ['no-service']],
     ['everything with which CoreDNS does not start', 'kubeadm', { current: text(kubeadm('chache 30\n cache 30', 'ttl 99999').replace('reload\n', 'reload 0\n')) }, ['plugin-arguments', 'unknown-plugin', 'plugin-arguments']],
-    ['the same beside a server block of its own', 'aks', { current: text(corefile('AKS', 'cache 30\n cache 60')) }, ['plugin-twice']],
+    ['the same beside a separate server block', 'aks', { current: text(corefile('AKS', 'cache 30\n cache 60')) }, ['plugin-twice']],
     ['the same of an operator\'s text', 'openshift', { current: text('. {') }, ['expected-close-brace']],
     ['a one-line option block', 'k3s', { current: text(corefile('k3s', 'cache 30 { denial 9984 5 }')) }, ['cache-malformed']],
     ['a text without kubernetes', 'kubeadm', { current: text('.:53 {\n forward . 1.1.1.1\n cache 30\n}\n') }, ['no-kubernetes']],
     ['the text of a node cache', 'kubeadm', { current: text(NODE_LOCAL) }, ['no-kubernetes']],
-    ['the text of a node cache beside a server block of its own', 'aks', { current: text(NODE_LOCAL) }, ['no-kubernetes']],
+    ['the text of a node cache beside a separate server block', 'aks', { current: text(NODE_LOCAL) }, ['no-kubernetes']],
     ['reverse zones alone', 'kubeadm', { current: text(kubeadm('cache 30').replace('cluster.local in-addr.arpa ip6.arpa', '10.0.0.0/8')) }, ['kubernetes-zone']],
     ['names that no server block answers for', 'kubeadm', { current: text('a.test {\n kubernetes\n cache 30\n}\n'), services: [{ ...REDIS, domain: 'b.test' }] }, ['cluster-domain']],
     ['CoreDNS\'s own text as that of the node cache', 'node-local-dns', { current: text(kubeadm('cache 30')) }, ['no-node-cache']],
@@ -187,7 +187,7 @@ describe('refusals', () => {
     ['a Corefile of kube-dns', 'gke-kube-dns', { current: text(kubeadm('cache 30')) }, ['no-corefile']],
     ['a node cache of GKE', 'gke-kube-dns', { nodeLocal: text(NODE_LOCAL) }, ['no-node-cache']],
     ['a text that is not known', 'eks', { current: undefined }, ['corefile-needed']],
-    ['the cluster domain in a server block of its own', 'aks', { scope: 'cluster' }, ['scope']],
+    ['the cluster domain in a separate server block', 'aks', { scope: 'cluster' }, ['scope']],
     ['another cluster domain', 'kubeadm', { services: [{ ...REDIS, domain: 'k8s.example.org' }] }, ['cluster-domain']],
     ['a domain from the environment', 'kubeadm', { current: text(kubeadm('cache').replace('kubernetes cluster.local', 'kubernetes {$D}')) }, ['environment-variable']],
     ['a cache from the environment', 'kubeadm', { current: text(kubeadm('cache {$TTL}')) }, ['environment-variable']],

@@ -25,7 +25,7 @@ test('a node cache that a platform runs by default is counted, and one whose tim
 
 test('of several Services the worst is told, and said to be', () => {
   const current = text(kubeadm('cache 30 {\n disable denial etcd.prod.svc.cluster.local\n }'));
-  expect(answer(adviceFor('kubeadm', { current, services: [ETCD, REDIS] })).today).toBe(`${BOTH} up to 30 s late (the worst of the Services; each is told below)`);
+  expect(answer(adviceFor('kubeadm', { current, services: [ETCD, REDIS] })).today).toBe(`${BOTH} up to 30 s late (the worst of the Services; each is explained below)`);
 });
 
 test('what the texts do not tell is no number', () => {

@@ -45,13 +45,13 @@ test('a List, and several documents, give their one ConfigMap with a Corefile', 
   expect(read(yamlText({ apiVersion: 'v1', kind: 'List', items: [FETCHED] })).corefile).toBe(TEXT);
 });
 
-test.each(platforms)('the Corefile of %s is no YAML object', (platform) => {
+test.each(platforms)('the Corefile of %s is not valid YAML object', (platform) => {
   const text = corefile(platform, 'cache 30');
   expect(read(text)).toEqual({ corefile: text, otherData: {}, immutable: false });
 });
 
 test.each(['.\nwhoami', 'a.test {\n whoami\n}', '# only: a comment\n. {\n whoami\n}\n', '. {\n template IN TXT x.test {\n  answer "{{ .Name }} 5 IN TXT a: b"\n }\n}'])(
-  'the Corefile %j is no YAML object', (text) => expect(read(text).corefile).toBe(text));
+  'the Corefile %j is not valid YAML object', (text) => expect(read(text).corefile).toBe(text));
 
 test.each<[string, string, string]>([
   ['nothing', '', 'the input is empty'],

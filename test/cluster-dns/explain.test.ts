@@ -20,8 +20,8 @@ test('no waiting is told as none', () => {
 
 test('a reading that is not exact says so, and none is told as none', () => {
   expect(sentences(kubeadm('cache 30').replace('in-addr.arpa ip6.arpa\n', '\n'))[0]).toContain(', as far as the Corefile tells, because kubernetes falls through');
-  expect(sentences(kubeadm('cache {$TTL}'))[0]).toBe('how long a peer looked up too early stays invisible cannot be told, because {$TTL} of cache depends on the environment of CoreDNS');
-  expect(sentences('. {')[0]).toBe('how long a peer looked up too early stays invisible cannot be told, because CoreDNS refuses the Corefile: line 1: Unexpected token \'{\', expecting \'}\'');
+  expect(sentences(kubeadm('cache {$TTL}'))[0]).toBe('how long a peer looked up too early stays invisible is unknown, because {$TTL} of cache depends on the environment of CoreDNS');
+  expect(sentences('. {')[0]).toBe('how long a peer looked up too early stays invisible is unknown, because CoreDNS refuses the Corefile: line 1: Unexpected token \'{\', expecting \'}\'');
 });
 
 test('a cache in front is added', () => {
@@ -47,7 +47,7 @@ test('behind autopath the old address stays under the name that was searched', (
   expect(reading([1, 15, 0])).toMatchObject({ positive: { seconds: 0 } });
 });
 
-test('a server block of its own leaves short names to autopath of the main one', () => {
+test('a separate server block leaves short names to autopath of the main one', () => {
   const main = kubeadm('autopath @kubernetes\n    cache 30').replace('pods insecure', 'pods verified');
   const own = 'redis.prod.svc.cluster.local:53 {\n kubernetes cluster.local\n}\n';
   expect(explain(main + own, undefined, [REDIS]).services).toMatchObject([{ negative: { seconds: 0 }, positive: { seconds: 30, ofShortName: true } }]);

@@ -13,7 +13,7 @@ test('without the plugin somebody has to restart the pods', () => {
     'the kubelet may take two minutes to write the new text into the pods; the Corefile has no plugin reload, so restart the CoreDNS pods after that',
   ]);
   expect(liveSentences(parse('. {\n reload\n}'))).toEqual([
-    'the kubelet may take two minutes to write the new text into the pods; CoreDNS takes it up within 37.5 s after that, by its plugin reload, and starts with empty caches',
+    'the kubelet may take two minutes to write the new text into the pods; CoreDNS loads it within 37.5 s after that, by its plugin reload, and starts with empty caches',
   ]);
-  expect(liveSentences(undefined)).toEqual(['the kubelet may take two minutes to write the new text into the pods; CoreDNS takes it up by its plugin reload, or at its next start']);
+  expect(liveSentences(undefined)).toEqual(['the kubelet may take two minutes to write the new text into the pods; CoreDNS loads it by its plugin reload, or at its next start']);
 });

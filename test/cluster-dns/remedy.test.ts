@@ -54,13 +54,13 @@ test('the reasons say what is known and what follows', () => {
     `CoreDNS 1.11.1 or later, which comes with Kubernetes 1.29 there, knows disable (since 1.9.4): negative and positive answers are not cached for ${ZONE}, and for no other name`);
   expect(choose('kubeadm', { kubernetesVersion: '1.26' }).reason).toBe(
     'CoreDNS 1.9.3 does not know disable (since 1.9.4) and would not start with it: negative answers are kept 1 s, the shortest time that every CoreDNS takes');
-  expect(choose('helm').reason).toBe('no version of CoreDNS was told, and one before 1.9.4 does not start with disable: negative answers are kept 1 s, the shortest time that every CoreDNS takes; '
-    + 'if it is 1.9.4 or later, tell it (--coredns-version, coreDnsVersion), and these names alone are taken out of the cache, positive answers too');
+  expect(choose('helm').reason).toBe('no version of CoreDNS was given, and one before 1.9.4 does not start with disable: negative answers are kept 1 s, the shortest time that every CoreDNS takes; '
+    + 'if it is 1.9.4 or later, state it (--coredns-version, coreDnsVersion), and these names alone are taken out of the cache, positive answers too');
   expect(choose('kubeadm', { kubernetesVersion: '1.29', aboutToUpgrade: true }).reason).toContain('kubeadm up to 1.32 refuses to migrate a Corefile with disable');
 });
 
 test.each(['talos', 'self-managed', 'rke2', 'helm', 'kops', 'kubespray'])('%s: a Kubernetes version that tells no CoreDNS is said to tell none', (id) => {
-  expect(choose(id, { kubernetesVersion: '1.31' }).reason).toMatch(/^no version of CoreDNS was told \(Kubernetes 1\.31 does not tell it of .+\), and one before 1\.9\.4 .*\(--coredns-version, coreDnsVersion\)/);
+  expect(choose(id, { kubernetesVersion: '1.31' }).reason).toMatch(/^no version of CoreDNS was given \(Kubernetes 1\.31 does not determine it on .+\), and one before 1\.9\.4 .*\(--coredns-version, coreDnsVersion\)/);
   expect(choose(id, { kubernetesVersion: '1.31', coreDnsVersion: '1.11.1' }).disables).toBe(true);
 });
 
@@ -72,7 +72,7 @@ test('the text of a node cache has the version of the node cache', () => {
 });
 
 test('where Kubernetes brings CoreDNS along, its version may be told instead', () => {
-  expect(choose('kubeadm').reason).toContain('tell it (--coredns-version, coreDnsVersion; or --kubernetes-version, kubernetesVersion), and');
+  expect(choose('kubeadm').reason).toContain('state it (--coredns-version, coreDnsVersion; or --kubernetes-version, kubernetesVersion), and');
 });
 
 test('what is not cached on a node goes on to CoreDNS', () => {

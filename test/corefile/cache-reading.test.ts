@@ -19,7 +19,7 @@ test('the environment and imported files make it unknown', () => {
 });
 
 test('braces that CoreDNS reads otherwise than they look make it unknown', () => {
-  expect(reading('cache 30 { disable denial }').unknown).toBe('line 2: CoreDNS reads "}" of cache otherwise than it looks');
+  expect(reading('cache 30 { disable denial }').unknown).toBe('line 2: CoreDNS reads "}" of cache differently from how it looks');
 });
 
 test('a directive is read once', () => {

@@ -98,7 +98,7 @@ test.each<[string, string]>([
   ['. {\n kubernetes {$DOM}\n cache 30\n}', '{$DOM} of kubernetes depends on the environment of CoreDNS'],
   ['. {\n kubernetes {\n  ttl {$TTL}\n }\n cache 30\n}', '{$TTL} of kubernetes depends on the environment of CoreDNS'],
   ['{$ZONE} {\n kubernetes\n cache 30\n}', 'the zone {$ZONE} depends on the environment of CoreDNS'],
-  ['. {\n kubernetes\n cache 30 {\n  disable denial }\n}', 'line 4: CoreDNS reads "}" of cache otherwise than it looks'],
+  ['. {\n kubernetes\n cache 30 {\n  disable denial }\n}', 'line 4: CoreDNS reads "}" of cache differently from how it looks'],
   ['. {\n kubernetes\n cache 30\n cache 30 {\n  disable denial\n }\n}', 'line 4: a second cache in one server block: CoreDNS does not start'],
   ['. {\n kubernetes\n cache 30 { disable denial cluster.local; denial 9984 1 }\n reload 0\n}', 'line 4: CoreDNS does not start with reload 0'],
 ])('what depends on more than the text, or stops CoreDNS, is told for no time at all: %j', (text, because) => {

@@ -55,7 +55,7 @@ describe('default Corefiles', () => {
   });
 });
 
-/** A cache directive before and after, in a server block of its own. */
+/** A cache directive before and after, in a separate server block. */
 test.each<[string, string, string]>([
   ['without a TTL', 'cache', 'cache {\n  OPTION\n }'],
   ['with zones that hold the name', 'cache 30 cluster.local', 'cache 30 cluster.local {\n  OPTION\n }'],

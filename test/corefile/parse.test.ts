@@ -79,7 +79,7 @@ test.each([
 test.each([
   ['. {\n whoami\n}\n}\n', 'unbalanced-braces', 4], ['. {\n cache 30 {\n denial 1\n}\n', 'unbalanced-braces', 1],
   ['.{\n whoami\n}\n', 'unbalanced-braces', 3], ['. {\n whoami\n}\n"', 'unterminated-quote', 4],
-])('a text that CoreDNS accepts but reads otherwise than it looks is warned of: %j', (text, code, line) => {
+])('a text that CoreDNS accepts but reads differently from how it looks is warned of: %j', (text, code, line) => {
   expect(parse(text)).toMatchObject({ errors: [], warnings: [{ code, line }] });
 });
 

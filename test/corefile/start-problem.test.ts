@@ -33,7 +33,7 @@ test('fails for everything in the order of the text, with its place and what to 
     '4:3 CoreDNS does not start with ttl 99999 of kubernetes; give ttl a whole number of seconds from 0 to 3600',
     '7:2 a second cache in one server block: CoreDNS does not start; keep one cache, with the options of both',
     '7:8 CoreDNS does not start with cache 0; give cache a TTL from 1',
-    '8:9 CoreDNS does not start with reload 0; give reload an interval from 2s, then if wanted a jitter from 1s',
+    '8:9 CoreDNS does not start with reload 0; give reload an interval from 2s, then optionally a jitter from 1s',
     '10:1 .:53 is served by the server block of line 1 already: CoreDNS does not start; make one server block of the two, or give this one another zone or port',
   ]);
 });
@@ -55,9 +55,9 @@ test('a plugin of a custom build is accepted, and told once with its place', () 
   const file = parse('. {\n lighthouse\n kubernetai cluster.local\n kubernetai cluster.local\n}');
   expect(startProblems(file)).toEqual([]);
   expect(foreignPlugins(file).map(({ token: { line }, message }) => `${line}: ${message}`)).toEqual([
-    '2: lighthouse: it is no plugin of stock CoreDNS: an image that is not built with it does not start',
-    '3: kubernetai: it is no plugin of stock CoreDNS: an image that is not built with it does not start',
-    '4: kubernetai: it is no plugin of stock CoreDNS: an image that is not built with it does not start',
+    '2: lighthouse: it is not a plugin of stock CoreDNS: an image that is not built with it does not start',
+    '3: kubernetai: it is not a plugin of stock CoreDNS: an image that is not built with it does not start',
+    '4: kubernetai: it is not a plugin of stock CoreDNS: an image that is not built with it does not start',
   ]);
   expect([hasForeignPlugin(file, file.blocks[0]), hasForeignPlugin(parse('. {\n whoami\n}'), parse('. {\n whoami\n}').blocks[0])]).toEqual([true, false]);
 });

@@ -3,7 +3,7 @@ import { invisibleAt, isTechnical, nameOf, revealed, typed } from '../../src/let
 test('a letter that nobody sees is found, named and shown', () => {
   expect([invisibleAt('a b\tc'), invisibleAt('ab\u00a0'), invisibleAt('\u200bab')]).toEqual([-1, 2, 0]);
   expect(['\u00a0', '\u200b', '\ufeff', '\u2003', '\u200e'].map(nameOf)).toEqual([
-    'no-break space (U+00A0)', 'zero-width space (U+200B)', 'byte order mark (U+FEFF)', 'space of another kind (U+2003)', 'letter without a width (U+200E)',
+    'no-break space (U+00A0)', 'zero-width space (U+200B)', 'byte order mark (U+FEFF)', 'non-standard space (U+2003)', 'zero-width character (U+200E)',
   ]);
   expect(revealed('3\u00a0')).toBe('3\\u00a0');
 });

@@ -27,8 +27,8 @@ test('what is empty stands behind its key', () => {
 });
 
 test.each<[string, unknown]>([
-  ['a value without a word', { a: [{ b: 'x\ny' }] }],
-  ['a key without a word', { a: [{ '': 1 }] }],
+  ['a value without warning', { a: [{ b: 'x\ny' }] }],
+  ['a key without warning', { a: [{ '': 1 }] }],
   ['an instance of a class', { a: [new Date(0)] }],
   ['an instance of a class with fields', { a: Object.assign(new (class Quantity {})(), { value: 1 }) }],
   ['an object that says itself what it is in JSON', { a: { b: 1, toJSON: () => 'c' } }],

@@ -14,7 +14,7 @@ test('warns of a set that two charts declare with one namespace and name, at the
   expect(first).toEqual([]);
   expect(second).toMatchObject([{ severity: 'warning', kind: 'StatefulSet', name: 'db', path: 'metadata.name', acknowledgeable: true, constructPath: 'chart-1/db' }]);
   expect(second[0].message).toBe('the charts "chart-0" and "chart-1" both declare StatefulSet "db" of namespace "prod": '
-    + 'in one cluster an apply of the second overwrites the first without a word');
+    + 'in one cluster an apply of the second silently overwrites the first');
 });
 
 test('a reason on either set says that the charts go to different clusters', () => {

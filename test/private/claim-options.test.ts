@@ -21,12 +21,12 @@ test('what can be rendered is left alone, and what cannot gets a size to go on w
 });
 
 test('a second claim is told under the rule for it', () => {
-  expect(duplicateClaim('data')).toMatchObject({ ruleId: 'vct-duplicate-name', field: 'claim("data")', fix: 'give each claim a name of its own' });
+  expect(duplicateClaim('data')).toMatchObject({ ruleId: 'vct-duplicate-name', field: 'claim("data")', fix: 'give each claim a unique name' });
 });
 
 test('a size that a Lazy has is that size, and one that is NaN is told as missing', () => {
   const storage: any = Lazy.any({ produce: () => Size.gibibytes(2) });
   expect(fields({ storage })).toEqual([]);
   expect(usableOptions({ storage }).storage.toGibibytes()).toBe(2);
-  expect(claimProblems('data', { storage: Size.gibibytes(NaN) })).toMatchObject([{ field: 'claim("data").storage', message: 'the size is NaN: the number that it is made of was missing' }]);
+  expect(claimProblems('data', { storage: Size.gibibytes(NaN) })).toMatchObject([{ field: 'claim("data").storage', message: 'the size is NaN: the number that it is computed from was missing' }]);
 });

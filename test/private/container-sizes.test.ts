@@ -8,7 +8,7 @@ const found = (resources: kplus.ContainerResources) => {
   workload.addContainer({ name: 'two', image: 'example/two:1', resources });
   return mistakes(workload).map(({ path, message }) => [path, message]);
 };
-const MISSING = 'the size is NaN: the number that it is made of was missing';
+const MISSING = 'the size is NaN: the number that it is computed from was missing';
 
 test('fails each size that was missing by its prop, and nothing else', () => {
   const missing = Size.gibibytes(NaN);
@@ -21,8 +21,8 @@ test('fails each size that was missing by its prop, and nothing else', () => {
 
 test('fails what cdk8s-plus cannot write, with the unit that it writes', () => {
   expect(found({ memory: { limit: Size.kibibytes(1) }, ephemeralStorage: { limit: Size.mebibytes(500) } })).toEqual([
-    ['addContainer("two").resources.memory.limit', '1Ki is no whole number of mebibytes, which cdk8s-plus writes'],
-    ['addContainer("two").resources.ephemeralStorage.limit', '500Mi is no whole number of gibibytes, which cdk8s-plus writes'],
+    ['addContainer("two").resources.memory.limit', '1Ki is not a whole number of mebibytes, which cdk8s-plus writes'],
+    ['addContainer("two").resources.ephemeralStorage.limit', '500Mi is not a whole number of gibibytes, which cdk8s-plus writes'],
   ]);
   expect(found({ memory: { request: 512 as any } })).toEqual([['addContainer("two").resources.memory.request', '512 is no Size']]);
 });

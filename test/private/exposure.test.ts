@@ -32,7 +32,7 @@ test('fails protocols of ports that do not exist, in every kind of Service', () 
     workload.addClientService({ appProtocols });
     workload.addPeerServices({ appProtocols });
   }, { headlessService: { appProtocols } }).map(([, path, message]) => [path, message])).toEqual(['headlessService', 'addClientService("db-client")', 'addPeerServices'].map((path) => [
-    path, 'appProtocols names zz, which no container port is called: nothing would be rendered',
+    path, 'appProtocols names zz, but no container port has that name: nothing would be rendered',
   ]));
 });
 

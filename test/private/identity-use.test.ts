@@ -104,7 +104,7 @@ describe('what has no answer is reported with everything else', () => {
     }
     expect(errors(some(PeerSelection.others(9))).map(([ruleId]) => ruleId)).toEqual(['ordinal-unknown']);
     expect(errors((workload) => workload.peers('{name}'), { replicas: 0 })).toEqual([
-      ['peer-list-empty', 'peers', 'StatefulSet db has no pods: the list would be empty, and whoever reads it stands alone'],
+      ['peer-list-empty', 'peers', 'StatefulSet db has no pods: the list would be empty, and whoever reads it finds no peer'],
     ]);
   });
 });

@@ -36,7 +36,7 @@ test('fails a plain StatefulSet of the same name, and names both', () => {
   const { chart: scope, workload } = db();
   raw(scope, 'StatefulSet', 'db', { app: 'other' });
   expect(workload.findings.filter(({ severity }) => severity === 'error').map(({ ruleId, message }) => [ruleId, message])).toEqual([['duplicate-object',
-    'StatefulSet "db" is rendered 2 times in namespace "prod"; an apply overwrites the first with the last without a word '
+    'StatefulSet "db" is rendered 2 times in namespace "prod"; an apply silently overwrites the first with the last '
     + '(declared by test/db/StatefulSet and test/raw-StatefulSet)']]);
 });
 

@@ -30,7 +30,7 @@ test('fails two volumes of one name once, wherever they are mounted', () => {
   expect(errors(it)).toEqual([['volume-name-unique', 'volume "scratch"']]);
 });
 
-test('fails a second volume that is added under a name, and adds the same one again without a word', () => {
+test('fails a second volume that is added under a name, and adds the same one again without warning', () => {
   const it = db();
   const first = empty(it, 'scratch', 'a');
   it.workload.addVolume(first);

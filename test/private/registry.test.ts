@@ -254,7 +254,7 @@ describe('who is judged with whom', () => {
     const { chart: scope, workload } = db({ isolate: true });
     workload.addNetworkPolicy();
     expect(refusal(scope)).toContain('duplicate-object: NetworkPolicy prod/db metadata.name: NetworkPolicy "db" is rendered 2 times in namespace "prod"; '
-      + 'an apply overwrites the first with the last without a word (declared by test/db/NetworkPolicy and test/db/NetworkPolicy2)');
+      + 'an apply silently overwrites the first with the last (declared by test/db/NetworkPolicy and test/db/NetworkPolicy2)');
   });
 
   test('judging other constructs does not change their output', () => {

@@ -32,7 +32,7 @@ test('updates that are held back on purpose are acknowledged, and every ordinal 
 test.each([[1.5, 2.5], [1, 2.5], [0, 3], [NaN, 3], [4, 3], [1, Infinity]])('fails the range %d to %d once: only whole numbers can be held', (min, max) => {
   expect(found({ replicas: undefined, autoscale: { min, max } })).toEqual([[
     'error', 'replicas-or-autoscale', 'autoscale',
-    `{ min: ${min}, max: ${max} } is no range of whole numbers: no autoscaler can hold it`, 'write min from 1 on, and max from min on',
+    `{ min: ${min}, max: ${max} } is not a range of whole numbers: no autoscaler can hold it`, 'write min from 1 on, and max from min on',
   ]]);
 });
 

@@ -9,7 +9,7 @@ test.each(['a b', 'a/b/c', '', '/a', 'x/', 'a'.repeat(64)])('fails the key %p on
   expect(afterChange(annotationKeysValid, ({ set }) => { set.metadata.annotations = { [key]: 'x' }; })).toMatchObject([{ acknowledgeable: false }]);
 });
 
-test('fails a value of the template that is no text', () => {
+test('fails a value of the template that is not a string', () => {
   expect(afterChange(annotationKeysValid, ({ set }) => { set.spec.template.metadata.annotations = { 'prometheus.io/port': 9090, 'prometheus.io/scrape': 'true' }; }))
     .toMatchObject([{ path: 'spec.template.metadata.annotations["prometheus.io/port"]', acknowledgeable: false }]);
 });

@@ -14,7 +14,7 @@ test('fails a Pod that takes the name of a member', () => {
   const [finding, ...others] = withPod({ name: 'web-2' });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'bare-pod-name-collision', severity: 'error', kind: 'Pod', path: 'metadata.name', acknowledgeable: true });
-  expect(finding.message).toBe('"web-2" is the name of a pod of StatefulSet "web"; the set cannot create its own and says so in no event');
+  expect(finding.message).toBe('"web-2" is the name of a pod of StatefulSet "web"; the set cannot create its own and no event reports it');
 });
 
 test('fails a Pod that the set would adopt, and says so', () => {

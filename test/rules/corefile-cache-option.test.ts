@@ -5,7 +5,7 @@ import { corefileCacheOption } from '../../src/rules/corefile-cache-option';
 holdsForPage(corefileCacheOption, {
   path: 'data.Corefile',
   message: 'line 8, column 9: "denial 9984 0": CoreDNS does not take these arguments and exits at its next start',
-  fix: 'give denial a capacity, then if wanted a TTL from 1 and a shortest TTL from 0, whole numbers of seconds',
+  fix: 'give denial a capacity, then optionally a TTL from 1 and a shortest TTL from 0, whole numbers of seconds',
 });
 
 const options = (lines: string) => ofCorefile(corefileCacheOption, corefile(`  cache 30 {\n    ${lines}\n  }`)).map(({ message }) => message);

@@ -16,9 +16,9 @@ test('kubernetes for the domain, for all zones of its server block or for a pare
   expect(of('.:53 {\n  kubernetes local\n}\n')).toEqual([]);
 });
 
-test('fails with a warning kubernetes for another domain than the manifests are judged for', () => {
+test('fails with a warning kubernetes for another domain than the manifests are checked for', () => {
   const text = '.:53 {\n  kubernetes corp.example in-addr.arpa\n}\n';
-  expect(of(text)).toMatchObject([{ severity: 'warning', message: expect.stringContaining('line 2, column 3: kubernetes serves corp.example in-addr.arpa, and the manifests are judged for a cluster with the domain cluster.local') }]);
+  expect(of(text)).toMatchObject([{ severity: 'warning', message: expect.stringContaining('line 2, column 3: kubernetes serves corp.example in-addr.arpa, and the manifests are checked for a cluster with the domain cluster.local') }]);
   expect(findings(corefileClusterZone, [configMap('coredns', { Corefile: text })], 28, 'corp.example')).toEqual([]);
 });
 

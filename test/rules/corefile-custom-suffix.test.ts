@@ -4,7 +4,7 @@ import { corefileCustomSuffix } from '../../src/rules/corefile-custom-suffix';
 holdsForPage(corefileCustomSuffix, {
   name: 'coredns-custom',
   path: 'data["corp.override"]',
-  message: 'line 1, column 1: "corp.test:53" is a zone and no plugin: corp.override is read inside a server block, and CoreDNS exits at its next start',
+  message: 'line 1, column 1: "corp.test:53" is a zone, not a plugin: corp.override is read inside a server block, and CoreDNS exits at its next start',
 });
 
 const custom = (key: string, text: string) => ofKeys(corefileCustomSuffix, 'coredns-custom', { [key]: text }).map(({ severity, message }) => [severity, message]);
@@ -15,7 +15,7 @@ test('fails a server block in an .include too', () => {
 
 test('fails plugins in a .server with a warning', () => {
   expect(custom('a.server', '# logging\nlog\n')).toEqual([['warning',
-    'line 2, column 1: no "{" stands on the line of "log": a.server is read behind the server blocks, and CoreDNS takes the words of the line for zones']]);
+    'line 2, column 1: no "{" is on the line of "log": a.server is read after the server blocks, and CoreDNS takes the words of the line for zones']]);
 });
 
 test.each([

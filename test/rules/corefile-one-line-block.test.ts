@@ -3,7 +3,7 @@ import { corefileOneLineBlock } from '../../src/rules/corefile-one-line-block';
 
 holdsForPage(corefileOneLineBlock, {
   path: 'data.Corefile',
-  message: 'line 7, column 30: the "}" stands behind denial on its line, so CoreDNS takes it for an argument of denial and exits at its next start',
+  message: 'line 7, column 30: the "}" follows denial on its line, so CoreDNS takes it for an argument of denial and exits at its next start',
 });
 
 const said = (lines: string) => ofCorefile(corefileOneLineBlock, corefile(lines)).map(({ severity, message }) => [severity, message.replace(/^.*takes it for an argument of /, '')]);

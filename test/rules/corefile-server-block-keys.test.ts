@@ -11,7 +11,7 @@ test.each([['no text', ''], ['comments alone', '# . {\n# }\n'], ['snippets alone
 
 test('fails a block without zones beside others with a warning', () => {
   expect(ofCorefile(corefileServerBlockKeys, `${corefile('  cache 30')}{\n  whoami\n}\n`)).toEqual([expect.objectContaining({
-    severity: 'warning', message: 'line 9, column 1: no zone stands before this "{", so CoreDNS drops the server block without a word',
+    severity: 'warning', message: 'line 9, column 1: there is no zone before this "{", so CoreDNS drops the server block without warning',
   })]);
   expect(ofKeys(corefileServerBlockKeys, 'coredns-custom', { 'a.server': '{\n  whoami\n}\n' }).map(({ severity }) => severity)).toEqual(['warning']);
 });

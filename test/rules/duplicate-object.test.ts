@@ -16,7 +16,7 @@ test('fails a set that is rendered twice, at the second', () => {
   const [finding, ...others] = twice(({ set }) => set, (copy) => { copy.spec.replicas = 5; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'duplicate-object', severity: 'error', kind: 'StatefulSet', path: 'metadata.name', acknowledgeable: true });
-  expect(finding.message).toBe('StatefulSet "web" is rendered 2 times in namespace "prod"; an apply overwrites the first with the last without a word');
+  expect(finding.message).toBe('StatefulSet "web" is rendered 2 times in namespace "prod"; an apply silently overwrites the first with the last');
 });
 
 test('fails a second Service or PodDisruptionBudget of the set, whatever it selects', () => {
@@ -51,7 +51,7 @@ test('fails two NetworkPolicies over the pods of a set, and names the first besi
   s.objects.push(first, second);
   const [judged, ...others] = judge(s.objects, [duplicateObject], { minor: 28, clusterDomain: 'cluster.local' });
   expect(others).toEqual([]);
-  expect(judged.finding.message).toBe('NetworkPolicy "web" is rendered 2 times in namespace "prod"; an apply overwrites the first with the last without a word');
+  expect(judged.finding.message).toBe('NetworkPolicy "web" is rendered 2 times in namespace "prod"; an apply silently overwrites the first with the last');
   expect([judged.object, judged.related, judged.set?.name]).toEqual([second, first, 'web']);
 });
 

@@ -17,7 +17,7 @@ test('fails a field that a pod does not hand out, such as its ordinal', () => {
   const [finding, ...others] = from({ fieldRef: { fieldPath: 'metadata.ordinal' } });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'env-source-valid', severity: 'error', path: 'spec.template.spec.containers[0].env[0].valueFrom.fieldRef.fieldPath', acknowledgeable: true });
-  expect(finding.message).toBe('variable "A" asks for the field "metadata.ordinal", which a pod does not hand out; the pod cannot be created');
+  expect(finding.message).toBe('variable "A" asks for the field "metadata.ordinal", which the downward API does not expose; the pod cannot be created');
   expect(env({ name: 'A', valueFrom: { fieldRef: { fieldPath: 'spec.hostname' } } }, 34)).toMatchObject([{ acknowledgeable: false }]);
 });
 
@@ -33,7 +33,7 @@ test.each([[{ secretKeyRef: { name: 'a' } }, 'secretKeyRef.key'], [{ configMapKe
     expect(from(source)).toMatchObject([{ path: `spec.template.spec.containers[0].env[0].valueFrom.${field}` }]);
   });
 
-test('fails a file of a volume that is no emptyDir, and any file before 1.35', () => {
+test('fails a file of a volume that is not an emptyDir, and any file before 1.35', () => {
   const file = (volume: any, minor: number) => afterChange(envSourceValid, ({ pod, container }) => {
     pod.volumes = [volume];
     container.env = [{ name: 'A', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'a', key: 'A' } } }];

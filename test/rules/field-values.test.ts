@@ -11,7 +11,7 @@ test('a sound set holds what is taken', () => {
 test.each<[string, Parameters<typeof afterChange>[1], string, string]>([
   ['a grace period of readiness', ({ container }) => { container.readinessProbe.terminationGracePeriodSeconds = 5; }, 'spec.template.spec.containers[0].readinessProbe',
     'readinessProbe is {"httpGet":{"path":"/","port":"http"},"terminationGracePeriodSeconds":5}'],
-  ['a gate of scheduling that stands twice', ({ pod }) => { pod.schedulingGates = [{ name: 'a' }, { name: 'a' }]; }, 'spec.template.spec.schedulingGates', 'schedulingGates is [{"name":"a"},{"name":"a"}]'],
+  ['a gate of scheduling that appears twice', ({ pod }) => { pod.schedulingGates = [{ name: 'a' }, { name: 'a' }]; }, 'spec.template.spec.schedulingGates', 'schedulingGates is [{"name":"a"},{"name":"a"}]'],
   ['a fourth nameserver', ({ pod }) => { pod.dnsConfig = { nameservers: ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4'] }; }, 'spec.template.spec.dnsConfig.nameservers',
     'nameservers is ["10.0.0.1","10.0.0.2","10.0.0.3","10.0.0.4"]'],
   ['variables of two objects in one entry', ({ container }) => { container.envFrom = [{ configMapRef: { name: 'a' }, secretRef: { name: 'b' } }]; }, 'spec.template.spec.containers[0].envFrom[0]',
@@ -19,7 +19,7 @@ test.each<[string, Parameters<typeof afterChange>[1], string, string]>([
   ['a file about no container', ({ pod }) => { pod.volumes = [{ name: 'v', downwardAPI: { items: [{ path: 'a', resourceFieldRef: { resource: 'limits.cpu' } }] } }]; },
     'spec.template.spec.volumes[0].downwardAPI.items[0].resourceFieldRef.containerName', 'containerName is missing'],
   ['two sources of a claim', ({ claim }) => { Object.assign(claim.spec, { dataSource: { kind: 'PersistentVolumeClaim', name: 'a' }, dataSourceRef: { kind: 'PersistentVolumeClaim', name: 'b' } }); },
-    'spec.volumeClaimTemplates[0].spec', 'spec holds what does not go together'],
+    'spec.volumeClaimTemplates[0].spec', 'spec has an invalid combination of values'],
 ])('fails %s; the API server refuses it from 1.34 on', (_name, change, path, message) => {
   const [finding, ...others] = afterChange(fieldValues, change);
   expect(others).toEqual([]);
@@ -77,7 +77,7 @@ test('fails an autoscaler whose bounds, metrics or policies do not go together',
   expect(refused(autoscaler('minReplicas: 0, maxReplicas: 3'))).toEqual(['spec.minReplicas: minReplicas is 0; the API server refuses the HorizontalPodAutoscaler']);
   expect(refused(autoscaler('minReplicas: 2'))).toEqual(['spec.maxReplicas: maxReplicas is missing; the API server refuses the HorizontalPodAutoscaler']);
   expect(findings(fieldValues, parse(autoscaler('maxReplicas: 3, metrics: [{ type: Resource, pods: { metric: { name: a }, target: { type: AverageValue, averageValue: 1 } } }]')))).toMatchObject([
-    { path: 'spec.metrics[0]', fix: 'write resource, and nothing else, beside type Resource' },
+    { path: 'spec.metrics[0]', fix: 'write resource, and nothing else, for type Resource' },
   ]);
   expect(findings(fieldValues, parse(autoscaler('maxReplicas: 3, metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 70, averageValue: 1 } } }]')))).toMatchObject([
     { path: 'spec.metrics[0].resource.target', fix: 'write averageUtilization or averageValue' },
@@ -102,7 +102,7 @@ test('fails a claim of its own that no volume can be found for, and one whose so
   expect(refused(claim('accessModes: [ReadWriteOnce]'))).toEqual(['spec.resources: resources is missing; the API server refuses the PersistentVolumeClaim']);
   expect(refused(claim(`accessModes: [ReadWriteOnce, ReadWriteOncePod], ${size}`))).toHaveLength(1);
   expect(refused(claim(`accessModes: [ReadWriteOnce], ${size}, dataSource: { kind: PersistentVolumeClaim, name: a }, dataSourceRef: { kind: PersistentVolumeClaim, name: b }`))).toHaveLength(1);
-  // It is dropped without a word.
+  // It is dropped without warning.
   expect(refused(claim(`accessModes: [ReadWriteOnce], ${size}, dataSource: { kind: Pod, name: a }`))).toEqual([]);
 });
 
@@ -126,7 +126,7 @@ test('fails keys that a ConfigMap cannot have, and one that stands in both of it
   const config = (fields: string) => refused(`${reading('configMap: { name: a }')}{ apiVersion: v1, kind: ConfigMap, metadata: { name: a }, ${fields} }`);
   expect(config('data: { a.b: c }, binaryData: { d: aGk= }')).toEqual([]);
   expect(config('data: { "a b": c }')).toEqual(['data: data is {"a b":"c"}; the API server refuses the ConfigMap']);
-  expect(config('data: { a: b }, binaryData: { a: aGk= }')).toEqual([': the ConfigMap holds what does not go together; the API server refuses the ConfigMap']);
+  expect(config('data: { a: b }, binaryData: { a: aGk= }')).toEqual([': the ConfigMap has an invalid combination of values; the API server refuses the ConfigMap']);
 });
 
 test('fails a Secret that lacks what its type needs, and shows nothing of what it holds', () => {
@@ -134,7 +134,7 @@ test('fails a Secret that lacks what its type needs, and shows nothing of what i
   expect(secret('type: kubernetes.io/tls, data: { tls.crt: aGk= }, stringData: { tls.key: x }')).toEqual([]);
   expect(secret('type: kubernetes.io/tls, stringData: { tls.crt: hunter2 }')).toMatchObject([{ fix: 'write tls.key in a Secret of type kubernetes.io/tls' }]);
   expect(secret('type: kubernetes.io/dockerconfigjson, stringData: { .dockerconfigjson: hunter2 }')).toMatchObject([{ fix: 'write JSON in .dockerconfigjson' }]);
-  expect(JSON.stringify(secret('stringData: { "a b": hunter2 }'))).toContain('stringData holds something that is not shown here');
+  expect(JSON.stringify(secret('stringData: { "a b": hunter2 }'))).toContain('stringData has a value that is not shown here');
   expect(JSON.stringify(secret('stringData: { "a b": hunter2 }'))).not.toContain('hunter2');
 });
 
@@ -179,10 +179,10 @@ test('fails a Service whose fields do not go together, whoever it belongs to', (
   expect(service('ports: [{ name: a, port: 80 }, { name: b, port: 80 }]')).toEqual(['spec.ports: write each number and protocol once']);
   expect(service('ports: [{ port: 80 }, { name: b, port: 81 }]')).toEqual(['spec.ports: write a name for each of several ports']);
   expect(service('type: NodePort, ports: [{ name: a, port: 80, nodePort: 30080 }, { name: b, port: 81, nodePort: 30080 }]')).toEqual(['spec.ports: write each nodePort and protocol once']);
-  expect(service('type: NodePort, ports: [{ name: a, port: 80, nodePort: 30080 }, { name: b, port: 81, nodePort: 30080, protocol: UDP }]')).toEqual(['spec.ports: write a nodePort of its own for each port']);
+  expect(service('type: NodePort, ports: [{ name: a, port: 80, nodePort: 30080 }, { name: b, port: 81, nodePort: 30080, protocol: UDP }]')).toEqual(['spec.ports: write a unique nodePort for each port']);
   expect(service('type: NodePort, ports: [{ name: a, port: 80, nodePort: 30080 }, { name: b, port: 80, nodePort: 30080, protocol: UDP }]')).toEqual([]);
-  expect(service('type: NodePort, clusterIP: None, ports: [{ port: 80 }]')).toEqual(['spec.type: write ClusterIP beside clusterIP None, or another clusterIP']);
-  expect(service('type: ExternalName, externalName: a.example.org, clusterIP: None')).toEqual(['spec.clusterIP: write no clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy beside type ExternalName']);
+  expect(service('type: NodePort, clusterIP: None, ports: [{ port: 80 }]')).toEqual(['spec.type: write ClusterIP with clusterIP None, or another clusterIP']);
+  expect(service('type: ExternalName, externalName: a.example.org, clusterIP: None')).toEqual(['spec.clusterIP: write no clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy with type ExternalName']);
   expect(service('ports: [{ port: 80 }], clusterIP: 10.0.0.1, clusterIPs: [10.0.0.2]')).toEqual(['spec.clusterIPs: write clusterIPs that begin with clusterIP']);
   expect(service('ports: [{ port: 80 }], loadBalancerSourceRanges: [10.0.0.0/8]')).toEqual(['spec.loadBalancerSourceRanges: write no loadBalancerSourceRanges, unless type is LoadBalancer']);
   expect(service('ports: [{ port: 80 }], externalIPs: [127.0.0.1]')).toEqual(['spec.externalIPs[0]: write an IP address that is neither unspecified, loopback nor link-local']);
@@ -234,7 +234,7 @@ test('fails finalizers without a domain and owners that cannot be, in nearly eve
     expect(of('finalizers: [orphan, foregroundDeletion]')).toEqual(['metadata.finalizers: write orphan or foregroundDeletion, and not both']);
     expect(of(`ownerReferences: [${owner('uid: b, controller: true')}, ${owner('uid: b, controller: true')}]`)).toEqual([]);
     expect(of(`ownerReferences: [${owner('uid: b, controller: true')}, ${owner('uid: c, controller: true')}]`)).toEqual(['metadata.ownerReferences: write controller: true of one owner']);
-    expect(of('ownerReferences: [{ apiVersion: v1, kind: Event, name: a, uid: b }]')).toEqual(['metadata.ownerReferences[0]: write another owner than an Event']);
+    expect(of('ownerReferences: [{ apiVersion: v1, kind: Event, name: a, uid: b }]')).toEqual(['metadata.ownerReferences[0]: write an owner other than an Event']);
   }
 });
 
@@ -330,16 +330,16 @@ test('where one field of an object is at fault, it is named, and not the whole',
   const told = (change: Parameters<typeof afterChange>[1], minor = 36) => afterChange(fieldValues, change, minor).map(({ path, message, fix }) => `${path}: ${message.split(';')[0]}; ${fix}`);
   const pod = 'spec.template.spec';
   expect(told((s) => { Object.assign(s.pod, { hostNetwork: true }); s.pod.securityContext.sysctls = [{ name: 'kernel.x', value: '1' }, { name: 'net.x', value: '1' }]; })).toEqual([
-    `${pod}.securityContext.sysctls[1].name: name is "net.x"; write no sysctl of the network beside hostNetwork: true`,
+    `${pod}.securityContext.sysctls[1].name: name is "net.x"; write no network sysctl with hostNetwork: true`,
   ]);
   expect(told(({ container }) => { container.resources = { claims: [{ name: 'gpu' }] }; })).toEqual([
-    `${pod}.containers[0].resources.claims[0].name: name is "gpu"; write the name of a claim that stands in resourceClaims of the pod`,
+    `${pod}.containers[0].resources.claims[0].name: name is "gpu"; write the name of a claim that is listed in resourceClaims of the pod`,
   ]);
   expect(told(({ container }) => { container.restartPolicyRules = [{ action: 'Restart', exitCodes: { operator: 'In', values: [1] } }]; })).toEqual([
     `${pod}.containers[0].restartPolicy: restartPolicy is missing; write restartPolicy, which restartPolicyRules need`,
   ]);
   expect(told(({ claim }) => { claim.spec.dataSourceRef = { kind: 'Foo', name: 'x' }; })).toEqual([
-    'spec.volumeClaimTemplates[0].spec.dataSourceRef: dataSourceRef is {"kind":"Foo","name":"x"}; write the apiGroup of a data source that is no PersistentVolumeClaim, a DNS name',
+    'spec.volumeClaimTemplates[0].spec.dataSourceRef: dataSourceRef is {"kind":"Foo","name":"x"}; write the apiGroup of a data source that is not a PersistentVolumeClaim, a DNS name',
   ]);
   expect(findings(fieldValues, parse('{ apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: { name: a }, spec: { scaleTargetRef: { apiVersion: apps/v1, kind: StatefulSet, name: a }, minReplicas: 5, maxReplicas: 3 } }'))).toMatchObject([
     { path: 'spec.maxReplicas', fix: 'write a number from minReplicas on, which is 5' },

@@ -18,20 +18,20 @@ test('a list of all members passes, and so does a set that has grown since its f
 
 test('fails one founder of several members: with an empty disk it founds a second cluster', () => {
   expect(found('web-0')).toEqual([
-    'web-0 founds the cluster alone; if it ever starts with an empty disk it founds a second one, beside the cluster that has the data: '
+    'web-0 bootstraps the cluster alone; if it ever starts with an empty disk it forms a second one, beside the cluster that has the data: '
       + 'name the members of the first start: web-0,web-1,web-2; remove the list once the cluster has formed',
   ]);
 });
 
 test('fails a list of which most never exist', () => {
   expect(found('web-0,web-1,web-2,web-3,web-4,web-5')).toEqual([
-    'the cluster is founded by most of web-0, web-1, web-2, …, and the set has 3 of them; a first start waits for the others for ever: name the members of the first start: web-0,web-1,web-2',
+    'the cluster is bootstrapped by a majority of web-0, web-1, web-2, …, and the set has 3 of them; a first start waits for the others for ever: name the members of the first start: web-0,web-1,web-2',
   ]);
   expect(found('web-0,web-1,web-2,web-3,web-4')).toEqual([]);
 });
 
 test('fails names that no member has, where the members find nobody but each other', () => {
-  const message = 'the cluster is founded by es-0, es-1, and the pods of the set are web-0, web-1, web-2; each waits for members that never exist, and no cluster forms';
+  const message = 'the cluster is bootstrapped by es-0, es-1, and the pods of the set are web-0, web-1, web-2; each waits for members that never exist, and no cluster forms';
   expect(found('es-0,es-1')[0]).toContain(message);
   const seeds = (value: string) => found('es-0,es-1', ({ container }) => { container.env[1].value = value; }).length;
   expect(['web-0.web:9300,web-1.web', 'web.prod.svc', 'es-master', 'web,es-master'].map(seeds)).toEqual([1, 1, 0, 0]);
@@ -39,7 +39,7 @@ test('fails names that no member has, where the members find nobody but each oth
 });
 
 test.each([
-  ['a name of its own', ({ container }: Sound) => { container.env.push({ name: 'node.name', value: 'first' }); }],
+  ['a unique name', ({ container }: Sound) => { container.env.push({ name: 'node.name', value: 'first' }); }],
   ['an autoscaler that nobody knows the end of', ({ set }: Sound) => { delete set.spec.replicas; }],
   ['another server', ({ container }: Sound) => { container.image = 'example/search:1'; }],
 ])('members with %s tell nothing', (_, change) => {

@@ -20,7 +20,7 @@ test('fails a full name of 65 characters, under which no container starts', () =
   const [finding, ...others] = asFqdn('a'.repeat(36));
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'fqdn-hostname-64', severity: 'error', path: 'spec.template.spec.setHostnameAsFQDN', acknowledgeable: true });
-  expect(finding.message).toContain('with its 65 characters the host name; a host name ends at 64');
+  expect(finding.message).toContain('with its 65 characters the host name; a host name is limited to 64');
   expect(finding.fix).toContain('by 1 or more together');
 });
 

@@ -13,7 +13,7 @@ test('fails with a warning when no such Service is rendered, for it may be rende
   });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'governing-service-exists', severity: 'warning', path: 'spec.serviceName', kind: 'StatefulSet', acknowledgeable: true });
-  expect(finding.message).toBe('no Service "web" is rendered; without it the pods run, and no name of a single pod resolves');
+  expect(finding.message).toBe('no Service "web" is rendered; without it the pods run, and no per-pod DNS name resolves');
 });
 
 test('fails with an error when a construct declared the set: then nothing of it is rendered elsewhere', () => {
@@ -29,7 +29,7 @@ test('fails with an error when the headless Service of the pods has another name
   expect(others).toEqual([]);
   expect(finding.severity).toBe('error');
   expect(finding.message).toBe('no Service "web" is rendered, and the headless Service that selects the pods is "web-headless"; '
-    + 'the pods run, and no name of a single pod resolves');
+    + 'the pods run, and no per-pod DNS name resolves');
   expect(finding.fix).toBe('write serviceName: web-headless before the first apply, or call the Service web');
   const client = (image: string) => afterChange(governingServiceExists, ({ service, container }) => {
     service.metadata.name = 'web-client';

@@ -71,7 +71,7 @@ const NAME = '\u0001';
 /** Parsed once: tests ask for thousands of copies. */
 const TEMPLATE = JSON.stringify(parse(SOUND.replace(/(metadata: \{ name|app|serviceName): web/g, `$1: "${NAME}"`)));
 
-/** A fresh copy of the sound set; under a name of its own it has nothing to do with one of another name. */
+/** A fresh copy of the sound set; under a unique name it has nothing to do with one of another name. */
 export function sound(name = 'web'): SoundSet {
   const objects = JSON.parse(TEMPLATE.replaceAll(JSON.stringify(NAME), JSON.stringify(name)));
   const [service, set, budget] = objects;

@@ -10,7 +10,7 @@ test.each([[2.5, '2.5'], ['3', '"3"'], [NaN, 'NaN'], [Infinity, 'Infinity'], [21
   const [finding, ...others] = afterChange(integerFields, ({ set }) => { set.spec.replicas = value; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'integer-fields', severity: 'error', path: 'spec.replicas', acknowledgeable: false });
-  expect(finding.message).toBe(`replicas is ${text}, which is no whole number; the API server cannot read the StatefulSet and refuses it`);
+  expect(finding.message).toBe(`replicas is ${text}, which is not a whole number; the API server cannot read the StatefulSet and refuses it`);
 });
 
 test('fails fractions in probes and user ids of any container', () => {
@@ -33,5 +33,5 @@ test('fails quoted ports of its Service and quoted limits of its autoscaler', ()
   expect(found.map(({ kind, path, acknowledgeable }) => [kind, path, acknowledgeable])).toEqual([
     ['Service', 'spec.ports[0].port', false], ['HorizontalPodAutoscaler', 'spec.minReplicas', false],
   ]);
-  expect(found[0].message).toContain('port is "80", which is no whole number; the API server cannot read the Service and refuses it');
+  expect(found[0].message).toContain('port is "80", which is not a whole number; the API server cannot read the Service and refuses it');
 });

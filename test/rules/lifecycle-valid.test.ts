@@ -13,7 +13,7 @@ test('fails a hook without a handler that exists', () => {
   const [finding, ...others] = hooks({ preStop: { command: ['sleep', '5'] } });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'lifecycle-valid', severity: 'error', path: 'spec.template.spec.containers[0].lifecycle.preStop', acknowledgeable: true });
-  expect(finding.message).toBe('preStop of container "web" has no handler that exists (command); the pod cannot be created');
+  expect(finding.message).toBe('preStop of container "web" has no known handler (command); the pod cannot be created');
   expect(hooks({ preStop: {} }, 34)).toMatchObject([{ acknowledgeable: false }]);
 });
 
@@ -30,7 +30,7 @@ test('fails a hook on an init container, and not on a sidecar', () => {
 
 test('fails a postStart that sleeps before 1.30, and longer than the grace period', () => {
   const sleep = (seconds: number, minor: number) => hooks({ postStart: { sleep: { seconds } } }, minor).map(({ message }) => message);
-  expect(sleep(5, 29)).toEqual(['postStart of container "web" has no handler that exists (sleep); the pod cannot be created']);
+  expect(sleep(5, 29)).toEqual(['postStart of container "web" has no known handler (sleep); the pod cannot be created']);
   expect(sleep(31, 36)).toEqual(['postStart of container "web" sleeps 31 seconds, more than the 30 that the pod has to stop; the pod cannot be created']);
   expect(sleep(30, 36)).toEqual([]);
 });

@@ -30,7 +30,7 @@ const same = (handler: any, replicas = 3, beside: any = {}) => afterChange(liven
   Object.assign(container, { image: 'hashicorp/vault:1.20', livenessProbe: handler, readinessProbe: handler }, beside);
   set.spec.replicas = replicas;
 }).map(({ message }) => message.split('; ')[1]);
-const OTHERS = 'when a member cannot serve for want of the others (no quorum, no leader) the kubelet restarts it, and soon all of them';
+const OTHERS = 'when a member cannot serve without the others (no quorum, no leader) the kubelet restarts it, and soon all of them';
 const RECOVERY = 'while it recovers its data after a crash it cannot serve, and the kubelet kills it before it is done, again and again';
 const http = { httpGet: { path: '/ready', port: 80 } };
 const command = (...words: string[]) => ({ exec: { command: words } });

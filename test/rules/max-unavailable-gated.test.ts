@@ -15,7 +15,7 @@ test('fails maxUnavailable where the API server drops it', () => {
   const [finding, ...others] = gated('50%');
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'warning', path: 'spec.updateStrategy.rollingUpdate.maxUnavailable', acknowledgeable: true });
-  expect(finding.message).toBe('maxUnavailable is "50%", but the API server of 1.28 drops the field without a word unless the feature gate '
+  expect(finding.message).toBe('maxUnavailable is "50%", but the API server of 1.28 drops the field without warning unless the feature gate '
     + 'MaxUnavailableStatefulSet is on: the update takes one pod at a time');
 });
 

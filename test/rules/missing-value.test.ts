@@ -8,17 +8,17 @@ test('fails an image whose tag was missing, and says which word is left of it', 
   const [finding, ...others] = afterChange(missingValue, ({ container }) => { container.image = 'redis:undefined'; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true, path: `${CONTAINER}.image` });
-  expect(finding.message).toBe('image is "redis:undefined": a value was missing when the text was put together, and undefined stands in its place');
+  expect(finding.message).toBe('image is "redis:undefined": a value was missing when the text was put together, and undefined is in its place');
 });
 
 test.each(['/redis:8.2', 'redis:'])('fails the image %s, which lacks a part', (image) => {
   const [finding, ...others] = afterChange(missingValue, ({ container }) => { container.image = image; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true, path: `${CONTAINER}.image` });
-  expect(finding.message).toBe(`image is "${image}": a value was missing when the text was put together, and nothing stands in its place, so no runtime can read the name`);
+  expect(finding.message).toBe(`image is "${image}": a value was missing when the text was put together, and nothing is in its place, so no runtime can read the name`);
 });
 
-test('fails an empty place in a list of words, which the server fills with an empty text', () => {
+test('fails an empty place in a list of words, which the server fills with an empty string', () => {
   expect(paths(({ container }) => {
     container.args = ['--appendonly', null];
     container.command = [undefined];
@@ -41,7 +41,7 @@ test('warns of an address of memory among arguments: a number may look like one'
   const [finding, ...others] = afterChange(missingValue, ({ container }) => { container.args = ['--initial-cluster=0xc00001a2b0', '--cpu-mask=0xff0000ff00']; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'warning', acknowledgeable: true, path: `${CONTAINER}.args[0]` });
-  expect(finding.message).toBe('args is "--initial-cluster=0xc00001a2b0": the address of a value in memory was put into the text, not the value, and 0xc00001a2b0 stands in its place');
+  expect(finding.message).toBe('args is "--initial-cluster=0xc00001a2b0": the address of a value in memory was put into the text, not the value, and 0xc00001a2b0 is in its place');
 });
 
 test('a name that was missing is one finding, whatever is called after it', () => {

@@ -8,11 +8,11 @@ test('the sound set passes, in every version', () => {
   expect([28, 34, 36].flatMap((minor) => findings(objectNameValid, sound().objects, minor))).toEqual([]);
 });
 
-test('fails a NetworkPolicy whose name is no DNS subdomain, which nothing can acknowledge', () => {
+test('fails a NetworkPolicy whose name is not a DNS subdomain, which nothing can acknowledge', () => {
   const [finding, ...others] = withObject('networking.k8s.io/v1', 'NetworkPolicy', 'Bad_Name');
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'object-name-valid', severity: 'error', kind: 'NetworkPolicy', path: 'metadata.name', acknowledgeable: false });
-  expect(finding.message).toBe('"Bad_Name" is no name that a NetworkPolicy can have; the API server refuses the NetworkPolicy');
+  expect(finding.message).toBe('"Bad_Name" is not a valid NetworkPolicy name; the API server refuses the NetworkPolicy');
 });
 
 test.each([
@@ -37,10 +37,10 @@ test('a name that the API server makes up passes', () => {
 test('fails a namespace that cannot exist, on every object that names it', () => {
   const found = afterChange(objectNameValid, ({ set, service }) => { set.metadata.namespace = service.metadata.namespace = 'Bad.NS'; });
   expect(found.map(({ kind, path }) => [kind, path])).toEqual([['Service', 'metadata.namespace'], ['StatefulSet', 'metadata.namespace']]);
-  expect(found[0].message).toBe('namespace "Bad.NS" is no DNS label, so it cannot exist; the API server refuses the Service');
+  expect(found[0].message).toBe('namespace "Bad.NS" is not a DNS label, so it cannot exist; the API server refuses the Service');
 });
 
-test('fails the name of a Namespace that is no DNS label', () => {
+test('fails the name of a Namespace that is not a DNS label', () => {
   const named = (name: string) => findings(objectNameValid, [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }]);
   expect(named('prod')).toEqual([]);
   expect(named('prod.eu')).toMatchObject([{ path: 'metadata.name' }]);

@@ -16,7 +16,7 @@ test('a quorum whose members can all be deleted at once is an error that somebod
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'error', path: 'spec.minReadySeconds', acknowledgeable: true });
   expect(finding.message).toBe('minReadySeconds is 30, and Kubernetes 1.37 deletes at once every pod of a Parallel set that has been ready for less when a new template arrives, '
-    + 'soon after a start 3 of 3; neither maxUnavailable nor a disruption budget is asked, and the quorum needs 2');
+    + 'soon after a start 3 of 3; neither maxUnavailable nor a disruption budget is consulted, and the quorum needs 2');
   expect(finding.fix).toContain('step by step from partition: 2');
 });
 

@@ -14,7 +14,7 @@ test('fails a partition written as an ordinal, which updates nothing', () => {
   const [finding, ...others] = partition(6, 5);
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'error', path: 'spec.updateStrategy.rollingUpdate.partition', acknowledgeable: true });
-  expect(finding.message).toBe('partition is 6 with 3 replicas and ordinals from 5: it is an index and no ordinal, '
+  expect(finding.message).toBe('partition is 6 with 3 replicas and ordinals from 5: it is an index, not an ordinal, '
     + 'so it lies above every pod and nothing is ever updated');
   expect(finding.fix).toBe('write partition: 1 to update from web-6 on');
 });

@@ -11,7 +11,7 @@ test('fails a percentage above 100%, which the API server refuses', () => {
   const [finding, ...others] = value('101%');
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'error', kind: 'PodDisruptionBudget', path: 'spec.maxUnavailable', acknowledgeable: false });
-  expect(finding.message).toBe('maxUnavailable is "101%", neither an integer from 0 on nor a percentage from 0% to 100%; the API server refuses it');
+  expect(finding.message).toBe('maxUnavailable is "101%", neither a non-negative integer nor a percentage from 0% to 100%; the API server refuses it');
   expect(finding.fix).toBe('write an integer without quotes, for example maxUnavailable: 1');
 });
 

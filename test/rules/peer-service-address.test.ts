@@ -16,7 +16,7 @@ test('fails a peer Service without one', () => {
   const [finding, ...others] = service('web-1-peer', { clusterIP: 'None' });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'peer-service-address', severity: 'warning', path: 'spec.clusterIP', name: 'web-1-peer', acknowledgeable: true });
-  expect(finding.message).toBe('"web-1-peer" is headless, so its name stands for the address of the pod; '
+  expect(finding.message).toBe('"web-1-peer" is headless, so its name resolves to the address of the pod; '
     + 'a replaced member is looked for at its old address as long as any cache remembers it');
   expect(service('web-1-peer', { type: 'ExternalName', externalName: 'x.example.com' })).toMatchObject([{ path: 'spec.type' }]);
 });

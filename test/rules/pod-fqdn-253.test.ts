@@ -23,7 +23,7 @@ test('fails a name of 254 characters, which no resolver takes', () => {
   const [finding, ...others] = under('d'.repeat(254 - 'web-2.web.prod.svc.'.length));
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'pod-fqdn-253', severity: 'error', path: 'spec.serviceName', kind: 'StatefulSet', acknowledgeable: true });
-  expect(finding.message).toContain('has 254 characters; a DNS name ends at 253');
+  expect(finding.message).toContain('has 254 characters; a DNS name is limited to 253');
 });
 
 test('fails the SRV name of a port that is too long', () => {

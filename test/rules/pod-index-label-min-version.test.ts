@@ -15,7 +15,7 @@ test('fails an ordinal from the label before 1.28, and none from 1.28 on', () =>
   expect(finding).toMatchObject({
     ruleId: 'pod-index-label-min-version', severity: 'warning', path: 'spec.template.spec.containers[0].env[0].valueFrom', acknowledgeable: true,
   });
-  expect(finding.message).toContain('Kubernetes 1.27 sets no such label; the container gets an empty text for its ordinal');
+  expect(finding.message).toContain('Kubernetes 1.27 sets no such label; the container gets an empty string for its ordinal');
   expect(env(REF, 28)).toEqual([]);
 });
 

@@ -72,7 +72,7 @@ test('a number that another container declares is told with that container', () 
   expect(afterChange(probePortExists, ({ container, pod }) => {
     container.readinessProbe = { tcpSocket: { port: 9100 } };
     pod.containers.push({ name: 'exporter', ports: [{ containerPort: 9100 }] });
-  })[0].message).toBe('readinessProbe of container "web" asks port 9100, which container "exporter" declares: its answer is taken for that of "web"');
+  })[0].message).toBe('readinessProbe of container "web" uses port 9100, which container "exporter" declares: its answer is taken for that of "web"');
 });
 
 test('a number that only another container declares is told also where the container itself declares none', () => {

@@ -19,7 +19,7 @@ test('fails with a message that shows what was given', () => {
   expect(selector({})[0].message).toBe('spec.selector is {}; the API server refuses a set that does not say which pods are its own');
 });
 
-const OF_KUSTOMIZE = '; if this is a base of Kustomize, which adds them, judge what it builds: kustomize build FOLDER | cdk8s-stateful check -';
+const OF_KUSTOMIZE = '; if this is a base of Kustomize, which adds them, check what it builds: kustomize build FOLDER | cdk8s-stateful check -';
 
 test.each([[undefined, OF_KUSTOMIZE], [{}, '']])('the fix of a set whose template has the labels %j gives some to both, and tells a base of Kustomize from a set without labels', (labels, more) => {
   const [finding] = afterChange(selectorNotEmpty, ({ set }) => {

@@ -24,7 +24,7 @@ test('fails a node port of two Services, whatever their namespaces and protocols
     namespace: 'stage',
     path: 'spec.ports[0].nodePort',
     acknowledgeable: false,
-    message: 'nodePort 30080 is the one of Service "a" of namespace "prod" as well, and the cluster has it once; the API server refuses the Service that comes later',
+    message: 'nodePort 30080 is the one of Service "a" of namespace "prod" as well, but must be unique in the cluster; the API server refuses the Service that comes later',
   });
   expect(told(nodePort('a', 30080), nodePort('b', 30080, { protocol: 'UDP' }))).toEqual(['b spec.ports[0].nodePort: nodePort 30080 is the one of Service "a" of namespace "prod" as well']);
   expect(told(nodePort('a', 30080), nodePort('b', 30080), nodePort('c', 30080))).toHaveLength(2);

@@ -15,7 +15,7 @@ test('fails a Service whose variables the image takes for its settings', () => {
     severity: 'error',
     name: 'web',
     path: 'spec.template.spec.enableServiceLinks',
-    message: 'Service "neo4j" gives each container here the variable NEO4J_PORT, which image "neo4j:5.26" takes for a setting of its own; '
+    message: 'Service "neo4j" gives each container here the variable NEO4J_PORT, which image "neo4j:5.26" misreads as one of its settings; '
       + 'it writes that to its configuration, does not know it there and does not start',
     fix: 'write enableServiceLinks: false',
   }]);

@@ -50,7 +50,7 @@ test('the message says what the name is for', () => {
     });
   });
   expect(found.map(({ message, fix }) => [message.slice(-150), fix])).toEqual([[
-    'has 64 characters, a DNS label ends at 63; the API server refuses the Service while it accepts the StatefulSet, so members that know each other by this name never meet'.slice(-150),
+    'has 64 characters, a DNS label is limited to 63; the API server refuses the Service while it accepts the StatefulSet, so members that know each other by this name never meet'.slice(-150),
     'use a name that starts with a letter and has at most 63 lower-case letters, digits and inner hyphens; it comes from that of the StatefulSet',
   ]]);
 });

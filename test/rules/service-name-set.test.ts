@@ -9,7 +9,7 @@ test('fails a set without serviceName beside the headless Service that was made 
   const [finding, ...others] = afterChange(serviceNameSet, ({ set }) => { delete set.spec.serviceName; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'service-name-set', severity: 'error', path: 'spec.serviceName', acknowledgeable: true });
-  expect(finding.message).toBe('spec.serviceName is not set; the pods get no subdomain, so no name of a single pod ever resolves, while the headless Service "web" is there to give them');
+  expect(finding.message).toBe('spec.serviceName is not set; the pods get no subdomain, so no per-pod DNS name ever resolves, while the headless Service "web" is there to give them');
   expect(finding.fix).toContain('for example "web"');
 });
 

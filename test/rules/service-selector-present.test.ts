@@ -21,7 +21,7 @@ test('fails with the message that no pod has a name then, and who needs one', ()
     service.spec.publishNotReadyAddresses = true;
   });
   expect(finding.message).toBe('the selector of "web" is {}; it selects no pod, so the Service has no endpoints and no pod has a name, '
-    + 'while publishNotReadyAddresses tells that the members look for each other');
+    + 'while publishNotReadyAddresses suggests that the members look for each other');
 });
 
 test('fails with a warning while nobody calls a pod by its name, as a virtual IP and a missing serviceName do', () => {

@@ -20,13 +20,13 @@ test('the sound set passes, and so does every type with the fields that it may h
 test.each([
   [{ type: 'ExternalName' }, 'spec.externalName', 'type is ExternalName and externalName is missing'],
   [{ type: 'ExternalName', externalName: '' }, 'spec.externalName', 'type is ExternalName and externalName is missing'],
-  [{ type: 'ExternalName', externalName: 'Bad_Name' }, 'spec.externalName', 'externalName "Bad_Name" is no DNS name'],
+  [{ type: 'ExternalName', externalName: 'Bad_Name' }, 'spec.externalName', 'externalName "Bad_Name" is not a DNS name'],
   [{ type: 'NodePort', externalTrafficPolicy: 'local' }, 'spec.externalTrafficPolicy', 'externalTrafficPolicy is "local"'],
-  [{ externalTrafficPolicy: 'Local' }, 'spec.externalTrafficPolicy', 'externalTrafficPolicy "Local" stands on type ClusterIP'],
+  [{ externalTrafficPolicy: 'Local' }, 'spec.externalTrafficPolicy', 'externalTrafficPolicy "Local" is set on type ClusterIP'],
   [{ type: 'clusterip' }, 'spec.type', 'type is "clusterip"'],
-  [{ ports: [{ port: 80, nodePort: 30080 }] }, 'spec.ports[0].nodePort', 'nodePort 30080 stands on type ClusterIP'],
-  [{ loadBalancerClass: 'a/b' }, 'spec.loadBalancerClass', 'loadBalancerClass stands on type ClusterIP'],
-  [{ type: 'NodePort', allocateLoadBalancerNodePorts: false }, 'spec.allocateLoadBalancerNodePorts', 'allocateLoadBalancerNodePorts stands on type NodePort'],
+  [{ ports: [{ port: 80, nodePort: 30080 }] }, 'spec.ports[0].nodePort', 'nodePort 30080 is set on type ClusterIP'],
+  [{ loadBalancerClass: 'a/b' }, 'spec.loadBalancerClass', 'loadBalancerClass is set on type ClusterIP'],
+  [{ type: 'NodePort', allocateLoadBalancerNodePorts: false }, 'spec.allocateLoadBalancerNodePorts', 'allocateLoadBalancerNodePorts is set on type NodePort'],
   [{ sessionAffinity: 'clientip' }, 'spec.sessionAffinity', 'sessionAffinity is "clientip"'],
   [{ internalTrafficPolicy: 'local' }, 'spec.internalTrafficPolicy', 'internalTrafficPolicy is "local"'],
   [{ ports: [] }, 'spec.ports', 'there are no ports, which only a headless Service can do without'],
@@ -40,15 +40,15 @@ test.each([
   [{ type: 'LoadBalancer', externalTrafficPolicy: 'Local', healthCheckNodePort: 80 }, 'spec.healthCheckNodePort', 'healthCheckNodePort 80 lies outside 30000-32767'],
 ])('fails %j, which a cluster with another range of node ports can take', (spec, path, message) => {
   expect(client(spec)).toMatchObject([{
-    severity: 'error', path, acknowledgeable: true, message: `${message}, so the API server refuses the Service unless its --service-node-port-range is another`,
+    severity: 'error', path, acknowledgeable: true, message: `${message}, so the API server refuses the Service unless its --service-node-port-range differs`,
   }]);
 });
 
 test('externalTrafficPolicy needs a type that clients outside reach; from 1.29 on external addresses will do', () => {
   const told = (spec: any, minor: number) => client({ externalTrafficPolicy: 'Local', ...spec }, minor).map(({ message }) => message.split(';')[0]);
   const outside = { externalIPs: ['198.18.0.1'] };
-  expect([28, 29, 36].map((minor) => told(outside, minor))).toEqual([['externalTrafficPolicy "Local" stands on type ClusterIP'], [], []]);
-  expect(told({ ...outside, type: 'ExternalName', externalName: 'a.example.com' }, 36)).toEqual(['externalTrafficPolicy "Local" stands on type ExternalName']);
+  expect([28, 29, 36].map((minor) => told(outside, minor))).toEqual([['externalTrafficPolicy "Local" is set on type ClusterIP'], [], []]);
+  expect(told({ ...outside, type: 'ExternalName', externalName: 'a.example.com' }, 36)).toEqual(['externalTrafficPolicy "Local" is set on type ExternalName']);
   expect(told({ ...outside, externalTrafficPolicy: 'local' }, 36)).toEqual(['externalTrafficPolicy is "local"']);
 });
 

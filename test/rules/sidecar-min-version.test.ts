@@ -18,7 +18,7 @@ test('fails a sidecar before, since the field is dropped and the pod waits for i
   const [finding, ...others] = init('Always', 28);
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'sidecar-min-version', severity: 'error', path: 'spec.template.spec.initContainers[0].restartPolicy', acknowledgeable: true });
-  expect(finding.message).toBe('restartPolicy "Always" stands on container "proxy"; Kubernetes 1.28 drops the field without a word, so the pod waits for this container to end and never gets past it');
+  expect(finding.message).toBe('restartPolicy "Always" is set on container "proxy"; Kubernetes 1.28 drops the field without warning, so the pod waits for this container to end and never gets past it');
 });
 
 test.each([29, 33])('fails every other value on an init container of Kubernetes 1.%d, which refuses the pod', (minor) => {
@@ -31,7 +31,7 @@ test.each([28, 34])('warns of every other value on an init container of Kubernet
   const [finding, ...others] = init('Never', minor);
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'warning', acknowledgeable: true });
-  expect(finding.message).toBe(`restartPolicy "Never" stands on container "proxy"; Kubernetes 1.${minor} drops the field without a word, and the container is an init container like others`);
+  expect(finding.message).toBe(`restartPolicy "Never" is set on container "proxy"; Kubernetes 1.${minor} drops the field without warning, and the container is an init container like others`);
 });
 
 test('from Kubernetes 1.35 on an init container may have every restart policy, and what is none is for the rule about values', () => {

@@ -13,12 +13,12 @@ test('the sound set passes, and so do one key in two ways and minDomains that mu
 
 test.each([
   [{ topologyKey: '' }, '[0].topologyKey', 'topologyKey is empty; the pod cannot be created'],
-  [{ maxSkew: 0 }, '[0].maxSkew', 'maxSkew is 0, no whole number from 1 on; the pod cannot be created'],
+  [{ maxSkew: 0 }, '[0].maxSkew', 'maxSkew is 0, not a whole number from 1 on; the pod cannot be created'],
   [{ maxSkew: undefined }, '[0].maxSkew', 'maxSkew is not set; the pod cannot be created'],
-  [{ maxSkew: 1.5 }, '[0].maxSkew', 'maxSkew is 1.5, no whole number from 1 on; the pod cannot be created'],
+  [{ maxSkew: 1.5 }, '[0].maxSkew', 'maxSkew is 1.5, not a whole number from 1 on; the pod cannot be created'],
   [{ whenUnsatisfiable: 'Maybe' }, '[0].whenUnsatisfiable', 'whenUnsatisfiable is "Maybe"; the pod cannot be created'],
-  [{ minDomains: 2 }, '[0].minDomains', 'minDomains stands beside whenUnsatisfiable "ScheduleAnyway"; the pod cannot be created'],
-  [{ minDomains: 0, whenUnsatisfiable: 'DoNotSchedule' }, '[0].minDomains', 'minDomains is 0, no whole number from 1 on; the pod cannot be created'],
+  [{ minDomains: 2 }, '[0].minDomains', 'minDomains is set together with whenUnsatisfiable "ScheduleAnyway"; the pod cannot be created'],
+  [{ minDomains: 0, whenUnsatisfiable: 'DoNotSchedule' }, '[0].minDomains', 'minDomains is 0, not a whole number from 1 on; the pod cannot be created'],
   [{ nodeAffinityPolicy: 'honor' }, '[0].nodeAffinityPolicy', 'nodeAffinityPolicy is "honor"; the pod cannot be created'],
 ])('fails %j', (constraint, path, message) => {
   expect(spread(constraint)).toEqual([[path, message]]);

@@ -15,7 +15,7 @@ test('fails a liveness probe that kills Postgres while it recovers', () => {
     path: 'spec.template.spec.containers[0].livenessProbe',
     message: 'livenessProbe of container "web" gives up after 90 s, and Postgres can need 300 s before it answers, when it recovers from a crash; '
       + 'the kubelet kills it before it is done, again and again',
-    fix: 'add a startupProbe that asks the same, with periodSeconds: 10 and failureThreshold: 30 or more',
+    fix: 'add a startupProbe with the same check, with periodSeconds: 10 and failureThreshold: 30 or more',
   }]);
   expect(found(ISREADY)[0].message).toContain('gives up after 30 s');
 });

@@ -23,7 +23,7 @@ test('an init container counts', () => {
   expect(of({ 'container.apparmor.security.beta.kubernetes.io/i': 'unconfined' }, 28, ({ pod }) => { pod.initContainers = [{ name: 'i' }]; })).toEqual([]);
 });
 
-test('fails a deletion cost that is no whole number', () => {
+test('fails a deletion cost that is not a whole number', () => {
   const cost = (value: string) => of({ 'controller.kubernetes.io/pod-deletion-cost': value });
   expect(['high', '1.5', '2147483648', '007'].map((value) => cost(value).length)).toEqual([1, 1, 1, 1]);
   expect(['', '+5', '+0', '00', '-2147483649', '0x1'].map((value) => cost(value).length)).toEqual([1, 1, 1, 1, 1, 1]);

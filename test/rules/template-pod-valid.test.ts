@@ -23,10 +23,10 @@ test('the sound set passes, and so do fields with sound values', () => {
 test.each([
   [{ nodeSelector: { 'bad key!': 'x' } }, 'nodeSelector["bad key!"]', 'nodeSelector: label key "bad key!" is not a qualified name'],
   [{ nodeSelector: { disk: 'x y' } }, 'nodeSelector.disk', 'nodeSelector: label disk has the value "x y", which is not a label value'],
-  [{ priorityClassName: 'Bad Name' }, 'priorityClassName', 'priorityClassName "Bad Name" is no name of such an object'],
-  [{ runtimeClassName: 'A_B' }, 'runtimeClassName', 'runtimeClassName "A_B" is no name of such an object'],
-  [{ serviceAccount: 'Bad_Name' }, 'serviceAccount', 'serviceAccount "Bad_Name" is no name of such an object'],
-  [{ serviceAccountName: 'Bad_Name' }, 'serviceAccountName', 'serviceAccountName "Bad_Name" is no name of such an object'],
+  [{ priorityClassName: 'Bad Name' }, 'priorityClassName', 'priorityClassName "Bad Name" is not a valid object name'],
+  [{ runtimeClassName: 'A_B' }, 'runtimeClassName', 'runtimeClassName "A_B" is not a valid object name'],
+  [{ serviceAccount: 'Bad_Name' }, 'serviceAccount', 'serviceAccount "Bad_Name" is not a valid object name'],
+  [{ serviceAccountName: 'Bad_Name' }, 'serviceAccountName', 'serviceAccountName "Bad_Name" is not a valid object name'],
   [{ dnsPolicy: 'clusterFirst' }, 'dnsPolicy', 'dnsPolicy is "clusterFirst"'],
   [{ tolerations: [{ key: 'a', operator: 'Is' }] }, 'tolerations[0].operator', 'operator of a toleration is "Is"'],
   [{ tolerations: [{ key: 'a', operator: 'Exists', value: 'b' }] }, 'tolerations[0].value', 'a toleration with operator Exists has the value "b"'],
@@ -39,10 +39,10 @@ test.each([
   [{ containers: [{ name: 'c', image: 'x:1', securityContext: { seccompProfile: { type: 'Localhost', localhostProfile: '/x' } } }] },
     'containers[0].securityContext.seccompProfile.localhostProfile', 'localhostProfile is "/x"'],
   [{ securityContext: { seccompProfile: { type: 'RuntimeDefault', localhostProfile: 'x' } } }, 'securityContext.seccompProfile.localhostProfile',
-    'localhostProfile stands beside type RuntimeDefault'],
+    'localhostProfile is set together with type RuntimeDefault'],
   [{ dnsPolicy: 'None' }, 'dnsConfig.nameservers', 'dnsPolicy is None and dnsConfig lists no nameservers'],
   [{ dnsPolicy: 'None', dnsConfig: { nameservers: [], searches: ['a.b'] } }, 'dnsConfig.nameservers', 'dnsPolicy is None and dnsConfig lists no nameservers'],
-  [{ ephemeralContainers: [{ name: 'debug', image: 'x:1' }] }, 'ephemeralContainers', 'ephemeralContainers stand in a pod template'],
+  [{ ephemeralContainers: [{ name: 'debug', image: 'x:1' }] }, 'ephemeralContainers', 'ephemeralContainers are set in a pod template'],
 ])('fails %j', (fields, path, message) => {
   expect(pod(fields)).toMatchObject([{ severity: 'error', path: `spec.template.spec.${path}`, message: `${message}; the pod cannot be created`, acknowledgeable: true }]);
   expect(pod(fields, 34)).toMatchObject([{ acknowledgeable: false }]);

@@ -12,15 +12,15 @@ test('fails a number in a variable', () => {
   const [finding, ...others] = of(({ container }) => { container.env = [{ name: 'PORT', value: 3306 }]; });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'text-fields', severity: 'error', path: 'spec.template.spec.containers[0].env[0].value', acknowledgeable: false });
-  expect(finding.message).toBe('3306 is no text; the API server cannot read the StatefulSet and refuses it');
+  expect(finding.message).toBe('3306 is not a string; the API server cannot read the StatefulSet and refuses it');
   expect(finding.fix).toBe('put it in quotes: "3306"');
 });
 
 test('fails a boolean, and says how YAML came to it', () => {
-  expect(of(({ container }) => { container.env = [{ name: 'DEBUG', value: true }]; })[0].message).toContain('true is no text (YAML takes true, yes, on and their opposites for booleans)');
+  expect(of(({ container }) => { container.env = [{ name: 'DEBUG', value: true }]; })[0].message).toContain('true is not a string (YAML takes true, yes, on and their opposites for booleans)');
 });
 
-test('fails a number among arguments, and a command that is no list', () => {
+test('fails a number among arguments, and a command that is not a list', () => {
   expect(of(({ container }) => { container.args = ['--port', 80]; })).toMatchObject([{ path: 'spec.template.spec.containers[0].args[1]' }]);
   expect(of(({ container }) => { container.command = 'sh -c true'; })).toMatchObject([{ path: 'spec.template.spec.containers[0].command', fix: 'write a list: ["sh","-c","true"]' }]);
 });

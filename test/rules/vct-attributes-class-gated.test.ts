@@ -13,7 +13,7 @@ test('fails a class where the API server drops it from the claims', () => {
   const [finding, ...others] = named('gold', 31);
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ severity: 'warning', path: 'spec.volumeClaimTemplates[0].spec.volumeAttributesClassName', acknowledgeable: true });
-  expect(finding.message).toBe('claim template "data" names the class "gold", but the API server of 1.31 drops it from every claim without a word '
+  expect(finding.message).toBe('claim template "data" names the class "gold", but the API server of 1.31 drops it from every claim without warning '
     + 'unless the feature gate VolumeAttributesClass is on: the volumes are as their storage class says');
 });
 

@@ -12,12 +12,12 @@ test('the sound set passes, and so do a claim, a VolumeSnapshot and what dataSou
   expect(from({ kind: 'Populator', name: 'x', apiGroup: 'example.com' }, 28, { dataSourceRef: { kind: 'Populator', name: 'x', apiGroup: 'example.com' } })).toEqual([]);
 });
 
-test('fails a kind that is dropped without a word', () => {
+test('fails a kind that is dropped without warning', () => {
   const [finding, ...others] = from({ kind: 'Bad', name: '' });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'vct-data-source', severity: 'error', path: 'spec.volumeClaimTemplates[0].spec.dataSource', acknowledgeable: true });
   expect(finding.message).toBe('claim template "data" has the dataSource {"kind":"Bad","name":""}, which is neither a claim nor a VolumeSnapshot; '
-    + 'it is dropped without a word, and the member starts on an empty volume');
+    + 'it is dropped without warning, and the member starts on an empty volume');
 });
 
 test('fails a VolumeSnapshot without its group, and says which', () => {

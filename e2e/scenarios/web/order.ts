@@ -50,7 +50,7 @@ export const webOrder: Scenario = {
   },
 };
 
-/** It serves, and has a volume of its own, which is empty; then it has a page as all others have. */
+/** It serves, and has its own volume, which is empty; then it has a page as all others have. */
 async function hasNoPageYet(context: Context, client: string, { name, address }: Pod): Promise<void> {
   match(await context.exec(client, ['sh', '-c', `wget -O - http://${address}:${PORT}/ 2>&1 || true`]), / 40[34] /);
   await writePage(context, name, `the page of ${name}`);

@@ -33,7 +33,7 @@ export function markdownChanges(report: ChangesReport): string {
   const parts = partsOf(report);
   const { counts, seen } = totalsOf(report, parts);
   const page = new Page();
-  page.add([MARKER, `**${counts}**: ${seen}, judged for Kubernetes 1.${report.minor}`, ...report.notices.flatMap((notice) => ['', `> ${plain(cut(notice))}`])].join('\n'));
+  page.add([MARKER, `**${counts}**: ${seen}, checked for Kubernetes 1.${report.minor}`, ...report.notices.flatMap((notice) => ['', `> ${plain(cut(notice))}`])].join('\n'));
   for (const { title, folded, wanted } of SECTIONS) {
     const items = parts.flatMap((part) => part.points.filter(wanted).map((point) => item(part, point)));
     if (items.length > 0) page.section(folded ? `<details><summary>${title}: ${items.length}</summary>` : `**${title}**`, folded ? '</details>' : '', items);
@@ -65,7 +65,7 @@ class Page {
 
   text(): string {
     const left = [...this.left].map(([what, count]) => counted(count, what)).join(' and ');
-    return left === '' ? this.written : `${this.written}\n${left} did not fit into a comment; \`cdk8s-stateful diff\` without \`--format markdown\` tells all.\n`;
+    return left === '' ? this.written : `${this.written}\n${left} did not fit into a comment; \`cdk8s-stateful diff\` without \`--format markdown\` lists everything.\n`;
   }
 }
 

@@ -16,7 +16,7 @@ export function textChanges(report: ChangesReport): string {
   const parts = partsOf(report);
   const { counts, seen } = totalsOf(report, parts);
   const page = new Page(report);
-  const version = `judged for Kubernetes 1.${report.minor}${report.isChosen ? '' : '; --kubernetes-version names another'}`;
+  const version = `checked for Kubernetes 1.${report.minor}${report.isChosen ? '' : '; --kubernetes-version names another'}`;
   const head = [`${counts}: ${seen}`, version, ...report.notices.map((notice) => `note: ${notice}`)].flatMap((line) => page.prose(line, 0));
   return `${[head, ...parts.map((part) => page.part(part))].map((lines) => `${lines.join('\n')}\n`).join('\n')}`;
 }
@@ -70,7 +70,7 @@ class Page {
   /** All of them for a pipe or a file. */
   private few(lines: readonly string[]): readonly string[] {
     if (this.columns === undefined || lines.length <= PLACES + 1) return lines;
-    return [...lines.slice(0, PLACES), `… and ${lines.length - PLACES} more; --format json tells all of them`];
+    return [...lines.slice(0, PLACES), `… and ${lines.length - PLACES} more; --format json lists all of them`];
   }
 
   private paint(style: string, text: string): string {

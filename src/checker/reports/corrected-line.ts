@@ -59,7 +59,7 @@ function otherWord(source: string, { message, fix }: Finding): string | undefine
   const wrong = /^"([^"]+)"/.exec(message)?.[1];
   if (word === undefined || wrong === undefined) return undefined;
   const parts = source.split(wrong);
-  // Other members of a list are wrong in the same way, and each is a name of its own.
+  // Other members of a list are wrong in the same way, and each is a unique name.
   const isAlone = source.split(wrong.slice(Math.max(wrong.indexOf('.'), 0))).length === 2;
   return parts.length === 2 && isAlone ? parts.join(word) : undefined;
 }

@@ -33,7 +33,7 @@ export function textReport(report: Report): string {
   const seen = `${counted(statefulSets, 'StatefulSet')} among ${counted(objects, 'object')} in ${counted(files, 'file')}`;
   const old = baseline === 0 ? '' : `; ${counted(baseline, 'more finding')} in the baseline`;
   const total = `${counted(errors, 'error')}, ${counted(warnings, 'warning')}, ${counted(infos, 'info')}: ${seen}${old}${unusable ? '; not all of it could be read' : ''}`;
-  const judgedFor = assumed === undefined ? [] : [`judged for Kubernetes ${assumed}; --kubernetes-version names another`];
+  const judgedFor = assumed === undefined ? [] : [`checked for Kubernetes ${assumed}; --kubernetes-version names another`];
   const page = new Page(report);
   return `${[...groups(findings).map((group) => `${page.paragraph(group).join('\n')}\n`), total, ...judgedFor].join('\n')}\n`;
 }
@@ -81,7 +81,7 @@ class Page {
     return [
       ...this.prose(`the same at ${counted(others.length, 'more place')}:`),
       ...shown.flatMap(({ finding, what }) => this.headed(finding, this.columns === undefined ? what : difference(told, first.name, what, finding.name))),
-      ...left === 0 ? [] : this.prose(`… and at ${left} more; --format json tells all of them`),
+      ...left === 0 ? [] : this.prose(`… and at ${left} more; --format json lists all of them`),
     ];
   }
 

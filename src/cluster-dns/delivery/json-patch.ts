@@ -14,7 +14,7 @@ export function jsonPatch(edit: Edit): Rendered {
     text: `${JSON.stringify(operations(edit), undefined, 2)}\n`,
     how: [
       `kubectl -n ${edit.namespace} patch configmap ${edit.name} --type json --patch-file ${fileName}`,
-      'it fails, and changes nothing, if the text in the cluster is another than the one that was fetched: fetch and render again then',
+      'it fails, and changes nothing, if the text in the cluster differs from the one that was fetched: fetch and render again then',
     ],
   };
 }

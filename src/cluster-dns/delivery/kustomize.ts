@@ -14,7 +14,7 @@ export function kustomize(edits: readonly Edit[]): Rendered {
     text: yamlText({ apiVersion: 'kustomize.config.k8s.io/v1alpha1', kind: 'Component', patches }),
     how: [
       'name its folder in `components` of a kustomization that has the ConfigMap among its resources: Kustomize patches what it builds, never what is in the cluster',
-      'the build fails if the Corefile among the resources is another than the one that was given',
+      'the build fails if the Corefile among the resources differs from the one that was given',
     ],
   };
 }

@@ -8,7 +8,7 @@ const WATCH_COST = 'a second kubernetes plugin watches the API: 9 to 18 requests
   + 'measured with CoreDNS 1.15.0';
 const UNCHECKED = 'the Corefile was not given: that it imports *.server, and that none of its server blocks has one of the zones, was not checked; '
   + 'nor is an option of its kubernetes taken over, such as endpoint, kubeconfig or namespaces';
-const ONE_KEY = 'two keys with a server block of one zone keep CoreDNS from starting: each Service belongs into one key';
+const ONE_KEY = 'two keys with a server block of one zone keep CoreDNS from starting: each Service belongs in one key';
 const SHARED = 'coredns-custom is shared: apply it by server-side apply under a field manager of your own; client-side apply by a second owner, '
   + 'or server-side apply under the same field manager, deletes the keys of the first; Argo CD and Flux have one field manager for all apps, so one app '
   + 'holds the keys of all there, and reads the names of the others from files';

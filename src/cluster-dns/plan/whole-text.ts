@@ -16,7 +16,7 @@ function deliverable({ situation: { platform, current }, file }: Question, { edi
   const problems = platform.delivery === 'eks-add-on' ? probeProblems(platform, file) : [];
   if (problems.length > 0) return { costs: [], refusals: problems.map((problem) => ({ code: 'no-probe', where: 'Corefile', ...problem })) };
   const beside = platform.delivery === 'eks-add-on' ? filesBeside(file!) : [];
-  if (beside.length > 0) return { refusals: [], costs: [`the add-on mounts the key Corefile alone, and the text reads ${beside.join(', ')} beside it: what stands there is lost; write it into the text`] };
+  if (beside.length > 0) return { refusals: [], costs: [`the add-on mounts the key Corefile alone, and the text reads ${beside.join(', ')} beside it: that content is lost; write it into the text`] };
   if (platform.delivery === 'kubespray-variable' && blocks.filter(({ outcome }) => outcome === 'edited').length > 1) {
     return {
       costs: [],

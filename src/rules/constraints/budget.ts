@@ -10,7 +10,7 @@ const isOfOtherGroup = (apiVersion: unknown) => typeof apiVersion === 'string' &
 
 export const pdbApiVersion = constraintRule({
   id: 'pdb-api-version',
-  title: 'a PodDisruptionBudget is of policy/v1',
+  title: 'a PodDisruptionBudget uses policy/v1',
   source: 'kubernetes v0.36.3 api/policy/v1 types.go; policy/v1beta1 is gone since 1.25',
   rejected: ALWAYS,
   effect: 'no API server from 1.25 on knows that kind there, and an empty selector meant no pods in v1beta1',
@@ -43,7 +43,7 @@ export const pdbOneField = constraintRule({
 
 export const pdbValueFormat = constraintRule({
   id: 'pdb-value-format',
-  title: 'minAvailable and maxUnavailable are integers from 0 on or percentages from 0% to 100%',
+  title: 'minAvailable and maxUnavailable are non-negative integers or percentages from 0% to 100%',
   source: 'kubernetes v1.28.15 pkg/apis/policy/validation/validation.go',
   rejected: ALWAYS,
   effect: 'the API server refuses it',
@@ -52,7 +52,7 @@ export const pdbValueFormat = constraintRule({
       field: `${BUDGET}.{minAvailable,maxUnavailable}`,
       anyType: true,
       accepts: isBudgetValue,
-      message: (value, { key }) => `${key} is ${shown(value)}, neither an integer from 0 on nor a percentage from 0% to 100%`,
+      message: (value, { key }) => `${key} is ${shown(value)}, neither a non-negative integer nor a percentage from 0% to 100%`,
       fix: (_, { key }) => `write an integer without quotes, for example ${key}: 1`,
     },
   ],

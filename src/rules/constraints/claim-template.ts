@@ -60,10 +60,10 @@ export const vctAccessModeValue = constraintRule({
 
 export const vctRwopExclusive = constraintRule({
   id: 'vct-rwop-exclusive',
-  title: 'ReadWriteOncePod is the only access mode where it is given',
+  title: 'ReadWriteOncePod is not combined with other access modes',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L2479',
   rejected: since(34),
-  effect: `ReadWriteOncePod does not go with others, ${NO_CLAIMS}`,
+  effect: `ReadWriteOncePod cannot be combined with other modes, ${NO_CLAIMS}`,
   rows: [
     {
       field: MODES,
@@ -171,14 +171,14 @@ function dataSourceFaults(source: Json, at: Place): Fault[] {
   return [{
     rejected,
     message: `${subject}, which is neither a claim nor a VolumeSnapshot`,
-    effect: 'it is dropped without a word, and the member starts on an empty volume',
+    effect: 'it is dropped without warning, and the member starts on an empty volume',
     fix: kind === 'VolumeSnapshot' ? `write apiGroup: ${SNAPSHOTS}` : `write kind: ${PVC}, or VolumeSnapshot with apiGroup: ${SNAPSHOTS}, or use dataSourceRef`,
   }];
 }
 
 export const vctDataSource = constraintRule({
   id: 'vct-data-source',
-  title: 'the dataSource of a claim template is a named claim or VolumeSnapshot; anything else stands in dataSourceRef',
+  title: 'the dataSource of a claim template is a named claim or VolumeSnapshot; anything else belongs in dataSourceRef',
   source: 'kubernetes v1.28.15 pkg/api/persistentvolumeclaim/util.go L72 (EnforceDataSourceBackwardsCompatibility), '
     + 'pkg/apis/core/validation/validation.go L2088 (validateDataSource); run of v1.28.15: accepted and dropped',
   rows: [

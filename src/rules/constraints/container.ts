@@ -64,7 +64,7 @@ const PORT = `${CONTAINER}.ports[]`;
 
 export const containerPortValid = constraintRule({
   id: 'container-port-valid',
-  title: 'container ports have numbers of 1 to 65535, known protocols and names that are port names, unique in the container',
+  title: 'container ports have numbers from 1 to 65535, known protocols, and valid names that are unique in the container',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (validateContainerPorts)',
   rejected: since(34),
   effect: NO_POD,
@@ -74,14 +74,14 @@ export const containerPortValid = constraintRule({
       required: true,
       anyType: true,
       accepts: isPortNumber,
-      message: (port, at) => `${port === undefined ? 'a port has no containerPort' : `containerPort ${shown(port)} is no port number`} in ${containerAt(at)}`,
+      message: (port, at) => `${port === undefined ? 'a port has no containerPort' : `containerPort ${shown(port)} is not a port number`} in ${containerAt(at)}`,
       fix: 'write a number from 1 to 65535, without quotes',
     },
     {
       field: `${PORT}.hostPort`,
       anyType: true,
       accepts: (port) => !port || isPortNumber(port),
-      message: (port, at) => `hostPort ${shown(port)} is no port number in ${containerAt(at)}`,
+      message: (port, at) => `hostPort ${shown(port)} is not a port number in ${containerAt(at)}`,
       fix: 'write a number from 1 to 65535, or leave it out',
     },
     {
@@ -106,7 +106,7 @@ export const containerPortValid = constraintRule({
     {
       field: `${CONTAINER}.ports`,
       faults: (ports: Json[], at) => repeated(ports.map((port) => text(port?.name))).filter((i) => isPortName(ports[i].name)).map((i) => ({
-        path: [i, 'name'], message: `${shown(ports[i].name)} names two ports in ${containerAt(at)}`, fix: 'give each port a name of its own',
+        path: [i, 'name'], message: `${shown(ports[i].name)} names two ports in ${containerAt(at)}`, fix: 'give each port a unique name',
       })),
     },
   ],
@@ -143,8 +143,8 @@ const RULES_MINOR = 34;
 const EVERY_MINOR = 35;
 
 const INIT_POLICY = `${POD}.initContainers[].restartPolicy`;
-const policyAt = (policy: string, at: Place) => `restartPolicy ${shown(policy)} stands on ${containerAt(at)}`;
-const dropped = (effect: string): OfValue<string> => (policy, at, minor) => `${policyAt(policy, at)}; Kubernetes 1.${minor} drops the field without a word, ${effect}`;
+const policyAt = (policy: string, at: Place) => `restartPolicy ${shown(policy)} is set on ${containerAt(at)}`;
+const dropped = (effect: string): OfValue<string> => (policy, at, minor) => `${policyAt(policy, at)}; Kubernetes 1.${minor} drops the field without warning, ${effect}`;
 
 export const sidecarMinVersion = constraintRule({
   id: 'sidecar-min-version',

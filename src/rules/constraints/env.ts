@@ -11,7 +11,7 @@ const RELAXED_MINOR = 32;
 
 export const envNameValid = constraintRule({
   id: 'env-name-valid',
-  title: 'names of environment variables are ones that the API server accepts',
+  title: 'environment variables have valid names',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/apimachinery/pkg/util/validation/validation.go (IsEnvVarName); KEP-4369',
   rejected: since(34),
   effect: NO_POD,
@@ -21,7 +21,7 @@ export const envNameValid = constraintRule({
       required: true,
       accepts: (name, _, minor) => (minor >= RELAXED_MINOR ? RELAXED : STRICT).test(name),
       message: (name, at) => `${containerAt(at)} has an environment variable ${name === undefined ? 'without a name' : `named ${shown(name)}`}`,
-      fix: 'use letters, digits, "_", "-" and ".", and begin with no digit',
+      fix: 'use letters, digits, "_", "-" and ".", and do not begin with a digit',
     },
   ],
 });
@@ -37,7 +37,7 @@ const lacks = (what: string): Omit<ValueRow, 'field' | 'fix'> => ({ required: tr
 
 export const envSourceValid = constraintRule({
   id: 'env-source-valid',
-  title: 'a variable has a value or one source, and the source what it needs',
+  title: 'an environment variable has a value or exactly one complete source',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateEnvVarValueFrom, validateObjectFieldSelector, validEnvDownwardAPIFieldPathExpressions)',
   rejected: since(34),
   effect: NO_POD,
@@ -53,7 +53,7 @@ export const envSourceValid = constraintRule({
       accepts: (from, _, minor) => setFields(from, sourcesIn(minor)).length === 1,
       message: (from, at, minor) => {
         const sources = setFields(from, sourcesIn(minor)).join(' and ');
-        return `${variableAt(at)} has ${sources ? `the sources ${sources}` : `a valueFrom without a source that exists (${Object.keys(from).join(', ') || 'empty'})`}`;
+        return `${variableAt(at)} has ${sources ? `the sources ${sources}` : `a valueFrom without a known source (${Object.keys(from).join(', ') || 'empty'})`}`;
       },
       fix: (_from, _at, minor) => `write one of ${sourcesIn(minor).join(', ')}`,
     },
@@ -62,14 +62,14 @@ export const envSourceValid = constraintRule({
       since: FILES,
       required: true,
       accepts: (name, { set }) => Boolean(set!.volumes.find((volume) => volume.name === name)?.emptyDir),
-      message: (name, at) => `${variableAt(at)} is read from the volume ${shown(name)}, which is no emptyDir of the pod`,
+      message: (name, at) => `${variableAt(at)} is read from the volume ${shown(name)}, which is not an emptyDir of the pod`,
       fix: 'write the name of an emptyDir that an init container fills',
     },
     {
       field: `${VALUE_FROM}.fieldRef.fieldPath`,
       required: true,
       accepts: (path) => FIELDS_OF_ENV.includes(path) || KEYED.test(path),
-      message: (path, at) => `${variableAt(at)} asks for the field ${shown(path)}, which a pod does not hand out`,
+      message: (path, at) => `${variableAt(at)} asks for the field ${shown(path)}, which the downward API does not expose`,
       fix: `write one of ${FIELDS_OF_ENV.slice(0, 5).join(', ')}, …, or metadata.labels['<key>']`,
     },
     { field: `${VALUE_FROM}.resourceFieldRef.resource`, ...lacks('resource'), fix: 'write for example resource: limits.memory' },

@@ -51,7 +51,7 @@ export const vctMetadataLabelsValid = constraintRule({
 
 export const selectorValid = constraintRule({
   id: 'selector-valid',
-  title: 'a selector asks for labels that can exist, by operators that exist, with the values that they need',
+  title: 'a selector has valid keys, operators and values',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go (ValidateLabelSelectorRequirement)',
   rejected: ALWAYS,
   rows: [

@@ -14,7 +14,7 @@ const notOn = (os: string, harmless?: (value: Json) => boolean): Pick<ValueRow, 
 
 export const podOsValid = constraintRule({
   id: 'pod-os-valid',
-  title: 'a pod of a named operating system has the fields of that system alone',
+  title: 'a pod with os.name sets only fields that this operating system supports',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateOS, validateWindows, validateLinux, validateWindowsHostProcessPod); v1.36.3 L8558, L8637, L8703',
   rejected: since(34),
   effect: NO_POD,

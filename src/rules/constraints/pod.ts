@@ -59,7 +59,7 @@ const ofToleration: OfValue<string> = (value, { key }) => `${key} of a toleratio
 
 export const templatePodValid = constraintRule({
   id: 'template-pod-valid',
-  title: 'names, words and node labels of the pod template are ones that a pod can have',
+  title: 'names, enum values and node labels in the pod template are valid',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L3943 (ValidatePodSpec); v1.36.3 pkg/apis/apps/validation/validation.go L214; run of v1.28.15',
   rejected: since(34),
   effect: NO_POD,
@@ -74,7 +74,7 @@ export const templatePodValid = constraintRule({
       // The deprecated field only counts where the new one is empty.
       when: ({ key, parent }) => key !== 'serviceAccount' || !parent.serviceAccountName,
       accepts: isObjectName,
-      message: (name, { key }) => `${key} ${shown(name)} is no name of such an object`,
+      message: (name, { key }) => `${key} ${shown(name)} is not a valid object name`,
       fix: 'write lower-case letters, digits, inner hyphens and dots',
     },
     {
@@ -83,7 +83,7 @@ export const templatePodValid = constraintRule({
       // Nothing validates it: the pod waits for a scheduler of that name.
       severity: 'warning',
       rejected: false,
-      message: (name) => `schedulerName is ${shown(name)}, which hardly any scheduler is called`,
+      message: (name) => `schedulerName is ${shown(name)}, which is an unlikely name for a scheduler`,
       effect: 'the pods stay pending without an event',
       fix: 'write the name of a scheduler of the cluster, or leave it out',
     },
@@ -100,7 +100,7 @@ export const templatePodValid = constraintRule({
     {
       field: `${POD}.ephemeralContainers`,
       accepts: ({ length }) => length === 0,
-      message: 'ephemeralContainers stand in a pod template',
+      message: 'ephemeralContainers are set in a pod template',
       fix: 'remove them: kubectl debug adds one to a running pod',
     },
     { field: `${CONTAINER}.imagePullPolicy`, ...among('', 'Always', 'IfNotPresent', 'Never') },
@@ -131,7 +131,7 @@ export const templatePodValid = constraintRule({
       field: `${SECURITY_CONTEXT}.seccompProfile.localhostProfile`,
       when: (at) => PROFILES.includes(at.parent.type) && !isLocalhost(at),
       accepts: (file) => file === '',
-      message: (_, { parent }) => `localhostProfile stands beside type ${parent.type}`,
+      message: (_, { parent }) => `localhostProfile is set together with type ${parent.type}`,
       fix: 'remove it, or write type: Localhost',
     },
     { field: `${POD}.tolerations[].operator`, ...among('', 'Exists', 'Equal'), message: ofToleration },
@@ -153,7 +153,7 @@ export const templateNodeName = constraintRule({
     field: `${POD}.nodeName`,
     faults: (name) => name === '' ? [] : [{
       rejected: !isDnsSubdomain(name) && since(34),
-      message: `nodeName is ${shown(name)}: every member goes to this node past the scheduler, `
+      message: `nodeName is ${shown(name)}: every member goes to this node, bypassing the scheduler, `
         + 'claims of a class with WaitForFirstConsumer stay Pending, and all members end with the node',
       fix: `remove nodeName; to choose nodes use nodeSelector, for example kubernetes.io/hostname: ${name}`,
     }],
@@ -173,7 +173,7 @@ export const templateHostnameOverride = constraintRule({
     faults: (name, { parent: pod }, minor) => [{
       severity: minor >= OVERRIDE ? 'error' : 'warning',
       rejected: (pod.setHostnameAsFQDN === true || pod.hostNetwork === true || name.length > 64 || !isDnsSubdomain(name)) && since(OVERRIDE),
-      message: `hostnameOverride ${shown(name)}${minor >= OVERRIDE ? '' : `, which has no effect before Kubernetes 1.${OVERRIDE} and takes it with the upgrade`}`,
+      message: `hostnameOverride ${shown(name)}${minor >= OVERRIDE ? '' : `, which has no effect before Kubernetes 1.${OVERRIDE} and takes effect with the upgrade`}`,
       fix: 'remove hostnameOverride',
     }],
   }],

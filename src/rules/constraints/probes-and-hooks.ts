@@ -25,7 +25,7 @@ const COUNT = { when: keepsRunning, accepts: isNotNegative, message: hasNumber, 
 
 export const probeFieldsValid = constraintRule({
   id: 'probe-fields-valid',
-  title: 'a probe has one handler with a port and no negative number, and stands on no plain init container',
+  title: 'a probe has one handler, a valid port and no negative number, and is not on a plain init container',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (validateProbe, validateInitContainers)',
   rejected: since(34),
   effect: NO_POD,
@@ -33,7 +33,7 @@ export const probeFieldsValid = constraintRule({
     {
       field: PROBE,
       accepts: (_, at, minor) => keepsRunning(at, minor),
-      message: (_, at) => `${probeAt(at)} stands on an init container`,
+      message: (_, at) => `${probeAt(at)} is set on an init container`,
       fix: `remove it, or make the container a sidecar with restartPolicy: Always, on Kubernetes 1.${SIDECARS} or later`,
     },
     {
@@ -99,7 +99,7 @@ export const lifecycleValid = constraintRule({
     {
       field: HOOK,
       accepts: (_, at, minor) => keepsRunning(at, minor),
-      message: (_, at) => `${hookAt(at)} stands on an init container`,
+      message: (_, at) => `${hookAt(at)} is set on an init container`,
       fix: (_hook, _at, minor) => `remove it, or ${minor < SIDECARS ? `target Kubernetes 1.${SIDECARS} or later` : 'make the container a sidecar with restartPolicy: Always'}`,
     },
     {
@@ -107,7 +107,7 @@ export const lifecycleValid = constraintRule({
       accepts: (hook, at, minor) => handlersOf(hook, at, minor).length === 1,
       message: (hook, at, minor) => {
         const handlers = handlersOf(hook, at, minor).join(' and ');
-        return `${hookAt(at)} has ${handlers ? `the handlers ${handlers}` : `no handler that exists (${Object.keys(hook).join(', ') || 'empty'})`}`;
+        return `${hookAt(at)} has ${handlers ? `the handlers ${handlers}` : `no known handler (${Object.keys(hook).join(', ') || 'empty'})`}`;
       },
       fix: 'write one of exec, httpGet and sleep',
     },

@@ -14,7 +14,7 @@ const LABEL_KEYS = 31;
 const MERGED = 34;
 
 const isPositive = (value: Json) => Number.isInteger(value) && value >= 1;
-const notWhole = (range: string): OfValue<string> => (value, { key }) => value === undefined ? `${key} is not set` : `${key} is ${shown(value)}, no whole number ${range}`;
+const notWhole = (range: string): OfValue<string> => (value, { key }) => value === undefined ? `${key} is not set` : `${key} is ${shown(value)}, not a whole number ${range}`;
 
 function keyFaults(term: Json, at: Place, byNameAlone: boolean): Fault[] {
   const fault = labelKeysFault(term, map(at.object.spec.template.metadata?.labels), byNameAlone);
@@ -30,7 +30,7 @@ function isFlattened(at: Place): boolean {
 
 export const affinityValid = constraintRule({
   id: 'affinity-valid',
-  title: 'a term of an affinity has a topologyKey, a preferred one a weight of 1 to 100, and node terms operators that exist',
+  title: 'affinity terms have a topologyKey, valid operators and, if preferred, a weight from 1 to 100',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validatePodAffinityTerm, validateWeightedPodAffinityTerms, validateNodeAffinity)',
   rejected: since(34),
   effect: NO_POD,
@@ -48,7 +48,7 @@ export const affinityValid = constraintRule({
       when: isFlattened,
       required: true,
       accepts: isSet,
-      message: 'the term of a preference stands beside its weight and is dropped',
+      message: 'the preferred term is at the same level as its weight and is dropped',
       fix: 'write it below podAffinityTerm',
     },
     {
@@ -100,7 +100,7 @@ function repeatedConstraints(entries: readonly Json[]): Fault[] {
 
 export const spreadValid = constraintRule({
   id: 'spread-valid',
-  title: 'a topology spread constraint has a key, a maxSkew from 1 on and its own pair of key and whenUnsatisfiable',
+  title: 'a topology spread constraint has a key, a maxSkew of at least 1, and a unique pair of key and whenUnsatisfiable',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L7167 (validateTopologySpreadConstraints); run of v1.28.15',
   rejected: since(34),
   effect: NO_POD,
@@ -124,7 +124,7 @@ export const spreadValid = constraintRule({
     {
       field: `${SPREAD}[].minDomains`,
       accepts: (_, { parent }) => parent.whenUnsatisfiable === 'DoNotSchedule',
-      message: (_, { parent }) => `minDomains stands beside whenUnsatisfiable ${shown(parent.whenUnsatisfiable)}`,
+      message: (_, { parent }) => `minDomains is set together with whenUnsatisfiable ${shown(parent.whenUnsatisfiable)}`,
       fix: 'write whenUnsatisfiable: DoNotSchedule, or leave minDomains out',
     },
     { field: `${SPREAD}[].{nodeAffinityPolicy,nodeTaintsPolicy}`, ...among('Honor', 'Ignore') },

@@ -54,13 +54,13 @@ export const securityContextValid = constraintRule({
     {
       field: `${CONTAINER}.securityContext`,
       accepts: ({ allowPrivilegeEscalation, privileged }) => allowPrivilegeEscalation !== false || privileged !== true,
-      message: 'allowPrivilegeEscalation is false beside privileged: true',
+      message: 'allowPrivilegeEscalation is false together with privileged: true',
       fix: 'remove one of them: a privileged process already has every privilege',
     },
     {
       field: `${CONTAINER}.securityContext`,
       accepts: ({ allowPrivilegeEscalation, capabilities }) => allowPrivilegeEscalation !== false || !list(capabilities?.add).includes('CAP_SYS_ADMIN'),
-      message: 'allowPrivilegeEscalation is false beside the capability CAP_SYS_ADMIN',
+      message: 'allowPrivilegeEscalation is false together with the capability CAP_SYS_ADMIN',
       fix: 'remove one of them',
     },
     { field: `${CONTAINER}.securityContext.procMount`, since: USER_NAMESPACES, ...among('Default', 'Unmasked') },

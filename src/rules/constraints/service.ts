@@ -179,7 +179,7 @@ export const serviceIpFamilies = constraintRule({
       field: `${SERVICE}.{ipFamilies,ipFamilyPolicy}`,
       when: ofType('ExternalName'),
       accepts: (_, { key, parent }) => key !== (list(parent.ipFamilies).length > 0 ? 'ipFamilies' : 'ipFamilyPolicy'),
-      message: (_, { key }) => `${key} stands on type ExternalName, which has no address`,
+      message: (_, { key }) => `${key} is set on type ExternalName, which has no address`,
       fix: (_, { key }) => `remove ${key}`,
     },
     {
@@ -195,7 +195,7 @@ export const serviceIpFamilies = constraintRule({
       when: (at) => needsDualStack(at.object.spec) && hasAddress(at),
       required: true,
       accepts: (policy) => policy !== 'SingleStack',
-      message: (policy) => `two ipFamilies stand beside ${policy ? 'ipFamilyPolicy SingleStack' : 'no ipFamilyPolicy, which means SingleStack'}`,
+      message: (policy) => `two ipFamilies are set with ${policy ? 'ipFamilyPolicy SingleStack' : 'no ipFamilyPolicy, which means SingleStack'}`,
       fix: 'write ipFamilyPolicy: PreferDualStack or RequireDualStack, or one family',
     },
   ],
@@ -216,14 +216,14 @@ function nodePortFaults(spec: Json): Fault[] {
   if (!isExternal(spec.type) || spec.clusterIP === 'None') return [];
   return nodePortsOf(spec).filter(({ port }) => port < FIRST_NODE_PORT || port > LAST_NODE_PORT).map(({ path, port }) => ({
     path,
-    message: `${path.at(-1)} ${port} lies outside ${FIRST_NODE_PORT}-${LAST_NODE_PORT}, so ${NO_SERVICE} unless its --service-node-port-range is another`,
+    message: `${path.at(-1)} ${port} lies outside ${FIRST_NODE_PORT}-${LAST_NODE_PORT}, so ${NO_SERVICE} unless its --service-node-port-range differs`,
     fix: `remove it, so that one is chosen, or write one from ${FIRST_NODE_PORT} to ${LAST_NODE_PORT}`,
   }));
 }
 
 export const serviceTypeFields = constraintRule({
   id: 'service-type-fields',
-  title: 'a Service has a type that exists, the fields that its type needs and none that its type forbids',
+  title: 'a Service has a valid type, the fields that this type needs, and none that it forbids',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5145 (ValidateService), L5383 (validateServiceExternalTrafficPolicy), pkg/kubeapiserver/options/options.go L26 (DefaultServiceNodePortRange); v1.29.0 pkg/apis/core/validation/validation.go L5549 (ExternallyAccessible); run of v1.28.15 and v1.36.3',
   rejected: ALWAYS,
   effect: NO_SERVICE,
@@ -241,7 +241,7 @@ export const serviceTypeFields = constraintRule({
       field: `${SERVICE}.externalName`,
       when: ofType('ExternalName'),
       accepts: (name) => isDnsSubdomain(withoutRoot(name)),
-      message: (name) => `externalName ${shown(name)} is no DNS name`,
+      message: (name) => `externalName ${shown(name)} is not a DNS name`,
       fix: 'write a DNS name in lower case',
     },
     {
@@ -259,14 +259,14 @@ export const serviceTypeFields = constraintRule({
       field: `${SERVICE}.externalTrafficPolicy`,
       when: (at) => TYPES.includes(typeAt(at)) && at.parent.clusterIP !== 'None',
       accepts: (policy, { parent }, minor) => policy === '' || isReached(parent, minor),
-      message: (policy, at) => `externalTrafficPolicy ${shown(policy)} stands on type ${typeAt(at)}`,
+      message: (policy, at) => `externalTrafficPolicy ${shown(policy)} is set on type ${typeAt(at)}`,
       fix: 'remove it, or choose type LoadBalancer or NodePort',
     },
     {
       field: `${SERVICE}.{loadBalancerClass,allocateLoadBalancerNodePorts}`,
       when: ofType('ClusterIP', 'NodePort', 'ExternalName'),
       accepts: never,
-      message: (_, at) => `${at.key} stands on type ${typeAt(at)}`,
+      message: (_, at) => `${at.key} is set on type ${typeAt(at)}`,
       fix: 'remove it, or choose type LoadBalancer',
     },
     { field: SERVICE, faults: nodePortFaults, rejected: false, effect: undefined },
@@ -274,7 +274,7 @@ export const serviceTypeFields = constraintRule({
       field: `${PORT}.nodePort`,
       when: ofType('ClusterIP'),
       accepts: (port) => port === 0,
-      message: (port) => `nodePort ${port} stands on type ClusterIP`,
+      message: (port) => `nodePort ${port} is set on type ClusterIP`,
       fix: 'remove it, or choose type NodePort',
     },
   ],
@@ -292,7 +292,7 @@ const ineffective = (field: string, neutral: string): ValueRow => ({
 
 export const headlessIneffectiveFields = constraintRule({
   id: 'headless-ineffective-fields',
-  title: 'a headless Service sets no field that only a virtual IP gives a meaning',
+  title: 'a headless Service sets no field that needs a virtual IP',
   source: 'kubernetes v1.36.3 pkg/api/service/warnings.go (GetWarningsForService)',
   severity: 'warning',
   effect: 'clients connect to the pods directly, so it does nothing',

@@ -36,7 +36,7 @@ export const stsNameMax52 = constraintRule({
       accepts: ({ length }) => length <= MAX_SET_NAME || length > MAX_LABEL,
       message: (name) => `"${name}" has ${name.length} characters`,
       effect: 'every pod carries the label controller-revision-hash with this name and up to 11 more, '
-        + 'a label ends at 63, so the API server accepts the set and the controller creates no pod (or stops to, with the next image)',
+        + 'a label is limited to 63, so the API server accepts the set and the controller creates no pod (or stops creating them, with the next image)',
       fix: (name) => `shorten the name by ${name.length - MAX_SET_NAME} or more, before the first apply: a set cannot be renamed`,
     },
   ],
@@ -132,7 +132,7 @@ export const updateStrategyValid = constraintRule({
     {
       field: `${SPEC}.updateStrategy.rollingUpdate`,
       accepts: (_, { parent }) => parent.type !== 'OnDelete',
-      message: 'rollingUpdate is written beside type: OnDelete',
+      message: 'rollingUpdate is set together with type: OnDelete',
       fix: 'remove rollingUpdate, or write type: RollingUpdate',
     },
     {
@@ -147,7 +147,7 @@ export const updateStrategyValid = constraintRule({
 
 export const maxUnavailableValid = constraintRule({
   id: 'max-unavailable-valid',
-  title: 'maxUnavailable of a rolling update is a whole number from 1 on, or a percentage from 1% to 100%',
+  title: 'maxUnavailable of a rolling update is a positive integer, or a percentage from 1% to 100%',
   source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L507-L514; run of v1.28.15 (0 is accepted and dropped) and of v1.37.3 (refused)',
   rejected: since(MAX_UNAVAILABLE),
   rows: [
@@ -157,7 +157,7 @@ export const maxUnavailableValid = constraintRule({
       accepts: isMaxUnavailable,
       message: (value, _, minor) => `maxUnavailable is ${shown(value)}; `
         + (minor < MAX_UNAVAILABLE ? 'an API server with the feature gate MaxUnavailableStatefulSet refuses the set, one without it drops the field' : NO_SET),
-      fix: 'write a whole number from 1 on or a percentage from 1% to 100%, or leave it out; to update nothing by itself there is type: OnDelete',
+      fix: 'write a positive whole number or a percentage from 1% to 100%, or leave it out; to turn off automatic updates, use type: OnDelete',
     },
   ],
 });

@@ -11,7 +11,7 @@ const undecodable = ({ object }: Place) => `the API server cannot read the ${obj
 const INT64: Omit<ValueRow, 'field'> = {
   anyType: true,
   accepts: Number.isInteger,
-  message: (value, at) => `${at.key} is ${shown(value)}, which is no whole number; ${undecodable(at)}`,
+  message: (value, at) => `${at.key} is ${shown(value)}, which is not a whole number; ${undecodable(at)}`,
   fix: 'write a whole number without quotes',
 };
 const INT32: typeof INT64 = { ...INT64, accepts: (value) => Number.isInteger(value) && Math.abs(value) <= MAX_INT32 };
@@ -38,7 +38,7 @@ function notText(value: unknown, at: Place, path?: FieldPath): Fault {
   const ofObject = at.key === 'selector' && path?.[0] === 'matchLabels' ? `a Service has no matchLabels: write selector: ${shown(value)}` : 'write text';
   return {
     path,
-    message: `${shown(value)} is no text${boolean ? ' (YAML takes true, yes, on and their opposites for booleans)' : ''}`,
+    message: `${shown(value)} is not a string${boolean ? ' (YAML takes true, yes, on and their opposites for booleans)' : ''}`,
     effect: undecodable(at),
     fix: typeof value === 'object' ? ofObject : `put it in quotes: ${boolean ? '"true", or "yes" where that word is meant' : JSON.stringify(String(value))}`,
   };
@@ -52,7 +52,7 @@ const TEXTS: typeof TEXT = {
 
 export const textFields = constraintRule({
   id: 'text-fields',
-  title: 'variables, words of a command, values of a selector and entries of a ConfigMap are text',
+  title: 'environment values, command arguments, selector values and ConfigMap entries are strings',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/api/core/v1/types.go (EnvVar.Value, Container.Args, ConfigMap.Data): the decoder refuses anything else',
   rejected: ALWAYS,
   rows: [
@@ -61,9 +61,9 @@ export const textFields = constraintRule({
       field: `${CONTAINER}.{command,args}`,
       anyType: true,
       accepts: Array.isArray,
-      message: (value, { key }) => `${key} is ${shown(value)} and no list`,
+      message: (value, { key }) => `${key} is ${shown(value)}, not a list`,
       effect: 'the API server cannot read the object and refuses it',
-      fix: (value) => typeof value === 'string' ? `write a list: ${JSON.stringify(value.split(/\s+/))}` : 'write a list of words',
+      fix: (value) => typeof value === 'string' ? `write a list: ${JSON.stringify(value.split(/\s+/))}` : 'write a list of strings',
     },
     { field: `${SELECTOR}.matchLabels`, ...TEXTS },
     { field: `${SELECTOR}.matchExpressions[].values[]`, ...TEXT },

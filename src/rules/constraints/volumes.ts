@@ -25,7 +25,7 @@ export const mountPathAbsolute = constraintRule({
       accepts: isFilled,
       rejected: since(34),
       message: (path, at) => path === undefined ? `a mount of ${containerAt(at)} has no mountPath` : notAbsolute(path, at),
-      fix: 'write the full path from "/" on',
+      fix: 'write the full path, starting with "/"',
       effect: NO_POD,
     },
     {
@@ -33,7 +33,7 @@ export const mountPathAbsolute = constraintRule({
       accepts: (path, at) => path === '' || path.startsWith('/') || (DRIVE.test(path) && onWindows(at.set!)),
       message: notAbsolute,
       effect: 'the kubelet puts "/" in front, whatever the working directory of the server is, and its data may miss the volume',
-      fix: 'write the full path from "/" on',
+      fix: 'write the full path, starting with "/"',
     },
   ],
 });
@@ -97,7 +97,7 @@ const NEEDED: Omit<ValueRow, 'field'> = {
 
 export const volumeValid = constraintRule({
   id: 'volume-valid',
-  title: 'a pod volume has a name that is a DNS label, one source, and what its source needs',
+  title: 'a pod volume has a DNS label as its name, and exactly one complete source',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (ValidateVolumes, validateVolumeSource); pkg/apis/core/v1/defaults.go (SetDefaults_Volume: emptyDir)',
   rejected: since(34),
   effect: NO_POD,
@@ -107,7 +107,7 @@ export const volumeValid = constraintRule({
       field: `${POD_VOLUME}.name`,
       required: true,
       accepts: isDnsLabel,
-      message: (name) => name === undefined ? 'a volume has no name' : `${shown(name)} is no name of a volume`,
+      message: (name) => name === undefined ? 'a volume has no name' : `${shown(name)} is not a valid volume name`,
       fix: 'use lower-case letters, digits and inner "-", at most 63',
     },
     {
@@ -144,7 +144,7 @@ const isNotRecursive = (mode: string) => mode !== 'Enabled' && mode !== 'IfPossi
 
 export const mountOptionsValid = constraintRule({
   id: 'mount-options-valid',
-  title: 'mounts propagate to the node from privileged containers alone, and are read-only with all below them only where they are read-only',
+  title: 'only privileged containers use Bidirectional propagation, and only read-only mounts use recursiveReadOnly',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateMountPropagation); v1.36.3 L1427, L1458 (validateMountRecursiveReadOnly)',
   rejected: since(34),
   effect: NO_POD,
@@ -168,7 +168,7 @@ export const mountOptionsValid = constraintRule({
       since: RECURSIVE,
       when: ({ parent }) => (parent.mountPropagation || 'None') !== 'None',
       accepts: isNotRecursive,
-      message: (mode, at) => `${containerAt(at)}: recursiveReadOnly is ${mode} beside mountPropagation ${shown(at.parent.mountPropagation)}`,
+      message: (mode, at) => `${containerAt(at)}: recursiveReadOnly is ${mode} together with mountPropagation ${shown(at.parent.mountPropagation)}`,
       fix: 'leave one of them out',
     },
   ],

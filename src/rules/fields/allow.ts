@@ -10,7 +10,7 @@ export const filled = (expected: string, holds: (value: string, minor: number) =
 export const exact = (expected: string, holds: (value: string, minor: number) => boolean): Allow => (value, minor) =>
   holds(value, minor) ? undefined : expected;
 
-/** One of these words; an empty text stands for the default. */
+/** One of these words; an empty string stands for the default. */
 export const words = (...allowed: readonly string[]): Allow => filled(allowed.join(' or '), (value) => allowed.includes(value));
 /** One of these words, and the empty text is none of them. */
 export const exactWords = (...allowed: readonly string[]): Allow => exact(allowed.join(' or '), (value) => allowed.includes(value));

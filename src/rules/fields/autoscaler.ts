@@ -43,7 +43,7 @@ const source: Allow = (value) => {
   if (!Object.hasOwn(SOURCES, type)) return `a type: ${Object.keys(SOURCES).join(', ')}`;
   const [field] = SOURCES[type];
   const given = Object.values(SOURCES).map(([each]) => each).filter((each) => has(map(value), each));
-  return given.length === 1 && given[0] === field ? undefined : `${field}, and nothing else, beside type ${type}`;
+  return given.length === 1 && given[0] === field ? undefined : `${field}, and nothing else, for type ${type}`;
 };
 
 const POLICY = typed('HPAScalingPolicy', {

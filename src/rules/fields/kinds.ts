@@ -36,10 +36,10 @@ const isLong = (value: unknown) => value !== null && typeof value === 'object' &
 
 /** Field and value, for a message. The values of a Secret must not reach logs. */
 export function describeMisfit(object: Json, { path, value }: Misfit): string {
-  if (path.length === 0) return `the ${object.kind} holds what does not go together`;
+  if (path.length === 0) return `the ${object.kind} has an invalid combination of values`;
   const field = typeof path.at(-1) === 'number' ? formatPath(path.slice(-2)) : String(path.at(-1));
   if (value === undefined) return `${field} is missing`;
-  if (object.kind === 'Secret') return `${field} holds something that is not shown here`;
+  if (object.kind === 'Secret') return `${field} has a value that is not shown here`;
   // Of a long object the cut says nothing.
-  return isLong(value) ? `${field} holds what does not go together` : `${field} is ${shown(value)}`;
+  return isLong(value) ? `${field} has an invalid combination of values` : `${field} is ${shown(value)}`;
 }

@@ -12,7 +12,7 @@ type Names = (name: string, minor: number) => boolean;
 const OWNER = typed('OwnerReference', {}, ['apiVersion', 'kind', 'name', 'uid'], (value) => {
   const { apiVersion, kind } = map(value);
   if (/\/$|\/.*\//.test(String(apiVersion))) return 'an apiVersion of a group and a version, such as apps/v1';
-  return apiVersion === 'v1' && kind === 'Event' ? 'another owner than an Event' : undefined;
+  return apiVersion === 'v1' && kind === 'Event' ? 'an owner other than an Event' : undefined;
 });
 /** The same owner twice counts once. */
 const oneController: Allow = (value: any[]) => {

@@ -21,7 +21,7 @@ const within: Allow = (value, minor) => {
 
 const peer: Allow = (value, minor) => {
   const { ipBlock, podSelector, namespaceSelector } = map(value);
-  if ((ipBlock ?? undefined) !== undefined && (podSelector ?? namespaceSelector ?? undefined) !== undefined) return 'ipBlock or selectors, in peers of their own';
+  if ((ipBlock ?? undefined) !== undefined && (podSelector ?? namespaceSelector ?? undefined) !== undefined) return 'ipBlock or selectors, in separate peers';
   return anyOf('podSelector', 'namespaceSelector', 'ipBlock')(value, minor);
 };
 const PEERS = {

@@ -50,7 +50,7 @@ const whole: AllowWhole = (value, minor) => {
     if (!areRanges(annotated, minor)) return annotation(`ranges such as 10.0.0.0/8 in ${SOURCE_RANGES}`, SOURCE_RANGES);
   }
   const taken = balancer && minor <= KEEPS_KUBELET ? listOf(spec.ports).findIndex((port) => map(port).port === KUBELET) : -1;
-  return taken < 0 ? undefined : at(`another port than ${KUBELET}, which is the kubelet's`, 'spec', 'ports', taken, 'port');
+  return taken < 0 ? undefined : at(`a port other than ${KUBELET}, which is the kubelet's`, 'spec', 'ports', taken, 'port');
 };
 
 const checked: AllowWhole = (value, minor) => {
@@ -65,7 +65,7 @@ const checked: AllowWhole = (value, minor) => {
     return at('timeoutSeconds from 1 to 86400', 'sessionAffinityConfig', 'clientIP', 'timeoutSeconds');
   }
   if (listOf(loadBalancerSourceRanges).length > 0 && type !== 'LoadBalancer') return at('no loadBalancerSourceRanges, unless type is LoadBalancer', 'loadBalancerSourceRanges');
-  if (clusterIP === 'None' && (type === 'LoadBalancer' || type === 'NodePort')) return at('ClusterIP beside clusterIP None, or another clusterIP', 'type');
+  if (clusterIP === 'None' && (type === 'LoadBalancer' || type === 'NodePort')) return at('ClusterIP with clusterIP None, or another clusterIP', 'type');
   if (clusterIP === 'None' && externalTrafficPolicy && !isReached(map(value), minor)) return at('no externalTrafficPolicy on a headless Service', 'externalTrafficPolicy');
   return nodePorts(map(value)) ?? clusterIps(map(value));
 };
@@ -74,10 +74,10 @@ const checked: AllowWhole = (value, minor) => {
 function nodePorts({ type, ports: given, healthCheckNodePort }: Record<string, any>): FieldFault | undefined {
   if (type !== 'NodePort' && type !== 'LoadBalancer') return undefined;
   const all = listOf(given).map(map).filter(({ nodePort }) => nodePort);
-  if (all.some(({ nodePort }) => nodePort === healthCheckNodePort)) return at('a healthCheckNodePort of its own', 'healthCheckNodePort');
+  if (all.some(({ nodePort }) => nodePort === healthCheckNodePort)) return at('a unique healthCheckNodePort', 'healthCheckNodePort');
   const by = new Map(all.map((port) => [`${port.nodePort}/${protocolOf(port)}`, port.port]));
   const shared = all.some(({ nodePort, port }) => PROTOCOLS.some((protocol) => (by.get(`${nodePort}/${protocol}`) ?? port) !== port));
-  return shared && by.size === all.length ? at('a nodePort of its own for each port', 'ports') : undefined;
+  return shared && by.size === all.length ? at('a unique nodePort for each port', 'ports') : undefined;
 }
 
 /** The list repeats the single one; without that it must be empty. */
@@ -86,7 +86,7 @@ function clusterIps({ type, clusterIP, clusterIPs, ipFamilies, ipFamilyPolicy }:
   if (type === 'ExternalName') {
     const given = [['clusterIP', clusterIP], ['clusterIPs', all[0]], ['ipFamilies', listOf(ipFamilies)[0]], ['ipFamilyPolicy', ipFamilyPolicy ?? undefined]];
     const [field] = given.find(([name, said]) => name === 'clusterIP' ? said : said !== undefined) ?? [];
-    return field && at('no clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy beside type ExternalName', field);
+    return field && at('no clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy with type ExternalName', field);
   }
   if (all.length === 0) return undefined;
   if (all[0] !== clusterIP) return at(clusterIP ? 'clusterIPs that begin with clusterIP' : 'no clusterIPs without clusterIP', 'clusterIPs');

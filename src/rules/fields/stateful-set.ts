@@ -8,7 +8,7 @@ import { CLAIM, VOLUME } from './volumes';
 import { list as listOf, map } from '../values/json';
 import { isDnsLabel } from '../values/label-syntax';
 
-export const NO_NETWORK_SYSCTL = 'no sysctl of the network beside hostNetwork: true';
+export const NO_NETWORK_SYSCTL = 'no network sysctl with hostNetwork: true';
 
 /** A pod on the network of its node may not change it. */
 const network: AllowWhole = (value) => {
@@ -19,7 +19,7 @@ const network: AllowWhole = (value) => {
 
 /** What a resolver reads of its configuration. */
 const few: Allow = (value) => value.length > 3 ? 'at most 3 nameservers' : undefined;
-const shortList: Allow = (value) => value.length > 32 || value.join(' ').length > 2048 ? 'at most 32 search domains, of 2048 letters together' : undefined;
+const shortList: Allow = (value) => value.length > 32 || value.join(' ').length > 2048 ? 'at most 32 search domains, of 2048 characters in total' : undefined;
 
 /** The minor version whose API server keeps claims of resources. */
 const RESOURCE_CLAIMS = 34;
@@ -35,7 +35,7 @@ const claimed: AllowWhole = (value, minor) => {
     for (const [i, container] of listOf(map(value)[field]).entries()) {
       for (const [j, claim] of listOf(map(map(container).resources).claims).entries()) {
         known ??= new Set(listOf(map(value).resourceClaims).map((each) => map(each).name));
-        if (!known.has(map(claim).name)) return { path: [field, i, 'resources', 'claims', j, 'name'], expected: 'the name of a claim that stands in resourceClaims of the pod' };
+        if (!known.has(map(claim).name)) return { path: [field, i, 'resources', 'claims', j, 'name'], expected: 'the name of a claim that is listed in resourceClaims of the pod' };
       }
     }
   }

@@ -61,7 +61,7 @@ export const className = filled('a DNS name in lower case', isDnsSubdomain);
 type Source = Record<string, unknown> | undefined;
 
 const group = (source: Source) => String(source?.apiGroup ?? '');
-/** What the API server keeps of a `dataSource` that stands alone: others it drops without a word. */
+/** What the API server keeps of a `dataSource` that stands alone: others it drops without warning. */
 const isKept = (source: Source) => group(source) === '' ? source?.kind === 'PersistentVolumeClaim' : source?.kind === 'VolumeSnapshot' && group(source) === SNAPSHOTS;
 const asSource = (value: unknown): Source => value === null || typeof value !== 'object' ? undefined : map(value);
 
@@ -76,7 +76,7 @@ export const sourcesOf = (drops: (minor: number) => boolean): AllowWhole => (val
     if (!source) continue;
     if (!source.name || !source.kind) return { path: [field], expected: 'a kind and a name of the data source' };
     if (group(source) === '' ? source.kind !== 'PersistentVolumeClaim' : minor >= READS_GROUP && !isDnsSubdomain(group(source))) {
-      return { path: [field], expected: 'the apiGroup of a data source that is no PersistentVolumeClaim, a DNS name' };
+      return { path: [field], expected: 'the apiGroup of a data source that is not a PersistentVolumeClaim, a DNS name' };
     }
   }
   const differ = kept && ref && (kept.kind !== ref.kind || kept.name !== ref.name || group(kept) !== group(ref));
@@ -94,7 +94,7 @@ const CLAIM_SPEC = typed('PersistentVolumeClaimSpec', CLAIM_FIELDS, [], (value, 
 /** `PersistentVolumeClaim` below `volumeClaimTemplates`. */
 export const CLAIM = typed('PersistentVolumeClaim', { metadata: CLAIM_METADATA, spec: CLAIM_SPEC });
 
-const stored: AllowWhole = (value) => (parseQuantity(map(map(value).requests).storage) ?? 0) > 0 ? undefined : 'requests.storage, a size above nothing';
+const stored: AllowWhole = (value) => (parseQuantity(map(map(value).requests).storage) ?? 0) > 0 ? undefined : 'requests.storage, a size above zero';
 const alone: Allow = (value) => {
   const modes = listOf(map(value).accessModes);
   return modes.length > 1 && modes.includes('ReadWriteOncePod') ? 'ReadWriteOncePod without other access modes' : undefined;

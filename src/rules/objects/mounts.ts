@@ -6,7 +6,7 @@ export interface MountView {
   readonly mount: Json;
   /** The volume or claim template it names; empty when it names none. */
   readonly name: string;
-  /** `mountPath` as written; undefined when it is no text. */
+  /** `mountPath` as written; undefined when it is not a string. */
   readonly at: string | undefined;
   readonly path: FieldPath;
   readonly holder: ContainerView;

@@ -23,7 +23,7 @@ export function namesNeeded(set: SetView, service: string | undefined): string |
   if (spelt !== undefined) return `${JSON.stringify(spelt)} is used as a name`;
   if (set.quorum || set.bootstrapTogether) return 'the members are declared to find each other';
   if (isDeclared(set)) return 'every declared member has a name';
-  return map(set.service?.spec).publishNotReadyAddresses === true ? 'publishNotReadyAddresses tells that the members look for each other' : undefined;
+  return map(set.service?.spec).publishNotReadyAddresses === true ? 'publishNotReadyAddresses suggests that the members look for each other' : undefined;
 }
 
 /** Whether somebody may yet call single pods, though nothing shows it: there are several, and each keeps data of its own in a server that may have members. */

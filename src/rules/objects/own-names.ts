@@ -16,7 +16,7 @@ const NAMESPACE = '\u0002';
 // eslint-disable-next-line no-control-regex
 const OWN = /(?<![\w.-])\u0001\.([a-z0-9-]+)((?:\.(?:[a-z0-9-]+|\u0002))*)(?![\w-]|\.\$)/g;
 const VARIABLE = /(?<!\$)\$(?:\(([\w-]+(?: -s)?)\)|\{(\w+)\}|(\w+))|`(hostname(?: -s)?)`/g;
-/** What the host of a pod is called without a word in the manifest. */
+/** What the host of a pod is called without warning in the manifest. */
 const HOSTNAMES = new Set(['hostname', 'hostname -s', 'HOSTNAME']);
 /** Values may hold variables in their turn. */
 const DEPTH = 3;

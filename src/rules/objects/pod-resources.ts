@@ -13,7 +13,7 @@ export function ofPod(set: SetView, fault: Fault): void {
   const { resources } = set.pod;
   const at = (...rest: Array<string | number>) => set.podPath('resources', ...rest);
   holder(resources, at(), 'the pod', isResourceOfPod, fault);
-  if ((resources.claims ?? undefined) !== undefined) fault(at('claims'), 'the pod has claims of resources', 'write them below containers[].resources');
+  if ((resources.claims ?? undefined) !== undefined) fault(at('claims'), 'the pod has resource claims', 'write them below containers[].resources');
   const { requests, limits } = map(resources);
   for (const [name, request] of Object.entries(map(requests))) {
     const [asked, most] = [amountOf(request), amountOf(map(limits)[name])];

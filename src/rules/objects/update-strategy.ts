@@ -39,7 +39,7 @@ export function takesQuorum(set: SetView, minor: number): boolean {
   return minor >= 35 && takenDown(set) > 1 && takenDown(set) > tolerated(voterCount(set)) && needsMajority(set);
 }
 
-/** Whether an API server that knows `maxUnavailable` takes the value: a whole number from 1 on, or 1% to 100%. */
+/** Whether an API server that knows `maxUnavailable` takes the value: a positive whole number, or 1% to 100%. */
 export function isMaxUnavailable(value: unknown): boolean {
   const percent = typeof value === 'string' ? /^([0-9]+)%$/.exec(value) : null;
   return percent ? Number(percent[1]) >= 1 && Number(percent[1]) <= 100 : Number.isInteger(value) && (value as number) >= 1;

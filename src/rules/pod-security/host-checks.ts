@@ -41,7 +41,7 @@ export const HOST_CHECKS: readonly Check[] = [
       const taken = hostPort || (set.pod.hostNetwork === true && containerPort);
       return taken ? [{ path: [...path, 'ports', i, 'hostPort'], text: `container ${shown(container.name)}: ${shown(taken)}` }] : [];
     })),
-    fix: 'remove hostPort: the governing Service gives each pod a name of its own',
+    fix: 'remove hostPort: the governing Service gives each pod a unique name',
   },
   {
     reason: 'hostProcess',

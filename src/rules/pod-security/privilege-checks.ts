@@ -47,7 +47,7 @@ export const PRIVILEGE_CHECKS: readonly Check[] = [
     level: 'restricted',
     since: 23,
     breaches: (set, policy) => ownUsers(set, policy) ? [] : forbidden(holders(set), 'runAsUser', (value) => value === 0, false),
-    fix: 'set runAsUser to another user than 0',
+    fix: 'set runAsUser to a user other than 0',
   },
 ];
 

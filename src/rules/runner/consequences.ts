@@ -26,9 +26,9 @@ function ofOneUser(cause: Finding, effect: Finding): boolean {
   return cause.path.endsWith(`.${field}`) && others.some((other) => effect.path === cause.path.replace(field, other)) && valueOf(cause) === valueOf(effect);
 }
 
-/** One value that is no port number is the port and what is asked for. */
+/** One value that is not a port number is the port and what is asked for. */
 function ofOnePort(cause: Finding, effect: Finding): boolean {
-  const [, value] = /^containerPort (.+) is no port number/.exec(cause.message) ?? [];
+  const [, value] = /^containerPort (.+) is not a port number/.exec(cause.message) ?? [];
   return value !== undefined && [` the port ${value};`, `port is ${value}, `].some((said) => effect.message.includes(said));
 }
 

@@ -240,7 +240,7 @@ function uselessAcknowledgement(rule: Rule, result: RuleResult, target: Target):
     problem: {
       object: acknowledged(problem.object, rule.id) ? problem.object : set!.object,
       path: ['metadata', 'annotations', IGNORE_ANNOTATION],
-      message: `the API server of 1.${target.minor} rejects what ${rule.id} finds: no reason makes it work`,
+      message: `the API server of 1.${target.minor} rejects what ${rule.id} finds: accepting the finding cannot make it work`,
       fix: `correct what ${rule.id} names, and take the acknowledgement out`,
     },
   });

@@ -3,11 +3,11 @@ import type { Target } from '../rule';
 import { DNS_LABEL } from '../values/dns-names';
 import { unfilledPart } from '../values/unfilled-text';
 
-/** ordinals.start and the claims' retention policy are dropped without a word before it. */
+/** ordinals.start and the claims' retention policy are dropped without warning before it. */
 const LOWEST_MINOR = 27;
 
 /**
- * The versions whose API servers the rules were held against: the first and the last. The oracle, the scripts and the pages
+ * The versions whose API servers the rules were tested against: the first and the last. The oracle, the scripts and the pages
  * of the rules follow the last number; CONTRIBUTING.md says how a new one is taken in.
  */
 export const PROVED_MINORS = [28, 37] as const;

@@ -8,7 +8,7 @@ import { formatPath } from '../values/json';
 export interface RuleResult {
   readonly problem: Problem;
   readonly severity: Severity;
-  /** Whether the API servers that are judged for refuse it at apply, so that no reason makes it work. */
+  /** Whether the API servers that are judged for refuse it at apply, so that accepting the finding cannot make it work. */
   readonly rejected: boolean;
   /** The set that it is about, if any. */
   readonly set?: SetView;

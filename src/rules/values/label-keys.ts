@@ -20,7 +20,7 @@ export function labelKeysFault(term: Json, labels: Record<string, unknown>, unre
   const [keys, others] = [list(matchLabelKeys), list(mismatchLabelKeys)];
   if (keys.length + others.length === 0) return undefined;
   const field = keys.length > 0 ? 'matchLabelKeys' : 'mismatchLabelKeys';
-  if ((labelSelector ?? undefined) === undefined) return { field, message: `${field} stands there without a labelSelector`, fix: 'write the labelSelector of the pods that count' };
+  if ((labelSelector ?? undefined) === undefined) return { field, message: `${field} is set without a labelSelector`, fix: 'write the labelSelector of the pods that count' };
   const both = keys.find((key) => others.includes(key));
   if (both !== undefined) return { field, message: `matchLabelKeys and mismatchLabelKeys both have ${shown(both)}`, fix: 'write the key in one of them' };
   const known = new Set(Object.keys(map(map(labelSelector).matchLabels)));
@@ -33,5 +33,5 @@ export function labelKeysFault(term: Json, labels: Record<string, unknown>, unre
   const added = (key: string) => unread || key in labels || CONTROLLER_LABELS.includes(key);
   const selected = keys.find((key, i) => added(key) && (known.has(key) || (!unread && keys.indexOf(key) < i)));
   if (selected === undefined) return undefined;
-  return { field, message: `matchLabelKeys has ${shown(selected)}, which the labelSelector has as well, or which stands there twice`, fix: 'write the key once', onlyPods: true };
+  return { field, message: `matchLabelKeys has ${shown(selected)}, which the labelSelector has as well, or which appears there twice`, fix: 'write the key once', onlyPods: true };
 }

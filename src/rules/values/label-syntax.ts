@@ -82,4 +82,4 @@ export const LABEL_FIX = 'write the key as name or prefix/name and the value as 
 const ANNOTATION_FIX = 'write the key as name or prefix/name (name: at most 63 letters, digits, "-", "_" and ".") and the value as quoted text';
 
 /** What the API server takes of all annotations. */
-const SIZE_FIX = `keep the keys and values of all annotations within ${MOST_ANNOTATIONS} bytes; what is long belongs into a ConfigMap`;
+const SIZE_FIX = `keep the keys and values of all annotations within ${MOST_ANNOTATIONS} bytes; what is long belongs in a ConfigMap`;

@@ -33,9 +33,9 @@ export function isResourceOfPod(name: string): boolean {
 /** What is wrong with an amount of a resource; undefined where it is right, or no amount. */
 export function badAmount(name: string, amount: number | undefined): string | undefined {
   if (amount === undefined || amount < 0) return undefined;
-  if (isExtended(name)) return Math.ceil(amount * 1000) % 1000 === 0 ? undefined : 'is no whole number';
+  if (isExtended(name)) return Math.ceil(amount * 1000) % 1000 === 0 ? undefined : 'is not a whole number';
   if (!isHugepages(name)) return undefined;
   const page = parseQuantity(name.slice(HUGEPAGES.length));
-  if (page === undefined || !Number.isInteger(page) || page <= 0) return 'has no size of pages in its name';
-  return Math.ceil(amount) % page === 0 ? undefined : 'is no multiple of its page';
+  if (page === undefined || !Number.isInteger(page) || page <= 0) return 'has no page size in its name';
+  return Math.ceil(amount) % page === 0 ? undefined : 'is not a multiple of its page size';
 }

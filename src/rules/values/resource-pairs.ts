@@ -20,7 +20,7 @@ export function holder(resources: unknown, path: FieldPath, of: string, isName: 
       pages ||= isHugepages(name);
       shares ||= name === 'cpu' || name === 'memory';
       if (!isName(name)) {
-        fault(at, `${of} asks for ${shown(name)}, which is no resource that it can have`,
+        fault(at, `${of} asks for ${shown(name)}, which is not a resource that it can have`,
           name === 'storage' ? 'write ephemeral-storage, or ask for storage in a volumeClaimTemplate' : 'write cpu, memory, ephemeral-storage, hugepages-<size>, or a resource with a prefix such as nvidia.com/gpu');
         continue;
       }
@@ -40,6 +40,6 @@ function unequal(name: string, request: unknown, limit: unknown, at: FieldPath, 
   }
   const [asked, most] = [amountOf(request), amountOf(limit)];
   if (asked !== undefined && most !== undefined && asked < most) {
-    fault(at, `${of} requests ${shown(request)} of ${name} with a limit of ${shown(limit)}: nobody else could have the rest`, `write the limit alone: ${name}: ${shown(limit)}`);
+    fault(at, `${of} requests ${shown(request)} of ${name} with a limit of ${shown(limit)}: this resource cannot be overcommitted`, `write the limit alone: ${name}: ${shown(limit)}`);
   }
 }

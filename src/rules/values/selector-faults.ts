@@ -29,11 +29,11 @@ export function labelFaults(labels: unknown): SelectorFault[] {
 function expressionFaults({ key, operator, values }: Record<string, unknown>): SelectorFault[] {
   const faults: SelectorFault[] = [];
   const fault = (field: string | readonly (string | number)[], message: string, fix: string) => faults.push({ path: [field].flat(), message, fix });
-  if (!isQualifiedName(text(key) ?? '')) fault('key', `key ${shown(key)} is no label key`, 'write the key of a label of the pods');
+  if (!isQualifiedName(text(key) ?? '')) fault('key', `key ${shown(key)} is not a label key`, 'write the key of a label of the pods');
   if (LISTED.includes(String(operator))) {
     if (list(values).length === 0) fault('values', `operator ${operator} has no values`, 'list the values, or write operator Exists');
     list(values).forEach((value, i) => {
-      if (typeof value === 'string' && !isLabelValue(value)) fault(['values', i], `${shown(value)} is no label value`, 'write the value as the pods carry it');
+      if (typeof value === 'string' && !isLabelValue(value)) fault(['values', i], `${shown(value)} is not a label value`, 'write the value as the pods carry it');
     });
   } else if (BARE.includes(String(operator))) {
     if (list(values).length > 0) fault('values', `operator ${operator} has the values ${shown(values)}`, 'remove the values, or write operator In');

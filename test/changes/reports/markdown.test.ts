@@ -3,7 +3,7 @@ import { MARKER, markdownChanges } from '../../../src/changes/reports/markdown';
 
 test('a comment begins with its mark, and tells what needs a person before restarts and harmless changes', () => {
   expect(markdownChanges(compared({ 'db:1.2.3': 'db:1.2.4', 'replicas: 3': 'replicas: 2', 'port: 5432}\n---': 'port: 5433}\n---' }))).toBe(`${MARKER}
-**0 refusals, 1 hazard, 1 rolling restart**: 1 of 1 StatefulSet changes, judged for Kubernetes 1.37
+**0 refusals, 1 hazard, 1 rolling restart**: 1 of 1 StatefulSet changes, checked for Kubernetes 1.37
 
 **Before it is applied**
 
@@ -17,7 +17,7 @@ test('a comment begins with its mark, and tells what needs a person before resta
 
 <details><summary>Without a restart: 1</summary>
 
-- StatefulSet \`prod/db\`: holds at once; no pod restarts (\`diff-service\`)
+- StatefulSet \`prod/db\`: takes effect at once; no pod restarts (\`diff-service\`)
   - \`Service spec.ports[0].port\`: \`5432 → 5433\` (\`new.yaml:12\`)
 
 </details>

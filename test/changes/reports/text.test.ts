@@ -3,7 +3,7 @@ import { textChanges } from '../../../src/changes/reports/text';
 
 test('totals first, then each set with its forecast, and what needs a person before what does not', () => {
   expect(textChanges(compared({ 'db:1.2.3': 'db:1.2.4', 'replicas: 3': 'replicas: 2' }, { notices: ['half of it'] }))).toBe(`0 refusals, 1 hazard, 1 rolling restart: 1 of 1 StatefulSet changes
-judged for Kubernetes 1.37
+checked for Kubernetes 1.37
 note: half of it
 
 StatefulSet prod/db, pod restarts: 1, 0
@@ -24,7 +24,7 @@ test('a terminal gets lines that fit, colours, and a few of many names', () => {
   const prose = text.split('\n').filter((line) => !/new\.yaml|^ *(kubectl|grep|\(set) /.test(line));
   expect(prose.every((line) => line.length <= 70)).toBe(true);
   expect(text).toContain('\u001b[31mrejected\u001b[0m diff-service-name');
-  expect(text.replace(/\n +/g, ' ')).toContain('the same for 19 more: prod/s1, prod/s2, prod/s3, prod/s4, prod/s5, prod/s6, prod/s7, prod/s8, … and 11 more; --format json tells all of them');
+  expect(text.replace(/\n +/g, ' ')).toContain('the same for 19 more: prod/s1, prod/s2, prod/s3, prod/s4, prod/s5, prod/s6, prod/s7, prod/s8, … and 11 more; --format json lists all of them');
 });
 
 test('nothing that was given commands a terminal or a log', () => {

@@ -22,11 +22,11 @@ test('what is said of the settings stands in no file', () => {
 
 test('warnings and infos are skipped tests, whose text readers show', () => {
   const text = written('junit', TEXTS);
-  expect(text).toContain('<skipped>warning: ./deploy/x.yaml:6:14&#10;the key &quot;a&quot; stands twice');
+  expect(text).toContain('<skipped>warning: ./deploy/x.yaml:6:14&#10;the key &quot;a&quot; appears twice');
   expect(text).toContain('<testsuite name="./deploy/x.yaml" tests="2" failures="1" errors="0" skipped="1">');
 });
 
-test('every finding has a name of its own in its class, with signs and without, since GitLab takes equal ones for one', () => {
+test('every finding has a unique name in its class, with signs and without, since GitLab takes equal ones for one', () => {
   const twice = 'kind: A\nmetadata: {name: a}\nx: {a: 1, a: 2, b: 1, b: 2, "b-": 1, "b-": 2}\n';
   const text = written('junit', { 'x.yaml': twice, 'y.yaml': twice, 'z.yaml': 'kind: A\nmetadata: {name: b}\nx: 1\nx: 2\n' });
   const names = [...text.matchAll(/classname="([^"]+)" name="([^"]+)"/g)].map(([, classname, name]) => `${classname}_${name}`.replace(/[^0-9A-Za-z]/g, '-'));

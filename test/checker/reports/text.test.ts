@@ -41,9 +41,9 @@ const PLACE = /^(\d+)\.yaml:4:1 warning yaml-duplicate-key Gadget g\1(?:: (.*))?
 
 test('findings that say the same are told once, and each further place in a line that begins as any finding does', () => {
   const lines = written('text', gadgets(30)).split('\n');
-  expect(lines.filter((line) => line.startsWith('  fix: '))).toEqual(['  fix: take one of the two out']);
+  expect(lines.filter((line) => line.startsWith('  fix: '))).toEqual(['  fix: remove one of the two']);
   expect(lines).toContain('  the same at 29 more places:');
-  expect(lines.flatMap((line) => PLACE.exec(line)?.[2] ?? [])).toEqual(Array.from({ length: 30 }, () => 'the key "a" stands twice in one mapping'));
+  expect(lines.flatMap((line) => PLACE.exec(line)?.[2] ?? [])).toEqual(Array.from({ length: 30 }, () => 'the key "a" appears twice in one mapping'));
 });
 
 test('findings whose texts name their own object say the same', () => {
@@ -65,7 +65,7 @@ test('on a terminal a long list of places is cut, with the number of what is lef
   const places = lines.filter((line) => PLACE.test(line));
   expect(places.length).toBe(9);
   expect(places[8]).toBe('8.yaml:4:1 warning yaml-duplicate-key Gadget g8');
-  expect(lines).toContain('  … and at 21 more; --format json tells all of them');
+  expect(lines).toContain('  … and at 21 more; --format json lists all of them');
   const ten = written('text', gadgets(10), false, {}, undefined, 100);
   expect(ten.split('\n').filter((line) => PLACE.test(line)).length).toBe(10);
   made = 0;

@@ -8,7 +8,7 @@ function asked(...args: readonly string[]): string | undefined {
   return new Command().exitOverride().configureOutput({ writeErr: () => undefined }).addOption(kubernetesOption()).parse([...args], { from: 'user' }).opts().kubernetes;
 }
 
-test('without a word a cluster is the one that runs, and else 1.28', () => {
+test('without warning a cluster is the one that runs, and else 1.28', () => {
   expect([versionOf(undefined, RUNNING), versionOf(undefined, undefined)]).toEqual(['1.34', '1.28']);
 });
 

@@ -45,7 +45,7 @@ test('fails where there is no scenario at all', () => {
   expect(() => choose([], {}, true)).toThrow('there are none');
 });
 
-test('every scenario has a name of its own that a namespace can have, and a law', () => {
+test('every scenario has a unique name that a namespace can have, and a law', () => {
   expect(new Set(SCENARIOS.map(({ name }) => name)).size).toBe(SCENARIOS.length);
   for (const { name, law } of SCENARIOS) {
     expect(name).toMatch(/^[a-z][a-z0-9-]{2,40}$/);

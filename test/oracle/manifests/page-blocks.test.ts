@@ -19,7 +19,7 @@ test('fails for a section without a statement, and for one with two blocks', () 
   expect(() => blocksOf('a-rule', 'a-rule.md', PAGE.replace('## Correct', section('More', 'c: 4').replace('## More', '') + '\n## Correct'))).toThrow('2 were found');
 });
 
-test('fails for a block that is no YAML', () => {
+test('fails for a block that is not valid YAML', () => {
   const [block] = blocksOf('a-rule', 'a-rule.md', PAGE.replace('a: 1', 'a: "1'));
   expect(() => objectsOf(block)).toThrow(/quote/);
 });

@@ -73,7 +73,7 @@ test.each<[object, ...string[]]>([
   expect(told(source)).toEqual(expected);
 });
 
-test('of a disk of no kind the address is not told, and a name that is no text throws nothing', () => {
+test('of a disk of no kind the address is not told, and a name that is not a string throws nothing', () => {
   expect(told({ azureDisk: { diskName: 'a', diskURI: 'x', kind: 'managed' } })).toEqual(['azureDisk.kind: Shared or Dedicated or Managed']);
   expect(() => misfits({ name: { toString: 1 }, iscsi: { targetPortal: 'a', iqn: 'iqn.2001-04.org.example:db' } }, VOLUME, 28)).not.toThrow();
 });

@@ -54,7 +54,7 @@ test('a declaration and publishNotReadyAddresses tell it too', () => {
   expect(needed(({ set }) => { set.metadata.annotations = { 'cdk8s-stateful.dev/members': 'quorum' }; })).toBe('the members are declared to find each other');
   expect(needed(({ set }) => { set.metadata.annotations = { 'cdk8s-stateful.dev/bootstrap': '3' }; })).toBe('the members are declared to find each other');
   expect(needed(({ set }) => { set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' }; })).toBe('every declared member has a name');
-  expect(needed(({ service }) => { service.spec.publishNotReadyAddresses = true; })).toBe('publishNotReadyAddresses tells that the members look for each other');
+  expect(needed(({ service }) => { service.spec.publishNotReadyAddresses = true; })).toBe('publishNotReadyAddresses suggests that the members look for each other');
 });
 
 test('a set without a namespace may be the one that a full name means', () => {

@@ -12,7 +12,7 @@ test('a number that cannot be read is the cause of findings about the count, and
 });
 
 test('a number that cannot be read is said once for the user, its group and that of the files, and each time where they differ', () => {
-  const of = (field: string, value: string) => finding('integer-fields', { path: `spec.template.spec.securityContext.${field}`, message: `${field} is ${value}, which is no whole number` });
+  const of = (field: string, value: string) => finding('integer-fields', { path: `spec.template.spec.securityContext.${field}`, message: `${field} is ${value}, which is not a whole number` });
   const [user, group, files, other] = [of('runAsUser', '"999"'), of('runAsGroup', '"999"'), of('fsGroup', '"999"'), of('fsGroup', '"x"')];
   expect(withoutConsequences([user, group, files])).toEqual([user]);
   expect(withoutConsequences([user, group, other])).toEqual([user, other]);
@@ -49,7 +49,7 @@ test('a misspelt mount is said once, and a claim of quite another name beside it
 test('a misspelt serviceName is said once, and another headless Service beside it too', () => {
   const [meant, other] = ['db', 'db-all'].map((name) => finding('headless-service-unreferenced', { kind: 'Service', name, path: 'metadata.name' }));
   const reference = finding('governing-service-exists', {
-    path: 'spec.serviceName', message: 'no Service "dbb" is rendered, and the headless Service that selects the pods is "db"; the pods run, and no name of a single pod resolves',
+    path: 'spec.serviceName', message: 'no Service "dbb" is rendered, and the headless Service that selects the pods is "db"; the pods run, and no per-pod DNS name resolves',
   });
   expect(withoutConsequences([meant, other, reference])).toEqual([other, reference]);
 });

@@ -109,7 +109,7 @@ test.each([
   }
 });
 
-/** The sound set under a name of its own, so that it has nothing to do with the others. */
+/** The sound set under a unique name, so that it has nothing to do with the others. */
 function family(name: string): any[] {
   const { objects, service, set, budget } = sound();
   for (const { metadata } of [service, set, budget]) metadata.name = name;

@@ -10,7 +10,7 @@ test('63 characters are a label, 64 are none', () => {
 
 test('a fault is told by its most likely reason', () => {
   expect(['web', 'a'.repeat(64), 'a.b', 'A', ''].map(labelFault)).toEqual([
-    undefined, 'has 64 characters, a DNS label ends at 63', 'has dots, a DNS label has none',
-    'is no DNS label (lower-case letters, digits and inner hyphens)', 'is no DNS label (lower-case letters, digits and inner hyphens)',
+    undefined, 'has 64 characters, a DNS label is limited to 63', 'has dots, a DNS label has none',
+    'is not a DNS label (lower-case letters, digits and inner hyphens)', 'is not a DNS label (lower-case letters, digits and inner hyphens)',
   ]);
 });

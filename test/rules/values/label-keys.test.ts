@@ -9,7 +9,7 @@ test('keys of the pod that the selector does not have are sound, and so are none
 });
 
 test('fails keys without a selector, and a key that shall match and differ', () => {
-  expect(labelKeysFault({ matchLabelKeys: ['tier'] }, LABELS)).toMatchObject({ message: 'matchLabelKeys stands there without a labelSelector' });
+  expect(labelKeysFault({ matchLabelKeys: ['tier'] }, LABELS)).toMatchObject({ message: 'matchLabelKeys is set without a labelSelector' });
   expect(labelKeysFault({ mismatchLabelKeys: ['tier'], labelSelector: null }, LABELS)).toMatchObject({ field: 'mismatchLabelKeys' });
   expect(labelKeysFault({ matchLabelKeys: ['tier'], mismatchLabelKeys: ['tier'], labelSelector: SELECTOR }, LABELS)?.message).toContain('both have "tier"');
 });
@@ -20,7 +20,7 @@ test('fails a key that the selector has, of pods alone; and of the template wher
   expect(labelKeysFault({ matchLabelKeys: ['app'], labelSelector: twice }, LABELS)?.onlyPods).toBeUndefined();
 });
 
-test('a key that stands twice is added twice; a label that the pod does not have is not added', () => {
+test('a key that appears twice is added twice; a label that the pod does not have is not added', () => {
   expect(labelKeysFault({ matchLabelKeys: ['tier', 'tier'], labelSelector: SELECTOR }, LABELS)).toMatchObject({ onlyPods: true });
   expect(labelKeysFault({ matchLabelKeys: ['zone', 'zone'], labelSelector: { matchLabels: { zone: 'a' } } }, LABELS)).toBeUndefined();
 });

@@ -19,8 +19,8 @@ test('devices and pages are not shared, and those of Kubernetes itself are no de
 });
 
 test('fails a part of a device and a part of a page', () => {
-  expect([1.5, 0.0001, 2].map((amount) => badAmount('nvidia.com/gpu', amount))).toEqual(['is no whole number', 'is no whole number', undefined]);
-  expect([3, 4].map((mebibytes) => badAmount('hugepages-2Mi', mebibytes * 2 ** 20))).toEqual(['is no multiple of its page', undefined]);
-  expect(badAmount('hugepages-2MB', 2 ** 21)).toBe('has no size of pages in its name');
+  expect([1.5, 0.0001, 2].map((amount) => badAmount('nvidia.com/gpu', amount))).toEqual(['is not a whole number', 'is not a whole number', undefined]);
+  expect([3, 4].map((mebibytes) => badAmount('hugepages-2Mi', mebibytes * 2 ** 20))).toEqual(['is not a multiple of its page size', undefined]);
+  expect(badAmount('hugepages-2MB', 2 ** 21)).toBe('has no page size in its name');
   expect([badAmount('cpu', 0.5), badAmount('nvidia.com/gpu', undefined), badAmount('nvidia.com/gpu', -1.5)]).toEqual([undefined, undefined, undefined]);
 });

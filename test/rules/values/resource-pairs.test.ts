@@ -13,7 +13,7 @@ test('an amount of null is none, as the server reads it', () => {
 
 test('fails a device that is requested without a limit, and less than the limit', () => {
   expect(faults({ requests: { 'nvidia.com/gpu': 1 } })).toEqual(['resources.requests.nvidia.com/gpu: it requests nvidia.com/gpu without a limit']);
-  expect(faults({ requests: { 'nvidia.com/gpu': 1 }, limits: { 'nvidia.com/gpu': '2' } })[0]).toContain('nobody else could have the rest');
+  expect(faults({ requests: { 'nvidia.com/gpu': 1 }, limits: { 'nvidia.com/gpu': '2' } })[0]).toContain('this resource cannot be overcommitted');
 });
 
 test('a limit alone, equal amounts in two notations and less of what is shared are accepted', () => {

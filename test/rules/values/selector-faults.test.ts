@@ -17,13 +17,13 @@ test.each([
   [{ key: 'a', operator: 'In' }, 'values: operator In has no values'],
   [{ key: 'a', operator: 'NotIn', values: null }, 'values: operator NotIn has no values'],
   [{ key: 'a', operator: 'Exists', values: ['x'] }, 'values: operator Exists has the values ["x"]'],
-  [{ key: 'a', operator: 'In', values: ['not a value'] }, 'values.0: "not a value" is no label value'],
-  [{ operator: 'Exists' }, 'key: key nothing is no label key'],
+  [{ key: 'a', operator: 'In', values: ['not a value'] }, 'values.0: "not a value" is not a label value'],
+  [{ operator: 'Exists' }, 'key: key nothing is not a label key'],
 ])('fails %j', (given, message) => {
   expect(expression(given)).toEqual([message]);
 });
 
-test('fails a label that nothing can carry, and leaves what is no text alone', () => {
+test('fails a label that nothing can carry, and leaves what is not a string alone', () => {
   expect(labelFaults({ 'app': 'a b', '-x': 'y', 'n': 5 }).map(({ path }) => path[0])).toEqual(['app', '-x']);
 });
 
