@@ -344,8 +344,8 @@ export class StatefulIdentity {
   }
 
   /** @internal */
-  public _fill(given: string, target: Target, field: string): string {
-    const template = this.textOf(given, field);
+  public _fill(rawTemplate: string, target: Target, field: string): string {
+    const template = this.textOf(rawTemplate, field);
     const problems = templateProblems(template, target);
     if (problems.length > 0) this.template(field, `template ${JSON.stringify(template)}: ${problems.join('; ')}`, 'correct the template as the message says');
     const asked = peerPlaceholder(template);
@@ -360,8 +360,8 @@ export class StatefulIdentity {
     throw new Error(`${what}: StatefulSet ${this.setName} has no peer Services, so the name never resolves; say peerServices: true and render them`);
   }
 
-  private list(field: string, given: string, options: PeersOptions): string[] {
-    const template = this.textOf(given, field);
+  private list(field: string, rawTemplate: string, options: PeersOptions): string[] {
+    const template = this.textOf(rawTemplate, field);
     const { pick, named = [], otherwise = 'so the name never resolves', bootstrap = false, problem } = (options.members ?? this.listed)._choice;
     this._watch?.derived(`the peer list ${JSON.stringify(template)}`, bootstrap);
     if (template.trim() === '') this.template(field, 'the template is empty: the list would be separators and nothing else', 'write the text for one member, for example {fqdn}');

@@ -96,9 +96,9 @@ class Comparer {
     for (const object of repeated) {
       this.add(object, { ...WHOLE, ...none('diff-duplicate', 'the new rendering holds this object twice: the last one is applied last, and is the one that is compared'), severity: 'warning' });
     }
-    const told = notices(this.found, this.live);
+    const remarks = notices(this.found, this.live);
     for (const pair of pairs) {
-      if (pair.old === undefined) this.added(pair.now, told.unasked);
+      if (pair.old === undefined) this.added(pair.now, remarks.unasked);
       else if (pair.now === undefined) this.removed(pair.old);
       else if (!isSame(pair.old, pair.now)) this.changed(pair.old, pair.now);
     }
@@ -108,7 +108,7 @@ class Comparer {
       placeOf: (change) => this.places.get(change),
       setOf: (change) => this.setOf(this.places.get(change)?.object),
       sets: pairs.filter(({ old, now }) => (now ?? old).kind === 'StatefulSet').length,
-      notices: told.lines,
+      notices: remarks.lines,
       procedures: this.procedures,
     };
   }

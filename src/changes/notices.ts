@@ -36,8 +36,8 @@ function isPart(both: number, all: number): boolean {
   return all - both >= MANY && both * 2 < all;
 }
 
-function part(lacking: string, whole: string, both: number, all: number, told: string): string {
-  return `the ${lacking} rendering holds ${both} of the ${all} objects of the ${whole} one: if it is incomplete, the others only seem to be ${told}`;
+function part(lacking: string, whole: string, both: number, all: number, change: string): string {
+  return `the ${lacking} rendering holds ${both} of the ${all} objects of the ${whole} one: if it is incomplete, the others only seem to be ${change}`;
 }
 
 function nameOf(object: Json): string {

@@ -73,11 +73,11 @@ interface Indexed {
   readonly repeated: readonly Json[];
 }
 
-function indexed(given: readonly Json[]): Indexed {
+function indexed(rendering: readonly Json[]): Indexed {
   const objects = new Map<string, Json>();
   const others = new Map<string, Json>();
   const repeated: Json[] = [];
-  for (const { object } of given.flatMap((each) => itemsOf(each))) {
+  for (const { object } of rendering.flatMap((each) => itemsOf(each))) {
     const group = GROUPS[String(object.kind)];
     if (group === undefined || groupOf(object) !== group) {
       const identity = identityOf(object);

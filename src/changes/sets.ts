@@ -35,7 +35,7 @@ export class Sets {
   selectedBy(object: Json): readonly Json[] {
     const namespace = this.namespaces.get(object) ?? '';
     const selector = map(object.spec).selector;
-    return this.given(object.kind === 'Service' ? this.all.setsServedBy(namespace, selector) : this.all.setsSelectedBy(namespace, selector));
+    return this.objectsOf(object.kind === 'Service' ? this.all.setsServedBy(namespace, selector) : this.all.setsSelectedBy(namespace, selector));
   }
 
   /** The disruption budgets that select the pods of a set. */
@@ -65,7 +65,7 @@ export class Sets {
     return undefined;
   }
 
-  private given(sets: readonly SetView[]): readonly Json[] {
+  private objectsOf(sets: readonly SetView[]): readonly Json[] {
     return sets.map(({ object }) => this.objects.get(object));
   }
 }

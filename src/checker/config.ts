@@ -90,53 +90,53 @@ class ConfigReader {
     };
   }
 
-  private ownRules(given: Json): readonly ForeignRule[] | undefined {
-    if (given === undefined || given === null) return undefined;
-    if (!Array.isArray(given) || given.some((file) => typeof file !== 'string' || file === '')) {
+  private ownRules(setting: Json): readonly ForeignRule[] | undefined {
+    if (setting === undefined || setting === null) return undefined;
+    if (!Array.isArray(setting) || setting.some((file) => typeof file !== 'string' || file === '')) {
       this.problem(['rules'], 'this is not a list of files', 'write one path per line, each after a dash');
       return undefined;
     }
     if (this.load === undefined) return undefined;
-    const { rules, problems } = foreignRules(given, this.load);
+    const { rules, problems } = foreignRules(setting, this.load);
     for (const { index, message } of problems) this.problem(['rules', index], message);
     return rules;
   }
 
-  private disabled(given: Json): Map<string, SettingPlace> {
-    if (given === undefined || given === null) return new Map();
-    if (!Array.isArray(given) || given.some((id) => typeof id !== 'string')) {
+  private disabled(setting: Json): Map<string, SettingPlace> {
+    if (setting === undefined || setting === null) return new Map();
+    if (!Array.isArray(setting) || setting.some((id) => typeof id !== 'string')) {
       this.problem(['disable'], 'this is not a list of rule ids', 'write one id per line, each after a dash');
       return new Map();
     }
-    given.forEach((id, i) => {
+    setting.forEach((id, i) => {
       this.requireRule(id, ['disable', i]);
-      if (given.indexOf(id) < i) this.problem(['disable', i], `${JSON.stringify(id)} is in the list already`, 'remove one of the two, or write the id that was meant');
+      if (setting.indexOf(id) < i) this.problem(['disable', i], `${JSON.stringify(id)} is in the list already`, 'remove one of the two, or write the id that was meant');
     });
-    return new Map(given.map((id, i) => [id, this.at(['disable', i])]));
+    return new Map(setting.map((id, i) => [id, this.at(['disable', i])]));
   }
 
-  private severities(given: Json): Map<string, Severity> {
-    if (given === undefined || given === null) return new Map();
-    if (typeof given !== 'object' || Array.isArray(given)) {
+  private severities(setting: Json): Map<string, Severity> {
+    if (setting === undefined || setting === null) return new Map();
+    if (typeof setting !== 'object' || Array.isArray(setting)) {
       this.problem(['severities'], 'this is not a mapping of rule ids', 'write "rule-id: warning"');
       return new Map();
     }
-    for (const [id, severity] of Object.entries(given)) {
+    for (const [id, severity] of Object.entries(setting)) {
       this.requireRule(id, ['severities', id]);
       if (!SEVERITIES.includes(severity as Severity)) this.problem(['severities', id], `${JSON.stringify(severity)} is no severity`, `write ${SEVERITIES.join(', ')}`);
     }
-    return new Map(Object.entries(given) as Array<[string, Severity]>);
+    return new Map(Object.entries(setting) as Array<[string, Severity]>);
   }
 
-  private suppressions(given: Json): Suppression[] {
-    if (given === undefined || given === null) return [];
-    if (Array.isArray(given)) return given.flatMap((one, i) => this.suppression(one, ['suppressions', i]) ?? []);
+  private suppressions(setting: Json): Suppression[] {
+    if (setting === undefined || setting === null) return [];
+    if (Array.isArray(setting)) return setting.flatMap((one, i) => this.suppression(one, ['suppressions', i]) ?? []);
     this.problem(['suppressions'], 'this is not a list', 'write "- rule: …" and "reason: …" below it');
     return [];
   }
 
-  private suppression(given: Json, path: FieldPath): Suppression | undefined {
-    const { rule, reason, ...narrowing } = given !== null && typeof given === 'object' ? given : {} as Json;
+  private suppression(setting: Json, path: FieldPath): Suppression | undefined {
+    const { rule, reason, ...narrowing } = setting !== null && typeof setting === 'object' ? setting : {} as Json;
     const odd = Object.entries(narrowing).filter(([key, value]) => !NARROWING.some((known) => known === key) || typeof value !== 'string');
     for (const [key] of odd) this.problem([...path, key], `${JSON.stringify(key)} is not a known filter, or its value is not a string`, `write rule, reason, and any of ${NARROWING.join(', ')}`);
     if (typeof rule !== 'string') {

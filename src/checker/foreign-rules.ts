@@ -93,9 +93,9 @@ function idProblems(id: unknown): string[] {
 /** The rule with what we know of it, and nothing else: how ours are run is not theirs to choose. */
 function ruleOf(rule: ManifestRule, file: string): ForeignRule {
   const { id, severity, title, help, source = file, docsUrl, rejected } = rule;
-  const told = { id, severity, title, help, source, docsUrl, rejected, file };
+  const description = { id, severity, title, help, source, docsUrl, rejected, file };
   return {
-    ...told,
+    ...description,
     // Through the rule, which may be an object of a class.
     ...rule.set && { set: (...args) => rule.set!(...args) },
     ...rule.all && { all: (...args) => rule.all!(...args) },

@@ -11,18 +11,18 @@ const DEFAULT = 'default';
  * @returns the objects that were given one
  */
 export function joinOmitted(objects: readonly Json[]): ReadonlySet<Json> {
-  const given = new Set<Json>();
+  const defaulted = new Set<Json>();
   const named = new Set(objects.filter(({ kind }) => !CLUSTER_SCOPED.has(kind)).map(({ metadata }) => text(metadata?.namespace) ?? ''));
   named.delete('');
   const namespace = named.size === 1 ? [...named][0] : ofSets(objects) ?? (named.has(DEFAULT) ? DEFAULT : undefined);
-  if (namespace === undefined) return given;
+  if (namespace === undefined) return defaulted;
   for (const object of objects) {
     const { metadata, kind } = object;
     if (metadata === null || typeof metadata !== 'object' || metadata.namespace || CLUSTER_SCOPED.has(kind)) continue;
     object.metadata = { ...metadata, namespace };
-    given.add(object);
+    defaulted.add(object);
   }
-  return given;
+  return defaulted;
 }
 
 /** The only namespace that the sets and the Services they ask for name: the rest was meant for the same. */

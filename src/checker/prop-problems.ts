@@ -29,8 +29,8 @@ export function propProblems(props: unknown, load?: LoadModule): string[] {
   if (props === undefined || props === null) return [];
   if (typeof props !== 'object' || Array.isArray(props)) return [`${written(props)} are no properties; write ${[...PROPS.keys()].join(', ')} with a value each`];
   const { rules, problems } = load ? ownRules(props, load) : { rules: [], problems: [] };
-  const told = problems.map(({ index, message }) => `rules[${index}] ${message}`);
-  return told.concat(Object.entries(props).flatMap(([name, value]) => {
+  const messages = problems.map(({ index, message }) => `rules[${index}] ${message}`);
+  return messages.concat(Object.entries(props).flatMap(([name, value]) => {
     const problem = PROPS.get(name);
     if (!problem) return [`there is no property ${JSON.stringify(name)}${nearest(name, PROPS.keys())}; write any of ${[...PROPS.keys()].join(', ')}`];
     const wrong = value === undefined || value === null ? undefined : problem(value, rules);

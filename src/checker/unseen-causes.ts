@@ -19,10 +19,10 @@ export function unseenCauses(findings: readonly Finding[]): ReadonlyMap<Finding,
   }
   for (const letter of letters) {
     const [, value, name] = UNSEEN.exec(letter.message) ?? [];
-    const told = value === undefined ? [] : (byLine.get(placeOf(letter)) ?? []).filter(({ message }) => revealed(message).includes(value));
-    if (told.length === 0) continue;
-    const worst = told.reduce((a, b) => RANK[b.severity] > RANK[a.severity] ? b : a);
-    for (const finding of told) changed.set(finding, undefined);
+    const effects = value === undefined ? [] : (byLine.get(placeOf(letter)) ?? []).filter(({ message }) => revealed(message).includes(value));
+    if (effects.length === 0) continue;
+    const worst = effects.reduce((a, b) => RANK[b.severity] > RANK[a.severity] ? b : a);
+    for (const finding of effects) changed.set(finding, undefined);
     if (RANK[worst.severity] < RANK[letter.severity]) continue;
     changed.set(letter, undefined).set(worst, { ...worst, fix: `take the ${name} out of ${value}: it is invisible, but Kubernetes reads it` });
   }

@@ -44,9 +44,9 @@ const NAME = '.cdk8s-stateful-baseline.jsonl';
 /** The file of known findings that a run is held against; undefined where there is none, and none is to be written. */
 export function openBaseline(args: BaselineArguments): BaselineFile | undefined {
   const { baseline, recordBaseline, recordRule, pruneBaseline } = args;
-  const given = Object.entries({ '--no-baseline': baseline === false, '--record-baseline': recordBaseline, '--record-rule': recordRule, '--prune-baseline': pruneBaseline })
+  const flags = Object.entries({ '--no-baseline': baseline === false, '--record-baseline': recordBaseline, '--record-rule': recordRule, '--prune-baseline': pruneBaseline })
     .flatMap(([name, value]) => value ? name : []);
-  if (given.length > 1) throw new UsageError(`${given.join(' and ')} exclude each other; write one of them`);
+  if (flags.length > 1) throw new UsageError(`${flags.join(' and ')} exclude each other; write one of them`);
   if (baseline === false) return undefined;
   const file = baseline ?? findAbove(process.cwd(), NAME);
   if (file !== undefined && existsSync(file)) return new BaselineFile(file, read(file), args);
@@ -90,7 +90,7 @@ export class BaselineFile {
     const left = new Set([...old].map(({ finding }) => finding));
     return {
       result: { ...result, findings: result.findings.filter((finding) => !left.has(finding)), summary: withBaseline(result.summary, [...left]) },
-      said: said ?? this.told(gone.where(isJudged), isJudged),
+      said: said ?? this.goneNotice(gone.where(isJudged), isJudged),
     };
   }
 
@@ -131,7 +131,7 @@ export class BaselineFile {
   }
 
   /** What is corrected; of a folder whose other files were left out nothing, since a finding may need them. */
-  private told(gone: Baseline, isJudged: Holds): string | undefined {
+  private goneNotice(gone: Baseline, isJudged: Holds): string | undefined {
     if (gone.size === 0) return undefined;
     const parts = new Set(this.before.findings.filter((known) => !isJudged(known)).map(({ file }) => dirname(file)));
     const corrected = gone.where(({ file }) => file === '-' || !parts.has(dirname(file)));

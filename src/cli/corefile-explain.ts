@@ -80,18 +80,18 @@ function tell(input: CorefileInput, options: ExplainOptions): Explained {
   if (!asked) return read(input, options);
   const advice = advise(asked);
   needsFile(input, advice);
-  const isTold = advice.kind !== 'refused' || advice.before !== undefined;
-  return { ...(isTold && { answer: answer(advice) }), today: advice.before ?? NOTHING_READ, advice, refusals: advice.refusals, notes: advice.notes };
+  const isExplained = advice.kind !== 'refused' || advice.before !== undefined;
+  return { ...(isExplained && { answer: answer(advice) }), today: advice.before ?? NOTHING_READ, advice, refusals: advice.refusals, notes: advice.notes };
 }
 
 /** `corefile explain`: what the caches do to members that look for each other, and what could be done about it. */
 export async function corefileExplain(terminal: Terminal, path: string | undefined, options: ExplainOptions): Promise<Exit> {
   const input = await readInput(terminal, path, options);
   if (!input.current && !input.platform) throw new UnusableInput('FILE', 'there is nothing to explain', FILE_FIX);
-  const { answer: short, today: { services, sentences }, advice, refusals, ...told } = tell(input, options);
+  const { answer: short, today: { services, sentences }, advice, refusals, ...explained } = tell(input, options);
   const { reasons = [], costs = [] } = advice ?? {};
   const then = advice && advice.kind !== 'nothing' ? advice.after?.sentences ?? [] : [];
-  const notes = [...versionNotes(input.platform, options.kubernetesVersion), ...told.notes, CLIENTS];
+  const notes = [...versionNotes(input.platform, options.kubernetesVersion), ...explained.notes, CLIENTS];
   const unknown = services.some(({ negative, positive }) => negative.seconds === undefined || positive.seconds === undefined);
   if (options.json) {
     const live = refusals.length > 0 ? [] : liveSentences(input.current && parse(input.current.corefile), input.platform?.live);

@@ -29,8 +29,8 @@ function asOne(files: readonly Rendered[]): string {
 
 function write(terminal: Terminal, files: readonly Rendered[], out: string | undefined, read: readonly string[]): void {
   if (out === undefined) return terminal.out(asOne(files));
-  const given = new Set(read.map((path) => resolve(path)));
-  const lost = files.map(({ fileName }) => join(out, fileName)).find((path) => given.has(resolve(path)));
+  const inputPaths = new Set(read.map((path) => resolve(path)));
+  const lost = files.map(({ fileName }) => join(out, fileName)).find((path) => inputPaths.has(resolve(path)));
   if (lost !== undefined) throw new UnusableInput('--out', `${lost} was read, and would be overwritten: it is the way back`, 'name another folder');
   let paths: string[];
   try {
@@ -68,7 +68,7 @@ export async function corefilePatch(terminal: Terminal, path: string | undefined
   if (files.length > 0) write(terminal, files, options.out, read as string[]);
   else if (format === 'corefile' && options.out === undefined) terminal.out(input.current!.corefile);
   // A disk that is full is told of a moment later, and ends the process: then nothing is said of a change that nobody has.
-  await new Promise((told) => setImmediate(told));
+  await new Promise((done) => setImmediate(done));
   terminal.err([
     report('today', advice.before?.sentences ?? []),
     report('way', advice.reasons),

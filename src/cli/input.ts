@@ -41,7 +41,7 @@ export interface CorefileInput {
 }
 
 /** The question that the input and the flags ask. */
-export function situation({ platform: known, current, nodeLocal, services: given }: CorefileInput, options: CorefileOptions): Situation | undefined {
+export function situation({ platform: known, current, nodeLocal, services: stated }: CorefileInput, options: CorefileOptions): Situation | undefined {
   return known && {
     platform: known,
     kubernetesVersion: options.kubernetesVersion,
@@ -53,7 +53,7 @@ export function situation({ platform: known, current, nodeLocal, services: given
     nodeLocal,
     withoutNodeLocal: options.nodeLocalDns === false,
     gardenerVersion: options.gardenerVersion,
-    services: given,
+    services: stated,
     domainStated: options.clusterDomain !== undefined,
     scope: options.scope ?? 'service',
     key: options.key,
@@ -104,8 +104,8 @@ function platform(id: string | undefined): Platform | undefined {
   return found;
 }
 
-function version(flag: string, given: string | undefined, parsed: (text: string) => unknown, example: string): void {
-  if (given !== undefined && parsed(given) === undefined) throw new UnusableInput(flag, `"${given}" is no version`, `write one such as ${example}`);
+function version(flag: string, stated: string | undefined, parsed: (text: string) => unknown, example: string): void {
+  if (stated !== undefined && parsed(stated) === undefined) throw new UnusableInput(flag, `"${stated}" is no version`, `write one such as ${example}`);
 }
 
 async function services(terminal: Terminal, { for: named, forFile }: CorefileOptions, domain: string): Promise<ServiceName[]> {

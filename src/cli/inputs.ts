@@ -73,8 +73,8 @@ function glob(pattern: string): Input[] {
 function leadsInto(pattern: string, name: string): boolean {
   const parts = pattern.replace(/^\.\//, '').split('/');
   const any = parts.findIndex((part) => part.includes('**'));
-  const matches = (part: string, given: string) => part === given || picomatch(part)(given);
-  return name.split(sep).every((given, i) => (any >= 0 && i >= any) || (i < parts.length - 1 && matches(parts[i], given)));
+  const matches = (part: string, segment: string) => part === segment || picomatch(part)(segment);
+  return name.split(sep).every((segment, i) => (any >= 0 && i >= any) || (i < parts.length - 1 && matches(parts[i], segment)));
 }
 
 /** A file or folder: its name as text, and as the system wants it, since a name in another encoding is found by its bytes alone. */

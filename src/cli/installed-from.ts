@@ -26,7 +26,7 @@ function real(path: string): string {
 }
 
 /** What the project says that has it installed, and the folder where it says so; a global install says nothing. */
-function told(name: string, root: string): { readonly spec: string; readonly folder: string } | undefined {
+function recordedSpec(name: string, root: string): { readonly spec: string; readonly folder: string } | undefined {
   for (let folder = dirname(root); ; folder = dirname(folder)) {
     const { dependencies, devDependencies, optionalDependencies } = read(join(folder, 'package.json')) ?? {};
     const spec = { ...optionalDependencies, ...devDependencies, ...dependencies }[name];
@@ -37,7 +37,7 @@ function told(name: string, root: string): { readonly spec: string; readonly fol
 
 /** What a project in a folder gives npm to have the package that runs: its version, or the place that this one is from. */
 export function installedFrom({ name, version, repository }: Library, target: string, root = ROOT): string {
-  const from = told(name, root);
+  const from = recordedSpec(name, root);
   if (from && FILE.test(from.spec)) {
     const way = relative(real(target), real(resolve(from.folder, from.spec.replace(/^file:/, ''))));
     return `file:${way.split(sep).join('/')}`;

@@ -102,10 +102,10 @@ function page(id: string, others: readonly ForeignRule[] = []): string {
   if (own) return own.help?.trim() ? `${own.help.trim()}\n\n` : '';
   const { docsUrl = '' } = describe(id);
   const text = attempt(() => readFileSync(join(root(), 'docs', 'rules', `${id}.md`), 'utf8')).value ?? '';
-  const told = text.slice(text.indexOf('\n## Why\n') + 1, text.lastIndexOf('\n## Source\n') + 1).trim();
+  const body = text.slice(text.indexOf('\n## Why\n') + 1, text.lastIndexOf('\n## Source\n') + 1).trim();
   const docs = docsUrl.slice(0, docsUrl.indexOf('/rules/'));
   // The guides do not travel along.
-  return told === '' ? '' : `${told.replace(/\]\(\.\.\//g, `](${docs}/`)}\n\n`;
+  return body === '' ? '' : `${body.replace(/\]\(\.\.\//g, `](${docs}/`)}\n\n`;
 }
 
 function version(): string {

@@ -28,14 +28,14 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   const minor = minorOf(kubernetesVersion) ?? settings.target.minor;
   const progress = new Progress(process.stderr);
   const [before, after] = [await texts(old, progress), await texts(now, progress)];
-  const [told, toldNow] = [problemsOf('old', before, 'diff - NEW'), problemsOf('new', after, 'diff OLD -')];
-  const problems = [...told.unusable, ...toldNow.unusable];
+  const [oldProblems, newProblems] = [problemsOf('old', before, 'diff - NEW'), problemsOf('new', after, 'diff OLD -')];
+  const problems = [...oldProblems.unusable, ...newProblems.unusable];
   progress.show('comparing');
   const compared = problems.length === 0 ? compareTexts(before, after, minor) : undefined;
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));
   const isChosen = kubernetesVersion !== undefined || settings.target.older === undefined;
-  const notices = [...told.notes, ...toldNow.notes, ...compared.notices];
+  const notices = [...oldProblems.notes, ...newProblems.notes, ...compared.notices];
   out(CHANGE_REPORTS[format]({ ...compared, notices, minor, isChosen, ...screenOf(process.stdout, process.env) }));
   return compared.changes.some(needsPerson) ? Exit.REFUSED : Exit.DONE;
 }

@@ -94,8 +94,8 @@ function objectsOf(text: string): Record<string, any>[] | Unusable {
   } catch (e) {
     return unusable(`the YAML cannot be read: ${(e as Error).message}`);
   }
-  const given = values.filter((value) => value !== null && value !== undefined);
-  return given.flatMap((value) => (isMap(value) && Array.isArray(value.items) ? value.items : [value])).filter(isMap);
+  const present = values.filter((value) => value !== null && value !== undefined);
+  return present.flatMap((value) => (isMap(value) && Array.isArray(value.items) ? value.items : [value])).filter(isMap);
 }
 
 /** Reads a ConfigMap that holds a Corefile, alone, in a List, or among other documents. */

@@ -23,7 +23,7 @@ export interface Explanation {
 
 const NAMED = 3;
 
-function told({ seconds, exact, because }: Wait, subject: string, stays: string, gone: string): string {
+function describeWait({ seconds, exact, because }: Wait, subject: string, stays: string, gone: string): string {
   if (seconds === undefined) return `how long ${subject} ${stays} is unknown, because ${because}`;
   const hedge = exact ? '' : ', as far as the Corefile tells';
   if (seconds === 0) return `${subject} ${gone}${hedge}, because ${because}`;
@@ -31,11 +31,11 @@ function told({ seconds, exact, because }: Wait, subject: string, stays: string,
 }
 
 export function negativeSentence(negative: Wait): string {
-  return told(negative, 'a peer looked up too early', 'stays invisible', 'is found as soon as CoreDNS learns of it');
+  return describeWait(negative, 'a peer looked up too early', 'stays invisible', 'is found as soon as CoreDNS learns of it');
 }
 
 export function positiveSentence(positive: Wait): string {
-  return told(positive, 'the address of a restarted member', 'is still answered', 'is no longer answered as soon as CoreDNS learns of the new one');
+  return describeWait(positive, 'the address of a restarted member', 'is still answered', 'is no longer answered as soon as CoreDNS learns of the new one');
 }
 
 function who(waits: readonly ServiceWait[], alone: boolean): string {

@@ -54,8 +54,8 @@ function plugin(source: string, directive: Directive, chart: HelmChart): HelmPlu
   const broken = tokens.find(({ text }) => text.includes('\n'));
   if (broken) throw new Inexpressible(broken.line, 'a quoted text goes over several lines, and the chart would indent them', 'write it on one line');
   const adds = chart.domain !== undefined && name.text === 'kubernetes';
-  const given = adds && args.length > 1 && zoneOf(args[0].text) === zoneOf(chart.domain!) ? args.slice(1) : args;
-  const parameters = raw(source, given);
+  const ownArgs = adds && args.length > 1 && zoneOf(args[0].text) === zoneOf(chart.domain!) ? args.slice(1) : args;
+  const parameters = raw(source, ownArgs);
   const inner = block ? configBlock(source, directive) : '';
   return { name: raw(source, [name]), ...(parameters !== '' && { parameters }), ...(inner !== '' && { configBlock: inner }) };
 }

@@ -29,9 +29,9 @@ function collector(refusals: AdviceRefusal[]): Refuse {
   return (code, where, message, fix) => refusals.push({ code, where, message, fix });
 }
 
-function services({ services: given }: Question, refuse: Refuse): void {
-  if (given.length === 0) refuse('no-service', 'services', 'there is no headless Service whose names could be taken out of the caches', 'name one, as <service>.<namespace>');
-  for (const service of given.filter((each) => !isService(each))) {
+function services({ services: stated }: Question, refuse: Refuse): void {
+  if (stated.length === 0) refuse('no-service', 'services', 'there is no headless Service whose names could be taken out of the caches', 'name one, as <service>.<namespace>');
+  for (const service of stated.filter((each) => !isService(each))) {
     refuse('service-name', 'services', `"${serviceText(service)}" below ${service.domain} is not a valid Service name`, 'write <service>.<namespace> of DNS labels, and the kubelet\'s --cluster-domain');
   }
 }
@@ -42,7 +42,7 @@ function plainVersion(text: string): NodeCacheVersion | undefined {
 }
 
 /** Refuses a version that is none, or that an option of the text contradicts. */
-function told(refuse: Refuse, field: string, text: string, found: NodeCacheVersion | undefined, file: Corefile | undefined): void {
+function checkVersion(refuse: Refuse, field: string, text: string, found: NodeCacheVersion | undefined, file: Corefile | undefined): void {
   if (found === undefined) return refuse('coredns-version', field, `"${text}" is not a version of CoreDNS`, 'write a version such as 1.11.3');
   const later = provenBy(file);
   if (later === undefined || atLeast(found.version, DISABLE_SINCE)) return undefined;
@@ -64,28 +64,28 @@ export function versionRefusals(situation: Versions, file: Corefile | undefined,
       'give the tag of the image of the CoreDNS pods, and this one as that of the node cache (--node-local-coredns-version, nodeLocalCoreDnsVersion)');
   } else if (own !== undefined) {
     // Of a node cache's text it is the version only where the other is not told.
-    told(refuse, 'coreDnsVersion', own, ofNodeCache ? nodeCacheVersion(own) : plainVersion(own), ofNodeCache && ofNode !== undefined ? undefined : file);
+    checkVersion(refuse, 'coreDnsVersion', own, ofNodeCache ? nodeCacheVersion(own) : plainVersion(own), ofNodeCache && ofNode !== undefined ? undefined : file);
   }
-  if (ofNode !== undefined) told(refuse, 'nodeLocalCoreDnsVersion', ofNode, nodeCacheVersion(ofNode), ofNodeCache ? file : nodeLocalFile);
+  if (ofNode !== undefined) checkVersion(refuse, 'nodeLocalCoreDnsVersion', ofNode, nodeCacheVersion(ofNode), ofNodeCache ? file : nodeLocalFile);
   return refusals;
 }
 
-function platform({ situation: { platform: given, current, nodeLocal, scope } }: Question, refuse: Refuse): void {
-  if (given.delivery === 'no-setting') refuse('no-setting', given.title, given.because, BY_HAND);
-  if (given.delivery === 'no-corefile' && current) {
-    refuse('no-corefile', given.title, 'a Corefile was given, but the platform has none', 'leave it out, or name the platform that it comes from');
+function platform({ situation: { platform: stated, current, nodeLocal, scope } }: Question, refuse: Refuse): void {
+  if (stated.delivery === 'no-setting') refuse('no-setting', stated.title, stated.because, BY_HAND);
+  if (stated.delivery === 'no-corefile' && current) {
+    refuse('no-corefile', stated.title, 'a Corefile was given, but the platform has none', 'leave it out, or name the platform that it comes from');
   }
-  if (given.delivery === 'no-corefile' && nodeLocal) {
-    refuse('no-node-cache', given.title, 'the text of a node cache was given, and that of GKE cannot be changed', `leave it out; or, if it is one of your own, name the platform ${NODE_LOCAL_PLATFORM} and give its text as the Corefile`);
+  if (stated.delivery === 'no-corefile' && nodeLocal) {
+    refuse('no-node-cache', stated.title, 'the text of a node cache was given, and that of GKE cannot be changed', `leave it out; or, if it is one of your own, name the platform ${NODE_LOCAL_PLATFORM} and give its text as the Corefile`);
   }
-  if (NEEDS_TEXT.has(given.delivery) && !current) {
-    refuse('corefile-needed', given.title, given.firstText?.message ?? 'a Corefile can only be replaced as a whole, and the present one is not known',
-      given.firstText?.fix ?? 'give the present Corefile, or its ConfigMap');
+  if (NEEDS_TEXT.has(stated.delivery) && !current) {
+    refuse('corefile-needed', stated.title, stated.firstText?.message ?? 'a Corefile can only be replaced as a whole, and the present one is not known',
+      stated.firstText?.fix ?? 'give the present Corefile, or its ConfigMap');
   }
-  if (given.id === NODE_LOCAL_PLATFORM && nodeLocal) {
-    refuse('node-local-twice', given.title, 'a node cache was given in front of the node cache: both changes would be of one ConfigMap, and one would undo the other', 'leave it out, or name the platform of CoreDNS and give its Corefile');
+  if (stated.id === NODE_LOCAL_PLATFORM && nodeLocal) {
+    refuse('node-local-twice', stated.title, 'a node cache was given in front of the node cache: both changes would be of one ConfigMap, and one would undo the other', 'leave it out, or name the platform of CoreDNS and give its Corefile');
   }
-  if (given.delivery === 'own-server-block' && scope === 'cluster') {
+  if (stated.delivery === 'own-server-block' && scope === 'cluster') {
     refuse('scope', 'scope', 'a separate server block for the cluster domain would take every name from the main one, with all that its plugins do', 'choose the scope service or namespace');
   }
 }
@@ -109,14 +109,14 @@ export function textRefusals(file: Corefile | undefined, nodeLocalFile: Corefile
   return refusals;
 }
 
-function keys({ situation: { key, platform: given } }: Question, refuse: Refuse): void {
-  const problem = key === undefined ? undefined : keyProblem(key, given);
+function keys({ situation: { key, platform: stated } }: Question, refuse: Refuse): void {
+  const problem = key === undefined ? undefined : keyProblem(key, stated);
   if (problem) refuse('key', 'key', problem.message, problem.fix);
 }
 
 /** Whether the texts are those of the cluster's CoreDNS and of its node cache. */
-function roles({ situation: { platform: given }, file, nodeLocalFile, services: names }: Question): AdviceRefusal[] {
-  const isNodeCache = given.id === NODE_LOCAL_PLATFORM;
+function roles({ situation: { platform: stated }, file, nodeLocalFile, services: names }: Question): AdviceRefusal[] {
+  const isNodeCache = stated.id === NODE_LOCAL_PLATFORM;
   const domains = file ? domainRefusals(file, names) : [];
   const own = file && domains.length === 0 ? (isNodeCache ? nodeCacheRefusals(file, names, 'Corefile') : answerRefusals(file, names)) : domains;
   return [...own, ...(nodeLocalFile ? nodeCacheRefusals(nodeLocalFile, names, NODE_CACHE) : [])];

@@ -19,8 +19,8 @@ interface StatedVersions {
   readonly kubernetesVersion?: string;
 }
 
-function ofNodeCache(told: string): KnownVersion | undefined {
-  const found = nodeCacheVersion(told);
+function ofNodeCache(stated: string): KnownVersion | undefined {
+  const found = nodeCacheVersion(stated);
   return found && { version: found.version, name: nodeCacheName(found), from: nodeCacheName(found) };
 }
 
@@ -43,9 +43,9 @@ export interface Readings {
 }
 
 /** How the texts of a cluster are read. */
-export function readings(told: StatedVersions, domain: string | undefined): Readings {
-  const version = knownVersion(told)?.version;
-  const ofNode = told.nodeLocalCoreDnsVersion === undefined ? undefined : nodeCacheVersion(told.nodeLocalCoreDnsVersion)?.version;
+export function readings(stated: StatedVersions, domain: string | undefined): Readings {
+  const version = knownVersion(stated)?.version;
+  const ofNode = stated.nodeLocalCoreDnsVersion === undefined ? undefined : nodeCacheVersion(stated.nodeLocalCoreDnsVersion)?.version;
   return {
     coreDns: { ...(version && { version }), ...(domain !== undefined && { domain }) },
     nodeLocal: { ...(ofNode && { version: ofNode }), ...(domain !== undefined && { domain }) },

@@ -32,17 +32,17 @@ export interface NodeCacheVersion {
 
 /** Reads what tells the CoreDNS of a node cache: its version, or the tag or name of the image, whose numbers are others. Undefined for anything else. */
 export function nodeCacheVersion(text: string): NodeCacheVersion | undefined {
-  const told = coreDnsVersion(text);
+  const parsed = coreDnsVersion(text);
   // 1.15.0 is a version of CoreDNS, which is asked for, and the tag of an image of 2018.
-  if (!told || (!IMAGE.test(text) && atLeast(FIRST, told))) return told && { version: told };
-  const [, version] = TAGS.filter(([tag]) => atLeast(told, tag)).at(-1) ?? TAGS[0];
-  return { version, tag: versionText(told) };
+  if (!parsed || (!IMAGE.test(text) && atLeast(FIRST, parsed))) return parsed && { version: parsed };
+  const [, version] = TAGS.filter(([tag]) => atLeast(parsed, tag)).at(-1) ?? TAGS[0];
+  return { version, tag: versionText(parsed) };
 }
 
 /** Whether a text that should tell the version of CoreDNS tells the image of a node cache. */
 export function isNodeCacheImage(text: string): boolean {
-  const told = coreDnsVersion(text);
-  return told !== undefined && (IMAGE.test(text) || (!text.includes(':') && atLeast(told, NO_CORE_DNS_YET) && !atLeast(told, LAST_TAGS)));
+  const parsed = coreDnsVersion(text);
+  return parsed !== undefined && (IMAGE.test(text) || (!text.includes(':') && atLeast(parsed, NO_CORE_DNS_YET) && !atLeast(parsed, LAST_TAGS)));
 }
 
 /** How sentences name it. */

@@ -70,21 +70,21 @@ export function shortened(zones: readonly string[], ttl: number): CacheRequest {
 }
 
 /** Where the version of CoreDNS is told: flag and option. */
-const TOLD = '--coredns-version, coreDnsVersion';
-const TOLD_BY_KUBERNETES = `${TOLD}; or --kubernetes-version, kubernetesVersion`;
-const TOLD_OF_NODE_CACHE = '--node-local-coredns-version, nodeLocalCoreDnsVersion';
+const VERSION_OPTIONS = '--coredns-version, coreDnsVersion';
+const WITH_KUBERNETES_OPTIONS = `${VERSION_OPTIONS}; or --kubernetes-version, kubernetesVersion`;
+const NODE_CACHE_OPTIONS = '--node-local-coredns-version, nodeLocalCoreDnsVersion';
 
-function toldBy({ platform }: Situation): string {
-  if (platform.id === NODE_LOCAL_PLATFORM) return TOLD_OF_NODE_CACHE;
-  return platform.bundle ? TOLD_BY_KUBERNETES : TOLD;
+function versionOptions({ platform }: Situation): string {
+  if (platform.id === NODE_LOCAL_PLATFORM) return NODE_CACHE_OPTIONS;
+  return platform.bundle ? WITH_KUBERNETES_OPTIONS : VERSION_OPTIONS;
 }
 
 /** The version is not known, and what telling it would change. */
-function untold(zones: readonly string[], situation: Situation): Remedy {
+function forUnknownVersion(zones: readonly string[], situation: Situation): Remedy {
   const { kubernetesVersion, platform } = situation;
   const silent = kubernetesVersion === undefined || platform.bundle ? '' : ` (Kubernetes ${kubernetesVersion} does not determine it on ${platform.title})`;
   const { reason, ...rest } = shorten(zones, `no version of CoreDNS was given${silent}, and one before ${versionText(DISABLE_SINCE)} does not start with disable`);
-  return { ...rest, reason: `${reason}; if it is ${versionText(DISABLE_SINCE)} or later, state it (${toldBy(situation)}), and these names alone are taken out of the cache, positive answers too` };
+  return { ...rest, reason: `${reason}; if it is ${versionText(DISABLE_SINCE)} or later, state it (${versionOptions(situation)}), and these names alone are taken out of the cache, positive answers too` };
 }
 
 function shorten(zones: readonly string[], reason: string): Remedy {
@@ -143,7 +143,7 @@ export function remedy(situation: Situation, zones: readonly string[], file: Cor
   const option = provenBy(file)?.text;
   if (option !== undefined) return disable(situation, zones, `the Corefile has ${option}, so its CoreDNS knows disable (${since})`);
   const known = knownVersion(situation);
-  if (!known) return untold(zones, situation);
+  if (!known) return forUnknownVersion(zones, situation);
   if (atLeast(known.version, DISABLE_SINCE)) return disable(situation, zones, `${known.from} knows disable (${since})`);
   return shorten(zones, `${known.name} does not know disable (${since}) and would not start with it`);
 }

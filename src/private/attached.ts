@@ -20,10 +20,10 @@ export function attachedProblems(attached: readonly kplus.Container[]): Problem[
 
 /** What a container has in common with one of which nothing was said: whatever this line of cdk8s-plus assumes. */
 function defaultsOf(container: kplus.Container): string[] {
-  const given = inApiSpelling(container._toKube());
+  const rendered = inApiSpelling(container._toKube());
   const { image, portNumber } = container;
   const assumed = inApiSpelling(new kplus.Container({ image, portNumber })._toKube());
-  const equal = (part: (json: any) => unknown) => part(assumed) !== undefined && JSON.stringify(part(given)) === JSON.stringify(part(assumed));
+  const equal = (part: (json: any) => unknown) => part(assumed) !== undefined && JSON.stringify(part(rendered)) === JSON.stringify(part(assumed));
   const { cpu, memory } = assumed.resources?.limits ?? {};
   const { failureThreshold = 3, periodSeconds = 10 } = assumed.startupProbe ?? {};
   return [

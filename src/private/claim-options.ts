@@ -30,11 +30,11 @@ export function claimProblems(name: string, options: ClaimOptions): Problem[] {
 
 /** A second claim of one name. */
 export function duplicateClaim(name: string): Problem {
-  const given = JSON.stringify(name);
+  const quotedName = JSON.stringify(name);
   return {
     ruleId: 'vct-duplicate-name',
-    field: `claim(${given})`,
-    message: `two claim templates are called ${given}: the API server keeps the last one without warning`,
+    field: `claim(${quotedName})`,
+    message: `two claim templates are called ${quotedName}: the API server keeps the last one without warning`,
     fix: 'give each claim a unique name',
   };
 }

@@ -54,8 +54,8 @@ export class Declaration {
       if (members.decidesByMajority) this.acknowledge('parallel-update-drops-quorum', 'the members bootstrap together, which needs Parallel');
     }
     if (props.autoscale) metadata.addAnnotation(REPLICAS_ANNOTATION, `${props.autoscale.min}-${props.autoscale.max}`);
-    for (const { field, given, breaks, fix } of settings.problems) {
-      this.report({ ruleId: 'target', field, message: `${given} is not valid: ${breaks}`, fix });
+    for (const { field, value, breaks, fix } of settings.problems) {
+      this.report({ ruleId: 'target', field, message: `${value} is not valid: ${breaks}`, fix });
     }
     const disruption = props.disruption;
     const { majority, everyMember, minAvailable, maxUnavailable } = disruption?._intent ?? {};

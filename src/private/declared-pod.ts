@@ -75,8 +75,8 @@ export class DeclaredPod {
     this.registry.changed();
   }
 
-  public claim(given: string, options: ClaimOptions): ClaimTemplate {
-    const name = this.declaration.textOf('claim', given);
+  public claim(rawName: string, options: ClaimOptions): ClaimTemplate {
+    const name = this.declaration.textOf('claim', rawName);
     const first = this.claims.get(name);
     const template = ClaimTemplate._of(this.registry.aside, this.registry.asideId(), name, usableOptions(options), first);
     this.declaration.report(...claimProblems(name, options), ...first ? [duplicateClaim(name)] : []);

@@ -32,11 +32,11 @@ class Reader {
 
   public constructor(private readonly scope: IConstruct, private readonly props: CoreDnsPatchProps) {}
 
-  public current(given: CurrentCorefile | undefined, what: string): Current | undefined {
-    const read = given?._read;
-    if (given === undefined || read === undefined) return undefined;
+  public current(corefile: CurrentCorefile | undefined, what: string): Current | undefined {
+    const read = corefile?._read;
+    if (corefile === undefined || read === undefined) return undefined;
     if (!('unusable' in read)) return read;
-    this.refusals.push({ code: 'unusable', where: `${what}: ${given._name}`, message: read.unusable, fix: read.fix });
+    this.refusals.push({ code: 'unusable', where: `${what}: ${corefile._name}`, message: read.unusable, fix: read.fix });
     return undefined;
   }
 
@@ -45,7 +45,7 @@ class Reader {
     const own = (workloads ?? workloadsBelow(this.scope.node.root)).map(serviceOf);
     const { target, problems } = settings(this.scope, undefined, clusterDomain);
     const problem = problems.find(({ field }) => field === 'clusterDomain');
-    if (problem) this.refusals.push({ code: 'cluster-domain', where: 'clusterDomain', message: `${problem.given}: ${problem.breaks}`, fix: problem.fix });
+    if (problem) this.refusals.push({ code: 'cluster-domain', where: 'clusterDomain', message: `${problem.value}: ${problem.breaks}`, fix: problem.fix });
     const lines = servicesFiles.flatMap((path) => this.lines(path));
     const named = [...services.map((text) => ({ text, where: 'services' })), ...lines].map(({ text, where }) => this.service(text, where, target.clusterDomain));
     return [...own, ...named.filter((name) => name !== undefined)];

@@ -24,8 +24,8 @@ export function emptyEntries(holder: Holder, selectors: Readonly<Record<string, 
   const containers = [...holder.containers, ...holder.initContainers];
   const found = [...maps.flatMap(([field, entries]) => entriesWithoutValue(field, entries)), ...containers.flatMap(unsetVariables)];
   // The first one is where it was written: labels of the selector are those of the pods too.
-  const told = new Set<string>();
-  return found.filter(({ message }) => told.size !== told.add(message).size);
+  const reported = new Set<string>();
+  return found.filter(({ message }) => reported.size !== reported.add(message).size);
 }
 
 function isComplete({ _objects: objects, podMetadata, containers, initContainers }: Holder, selectors: Readonly<Record<string, object | undefined>>): boolean {
@@ -55,8 +55,8 @@ function lacksVariable({ variables }: kplus.Env): boolean {
 /** Labels and annotations by the props that they are written in. */
 function metadataOf({ _objects: objects, podMetadata }: Holder): Array<[field: string, entries: object | undefined]> {
   const all = [['podMetadata', podMetadata] as const, ...objects.map((object) => ['metadata', object.metadata] as const)];
-  return all.flatMap(([field, given]) => {
-    const { labels, annotations } = entriesOf(given);
+  return all.flatMap(([field, record]) => {
+    const { labels, annotations } = entriesOf(record);
     return [[`${field}.labels`, labels], [`${field}.annotations`, annotations]];
   });
 }

@@ -58,8 +58,8 @@ function seen(object: ApiObject): any {
  * A key that was given no value is not rendered, and an object without any other looks like one that is filled later. So the key stays, unset.
  */
 function withUnset(json: any, field: 'data' | 'stringData', scope?: IConstruct): any {
-  const given: Record<string, unknown> = (scope as any)?.[field] ?? {};
-  const unset = Object.keys(given).filter((key) => given[key] === undefined);
+  const properties: Record<string, unknown> = (scope as any)?.[field] ?? {};
+  const unset = Object.keys(properties).filter((key) => properties[key] === undefined);
   return unset.length === 0 ? json : { ...json, [field]: { ...Object.fromEntries(unset.map((key) => [key, undefined])), ...json[field] } };
 }
 

@@ -22,9 +22,9 @@ export function plain(value: any, sorted: boolean, filled = false): any {
   const result: Record<string, any> = {};
   let empty = true;
   for (const key of keys) {
-    const given = value[key];
-    if (key === 'resolve' && typeof given === 'function') return plain(value.resolve(), sorted, filled);
-    const item = given === null || typeof given !== 'object' ? given ?? undefined : plain(given, sorted, filled);
+    const original = value[key];
+    if (key === 'resolve' && typeof original === 'function') return plain(value.resolve(), sorted, filled);
+    const item = original === null || typeof original !== 'object' ? original ?? undefined : plain(original, sorted, filled);
     if (item === undefined) continue;
     result[key] = item;
     empty = false;

@@ -63,16 +63,16 @@ function clashes({ containers, initContainers, volumes, claims }: PodParts): Pro
 }
 
 function clash(name: string, withClaim: boolean): Problem {
-  const given = JSON.stringify(name);
+  const quotedName = JSON.stringify(name);
   return withClaim ? {
     ruleId: 'vct-shadows-volume',
-    field: `claim(${given})`,
-    message: `a volume of the pod is called ${given} as well: the controller puts the claim in its place, so what the volume holds never reaches a container`,
+    field: `claim(${quotedName})`,
+    message: `a volume of the pod is called ${quotedName} as well: the controller puts the claim in its place, so what the volume holds never reaches a container`,
     fix: 'rename the volume, or the claim before the first apply',
   } : {
     ruleId: 'volume-name-unique',
-    field: `volume ${given}`,
-    message: `two volumes are called ${given}: the pod cannot be created`,
+    field: `volume ${quotedName}`,
+    message: `two volumes are called ${quotedName}: the pod cannot be created`,
     fix: 'rename one of them, or use the same object for both mounts',
   };
 }

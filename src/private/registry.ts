@@ -138,6 +138,6 @@ export class Registry {
 
   private print({ findings }: Verdict): void {
     const advised = new Set([...findings].flatMap(([member, list]) => isWorkload(member) ? list : []));
-    synthOnly().printWarnings([...findings.values()].flat(), advised, this.synth.told);
+    synthOnly().printWarnings([...findings.values()].flat(), advised, this.synth.reported);
   }
 }

@@ -19,11 +19,11 @@ export function findingLine(finding: Finding, advised = false): string {
  *
  * @param findings what was found
  * @param advised those that a StatefulWorkload declares
- * @param told lines that were printed before and are not printed again; those of this call join them
+ * @param reported lines that were printed before and are not printed again; those of this call join them
  */
-export function printWarnings(findings: readonly Finding[], advised: ReadonlySet<Finding> = new Set(), told = new Set<string>()): void {
+export function printWarnings(findings: readonly Finding[], advised: ReadonlySet<Finding> = new Set(), reported = new Set<string>()): void {
   const lines = findings.filter((f) => f.severity === 'warning').map((f) => `warning [${f.constructPath}] ${findingLine(f, advised.has(f))}\n`)
-    .filter((line) => !told.has(line));
+    .filter((line) => !reported.has(line));
   if (lines.length > 0) process.stderr.write(lines.join(''));
-  lines.forEach((line) => told.add(line));
+  lines.forEach((line) => reported.add(line));
 }

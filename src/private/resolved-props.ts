@@ -76,7 +76,7 @@ export function changed(field: string, before: unknown, after: unknown): Problem
 
 /** The namespace of a set, which its chart may say by a token. */
 export class NamespaceToken {
-  private readonly told = new Set<string | undefined>();
+  private readonly reported = new Set<string | undefined>();
 
   public constructor(private readonly metadata: { readonly namespace?: string }) {}
 
@@ -84,7 +84,7 @@ export class NamespaceToken {
   public ask(): string | undefined {
     const { namespace } = this.metadata;
     const value = resolvedValue(namespace);
-    if (isToken(namespace)) this.told.add(value);
+    if (isToken(namespace)) this.reported.add(value);
     return value || undefined;
   }
 
@@ -98,6 +98,6 @@ export class NamespaceToken {
         fix: 'write the namespace; where kubectl or the platform chooses it, leave it out',
       }];
     }
-    return [...this.told].flatMap((before) => changed(field, before, value));
+    return [...this.reported].flatMap((before) => changed(field, before, value));
   }
 }

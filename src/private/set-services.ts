@@ -66,17 +66,17 @@ export class SetServices {
     }));
   }
 
-  public expose({ ports, serviceType, name: given }: kplus.DeploymentExposeViaServiceOptions): ExposedService {
+  public expose({ ports, serviceType, name: customName }: kplus.DeploymentExposeViaServiceOptions): ExposedService {
     const { owner, declaration, pod } = this;
     const standard = clientServiceName(owner.name);
-    const field = `exposeViaService(${JSON.stringify(given ?? standard)})`;
+    const field = `exposeViaService(${JSON.stringify(customName ?? standard)})`;
     const typed = clientServiceProblems({ type: serviceType }, field);
-    const named = given !== undefined && given === owner.service.name ? [governingName(field, given)] : [];
+    const named = customName !== undefined && customName === owner.service.name ? [governingName(field, customName)] : [];
     declaration.report(...typed, ...named);
     this.exposures.push({ field, missing: 'the Service would lead nowhere', portless: CLIENTS_WITHOUT_PORT, numbers: ports?.map(({ port, targetPort = port }) => targetPort) });
     return new ExposedService(owner, this.freeId('ExposedService'), this.make, {
       // What was refused is not rendered, so that nothing else is said of it.
-      name: given === undefined || named.length > 0 ? standard : given,
+      name: customName === undefined || named.length > 0 ? standard : customName,
       type: serviceType === undefined || typed.length > 0 ? kplus.ServiceType.CLUSTER_IP : serviceType,
       ports,
       published: () => pod.ports(),

@@ -8,7 +8,7 @@ import { parseDomain, parseMinor, versionsOf } from '../rules/runner/target';
 /** The cluster that a declaration is for, with what is wrong about it. */
 export interface Settings {
   readonly target: Target;
-  readonly problems: ReadonlyArray<{ readonly field: string; readonly given: string; readonly breaks: string; readonly fix: string }>;
+  readonly problems: ReadonlyArray<{ readonly field: string; readonly value: string; readonly breaks: string; readonly fix: string }>;
 }
 
 const shared = new Map<string, Settings>();
@@ -29,13 +29,13 @@ function read(wantedVersion: unknown, wantedDomain: unknown): Settings {
   const minor = wantedVersion === undefined ? undefined : parseMinor(wantedVersion);
   if (wantedVersion !== undefined && minor === undefined) {
     problems.push({
-      field: 'kubernetesVersion', given: JSON.stringify(wantedVersion), breaks: 'the rules cannot know what that API server accepts', fix: 'write 1.27 or a later 1.x, as text',
+      field: 'kubernetesVersion', value: JSON.stringify(wantedVersion), breaks: 'the rules cannot know what that API server accepts', fix: 'write 1.27 or a later 1.x, as text',
     });
   }
   const clusterDomain = parseDomain(wantedDomain);
   if (clusterDomain === undefined) {
     problems.push({
-      field: 'clusterDomain', given: JSON.stringify(wantedDomain), breaks: 'no name under it can resolve', fix: 'write the kubelet\'s --cluster-domain, for example cluster.local',
+      field: 'clusterDomain', value: JSON.stringify(wantedDomain), breaks: 'no name under it can resolve', fix: 'write the kubelet\'s --cluster-domain, for example cluster.local',
     });
   }
   return { target: { ...versionsOf(minor), clusterDomain: clusterDomain ?? DEFAULT_CLUSTER_DOMAIN }, problems };

@@ -10,7 +10,7 @@ import { Dependable, IConstruct, IDependable } from 'constructs';
  */
 export class SynthProgress {
   /** Lines that were printed in this synth. */
-  public readonly told = new Set<string>();
+  public readonly reported = new Set<string>();
   /** Passes of validations so far, of all synths. */
   public pass = 0;
   private readonly written = new Map<ApiObject, number>();
@@ -63,7 +63,7 @@ export class SynthProgress {
 
   /** Whatever comes belongs to another synth. */
   public end(): void {
-    this.told.clear();
+    this.reported.clear();
     this.written.clear();
   }
 }

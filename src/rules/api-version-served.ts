@@ -53,21 +53,21 @@ export const apiVersionServed: Rule = {
 };
 
 function wrong(object: Json): Problem | undefined {
-  const given = text(object?.kind) ?? '';
+  const writtenKind = text(object?.kind) ?? '';
   const apiVersion = text(object?.apiVersion);
   // Without what a web page or a sentence brought along.
-  const kind = SPELLED.get(given.normalize('NFKC').replace(/[^a-z]/gi, '').toLowerCase());
+  const kind = SPELLED.get(writtenKind.normalize('NFKC').replace(/[^a-z]/gi, '').toLowerCase());
   if (kind === undefined || !apiVersion) return undefined;
   const { served, gone = {} } = KINDS[kind];
   const group = groupOf(apiVersion);
   const isServed = served.includes(apiVersion);
-  if (isForeign(group) || (isServed && given === kind)) return undefined;
+  if (isForeign(group) || (isServed && writtenKind === kind)) return undefined;
   const [now] = served;
   // A group that nobody knows may be one of an API server of somebody's own.
   const severity = OWN.has(group) ? undefined : 'warning';
   const rejected = OWN.has(group) ? undefined : false;
-  if (given !== kind) {
-    return { object, path: ['kind'], severity, rejected, message: `kind is ${shown(given)}; the API has no such kind, and nothing is created`, fix: `write kind: ${kind}${isServed ? '' : ` and apiVersion: ${now}`}` };
+  if (writtenKind !== kind) {
+    return { object, path: ['kind'], severity, rejected, message: `kind is ${shown(writtenKind)}; the API has no such kind, and nothing is created`, fix: `write kind: ${kind}${isServed ? '' : ` and apiVersion: ${now}`}` };
   }
   // See `pdb-api-version`.
   if (kind === 'PodDisruptionBudget' && (!apiVersion.includes('/') || apiVersion.startsWith('policy/'))) return undefined;

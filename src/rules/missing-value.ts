@@ -31,8 +31,8 @@ export const missingValue: Rule = {
       const name = text(map(service.metadata).name) ?? '';
       const word = unfilledPart(name, 'name');
       // The set has told of its own names.
-      const told = word === undefined || [set.serviceName, set.name].some((own) => own !== undefined && unfilledPart(own, 'name') !== undefined && name.startsWith(own));
-      if (!told) report({ object: service, path: ['metadata', 'name'], word, set, ...said('name', name, word) });
+      const isCovered = word === undefined || [set.serviceName, set.name].some((own) => own !== undefined && unfilledPart(own, 'name') !== undefined && name.startsWith(own));
+      if (!isCovered) report({ object: service, path: ['metadata', 'name'], word, set, ...said('name', name, word) });
     }
     const read = new Set<Json>();
     for (const set of all.sets) {
@@ -93,9 +93,9 @@ function kindOf(key: string, path: FieldPath): Kind {
 
 function said(field: string, value: string, word: string): { readonly message: string; readonly fix: string } {
   const at = value.indexOf(word);
-  const given = value.length > 80 ? `…${value.slice(Math.max(0, at - 40), at + word.length + 20)}…` : value;
+  const excerpt = value.length > 80 ? `…${value.slice(Math.max(0, at - 40), at + word.length + 20)}…` : value;
   const [cause, fix] = isPointer(word) ? ADDRESS : isObject(word) ? OBJECT : MISSING;
-  return { message: `${field} is ${JSON.stringify(given)}: ${cause}, and ${word} is in its place`, fix };
+  return { message: `${field} is ${JSON.stringify(excerpt)}: ${cause}, and ${word} is in its place`, fix };
 }
 
 function emptyPart(image: string): { readonly message: string; readonly fix: string } {

@@ -16,16 +16,16 @@ export const networkPolicyAdmitsClients: Rule = {
   dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].{protocol,targetPort}', 'NetworkPolicy.spec.ingress'],
   all: (all, report) => {
     if (all.ofKind('NetworkPolicy').length === 0) return;
-    const told = new Set<SetView>();
+    const reported = new Set<SetView>();
     for (const view of serviceViews(all)) {
       const set = servedTo(view);
-      if (set === undefined || told.has(set) || set.pod.hostNetwork === true) continue;
+      if (set === undefined || reported.has(set) || set.pod.hostNetwork === true) continue;
       const policies = closing(set, 'ingress');
       if (!nameMembers(set, policies)) continue;
       const ports = clientPorts(set, view.ports);
       // Who lets somebody in on one of the ports has thought of clients.
       if (ports.length === 0 || ports.some((port) => letsOthersIn(set, policies, port)) || isForMembers(set, view.name)) continue;
-      told.add(set);
+      reported.add(set);
       report({
         object: policies.find((policy) => nameMembers(set, [policy]))!,
         set,

@@ -10,13 +10,13 @@ export const partitionBelowReplicas: Rule = {
   title: 'the partition is below the number of replicas',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L676',
   set: (set, report) => {
-    const given = partition(set);
+    const value = partition(set);
     const replicas = most(set);
-    if (replicas < 1 || given < replicas || misreadPartition(set)) return;
+    if (replicas < 1 || value < replicas || misreadPartition(set)) return;
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'partition'],
-      message: `partition is ${given} with ${replicas} replicas: no pod is ever updated, and a deleted pod comes back on the old revision`,
+      message: `partition is ${value} with ${replicas} replicas: no pod is ever updated, and a deleted pod comes back on the old revision`,
       fix: `write partition: ${replicas - 1} to update the last pod only, and partition: 0 to update all`,
     });
   },

@@ -17,14 +17,14 @@ export const partitionIsOffset: Rule = {
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679, stateful_set_utils.go L535; kubernetes#128529',
   set: (set, report) => {
     if (!misreadPartition(set)) return;
-    const given = partition(set);
-    const index = partitionOffset(given, set.start);
+    const value = partition(set);
+    const index = partitionOffset(value, set.start);
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'partition'],
-      message: `partition is ${given} with ${most(set)} replicas and ordinals from ${set.start}: it is an index, not an ordinal, `
+      message: `partition is ${value} with ${most(set)} replicas and ordinals from ${set.start}: it is an index, not an ordinal, `
         + 'so it lies above every pod and nothing is ever updated',
-      fix: index < most(set) ? `write partition: ${index} to update from ${set.podName(given)} on`
+      fix: index < most(set) ? `write partition: ${index} to update from ${set.podName(value)} on`
         : `write an index from 0 (${set.podName(set.start)}) to ${most(set) - 1} (${set.podName(set.start + most(set) - 1)})`,
     });
   },

@@ -19,11 +19,11 @@ export const pdbOverlap: Rule = {
       }
     }
     // Of two sets with one name, which is a finding of its own, the second has nothing to add.
-    const told = new Set<string>();
+    const reported = new Set<string>();
     for (const [set, budgets] of bySet) {
       const key = `${set.namespace}/${set.name}`;
-      if (budgets.length < 2 || told.has(key)) continue;
-      told.add(key);
+      if (budgets.length < 2 || reported.has(key)) continue;
+      reported.add(key);
       const more = budgets.length > 3 ? ` and ${budgets.length - 3} more` : '';
       report({
         object: budgets[1].object,

@@ -18,16 +18,16 @@ export const peerListOrdinals: Rule = {
     if (!range) return;
     // Of several in one place, one that is counted is told.
     const counted = (peer: PodName) => isMembership(peer) || isDeclared(set);
-    const told = new Map<string, PodName>();
+    const reported = new Map<string, PodName>();
     for (const peer of memberNames(set)) {
       const { ordinal, rest: [namespace, svc] } = peer;
       // web-0.web.example.com is no cluster name, web-0.web.other.svc is another set's.
       const own = namespace === undefined || (namespace === set.namespace && (svc === undefined || svc === 'svc')) || (!set.namespace && svc === 'svc');
       if (!own || (ordinal >= range.first && ordinal <= range.last)) continue;
-      const before = told.get(placeOf(peer));
-      if (!before || (!counted(before) && counted(peer))) told.set(placeOf(peer), peer);
+      const before = reported.get(placeOf(peer));
+      if (!before || (!counted(before) && counted(peer))) reported.set(placeOf(peer), peer);
     }
-    for (const peer of told.values()) {
+    for (const peer of reported.values()) {
       report({
         object: peer.object,
         path: peer.path,

@@ -19,12 +19,12 @@ export const priorityFromClass: Rule = {
     if (!known) return;
     const named = text(set.pod.priorityClassName);
     const of = named ? `PriorityClass ${shown(named)}` : 'a pod without a class';
-    const differs = (field: string, given: unknown, value: unknown) => report({
+    const differs = (field: string, actual: unknown, value: unknown) => report({
       object: set.object,
       path: set.podPath(field),
       // The default of the cluster may be a class that is not among the objects.
       outside: !named && known === NO_CLASS,
-      message: `${field} is ${shown(given)}, and ${of} has ${shown(value)}${known === NO_CLASS ? ', unless a PriorityClass of the cluster is the default' : ''}; the pod cannot be created`,
+      message: `${field} is ${shown(actual)}, and ${of} has ${shown(value)}${known === NO_CLASS ? ', unless a PriorityClass of the cluster is the default' : ''}; the pod cannot be created`,
       fix: `remove ${field}, and name a PriorityClass that has it`,
     });
     if (typeof priority === 'number' && priority !== known.value) differs('priority', priority, known.value);

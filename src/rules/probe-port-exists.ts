@@ -42,7 +42,7 @@ export const probePortExists: Rule = {
       const { container } = holder;
       const names = portNames(container);
       const numbers = list(container.ports).map((port) => map(port).containerPort).filter(isPortNumber);
-      const told = new Set<unknown>();
+      const reported = new Set<unknown>();
       for (const { kind, port, path } of askingOf(holder)) {
         const name = text(port) ?? '';
         // Without a letter it is a number in quotes, not a name.
@@ -57,9 +57,9 @@ export const probePortExists: Rule = {
           });
         }
         // A server may listen where no port is declared, and often does for health alone: a hint, once a port.
-        if (!isPortNumber(port) || numbers.includes(port) || told.has(port) || speaksOf(container, Number(port))) continue;
+        if (!isPortNumber(port) || numbers.includes(port) || reported.has(port) || speaksOf(container, Number(port))) continue;
         if (numbers.length === 0 && !declaring.has(port)) continue;
-        told.add(port);
+        reported.add(port);
         report({
           object: set.object,
           path,

@@ -38,6 +38,6 @@ function has(set: SetView, name: string, overhead: unknown): boolean | undefined
   const found = set.all.find('RuntimeClass', '', name);
   if (!found) return undefined;
   const fixed = map(map(found.overhead).podFixed);
-  const given = map(overhead);
-  return [...Object.keys(fixed), ...Object.keys(given)].every((key) => key in fixed && key in given && amountOf(fixed[key]) === amountOf(given[key]));
+  const podOverhead = map(overhead);
+  return [...Object.keys(fixed), ...Object.keys(podOverhead)].every((key) => key in fixed && key in podOverhead && amountOf(fixed[key]) === amountOf(podOverhead[key]));
 }

@@ -23,14 +23,14 @@ export const spreadSelectorSelf: Rule = {
       const own = [...spreadConstraints(set), ...antiAffinityTerms(set)].some((term) => spreadsItself(set, term));
       const missed = [...constraints, ...own ? [] : antiAffinityTerms(set).filter((term) => isMistake(all, set, term))];
       for (const missing of missed) {
-        const given = missing.term.labelSelector;
+        const labelSelector = missing.term.labelSelector;
         const { severity, outside } = verdict(all, set, missing);
         report({
           object: set.object,
           path: [...missing.path, 'labelSelector'],
           severity,
           outside,
-          message: `labelSelector is ${given ? shown(given) : 'missing'}, ${reading(set, given)}: `
+          message: `labelSelector is ${labelSelector ? shown(labelSelector) : 'missing'}, ${reading(set, labelSelector)}: `
             + 'the pods of this set are not counted, so all of them may run on one node',
           fix: `write labelSelector: { matchLabels: ${shown(set.selector?.matchLabels ?? set.templateLabels)} }`,
           set,
@@ -48,9 +48,9 @@ function verdict(all: ObjectSet, set: SetView, { term: { labelSelector } }: Spre
 }
 
 /** What the pods have to do with a selector that misses them. */
-function reading(set: SetView, given: unknown): string {
-  if (!isSelector(given)) return 'which selects no pod';
-  return isEmpty(given) ? 'and a constraint counts no pod for an empty selector' : `the pods carry ${shown(set.templateLabels)}`;
+function reading(set: SetView, labelSelector: unknown): string {
+  if (!isSelector(labelSelector)) return 'which selects no pod';
+  return isEmpty(labelSelector) ? 'and a constraint counts no pod for an empty selector' : `the pods carry ${shown(set.templateLabels)}`;
 }
 
 /** The scheduler counts no pod for an empty selector, though elsewhere it selects all; a label of matchLabelKeys fills it. */

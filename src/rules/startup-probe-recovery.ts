@@ -20,12 +20,12 @@ export const startupProbeRecovery: Rule = {
       // One that repeats the readiness probe has to change anyway, unless it only opens a port.
       if (asksTheSame(holder) && !map(container.livenessProbe).tcpSocket) continue;
       const { seconds, checks } = server.recovery;
-      const given = patience(map(container.livenessProbe));
-      if (given === undefined || given >= seconds || !checks.some((check) => asks(container, 'livenessProbe', check))) continue;
+      const limitSeconds = patience(map(container.livenessProbe));
+      if (limitSeconds === undefined || limitSeconds >= seconds || !checks.some((check) => asks(container, 'livenessProbe', check))) continue;
       report({
         object: set.object,
         path: [...path, 'livenessProbe'],
-        message: `livenessProbe of container ${shown(container.name)} gives up after ${given} s, and ${server.title} can need ${seconds} s before it answers, when it recovers `
+        message: `livenessProbe of container ${shown(container.name)} gives up after ${limitSeconds} s, and ${server.title} can need ${seconds} s before it answers, when it recovers `
           + 'from a crash; the kubelet kills it before it is done, again and again',
         fix: `add a startupProbe with the same check, with periodSeconds: 10 and failureThreshold: ${Math.ceil(seconds / 10)} or more`,
       });
@@ -35,6 +35,6 @@ export const startupProbeRecovery: Rule = {
 
 /** Seconds from the start of a container until a liveness probe that never succeeds has it killed; undefined where it cannot be told. */
 function patience({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Json): number | undefined {
-  const given = initialDelaySeconds + (periodSeconds || 10) * (failureThreshold || 3);
-  return Number.isInteger(given) ? given : undefined;
+  const limitSeconds = initialDelaySeconds + (periodSeconds || 10) * (failureThreshold || 3);
+  return Number.isInteger(limitSeconds) ? limitSeconds : undefined;
 }

@@ -74,14 +74,14 @@ function faultOf(set: SetView, key: string, value: string, minor: number): Fault
 /** Tolerations were an annotation; the server still reads it. */
 function areTolerations(value: string, minor: number): boolean {
   if (value === '') return true;
-  let given: unknown;
+  let parsed: unknown;
   try {
-    given = JSON.parse(value);
+    parsed = JSON.parse(value);
   } catch {
     return false;
   }
   const sound = ({ operator, effect, value: of }: Json) => ['', 'Exists', 'Equal'].includes(operator ?? '') && ['', ...EFFECTS].includes(effect ?? '') && !(operator === 'Exists' && of);
-  return misfits(given, TOLERATIONS_SHAPE, minor).length === 0 && list(given).map(map).every(sound);
+  return misfits(parsed, TOLERATIONS_SHAPE, minor).length === 0 && list(parsed).map(map).every(sound);
 }
 
 function appArmor(set: SetView, container: string, value: string, minor: number): Fault | undefined {

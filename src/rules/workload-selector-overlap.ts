@@ -71,8 +71,8 @@ export const workloadSelectorOverlap: Rule = {
       }
     }
     for (const object of ['Deployment', 'ReplicaSet', 'ReplicationController', 'DaemonSet', 'Job'].flatMap((kind) => all.ofKind(kind))) {
-      const { selector: given, template } = map(object.spec);
-      const selector = object.kind === 'ReplicationController' ? { matchLabels: map(given) } : given;
+      const { selector: rawSelector, template } = map(object.spec);
+      const selector = object.kind === 'ReplicationController' ? { matchLabels: map(rawSelector) } : rawSelector;
       const labels = map(map(map(template).metadata).labels);
       if (isEmptySelector(cleaned(selector))) continue;
       // Where the set's selector matches this workload's pods as well, it is said at the set.

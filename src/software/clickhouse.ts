@@ -19,7 +19,7 @@ export const clickhouse: Software = {
   own: [
     {
       keys: ['replica'],
-      given: /<macros>/,
+      matches: /<macros>/,
       // Replicas of different shards may have one name.
       unless: /<shard\s+from_env/,
       shared: 'a replicated table takes the name of a replica once',

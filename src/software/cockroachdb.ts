@@ -35,17 +35,17 @@ export const cockroachdb: Software = {
       source: 'cockroachdb/cockroach#20427, #8876',
     },
   ],
-  voters: { when: [{ given: /--join/ }] },
+  voters: { when: [{ matches: /--join/ }] },
   together: {
     alone: /^\/health$/,
-    when: [{ given: /--join/, restartOnly: true }],
+    when: [{ matches: /--join/, restartOnly: true }],
     checks: [{ http: /^\/health\?ready=1/, command: /\/health\?ready=1/ }],
     source: 'cockroachdb/cockroach-operator issues 262 and 470: after all pods were down, the first one is not ready without the others',
   },
   own: [
     {
       settings: ['--advertise-addr', '--advertise-host'],
-      given: /--join/,
+      matches: /--join/,
       free: /^:/,
       shared: 'the others use it to reach this very node, and get any',
       cure: OWN_HOST,

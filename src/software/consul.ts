@@ -1,6 +1,6 @@
 import type { Software } from './software';
 
-const SERVERS = { given: /bootstrap[-_]expect\W+([2-9]|\d\d)/i };
+const SERVERS = { matches: /bootstrap[-_]expect\W+([2-9]|\d\d)/i };
 
 export const consul: Software = {
   id: 'consul',

@@ -28,7 +28,7 @@ export const elasticsearch: Software = {
     source: 'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java; run of elasticsearch 7.17.28: es-0 alone in the list founds a second cluster with an empty disk',
   },
   seeds: /seed_hosts|unicast\.hosts/,
-  voters: { when: [{ listed: FOUNDERS }, { given: /seed_hosts/, unless: ROLES }] },
+  voters: { when: [{ listed: FOUNDERS }, { matches: /seed_hosts/, unless: ROLES }] },
   roles: {
     file: /(elasticsearch|opensearch)\.yml$|\/(elasticsearch|opensearch)\/config\/?$/,
     diskless: [
@@ -41,7 +41,7 @@ export const elasticsearch: Software = {
   },
   together: {
     alone: /local=true/,
-    when: [{ listed: FOUNDERS }, { given: /minimum_master_nodes\W+[2-9]/, unless: ROLES }, { given: /seed_hosts/, unless: ROLES, restartOnly: true }],
+    when: [{ listed: FOUNDERS }, { matches: /minimum_master_nodes\W+[2-9]/, unless: ROLES }, { matches: /seed_hosts/, unless: ROLES, restartOnly: true }],
     checks: [{ http: /^\/_cluster\/health(?!.*local(?!=false))/, command: /\/_cluster\/health(?!\S*local(?!=false))/ }],
     source: 'elastic/cloud-on-k8s issue 2248: /_cluster/health succeeds only with a master; bitnami/charts issue 1865: Parallel cured it',
   },

@@ -23,7 +23,7 @@ export const etcd: Software = {
   directories: ['/var/lib/etcd'],
   peerPorts: [2380],
   decides: 'majority',
-  voters: { when: [{ given: /initial[-_]cluster|discovery[-_]srv/i, unless: /grpc-proxy/ }], few: true },
+  voters: { when: [{ matches: /initial[-_]cluster|discovery[-_]srv/i, unless: /grpc-proxy/ }], few: true },
   together: {
     alone: /^\/livez|serializable=true/,
     when: [{ listed: true }],

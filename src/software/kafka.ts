@@ -47,8 +47,8 @@ export const kafka: Software = {
   directories: ['/var/lib/kafka', '/var/lib/kafka/data'],
   decides: 'majority',
   voters: {
-    when: [{ given: /process[._]roles\W+(broker\W+)?controller/i }],
-    some: { given: /process[._]roles\W+broker(?!\s*,)/i, list: /quorum[._]voters/i },
+    when: [{ matches: /process[._]roles\W+(broker\W+)?controller/i }],
+    some: { matches: /process[._]roles\W+broker(?!\s*,)/i, list: /quorum[._]voters/i },
     optional: true,
     few: true,
   },

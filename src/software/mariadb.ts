@@ -26,7 +26,7 @@ export const mariadb: Software = {
       source: 'MariaDB/mariadb-docker 11.8/docker-entrypoint.sh',
     },
   ],
-  voters: { when: [{ given: /gcomm:\/\// }] },
+  voters: { when: [{ matches: /gcomm:\/\// }] },
   own: mysql.own,
   recovery: {
     seconds: 310,

@@ -19,7 +19,7 @@ export const mongo: Software = {
     { directory: '/data/db', volume: '/data/db', settings: ['--dbpath'], keys: ['dbPath', 'dbpath'], source: 'docker-library/mongo 8.0/Dockerfile' },
     {
       special: 'config server without a dbPath',
-      given: /--configsvr|clusterRole\W+configsvr/,
+      matches: /--configsvr|clusterRole\W+configsvr/,
       unless: /dbpath/i,
       directory: '/data/configdb',
       volume: '/data/configdb',
@@ -31,7 +31,7 @@ export const mongo: Software = {
   peerPorts: [27017],
   decides: 'majority',
   // No `together`: in a run of mongod 8.3.7 one of three came back alone as a secondary, which the usual probe accepts.
-  voters: { when: [{ given: /replSet|REPLICA_SET_NAME/ }], optional: true },
+  voters: { when: [{ matches: /replSet|REPLICA_SET_NAME/ }], optional: true },
   // `rs.initiate({ members: [{ _id: 0, host: "db-0.db" }] })`, with a line for each member
   lists: /\b_id\W+\d+\W+host\b/,
   hungry: true,

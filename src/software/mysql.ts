@@ -36,7 +36,7 @@ export const mysql: Software = {
     checks: [{ command: /mysqladmin|mysql\s/, port: 3306 }],
     source: 'portworx/helm pull request 151: killed after 30 s its data was damaged, 120 s cured it; docker-library/mysql issue 937; docker-library/mysql 8.4/docker-entrypoint.sh: --skip-networking while it makes the data',
   },
-  voters: { when: [{ given: /group[-_]replication[-_]group[-_]seeds/ }] },
+  voters: { when: [{ matches: /group[-_]replication[-_]group[-_]seeds/ }] },
   own: [
     {
       settings: ['--server-id', '--server_id'],

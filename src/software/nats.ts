@@ -19,7 +19,7 @@ export const nats: Software = {
   ],
   data: [
     {
-      given: JETSTREAM,
+      matches: JETSTREAM,
       directory: '/tmp/nats/jetstream',
       settings: ['--store_dir', '-store_dir', '-sd', '--sd'],
       keys: ['store_dir', 'storedir', 'store'],
@@ -28,18 +28,18 @@ export const nats: Software = {
   ],
   peerPorts: [6222],
   decides: 'majority',
-  voters: { when: [{ given: JETSTREAM, listed: true }], optional: true },
+  voters: { when: [{ matches: JETSTREAM, listed: true }], optional: true },
   together: {
     alone: /js-enabled/,
     checks: [{ http: /^\/healthz(?!.*js-enabled)/ }],
-    when: [{ given: JETSTREAM, listed: true }],
+    when: [{ matches: JETSTREAM, listed: true }],
     source: 'nats-io/k8s helm/charts/nats/files/stateful-set/stateful-set.yaml; run of nats-server 2.9.10: one of three alone answers /healthz with 503',
   },
   own: [
     {
       settings: ['--name', '--server_name', '-n'],
       keys: ['server_name'],
-      given: JETSTREAM,
+      matches: JETSTREAM,
       listed: true,
       shared: 'JetStream tells its servers apart by this name, so they form no cluster',
       cure: 'pass --name=$(POD_NAME) instead, with POD_NAME from the field metadata.name',

@@ -17,7 +17,7 @@ export const prometheus: Software = {
     {
       ...DATA,
       special: 'with arguments of your own',
-      given: /--config\.file/,
+      matches: /--config\.file/,
       unless: /--agent|feature=agent/,
       directory: '/prometheus/data',
       source: 'prometheus/prometheus Dockerfile (WORKDIR, CMD), cmd/prometheus/main.go (the default is data/)',

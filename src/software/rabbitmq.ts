@@ -16,9 +16,9 @@ export const rabbitmq: Software = {
   directories: ['/var/lib/rabbitmq', '/var/lib/rabbitmq/mnesia'],
   peerPorts: [4369, 25672],
   decides: 'majority',
-  voters: { when: [{ given: /cluster_formation/ }] },
+  voters: { when: [{ matches: /cluster_formation/ }] },
   together: {
-    when: [{ given: /cluster_formation/, unless: /force_boot(?!=(no|false))/i, restartOnly: true }],
+    when: [{ matches: /cluster_formation/, unless: /force_boot(?!=(no|false))/i, restartOnly: true }],
     checks: [{ port: 5672, command: /check_running|check_port_connectivity|rabbitmq(ctl|-diagnostics)( -\S+)* status/ }],
     source: 'rabbitmq/rabbitmq-website docs/clustering.md; run of rabbitmq-server 4.2.5: after a stop of both, one of two answers only ping until the other is back',
   },

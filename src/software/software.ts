@@ -32,7 +32,7 @@ export interface SettingNames {
 
 /** What the variables, commands and ConfigMaps of a set show when a fact applies. Variables are matched as `NAME=value`. */
 export interface Condition {
-  readonly given?: RegExp;
+  readonly matches?: RegExp;
   readonly unless?: RegExp;
   /** Several pods of the set are named: anywhere, or in the value of this setting. */
   readonly listed?: true | RegExp;

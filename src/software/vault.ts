@@ -17,15 +17,15 @@ export const vault: Software = {
       source: 'hashicorp/vault .release/docker/docker-entrypoint.sh@2a6a3c5: setcap without it; hashicorp/vault-helm templates/server-statefulset.yaml',
     },
   ],
-  data: [{ given: /storage\W+(raft|file)/, volume: '/vault/file', settings: ['VAULT_RAFT_PATH'], keys: ['path'], source: 'hashicorp/vault Dockerfile, website/content/docs/configuration/storage/raft.mdx' }],
+  data: [{ matches: /storage\W+(raft|file)/, volume: '/vault/file', settings: ['VAULT_RAFT_PATH'], keys: ['path'], source: 'hashicorp/vault Dockerfile, website/content/docs/configuration/storage/raft.mdx' }],
   peerPorts: [8201],
   decides: 'majority',
-  voters: { when: [{ given: RAFT }], few: true },
+  voters: { when: [{ matches: RAFT }], few: true },
   own: [
     {
       settings: ['VAULT_RAFT_NODE_ID'],
       keys: ['node_id'],
-      given: RAFT,
+      matches: RAFT,
       shared: 'Raft takes them for one node, so they form no cluster',
       cure: 'leave it out: each member makes an id and keeps it with its data',
       source: 'hashicorp/vault website/content/docs/configuration/storage/raft.mdx; hashicorp/vault-helm issue 908',
@@ -33,7 +33,7 @@ export const vault: Software = {
     {
       settings: ['VAULT_CLUSTER_ADDR'],
       keys: ['cluster_addr'],
-      given: RAFT,
+      matches: RAFT,
       shared: 'the others use it to reach this very node, and get any',
       changes: 'Raft keeps the old addresses, so after a restart of all pods no leader is elected',
       cure: 'set VAULT_CLUSTER_ADDR to https://$(POD_NAME).<governing Service>:8201, with POD_NAME from the field metadata.name',

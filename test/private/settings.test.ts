@@ -21,7 +21,7 @@ test.each([['1.27', 27], ['v1.31', 31], ['1.28.15', 28], ['1.33.1-gke.100', 33],
 test.each(['1.26', '2.0', 'latest', '', '1', '1.28.x', 'v1.1000'])('fails the version %j, and judges as if none was said', (version) => {
   const { target, problems } = settings(scope(), version, undefined);
   expect(target).toMatchObject({ minor: 37, older: [35, 36] });
-  expect(problems).toMatchObject([{ field: 'kubernetesVersion', given: JSON.stringify(version) }]);
+  expect(problems).toMatchObject([{ field: 'kubernetesVersion', value: JSON.stringify(version) }]);
 });
 
 test('dots at the ends of a cluster domain are no part of it', () => {
@@ -29,7 +29,7 @@ test('dots at the ends of a cluster domain are no part of it', () => {
 });
 
 test.each(['', 'Cluster.Local', 'a..b', 'a_b', '-a', 'undefined', 'k8s.undefined', 'null'])('fails the cluster domain %j', (domain) => {
-  expect(settings(scope(), undefined, domain).problems).toMatchObject([{ field: 'clusterDomain', given: JSON.stringify(domain) }]);
+  expect(settings(scope(), undefined, domain).problems).toMatchObject([{ field: 'clusterDomain', value: JSON.stringify(domain) }]);
 });
 
 test('what is said in the props goes before the context', () => {

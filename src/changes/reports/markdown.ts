@@ -1,5 +1,5 @@
 import { Part, Point, partsOf } from './parts';
-import { ChangesReport, changed, placeOf, toldOf, totalsOf } from './report';
+import { ChangesReport, changed, placeOf, messageOf, totalsOf } from './report';
 import { TRIED, scriptOf } from './script';
 import { counted } from '../../checker/reports/report';
 import { oneLine } from '../../letters/printable';
@@ -80,7 +80,7 @@ function item({ title, alike }: Part, point: Point): string {
     return `  - ${code(field)}${values === '' ? '' : `: ${code(values)}`}${place === '' ? '' : ` (${code(place)})`}`;
   });
   return [
-    `- ${kind} ${code(name)}${others.length === 0 ? '' : ` and ${few(others, PLACES).join(', ')}`}: ${plain(toldOf(point))} (${code(ruleId)})`,
+    `- ${kind} ${code(name)}${others.length === 0 ? '' : ` and ${few(others, PLACES).join(', ')}`}: ${plain(messageOf(point))} (${code(ruleId)})`,
     ...few(lines, PLACES, '  - '),
   ].join('\n');
 }

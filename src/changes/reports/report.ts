@@ -36,7 +36,7 @@ export function totalsOf({ changes, forecasts, sets }: ChangesReport, parts: rea
 }
 
 /** What a point says. */
-export function toldOf({ message, untried }: Point): string {
+export function messageOf({ message, untried }: Point): string {
   return untried ? `${message}; no procedure was tried` : message;
 }
 

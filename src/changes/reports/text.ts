@@ -1,5 +1,5 @@
 import { Part, Point, partsOf } from './parts';
-import { ChangesReport, changed, placeOf, toldOf, totalsOf } from './report';
+import { ChangesReport, changed, placeOf, messageOf, totalsOf } from './report';
 import { TRIED, scriptOf } from './script';
 import { wrapped } from '../../checker/reports/columns';
 import { logged, oneLine } from '../../letters/printable';
@@ -55,7 +55,7 @@ class Page {
   private point(point: Point, title: string): string[] {
     const { effect, severity, ruleId, changes } = point;
     const set = title.slice(title.search(/[^ /]*$/));
-    const [first, ...rest] = this.prose(`${effect} ${ruleId}: ${toldOf(point)}`, 1);
+    const [first, ...rest] = this.prose(`${effect} ${ruleId}: ${messageOf(point)}`, 1);
     const style = effect === 'hazard' && severity !== 'error' ? 'warning' : effect;
     return [
       first.replace(effect, this.paint(style, effect)),

@@ -5,8 +5,8 @@ const ITSELF = '\0';
  * What a text says otherwise than another one that was told in full: the words from the first to the last that differ, and the one
  * before them. Each may name the object that it is about; empty where nothing else differs.
  */
-export function difference(told: string, toldOf: string, text: string, of: string): string {
-  const before = wordsOf(told, toldOf);
+export function difference(printed: string, printedOf: string, text: string, of: string): string {
+  const before = wordsOf(printed, printedOf);
   const own = wordsOf(text, of);
   if (own.join(' ') === before.join(' ')) return '';
   let start = 0;

@@ -41,12 +41,12 @@ export function textReport(report: Report): string {
 function groups(findings: readonly Finding[]): Group[] {
   const known = new Map<string, Group>();
   /** A Service may be wrong for several sets, in the same words. */
-  const told = new Set<string>();
+  const printed = new Set<string>();
   for (const finding of findings) {
     const { what, why } = partsOf(finding.message);
     const key = JSON.stringify([finding.severity, finding.ruleId, ofItself(why ?? '', finding.name), ofItself(finding.fix, finding.name)]);
     const place = JSON.stringify([key, what, finding.file, finding.line, finding.column, finding.path]);
-    if (told.size === told.add(place).size) continue;
+    if (printed.size === printed.add(place).size) continue;
     const group = known.get(key);
     if (group) group.others.push({ finding, what });
     else known.set(key, { first: finding, what, why, others: [] });
@@ -74,13 +74,13 @@ class Page {
     ];
   }
 
-  private places(first: Finding, told: string, others: Group['others']): string[] {
+  private places(first: Finding, printed: string, others: Group['others']): string[] {
     if (others.length === 0) return [];
     const shown = this.columns === undefined || others.length <= PLACES + 1 ? others : others.slice(0, PLACES);
     const left = others.length - shown.length;
     return [
       ...this.prose(`the same at ${counted(others.length, 'more place')}:`),
-      ...shown.flatMap(({ finding, what }) => this.headed(finding, this.columns === undefined ? what : difference(told, first.name, what, finding.name))),
+      ...shown.flatMap(({ finding, what }) => this.headed(finding, this.columns === undefined ? what : difference(printed, first.name, what, finding.name))),
       ...left === 0 ? [] : this.prose(`… and at ${left} more; --format json lists all of them`),
     ];
   }

@@ -19,8 +19,8 @@ const METRIC = typed('MetricIdentifier', { name: pathSegment }, ['name']);
 
 const has = (target: any, field: string) => (target[field] ?? undefined) !== undefined;
 const oneValue = (allowed: readonly string[], both: boolean): Allow => (value) => {
-  const given = allowed.filter((field) => has(map(value), field)).length;
-  return given === 1 || (both && given === 2) ? undefined : allowed.join(' or ');
+  const present = allowed.filter((field) => has(map(value), field)).length;
+  return present === 1 || (both && present === 2) ? undefined : allowed.join(' or ');
 };
 const target = (checked: Allow): Struct => typed('MetricTarget', {
   type: exactWords('Utilization', 'Value', 'AverageValue'), value: positive, averageValue: positive, averageUtilization: range(1, 2 ** 31),
@@ -42,8 +42,8 @@ const source: Allow = (value) => {
   const { type } = map(value);
   if (!Object.hasOwn(SOURCES, type)) return `a type: ${Object.keys(SOURCES).join(', ')}`;
   const [field] = SOURCES[type];
-  const given = Object.values(SOURCES).map(([each]) => each).filter((each) => has(map(value), each));
-  return given.length === 1 && given[0] === field ? undefined : `${field}, and nothing else, for type ${type}`;
+  const present = Object.values(SOURCES).map(([each]) => each).filter((each) => has(map(value), each));
+  return present.length === 1 && present[0] === field ? undefined : `${field}, and nothing else, for type ${type}`;
 };
 
 const POLICY = typed('HPAScalingPolicy', {

@@ -71,9 +71,9 @@ const checked: AllowWhole = (value, minor) => {
 };
 
 /** One number of the nodes leads to one port, of which it may serve several protocols. */
-function nodePorts({ type, ports: given, healthCheckNodePort }: Record<string, any>): FieldFault | undefined {
+function nodePorts({ type, ports: declared, healthCheckNodePort }: Record<string, any>): FieldFault | undefined {
   if (type !== 'NodePort' && type !== 'LoadBalancer') return undefined;
-  const all = listOf(given).map(map).filter(({ nodePort }) => nodePort);
+  const all = listOf(declared).map(map).filter(({ nodePort }) => nodePort);
   if (all.some(({ nodePort }) => nodePort === healthCheckNodePort)) return at('a unique healthCheckNodePort', 'healthCheckNodePort');
   const by = new Map(all.map((port) => [`${port.nodePort}/${protocolOf(port)}`, port.port]));
   const shared = all.some(({ nodePort, port }) => PROTOCOLS.some((protocol) => (by.get(`${nodePort}/${protocol}`) ?? port) !== port));
@@ -84,8 +84,8 @@ function nodePorts({ type, ports: given, healthCheckNodePort }: Record<string, a
 function clusterIps({ type, clusterIP, clusterIPs, ipFamilies, ipFamilyPolicy }: Record<string, any>): FieldFault | undefined {
   const all = listOf(clusterIPs);
   if (type === 'ExternalName') {
-    const given = [['clusterIP', clusterIP], ['clusterIPs', all[0]], ['ipFamilies', listOf(ipFamilies)[0]], ['ipFamilyPolicy', ipFamilyPolicy ?? undefined]];
-    const [field] = given.find(([name, said]) => name === 'clusterIP' ? said : said !== undefined) ?? [];
+    const declared = [['clusterIP', clusterIP], ['clusterIPs', all[0]], ['ipFamilies', listOf(ipFamilies)[0]], ['ipFamilyPolicy', ipFamilyPolicy ?? undefined]];
+    const [field] = declared.find(([name, said]) => name === 'clusterIP' ? said : said !== undefined) ?? [];
     return field && at('no clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy with type ExternalName', field);
   }
   if (all.length === 0) return undefined;

@@ -214,8 +214,8 @@ function alone(naming: Naming, { commands, errexit }: Script, probe = false): Ve
 
 /** Whether a shell ends with the first failure where it comes to a command: what it was told last. */
 function isStrict(errexit: boolean, commands: readonly Command[], { order }: Command): boolean {
-  const told = commands.slice(0, order).filter(({ words, outer }) => words[0] === 'set' && (words.some((word) => /^\+[a-z]*[eo]/.test(word)) || outer.kind === 'script'));
-  return told.reduce((strict, { words }) => {
+  const setCommands = commands.slice(0, order).filter(({ words, outer }) => words[0] === 'set' && (words.some((word) => /^\+[a-z]*[eo]/.test(word)) || outer.kind === 'script'));
+  return setCommands.reduce((strict, { words }) => {
     if (words.some((word) => /^\+[a-z]*e|^\+o/.test(word))) return false;
     return strict || words.some((word) => /^-[a-z]*e|^errexit$/.test(word));
   }, errexit);

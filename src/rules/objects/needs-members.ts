@@ -59,8 +59,8 @@ export function mayNeedMajority(set: SetView, { container }: ContainerView): boo
   const image = text(container.image) ?? '';
   const decided = serverOf(image)?.software.decides;
   if (decided !== undefined) return decided === 'majority';
-  const told = [parseImage(image).repository, ...list(container.ports).map((port) => String(map(port).containerPort))];
-  return isListed(set) || SOFTWARE.some(({ decides, words }) => decides === 'majority' && told.some((word) => words.test(word)));
+  const hints = [parseImage(image).repository, ...list(container.ports).map((port) => String(map(port).containerPort))];
+  return isListed(set) || SOFTWARE.some(({ decides, words }) => decides === 'majority' && hints.some((word) => words.test(word)));
 }
 
 /** Whether a probe of a container makes a check. */

@@ -91,9 +91,9 @@ function rangesIn(literal: string, place: Pick<PeerName, 'object' | 'path'>, cal
 }
 
 /** Where a pattern last fits; -1 for nowhere. */
-export function lastOf(pattern: RegExp, told: string): number {
+export function lastOf(pattern: RegExp, haystack: string): number {
   // matchAll() copies the pattern, which costs more than a search that finds nothing.
-  return told.search(pattern) < 0 ? -1 : [...told.matchAll(pattern)].at(-1)!.index;
+  return haystack.search(pattern) < 0 ? -1 : [...haystack.matchAll(pattern)].at(-1)!.index;
 }
 
 /** Gives the line up to a place, of a long one its head and what is near; places are asked for in their order. */

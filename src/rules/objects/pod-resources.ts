@@ -41,8 +41,8 @@ export function ofPod(set: SetView, fault: Fault): void {
   }
 }
 
-function amounts(given: unknown): Amounts {
-  return new Map(Object.entries(map(given)).map(([name, value]) => [name, amountOf(value) ?? 0] as const));
+function amounts(quantities: unknown): Amounts {
+  return new Map(Object.entries(map(quantities)).map(([name, value]) => [name, amountOf(value) ?? 0] as const));
 }
 
 /** A pod gets requests from the limits that have none; its template does not. */

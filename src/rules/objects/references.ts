@@ -72,8 +72,8 @@ function ofEnv(set: SetView): Reference[] {
   ]);
 }
 
-function reference(kind: Reference['kind'], given: unknown, field: string, keys: (source: Json) => string[], path: FieldPath): Reference[] {
-  const source = map(given);
+function reference(kind: Reference['kind'], referrer: unknown, field: string, keys: (source: Json) => string[], path: FieldPath): Reference[] {
+  const source = map(referrer);
   const name = text(source[field]);
   return name && source.optional !== true ? [{ kind, name, keys: keys(source), path: [...path, field] }] : [];
 }

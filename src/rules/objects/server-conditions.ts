@@ -14,9 +14,9 @@ function assignments(set: SetView): readonly string[] {
 }
 
 /** Whether a set is configured in the way that a fact about its server depends on. */
-export function meets(set: SetView, { given, unless, listed }: Condition): boolean {
+export function meets(set: SetView, { matches, unless, listed }: Condition): boolean {
   const has = (pattern: RegExp) => assignments(set).some((each) => pattern.test(each));
-  return (!given || has(given)) && !(unless && has(unless))
+  return (!matches || has(matches)) && !(unless && has(unless))
     && (!listed || namesSeveralPods(set, listed === true ? assignments(set) : valuesOf(set, listed)));
 }
 
