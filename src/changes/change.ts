@@ -33,7 +33,7 @@ export interface Draft extends Pick<Change, 'ruleId' | 'severity' | 'effect' | '
   readonly to: Json;
 }
 
-/** What is said of a difference. */
+/** The classification of a difference. */
 export type Verdict = Pick<Draft, 'ruleId' | 'severity' | 'effect' | 'message'>;
 
 export const none = (ruleId: string, message: string): Verdict => ({ ruleId, severity: 'info', effect: 'none', message });

@@ -6,7 +6,7 @@ import type { Texts } from '../checker/texts';
 import type { Finding } from '../rules/finding';
 import type { Json } from '../rules/rule';
 
-/** A change and where it stands: in the new rendering, or in the old one where nothing is left. */
+/** A change with its position: in the new rendering, or in the old one for a removal. */
 export interface PlacedChange extends Change, Pick<Finding, 'file' | 'line' | 'column'> {}
 
 export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | 'notices' | 'procedures'> {
@@ -15,7 +15,7 @@ export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | '
 }
 
 export interface Rendering extends Pick<Texts, 'loaded'> {
-  /** Objects that stand in no text; undefined where all were read from files. */
+  /** Objects without a source text; undefined if all were read from files. */
   readonly bare?: readonly Json[];
 }
 

@@ -44,7 +44,7 @@ export interface Comparison {
 
 export interface CompareOptions {
   readonly minor: number;
-  /** The file that an object of the new rendering stands in. */
+  /** The file of an object of the new rendering. */
   readonly fileOf?: (object: Json) => string | undefined;
 }
 
@@ -54,7 +54,7 @@ const WHOLE: Pick<Draft, 'path' | 'before' | 'from' | 'to'> = { path: [], before
 
 /**
  * What each change between two renderings does to what runs, for the API server and the controllers of a minor version. What was rendered may
- * be held against what `kubectl get -o yaml` prints.
+ * be compared with what `kubectl get -o yaml` prints.
  */
 export function compare(before: readonly Json[], after: readonly Json[], options: CompareOptions): Comparison {
   return new Comparer(before, after, options).run();

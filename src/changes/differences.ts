@@ -13,7 +13,7 @@ export interface Difference {
   readonly to: Json;
 }
 
-/** By the first of these that every item has, and has alone, the items of two lists are held against each other; `metadata` stands for its name. */
+/** List items are paired by the first of these keys that every item has with a unique value; `metadata` means its name. */
 const KEYS = ['name', 'metadata', 'mountPath', 'devicePath', 'containerPort', 'port', 'key', 'ip'];
 
 /** The smallest fields that differ. Items of lists are found by their names, so that one more at the top is one difference. */
@@ -51,7 +51,7 @@ function ofLists(old: readonly Json[], now: readonly Json[], before: FieldPath, 
   return [...found, ...gone, ...isSame(order, ordered) ? [] : [{ path, before, from: order, to: ordered }]];
 }
 
-/** Mappings without names, held against each other by their places; undefined where most of them differ, as behind one more at the top. */
+/** Pairs unnamed mappings by index; undefined if most of them differ, as after an insertion at the top. */
 function ofPlaces(old: readonly Json[], now: readonly Json[], before: FieldPath, path: FieldPath): Difference[] | undefined {
   if (old.length !== now.length || ![...old, ...now].every(isMap)) return undefined;
   const changed = now.flatMap((item, i) => isSame(old[i], item) ? [] : i);

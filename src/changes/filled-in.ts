@@ -14,7 +14,7 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
  * server writes into the metadata. The same for a rendering and for what `kubectl get -o yaml` prints. The object itself is left as it is.
  *
  * @param minor without the fields that the API server of this minor version drops
- * @param drops told whenever one of these fields is there
+ * @param drops called whenever one of these fields is there
  * @see kubernetes v1.37.3 pkg/apis/apps/v1/zz_generated.defaults.go (SetObjectDefaults_StatefulSet)
  */
 export function filledIn(object: Json, minor?: number, drops?: () => void): Json {
@@ -30,7 +30,7 @@ export function filledIn(object: Json, minor?: number, drops?: () => void): Json
 interface Where {
   readonly minor?: number;
   readonly drops?: () => void;
-  /** Whether it stands in a pod template, whose text makes the revision. */
+  /** Whether it is in a pod template, whose content determines the revision. */
   readonly template: boolean;
 }
 

@@ -25,7 +25,7 @@ export interface Pairs {
 /** What has to do with the pods and the data of a set, and the API group it is in: others have kinds of the same names. */
 const GROUPS: Readonly<Record<string, string>> = { StatefulSet: 'apps', Service: '', PersistentVolumeClaim: '', PodDisruptionBudget: 'policy', Deployment: 'apps' };
 
-/** The objects of two renderings, held together by kind, namespace and name. Lists are their items. */
+/** Pairs the objects of two renderings by kind, namespace and name. Lists are flattened. */
 export function paired(before: readonly Json[], after: readonly Json[]): Pairs {
   const [old, now] = [indexed(before), indexed(after)];
   const partners = new Map<Json, Json>();

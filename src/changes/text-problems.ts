@@ -4,7 +4,7 @@ import type { Texts } from '../checker/texts';
 import type { Finding } from '../rules/finding';
 
 export interface Problems {
-  /** Why it cannot be compared: what is not read would be told as removed. */
+  /** Why it cannot be compared: unread objects would be reported as removed. */
   readonly unusable: readonly string[];
   /** What of it is compared differently from how it looks. */
   readonly notes: readonly string[];

@@ -19,7 +19,7 @@ const READ = [IGNORE_ANNOTATION, MEMBERS_ANNOTATION, BOOTSTRAP_ANNOTATION, REPLI
 const OF_THE_CLUSTER = [ALLOW_DELETION_ANNOTATION];
 const PREFIX = IGNORE_ANNOTATION.slice(0, IGNORE_ANNOTATION.indexOf('/') + 1);
 
-/** What an object says to the rules and nobody reads: acknowledgements, and the other annotations of ours. */
+/** Finds acknowledgements and other annotations of ours that have no effect. */
 export function acknowledgementProblems(object: Json, known: ReadonlySet<string>): AcknowledgementProblem[] {
   const annotations = object.metadata?.annotations;
   if (annotations === null || typeof annotations !== 'object') return [];
@@ -29,7 +29,7 @@ export function acknowledgementProblems(object: Json, known: ReadonlySet<string>
 
 function problemsOf(key: string, value: unknown, known: ReadonlySet<string>): Array<Omit<AcknowledgementProblem, 'path'>> {
   if (key === IGNORE_ANNOTATION) return typeof value === 'string' ? value.split('\n').map((line) => line.trim()).filter((line) => line !== '').flatMap((line) => lineProblems(line, known)) : [];
-  // Values are compared as Kubernetes compares its own words: letter by letter.
+  // Case-sensitive, like the enum values of Kubernetes.
   if (key === MEMBERS_ANNOTATION && value !== QUORUM) return [{ severity: 'warning', message: `${key} is ${JSON.stringify(value)}, which is not a valid value: the members are treated as independent`, fix: `write ${QUORUM}, or take the annotation out` }];
   return READ.includes(key) || OF_THE_CLUSTER.includes(key) ? [] : [{ severity: 'warning', message: `no rule reads the annotation ${key}`, fix: `write one of ${READ.join(', ')}` }];
 }

@@ -8,8 +8,7 @@ const FEW = 400_000;
 const MANY = 4_000_000;
 
 /**
- * Counts the nodes that a document stands for once its aliases are written out, and stops what a few lines could blow
- * up to billions.
+ * Counts the nodes of a document with its aliases expanded, and stops a few lines from expanding to billions.
  *
  * @see go.yaml.in/yaml/v2 v2.4.3 decode.go (allowedAliasRatio)
  */

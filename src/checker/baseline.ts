@@ -3,9 +3,9 @@ import { oneLine } from '../letters/printable';
 import type { FieldPath, Json } from '../rules/rule';
 import { formatPath } from '../rules/values/json';
 
-/** A finding as a baseline knows it again: by nothing that changes when lines move, or when a message is worded otherwise. */
+/** How a baseline identifies a finding: independent of line numbers and of the wording of the message. */
 export interface KnownFinding {
-  /** Path from the folder of the baseline; `-` for stdin, empty for what stands in no file. */
+  /** Relative to the folder of the baseline; `-` for stdin, empty for a finding without a file. */
   readonly file: string;
   readonly rule: string;
   /** Kind, namespace and name. */
@@ -17,18 +17,18 @@ export interface KnownFinding {
 export interface Comparison<T> {
   /** Findings that the baseline has. */
   readonly old: ReadonlySet<T>;
-  /** What it has besides. */
+  /** Entries of the baseline that were not found again. */
   readonly gone: Baseline;
 }
 
-/** Of the format: raised where an older release would read something else. Every release reads what one before it wrote. */
+/** The format version. Raise it if an older release would misread the file. Every release reads the earlier formats. */
 const VERSION = 1;
 const NOTE = 'Findings that cdk8s-stateful check does not tell again. Where two branches changed this file, keep the lines of both.';
 const PARTS = ['file', 'rule', 'object', 'field'] as const;
 const CONFLICT = /^(<{7}|\|{7}|={7}|>{7})(\s|$)/;
 const AGAIN = 'delete the file and record again';
 
-/** A field by the names of list items, where they have one: it is known again when items have moved. */
+/** A field path with the names of list items instead of their indices, where they have names, so that it survives reordering. */
 export function stableField(object: Json, path: FieldPath): string {
   let at = object;
   return formatPath(path.map((part) => {
@@ -38,7 +38,7 @@ export function stableField(object: Json, path: FieldPath): string {
   }));
 }
 
-/** Findings that were there before, each with how often. */
+/** Known findings, each with its count. */
 export class Baseline {
   static of(findings: readonly KnownFinding[]): Baseline {
     const counts = new Map<string, number>();
@@ -86,8 +86,8 @@ export class Baseline {
   }
 
   /**
-   * Holds findings against it. Of one rule and object as many are old as the baseline has, those of the same field first: a container
-   * that has another name now is nothing new, and one more of them is.
+   * Matches findings against the baseline. For each rule and object, as many count as old as the baseline has, those of the same field
+   * first. So a renamed container is not a new finding, but an additional one is.
    */
   compare<T extends KnownFinding>(findings: readonly T[]): Comparison<T> {
     const left = new Map(this.counts);
@@ -140,7 +140,7 @@ function objectOf(line: string): Json {
   }
 }
 
-/** Sorted as text, keys stand in the order of their parts. */
+/** Sorting these keys as strings sorts by their parts. */
 function keyOf({ file, rule, object, field }: KnownFinding): string {
   return `${file}\0${rule}\0${object}\0${field}`;
 }

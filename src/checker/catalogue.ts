@@ -11,7 +11,7 @@ export interface RuleDescription {
   readonly source: string;
   /** Whether an API server of the version refuses a violation at apply; such findings cannot be acknowledged. */
   readonly rejected: boolean;
-  /** A rule of the user's own need not have one. */
+  /** A custom rule need not have one. */
   readonly docsUrl?: string;
 }
 
@@ -24,10 +24,10 @@ const OF_ACKNOWLEDGEMENTS: Described = {
   source: 'nothing else says that a line of it does nothing',
 };
 
-/** What is reported and is no rule of manifests. */
+/** Ids of findings that do not come from a manifest rule. */
 const OTHERS: readonly Described[] = [OF_ACKNOWLEDGEMENTS, ...INPUT_RULES];
 
-/** Every rule, those of the user's own behind ours, and those about texts last. */
+/** Every rule: ours, then custom rules, then the input rules. */
 export function catalogue(minor: number, others: readonly Rule[] = []): RuleDescription[] {
   const described = (rule: Described, rejected: boolean) => {
     const { id, severity, title, source } = rule;
@@ -40,7 +40,7 @@ function pageOf({ id, docsUrl: own }: Pick<Rule, 'id' | 'docsUrl'>): string | un
   return isForeign(id) ? own : docsUrl(id);
 }
 
-/** What is known of one rule; of an id that nobody knows, its name. */
+/** Describes a rule; an unknown id gets only its name. */
 export function describe(id: string, others: readonly Described[] = []): Pick<RuleDescription, 'title' | 'severity' | 'docsUrl'> {
   const rule: Pick<Described, 'id' | 'title' | 'severity' | 'docsUrl'> = [...RULES, ...others, ...OTHERS].find((known) => known.id === id) ?? { id, title: id, severity: 'error' };
   return { title: rule.title, severity: rule.severity, docsUrl: pageOf(rule) };

@@ -21,14 +21,14 @@ import { type Judged, RULES, judge, withoutConsequences } from '../rules/engine'
 import type { Finding } from '../rules/finding';
 import { ACKNOWLEDGEMENT, FieldPath, Json } from '../rules/rule';
 
-/** Judges all texts that are added as one set of objects: what one file names may stand in another. */
+/** Checks all added sources as one rendering: a file may refer to objects of another. */
 export class Check {
   private readonly texts = new Texts();
   private readonly bare: Json[] = [];
   /** Namespace and name of the set that a finding is about, or of its object. */
   private readonly about = new Map<Finding, string>();
   private readonly fields = new Map<Finding, readonly [Json, FieldPath]>();
-  /** Objects whose namespace no text says. */
+  /** Objects whose namespace is not stated in any source. */
   private open: ReadonlySet<Json> = new Set();
 
   constructor(private readonly settings: Settings = DEFAULT_SETTINGS) {}
@@ -38,19 +38,19 @@ export class Check {
     return this.texts.add(source);
   }
 
-  /** Objects that stand in no text. */
+  /** Adds objects that have no source text. */
   addObjects(objects: readonly Json[]): void {
     const items = objects.flatMap((object) => itemsOf(object)).filter(({ object }) => typeof object.kind === 'string' && object.kind !== '');
     // Copies: a namespace may be added to one, and the same object may come twice.
     for (const { object } of items) this.bare.push({ ...object });
   }
 
-  /** A source that has no text to be judged. */
+  /** Records a source that could not be read. */
   refuse(file: string, problem: InputProblem): void {
     this.texts.refuse(file, problem);
   }
 
-  /** @throws RuleError where a rule of the user's own fails */
+  /** @throws RuleError where a custom rule fails */
   run(): CheckResult {
     const places = new Places();
     this.texts.settle(this.bare.length > 0);
@@ -74,25 +74,25 @@ export class Check {
     };
   }
 
-  /** What the settings make of a finding. */
+  /** Applies the settings to a finding. */
   private settled(finding: Finding, suppressor: Suppressor): Finding | undefined {
     return this.changed(finding, suppressor.apply(finding));
   }
 
-  /** With letters that nobody sees as the causes that they are. */
+  /** Merges the findings that an invisible character causes. */
   private seen(findings: readonly Finding[]): Finding[] {
     const causes = unseenCauses(findings);
     return findings.flatMap((finding) => causes.has(finding) ? this.changed(finding, causes.get(finding)) ?? [] : finding);
   }
 
-  /** Another finding in the place of one, with all that is known of it. */
+  /** Replaces a finding, and keeps what was recorded about it. */
   private changed(finding: Finding, other: Finding | undefined): Finding | undefined {
     const field = this.fields.get(finding);
     if (other !== undefined && field !== undefined) this.fields.set(other, field);
     return other;
   }
 
-  /** Without what is told again of another object; what is accepted or has another severity by the settings is no cause. */
+  /** Drops the consequences of other findings. A finding that the settings accept or give another severity does not count as a cause. */
   private causes(findings: readonly Finding[]): Finding[] {
     const groups = new Map<string, Finding[]>();
     for (const finding of findings) {
@@ -146,7 +146,7 @@ export class Check {
     }
     return [...texts.values()].map((all) => {
       const { object, path, at } = all[0];
-      // What no API server takes must stop a run in which filling in has failed.
+      // If the API server would reject the placeholder, a failed substitution must fail the run.
       const severity = all.some(({ finding }) => finding.severity === 'error') ? inputRule(PLACEHOLDER)!.severity : 'info';
       return made(object, path, { ...placeholderProblem(all.map((each) => each.path)), ruleId: PLACEHOLDER, severity, acknowledgeable: true }, at);
     });

@@ -17,7 +17,7 @@ import { formatPath } from '../rules/values/json';
 const FIELDS = ['kubernetesVersion', 'clusterDomain', 'closedWorld', 'disable', 'severities', 'suppressions', 'rules'];
 const NARROWING = ['kind', 'namespace', 'name', 'file'] as const;
 
-/** A file of settings that cannot be followed: every reason at once, each with its place. */
+/** An invalid settings file. The message lists every problem with its position. */
 export class ConfigError extends Error {}
 
 /**

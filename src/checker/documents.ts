@@ -5,7 +5,7 @@ export interface Chunk {
   readonly text: string;
   /** Where it begins in the whole text. */
   readonly start: number;
-  /** Why it cannot be one, when the line that opens it says so. */
+  /** Set if the separator line before it is invalid. */
   readonly problem?: InputProblem;
 }
 
@@ -18,10 +18,10 @@ export function* documents(text: string): Generator<Chunk> {
   for (const chunk of separated(text)) yield* chunk.problem || !VALUES.test(chunk.text) ? [chunk] : values(chunk);
 }
 
-/** Two values of JSON with nothing between them, as programs print one object after the other; in a list a comma is there. */
+/** Two concatenated JSON values, as programs print a stream of objects. A list would have a comma between them. */
 const VALUES = /^\s*\{[^]*\}\s*\{/;
 
-/** Each value of JSON of a document; the rest of it, where it is something else. */
+/** Splits a document into its JSON values; a remainder that is not JSON is yielded whole. */
 function* values({ text, start }: Chunk): Generator<Chunk> {
   const token = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/g;
   let from = 0;

@@ -19,7 +19,7 @@ export interface ForeignRules {
 }
 
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*\/[a-z0-9]+(-[a-z0-9]+)*$/;
-/** What tells a rule from whatever else a module exports. */
+/** The keys that distinguish a rule from other exports. */
 const WORDS = ['id', 'severity', 'title'];
 const TEXTS = ['help', 'source', 'docsUrl'] as const;
 const FUNCTIONS = ['set', 'all', 'rejected'] as const;
@@ -90,7 +90,7 @@ function idProblems(id: unknown): string[] {
   return [`${shown(id)} ${taken}; write the name of your organisation in front, for example 'acme/${id}'`];
 }
 
-/** The rule with what we know of it, and nothing else: how ours are run is not theirs to choose. */
+/** Copies only the public keys: a custom rule must not set the runner's internal options. */
 function ruleOf(rule: ManifestRule, file: string): ForeignRule {
   const { id, severity, title, help, source = file, docsUrl, rejected } = rule;
   const description = { id, severity, title, help, source, docsUrl, rejected, file };

@@ -7,7 +7,7 @@ import type { ObjectSet } from '../rules/objects/object-set';
 import { type Json, type Problem, type Report, type Rule, SEVERITIES } from '../rules/rule';
 import { isMap, shown, stated } from '../rules/values/json';
 
-/** Rules of the user's own that failed: what they would have found is not known. */
+/** Custom rules failed, so their findings are unknown. */
 export class RuleError extends Error {}
 
 interface Failure {
@@ -19,7 +19,7 @@ interface Failure {
 
 const PATH = "write the keys and indices, for example ['spec', 'replicas']";
 
-/** Rules of the user's own, held to what ours promise: they never throw, and what they report can be shown. */
+/** Wraps custom rules so that, like ours, they never throw and report only well-formed problems. */
 export class GuardedRules {
   readonly rules: readonly Rule[];
   private readonly failures = new Map<string, Failure>();
@@ -54,7 +54,7 @@ export class GuardedRules {
     return undefined;
   }
 
-  /** Takes what is a problem, and remembers what is none. */
+  /** Passes well-formed problems on, and records malformed ones. */
   private checked(rule: ForeignRule, report: Report): Report {
     return (problem) => {
       const [what, fix] = this.mistake(problem) ?? [];
@@ -85,7 +85,7 @@ export class GuardedRules {
   }
 }
 
-/** What a rule is promised, so that it can be taken apart: `({ ofKind }, report) => …`. */
+/** The public view of the objects. It can be destructured: `({ ofKind }, report) => …`. */
 function view(all: ObjectSet): ManifestObjects {
   return {
     objects: all.objects,
@@ -95,7 +95,7 @@ function view(all: ObjectSet): ManifestObjects {
   };
 }
 
-/** What was thrown, with the line where it names one of the file. */
+/** The error's message, with the line in the rule's file if the error names one. */
 function whatOf(error: unknown, file: string): string {
   const name = file.slice(file.lastIndexOf('/') + 1);
   const { message = String(error), stack = '' } = isMap(error) || error instanceof Error ? error as Partial<Error> : {};

@@ -1,13 +1,13 @@
 import type { Finding } from '../rules/finding';
 import type { Severity } from '../rules/rule';
 
-/** What is said of a text, or of how it is judged, rather than of an object in it. */
+/** A rule about a source or about the run, rather than about an object. */
 export interface InputRule {
   readonly id: string;
   readonly severity: Severity;
   readonly title: string;
   readonly source: string;
-  /** Whether the objects of the text cannot be judged as they stand. */
+  /** Whether it means that the objects of the source cannot be checked. */
   readonly unusable: boolean;
 }
 
@@ -109,7 +109,7 @@ export function inputRule(id: string): InputRule | undefined {
   return INPUT_RULES.find((rule) => rule.id === id);
 }
 
-/** Whether a finding says that objects were not judged: nothing makes that acceptable. */
+/** Whether a finding says that objects were not checked. Such a finding cannot be accepted. */
 export function isUnusable({ ruleId }: Pick<Finding, 'ruleId'>): boolean {
   return inputRule(ruleId)?.unusable === true;
 }

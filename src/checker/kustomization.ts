@@ -10,13 +10,13 @@ export const KUSTOMIZED = 'input-kustomization';
 const NAME = /^(?:kustomization\.ya?ml|Kustomization)$/;
 const OF_KUSTOMIZE = 'kustomize.config.k8s.io/';
 
-/** What kustomizations say of the texts beside them. */
+/** How kustomizations affect the other sources. */
 export interface Kustomized {
   /** Patches: part of an object that another text holds. */
   readonly patches: ReadonlySet<Source>;
   /** Labels that objects of a text get when it is built, in the order in which they do. */
   readonly labels: ReadonlyMap<Source, readonly AddedLabels[]>;
-  /** What leads to the manifests that are applied, at the kustomization to build; undefined without one. */
+  /** The advice to check the built output, placed at the kustomization to build; undefined without one. */
   readonly notice?: { readonly source: Source; readonly problem: InputProblem };
 }
 
@@ -27,7 +27,7 @@ interface Kustomization {
 }
 
 /**
- * Texts that a kustomization among them makes no manifests.
+ * Finds the sources that are input to a kustomization rather than final manifests.
  *
  * @see sigs.k8s.io/kustomize api/konfig/general.go (RecognizedKustomizationFileNames), api/types/kustomization.go (Kustomization)
  */
@@ -55,7 +55,7 @@ export function kustomized(sources: readonly Source[]): Kustomized {
   };
 }
 
-/** What each text gets from the kustomization that lists it and from those that build upon that one; of several that do, from the first. */
+/** The labels that each source gets from its kustomization and the overlays above it. Of several overlays, the first counts. */
 function labelled(sources: readonly Source[], found: readonly Kustomization[], applied: ReadonlySet<string>): Map<Source, readonly AddedLabels[]> {
   const labels = new Map<Source, readonly AddedLabels[]>();
   const files = new Map(sources.map((source) => [normal(source.file), source]));
@@ -84,7 +84,7 @@ function kustomizationOf(source: Source): Kustomization | undefined {
   return { source, folder: normal(source.file.slice(0, at)), value };
 }
 
-/** A text that cannot be read is told of elsewhere. */
+/** Parse errors are reported elsewhere. */
 function valueOf(written: string): Json {
   try {
     return map(readDocument(written).value);
@@ -97,7 +97,7 @@ function resourcesOf({ resources, bases, components }: Json): unknown[] {
   return [resources, bases, components].flatMap(list);
 }
 
-/** Files of patches; one that is written in place has lines, and is no file. */
+/** The patch files. A value with line breaks is an inline patch. */
 function patchesOf({ patches, patchesJson6902, patchesStrategicMerge }: Json): unknown[] {
   return [...[patches, patchesJson6902].flatMap(list).map((patch) => map(patch).path), ...list(patchesStrategicMerge)];
 }
@@ -106,7 +106,7 @@ function paths(folder: string, named: readonly unknown[]): string[] {
   return named.flatMap((path) => text(path) === undefined ? [] : normal(`${folder}/${path}`));
 }
 
-/** A path without `.`, and without `..` where a folder stands before it. */
+/** A path without `.`, and without `..` where a folder precedes it. */
 function normal(path: string): string {
   const parts: string[] = [];
   for (const part of path.replace(/\\/g, '/').split('/')) {

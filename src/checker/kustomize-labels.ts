@@ -41,7 +41,7 @@ export function labelsOf({ commonLabels, labels }: Json): AddedLabels[] {
 }
 
 /**
- * Gives an object the labels by which pods are found, as Kustomize does; others matter to nobody here.
+ * Adds labels to selectors and pod templates, as Kustomize does. No rule needs the other labels.
  *
  * @see sigs.k8s.io/kustomize/api v0.21.1 internal/konfig/builtinpluginconsts/commonlabels.go, metadatalabels.go
  */

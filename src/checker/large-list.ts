@@ -2,7 +2,7 @@ import type { Chunk } from './documents';
 
 /** A list cut at its items: each piece is a document by itself. */
 export interface CutList {
-  /** What stands before and behind the items. */
+  /** The text before and after the items. */
   readonly around: readonly Chunk[];
   /** Sequences of one item each. */
   readonly items: readonly Chunk[];

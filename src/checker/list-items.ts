@@ -15,7 +15,7 @@ export interface Item {
  */
 export function itemsOf(value: Json, path: FieldPath = []): Item[] {
   if (value === null || typeof value !== 'object') return [];
-  // kubectl takes no such document; what its objects lack is told beside that.
+  // kubectl refuses such a document, but its objects are still checked.
   if (Array.isArray(value)) return path.length === 0 && isListOfObjects(value) ? value.flatMap((item, i) => itemsOf(item, [i])) : [];
   const { kind, apiVersion, items } = value;
   if (!isList(value)) return [{ object: value, path }];

@@ -12,7 +12,7 @@ import type { Source } from './source';
 import { isTemplated, templateProblem } from './template-text';
 import type { FieldPath, Json } from '../rules/rule';
 
-/** An object that was read, and where it stands. */
+/** An object that was read, and where it is. */
 export interface Loaded {
   readonly object: Json;
   readonly source: Source;
@@ -82,7 +82,7 @@ interface ReadItem {
   readonly kinds: readonly WithoutKind[];
 }
 
-/** An object that cannot be sent, since nobody knows what it is. */
+/** An object that cannot be applied because it has no kind. */
 interface WithoutKind {
   readonly problem: InputProblem;
   readonly object: Json;
@@ -95,7 +95,7 @@ function withoutKind(value: Json, { text }: Chunk, within = 0): WithoutKind[] {
   return found.map(({ object, path, message, fix }) => ({ object, problem: { id: 'input-kind', offset: locator.offset(path.slice(within)), message, fix } }));
 }
 
-/** In what is no object, letters are nobody's here. */
+/** Suspicious characters are only reported in documents that hold objects. */
 function letters({ text }: Chunk, objects: readonly unknown[]): Iterable<InputProblem> {
   return objects.length > 0 ? oddLetters(text) : [];
 }
@@ -122,7 +122,7 @@ function isObject({ object }: Item): boolean {
   return typeof object.kind === 'string' && object.kind !== '';
 }
 
-/** What kubectl would send: mappings that say their kind. Everything else is somebody else's file. */
+/** The mappings that have a kind, which kubectl would send. Anything else is not a manifest. */
 function objectsOf({ value }: YamlDocument, source: Source, chunk: Chunk): Loaded[] {
   const seen = new Set<Json>();
   return itemsOf(value)

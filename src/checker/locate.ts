@@ -5,7 +5,7 @@ import type { FieldPath } from '../rules/rule';
 
 /** The end of the line that a block scalar begins on. */
 const BLOCK_HEADER = /[|>][-+1-9]*[ \t]*(?:[ \t]#.*)?\r?\n$/;
-/** What goes on with a name before and behind it. */
+/** Characters that continue a name on either side. */
 const WORD_BEFORE = /[\w.-]$/;
 const WORD_AFTER = /^(?:[\w-]|\.\w)/;
 
@@ -41,7 +41,7 @@ export class Locator {
     return this.within(this.events[this.resolved(node)], word) ?? place;
   }
 
-  /** Where a word stands in a text of several lines; undefined where more than one of them has it, since one may be meant and another not. */
+  /** The offset of a word in a multi-line string; undefined if several lines contain it, since that is ambiguous. */
   private within(event: YamlEvent | undefined, word: string | undefined): number | undefined {
     if (word === undefined || event === undefined || !isScalar(event) || event.valueStart < 0) return undefined;
     const written = this.text.slice(event.valueStart, event.valueEnd);

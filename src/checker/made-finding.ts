@@ -10,7 +10,7 @@ export type Place = Position & Pick<Finding, 'file'>;
 
 const text = (value: unknown) => typeof value === 'string' ? value : '';
 
-/** What an object is called; without its namespace where no text says one. */
+/** Kind and name of an object; without the namespace if no source states one. */
 export function named(object: Json, isOpen = false): Name {
   return { kind: text(object?.kind), namespace: isOpen ? '' : text(object?.metadata?.namespace), name: text(object?.metadata?.name) };
 }

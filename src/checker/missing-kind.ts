@@ -24,14 +24,14 @@ export function isList({ apiVersion, kind, items }: Json): boolean {
   return isMissing(kind) ? isVersion(apiVersion) : kind.endsWith('List') || /^lists?$/i.test(kind.trim());
 }
 
-/** Whether objects stand in a list as they would stand in documents of their own. */
+/** Whether a value is a bare list of objects that should be separate documents. */
 export function isListOfObjects(value: Json): boolean {
   return Array.isArray(value) && value.some((item) => isMap(item) && isVersion(item.apiVersion) && !isMissing(item.kind) && isMap(item.metadata));
 }
 
 /**
- * What kubectl refuses for its kind, in a document and in the items of lists. Other files have no kind either, so only what has more of
- * an object is one.
+ * Finds documents and list items that kubectl refuses for their kind. Other YAML files have no kind either, so a value only counts
+ * if it has further parts of an object.
  *
  * @see k8s.io/apimachinery v0.36.3 pkg/apis/meta/v1/unstructured/helpers.go (Decode): "Object 'Kind' is missing"
  */

@@ -5,8 +5,9 @@ import { text } from '../rules/values/json';
 const DEFAULT = 'default';
 
 /**
- * Gives objects without a namespace the one with which all can be applied at once, as `helm install --namespace` does: the only one
- * that others name; of several the one of all sets and their Services, or `default`. Otherwise no text says it, and it stays open.
+ * Fills in omitted namespaces so that all objects can be applied together, as `helm install --namespace` does. It uses the only
+ * namespace that other objects name; of several, that of all sets and their Services, or `default`. Otherwise the namespace stays
+ * unknown.
  *
  * @returns the objects that were given one
  */
@@ -25,7 +26,7 @@ export function joinOmitted(objects: readonly Json[]): ReadonlySet<Json> {
   return defaulted;
 }
 
-/** The only namespace that the sets and the Services they ask for name: the rest was meant for the same. */
+/** The namespace of the sets and their Services, if they all name the same one. */
 function ofSets(objects: readonly Json[]): string | undefined {
   const sets = objects.filter(({ kind }) => kind === 'StatefulSet');
   const asked = new Set(sets.map(({ spec }) => text(spec?.serviceName)));

@@ -2,7 +2,7 @@ import type { InputProblem } from './input-problem';
 import { ScalarEvent, YamlEvent, isAlias, isEnd, isMapping, isScalar, scalarText, yamlEvents } from './yaml-events';
 import { invisibleAt, isTechnical, nameOf, revealed } from '../letters/invisible';
 
-/** What stands for a letter that could not be read. */
+/** The replacement for a character that could not be decoded. */
 const LOST = '\ufffd';
 const ODD = /[\ufffd\u00ab\u00bb\u2013\u2014\u2018-\u201f]/;
 /** Keys whose values are texts for people, or files of programs. */
@@ -20,7 +20,7 @@ interface Written {
   readonly keys: readonly string[];
 }
 
-/** Letters of a document that are not what they look like, each with its place: invisible ones, and those that no longer are what was typed. */
+/** Finds invisible characters, and those that an editor or a wrong encoding has replaced. */
 export function* oddLetters(text: string): Generator<InputProblem> {
   if (!ODD.test(text) && invisibleAt(text) < 0) return;
   const read = yamlEvents(text);

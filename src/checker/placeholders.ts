@@ -5,16 +5,16 @@ import { FieldPath, Json, isForeign } from '../rules/rule';
 export const PLACEHOLDER = 'input-placeholder';
 /** `${NAME}` and `${NAME:-x}`, as envsubst, Flux and OpenShift fill them in. */
 const WITHIN = /\$\{\{?\w+(?::?[-=+?][^}]*)?\}/;
-/** Signs around a whole value; what programs print in place of a missing one is no placeholder. */
+/** Markers around a whole value. What programs print for a missing value is not a placeholder. */
 const WHOLE = /^(?:\$\w+|\$\(\w+\)|__\w+__|@\w+@|%\w+%|<(?!(?:nil|null|none|no value|unknown|undefined)>)[a-z][\w .:/-]*>)$/i;
 /** Words that ask whoever reads them to put something else there. */
 const ASKING = /^(?:YOUR|REPLACE|CHANGE|INSERT|ENTER)_[A-Z0-9_]+$/;
-/** In base 64 there is no such letter as `_`. */
+/** Base64 has no `_`. */
 const OF_BYTES = /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/;
 /** Fields whose texts a shell, the kubelet or an application reads. */
 const READ_LATER = new Set(['command', 'args', 'env', 'annotations']);
 
-/** Whether a rule speaks of a value that is filled in before the object is applied, so that nothing is known of it yet. */
+/** Whether a finding is about a value that is substituted before the apply, and so is not known yet. */
 export function isPlaceholder(ruleId: string, object: Json, path: FieldPath): boolean {
   const value = path.reduce<Json>((at, key) => at?.[key], object);
   if (typeof value !== 'string' || isForeign(ruleId) || path.some((key) => READ_LATER.has(String(key)))) return false;
@@ -22,7 +22,7 @@ export function isPlaceholder(ruleId: string, object: Json, path: FieldPath): bo
   return path[0] === 'data' ? object.kind === 'Secret' && (isOne || OF_BYTES.test(value)) : isOne;
 }
 
-/** What is said once of a text with placeholders. */
+/** The single problem that is reported for a source with placeholders. */
 export function placeholderProblem(paths: readonly FieldPath[]): InputProblem {
   const fields = [...new Set(paths.map((path) => String(path.filter((key) => typeof key === 'string').at(-1))))];
   const named = fields.slice(0, 3).join(', ') + (fields.length > 3 ? ', …' : '');

@@ -51,7 +51,7 @@ function isShortDecimal(text: string): boolean {
   return true;
 }
 
-/** Go's ParseInt with base 0; undefined for what is none or needs more than 64 bits. */
+/** Go's ParseInt with base 0; undefined for what is invalid or needs more than 64 bits. */
 function integer(text: string): number | undefined {
   const match = INTEGER.exec(text);
   if (!match) return undefined;

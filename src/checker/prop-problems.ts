@@ -5,7 +5,7 @@ import { parseDomain, parseMinor } from '../rules/runner/target';
 
 type Problem = string | undefined;
 
-/** The props of a ManifestChecker, and what each holds where it is said. */
+/** The props of a ManifestChecker, each with the check of its value. */
 const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]) => Problem> = new Map([
   ['kubernetesVersion', version],
   ['clusterDomain', domain],
@@ -14,7 +14,7 @@ const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]
   ['rules', (value: unknown): Problem => isFiles(value) ? undefined : 'is not a list of files; write their paths in a list, for example [rules/acme.js]'],
 ]);
 
-/** The rules of the user's own that the props name. */
+/** The custom rules that the props name. */
 export function ownRules(props: unknown, load: LoadModule): ReturnType<typeof foreignRules> {
   const { rules } = (props ?? {}) as { readonly rules?: unknown };
   return foreignRules(isFiles(rules) ? rules : [], load);

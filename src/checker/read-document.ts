@@ -19,7 +19,7 @@ export interface YamlDocument {
   /** Undefined for a document without content. */
   readonly value: Json;
   readonly duplicates: readonly DuplicateKey[];
-  /** Where another document begins that kubectl never reads, since `...` stands before it. */
+  /** Where another document begins that kubectl never reads, since `...` precedes it. */
   readonly unread?: number;
 }
 
@@ -70,7 +70,7 @@ class Reader {
     return value;
   }
 
-  /** Where the second document of the text begins to say something. */
+  /** The offset of the first content of a second document. */
   rest(): number | undefined {
     const event = this.events.slice(this.at + 1).find((e) => isScalar(e) ? e.valueStart >= 0 : 'start' in e);
     if (event === undefined) return undefined;

@@ -12,23 +12,23 @@ export interface Suppression {
   readonly name?: string;
   /** Glob over the path of the file. */
   readonly file?: string;
-  /** Where it is written, for what is to be said about it. */
+  /** Where it is written, for findings about it. */
   readonly at: SettingPlace;
 }
 
 /** Where a setting is written; without a file, an argument or a prop of that name. */
 export type SettingPlace = Pick<Finding, 'path' | 'file' | 'line' | 'column'>;
 
-/** How a run judges. */
+/** The settings of a run. */
 export interface Settings {
   readonly target: Target;
-  /** Rules that say nothing but what the API server rejects, each with the place that says so. */
+  /** Disabled rules, each with the setting that disables it. They still report what the API server rejects. */
   readonly disabled: ReadonlyMap<string, SettingPlace>;
   /** Severities by rule, in place of its own. */
   readonly severities: ReadonlyMap<string, Severity>;
   readonly suppressions: readonly Suppression[];
   /**
-   * Rules of the user's own, held beside ours.
+   * Custom rules, run in addition to ours.
    *
    * @default - ours alone
    */
@@ -36,7 +36,7 @@ export interface Settings {
   /** What is wrong about the settings themselves. */
   readonly findings: readonly Finding[];
   /**
-   * Paths by which patterns of suppressions know a file, whatever it is called in findings.
+   * The paths of a file that suppression globs are matched against.
    *
    * @default - the name that findings have
    */

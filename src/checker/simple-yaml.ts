@@ -67,7 +67,7 @@ class SimpleReader {
   }
 
   private valueBelow(parent: number): Json {
-    // Dashes may stand in the column of their key.
+    // Dashes may occur in the column of their key.
     if (this.indent >= parent && this.isAtDash()) return this.sequence();
     return this.indent > parent ? this.mapping() : null;
   }

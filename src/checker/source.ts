@@ -1,4 +1,4 @@
-/** A text to be judged, with the name that findings call it by. */
+/** A text to check, with the name that findings use for it. */
 export interface Source {
   /** Path of the file as given; `-` for what came through stdin. */
   readonly file: string;

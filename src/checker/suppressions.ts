@@ -5,7 +5,7 @@ import { docsUrl } from '../rules/engine';
 import type { Finding } from '../rules/finding';
 import { ACKNOWLEDGEMENT, Severity } from '../rules/rule';
 
-/** Applies what the settings say of findings; adds what is wrong about the settings. */
+/** Applies the settings to findings, and reports settings that have no effect. */
 export class Suppressor {
   /** The rule that each suppression and each disabled rule could not hide. */
   private readonly futile = new Map<SettingPlace, string>();
@@ -32,7 +32,7 @@ export class Suppressor {
     return severity === finding.severity ? finding : { ...finding, severity };
   }
 
-  /** What hides nothing, because accepting the finding cannot make it work or because there is nothing to hide. */
+  /** Reports settings that hide nothing: the finding cannot be accepted, or there is none. */
   findings(): Finding[] {
     const { minor } = this.settings.target;
     return [

@@ -3,7 +3,7 @@ import type { Json } from '../rules/rule';
 
 const ACTION = /\{\{|\{%/;
 
-/** The problem of a text that a template engine has yet to render; undefined where no action stands in it. */
+/** Reports an unrendered template; undefined if the text has no template action. */
 export function templateProblem(text: string): InputProblem | undefined {
   const found = ACTION.exec(text);
   return found === null ? undefined : {

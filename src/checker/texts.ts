@@ -31,14 +31,14 @@ export class Texts {
     return objects.length + problems.length > 0;
   }
 
-  /** A source that has no text to be judged. */
+  /** Records a source that could not be read. */
   refuse(file: string, problem: InputProblem): void {
     const source = { file, text: '' };
     this.sources.push(source);
     this.problems.push({ source, problem });
   }
 
-  /** When all are there, and once: what is no object of its own is left out, and a run over nothing is told. */
+  /** Call once, after the last source: drops patches, and reports a run without objects. */
   settle(hasOthers = false): void {
     this.leavePatches();
     if (!hasOthers) this.requireObjects();
@@ -54,7 +54,7 @@ export class Texts {
     }
   }
 
-  /** A patch is part of an object, and would be judged as a whole one. */
+  /** A patch is part of an object, and would be checked as a whole one. */
   private leavePatches(): void {
     const { patches, labels, notice } = kustomized(this.sources);
     if (notice === undefined) return;
@@ -64,7 +64,7 @@ export class Texts {
     this.problems.push({ ...notice, object: this.loaded.find(({ source }) => source === notice.source)?.object });
   }
 
-  /** A path may be the wrong one: a green run over nothing would never tell. */
+  /** Otherwise a wrong path would pass unnoticed. */
   private requireObjects(): void {
     const [source] = this.sources;
     if (source === undefined || this.problems.some(({ problem }) => problem.id !== KUSTOMIZED) || this.loaded.length > 0) return;

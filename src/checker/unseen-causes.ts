@@ -6,8 +6,8 @@ const RANK: Readonly<Record<string, number>> = { error: 2, warning: 1, info: 0 }
 const UNSEEN = /^("[^"]*") holds a (.* \(U\+[0-9A-F]+\))/;
 
 /**
- * A letter that nobody sees, and what rules say of the value that holds it, are one finding: the worst, with the letter as its cure. So the
- * one that stays is given another fix, and the others have nothing.
+ * Merges the finding about an invisible character with those about the value that contains it. The most severe one stays, with the
+ * fix to remove the character; the others are dropped.
  */
 export function unseenCauses(findings: readonly Finding[]): ReadonlyMap<Finding, Finding | undefined> {
   const changed = new Map<Finding, Finding | undefined>();

@@ -5,7 +5,7 @@ import { PROVED_MINORS } from '../rules/runner/target';
 
 const ID = 'input-version';
 
-/** Says what is assumed of a version whose API server nobody has asked; nothing for the others. */
+/** States what is assumed for an untested Kubernetes version; empty for tested ones. */
 export function versionNotice(minor: number): Finding[] {
   const [first, last] = PROVED_MINORS;
   if (minor >= first && minor <= last) return [];

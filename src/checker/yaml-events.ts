@@ -13,7 +13,7 @@ const LINE_BREAKS = /[\u0085\u2028\u2029]/g;
 export type YamlEvent = ReturnType<typeof parseEvents>[number];
 export type ScalarEvent = Extract<YamlEvent, { valueStart: number }>;
 
-/** What a document is made of, and the text that the events mean: offsets are the same in the one that was given. */
+/** Parser events with the text that they refer to. Offsets are also valid in the original text. */
 export interface YamlEvents {
   readonly events: readonly YamlEvent[];
   readonly text: string;
@@ -55,7 +55,7 @@ function indented(text: string, error: unknown): string | undefined {
   return `${text.slice(0, start)}${before} ${text.slice(end + 1)}`;
 }
 
-/** A byte order mark that is not the first letter is a letter to kubectl, where the parser passes over it at the beginning of a line. */
+/** To kubectl a byte order mark after the first character is text, while the parser skips it at the start of a line. */
 function withLetters(text: string): string {
   return text.includes('\ufeff', 1) ? text[0] + text.slice(1).replaceAll('\ufeff', '\u2060') : text;
 }
@@ -66,7 +66,7 @@ const CONTROL = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\ufffe\ufff
 /** So many lines before the one that cannot be read may hold the cause. */
 const LINES_BEFORE = 5;
 
-/** The problem of a text that would be YAML, or more of it, without a letter that nobody sees. */
+/** Blames an invisible character, if the text parses further without it. */
 function invisibleCause(error: unknown, text: string): Unreadable['problem'] | undefined {
   if (invisibleAt(text) < 0) return undefined;
   const place = placeOf(error, text);
@@ -85,7 +85,7 @@ function invisibleCause(error: unknown, text: string): Unreadable['problem'] | u
   return first !== undefined && isReadFurther(typed(text), place) ? invisible(text, first) : undefined;
 }
 
-/** The colon of a Chinese or Japanese keyboard behind a key, where a text would be YAML, or more of it, with the other one. */
+/** Blames a full-width colon after a key, if the text parses further with an ASCII colon. */
 function wideColon(error: unknown, text: string): Unreadable['problem'] | undefined {
   if (!text.includes('\uff1a')) return undefined;
   const place = placeOf(error, text);
@@ -107,7 +107,7 @@ function invisible(text: string, offset: number): Unreadable['problem'] {
   };
 }
 
-/** Whether a text is read beyond a place where it was not, before letters were taken out. */
+/** Whether the repaired text parses beyond the place of the original error. */
 function isReadFurther(text: string, place: number): boolean {
   try {
     parsed(text);
@@ -151,7 +151,7 @@ export const isEnd = (event: YamlEvent) => event.type === EVENT_POP;
 /** Whether a scalar is unquoted and untagged, so that its meaning depends on how it looks. */
 export const isPlain = (event: ScalarEvent) => event.style === SCALAR_STYLE_PLAIN && event.tagStart < 0;
 
-/** Whether a scalar stands in quotes. */
+/** Whether a scalar is in quotes. */
 export const isQuoted = (event: ScalarEvent) => event.style === SCALAR_STYLE_SINGLE_QUOTED || event.style === SCALAR_STYLE_DOUBLE_QUOTED;
 
 /** Whether a scalar is written beside its key, as a block below it is not. */

@@ -17,7 +17,7 @@ export interface BaselineArguments {
   readonly pruneBaseline?: boolean;
 }
 
-/** What a run has judged, apart from what stands in its result. */
+/** What a run covered, beyond what its result records. */
 export interface Scope {
   /** Rules that are left out. */
   readonly disabled: { has(id: string): boolean };
@@ -25,7 +25,7 @@ export interface Scope {
   readonly config?: string;
 }
 
-/** A run after its baseline, and what is to be said of the file itself. */
+/** A run with its baseline applied, and any notice about the baseline file. */
 export interface Settled {
   readonly result: CheckResult;
   readonly said?: string;
@@ -41,7 +41,7 @@ interface Changed {
 
 const NAME = '.cdk8s-stateful-baseline.jsonl';
 
-/** The file of known findings that a run is held against; undefined where there is none, and none is to be written. */
+/** The file of known findings that a run is compared with; undefined where there is none, and none is to be written. */
 export function openBaseline(args: BaselineArguments): BaselineFile | undefined {
   const { baseline, recordBaseline, recordRule, pruneBaseline } = args;
   const flags = Object.entries({ '--no-baseline': baseline === false, '--record-baseline': recordBaseline, '--record-rule': recordRule, '--prune-baseline': pruneBaseline })

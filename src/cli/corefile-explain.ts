@@ -49,7 +49,7 @@ function further({ platform, services }: CorefileInput): string {
   return `not known: with ${missing.join(' and ')}, the possible changes are shown too`;
 }
 
-/** Without a platform or a Service, the text speaks for itself: no time is told for one that does nothing. */
+/** Without a platform or a Service, only the Corefile is explained. One that does nothing gets no times. */
 function read(input: CorefileInput, options: ExplainOptions): Explained {
   const { current, nodeLocal, services, domain, domainStated, platform } = input;
   const { corednsVersion: coreDnsVersion, nodeLocalCorednsVersion: nodeLocalCoreDnsVersion, kubernetesVersion } = options;

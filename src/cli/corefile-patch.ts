@@ -67,7 +67,7 @@ export async function corefilePatch(terminal: Terminal, path: string | undefined
   const read = [path, options.nodeLocalDns || undefined, ...options.forFile].filter((each) => each !== undefined && each !== STDIN);
   if (files.length > 0) write(terminal, files, options.out, read as string[]);
   else if (format === 'corefile' && options.out === undefined) terminal.out(input.current!.corefile);
-  // A disk that is full is told of a moment later, and ends the process: then nothing is said of a change that nobody has.
+  // A full disk is reported a moment later and ends the process. Wait for that, so as not to describe a change that was not written.
   await new Promise((done) => setImmediate(done));
   terminal.err([
     report('today', advice.before?.sentences ?? []),

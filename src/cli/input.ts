@@ -68,7 +68,7 @@ const BINARY = /[\x00-\x08\x0e-\x1f]/;
 
 async function read(terminal: Terminal, path: string): Promise<string> {
   const text = await rawText(terminal, path);
-  if (BINARY.test(text)) throw new UnusableInput(path === STDIN ? 'standard input' : path, 'it is not a string in UTF-8', 'give the text itself, unpacked, saved as UTF-8');
+  if (BINARY.test(text)) throw new UnusableInput(path === STDIN ? 'standard input' : path, 'it is not UTF-8 text', 'give the text itself, unpacked, saved as UTF-8');
   return text;
 }
 

@@ -21,7 +21,7 @@ const LARGEST = 400 * 1024 * 1024;
 const HIDDEN = /^(?:\..*|node_modules)$/s;
 const MANIFEST = /\.([Yy][Aa]?[Mm][Ll]|[Jj][Ss][Oo][Nn])$|(^|[\\/])Kustomization$/;
 
-/** What paths, folders and globs stand for: every file once, in the order of the arguments and of names. */
+/** Expands paths, folders and globs: every file once, in the order of the arguments, then by name. */
 export function inputs(paths: readonly string[]): Input[] {
   const seen = new Set<string>();
   return paths.flatMap((path) => named(path)).filter(({ file, real = file }) => seen.size !== seen.add(real).size);
@@ -119,7 +119,7 @@ function isManifest({ name, path, problem }: Found): boolean {
   return problem !== undefined || !/\.json$/i.test(name) || isManifestText(name, attempt(() => readFileSync(path)).value);
 }
 
-/** @param bytes undefined where the file cannot be read, which is to be told */
+/** @param bytes undefined where the file cannot be read, which is to be reported */
 export function isManifestText(name: string, bytes: Buffer | undefined): boolean {
   return bytes === undefined || !/\.json$/i.test(name) || letters(bytes).includes('"kind"');
 }
@@ -127,7 +127,7 @@ export function isManifestText(name: string, bytes: Buffer | undefined): boolean
 function regular({ name, path, stats, problem }: Found): Input {
   if (problem !== undefined) return { file: name, problem };
   if (stats?.isFile() && stats.size > LARGEST) return { file: name, problem: `the file has ${stats.size} bytes, and ${LARGEST} can be read at once; split it` };
-  // What is gone by now cannot be read either, which is told then.
+  // A file that has disappeared is reported when it is read.
   return { file: name, read: () => readFileSync(path), real: attempt(() => realpathSync.native(path, 'latin1')).value };
 }
 

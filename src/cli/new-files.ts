@@ -12,7 +12,7 @@ export interface NewFile {
 /** A link to nothing is there too. */
 const stats = (path: string) => attempt(() => lstatSync(path)).value;
 
-/** The names that are taken in a folder; where a file stands in the way of a folder, it is that file. */
+/** The names that are taken in a folder; where a file is in the way of a folder, it is that file. */
 export function present(folder: string, fileNames: readonly string[]): string[] {
   const taken = fileNames.flatMap((fileName) => {
     const steps = fileName.split('/').map((_, i, all) => all.slice(0, i + 1).join('/'));

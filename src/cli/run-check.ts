@@ -58,7 +58,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   return exitCode(result) || Number(isOver);
 }
 
-/** Prints what a rule is about; the settings are read for the rules of the user's own. */
+/** Prints what a rule is about; the settings are read for the custom rules. */
 export function explain(id: string, kubernetesVersion: string | undefined, out: (text: string) => void, config?: string): number {
   const minor = minorOf(kubernetesVersion) ?? DEFAULT_SETTINGS.target.minor;
   const others = ruleIds().has(id) ? [] : ownRules(config);
@@ -96,7 +96,7 @@ function exitCode({ unusable, summary }: CheckResult): number {
   return unusable ? Exit.UNUSABLE : summary.errors > 0 ? 1 : 0;
 }
 
-/** What the page of the rule says between its head and its source, which stand around it; nothing where there is none. */
+/** The page of a rule without its head and source; empty if it has no page. */
 function page(id: string, others: readonly ForeignRule[] = []): string {
   const own = others.find((rule) => rule.id === id);
   if (own) return own.help?.trim() ? `${own.help.trim()}\n\n` : '';

@@ -9,7 +9,7 @@ import { loadModule } from '../private/module-file';
 /**
  * The settings that a file holds.
  *
- * @param isJudging whether the rules of the user's own are wanted too, whose modules are run then
+ * @param isJudging whether the custom rules are wanted too, whose modules are run then
  */
 export function fromFile(file: string, isJudging = true): Settings {
   const { value: bytes, problem } = attempt(() => readFileSync(file));
@@ -23,7 +23,7 @@ export function fromFile(file: string, isJudging = true): Settings {
   }
 }
 
-/** Rules of the user's own, by the settings that are named or found; none where there are no settings. */
+/** Custom rules, by the settings that are named or found; none where there are no settings. */
 export function ownRules(config = findConfig(process.cwd())): readonly ForeignRule[] {
   return config === undefined ? [] : fromFile(config).rules ?? [];
 }

@@ -19,7 +19,7 @@ export function processTerminal(): Terminal {
     process.stderr.write(`error: the output cannot be written: ${WORDS[code ?? ''] ?? message}; what was written of it is incomplete\n`);
     process.exit(Exit.UNUSABLE);
   });
-  // Nobody could be told.
+  // There is nowhere left to report this.
   process.stderr.on('error', ({ code }: NodeJS.ErrnoException) => {
     if (code !== 'EPIPE') process.exitCode = Exit.UNUSABLE;
   });

@@ -22,7 +22,7 @@ export interface Situation {
   /** As `1.145`. */
   readonly gardenerVersion?: string;
   readonly services: readonly ServiceName[];
-  /** The cluster domain was told, and not taken from the Corefile. */
+  /** Whether the user stated the cluster domain, rather than it being read from the Corefile. */
   readonly domainStated?: boolean;
   readonly scope: Scope;
   /** Leave positive answers in the cache. */

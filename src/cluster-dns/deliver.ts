@@ -34,7 +34,7 @@ const FORMATS: Readonly<Record<Delivery, readonly Format[]>> = {
   'no-setting': [],
 };
 
-/** Every format, in the order in which people are told of them. */
+/** Every format, in display order. */
 export const ALL_FORMATS: readonly Format[] = [...new Set(Object.values(FORMATS).flat())];
 
 export function formatsOf(delivery: Delivery): readonly Format[] {

@@ -5,7 +5,7 @@ import { keepsSearched } from '../corefile/autopath';
 import { Corefile } from '../corefile/cst';
 import { parse } from '../corefile/parse';
 
-/** How long the caches stand between the members of one Service. */
+/** How long the caches keep the members of one Service from finding each other. */
 export interface ServiceWait {
   readonly service: ServiceName;
   /** How long a peer that was looked up too early stays invisible. */

@@ -41,7 +41,7 @@ function plainVersion(text: string): NodeCacheVersion | undefined {
   return version && { version };
 }
 
-/** Refuses a version that is none, or that an option of the text contradicts. */
+/** Refuses an invalid version, or one that an option of the Corefile contradicts. */
 function checkVersion(refuse: Refuse, field: string, text: string, found: NodeCacheVersion | undefined, file: Corefile | undefined): void {
   if (found === undefined) return refuse('coredns-version', field, `"${text}" is not a version of CoreDNS`, 'write a version such as 1.11.3');
   const later = provenBy(file);
@@ -50,7 +50,7 @@ function checkVersion(refuse: Refuse, field: string, text: string, found: NodeCa
     'give the version that the cluster runs, or the text without this option');
 }
 
-/** Refuses versions that are none, or that the texts contradict; `ofNodeCache` tells that the first text is that of a node cache. */
+/** Refuses versions that are invalid or that the Corefiles contradict. With `ofNodeCache` the first Corefile is a node cache's. */
 export function versionRefusals(situation: Versions, file: Corefile | undefined, nodeLocalFile: Corefile | undefined, ofNodeCache = false): AdviceRefusal[] {
   const refusals: AdviceRefusal[] = [];
   const refuse = collector(refusals);
@@ -63,7 +63,7 @@ export function versionRefusals(situation: Versions, file: Corefile | undefined,
     refuse('coredns-version', 'coreDnsVersion', `"${own}" is the image of a node cache, whose tag says nothing about the CoreDNS behind it`,
       'give the tag of the image of the CoreDNS pods, and this one as that of the node cache (--node-local-coredns-version, nodeLocalCoreDnsVersion)');
   } else if (own !== undefined) {
-    // Of a node cache's text it is the version only where the other is not told.
+    // It applies to a node cache's Corefile only if the cache's own version is not stated.
     checkVersion(refuse, 'coreDnsVersion', own, ofNodeCache ? nodeCacheVersion(own) : plainVersion(own), ofNodeCache && ofNode !== undefined ? undefined : file);
   }
   if (ofNode !== undefined) checkVersion(refuse, 'nodeLocalCoreDnsVersion', ofNode, nodeCacheVersion(ofNode), ofNodeCache ? file : nodeLocalFile);

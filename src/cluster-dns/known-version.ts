@@ -11,7 +11,7 @@ export interface KnownVersion {
   readonly from: string;
 }
 
-/** What is told of the cluster. */
+/** The versions that the user stated. */
 interface StatedVersions {
   readonly platform?: Platform;
   readonly coreDnsVersion?: string;
@@ -24,7 +24,7 @@ function ofNodeCache(stated: string): KnownVersion | undefined {
   return found && { version: found.version, name: nodeCacheName(found), from: nodeCacheName(found) };
 }
 
-/** The version of the CoreDNS that reads the text, as told or as the Kubernetes version tells it. */
+/** The version of the CoreDNS that reads the text: stated, or derived from the Kubernetes version. */
 export function knownVersion({ coreDnsVersion: own, nodeLocalCoreDnsVersion, kubernetesVersion, platform }: StatedVersions): KnownVersion | undefined {
   // There, the text is that of the node cache.
   const ofNode = platform?.id === NODE_LOCAL_PLATFORM ? nodeLocalCoreDnsVersion ?? own : undefined;

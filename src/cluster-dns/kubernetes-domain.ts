@@ -102,7 +102,7 @@ export function answerRefusals(file: Corefile, services: readonly ServiceName[])
   }];
 }
 
-/** Refuses a Corefile that is none of a NodeLocal DNSCache, which forwards the names and answers none from the API server. */
+/** Refuses a Corefile that is not that of a NodeLocal DNSCache, which forwards the names and answers none from the API server. */
 export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName[], what: string): AdviceRefusal[] {
   const domains = nodeCacheDomains(file);
   for (const [name, domain] of services.map((service) => [memberName(service), service.domain])) {

@@ -26,11 +26,14 @@ const LAST_TAGS: Version = [1, 27, 0];
 /** The version of CoreDNS in a node cache. */
 export interface NodeCacheVersion {
   readonly version: Version;
-  /** The tag that told it; absent where the version itself was told. */
+  /** The image tag that it was derived from; absent if the version was stated. */
   readonly tag?: string;
 }
 
-/** Reads what tells the CoreDNS of a node cache: its version, or the tag or name of the image, whose numbers are others. Undefined for anything else. */
+/**
+ * Parses the CoreDNS version of a node cache: the version itself, or the image's tag or name, which is numbered differently.
+ * Otherwise undefined.
+ */
 export function nodeCacheVersion(text: string): NodeCacheVersion | undefined {
   const parsed = coreDnsVersion(text);
   // 1.15.0 is a version of CoreDNS, which is asked for, and the tag of an image of 2018.
@@ -39,7 +42,7 @@ export function nodeCacheVersion(text: string): NodeCacheVersion | undefined {
   return { version, tag: versionText(parsed) };
 }
 
-/** Whether a text that should tell the version of CoreDNS tells the image of a node cache. */
+/** Whether a supposed CoreDNS version names the image of a node cache. */
 export function isNodeCacheImage(text: string): boolean {
   const parsed = coreDnsVersion(text);
   return parsed !== undefined && (IMAGE.test(text) || (!text.includes(':') && atLeast(parsed, NO_CORE_DNS_YET) && !atLeast(parsed, LAST_TAGS)));

@@ -41,7 +41,7 @@ export interface Platform {
   readonly port: number;
   /** Who decides the version of CoreDNS, if the Kubernetes version tells it. */
   readonly bundle?: Bundle;
-  /** The Corefile of the NodeLocal DNSCache that it runs unless it is told not to; words of the template stand for the domain and the servers. */
+  /** The Corefile of the NodeLocal DNSCache that it runs by default, with placeholders for the domain and the servers. */
   readonly nodeCache?: string;
   /** A cache in front that is on by default in some clusters, and whose times are not known. */
   readonly unknownCache?: string;

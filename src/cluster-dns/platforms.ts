@@ -222,7 +222,7 @@ const node: Platform[] = [
   },
 ];
 
-/** Every platform that is known, in the order in which people are told of them. */
+/** Every known platform, in display order. */
 export const PLATFORMS: readonly Platform[] = [...self, ...values, ...custom, ...managed, ...node];
 
 const byId = new Map(PLATFORMS.map((platform) => [platform.id, platform]));

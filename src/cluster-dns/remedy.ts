@@ -16,7 +16,7 @@ export interface Remedy {
   readonly costs: readonly string[];
 }
 
-/** The capacity of CoreDNS's default: it has to be said to say a TTL. */
+/** CoreDNS's default capacity, which must be written in order to set a TTL. */
 const CAPACITY = 9984;
 /** CoreDNS refuses a TTL of 0. */
 export const SHORTEST = 1;
@@ -69,7 +69,7 @@ export function shortened(zones: readonly string[], ttl: number): CacheRequest {
   return { zones, disable: [], denial: { capacity: CAPACITY, ttl } };
 }
 
-/** Where the version of CoreDNS is told: flag and option. */
+/** The flag and the option for the version of CoreDNS. */
 const VERSION_OPTIONS = '--coredns-version, coreDnsVersion';
 const WITH_KUBERNETES_OPTIONS = `${VERSION_OPTIONS}; or --kubernetes-version, kubernetesVersion`;
 const NODE_CACHE_OPTIONS = '--node-local-coredns-version, nodeLocalCoreDnsVersion';

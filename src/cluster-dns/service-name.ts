@@ -16,7 +16,7 @@ export const SCOPES: readonly Scope[] = ['service', 'namespace', 'cluster'];
 const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const SERVICE = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
-/** Reads `<service>.<namespace>`; undefined if it is none. */
+/** Reads `<service>.<namespace>`; undefined if it is invalid. */
 export function readService(text: string, domain: string): ServiceName | undefined {
   const [service, namespace, ...more] = text.trim().split('.');
   return more.length === 0 && isService({ service, namespace, domain }) ? { service, namespace, domain } : undefined;

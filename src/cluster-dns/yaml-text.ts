@@ -9,7 +9,7 @@ function literal(text: string): boolean {
   return text.includes('\n') && /^[^\s]/.test(text) && !/[ \t]$/m.test(text) && !/^\t/m.test(text) && /^[\n\t\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe]*$/.test(text);
 }
 
-/** Line ends of YAML 1.1, which Go's YAML reader folds, and what editors drop; they stand in double quotes only. */
+/** Line ends of YAML 1.1, which Go's YAML reader folds, and what editors drop; they are in double quotes only. */
 const BREAKS = /[\u007f-\u009f\u2028\u2029\ufeff]/g;
 
 /** Texts that a YAML 1.1 reader takes for something else, and that the writer does not know of: PyYAML's value key, octal numbers of Go. */

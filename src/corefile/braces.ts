@@ -2,14 +2,14 @@ import { Directive } from './cst';
 import { lastLine } from './cursor';
 import { Token } from './lexer';
 
-/** The `}` of an option block that stands behind an option on its line: CoreDNS reads it as an argument. */
+/** The `}` of an option block that follows an option on its line: CoreDNS reads it as an argument. */
 export function closedOnOptionLine({ tokens, block }: Directive): Token | undefined {
   if (!block) return undefined;
   const before = tokens[tokens.indexOf(block.close) - 1];
   return before !== block.open && lastLine(before) === block.close.line ? block.close : undefined;
 }
 
-/** The `{` that stands on the line after its plugin. */
+/** The `{` that is on the line after its plugin. */
 export function openedOnNextLine({ tokens, args, block }: Directive): Token | undefined {
   const next = tokens[args.length + 1];
   return !block && next?.text === '{' ? next : undefined;

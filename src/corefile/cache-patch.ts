@@ -84,7 +84,7 @@ class Patch {
     }
   }
 
-  /** Takes out the words of an option, and with them its line, unless a brace or a comment stands on it. */
+  /** Takes out the words of an option, and with them its line, unless a brace or a comment is on it. */
   private takeOut(first: Token, last: Token): void {
     const { source } = this.file;
     const [line, end] = [startOfLine(source, first.start), endOfLine(source, last.end)];

@@ -6,7 +6,7 @@ import { coveredBy, hasVariable } from './zone';
 /** A `cache` directive, ready to be asked about many names. */
 export interface CacheReading {
   readonly options: CacheOptions;
-  /** Why the text does not tell what it says; undefined if it does. */
+  /** Why the settings cannot be determined from the text; undefined if they can. */
   readonly unknown: string | undefined;
   /** Whether a name is cached at all. */
   readonly holds: (name: string) => boolean;

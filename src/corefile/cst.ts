@@ -92,7 +92,7 @@ export interface Reading {
   readonly domain?: string;
 }
 
-/** A Corefile: the source as it stands, and what CoreDNS reads from it. */
+/** A Corefile: the source as it is, and what CoreDNS reads from it. */
 export interface Corefile {
   readonly source: string;
   readonly tokens: readonly Token[];

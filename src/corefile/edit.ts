@@ -30,7 +30,7 @@ export type PatchResult =
   }
   | { readonly refusal: Refusal };
 
-/** Patterns of imported files, by where they stand. */
+/** Patterns of imported files, by where they are. */
 export interface Unread {
   /** Between the server blocks: a server block of theirs may answer instead. */
   readonly between: readonly string[];

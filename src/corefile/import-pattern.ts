@@ -1,5 +1,5 @@
 const SEVERAL_WILDCARDS = /\*.*\*|\?.*\?|\[.*\]|\].*\[/s;
-/** What is judged whatever files there are: all up to the first wildcard `*`. */
+/** What is checked whatever files there are: all up to the first wildcard `*`. */
 const HEAD = /^(?:[^\\*]|\\.)*\\?/s;
 /** Folders are patterns of their own, so that a backslash does not reach over the end of its folder. */
 const WELL_FORMED = /^(?:[^\\[]|\\[^/])*$/s;

@@ -13,7 +13,7 @@ export function indentation(source: string, offset: number): string {
   return /^[^\S\r\n\ufeff]*/.exec(source.slice(lineStart(source, offset)))![0];
 }
 
-/** Whether nothing but white space stands before a token on its line. */
+/** Whether nothing but white space precedes a token on its line. */
 function leads(source: string, token: Token): boolean {
   return /^\ufeff?[^\S\ufeff]*$/.test(source.slice(lineStart(source, token.start), token.start));
 }
@@ -37,7 +37,7 @@ export function startOfLine(source: string, offset: number): number {
   return lineStart(source, offset);
 }
 
-/** The indentation of a directive's options, if one stands on its own line. */
+/** The indentation of a directive's options, if one is on its own line. */
 function optionIndentation(source: string, directive: Directive): string | undefined {
   const own = directive.block?.options.filter(({ name }) => name.line > lastLine(directive.block!.open) && leads(source, name)).pop();
   return own && indentation(source, own.name.start);

@@ -11,7 +11,7 @@ export interface Shape {
   readonly accepts: (args: Args) => boolean;
 }
 
-/** What a plugin takes on its line and in its option block; what is left out is not judged. */
+/** What a plugin takes on its line and in its option block; what is left out is not checked. */
 export interface PluginShape {
   readonly args?: Shape;
   readonly options?: Readonly<Record<string, Shape>>;
@@ -90,7 +90,7 @@ const KUBERNETES: PluginShape = {
   retired: { upstream: [1, 7, 0], resyncperiod: [1, 7, 0], transfer: [1, 8, 0] },
 };
 
-/** plugin/forward/setup.go parseBlock; addresses and host names are not judged. */
+/** plugin/forward/setup.go parseBlock; addresses and host names are not checked. */
 const FORWARD: PluginShape = {
   args: { takes: 'a zone, then at least one address', accepts: (args) => args.length > 1 },
   options: {
@@ -140,5 +140,5 @@ function ownedOptions([plugin, { options = {} }]: readonly [string, PluginShape]
   return Object.keys(options).filter((option) => !COMMON.has(option)).map((option) => [option, plugin]);
 }
 
-/** Options by the plugin that has them: what stands in the place of a plugin where a "{" is missing. */
+/** Options by the plugin that has them: what is in the place of a plugin where a "{" is missing. */
 export const OPTION_OWNERS: ReadonlyMap<string, string> = new Map([...PLUGIN_SHAPES].flatMap(ownedOptions));

@@ -132,7 +132,7 @@ class Reader {
         this.say(last && code !== 'cache-malformed' ? 'one-line-block' : code, option.name, `CoreDNS does not start with ${written([option.name, ...words])} of ${plugin}`,
           last ? 'write each option on its own line, and "}" alone on the last' : `give ${option.name.text} ${known.takes}`);
       }
-      // What stands behind a brace belongs to nothing.
+      // What follows a brace belongs to nothing.
       if (nested && this.problems.length > before) return;
     }
   }

@@ -9,7 +9,7 @@ export interface Refusal {
   readonly fix: string;
 }
 
-/** Who is told which names of a set are handed out, and so must stay true. */
+/** Is notified of the names that a set hands out, which must stay valid. */
 export interface IdentityWatch {
   /** Text was derived from the number of members, or from that of the first start. */
   derived(what: string, bootstrap: boolean): void;

@@ -12,7 +12,7 @@ const NAMES: Readonly<Record<string, string>> = {
   '\u00a0': 'no-break space', '\u202f': 'narrow no-break space', '\u200b': 'zero-width space', '\u2060': 'word joiner', '\u00ad': 'soft hyphen', '\ufeff': 'byte order mark',
 };
 
-/** Where the first letter stands that nobody sees; -1 without one. */
+/** The index of the first invisible character; -1 without one. */
 export function invisibleAt(text: string): number {
   return text.search(INVISIBLE);
 }

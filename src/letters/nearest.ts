@@ -1,4 +1,4 @@
-/** So many ids are named where a word stands in several. */
+/** This many ids are named where a word is in several. */
 const NAMED = 4;
 
 /** `, for example x`, where one id is nearly the same, or several have the given word in them. */

@@ -9,7 +9,7 @@ export interface Scalars {
  *
  * @param scalars the words for keys and for what has no parts
  * @returns the text with its last line break; undefined where it is more than plain JSON of one-line scalars: no map, an
- *   empty one, an object that stands in it twice (an anchor), an instance of a class, a text of several lines
+ *   empty one, an object that is in it twice (an anchor), an instance of a class, a text of several lines
  */
 export function yamlText(object: unknown, scalars: Scalars): string | undefined {
   const document = new Document(scalars);
@@ -26,8 +26,8 @@ class Document {
   /**
    * A map or a list that is not empty.
    *
-   * @param lead what stands before the first line
-   * @param indent what stands before the others
+   * @param lead what precedes the first line
+   * @param indent what precedes the others
    */
   public block(value: object, lead: string, indent: string): boolean {
     if (this.seen.has(value)) return false;

@@ -1,6 +1,6 @@
 import { Finding } from '../rules/finding';
 
-/** Where a declaration says what a manifest shows. */
+/** The prop or call that sets a field of the manifest. */
 interface Advice {
   readonly write: string;
   /** Whether one of the choices acknowledges the finding by itself. */
@@ -56,7 +56,7 @@ const BY_FIELD: ReadonlyArray<readonly [kind: string, path: RegExp, write: strin
 
 /** What a StatefulWorkload writes about a finding: the prop, and how to accept it; empty where there is nothing to add. */
 export function adviceOn(finding: Finding): string {
-  // What is said of a user is in the words of a declaration already.
+  // This fix already names a prop.
   const said = finding.ruleId === 'run-as-user-known' && !finding.fix.includes('runAsUser');
   const known = said ? undefined : BY_RULE[finding.ruleId] ?? byUser(finding) ?? byField(finding);
   const parts = known ? [`in your code: ${known.write}`] : [];

@@ -1,6 +1,6 @@
 import { each } from '../manifests/json';
 
-/** Properties of cdk8s-plus that are written otherwise in the manifest. */
+/** Properties of cdk8s-plus that are spelt differently in the manifest. */
 export const RENAMED: Readonly<Record<string, string>> = {
   datasetUuid: 'datasetUUID',
   diskUri: 'diskURI',
@@ -16,13 +16,13 @@ export const RENAMED: Readonly<Record<string, string>> = {
   volumeId: 'volumeID',
 };
 
-/** Fields whose keys are the user's own words. */
+/** Fields whose keys the user chooses. */
 export const FREE: readonly string[] = [
   'annotations', 'labels', 'limits', 'matchLabels', 'nodeSelector', 'options', 'overhead', 'requests', 'volumeAttributes',
 ];
 
 /**
- * A pod spec of cdk8s-plus as it stands in the manifest: names in the API's spelling, quantities and
+ * A pod spec of cdk8s-plus as it is in the manifest: names in the API's spelling, quantities and
  * integers-or-strings as their value. cdk8s-plus has functions for it that copy every object once for each field.
  */
 export function inApiSpelling(value: any, free = false): any {

@@ -18,7 +18,7 @@ export function attachedProblems(attached: readonly kplus.Container[]): Problem[
   });
 }
 
-/** What a container has in common with one of which nothing was said: whatever this line of cdk8s-plus assumes. */
+/** The defaults of this cdk8s-plus line that a container has, found by comparing it with a minimal container. */
 function defaultsOf(container: kplus.Container): string[] {
   const rendered = inApiSpelling(container._toKube());
   const { image, portNumber } = container;

@@ -25,7 +25,7 @@ export function budgetSpec(input: BudgetInput): any {
   });
 }
 
-/** One replica, and nobody has said what a drain may do to it. A budget that keeps the pod is told by its own rule. */
+/** Reports a single replica without a choice of disruption. Another rule reports a budget that blocks its eviction. */
 export function singleReplica({ replicas, autoscale, disruption }: Pick<StatefulWorkloadProps, 'replicas' | 'autoscale' | 'disruption'>): Problem[] {
   const fewest = autoscale?.min ?? replicas ?? 1;
   if (fewest !== 1 || disruption?._reason !== undefined || budgetSpec({ selector: {}, replicas: 1, disruption }).minAvailable > 0) return [];

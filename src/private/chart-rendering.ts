@@ -1,9 +1,9 @@
 import { ApiObject, Chart, DependencyGraph } from 'cdk8s';
 
 /**
- * What cdk8s is given in place of a chart when the app is resolved and validated already: a view of it that renders its
- * own objects and nothing else. The chart itself resolves and validates the whole app again, which makes the cost of
- * cdk8s grow with charts × constructs. Nothing of the chart changes; a `toJson()` of its own is asked as ever.
+ * A view of a chart that only renders its own objects, for an app that is already resolved and validated. The real chart would
+ * resolve and validate the whole app again, at a cost of charts × constructs. The chart is not changed, and a custom `toJson()` is
+ * still called.
  *
  * @param chart the chart
  * @param write what becomes of the JSON of each object

@@ -1,7 +1,7 @@
 import { Yaml } from 'cdk8s';
 import { Scalars, yamlText } from '../output/yaml-text';
 
-/** By this the package `yaml` knows a document; as a library's own mark it is registered for all its copies. */
+/** The marker by which the `yaml` package recognizes a document. The symbol is global, so all copies of the package share it. */
 export const DOCUMENT: [PropertyKey, PropertyDescriptor] = [Symbol.for('yaml.node.type'), { value: Symbol.for('yaml.document') }];
 
 /** Every shape and kind of text that decides how a manifest is written. */
@@ -34,7 +34,7 @@ export function textWriter(): (json: any) => any {
   };
 }
 
-/** The text that cdk8s writes of an object; undefined where it is to be asked. */
+/** Produces the text that cdk8s would write for an object; undefined where cdk8s must do it. */
 export function texts(): (json: any) => string | undefined {
   const stringify = (...docs: unknown[]) => Yaml.stringify(...docs);
   const scalars = scalarsWrittenBy(stringify);
@@ -43,7 +43,7 @@ export function texts(): (json: any) => string | undefined {
   return document !== PROBE && stringify(document, document) === stringify(PROBE, PROBE) ? (json) => yamlText(json, scalars) : () => undefined;
 }
 
-/** For the package `yaml`, which cdk8s writes with, a document; and a document writes itself. */
+/** Poses as a document of the `yaml` package, which lets documents serialize themselves. */
 class Written {
   /** What cdk8s names a file after. */
   public readonly kind: unknown;
@@ -60,7 +60,7 @@ class Written {
 }
 Object.defineProperty(Written.prototype, ...DOCUMENT);
 
-/** Each is written below the margin, where most texts stand: at the margin some are written in other ways. */
+/** Scalars are written indented, as most are in a manifest: some are written differently in the first column. */
 function scalarsWrittenBy(stringify: (object: unknown) => string): Scalars {
   const between = (start: string, object: unknown, end: string) => {
     const text = stringify(object).slice(start.length, -end.length);
@@ -72,12 +72,12 @@ function scalarsWrittenBy(stringify: (object: unknown) => string): Scalars {
   };
 }
 
-/** Whether it is written alike wherever it stands: no text of several lines, none like a marker of documents or of a merge. */
+/** Whether a scalar is written the same in any position: it has one line, and does not look like a document marker or a merge key. */
 function isPlaceless(scalar: unknown): boolean {
   return typeof scalar !== 'string' || (scalar !== '<<' && !/\n|^(?:%|---|\.\.\.)/.test(scalar));
 }
 
-/** A map holds 0 and -0 for the same, which YAML does not. */
+/** A Map treats 0 and -0 as equal; YAML does not. */
 function once(write: (scalar: unknown) => string | undefined): (scalar: unknown) => string | undefined {
   const known = new Map<unknown, string | undefined>();
   return (scalar) => {

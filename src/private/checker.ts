@@ -2,7 +2,7 @@ import type * as checkers from '../checker';
 
 let loaded: typeof checkers | undefined;
 
-/** The checker with its parser, read when somebody first asks and not when the library is imported. */
+/** Loads the checker and its parser on first use, not on import. */
 export function checker(): typeof checkers {
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   return loaded ??= require('../checker');

@@ -6,7 +6,7 @@ import { isToken, resolvedValue } from './tokens';
 
 const KIBI_OF_MEBI = 1024;
 
-/** What is said of a size whose number was missing. */
+/** The problem of a size that is NaN. */
 export const MISSING_SIZE = { message: 'the size is NaN: the number that it is computed from was missing', fix: 'see which number it is, or write for example Size.gibibytes(10)' };
 
 export function isMissingSize(size: Size): boolean {

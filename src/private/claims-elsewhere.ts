@@ -6,7 +6,10 @@ import { claimPrefix } from '../identity/names';
 
 type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContainers'>;
 
-/** Claims of a set that a pod of cdk8s-plus mounts, such as that of a Deployment: it would get an empty directory. Other sets tell of it themselves. */
+/**
+ * Finds claims of a set that a cdk8s-plus pod, such as a Deployment's, mounts: it would get an empty directory. Other sets report
+ * this themselves.
+ */
 export function claimsElsewhere(owner: Member & Pod, claims: readonly ClaimTemplate[]): Problem[] {
   const volumes = [...new Set(claims.map((claim) => claim._volume))];
   const own = volumes.reduce((sum, volume) => sum + mounting(owner, volume).length, 0);

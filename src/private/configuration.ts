@@ -11,7 +11,7 @@ const CALL = 'restartOnChange';
 export class Configuration {
   private readonly objects = new Set<ApiObject>();
 
-  /** What cannot be followed is told, and left out. */
+  /** Reports and skips sources that cannot be tracked. */
   public add(sources: readonly IConstruct[]): Problem[] {
     if (sources.length === 0) {
       return [{ field: CALL, message: 'no ConfigMap or Secret is named, so no change would restart the pods', fix: `name them: ${CALL}(config, secret)` }];
@@ -36,7 +36,7 @@ export class Configuration {
   }
 }
 
-/** An object of ours would take its own `toJson()` for a synth that writes it. */
+/** Our objects would mistake a call of `toJson()` for a synth. */
 function rendered(object: ApiObject): any {
   return '_render' in object ? (object as PlainObject)._render() : object.toJson();
 }
@@ -44,7 +44,7 @@ function rendered(object: ApiObject): any {
 /** What pods get to see, by kind. */
 const DATA: Readonly<Record<string, (json: any) => unknown>> = {
   ConfigMap: ({ data, binaryData }) => [entries(data), entries(binaryData)],
-  // The API server turns stringData into data, over what stands there.
+  // The API server merges stringData into data, overwriting equal keys.
   Secret: ({ data, stringData }) => entries({ ...data, ...Object.fromEntries(entries(stringData).map(([key, value]) => [key, Buffer.from(String(value)).toString('base64')])) }),
 };
 
@@ -52,7 +52,7 @@ function entries(data: Record<string, unknown> | undefined): Array<[string, unkn
   return Object.entries(data ?? {}).sort(([a], [b]) => a < b ? -1 : 1);
 }
 
-/** The object itself, or that of a construct which stands for one. */
+/** The ApiObject itself, or the one that a construct wraps. */
 function objectOf(source: IConstruct): ApiObject | undefined {
   const object = ApiObject.isApiObject(source) ? source : source?.node?.defaultChild;
   return object !== undefined && ApiObject.isApiObject(object) ? object : undefined;

@@ -1,9 +1,9 @@
 import { Finding } from '../rules/finding';
 import { declarers, isTwin, withoutConsequences } from '../rules/runner/consequences';
 
-/** A finding of a manifest as the author of its declaration should hear it. */
+/** Adapts a manifest finding for the author of a declaration. */
 function worded(finding: Finding): Finding {
-  // Nobody may know where the server of a finished manifest listens; who declares it does.
+  // The reader of a manifest may not know where the server listens, but the author of a declaration does.
   if (finding.ruleId === 'probe-port-exists' && finding.severity === 'info') return { ...finding, severity: 'warning' };
   if (finding.ruleId === 'run-as-user-known' && finding.severity === 'warning') return ofUser(finding);
   const both = isTwin(finding) ? declarers(finding) : undefined;
@@ -14,7 +14,7 @@ function worded(finding: Finding): Finding {
   };
 }
 
-/** The user of an image, where a manifest has a number in three places and a declaration one. */
+/** A manifest sets the user id in three places, a declaration in one. */
 function ofUser(finding: Finding): Finding {
   const [, image] = /image "([^"]+)"/.exec(finding.message) ?? [];
   const [, user, more] = /^write runAsUser: (\d+)(.*)$/.exec(finding.fix) ?? [];
@@ -25,11 +25,11 @@ function ofUser(finding: Finding): Finding {
   };
 }
 
-/** A claim that is mounted in a container of another workload has no mount of its own, and that is told there. */
+/** A claim that another workload mounts by mistake is reported there, and not also as unmounted. */
 const STRAY = /mounts the claim ("[^"]*") of another workload, (.+?): each pod/;
 const UNMOUNTED = /claim template ("[^"]*")/;
 
-/** All findings by their declaration, each cause told once. */
+/** Keeps only the causes among the findings of each declaration. */
 export function causesOnly<T>(findings: Map<T, readonly Finding[]>): void {
   const stray = new Set([...findings.values()].flatMap((list) => list.flatMap(({ message }) => STRAY.exec(message)?.slice(1).join(' ') ?? [])));
   const isStray = ({ ruleId, message, constructPath }: Finding) =>

@@ -12,7 +12,7 @@ const UNITS = { memory: 'mebibytes', ephemeralStorage: 'gibibytes' } as const;
 const PARTS = ['memory', 'ephemeralStorage'] as const;
 const BOUNDS = ['request', 'limit'] as const;
 
-/** Sizes of a container that cannot be rendered, told by their props, and the container with others in their place to go on with. */
+/** Reports sizes that cannot be rendered, by prop, and substitutes valid ones so that checking can continue. */
 export function usableSizes(call: string, props: kplus.ContainerProps): { readonly usable: kplus.ContainerProps; readonly problems: Problem[] } {
   const problems: Problem[] = [];
   let { resources } = props;

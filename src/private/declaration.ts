@@ -28,7 +28,7 @@ const USUAL_SIZE = 3;
 
 /** What a declaration states besides the manifests: intent, acknowledgements, and what is wrong with either. */
 export class Declaration {
-  /** What of the identities was handed out. */
+  /** Which names of the set were handed out. */
   public readonly use: IdentityUse;
   private readonly place: NamespaceToken;
   private readonly acknowledged = new Map<string, string>();
@@ -72,7 +72,7 @@ export class Declaration {
     return this.place.ask();
   }
 
-  /** An argument that must be text, or a name to go on with where it is none. */
+  /** Returns a string argument; for any other value, a substitute so that checking can continue. */
   public textOf(call: string, value: unknown): string {
     const known = resolvedValue(value);
     if (typeof known === 'string') return known;
@@ -96,7 +96,7 @@ export class Declaration {
     this.changed();
   }
 
-  /** Problems that no later call solves; the same one twice is one. */
+  /** Records problems that no later call can solve, without duplicates. */
   public report(...problems: readonly Problem[]): void {
     for (const problem of problems) {
       const key = `${problem.field} ${problem.message}`;
@@ -106,7 +106,7 @@ export class Declaration {
   }
 
   /**
-   * Everything that is wrong with the declaration as it stands.
+   * Everything that is wrong with the declaration as it is.
    *
    * @param ports what the containers publish
    * @param autoscaled whether an autoscaler targets the workload
@@ -146,7 +146,7 @@ export class Declaration {
     this.owner.statefulSet.metadata.addAnnotation(IGNORE_ANNOTATION, [...others, ignoreLines(this.acknowledged)].join('\n'));
   }
 
-  /** Without what the annotation acknowledges, by call or by hand. */
+  /** Drops the problems that the annotation acknowledges. */
   private open(problems: readonly Problem[]): Finding[] {
     const { statefulSet, node } = this.owner;
     const stands = ({ ruleId, acknowledgeable }: Problem) =>
@@ -158,7 +158,7 @@ export class Declaration {
     return metadataJson(this.owner.statefulSet.metadata)?.annotations ?? {};
   }
 
-  /** What was derived from a number that is not the last word. */
+  /** Reports values derived from a replica count that may change. */
   private derivations(autoscaled: boolean): Problem[] {
     const { owner: { replicas }, members, props, use } = this;
     const found: Problem[] = [];

@@ -22,7 +22,7 @@ interface Owner extends kplus.Workload {
   readonly _target: Target;
 }
 
-/** The pod of a set as declared so far: containers, claims, and what was said of them beyond cdk8s-plus. */
+/** The pod as declared so far: containers, claims, and the fields that cdk8s-plus lacks. */
 export class DeclaredPod {
   private readonly claims = new Map<string, ClaimTemplate>();
   /** Claims under a name that was taken. */
@@ -87,7 +87,7 @@ export class DeclaredPod {
     return template;
   }
 
-  /** The pod spec as it stands in the manifest. */
+  /** The pod spec as it is in the manifest. */
   public spec(): any {
     const { props, owner, recommended } = this;
     const json = inApiSpelling(this.rendered());

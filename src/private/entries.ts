@@ -4,7 +4,7 @@ import { Problem } from './problem';
 import { resolvedValue } from './tokens';
 import { ENTRY_WITHOUT_VALUE } from '../rules/rule';
 
-/** Maps of a workload whose keys are the author's own: no manifest shows an entry that has no value. */
+/** The maps of a workload with user-chosen keys. Entries without a value are not rendered, so rules cannot find them. */
 export interface Holder {
   readonly _objects: readonly ApiObject[];
   readonly podMetadata: ApiObjectMetadataDefinition;
@@ -16,7 +16,7 @@ const isMissing = (value: unknown) => (resolvedValue(value) ?? undefined) === un
 
 const isUnset = (variable: kplus.EnvValue | undefined) => variable?.valueFrom === undefined && isMissing(variable?.value);
 
-/** Labels, annotations and variables that are named and have no value, each told once. */
+/** Labels, annotations and variables that are named and have no value, each reported once. */
 export function emptyEntries(holder: Holder, selectors: Readonly<Record<string, object | undefined>>): Problem[] {
   // Every workload is asked, and hardly one has any.
   if (isComplete(holder, selectors)) return [];
@@ -37,7 +37,7 @@ function isComplete({ _objects: objects, podMetadata, containers, initContainers
   return true;
 }
 
-/** What the class keeps to itself: what it gives out lacks the entries that are looked for. */
+/** Reads private fields, because the public ones omit the entries without a value. */
 function entriesOf(metadata: ApiObjectMetadataDefinition): { readonly labels?: object; readonly annotations?: object } {
   return metadata as unknown as { readonly labels?: object; readonly annotations?: object };
 }

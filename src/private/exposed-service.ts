@@ -17,7 +17,7 @@ export interface Exposed {
 }
 
 /**
- * A Service of cdk8s-plus in front of a set. Its object is one of the set, so that it has the set's labels, is judged with the
+ * A Service of cdk8s-plus in front of a set. Its object is one of the set, so that it has the set's labels, is checked with the
  * others and takes any JSON patch; selector and ports follow what is declared later.
  */
 export class ExposedService extends kplus.Service {
@@ -47,7 +47,7 @@ export class ExposedService extends kplus.Service {
     const problem = this.unreachable(path, ingress);
     if (problem === undefined) return super.exposeViaIngress(path, { ...options, ingress });
     this.exposed.report({ field: `exposeViaIngress(${JSON.stringify(path)})`, ...problem });
-    // The synth is refused; with a rule in it the Ingress is not, for the same cause.
+    // The synth fails anyway; a rule keeps the Ingress from reporting a second error.
     ingress.addRule(path, kplus.IngressBackend.fromResource(this), options.pathType);
     return ingress;
   }
@@ -78,7 +78,7 @@ export class ExposedService extends kplus.Service {
     };
   }
 
-  /** cdk8s-plus knows the labels and ports of the moment: those that came since are added, which changes nothing the second time. */
+  /** cdk8s-plus copies labels and ports once. This adds the later ones, and is idempotent. */
   private follow(): void {
     this.select(this.set);
     if (this.exposed.ports) return;
@@ -90,13 +90,13 @@ export class ExposedService extends kplus.Service {
 
   private spec(): any {
     const { ports, type } = this;
-    // cdk8s-plus refuses to render it; the declaration has been told of it in better words.
+    // cdk8s-plus would throw; the declaration already reports this more clearly.
     if (ports.length === 0) return { type, selector: this.set.matchLabels };
     const { externalIPs: _none, ...spec } = inApiSpelling(this._toKube());
     return { ...spec, ports: spec.ports.map((port: any) => this.named(port, spec.ports)) };
   }
 
-  /** A port goes by the name that the container gives it, where no other of the Service leads to the same. */
+  /** Names a port after the container's, unless another port of the Service has the same target. */
   private named(port: any, all: readonly any[]): any {
     const target = (one: any) => one.targetPort ?? one.port;
     const alone = all.filter((one) => target(one) === target(port)).length === 1;

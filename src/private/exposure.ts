@@ -13,7 +13,7 @@ export interface Exposure {
   readonly numbers?: readonly number[];
   /** What the list of ports is called; `ports` when absent. */
   readonly list?: string;
-  /** What comes of a port that no container has. */
+  /** The effect of naming a port that no container has. */
   readonly missing?: string;
   readonly appProtocols?: { readonly [portName: string]: string };
   /** What comes of a set without any port, where that matters, and what to do then. */

@@ -4,8 +4,8 @@ import { textWriter } from './chart-text';
 import { Registry } from './registry';
 
 /**
- * Lets cdk8s synthesize a view of the app, in which each chart renders itself alone and each object brings its text. What
- * resolves, validates, orders, names and writes is cdk8s; it asks for the charts when it has resolved and validated.
+ * Lets cdk8s synthesize a view of the app, in which each chart renders only itself and each object supplies its YAML. cdk8s still
+ * resolves, validates, orders, names and writes; it reads the charts after validation.
  *
  * @param app the app, of which nothing changes
  * @param synth the method of cdk8s
@@ -26,6 +26,6 @@ export function fastSynth<T>(app: App, synth: (app: App) => T): T {
   } finally {
     Registry.find(app)?.resume();
   }
-  // Refused before anything was written: again as ever, so that everything that is wrong is told at once, in the words of cdk8s.
+  // Nothing was written yet: repeat with the normal synth, so that cdk8s reports all errors in its usual form.
   return synth(app);
 }

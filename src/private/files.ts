@@ -34,7 +34,7 @@ export function makeFolder(folder: string): void {
   if (!existsSync(folder) || !statSync(folder).isDirectory()) throw new Error(`${folder} is a file, or lies below one`);
 }
 
-/** Writes all files of a folder, or none: each is complete under another name before the first takes its own. */
+/** Writes all files or none: each is written under a temporary name before the first is renamed. */
 export function writeAll(folder: string, files: ReadonlyArray<{ readonly fileName: string; readonly text: string }>): string[] {
   makeFolder(folder);
   const planned = files.map(({ fileName, text }) => ({ path: join(folder, fileName), draft: join(folder, `.${fileName}.draft`), text }));

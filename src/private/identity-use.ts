@@ -4,7 +4,7 @@ import { ServicePort } from '../manifests/service';
 import { PEER_SERVICES_UNUSED } from '../rules/rule';
 import { upToThree } from '../rules/values/up-to-three';
 
-/** What of a set's identities was handed out: it must be true of what is rendered in the end. */
+/** Tracks the names that were handed out, which must match what is finally rendered. */
 export class IdentityUse implements IdentityWatch {
   /** What was derived from the number of replicas. */
   public readonly fromReplicas: string[] = [];
@@ -61,7 +61,7 @@ export class IdentityUse implements IdentityWatch {
     this.changed();
   }
 
-  /** What the ports and Services in the end do not bear out. */
+  /** Reports names that the final ports and Services do not provide. */
   public problems(published: readonly ServicePort[]): Problem[] {
     return [...this.peerProblems(), ...this.recordProblems(published)];
   }

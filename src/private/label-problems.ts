@@ -1,6 +1,6 @@
 import { Problem } from './problem';
 
-/** Labels of the pods that say otherwise than the selector, which is that of Service, budget and spread too. */
+/** Reports pod labels that contradict the selector, which Service, budget and spread use too. */
 export function labelProblems(selector: { readonly [key: string]: string }, podLabels: { readonly [key: string]: string } = {}): Problem[] {
   return Object.keys(selector).filter((key) => key in podLabels && podLabels[key] !== selector[key]).map((key) => ({
     ruleId: 'selector-matches-template',

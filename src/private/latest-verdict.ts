@@ -5,14 +5,14 @@ import { attempt } from './plain';
 import { same } from './plain-equality';
 import { Verdict, judgeCharts } from './verdict';
 
-/** The last verdict on all members, and whether what they render is still what was judged. */
+/** Caches the verdict on all members, and detects when their rendering has changed since. */
 export class LatestVerdict {
   private verdict?: Verdict;
-  /** The pass of validations that it was made for; a look at `findings` is none. */
+  /** The validation pass that it was made for; reading `findings` is not a pass. */
   private judgedIn?: number;
   /** How often anything was declared. */
   private changes = 0;
-  /** Charts whose neighbours stand as they were judged. */
+  /** Charts whose other objects are known to be unchanged. */
   private readonly compared = new Set<Chart>();
 
   public constructor(private readonly members: readonly Member[]) {}
@@ -50,7 +50,7 @@ export class LatestVerdict {
     this.judgedIn = undefined;
   }
 
-  /** Whether all objects of a member, and what is beside them, are as they were judged. */
+  /** Whether a member's objects and their neighbours are unchanged since the verdict. */
   public holdsFor(member: Member): boolean {
     const { verdict } = this;
     const asJudged = (object: JudgedObject) => same(verdict!.rendered.get(object), attempt(() => object._render()));
@@ -76,7 +76,7 @@ export class LatestVerdict {
     return same(known, now) || same(known, now, neighbours(chart));
   }
 
-  /** What a token declares while it is rendered was there when it was judged: no change. */
+  /** Ignores what tokens declare during this call: they did the same when the verdict was made. */
   private looking<T>(look: () => T): T {
     const { verdict } = this;
     try {

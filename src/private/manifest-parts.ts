@@ -8,7 +8,7 @@ export interface Parts {
   /** Each with the name that findings call it by. */
   readonly texts: Array<[name: string, text: string]>;
   readonly apps: App[];
-  /** Items that nothing would be judged of. */
+  /** Items that contain nothing to check. */
   readonly problems: string[];
   /** Lists that are being read. */
   readonly open: Set<unknown>;

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'path';
 
 type Loaded = { readonly exported: unknown; readonly problem?: undefined } | { readonly problem: string };
 
-/** What lets a Node that reads no TypeScript do so, in the order in which they are looked for beside the file. */
+/** TypeScript loaders for a Node without built-in support, in the order in which they are looked up from the file. */
 const COMPILERS: ReadonlyArray<readonly [name: string, start: (module: any) => void]> = [
   // Whatever modules the project is compiled to, these are required; its own compiler judges the types.
   // 5107: with TypeScript 6 it refuses defaults of its own as deprecated.
@@ -12,11 +12,11 @@ const COMPILERS: ReadonlyArray<readonly [name: string, start: (module: any) => v
   ['tsx/cjs', () => undefined],
 ];
 
-/** What a file of the user exports, in whatever the Node that runs can read: CommonJS, modules of the language, TypeScript. */
+/** Loads a user's file in any format that this Node can read: CommonJS, ES modules, TypeScript. */
 export function loadModule(file: string): Loaded {
   const path = resolve(file);
   if (!existsSync(path)) return { problem: `there is no such file: ${path}; correct its path` };
-  // From beside it: jest looks for ever for who has required a module that required itself.
+  // Require from a sibling path: jest loops forever on a module that is its own parent.
   const load = createRequire(join(dirname(path), 'package.json'));
   try {
     return { exported: load(path) };

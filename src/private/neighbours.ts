@@ -3,7 +3,7 @@ import { IConstruct } from 'constructs';
 import type { Member } from './member';
 import { attempt, plain } from './plain';
 
-/** What stands beside the members of a chart, as rules see it. */
+/** Another object in the chart of the members, as rules see it. */
 export interface Neighbour {
   readonly json: any;
   readonly path: string;
@@ -14,10 +14,10 @@ const PLAIN = new Set([
   'Service', 'PodDisruptionBudget', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'PersistentVolumeClaim', 'StorageClass', 'Namespace', 'ConfigMap', 'Secret',
   'ServiceAccount',
 ]);
-/** Kinds with pods: to render one of cdk8s-plus may change it, so that its labels have to do. */
+/** Kinds with pods. Rendering those of cdk8s-plus can change them, so only their labels are read. */
 const WITH_PODS = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Pod']);
 
-/** What a workload of cdk8s-plus tells without being rendered, of whichever version. */
+/** What can be read from a workload of any cdk8s-plus version without rendering it. */
 interface PlusWorkload {
   readonly podMetadata: { toJson(): any };
   readonly matchLabels?: { [key: string]: string };
@@ -54,9 +54,7 @@ function seen(object: ApiObject): any {
   return scope && 'podMetadata' in scope ? outline(object, scope as unknown as PlusWorkload) : object.toJson();
 }
 
-/**
- * A key that was given no value is not rendered, and an object without any other looks like one that is filled later. So the key stays, unset.
- */
+/** Keeps keys without a value. They are not rendered, so an object without other keys would look like one that is filled later. */
 function withUnset(json: any, field: 'data' | 'stringData', scope?: IConstruct): any {
   const properties: Record<string, unknown> = (scope as any)?.[field] ?? {};
   const unset = Object.keys(properties).filter((key) => properties[key] === undefined);

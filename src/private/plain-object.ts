@@ -34,7 +34,7 @@ export class PlainObject extends ApiObject {
   }
 
   /**
-   * The manifest as it stands now, outside any synth.
+   * The manifest as it is now, outside any synth.
    *
    * @internal
    */
@@ -47,7 +47,7 @@ export class PlainObject extends ApiObject {
   }
 
   /**
-   * Whether the manifest is still this one, for less than it takes to render it.
+   * Whether the manifest still equals this one; cheaper than rendering it.
    *
    * @internal
    */
@@ -67,7 +67,7 @@ export class PlainObject extends ApiObject {
 
 const BUILT_IN_RESOLVERS = 3;
 
-/** What cdk8s-plus reads of its own Services: without types, one of these may arrive there. One for all: every workload has a Service. */
+/** What cdk8s-plus reads from its own Services; untyped code may pass it one of ours. Shared, since every workload has a Service. */
 const PORTS: PropertyDescriptor = {
   get(this: PlainObject) {
     throw new Error(`Service ${JSON.stringify(this.name)} is an API object, and cdk8s-plus needs a Service of its own here; `

@@ -47,8 +47,8 @@ function sort(keys: string[]): void {
 }
 
 /**
- * `metadata.toJson()` without a walk up the construct tree for every label. It reads what the class keeps to itself;
- * where a version of cdk8s keeps it otherwise, its own method is asked.
+ * `metadata.toJson()` without a walk up the construct tree for every label. It reads private fields, and falls back to the method if
+ * a cdk8s version stores them differently.
  */
 export function metadataJson(metadata: ApiObjectMetadataDefinition): any {
   const { name, namespace, labels, annotations, finalizers, ownerReferences, _additionalAttributes: more } = metadata as any;
@@ -60,7 +60,7 @@ export function metadataJson(metadata: ApiObjectMetadataDefinition): any {
   return plain(known, true, true);
 }
 
-/** What an object comes to, or undefined where it cannot be rendered. */
+/** The result, or undefined if rendering throws. */
 export function attempt<T>(produce: () => T): T | undefined {
   try {
     return produce();

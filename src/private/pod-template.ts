@@ -45,11 +45,11 @@ export interface PodInput {
   readonly seccompProfile?: kplus.SeccompProfile;
   readonly enableServiceLinks?: boolean;
   readonly topologySpreadConstraints: readonly any[];
-  /** Further fields of the pod spec, as they stand in the manifest. */
+  /** Further fields of the pod spec, as they are in the manifest. */
   readonly fields: Record<string, any>;
 }
 
-/** What cdk8s-plus writes although nobody said it, and the API server assumes anyway. */
+/** Fields that cdk8s-plus writes unasked, with the values that the API server assumes anyway. */
 const IMPLIED: ReadonlyArray<readonly [field: string, implied: unknown, said: (props: any) => unknown]> = [
   ['restartPolicy', 'Always', (p) => p.restartPolicy],
   ['dnsPolicy', 'ClusterFirst', (p) => p.dns?.policy],
@@ -149,7 +149,7 @@ function containerSecurity(json: any, said: kplus.ContainerSecurityContextProps 
   for (const [prop, field] of SECURITY_FIELDS) {
     if (said?.[prop] !== undefined) result[field] = json[field];
   }
-  // A capability that is added does not take back that all others are dropped.
+  // Adding a capability still drops all others.
   if (recommended && !said?.privileged && said?.capabilities && !said.capabilities.drop) result.capabilities = { ...json.capabilities, drop: ['ALL'] };
   return compact(result);
 }

@@ -1,6 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 
-/** A peer of cdk8s-plus as it stands in a NetworkPolicy: one entry for each namespace that is named. */
+/** A peer of cdk8s-plus as it is in a NetworkPolicy: one entry for each namespace that is named. */
 export function policyPeer(peer: kplus.INetworkPolicyPeer): any[] {
   const { ipBlock, podSelector } = peer.toNetworkPolicyPeerConfig();
   if (ipBlock) return [{ ipBlock: kplus.k8s.toJson_IpBlock(ipBlock._toKube()) }];

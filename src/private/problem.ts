@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { resolvedValue } from './tokens';
 import { Finding } from '../rules/finding';
 
-/** One thing that is wrong with a declaration, in the words of its author. */
+/** A mistake in a declaration, described in terms of props and calls. */
 export interface Problem {
   /** Id of the rule that says the same of a manifest, where there is one; `declaration` when absent. */
   readonly ruleId?: string;
@@ -18,7 +18,7 @@ export interface Problem {
   readonly acknowledgeable?: boolean;
 }
 
-/** An object could not be rendered for a reason that has been reported already, in better words. */
+/** Rendering failed for a reason that was already reported more clearly. */
 export class AlreadyReported extends Error {}
 
 /** A problem as a finding about the object that the declaration renders. */

@@ -4,12 +4,12 @@ import type { Verdict } from './verdict';
 
 const NONE: string[] = [];
 
-/** Lets cdk8s name each member that is refused. It asks every validation once for every chart, so only these get one of their own. */
+/** Lets cdk8s name each member that has errors. It calls every validation once per chart, so only these members get one. */
 export class Refusals {
   /** Members that have been refused once. */
   private readonly refused = new Set<Member>();
 
-  /** @param verdict the verdict as it stands when cdk8s asks */
+  /** @param verdict the verdict as it is when cdk8s asks */
   public constructor(private readonly members: readonly Member[], private readonly verdict: () => Verdict | undefined) {}
 
   /** Gives the members with errors a validation. */

@@ -13,9 +13,8 @@ const NONE: string[] = [];
 const registries = new WeakMap<IConstruct, Registry>();
 
 /**
- * All members of one construct tree. cdk8s validates the whole app once for every chart; the rules run once a synth all
- * the same, and their verdict holds for its later passes. What is written is rendered anew and compared with what was
- * judged: a difference calls for a new verdict before a byte is written.
+ * All members of one construct tree. cdk8s validates the whole app once per chart, but the rules run once per synth, and later
+ * passes reuse their verdict. Each object is compared with the checked one before it is written; if it differs, the rules run again.
  */
 export class Registry {
   public static of(scope: IConstruct): Registry {
@@ -28,7 +27,7 @@ export class Registry {
     return registry;
   }
 
-  /** That of an app which may have no member. */
+  /** The registry of an app; undefined if it has none. */
   public static find(app: App): Registry | undefined {
     return registries.get(app);
   }
@@ -66,20 +65,20 @@ export class Registry {
     return `${this.asides++}`;
   }
 
-  /** Forgets what was judged. */
+  /** Forgets what was checked. */
   public changed(): void {
     this.verdict.forget();
   }
 
-  /** What the rules say of a member's objects as they stand now. */
+  /** What the rules say of a member's objects as they are now. */
   public findings(member: Member): readonly Finding[] {
     if (!this.verdict.holdsFor(member)) this.verdict.judge();
     return this.verdict.known!.findings.get(member) ?? [];
   }
 
   /**
-   * The validation of the root, which cdk8s asks before all others. One node carries it, since cdk8s asks every node
-   * once for every chart; a member gets a validation of its own when it is refused, to be named in the error.
+   * The validation of the root, which cdk8s calls first. Only one node has it, since cdk8s validates every node once per chart. A
+   * member with errors gets its own validation, so that the error names it.
    */
   public validate(): string[] {
     if (this.moment === 'waiting') return NONE;
@@ -98,7 +97,7 @@ export class Registry {
     this.moment = 'waiting';
   }
 
-  /** All is declared and validated: what is judged now is what is written. @throws if it is refused */
+  /** All is declared and validated: what is checked now is what is written. @throws if it is refused */
   public settle(): void {
     this.synth.end();
     const verdict = this.verdict.judge(this.synth.pass);
@@ -114,12 +113,12 @@ export class Registry {
     this.synth.end();
   }
 
-  /** An object is being written: the same bytes that were judged, or a new verdict. */
+  /** The JSON to write for an object. If it has changed since the verdict, the rules run again. */
   public emitted(object: JudgedObject): any {
     const { known } = this.verdict;
     if (this.moment === 'settled' && known?.rendered.has(object)) return known.rendered.get(object);
     const again = this.synth.writes(object);
-    // Nothing was judged: a look at one object outside a synth, or right after a refusal.
+    // Nothing was checked: a look at one object outside a synth, or right after a refusal.
     if (!known?.rendered.has(object) || known.failed) return object._render();
     const fresh = this.verdict.isFor(this.synth.pass);
     if (again && fresh) this.print(known);

@@ -3,16 +3,15 @@ import type { Problem } from './problem';
 import { isToken, resolvedValue } from './tokens';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 
-/** What is wrong with values that were needed before the synth, by the props that stand for them. */
+/** Checks of the values that were needed before the synth, by their resolved props. */
 const used = new WeakMap<object, Array<() => Problem[]>>();
 
-/** Runs a container as long as nobody says as whom. */
+/** A substitute for a missing user id. */
 const ANY_USER = 1000;
 
 /**
- * The props with the values of tokens where names, labels and numbers are computed from them at once, and with others in place of
- * those that are missing, so that nothing is told twice. What is written as it is (annotations, images, words of commands) stays a
- * token, and is resolved when the manifest is.
+ * Resolves the tokens that names, labels and numbers are computed from, and substitutes missing values so that nothing is reported
+ * twice. Values that are only copied (annotations, images, command arguments) stay tokens until the manifest is rendered.
  */
 export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadProps {
   const tokens: Array<() => Problem[]> = [];
@@ -52,7 +51,7 @@ function secondsOf(value: unknown): unknown {
   return value instanceof Duration ? value.toSeconds({ integral: false }) : value;
 }
 
-/** Values that were missing, came too late, or were others when they were needed. */
+/** Reports values that were missing, came too late, or changed after use. */
 export function tokenProblems(props: StatefulWorkloadProps): Problem[] {
   return (used.get(props) ?? []).flatMap((problems) => problems());
 }
@@ -74,7 +73,7 @@ export function changed(field: string, before: unknown, after: unknown): Problem
   }];
 }
 
-/** The namespace of a set, which its chart may say by a token. */
+/** The namespace of a set, which its chart may give as a token. */
 export class NamespaceToken {
   private readonly reported = new Set<string | undefined>();
 

@@ -50,7 +50,7 @@ function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Problem[
 
 function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Members): Problem[] {
   const replicas = fewestReplicas(props);
-  // A number of replicas that is none is told by its own rule.
+  // Another rule reports an invalid replica count.
   if (bootstrapSize === undefined || !whole(replicas, 0) || (whole(bootstrapSize, 1) && bootstrapSize <= replicas)) return [];
   return [{
     ruleId: 'bootstrap-size',

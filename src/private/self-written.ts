@@ -3,9 +3,9 @@ import { Yaml } from 'cdk8s';
 import { DOCUMENT, texts } from './chart-text';
 
 /**
- * JSON that stays what it is, and writes itself where cdk8s makes YAML of it: in one walk, where the package `yaml` makes a tree of nodes
- * first, which takes most of the time of a synth. The package asks a document for its text, so the JSON says that it is one, in properties that
- * no loop, copy or comparison sees. The text is made of what stands in the JSON when it is asked for.
+ * Lets plain JSON serialize itself in one walk. The `yaml` package would first build a tree of nodes, which takes most of the time
+ * of a synth. It lets documents serialize themselves, so the JSON is marked as one, in properties that no loop, copy or comparison
+ * sees. The text reflects the JSON at the time of the call.
  *
  * @returns what marks the JSON of an object
  * @see yaml 2.9.1 src/public-api.ts, stringify
@@ -21,13 +21,13 @@ export function selfWriting(): (json: any) => any {
   return (json) => typeof json === 'object' && json !== null ? Object.defineProperties(json, marks) : json;
 }
 
-/** Whether these are the options of `Yaml.stringify()`, for which the text was held against that of the package. */
+/** Whether these are the options of `Yaml.stringify()`, for which our output was compared with the package's. */
 function isOfCdk8s(options: unknown): boolean {
   const { lineWidth, keepUndefined, version, ...others } = (options ?? {}) as Record<string, unknown>;
   return lineWidth === 0 && keepUndefined === true && version === '1.1' && Object.keys(others).length === 0;
 }
 
-/** Somebody writes the JSON by hand: as they say, with the package that cdk8s has. */
+/** A caller with other options: fall back to the `yaml` package that cdk8s uses. */
 function inOtherWays(json: object, options: unknown): string {
   return createRequire(require.resolve('cdk8s'))('yaml').stringify(json, options);
 }

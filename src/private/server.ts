@@ -19,7 +19,7 @@ function recipeOf({ software }: StatefulWorkloadProps): Recipe | undefined {
   return software !== undefined && Object.hasOwn(RECIPES, software) ? RECIPES[software] : undefined;
 }
 
-/** The props with what the named software wants where they say nothing. */
+/** The props with the defaults of the named software. */
 export function withSoftware(props: StatefulWorkloadProps): StatefulWorkloadProps {
   const set = recipeOf(props)?.set;
   return set === undefined ? props : {
@@ -30,7 +30,7 @@ export function withSoftware(props: StatefulWorkloadProps): StatefulWorkloadProp
   };
 }
 
-/** Adds the container and the claim of the named software, as far as their author does not say otherwise, and tells what is wrong. */
+/** Adds the container and the claim of the named software, with the user's overrides, and reports problems. */
 export function addServer(set: ServedSet, props: StatefulWorkloadProps): Problem[] {
   const { software, server = {} } = props;
   const recipe = recipeOf(props);
@@ -80,7 +80,7 @@ function withoutPassword(software: string, { password }: Recipe, variables: read
   }];
 }
 
-/** What is said and goes nowhere. */
+/** Reports options that have no effect. */
 function useless(software: string, { data, password }: Recipe, { claim, passwordSecret }: ServerOptions): Problem[] {
   return [
     ...claim && !data ? [{ field: 'server.claim', message: `${software} keeps no data: the claim is not rendered`, fix: 'leave it out' }] : [],

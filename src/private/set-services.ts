@@ -75,7 +75,7 @@ export class SetServices {
     declaration.report(...typed, ...named);
     this.exposures.push({ field, missing: 'the Service would lead nowhere', portless: CLIENTS_WITHOUT_PORT, numbers: ports?.map(({ port, targetPort = port }) => targetPort) });
     return new ExposedService(owner, this.freeId('ExposedService'), this.make, {
-      // What was refused is not rendered, so that nothing else is said of it.
+      // A refused name is not rendered, so that it causes no further findings.
       name: customName === undefined || named.length > 0 ? standard : customName,
       type: serviceType === undefined || typed.length > 0 ? kplus.ServiceType.CLUSTER_IP : serviceType,
       ports,
@@ -106,7 +106,7 @@ export class SetServices {
         ipFamilyPolicy,
       })));
     }
-    // A pod that is faster than its Service would have the name's absence remembered by the DNS server.
+    // If a pod started before its Service exists, DNS would cache NXDOMAIN for the name.
     owner.statefulSet.addDependency(...services);
     return [...services];
   }

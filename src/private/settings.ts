@@ -23,7 +23,7 @@ export function settings(scope: IConstruct, version: string | undefined, domain:
   return known;
 }
 
-/** One object for equal wishes, so that members can be grouped by their target. */
+/** Equal settings share one object, so that members can be grouped by their target. */
 function read(wantedVersion: unknown, wantedDomain: unknown): Settings {
   const problems = [];
   const minor = wantedVersion === undefined ? undefined : parseMinor(wantedVersion);

@@ -2,9 +2,9 @@ import { ApiObject, Chart } from 'cdk8s';
 import { Dependable, IConstruct, IDependable } from 'constructs';
 
 /**
- * Tells one synth from the next. cdk8s has no hook for the start of one, and validates the app once more for every chart.
- * But before it validates for a chart, and before it writes one, it asks for the dependencies of its constructs: a
- * dependency on nothing notices both, and changes neither the tree nor the order of the objects.
+ * Detects the start of a new synth. cdk8s has no hook for that, and validates the app again for every chart. But it resolves
+ * dependencies before it validates for a chart and before it writes one. An empty dependency observes both, without changing the
+ * tree or the order of the objects.
  *
  * @see cdk8s v2.70.106 src/app.ts, App.synth and App._synthChart
  */
@@ -28,7 +28,7 @@ export class SynthProgress {
     Dependable.implement(this.nothing, { get dependencyRoots(): IConstruct[] { return noticed(); } });
   }
 
-  /** Notices when the chart of this construct is asked: one for all that it holds, since cdk8s asks each for every chart. */
+  /** Observes the chart of this construct. One observer per chart, since cdk8s calls each for every chart. */
   public follow(construct: IConstruct): void {
     Chart.of(construct).node.addDependency(this.nothing);
   }

@@ -40,8 +40,8 @@ const REFUSED: readonly Refused[] = [
 ];
 
 /**
- * Builds a container of cdk8s-plus. What that refuses comes back as problems, with a container that lacks the part, so
- * that the code of its author goes on and everything else is judged too.
+ * Builds a cdk8s-plus container. Parts that cdk8s-plus refuses are left out and returned as problems, so that the user's code
+ * continues and everything else is checked too.
  *
  * @param call the method that was called
  * @param props as declared

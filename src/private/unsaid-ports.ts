@@ -2,15 +2,15 @@ import * as kplus from 'cdk8s-plus-28';
 import { attempt } from './plain';
 import { Problem } from './problem';
 
-/** What cdk8s-plus asks where neither the probe nor the container says a port. */
+/** The port that cdk8s-plus probes if neither the probe nor the container has one. */
 const ASSUMED = 80;
-/** A port that nobody asks: where it comes back, the probe has none of its own. */
+/** A sentinel port: if it is rendered, the probe has no port itself. */
 const MARK = 1;
 
-/** Probes and hooks that name no port, in a container whose ports are said by `ports` alone: they ask port 80. */
+/** Reports probes and hooks without a port, in a container that only has `ports`: they would use port 80. */
 export function unsaidPorts(call: string, props: kplus.ContainerProps, container: kplus.Container): Problem[] {
   const numbers = container.ports.map(({ number }) => number);
-  // A port without its number is told of as that, and the probe most often lacks the same one.
+  // A port without a number is reported separately, and the probe usually lacks the same number.
   if (container.portNumber !== undefined || numbers.includes(ASSUMED) || numbers.some((number) => !number)) return [];
   const { readiness, liveness, startup, lifecycle } = props;
   const asking = { readiness, liveness, startup, 'lifecycle.postStart': lifecycle?.postStart, 'lifecycle.preStop': lifecycle?.preStop };
@@ -26,7 +26,7 @@ export function unsaidPorts(call: string, props: kplus.ContainerProps, container
 
 /** Whether a probe or a hook takes its port from the container. */
 function asksContainer(handler: kplus.Probe | kplus.Handler | undefined): boolean {
-  // What cannot be rendered is told when the pod is.
+  // Errors are reported when the pod is rendered.
   const { httpGet, tcpSocket } = attempt(() => (handler as any)?._toKube({ portNumber: MARK, port: MARK })) ?? {};
   return [httpGet, tcpSocket].some((action) => action?.port?.value === MARK);
 }

@@ -12,16 +12,16 @@ import { isClusterDns } from '../rules/objects/cluster-dns-config';
 import { Target } from '../rules/rule';
 import type { Judged, Silence } from '../rules/runner/run';
 
-/** What the rules say of all members of a construct tree, and what was shown to them. */
+/** The findings for all members of a construct tree, and the objects that were checked. */
 export interface Verdict {
   readonly rendered: ReadonlyMap<JudgedObject, any>;
   readonly findings: ReadonlyMap<Member, readonly Finding[]>;
-  /** What stood beside the members of a chart. */
+  /** The other objects of each chart, as they were checked. */
   readonly neighbours: ReadonlyMap<Chart, readonly Neighbour[]>;
   readonly failed: boolean;
 }
 
-/** Renders every object once and holds it against the rules, chart by chart. */
+/** Renders every object once and runs the rules, chart by chart. */
 export function judgeCharts(all: readonly Member[]): Verdict {
   const rendered = new Map<JudgedObject, any>();
   const around = new Map<Chart, readonly Neighbour[]>();
@@ -70,7 +70,7 @@ export function judgeCharts(all: readonly Member[]): Verdict {
         const of = owner.get(judged.object) ?? (judged.set && owner.get(judged.set.object));
         // A ConfigMap of cluster DNS concerns every member of the chart: the first one reports it.
         const member = of ?? (isClusterDns(judged.object) ? members[0] : undefined);
-        // What the declaration has said in the author's words is not said again in those of the manifest.
+        // What the declaration has already reported is not repeated for the manifest.
         if (!member || member._target !== target || saidBefore.get(member)?.has(judged.finding.ruleId)) continue;
         findings.get(member)!.push(located(judged, of ? member.node.path : pathOf(judged.object) ?? member.node.path, pathOf));
       }
@@ -82,7 +82,7 @@ export function judgeCharts(all: readonly Member[]): Verdict {
   return { rendered, neighbours: around, findings, failed };
 }
 
-/** Charts may go to different clusters, so objects of two charts are never held against each other. */
+/** Charts may go to different clusters, so objects of two charts are never compared. */
 function byChart(members: readonly Member[]): Map<Chart, Member[]> {
   const charts = new Map<Chart, Member[]>();
   for (const member of members) {
@@ -108,7 +108,7 @@ function targets(members: readonly Member[]): Set<Target> {
   return new Set(members.map((member) => member._target));
 }
 
-/** The finding with its declaration, and in its words the declarations of both objects where two are to blame. */
+/** Adds the declaration to a finding. If two objects are at fault, the message names both declarations. */
 function located({ finding, object, related }: Judged, constructPath: string, pathOf: (json: any) => string | undefined): Finding {
   const both = related && [related, object].map((json) => pathOf(json) ?? '').join(' and ');
   return { ...finding, message: both ? `${finding.message} (declared by ${both})` : finding.message, constructPath };

@@ -36,7 +36,7 @@ export const corefileClusterZone: Rule = {
   },
 };
 
-/** What a file that is not rendered brings in cannot be told. */
+/** The content of an imported file that is not rendered is unknown. */
 function imports({ imports: lines, blocks }: Corefile): boolean {
   return [...lines, ...blocks.flatMap((block) => block.imports)].some((line) => !line.snippet);
 }

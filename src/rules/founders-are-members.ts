@@ -43,7 +43,7 @@ function isOtherName({ called, literal }: Literal, setting: string): boolean {
   return name !== undefined && name !== '' && !/^["']?\$[({]?(HOSTNAME|\w*POD_NAME|NODE_NAME)[)}]?["']?\s*$/.test(name.replace(setting, 'POD_NAME'));
 }
 
-/** The bare names in a list: on the line of the setting, or as YAML below it; none where something else stands among them. */
+/** The bare names in a list: on the line of the setting, or as YAML below it; none where something else is among them. */
 function listIn({ called: name = '', literal }: Literal, called: RegExp): readonly string[] {
   const inText = new RegExp(`^(?!\\s*#).*${called.source}["']?\\s*[:=]([^\\n]*(?:\\n\\s*-[^\\n]*)*)`, 'm').exec(literal)?.[1];
   const value = called.test(name) && !literal.includes('\n') ? literal : inText;

@@ -13,7 +13,7 @@ export const headlessServiceUnreferenced: Rule = {
   dependsOn: [`${SPEC}.serviceName`],
   all: (all, report) => {
     for (const { service, name, namespace, selector, headless, governs, selects: [set] } of serviceViews(all)) {
-      // A set that names no Service at all is told so.
+      // Another rule reports a set without a serviceName.
       if (!headless || governs.length > 0 || !set || set.serviceName === undefined) continue;
       // Beside a governing one that gives the names it is mostly there to find all members by one name.
       const beside = set.service !== undefined && map(set.service.spec).clusterIP === 'None';

@@ -22,7 +22,7 @@ export const imageTagFixed: Rule = {
       if (holder.init || repository === '' || digest !== '' || /[0-9]/.test(tag) || RELEASE.test(`${repository}:${tag}`) || LATER.test(image)) continue;
       // An image that is never pulled is put on each node by hand: no registry decides what a node gets.
       if (holder.container.imagePullPolicy === 'Never') continue;
-      // A value that was missing is told of as that.
+      // `missing-value` reports this.
       if (hasEmptyPart(image) || unfilledPart(`image:${tag}`, 'image') !== undefined) continue;
       const keeps = keepsData(set, holder);
       report({

@@ -25,7 +25,7 @@ export const initWaitsForHigherOrdinal: Rule = {
       report({
         object: set.object,
         path: view.path,
-        // Whether the loop stands before the server, and ends by itself, is for the script to say.
+        // Whether the loop precedes the server, and ends by itself, is for the script to say.
         severity: 'warning',
         message: `the command of container ${shown(view.container.name)} waits for ${pod}, which OrderedReady creates only when ${first} is ready; `
           + `if ${first} serves only after that, neither ever does`,

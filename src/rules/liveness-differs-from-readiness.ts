@@ -53,7 +53,7 @@ export function asksTheSame({ container: { livenessProbe, readinessProbe } }: Co
   return asked !== '{}' && asked === canonical(handlers(readinessProbe));
 }
 
-/** What a member may lack of the others before it can serve; undefined where nothing tells that it needs them. */
+/** What a member needs from the others before it can serve; undefined if nothing suggests that it needs them. */
 function wantOf(set: SetView, holder: ContainerView): string | undefined {
   const image = text(holder.container.image) ?? '';
   const software = serverOf(image)?.software;

@@ -93,7 +93,7 @@ export interface StatefulSetView {
   readonly spec: any;
   /** `spec.template.spec`. */
   readonly pod: any;
-  /** Main containers first, then init containers, each with the path that it stands at. */
+  /** Main containers first, then init containers, each with its path. */
   readonly containers: ReadonlyArray<{ readonly container: any; readonly path: ReadonlyArray<string | number>; readonly init: boolean }>;
   /** `spec.volumeClaimTemplates`. */
   readonly claims: readonly any[];

@@ -9,7 +9,7 @@ import { OTHER_DATABASES } from '../software/other-databases';
 
 /** Servers whose memory is most of what they are: caches, indices, heaps. */
 const DATABASES: readonly RegExp[] = [...SOFTWARE.filter(({ hungry }) => hungry).map(({ words }) => words), OTHER_DATABASES];
-/** What stands before or beside them. */
+/** Proxies and sidecars of databases. */
 const HELPER = /exporter|proxy|router|pgbouncer|pgpool|backup|operator|init|agent|admin|\bui\b|client|reloader|connect/i;
 
 export const memoryRequestPresent: Rule = {

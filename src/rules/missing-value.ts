@@ -30,7 +30,7 @@ export const missingValue: Rule = {
     for (const { service, set } of serviceViews(all)) {
       const name = text(map(service.metadata).name) ?? '';
       const word = unfilledPart(name, 'name');
-      // The set has told of its own names.
+      // The set's own names were already reported.
       const isCovered = word === undefined || [set.serviceName, set.name].some((own) => own !== undefined && unfilledPart(own, 'name') !== undefined && name.startsWith(own));
       if (!isCovered) report({ object: service, path: ['metadata', 'name'], word, set, ...said('name', name, word) });
     }

@@ -19,7 +19,7 @@ export const peerListComplete: Rule = {
     if (!set.replicasWritten || set.autoscaler || set.range || isDeclared(set)) return;
     for (const [first, ordinals] of lists(set)) {
       const absent = missing(set, ordinals);
-      // A list that names a member which never exists is told so first.
+      // A member that never exists is reported first.
       if (ordinals.size < 2 || absent.length === 0 || [...ordinals].some((ordinal) => ordinal < set.start || ordinal > set.last)) continue;
       if (ordinals.size === voterCount(set)) continue;
       report({
@@ -48,7 +48,7 @@ function lists(set: SetView): Array<[PodName, Set<number>]> {
   return [...found.values()];
 }
 
-/** Whether what stands before a name tells that its list is the whole membership. */
+/** Whether what precedes a name tells that its list is the whole membership. */
 export function isMembership({ context }: PodName): boolean {
   return lastOf(MEMBERSHIP, context) !== -1 && !PART.test(context);
 }

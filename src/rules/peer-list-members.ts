@@ -17,7 +17,7 @@ export const peerListMembers: Rule = {
   dependsOn: ['StatefulSet.metadata.name', `${SPEC}.{serviceName,replicas,ordinals}`],
   all: (all, report) => {
     const judge = memberChecker(all);
-    // Of a ConfigMap that several sets read it is said once.
+    // A ConfigMap that several sets read is reported once.
     const reported = new Set<string>();
     const tell = (pod: PodName, namespace: string, set: SetView | undefined, names: readonly PodName[]) => {
       const place = `${namespace}/${placeOf(pod)}`;
@@ -67,7 +67,7 @@ const ENDINGS = new Set(['log', 'crt', 'key', 'pem', 'json', 'yaml', 'yml', 'con
 function isMisplaced(all: ObjectSet, set: SetView, own: OwnName): boolean {
   const { serviceName } = set;
   const { service, rest: [namespace, svc], host } = own;
-  // Where the namespace stands behind the pod, it is the name of a Service for this pod.
+  // Where the namespace follows the pod, it is the name of a Service for this pod.
   if (serviceName === undefined || service === serviceName || namespace === 'svc' || (namespace === undefined && service === set.namespace)) return false;
   if (namespace !== undefined && set.namespace !== '' && namespace !== set.namespace) return false;
   if (svc === 'svc' || (svc === undefined && all.find('Service', set.namespace, service) !== undefined)) return true;

@@ -16,7 +16,7 @@ export const peerListOrdinals: Rule = {
   set: (set, report) => {
     const range = ordinalRange(set);
     if (!range) return;
-    // Of several in one place, one that is counted is told.
+    // Of several in one place, report one that counts as a member.
     const counted = (peer: PodName) => isMembership(peer) || isDeclared(set);
     const reported = new Map<string, PodName>();
     for (const peer of memberNames(set)) {

@@ -87,7 +87,7 @@ function askingOf(holder: ContainerView): Asking[] {
     .filter(({ port, path }) => path.at(-2) !== 'grpc' || isPortNumber(port));
 }
 
-/** Whether the container's own words tell the server of the port. */
+/** Whether the container's command, arguments or variables mention the port. */
 function speaksOf({ command, args, env }: Json, port: number): boolean {
   return new RegExp(`(?<!\\d)${port}(?!\\d)`).test(JSON.stringify([command, args, env]));
 }

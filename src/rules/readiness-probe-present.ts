@@ -51,7 +51,7 @@ function advice(set: SetView, holder: ContainerView): string {
       + 'a set that stays OrderedReady needs a probe that passes without them, such as tcpSocket of the port between members');
 }
 
-/** The containers without a probe that tell whether the member serves. What stands beside a server, such as a backup, an exporter or a proxy, does not. */
+/** The containers without a probe that tell whether the member serves. What is beside a server, such as a backup, an exporter or a proxy, does not. */
 function deciding(set: SetView): readonly ContainerView[] {
   const main = set.containers.filter(({ init }) => !init);
   const open = main.filter((holder) => !hasProbe(holder, 'readinessProbe') && !hasProbe(holder, 'startupProbe'));

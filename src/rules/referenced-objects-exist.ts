@@ -71,7 +71,7 @@ function faultOf(reference: Reference, set: SetView, { closedWorld }: Target): F
   }
   const others = set.all.findAnywhere(kind, name);
   if (others.length === 0) {
-    // A construct has to be told the name of an object from elsewhere on purpose.
+    // A construct only refers to an external object on purpose.
     const silent = (closedWorld !== true && isDeclared(set)) || isCreatedElsewhere(set.all, set.namespace, reference);
     if (silent) return undefined;
     const meant = intendedName(reference, set);

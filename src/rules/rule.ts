@@ -15,7 +15,7 @@ export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
 export interface Problem {
   readonly object: Json;
   readonly path: FieldPath;
-  /** The name in the text of the field that the problem is about: a text may have many lines. */
+  /** The word within the field's value that the problem is about, to locate it in a multi-line string. */
   readonly word?: string;
   /** What was given and what breaks at run time. */
   readonly message: string;
@@ -23,24 +23,21 @@ export interface Problem {
   readonly fix: string;
   /** Overrides the rule's severity for this problem. */
   readonly severity?: Severity;
-  /**
-   * True or false where the API server's verdict differs from the rule's own `rejected` for this problem.
-   * Say true only of text that a real server of the target version has refused.
-   */
+  /** Overrides the rule's `rejected` for this problem. Set it to true only for input that a real API server of the target version has refused. */
   readonly rejected?: boolean;
   /**
-   * Whether the problem is that an object is missing which may be in the cluster all the same: a warning, and an error
-   * in a closed world. Takes the place of `severity`.
+   * Whether the problem is a missing object that may exist in the cluster. That is a warning, or an error with `closedWorld`. Replaces
+   * `severity`.
    */
   readonly outside?: boolean;
   /**
-   * What the problem is about, in a word, where a run tells the same of many things that are all right as a rule: the first
-   * is told, and names the others.
+   * A short name of the subject, for usually harmless problems that occur many times in a run. Only the first is reported, with the
+   * names of the others.
    */
   readonly oneOf?: string;
   /**
-   * The StatefulSet that the problem is about, where `object` is another one: its annotations can acknowledge it.
-   * Rules of the `set` form need not say it.
+   * The StatefulSet that the problem is about, if that is not `object`: its annotations can acknowledge it. A rule's `set` function
+   * need not pass it.
    */
   readonly set?: SetView;
   /** Whether the value has the wrong type, so that nothing below it can be read either. */
@@ -54,7 +51,7 @@ export interface Target {
   /** Minor version of Kubernetes 1.x. */
   readonly minor: number;
   /**
-   * Older minor versions that are judged for beside it, the oldest first, where nobody said a version.
+   * Older minor versions to check as well, oldest first, if the user stated no version.
    *
    * @default - none
    */
@@ -62,7 +59,7 @@ export interface Target {
   /** Cluster domain, for example `cluster.local`. */
   readonly clusterDomain: string;
   /**
-   * Whether every object that the workloads need is among those that are judged.
+   * Whether every object that the workloads need is among those that are checked.
    *
    * @default false
    */
@@ -76,10 +73,10 @@ export interface Rule {
   readonly id: string;
   readonly severity: Severity;
   /**
-   * `set` where it is enough to see one StatefulSet with what belongs to it: what selects its pods, what names it, what it
-   * names, and other sets that share any of this. The same for a rule that looks at each object by itself.
+   * `set` if the rule needs only single objects, or one StatefulSet with its family: the objects that select its pods, refer to it or
+   * are referred to by it, and other sets that share these.
    *
-   * @default - the rule sees every object, and so can hold sets against each other that have nothing in common
+   * @default - the rule sees every object, and so can compare sets that have nothing in common
    */
   readonly scope?: 'set';
   /** One sentence: the invariant. */
@@ -96,7 +93,7 @@ export interface Rule {
   readonly rejected?: (minor: number) => boolean;
   /** Rows that each constrain one field. A rule has these, or `misfit`, or is a relation with `set` and `all`. */
   readonly constraints?: readonly Constraint[];
-  /** Words a value that does not fit its shape in `fields/`; undefined where that is not this rule's subject. */
+  /** Describes a value that does not fit its shape in `fields/`; undefined if this rule does not cover it. */
   readonly misfit?: (misfit: Misfit, object: Json, minor: number, all: ObjectSet) => Problem | undefined;
   /**
    * Fields that a relation draws its conclusion from, written like the `field` of a row. Where a constraint has refused one of them,
@@ -120,23 +117,23 @@ export const ALWAYS = () => true;
 /** The API server rejects it from this minor version on. */
 export const since = (minor: number) => (actual: number) => actual >= minor;
 
-/** Whether a rule of this id is somebody else's: the name of who wrote it stands in front, so that no rule of ours ever takes it. */
+/** Whether this is the id of a custom rule. Those have an organisation as prefix, so they never collide with ours. */
 export const isForeign = (id: string) => id.includes('/');
 
-/** Reported where somebody acknowledges what no reason makes work. */
+/** Reported for an acknowledgement that cannot take effect. */
 export const ACKNOWLEDGEMENT = 'acknowledgement';
 
-/** Ids of findings about what never reaches a manifest. */
+/** Ids of findings about a declaration, which cannot be detected in its manifests. */
 export const RANGE_UNSTATED = 'bootstrap-range-unstated';
 export const AUTOSCALER_DERIVED = 'autoscaler-derived';
 export const AUTOSCALER_MISSING = 'autoscaler-missing';
 export const PEER_SERVICES_UNUSED = 'peer-services-unused';
-/** Of containers that carry what cdk8s-plus assumes; acknowledged with a reason where the values are meant. */
+/** For containers with the defaults of cdk8s-plus; it can be acknowledged if the values are intended. */
 export const PLUS_DEFAULTS = 'plus-defaults';
 
-/** Of labels, annotations and variables that are named without a value. */
+/** For labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
-/** What can be acknowledged and is no rule of manifests. */
+/** Ids that can be acknowledged although they are not manifest rules. */
 export const OF_DECLARATIONS: readonly string[] = [RANGE_UNSTATED, AUTOSCALER_DERIVED, AUTOSCALER_MISSING, PEER_SERVICES_UNUSED, PLUS_DEFAULTS,
   ENTRY_WITHOUT_VALUE];

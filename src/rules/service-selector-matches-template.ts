@@ -13,7 +13,7 @@ export const serviceSelectorMatchesTemplate: Rule = {
     for (const { service, selector, governs } of serviceViews(all)) {
       const pairs = Object.entries(selector);
       for (const set of governs) {
-        // What the set's own selector misses in the template as well is said there, and the API server refuses the set for it.
+        // Labels that the set's own selector also misses are reported there, and the API server refuses the set.
         const own = map(map(set.selector).matchLabels);
         const missing = pairs.filter(([key, value]) => !mapSelects({ [key]: value }, set.templateLabels) && !mapSelects({ [key]: value }, own));
         if (missing.length === 0) continue;

@@ -17,7 +17,7 @@ export const spreadSelectorSelf: Rule = {
   dependsOn: [`${POD}.topologySpreadConstraints[].labelSelector`],
   all: (all, report) => {
     for (const set of all.sets) {
-      // A template without the labels of its own set is told so, and what is copied from the set is no second mistake.
+      // A template that lacks the set's labels is reported elsewhere; copying the set's selector is not a second mistake.
       if (set.selector !== undefined && !selects(cleaned(set.selector), set.templateLabels)) continue;
       const constraints = spreadConstraints(set).filter((term) => !spreadsItself(set, term) || countsNothing(set, term));
       const own = [...spreadConstraints(set), ...antiAffinityTerms(set)].some((term) => spreadsItself(set, term));

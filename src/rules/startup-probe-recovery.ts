@@ -33,7 +33,7 @@ export const startupProbeRecovery: Rule = {
   },
 };
 
-/** Seconds from the start of a container until a liveness probe that never succeeds has it killed; undefined where it cannot be told. */
+/** Seconds from the start of a container until a liveness probe that never succeeds has it killed; undefined where it is unknown. */
 function patience({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Json): number | undefined {
   const limitSeconds = initialDelaySeconds + (periodSeconds || 10) * (failureThreshold || 3);
   return Number.isInteger(limitSeconds) ? limitSeconds : undefined;

@@ -4,7 +4,7 @@ import { integer } from './objects/scale';
 import type { Rule } from './rule';
 import { text } from './values/json';
 
-/** Projects choose their time for the largest installations, so the default of Kubernetes is not held against a set. */
+/** Projects choose their time for the largest installations, so the Kubernetes default is not reported. */
 const DEFAULT = 30;
 
 export const terminationGraceShort: Rule = {

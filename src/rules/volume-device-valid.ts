@@ -42,7 +42,7 @@ export const volumeDeviceValid: Rule = {
   },
 };
 
-/** Names of the volumes that no claim stands behind, in whose place the controller puts none either. */
+/** Names of the volumes that are neither claims nor replaced by a claim template. */
 function withoutClaim(set: SetView): Set<unknown> {
   const claims = claimNames(set);
   const others = set.volumes.filter(({ persistentVolumeClaim, ephemeral }) => !persistentVolumeClaim && !ephemeral);

@@ -75,7 +75,7 @@ export const workloadSelectorOverlap: Rule = {
       const selector = object.kind === 'ReplicationController' ? { matchLabels: map(rawSelector) } : rawSelector;
       const labels = map(map(map(template).metadata).labels);
       if (isEmptySelector(cleaned(selector))) continue;
-      // Where the set's selector matches this workload's pods as well, it is said at the set.
+      // If the set's selector also matches this workload's pods, it is reported at the set.
       const victims = selected(namespaceOf(object), selector, labels, ({ set }) => set !== undefined && !selects(cleaned(set.selector), labels));
       const named = upToThree(victims, () => true, title);
       if (named) report({ object, path: ['spec', 'selector'], set: victims[0].set, message: `${shown(selector)} also matches the pods of ${named}; ${BREAKS}`, fix: FIX });

@@ -1,4 +1,4 @@
-/** What stands before servers that keep data, watches them or ships their logs: it keeps nothing, and decides nothing. */
+/** Proxies, monitors and log shippers of servers: they keep no data and do not vote. */
 export const NO_SERVER = /exporter|pmm-client|haproxy|proxysql|pgbouncer|pgpool|router|mongos|fluent|filebeat|promtail|telegraf|envoy/i;
 /** The same as the programs that a container starts. */
 export const NO_SERVER_PROGRAM = /^(exec\s+)?([\w./-]*\/)?(mongos|mysqlrouter|haproxy|proxysql|pgbouncer|pgpool)(\s|$)/;

@@ -1,9 +1,9 @@
 import type { Sourced } from './software';
 
-/** A program whose pods share the work out among themselves, where each is told its own name or number. */
+/** A program whose pods divide the work, each by the name or number that it is given. */
 export interface Sharded extends Sourced {
   readonly images: RegExp;
-  /** The option that tells it, with a value that differs by pod. */
+  /** The option that passes it, with a value that differs by pod. */
   readonly part: RegExp;
   /** What makes more than one pod do each part. */
   readonly copies?: RegExp;

@@ -1,19 +1,19 @@
-/** The user that an image starts as, which the kubelet asks about before it starts a container that must not run as root. */
+/** The user that an image starts as, which the kubelet checks under `runAsNonRoot`. */
 export interface ImageUser {
-  /** Its number, or its name: of a name, and of root, the kubelet does not take that it is another user than root. */
+  /** Its id or name. Under `runAsNonRoot` the kubelet refuses root and any name. */
   readonly start: number | string;
-  /** A number that the server runs as when the pod says so; absent where none is known. */
+  /** A `runAsUser` that the server works with; absent if none is known. */
   readonly runAs?: number;
-  /** Variables that must be `true` beside it, so that the entry point leaves out what only root can do. */
+  /** Variables that must also be `true`, so that the entry point skips the steps that need root. */
   readonly variables?: readonly string[];
 }
 
-/** A fact with the files and runs that tell it. */
+/** A fact with the files and runs that prove it. */
 export interface Sourced {
   readonly source: string;
 }
 
-/** What holds for the tags that the pattern fits; without one for all others. The first that fits holds. */
+/** A fact for the image tags that match the pattern, or without one for all others. The first match applies. */
 export interface Tagged extends Sourced {
   readonly tag?: RegExp;
 }
@@ -30,7 +30,7 @@ export interface SettingNames {
   readonly argument?: RegExp;
 }
 
-/** What the variables, commands and ConfigMaps of a set show when a fact applies. Variables are matched as `NAME=value`. */
+/** When a fact applies: patterns over the variables, commands and ConfigMaps of a set. Variables are matched as `NAME=value`. */
 export interface Condition {
   readonly matches?: RegExp;
   readonly unless?: RegExp;
@@ -42,7 +42,7 @@ export interface Condition {
 export interface DataDirectory extends Tagged, SettingNames, Condition {
   /** Names the special case that its condition describes; it then replaces the general directory. */
   readonly special?: string;
-  /** Where it is when nothing says otherwise; absent where a setting decides it. */
+  /** The default; absent if a setting decides it. */
   readonly directory?: string;
   /** The VOLUME of the image that holds it: a claim mounted above is hidden by it. */
   readonly volume?: string;
@@ -50,7 +50,7 @@ export interface DataDirectory extends Tagged, SettingNames, Condition {
   readonly nested?: boolean;
   /** Where older versions had it: the image does not start with a volume there. */
   readonly former?: string;
-  /** Where the server does not start in a directory that is not empty, as the root of a fresh ext4 volume with its `lost+found`. */
+  /** Set if the server refuses a non-empty directory, such as the root of a fresh ext4 volume with its `lost+found`. */
   readonly refuses?: {
     /** Who refuses it and how. */
     readonly says: string;
@@ -77,7 +77,7 @@ export interface Together extends Sourced {
   readonly alone?: RegExp;
   /** One of them must hold, and the first counts. With `restartOnly` the first start may succeed one by one, and a restart of all does not. */
   readonly when: ReadonlyArray<Condition & { readonly restartOnly?: boolean }>;
-  /** Whether the project itself starts its members all at once, whatever is asked. */
+  /** Whether the project itself starts all members at once, regardless of the probe. */
   readonly parallel?: boolean;
 }
 
@@ -107,7 +107,7 @@ export interface Bitnami extends Pick<Software, 'data' | 'own'> {
   readonly names?: readonly string[];
 }
 
-/** A setting that each member must have for itself. */
+/** A setting that must differ between members. */
 export interface OwnSetting extends Sourced, SettingNames, Condition {
   /** What happens to members that share it. */
   readonly shared: string;
@@ -117,30 +117,30 @@ export interface OwnSetting extends Sourced, SettingNames, Condition {
   readonly addresses?: boolean;
   /** Whether the server itself replaces `${NAME}` in it. */
   readonly expands?: boolean;
-  /** What it is where nothing is written, if that is the same for all. */
+  /** Its default, if that is the same for all members. */
   readonly otherwise?: string;
   /** Values by which the server chooses one itself. */
   readonly free?: RegExp;
-  /** What comes of one that is made of the address of the pod, where the server holds on to the old one. */
+  /** What breaks if it is derived from the pod's IP, for servers that keep the old value. */
   readonly changes?: string;
   /** The list of members that must contain it, and the character that follows it in each entry. */
   readonly keyIn?: { readonly list: RegExp; readonly separator: string };
-  /** Whether the members run all the same. */
+  /** Whether the members still run if they share it. */
   readonly bearable?: boolean;
 }
 
-/** Variables that Kubernetes makes of the Services of a namespace and that the image takes for its own. */
+/** Service link variables that the image misreads as its settings. */
 export interface Misread extends Tagged {
   readonly variables: RegExp;
   /** Only where the container has this variable. */
   readonly beside?: string;
-  /** What comes of it. */
+  /** What breaks. */
   readonly outcome: string;
-  /** Whether the server works all the same, and only something beside it fails. */
+  /** Whether the server still works, and only something secondary fails. */
   readonly bearable?: boolean;
 }
 
-/** A command that asks the process itself: it does not fail for want of other members. */
+/** A command that checks only the local process, so it does not fail when other members are down. */
 export interface OwnCheck {
   readonly command: RegExp;
   /** Whether it succeeds while the server still reads or repairs its data. */
@@ -155,15 +155,15 @@ export interface Recovery extends Sourced {
   readonly checks: readonly Check[];
 }
 
-/** A list of the members that found the cluster, by the bare names of their pods: the first start waits for most of them, and later it counts no more. */
+/** The bootstrap list of a cluster, as bare pod names. The first start waits for a majority of them; later it is ignored. */
 export interface Founders extends Sourced {
-  /** The setting without what stands before its last dot. */
+  /** The last part of the setting's dotted name. */
   readonly called: RegExp;
   /** The setting with the name of a member, which is that of its pod by default. */
   readonly memberName: string;
 }
 
-/** What is known of a server that people run from the image of its project. What is not known is left out. */
+/** The facts about a server and its official image. Unknown facts are left out. */
 export interface Software {
   readonly id: string;
   /** What people call it. */
@@ -173,7 +173,7 @@ export interface Software {
   /** Names of images that others build on it, which keep its data where it does. */
   readonly builtOn?: readonly string[];
   readonly bitnami?: Bitnami;
-  /** What tells it in the names of other images, in programs, and among ports. */
+  /** Recognizes it in the names of other images, in commands and in ports. */
   readonly words: RegExp;
   /** Programs that start it with the defaults of its image. */
   readonly programs?: readonly string[];
@@ -182,9 +182,9 @@ export interface Software {
   readonly ports?: Readonly<Record<string, number>>;
   readonly users: readonly TaggedUser[];
   readonly data?: readonly DataDirectory[];
-  /** A second directory that it needs as much, such as that of its log of changes. */
+  /** A second directory that must also persist, such as that of its transaction log. */
   readonly changes?: readonly DataDirectory[];
-  /** Where it is usual to keep its data, in whosever image; absent where the data is often meant to go. */
+  /** Its usual data directories in any image; absent if the data is often meant to be disposable. */
   readonly directories?: readonly string[];
   /** Where members talk to each other. */
   readonly peerPorts?: readonly number[];
@@ -192,9 +192,9 @@ export interface Software {
   readonly voters?: Voters;
   readonly roles?: Roles;
   readonly together?: Together;
-  /** What the setting is called with the hosts or the Service where a member looks for the others. */
+  /** The name of the setting with the hosts or the Service where a member discovers the others. */
   readonly seeds?: RegExp;
-  /** What a list of all its members is called, or stands behind. */
+  /** The name of a list of all members, or the text before it. */
   readonly lists?: RegExp;
   readonly founders?: Founders;
   readonly own?: readonly OwnSetting[];
@@ -203,9 +203,9 @@ export interface Software {
   readonly recovery?: Recovery;
   /** Directives by which a member copies everything from another one. */
   readonly copies?: RegExp;
-  /** Said where it answers as soon as its process runs, since it reads and joins nothing before: a pod without a probe is no less ready. */
+  /** Set if it answers as soon as its process runs, with nothing to load or join. It then needs no readiness probe. */
   readonly atOnce?: Sourced;
-  /** Whether its memory is most of what it is: caches, indices, heaps. */
+  /** Whether it depends heavily on memory: caches, indices, heaps. */
   readonly hungry?: boolean;
   /** Seconds that it is given to stop, where its project says so. */
   readonly stop?: Sourced & { readonly seconds: number };

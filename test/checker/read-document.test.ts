@@ -8,7 +8,7 @@ import { readDocument } from '../../src/checker/read-document';
 interface Reading {
   readonly name: string;
   readonly text?: string;
-  /** A file that is not a string in UTF-8. */
+  /** A file that is not UTF-8 text. */
   readonly base64?: string;
   readonly documents: unknown[];
   readonly refused: boolean;

@@ -30,7 +30,7 @@ export function procedureOfRenamed(situation: Situation, was: Pick<Situation, 'n
   return isUsable(situation) && isUsable({ ...situation, ...was }) ? owned(situation, renamed(situation, was)) : undefined;
 }
 
-/** Whether pods run, and all names can stand in a command. */
+/** Whether pods run, and all names can be used in a command. */
 function isUsable({ name, namespace, old, now }: Situation): boolean {
   const claims = [...old.spec.volumeClaimTemplates, ...now.spec.volumeClaimTemplates].map((claim) => claim?.metadata?.name);
   return [name, ...claims].every((each) => typeof each === 'string' && NAME.test(each)) && (namespace === '' || NAME.test(namespace))

@@ -11,7 +11,7 @@ import { isQuorum } from '../set-changes';
 export function scaledDown(situation: Situation, drafts: readonly Draft[]): Way | undefined {
   const { old, now } = situation;
   const keeps = [old, now].every(({ spec }) => spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Retain');
-  // kubectl tells of no rollout where somebody deletes the pods himself.
+  // kubectl has no rollout status for OnDelete.
   if (!keeps || now.spec.updateStrategy.type !== 'RollingUpdate' || !drafts.every(({ ruleId }) => ruleId === 'diff-replicas-down' || ruleId === 'diff-metadata')) return undefined;
   const target = new Target(situation);
   const [from, to]: number[] = [old.spec.replicas, now.spec.replicas];

@@ -11,9 +11,9 @@ export const MARKER = '<!-- cdk8s-stateful diff -->';
 
 /** Letters that a comment of GitHub may have: "Body is too long (maximum is 65536 characters)". */
 const LIMIT = 65536;
-/** Room for what is said of what does not fit, and for the end of a section. */
+/** Room for the note about what was cut, and for the end of a section. */
 const REST = 300;
-/** So many fields and names are told of one point. */
+/** How many fields and names one point lists. */
 const PLACES = 10;
 
 interface Section {

@@ -3,7 +3,7 @@ import { Effect, needsPerson } from '../change';
 import type { ComparedTexts, PlacedChange } from '../compare-texts';
 import type { Procedure } from '../procedures';
 
-/** Changes of which the same is said. */
+/** Changes with the same message. */
 export interface Point extends Pick<PlacedChange, 'ruleId' | 'severity' | 'effect' | 'message'> {
   readonly changes: readonly PlacedChange[];
   /** Whether somebody is needed, and no way was tried. */
@@ -27,7 +27,7 @@ export interface Part {
 const EFFECTS: readonly Effect[] = ['rejected', 'hazard', 'rolling-restart', 'in-place', 'none'];
 const SEVERITIES = ['error', 'warning', 'info'];
 
-/** What is told together, the worst first. */
+/** Groups what is printed together, the worst first. */
 export function partsOf({ changes, forecasts, procedures, setOf }: Pick<ComparedTexts, 'changes' | 'forecasts' | 'procedures' | 'setOf'>): Part[] {
   const orders = new Map(forecasts.map((forecast) => [subject({ kind: 'StatefulSet', ...forecast }), forecast.restarts]));
   const ways = new Map(procedures.map((procedure) => [subject({ kind: 'StatefulSet', ...procedure }), procedure]));
@@ -77,7 +77,7 @@ function signature(name: string, restarts: string | undefined, points: readonly 
   return ofItself(JSON.stringify([restarts, said]), name);
 }
 
-/** With another word for a name where it stands alone: `es` is in many words. */
+/** Replaces a name only as a whole word: `es` is part of many. */
 function ofItself(text: string, name: string): string {
   const parts = text.split(name);
   return name === '' ? text : parts.reduce((found, part, i) => `${found}${i === 0 ? '' : /[a-z0-9]$/i.test(found) || /^[a-z0-9]/i.test(part) ? name : '*'}${part}`, '');

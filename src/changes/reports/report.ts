@@ -7,7 +7,7 @@ import type { ComparedTexts, PlacedChange } from '../compare-texts';
 /** What is written, and where to. */
 export interface ChangesReport extends ComparedTexts {
   readonly minor: number;
-  /** Whether somebody has said the version. */
+  /** Whether the user stated the version. */
   readonly isChosen: boolean;
   readonly colours: boolean;
   /**
@@ -56,7 +56,7 @@ function own(from: Json, to: Json): readonly [Json, Json] {
   return gone.length + added.length === 0 ? [from, to] : [gone, added];
 }
 
-/** `file:line:column`; empty for an object that stands in no text. */
+/** `file:line:column`; empty for an object without a source. */
 export function placeOf({ file, line, column }: PlacedChange): string {
   return file === undefined ? '' : `${file}:${line}:${column}`;
 }

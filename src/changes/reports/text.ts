@@ -8,7 +8,7 @@ const COLOURS: Readonly<Record<string, string>> = { 'rejected': '31', 'hazard': 
 /** Narrower terminals would show a word a line. */
 const NARROWEST = 40;
 const INDENT = '  ';
-/** So many fields and names are told to eyes where there are many more. */
+/** How many fields and names a terminal shows of a long list. */
 const PLACES = 8;
 
 /** Totals first, then each set with its forecast, and what needs a person before what does not. */

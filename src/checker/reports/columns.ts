@@ -1,10 +1,10 @@
 /** Letters that take two columns of a terminal: East Asian ones but for their narrow forms, and emoji. */
 const WIDE = /(?![\uff61-\uffdc])[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Emoji_Presentation}\u3000-\u303e\uff01-\uff60\uffe0-\uffe6]/gu;
-/** Marks that take none, since they stand over the letter before. */
+/** Marks that take none, since they are over the letter before. */
 const MARKS = /[\p{Mn}\p{Me}\u200b-\u200d\ufe0f]/gu;
 const ASCII = /^[ -~]*$/;
 
-/** White space as wide as a text is on a terminal; tabs stay, since their width depends on where they stand. */
+/** White space as wide as a text is on a terminal; tabs stay, since their width depends on where they are. */
 export function blank(text: string): string {
   return text.replace(MARKS, '').replace(WIDE, '  ').replace(/[^\t]/gu, ' ');
 }

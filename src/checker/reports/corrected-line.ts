@@ -2,19 +2,16 @@ import type { Report } from './report';
 import { scalarLength } from './scalar-length';
 import type { Finding } from '../../rules/finding';
 
-/** Lines that a fix tells to write, one or the other, and what may stand behind one where nothing else has to be done. */
+/** Matches the alternative YAML lines in a fix, if what follows them asks for no further change. */
 const LINES = /(?<=^|^write |^set | or )([\w./-]+): ("[^"]*"|\[[^\]]*\]|\{.*\}|[^\s,;]+)(?=$|,? or |( instead\b)| with | before | to | on the | \()/g;
-/** A longer line, as of JSON without line ends, is nothing to read. */
+/** A longer line, such as minified JSON, is unreadable. */
 const LONGEST = 200;
 const QUOTED = /^put it in quotes: (".*")$/;
 const KEY = /^did you mean ([\w-]+)\?/;
 const WORD = /^write ([^\s,]+)(?:$|, which )/;
 const CHILDREN = /^\s*(?:#.*)?$/;
 
-/**
- * The line of the source as it should stand, or the one to add, where the fix is one line; undefined where it is more, or where the
- * source is written in a way that a line cannot be told for.
- */
+/** The corrected source line, or the line to add. Undefined if the fix needs more than one line, or the layout of the source does not allow it. */
 export function correctedLine(finding: Finding, { lineOf }: Pick<Report, 'lineOf'>): string | undefined {
   const { column = 1, fix } = finding;
   const source = lineOf(finding);
@@ -53,13 +50,13 @@ function renamed({ before, rest }: Place, from: string, to: string): string | un
   return at < 0 || /[\w-]$/.test(before.slice(0, at)) ? undefined : `${before.slice(0, at)}${to}${before.slice(at + from.length)}${rest}`;
 }
 
-/** A word of the line for another: the message begins with the one that is wrong. */
+/** Replaces one word of the line: the one that the message begins with. */
 function otherWord(source: string, { message, fix }: Finding): string | undefined {
   const word = WORD.exec(fix)?.[1];
   const wrong = /^"([^"]+)"/.exec(message)?.[1];
   if (word === undefined || wrong === undefined) return undefined;
   const parts = source.split(wrong);
-  // Other members of a list are wrong in the same way, and each is a unique name.
+  // Other members of a list may be wrong in the same way, each under a different name.
   const isAlone = source.split(wrong.slice(Math.max(wrong.indexOf('.'), 0))).length === 2;
   return parts.length === 2 && isAlone ? parts.join(word) : undefined;
 }

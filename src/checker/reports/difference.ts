@@ -1,9 +1,9 @@
-/** Stands for a name, and in no text. */
+/** A placeholder for a name; no text contains it. */
 const ITSELF = '\0';
 
 /**
- * What a text says otherwise than another one that was told in full: the words from the first to the last that differ, and the one
- * before them. Each may name the object that it is about; empty where nothing else differs.
+ * How a text differs from one that was printed in full: the words from the first difference to the last, and the word before them.
+ * Empty if they differ only in the names of their objects.
  */
 export function difference(printed: string, printedOf: string, text: string, of: string): string {
   const before = wordsOf(printed, printedOf);
@@ -19,7 +19,7 @@ export function difference(printed: string, printedOf: string, text: string, of:
   return text.split(' ').slice(Math.max(start - 1, 0), end).join(' ').replace(/[,:;]$/, '');
 }
 
-/** A text that names the object that it is about, in the same words for any of them. */
+/** Replaces the object's name in a text with a placeholder. */
 export function ofItself(text: string, name: string): string {
   return name === '' ? text : text.split(`"${name}"`).join(ITSELF);
 }

@@ -32,7 +32,7 @@ function suite(file: string, findings: readonly Finding[], names: ReadonlyMap<Fi
   }));
 }
 
-/** What a finding is about, and what is added as long as others are called the same. */
+/** Ever more specific test names; the next is used while names collide. */
 const NAMES: ReadonlyArray<(finding: Finding) => string> = [
   (finding) => [subject(finding), oneLine(finding.path)].filter(Boolean).join(' ') || finding.ruleId,
   (finding) => `${NAMES[0](finding)} in ${oneLine(finding.file ?? 'settings')}`,
@@ -41,7 +41,7 @@ const NAMES: ReadonlyArray<(finding: Finding) => string> = [
 ];
 
 /**
- * A name for each finding: GitLab takes tests of one class and name for one, and does not tell signs from each other.
+ * A unique name for each finding: GitLab merges tests of the same class and name, and treats all punctuation as equal.
  *
  * @see gitlab lib/gitlab/ci/reports/test_case.rb (key)
  */

@@ -1,13 +1,13 @@
-/** So many letters from the start of a line on tell it from others. */
+/** How many characters from the start of a line are hashed. */
 const LENGTH = 100;
 const FACTOR = 37;
-/** Stands behind the last letter of a text. */
+/** Marks the end of a text. */
 const END = 0xffff;
 const HALF = 2 ** 32;
 
 /**
- * Hashes by which GitHub knows a line again after others have moved, for the lines that are asked for: of the first letters from its
- * start on, white space within lines aside, and a number that tells equal ones from each other.
+ * The hashes by which GitHub recognizes these lines after they have moved. Each covers the first characters from the line's start,
+ * ignoring white space within lines, and has a counter for equal hashes.
  *
  * @see github/codeql-action src/fingerprints.ts (hash), which warns of any other value
  */

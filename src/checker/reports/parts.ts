@@ -4,11 +4,11 @@ export interface Parts {
   readonly why?: string;
 }
 
-/** Where in a text of several lines something stands, which rules write in front. */
+/** The position within a multi-line string, which rules put before the message. */
 const PLACE = /^line \d+, column \d+: /;
 const OPENING = '([{';
 const CLOSING = ')]}';
-/** Fewer words before a colon name something, and say nothing of it yet. */
+/** Fewer words before a colon are a label, not a clause. */
 const CLAUSE = 2;
 
 /** A message in two: at its first semicolon, else at the colon behind its first clause. Nothing is cut within quotes or brackets. */

@@ -9,7 +9,7 @@ export interface Report extends CheckResult {
   /** Whether the reader's screen shows colours. */
   readonly colours: boolean;
   /**
-   * Columns of the reader's terminal, for formats that eyes read.
+   * Width of the terminal, for human-readable formats.
    *
    * @default - no terminal: lines are as long as they are
    */

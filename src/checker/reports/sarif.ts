@@ -94,7 +94,7 @@ function result(finding: Finding, ruleIndex: number, text: string, hash: string 
   };
 }
 
-/** By which code scanning knows the line of a finding again; undefined for what is in no text. */
+/** The line hash of each finding; undefined for one without a source. */
 function hashes(findings: readonly Finding[], { textOf }: Report): (finding: Finding) => string | undefined {
   const lines = new Map<string, Set<number>>();
   for (const { file, line } of findings) {
@@ -104,14 +104,14 @@ function hashes(findings: readonly Finding[], { textOf }: Report): (finding: Fin
   return ({ file, line }) => file === undefined || line === undefined ? undefined : found.get(file)?.get(line);
 }
 
-/** The same finding after lines have moved. */
+/** Identifies a finding regardless of its line and wording. */
 function fingerprint({ file, ruleId, apiVersion, kind, namespace, name, path }: Finding): string {
   return createHash('sha256').update(JSON.stringify([uri(file), ruleId, apiVersion, kind, namespace, name, path])).digest('hex').slice(0, 32);
 }
 
 /** Relative to the working directory, as code scanning wants it. */
 function uri(file: string | undefined): string {
-  // Code scanning asks for a location, also of what an argument says.
+  // Code scanning requires a location, even for a finding about an argument.
   if (file === undefined) return 'arguments';
   if (file === '-') return 'stdin';
   const path = file.replace(/\\/g, '/').replace(/^\.\//, '');

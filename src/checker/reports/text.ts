@@ -11,12 +11,12 @@ const COLOURS: Readonly<Record<string, string>> = { error: '31', warning: '33', 
 const WIDTH = 140;
 /** Narrower terminals would show a word a line. */
 const NARROWEST = 40;
-/** What stands in front of prose. */
+/** The indentation of prose. */
 const INDENT = '  ';
-/** So many more places of one finding are told to eyes. */
+/** How many further places of one finding a terminal shows. */
 const PLACES = 8;
 
-/** Findings that say the same: the first is told in full, of the others the place and what is theirs alone. */
+/** Equivalent findings: the first is printed in full, the others with only their place and what differs. */
 interface Group extends Parts {
   readonly first: Finding;
   readonly others: Array<{ readonly finding: Finding; readonly what: string }>;

@@ -18,7 +18,7 @@ export function isIp(text: string, minor: number): boolean {
   return address !== undefined && (minor < STRICT || !isLoose(text, address));
 }
 
-/** The same for all ways to write one address; undefined for what is none. */
+/** A canonical form of an address; undefined if it is invalid. */
 export function addressKey(text: string): string | undefined {
   const address = addressOf(text);
   return address && `address ${address.size}/${address.value}`;
@@ -75,7 +75,7 @@ function number(parts: readonly number[], width: number): bigint {
 /** The eight words of an IPv6 address. */
 function wordsOf(text: string): string[] | undefined {
   const halves = text.split('::');
-  // IPv4 stands at the end alone.
+  // IPv4 is only allowed at the end.
   if (halves.length > 2 || !text.includes(':') || text.slice(0, text.lastIndexOf(':')).includes('.')) return undefined;
   const [left, right] = halves.map((half) => half === '' ? [] : half.split(':').flatMap(embedded));
   const missing = WORDS - left.length - (right ?? []).length;

@@ -4,15 +4,15 @@ import { map } from '../values/json';
 import { badAnnotations, badLabels, isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedName } from '../values/label-syntax';
 import { parseQuantity } from '../values/quantity';
 
-/** Texts that a test refuses; an empty one says nothing. */
+/** Checks a string with a predicate; the empty string counts as unset. */
 export const filled = (expected: string, holds: (value: string, minor: number) => boolean): Allow => (value, minor) => value === '' || holds(value, minor) ? undefined : expected;
-/** Texts that a test refuses, empty ones as well. */
+/** Checks a string with a predicate, even if it is empty. */
 export const exact = (expected: string, holds: (value: string, minor: number) => boolean): Allow => (value, minor) =>
   holds(value, minor) ? undefined : expected;
 
 /** One of these words; an empty string stands for the default. */
 export const words = (...allowed: readonly string[]): Allow => filled(allowed.join(' or '), (value) => allowed.includes(value));
-/** One of these words, and the empty text is none of them. */
+/** One of these values; the empty string is invalid. */
 export const exactWords = (...allowed: readonly string[]): Allow => exact(allowed.join(' or '), (value) => allowed.includes(value));
 /** For a field where the empty text does not stand for the default. */
 export const notEmpty = (expected: string): Allow => exact(expected, (value) => value !== '');

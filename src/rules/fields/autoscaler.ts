@@ -7,7 +7,7 @@ import { isDnsSubdomain } from '../values/label-syntax';
 
 /** The minor version whose API server reads the apiVersion of what is named; some before it do so as well. */
 const READS_VERSION = 34;
-/** A group and a version; of what is described the version alone will do. */
+/** A group and a version; a described object may omit the group. */
 const apiVersion = (needsGroup: boolean): Allow => (value, minor) => {
   const parts = value.split('/');
   const sound = parts.length === 2 ? !needsGroup || parts[0] !== '' : parts.length === 1 && !needsGroup;
@@ -61,7 +61,7 @@ const TO_ZERO = 37;
 /** Metrics that are there without a pod. */
 const WITHOUT_PODS = ['Object', 'External'];
 
-/** Nothing tells when the first pod is needed where every metric is one of pods. */
+/** Scaling up from zero needs a metric that exists without pods. */
 const wakes = (metrics: unknown) => listOf(metrics).some((each) => WITHOUT_PODS.includes(map(each).type));
 
 const bounds: AllowWhole = (value, minor) => {

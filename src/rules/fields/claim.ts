@@ -8,7 +8,7 @@ import { isDnsSubdomain } from '../values/label-syntax';
 const modes: Allow = (value: any[], minor) => some(value, minor)
   ?? (value.includes('ReadWriteOncePod') && value.some((mode) => mode !== 'ReadWriteOncePod') ? 'ReadWriteOncePod alone' : undefined);
 
-/** A claim of its own, which no set makes. */
+/** A standalone claim. */
 export const PERSISTENT_VOLUME_CLAIM = typed('v1/PersistentVolumeClaim', {
   metadata: metadata(isDnsSubdomain, 'a DNS name in lower case'),
   spec: typed('PersistentVolumeClaimSpec', { ...ALONE, accessModes: { each: MODE, all: modes } }, ALONE_NEEDS, sourcesOf(() => true)),

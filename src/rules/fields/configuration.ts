@@ -11,7 +11,7 @@ const MOST = 1024 * 1024;
 
 const keys: Allow = (value, minor) => Object.keys(value).map((key) => configKey(key, minor)).find((refused) => refused !== undefined);
 const sizeOf = (values: object) => Object.values(values).reduce<number>((sum, value) => sum + Buffer.byteLength(String(value ?? '')), 0);
-/** Three of four letters in base 64 are bytes. */
+/** Four base64 characters encode three bytes. */
 const sizeOfBytes = (values: object) => Object.values(values).reduce<number>((sum, value) => sum + Buffer.from(String(value ?? ''), 'base64').length, 0);
 
 const twice: Allow = (value) => {

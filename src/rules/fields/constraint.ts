@@ -86,7 +86,7 @@ export class ConstraintTree {
   }
 }
 
-/** Every path that the `field` of a row stands for, each with the kind first. */
+/** Expands the `field` of a row into its paths, each with the kind first. */
 export function pathsOf(field: string): string[][] {
   const braces = /\{([^{}]*)\}/.exec(field);
   if (!braces) return [field.replaceAll(EACH, `.${EACH}`).split('.')];

@@ -101,7 +101,7 @@ export const CONTAINER = typed('Container', {
 /** The minor version whose API server keeps `restartPolicy` of an init container. */
 export const SIDECARS = 29;
 
-/** Before 1.34 a sidecar is all that it can say; older versions than 1.29 drop it. */
+/** Before 1.34 only `Always` is allowed; versions before 1.29 drop the field. */
 const restart: Allow = (value, minor) => minor < SIDECARS || minor === DROPS ? undefined : exactWords(...(minor < RESTARTS ? ['Always'] : ['Always', 'Never', 'OnFailure']))(value, minor);
 
 export const INIT_CONTAINER = typed('Container', { ...FIELDS, restartPolicy: restart }, [], (value, minor) => {

@@ -56,7 +56,7 @@ const ownOptions: Allow = (value) => {
   return reserved === undefined ? undefined : `options without ${reserved}, whose prefix belongs to Kubernetes`;
 };
 
-/** In-tree sources that drivers of the Container Storage Interface have taken the place of; the API server looks at them as ever. */
+/** In-tree sources that CSI drivers have replaced; the API server still validates them. */
 export const IN_TREE_SOURCES: Readonly<Record<string, Refused>> = {
   awsElasticBlockStore: typed('AWSElasticBlockStoreVolumeSource', { partition: PARTITION }, ['volumeID']),
   azureDisk: typed('AzureDiskVolumeSource', { cachingMode: exactWords('None', 'ReadOnly', 'ReadWrite'), kind: exactWords(...KINDS_OF_DISKS) }, ['diskName', 'diskURI'], disk),

@@ -40,6 +40,6 @@ export function describeMisfit(object: Json, { path, value }: Misfit): string {
   const field = typeof path.at(-1) === 'number' ? formatPath(path.slice(-2)) : String(path.at(-1));
   if (value === undefined) return `${field} is missing`;
   if (object.kind === 'Secret') return `${field} has a value that is not shown here`;
-  // Of a long object the cut says nothing.
+  // A truncated object would not help.
   return isLong(value) ? `${field} has an invalid combination of values` : `${field} is ${shown(value)}`;
 }

@@ -9,7 +9,7 @@ export interface UnknownField {
   readonly since?: number;
   /** The minor version that took it away. */
   readonly until?: number;
-  /** Where a field that is meant may be: the same name in another place, or nearly the same one here. */
+  /** The field that was probably meant: the same name elsewhere, or a similar name here. */
   readonly meant?: FieldPath;
 }
 
@@ -31,11 +31,11 @@ interface Step {
 }
 
 const FIELD = /^(\w+)(?:@(\d+))?(?:<(\d+))?(?:([:=])(\*?)([-\w.]+))?$/;
-/** So many letters may be wrong of a name of three times as many. */
+/** This many letters may be wrong of a name of three times as many. */
 const WRONG = 3;
-/** As far is it from a StatefulSet's spec to a container: template, spec, containers. */
+/** The depth from a StatefulSet's spec to a container: template, spec, containers. */
 const DEPTH = 3;
-/** What is asked for by name, and is no field. */
+/** Resource names, which are map keys and not fields. */
 const QUANTITIES = new Set(['cpu', 'memory', 'storage', 'ephemeral-storage']);
 
 let lines: ReadonlyMap<string, string> | undefined;

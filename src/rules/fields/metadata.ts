@@ -54,17 +54,20 @@ export const COUNTED = { generation: INT64 };
 /** For a kind whose names of finalizers need no domain. */
 export const ANY_FINALIZER = { finalizers: list(text(qualifiedFinalizer), oneWay) };
 
-/** With a name that is one of its kind, or one that is made up. */
+/** Requires a name that is valid for the kind, or a generated one. */
 export const named = (holds: Names, expected: string): Struct => typed('ObjectMeta', {
   ...checked(holds, expected), name: (value, minor) => value === '' || holds(value, minor) ? undefined : expected,
 }, [], (value, minor) => map(value).name || map(value).generateName ? generates(holds, expected)(value, minor) : 'a name');
 
-/** `generateName`: the API server adds letters, so that it may end with a hyphen; it then looks at neither that nor the letter before it. */
+/**
+ * `generateName` may end with a hyphen, since the API server appends to it. The server then validates neither the hyphen nor the
+ * character before it.
+ */
 export function prefixOf(holds: Names, expected: string): Allow {
   return (value, minor) => value === '' || holds(value.length > 1 && value.endsWith('-') ? `${value.slice(0, -2)}a` : value, minor) ? undefined : expected;
 }
 
-/** Without a name the one that is made up must be sound as a whole; what its own field tells is not told again. */
+/** Without a name, the generated one must be valid as a whole. Errors in `generateName` itself are not repeated. */
 export function generates(holds: Names, expected: string): Allow {
   const refused = prefixOf(holds, expected);
   return (value, minor) => {

@@ -11,7 +11,7 @@ const nodeRequirement: Allow = (value) => {
   return (operator === 'Gt' || operator === 'Lt') && count !== 1 ? `one value, which ${operator} needs` : undefined;
 };
 
-/** Of the fields of a node its name alone can be asked for. */
+/** The name is the only node field that can be selected. */
 const FIELD = typed('NodeSelectorRequirement', {
   key: exactWords('metadata.name'),
   operator: exactWords('In', 'NotIn'),

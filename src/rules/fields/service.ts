@@ -29,7 +29,7 @@ const ports: Allow = (value: any[]) => {
 const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 const HINTS = 'service.kubernetes.io/topology-aware-hints';
 const MODE = 'service.kubernetes.io/topology-mode';
-/** The port of the kubelet, which a balancer could not have; a later version than this takes it. */
+/** The kubelet's port, which older versions forbid for a load balancer. */
 const KUBELET = 10250;
 const KEEPS_KUBELET = 28;
 
@@ -38,13 +38,13 @@ const areRanges = (value: string, minor: number) => value.trim() === '' || value
 const at = (expected: string, ...path: ReadonlyArray<string | number>): FieldFault => ({ path, expected });
 const annotation = (expected: string, name: string): FieldFault => at(expected, 'metadata', 'annotations', name);
 
-/** What depends on several fields, or on the annotations that are fields of old. */
+/** Checks that involve several fields, or the annotations that preceded fields. */
 const whole: AllowWhole = (value, minor) => {
   const spec = map(map(value).spec);
   const { [SOURCE_RANGES]: annotated, [HINTS]: hints, [MODE]: mode } = map(map(map(value).metadata).annotations);
   const balancer = spec.type === 'LoadBalancer';
   if (hints !== undefined && mode !== undefined && hints !== mode) return annotation(`${HINTS} and ${MODE} alike, or one of them`, MODE);
-  // Beside the field it says nothing.
+  // The annotation is ignored if the field is set.
   if (typeof annotated === 'string' && listOf(spec.loadBalancerSourceRanges).length === 0) {
     if (!balancer) return annotation(`no annotation ${SOURCE_RANGES}, unless type is LoadBalancer`, SOURCE_RANGES);
     if (!areRanges(annotated, minor)) return annotation(`ranges such as 10.0.0.0/8 in ${SOURCE_RANGES}`, SOURCE_RANGES);
@@ -70,7 +70,7 @@ const checked: AllowWhole = (value, minor) => {
   return nodePorts(map(value)) ?? clusterIps(map(value));
 };
 
-/** One number of the nodes leads to one port, of which it may serve several protocols. */
+/** A node port maps to one port, possibly with several protocols. */
 function nodePorts({ type, ports: declared, healthCheckNodePort }: Record<string, any>): FieldFault | undefined {
   if (type !== 'NodePort' && type !== 'LoadBalancer') return undefined;
   const all = listOf(declared).map(map).filter(({ nodePort }) => nodePort);
@@ -80,7 +80,7 @@ function nodePorts({ type, ports: declared, healthCheckNodePort }: Record<string
   return shared && by.size === all.length ? at('a unique nodePort for each port', 'ports') : undefined;
 }
 
-/** The list repeats the single one; without that it must be empty. */
+/** `clusterIPs` must begin with `clusterIP`, and be empty without it. */
 function clusterIps({ type, clusterIP, clusterIPs, ipFamilies, ipFamilyPolicy }: Record<string, any>): FieldFault | undefined {
   const all = listOf(clusterIPs);
   if (type === 'ExternalName') {

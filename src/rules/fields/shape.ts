@@ -1,4 +1,4 @@
-/** What is wrong with a value of the right type: what it should have been; undefined where it is fine. */
+/** Checks a value of the right type. Returns what was expected, or undefined if it is valid. */
 export type Allow = (value: any, minor: number) => string | undefined;
 
 /** What is wrong within an object, and the field of it that is meant. */
@@ -7,7 +7,7 @@ export interface FieldFault {
   readonly expected: string;
 }
 
-/** As `Allow`, of an object whose parts can be read each for itself: where one field is at fault, it is named. */
+/** Like `Allow`, for an object whose fields all have the right type. It may name the field at fault. */
 export type AllowWhole = (value: any, minor: number) => string | FieldFault | undefined;
 
 /** What the API server reads at a place of a manifest. */
@@ -23,7 +23,7 @@ type Typed =
   | { readonly type: 'list'; readonly of: Shape; readonly allow?: Allow }
   | Struct;
 
-/** An object with known fields. What has another name is nobody's here. */
+/** An object with known fields. Other keys are ignored here. */
 export interface Struct {
   readonly type: 'struct';
   readonly fields: Readonly<Record<string, Shape>>;

@@ -21,7 +21,7 @@ const REQUIREMENT = typed('TopologySelectorLabelRequirement', { key: qualified, 
 const TERM = typed('TopologySelectorTerm', {
   matchLabelExpressions: { each: REQUIREMENT, all: (value: any[]) => once(value.map((each) => map(each).key)) ? undefined : 'each key once' },
 });
-/** A term without expressions counts as one that was there before. */
+/** A term without expressions counts as a duplicate. */
 const terms: Allow = (value: any[]) => {
   const said = value.map((term) => JSON.stringify(listOf(map(term).matchLabelExpressions).map(map)
     .map(({ key, values }) => [key, [...listOf(values)].sort()]).sort((a, b) => String(a[0]) < String(b[0]) ? -1 : 1)));

@@ -1,10 +1,10 @@
 import { fieldsOf, type Field } from './known-fields';
 import { sinceMinor, type Allow, type AllowWhole, type Shape, type Struct } from './shape';
 
-/** What is refused of a field that has the right type: a function for its value, `all` for a list and `each` for its entries, or a shape of its own. */
+/** The check of a field that has the right type: a predicate, `all` for a list and `each` for its entries, or a whole shape. */
 export type Refused = Allow | Shape | { readonly each?: Refused; readonly all?: Allow };
 
-/** Types of which nothing but wrong types is refused. */
+/** Types whose fields are only type-checked. */
 const plain = new Map<string, Struct>();
 
 /**
@@ -16,7 +16,7 @@ const plain = new Map<string, Struct>();
  */
 export function typed(type: string, refused: Readonly<Record<string, Refused>> = {}, needs: readonly string[] = [], allow?: AllowWhole): Struct {
   let fields: Struct['fields'] | undefined;
-  // Read when a first object is judged: most programs meet few types.
+  // Read when a first object is checked: most programs meet few types.
   return { type: 'struct', needs, allow, get fields() { return fields ??= shapesOf(type, refused); } };
 }
 

@@ -30,7 +30,7 @@ const fieldRef = (allowed: readonly string[]) => typed('ObjectFieldSelector', {
   },
 }, ['fieldPath']);
 
-/** What the downward API tells of resources: in units of one, a thousandth of a CPU, or a power. */
+/** A resource in the downward API. Its divisor is one, a thousandth of a CPU, or a unit such as 1Mi. */
 const resourceField: Allow = (value) => {
   const { resource, divisor } = map(value);
   if (!resource) return undefined;
@@ -41,7 +41,7 @@ const resourceField: Allow = (value) => {
 export const RESOURCE_FIELD = typed('ResourceFieldSelector', {}, [], resourceField);
 export const ENV_FIELD = fieldRef(FIELDS_OF_ENV);
 
-/** A file of a volume says of which container it tells. */
+/** In a volume, the container must be named. */
 const FILE_RESOURCE = typed('ResourceFieldSelector', {}, ['containerName', 'resource'], resourceField);
 
 const ITEM = typed('KeyToPath', { path: projectedPath, mode: fileMode }, ['key', 'path']);

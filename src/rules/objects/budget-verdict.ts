@@ -7,10 +7,9 @@ import { allowedDisruptions, desiredHealthy } from '../values/budget-arithmetic'
 import { type FieldPath, shown } from '../values/json';
 
 /**
- * What the arithmetic of a budget comes to: at most one rule speaks of it.
- *
- * `minimum`: nothing can be evicted at the minimum of an autoscaler; `never`: nothing can ever be evicted;
- * `single`: the only member can; `quorum`: more members than a quorum tolerates can; `nothing`: all members can.
+ * The result of a budget's arithmetic; at most one rule reports it. `minimum`: nothing can be evicted at the minimum of an
+ * autoscaler; `never`: nothing can ever be evicted; `single`: the only member can; `quorum`: more members than a quorum tolerates
+ * can; `nothing`: all members can.
  */
 export type Outcome = 'minimum' | 'never' | 'single' | 'quorum' | 'nothing' | 'fits';
 
@@ -45,7 +44,7 @@ export function verdictOn({ sets, others, spec }: BudgetView): Verdict | undefin
     return { ...common, outcome: scaling ? 'minimum' : 'never', set: scaling ?? sets[0] };
   }
   if (pods === 1) return { ...common, outcome: 'single', set: sets[0] };
-  // No budget suits two voters, so only those who declared them are told.
+  // No budget suits two voters, so this is only reported for a declared quorum.
   const lost = sets.find((set) => fewest(set) > (set.quorum ? 1 : 2) && allowed > tolerated(voterCount(set, fewest(set))) && needsMajority(set));
   if (lost) return { ...common, outcome: 'quorum', set: lost };
   return { ...common, outcome: allowed >= pods ? 'nothing' : 'fits', set: sets[0] };

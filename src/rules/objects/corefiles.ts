@@ -22,7 +22,7 @@ export interface CorefileView {
   readonly key: string;
   readonly path: FieldPath;
   readonly role: CorefileRole;
-  /** What CoreDNS reads; an override is read inside a separate server block here. */
+  /** What CoreDNS reads; an override is wrapped in a server block here. */
   readonly file: Corefile;
   /** Braces and quotes of the text itself that have no partner. */
   readonly unpaired: readonly Problem[];

@@ -9,21 +9,21 @@ import { type Block, type Command, type Item, commandsOf, leaves, single } from 
 export interface Wait {
   readonly view: ContainerView;
   readonly pod: string;
-  /** Whether it never ends without that pod, for all that is written; otherwise the script may go on after all. */
+  /** Whether it certainly never ends without that pod; otherwise the script may continue. */
   readonly certain: boolean;
 }
 
 /** Commands that fail for a name that does not resolve. */
 const FAILS = new Set(['nslookup', 'getent', 'host', 'nc', 'ncat', 'ping', 'curl', 'wget', ...SOFTWARE.flatMap(({ clients = [] }) => clients)]);
-/** Options of the readers of addresses that stand before one; other options take a value. */
+/** Options of URL clients that take no value, so a URL may follow. */
 const SWITCH = /^(-[fsSLkIvq]+|--(fail|silent|spider|quiet|insecure|head|location)|-q?O-)$/;
 const WAITS = /(^|[-_/])wait|dockerize/;
-/** They name a host and ask nobody. */
+/** Commands that mention a host without contacting it. */
 const QUIET = /^(echo|printf|export|cat|grep|sed|awk|:|true|false|sleep)$/;
 const ENDLESS = /^(true|:|false|\[|\[\[|test|sleep)$/;
-/** No script names so many; a limit keeps the judgement linear. */
+/** No script names so many; a limit keeps the check linear. */
 const MANY = 100;
-/** A script that asks who it is may wait for its predecessor only. */
+/** A script that reads its own name may wait only for its predecessor. */
 const ASKS_WHO = /HOSTNAME|hostname|POD_NAME|ORDINAL|POD_INDEX/;
 const OF_POD = /^metadata\.name$|pod-name|pod-index/;
 const RANGE = /(?:\$\(|`)seq\s+(?:\d+\s+)?(\d+)(?:\)|`)|\{\d+\.\.(\d+)\}/g;
@@ -35,7 +35,7 @@ export function initWaits(set: SetView): Wait[] {
 }
 
 /**
- * The waits of containers that come before the server in the command of the container itself, where a probe sees it.
+ * Waits in a container's own command before the server starts, if a probe would notice them.
  *
  * @param unprobed also where none does
  */
@@ -107,7 +107,7 @@ function scriptOf(words: readonly string[]): Script {
   return { commands: commandsOf(words[option + 1]) ?? [], errexit: options.some((word) => /^-[a-z]*e|^errexit$/.test(word)) };
 }
 
-/** Where `-c` stands among the options of a shell; -1 where a file is its script. */
+/** Where `-c` is among the options of a shell; -1 where a file is its script. */
 function optionOf(words: readonly string[], from: number): number {
   for (let at = from; /^[-+]/.test(words[at] ?? ''); at++) {
     if (/^-[a-z]*c[a-z]*$/.test(words[at])) return at;
@@ -164,7 +164,7 @@ function asks({ command: { words }, at, before }: Naming): 'fails' | 'waits' | '
   return takesValue || before.endsWith(',') ? 'unknown' : 'fails';
 }
 
-/** The program of a command and its place, without what only calls it. */
+/** The program of a command and its index, skipping wrappers. */
 function programOf(words: readonly string[]): [program: string, position: number] {
   let at = 0;
   while (at < words.length && /^(!|exec|time|command|\w+=.*)$/s.test(words[at])) at++;
@@ -212,7 +212,7 @@ function alone(naming: Naming, { commands, errexit }: Script, probe = false): Ve
   return asked === 'fails' && naming.full && !skipped && !(numbered && !strict) && isReached(command, true) ? 'certain' : 'possible';
 }
 
-/** Whether a shell ends with the first failure where it comes to a command: what it was told last. */
+/** Whether errexit is on at a command: the last `set` counts. */
 function isStrict(errexit: boolean, commands: readonly Command[], { order }: Command): boolean {
   const setCommands = commands.slice(0, order).filter(({ words, outer }) => words[0] === 'set' && (words.some((word) => /^\+[a-z]*[eo]/.test(word)) || outer.kind === 'script'));
   return setCommands.reduce((strict, { words }) => {
@@ -227,7 +227,7 @@ function isFatal(command: Command, strict: boolean): boolean {
   return (strict && chain.every(({ after }) => after !== '&&' && after !== '||')) || exits(command) || chain.every(({ final }) => final);
 }
 
-/** Whether `|| exit 1` stands behind it. */
+/** Whether `|| exit 1` follows it. */
 function exits(command: Command): boolean {
   if (command.after !== '||') return false;
   const next = command.outer.items[command.outer.items.indexOf(command) + 1];
@@ -239,14 +239,14 @@ function isForgiven(command: Command): boolean {
   return command.after === '||' && !exits(command);
 }
 
-/** Whether a script comes to an item in any case: nothing before it may end the script, and nothing decides about it. */
+/** Whether an item always runs: it is unconditional, and nothing before it may end the script. */
 function isReached(item: Item, chained = false): boolean {
   if ([item, ...ancestors(item)].some(({ before }) => before === '||' || (before === '&&' && !chained))) return false;
   if (ancestors(item).some(({ kind }) => !/^(script|for|braces|parentheses)$/.test(kind)) || item.inCondition) return false;
   return !hasLeftBefore(item);
 }
 
-/** Whether a command that may end the script stands before an item. */
+/** Whether a command that may end the script precedes an item. */
 function hasLeftBefore(item: Item): boolean {
   for (let inner = item; inner.outer; inner = inner.outer) {
     const before = inner.outer.items.slice(0, inner.outer.items.indexOf(inner));

@@ -10,7 +10,7 @@ const SHARED = /(^|\/)(part-of|instance|managed-by|version|chart|release|heritag
 const STATE = /^(true|false|master|primary|main|leader|follower|replica|secondary|standby(_leader)?|sync_standby|slave|active|passive|rw|ro|voter)$/;
 /** Keys that are mistaken for each other. */
 const NAME_KEYS = ['app', 'app.kubernetes.io/name', 'k8s-app', 'name'];
-/** So many sets are held against one selector. */
+/** How many sets are compared with one selector. */
 const TRIED = 8;
 
 type Labels = Readonly<Record<string, unknown>>;
@@ -38,7 +38,7 @@ export function intendedSet(selector: Labels, all: ObjectSet, namespace: string,
   return undefined;
 }
 
-/** Undefined where the pods carry all of it, or it is none of the set's. */
+/** Undefined if the pods have all the labels, or the selector is not meant for this set. */
 function missingIn({ selector: own, templateLabels }: SetView, selector: Labels, called: boolean): Array<[string, unknown]> | undefined {
   const missing: Array<[string, unknown]> = [];
   let alike = called;
@@ -50,7 +50,7 @@ function missingIn({ selector: own, templateLabels }: SetView, selector: Labels,
       alike ||= !SHARED.test(key);
       continue;
     }
-    // What the set itself selects by and its template lacks is said there.
+    // Another rule reports labels of the set's own selector that the template lacks.
     if (String(map(map(own).matchLabels)[key]) === value || STATE.test(value)) return undefined;
     const renamed = carried === undefined && Object.keys(templateLabels)
       .some((other) => String(templateLabels[other]) === value && !SHARED.test(other) && !(other in selector));

@@ -45,7 +45,7 @@ function wordsOf(name: string): string[] {
   return name.split(/[-.]/);
 }
 
-/** What equal names but for the separators share, and then for each word what names share that differ in this word. */
+/** Index keys of a name: one that ignores separators, and one per word that ignores that word. */
 function keysOf(kind: string, namespace: string, name: string): string[] {
   const words = wordsOf(name);
   return [words.join(''), ...words.map((_, i) => words.map((word, j) => i === j ? '*' : word).join('-'))].map((key) => `${kind}/${namespace}/${key}`);

@@ -26,7 +26,7 @@ export function namesNeeded(set: SetView, service: string | undefined): string |
   return map(set.service?.spec).publishNotReadyAddresses === true ? 'publishNotReadyAddresses suggests that the members look for each other' : undefined;
 }
 
-/** Whether somebody may yet call single pods, though nothing shows it: there are several, and each keeps data of its own in a server that may have members. */
+/** Whether per-pod names are probably needed even without evidence: several pods each keep data in a server that may form a cluster. */
 export function mayNeedNames(set: SetView): boolean {
   if (most(set) < 2 || set.claims.length === 0) return false;
   const main = set.containers.filter(({ init }) => !init);
@@ -74,7 +74,7 @@ function* texts(value: unknown): Generator<string> {
 
 /** How a shell or the kubelet spells a variable. */
 const VARIABLE = /\$(?:\(([A-Za-z_]\w*)\)|\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;
-/** What stands for the pod's own name once the variables are put in. */
+/** The placeholder for the pod's name after variables are expanded. */
 const OWN = '\u0001';
 const HOSTNAME = /\$\(hostname(?: -s)?\)|`hostname(?: -s)?`/g;
 

@@ -9,7 +9,7 @@ type Direction = 'ingress' | 'egress';
 
 const known = new WeakMap<ObjectSet, SelectorIndex<Json>>();
 
-/** The NetworkPolicies that close a set's pods in a direction, but for what their rules let through. */
+/** The NetworkPolicies that isolate a set's pods in a direction. */
 export function closing(set: SetView, direction: Direction): readonly Json[] {
   const index = known.get(set.all) ?? new SelectorIndex(set.all.ofKind('NetworkPolicy'), (policy) => map(policy.spec).podSelector, namespaceOf);
   known.set(set.all, index);
@@ -22,7 +22,7 @@ export function closing(set: SetView, direction: Direction): readonly Json[] {
   });
 }
 
-/** A port that something listens on, of the protocol TCP unless told. */
+/** A listening port; TCP by default. */
 export interface Listening {
   readonly port: number;
   readonly protocol?: string;
@@ -80,14 +80,14 @@ function numberOf(set: SetView, name: string): number | undefined {
   return set.containers.flatMap(({ container }) => list(container.ports).map(map)).find((port) => port.name === name)?.containerPort;
 }
 
-/** Whether a peer of a rule is the set's own pods; of addresses, and of namespaces whose labels no object tells, it is taken. */
+/** Whether a peer includes the set's pods. Assumed for IP blocks, and for namespaces whose labels are unknown. */
 function isMember({ podSelector, namespaceSelector, ipBlock }: Json, set: SetView): boolean {
   if (ipBlock) return true;
   if (namespaceSelector && !mayBeOf(namespaceSelector, set)) return false;
   return !podSelector || selects(map(podSelector), set.templateLabels);
 }
 
-/** Whether a peer is nobody but the set's own pods: whoever it selects has every label that the set tells its pods by. */
+/** Whether a peer selects only the set's pods: it requires every label of the set's selector. */
 function isOnlyMembers({ podSelector, namespaceSelector, ipBlock }: Json, set: SetView): boolean {
   if (ipBlock || namespaceSelector || !podSelector) return false;
   const { matchLabels } = map(podSelector);

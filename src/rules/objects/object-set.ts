@@ -6,7 +6,7 @@ import { mapSelects, selects } from '../values/selector';
 /** As many as a message names, and one to know that there are more. */
 const A_FEW = 4;
 
-/** All objects that are judged together, indexed so that every rule stays linear; each index is made when a rule first asks for it. */
+/** All objects that are checked together, indexed so that every rule stays linear; each index is made when a rule first asks for it. */
 export class ObjectSet {
   private ofKinds?: ReadonlyMap<string, readonly Json[]>;
   private ofNames?: ReadonlyMap<string, Json>;

@@ -1,7 +1,7 @@
 import type { Workload } from './workloads';
 import { type Json, list, map, text } from '../values/json';
 
-/** Whether a workload stands for itself beside the set: what another object owns is that object's, and a test of Helm is no part of the release. */
+/** Whether a workload counts separately: it is neither owned by another object nor a Helm test. */
 export function isIndependent({ object }: Workload): boolean {
   return list(map(object.metadata).ownerReferences).length === 0 && !isTestOnlyHook({ object });
 }

@@ -5,7 +5,7 @@ import { type Json, list, map, text } from '../values/json';
 /** The address that a member spells for itself out of its pod name: `$(POD_NAME).<service>`, also as a shell writes it. */
 export interface OwnName extends Omit<PeerName, 'ordinal'> {
   readonly service: string;
-  /** True where it can be nothing but a host: a scheme or an `@` stands before it, or a port behind it. */
+  /** True where it can be nothing but a host: a scheme or an `@` precedes it, or a port behind it. */
   readonly host: boolean;
 }
 
@@ -16,7 +16,7 @@ const NAMESPACE = '\u0002';
 // eslint-disable-next-line no-control-regex
 const OWN = /(?<![\w.-])\u0001\.([a-z0-9-]+)((?:\.(?:[a-z0-9-]+|\u0002))*)(?![\w-]|\.\$)/g;
 const VARIABLE = /(?<!\$)\$(?:\(([\w-]+(?: -s)?)\)|\{(\w+)\}|(\w+))|`(hostname(?: -s)?)`/g;
-/** What the host of a pod is called without warning in the manifest. */
+/** Ways to get the pod's host name that need no declaration in the manifest. */
 const HOSTNAMES = new Set(['hostname', 'hostname -s', 'HOSTNAME']);
 /** Values may hold variables in their turn. */
 const DEPTH = 3;
@@ -74,7 +74,7 @@ function expand(literal: string, values: ReadonlyMap<string, string>): { readonl
     const name = kubernetes ?? braces ?? bare ?? ticks!;
     const shell = kubernetes === undefined || HOSTNAMES.has(name);
     if (shell && new RegExp(`(?:^|[\\s;&(])(?:${name}=|for ${name} in|read (?:-r )?${name}\\b)`, 'm').test(literal)) return whole;
-    // Kubernetes knows no HOSTNAME of its own in parentheses, and a shell would run it as a command.
+    // Kubernetes does not define `$(HOSTNAME)`, and a shell would run it as a command.
     const value = values.get(name) ?? (HOSTNAMES.has(name) && !(kubernetes === 'HOSTNAME') ? POD : undefined);
     if (value === POD) spelling = whole;
     return value ?? whole;

@@ -60,12 +60,12 @@ export function namesOfClient(workload: Json): PodName[] {
 /** Names for a certificate, and hosts that are reached past a proxy: nobody looks them up. */
 const NO_HOSTS = /alt[-_ ]?names?|(?<![a-z0-9])sans?(?![a-z0-9])|subject[-_]?alt|\bdns(\.\d+|:)|dns[-_]?names|(cert(ificate)?|tls|ssl)[-_]?(hosts?|dns|domains?|names?)|(^|[^-\w])-hostname=|openssl|cfssl|\bcsr\b|no[-_]?proxy|nonproxyhosts/gi;
 
-/** Names of lists that stand for the whole membership: of servers that are known, and what is called so. */
+/** Names of settings that list all members: those of known servers, and generic ones. */
 export const MEMBERSHIP = new RegExp(['initial[-_]?members', '\\bmembers\\b', '(^|[-_ ])peers?\\b', ...SOFTWARE.flatMap(({ lists }) => lists?.source ?? [])].join('|'), 'gi');
 
 /** Several names in one, as MinIO and shells read them: `web-{0...3}.web`, `web-{0..3}.web`. */
 const RANGE = new RegExp(NAME.source.replace('(0|[1-9]\\d*)', '\\{(\\d{1,4})\\.{2,3}(\\d{1,4})\\}'), 'g');
-/** No list has so many; a limit keeps the judgement linear. */
+/** No list has so many; a limit keeps the check linear. */
 const MANY = 100;
 
 function namesIn({ literal, object, path, called = '' }: Literal): PodName[] {
@@ -121,7 +121,7 @@ export function peerNames(set: SetView): PodName[] {
 
 const listed = new WeakMap<SetView, readonly PodName[]>();
 
-/** The names of a set's own members, also bare ones (`web-0`) in what its containers are told as a list of all. */
+/** The names of a set's members, including bare ones (`web-0`) in a membership list of its containers. */
 export function memberNames(set: SetView): readonly PodName[] {
   const found = listed.get(set) ?? [...peerNames(set), ...literalsOf(set).flatMap((literal) => bareNames(set, literal))];
   listed.set(set, found);
@@ -224,7 +224,7 @@ export function textsOf(set: SetView): string[] {
   return [...literalsOf(set).map(({ literal }) => literal), ...values.flatMap((value) => text(value) ?? [])];
 }
 
-/** The same with where each stands and what it is called; remarks are left out. */
+/** The same texts with their paths and names, without comments. */
 export function namedTexts(set: SetView): Literal[] {
   return [...literalsOf(set), ...objectsRead(set).flatMap(entriesOf)];
 }
@@ -234,7 +234,7 @@ function objectsRead(set: SetView): Json[] {
   return [...new Set(referencesOf(set).filter(({ kind }) => kind === 'ConfigMap' || kind === 'Secret').flatMap(({ kind, name }) => set.all.find(kind, set.namespace, name) ?? []))];
 }
 
-/** A line that begins so is a remark in most files of settings, and so is what follows a space and a hash. */
+/** Comments, as most configuration files write them. */
 const REMARK = /^[ \t]*(\/\/|;).*$|(^|[ \t])#.*$/gm;
 
 /** The names in the texts of a ConfigMap, or of a Secret that is written as text; read once, since many sets may share it. */

@@ -8,7 +8,7 @@ export const POD_RESOURCES = 34;
 
 type Amounts = Map<string, number>;
 
-/** What the resources of a pod say of themselves and of those of its containers. */
+/** Checks pod-level resources, alone and against those of the containers. */
 export function ofPod(set: SetView, fault: Fault): void {
   const { resources } = set.pod;
   const at = (...rest: Array<string | number>) => set.podPath('resources', ...rest);

@@ -7,7 +7,7 @@ export type ProbeKind = 'startupProbe' | 'livenessProbe' | 'readinessProbe';
 
 const KINDS: readonly ProbeKind[] = ['startupProbe', 'livenessProbe', 'readinessProbe'];
 
-/** A probe of a container with the path it stands at. */
+/** A probe of a container with its path. */
 export interface ProbeView {
   readonly kind: ProbeKind;
   readonly probe: Json;

@@ -3,7 +3,7 @@ import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM, REPLICAS_ANNOTATION }
 import { claimName, podName } from '../../identity/names';
 import { type FieldPath, type Json, list, map, text } from '../values/json';
 
-/** A container of a pod template with the path it stands at. */
+/** A container of a pod template with its path. */
 export interface ContainerView {
   readonly container: Json;
   readonly path: FieldPath;

@@ -55,7 +55,7 @@ function sourceOf(volume: Json): VolatileData['source'] | undefined {
   return source ?? (Object.keys(map(volume)).every((key) => key === 'name' || map(volume)[key] === null) ? 'emptyDir' : undefined);
 }
 
-/** What tells the server that keeps its data in a directory; undefined for other directories. */
+/** The pattern that identifies the server of a data directory; undefined for other directories. */
 function serverOf(directory: string): RegExp | undefined {
   const [, bitnami] = BITNAMI_DIRECTORY.exec(directory) ?? [];
   if (bitnami === undefined) return DATA_DIRECTORIES.get(directory);
@@ -66,7 +66,7 @@ function serverOf(directory: string): RegExp | undefined {
 function isServer(container: Json, server: RegExp, directory: string): boolean {
   const image = parseImage(text(container.image) ?? '').repository;
   const ports = list(container.ports).map((port) => String(map(port).containerPort));
-  // An address of the server may be an argument of its clients, and a file of it one of who reads its log.
+  // Clients may have the server's address as an argument, and log readers its files.
   const programs = wordsOf(container).filter((word) => !/[=:@]/.test(word) && !word.includes(directory));
   return !TOOL.test(last(image)) && !TOOL_PROGRAM.test(wordsOf(container).join(' ')) && [image, ...programs, ...ports].some((word) => server.test(word));
 }

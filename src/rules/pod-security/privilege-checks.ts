@@ -68,7 +68,7 @@ function escalating(set: SetView): Breach[] {
     .map(({ who, path }) => ({ path: [...path, 'allowPrivilegeEscalation'], text: who }));
 }
 
-/** False is wrong wherever it stands; what is missing in a container the pod can say. */
+/** False is wrong anywhere; a container without the field inherits it from the pod. */
 function maybeRoot(set: SetView): Breach[] {
   const pod = podHolder(set);
   const unsaid = containerHolders(set).filter(({ context }) => !isSet(context.runAsNonRoot) && pod.context.runAsNonRoot !== true);

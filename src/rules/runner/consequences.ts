@@ -1,7 +1,7 @@
 import type { Finding } from '../finding';
 import { distance } from '../values/distance';
 
-/** Findings that say again, of another object or field, what one finding has said already. */
+/** A rule, and the rules that may report the same mistake on another object or field. */
 interface Chain {
   readonly cause: string;
   readonly effects: readonly string[];
@@ -9,30 +9,30 @@ interface Chain {
   readonly follows?: (cause: Finding, effect: Finding) => boolean;
 }
 
-/** Names that differ by so many letters, or by half of their own, are two names. */
+/** From this edit distance on, or from half the name's length, a difference is not a typo. */
 const TWO_NAMES = 3;
 
 const sameField = (cause: Finding, effect: Finding) => cause.path === effect.path && cause.name === effect.name;
 const ofReplicas = (cause: Finding) => cause.path === 'spec.replicas';
-/** The members of a set are counted by these. */
+/** These fields determine the members of a set. */
 const ofMembers = (cause: Finding, effect: Finding) => cause.name === effect.name && ['spec.replicas', 'spec.ordinals.start'].includes(cause.path);
-/** The Service, its reference and the labels are called like the set unless somebody says otherwise. */
+/** By default the Service, `serviceName` and the labels are named after the set. */
 const ofItsName = (cause: Finding, effect: Finding) => `${effect.message} ${effect.fix}`.includes(JSON.stringify(cause.name));
 
-/** One number that cannot be read is the user, its group and that of the files. */
+/** One invalid number was used for runAsUser, runAsGroup and fsGroup. */
 function ofOneUser(cause: Finding, effect: Finding): boolean {
   const [field, ...others] = ['runAsUser', 'runAsGroup', 'fsGroup'];
   const valueOf = ({ message }: Finding) => message.slice(message.indexOf(' is '));
   return cause.path.endsWith(`.${field}`) && others.some((other) => effect.path === cause.path.replace(field, other)) && valueOf(cause) === valueOf(effect);
 }
 
-/** One value that is not a port number is the port and what is asked for. */
+/** One invalid value was used for the container port and for a probe. */
 function ofOnePort(cause: Finding, effect: Finding): boolean {
   const [, value] = /^containerPort (.+) is not a port number/.exec(cause.message) ?? [];
   return value !== undefined && [` the port ${value};`, `port is ${value}, `].some((said) => effect.message.includes(said));
 }
 
-/** A mount by a misspelt name leaves the claim that it means without one. */
+/** A misspelt mount leaves the intended claim unmounted. */
 function ofMisspeltMount(cause: Finding, effect: Finding): boolean {
   const [, mounted] = / mounts "([^"]+)"/.exec(cause.message) ?? [];
   const [, claim] = /claim template "([^"]+)"/.exec(effect.message) ?? [];
@@ -41,7 +41,7 @@ function ofMisspeltMount(cause: Finding, effect: Finding): boolean {
   return distance(mounted, claim, apart) < apart;
 }
 
-/** Whether all the workloads that the effect names share their labels with the set by the cause. */
+/** Whether the cause names every workload that the effect names. */
 function ofSharedLabels(cause: Finding, effect: Finding): boolean {
   const named = ({ message }: Finding) => /(?:also matches the pods of|" and of) ([^;:]+)[;:]/.exec(message)?.[1].replace(/"/g, '').replace(/, …$| and \d+ more$/, '').split(', ') ?? [];
   const shared = new Set(named(cause));
@@ -52,7 +52,7 @@ function ofSharedLabels(cause: Finding, effect: Finding): boolean {
 /** Everything selects by the labels that the declaration contradicts. */
 const ofPodLabels = (cause: Finding) => cause.path.startsWith('podMetadata.');
 
-/** What goes by the name of two workloads: where constructs are known, what both of them declare. */
+/** Whether the effect is about an object named after two workloads of the same name; with constructs, one that both declare. */
 function ofTwins(cause: Finding, effect: Finding): boolean {
   if (!isTwin(cause) || isTwin(effect)) return false;
   const both = declaring(cause);
@@ -60,10 +60,10 @@ function ofTwins(cause: Finding, effect: Finding): boolean {
   return effect.ruleId !== 'duplicate-object' || (effect.message.includes(`(declared by ${both[0]}/`) && effect.message.includes(` and ${both[1]}/`));
 }
 
-/** What is said of the namespace, the number of pods or a list of ports is the cause of what comes of them. */
+/** Matches a cause by its field. */
 const ofField = (start: string) => (cause: Finding) => cause.path.startsWith(start);
 
-/** What is said of members whose number nobody can know. */
+/** Findings that follow from an unknown number of members. */
 const OF_MEMBERS = ['ordinal-unknown', 'bootstrap-range-unstated'];
 
 const CHAINS: readonly Chain[] = [
@@ -74,7 +74,7 @@ const CHAINS: readonly Chain[] = [
   { cause: 'entry-without-value', effects: ['renders'] },
   // Services have the ports of the containers.
   { cause: 'container-port-valid', effects: ['integer-fields', 'field-types', 'service-port-name-format', 'headless-port-remap'], follows: (_, effect) => effect.kind === 'Service' && effect.path.startsWith('spec.ports') },
-  // Two workloads of one name have everything that is called after them twice.
+  // Two workloads of the same name duplicate every object that is named after them.
   { cause: 'duplicate-object', effects: ['duplicate-object', 'pdb-overlap', 'pvc-name-collision'], follows: ofTwins },
   // What selects by the labels that two workloads share selects the pods of both.
   { cause: 'workload-selector-overlap', effects: ['service-selector-exact', 'pdb-selector-exact'], follows: ofSharedLabels },
@@ -88,7 +88,7 @@ const CHAINS: readonly Chain[] = [
   { cause: 'container-port-valid', effects: ['probe-fields-valid', 'field-types'], follows: ofOnePort },
   { cause: 'missing-value', effects: ['mount-path-nested', 'image-tag-fixed'], follows: sameField },
   { cause: 'mount-volume-exists', effects: ['vct-unmounted'], follows: ofMisspeltMount },
-  // The set names another Service than the one that is there for it.
+  // The set's Service exists, but `serviceName` names another.
   {
     cause: 'governing-service-exists',
     effects: ['headless-service-unreferenced'],
@@ -110,7 +110,7 @@ const CHAINS: readonly Chain[] = [
     effects: ['service-selector-matches-template', 'per-pod-service-selector', 'peer-service-selector', 'pdb-selector-matches', 'spread-selector-self'],
     follows: ofPodLabels,
   },
-  // The version drops a sleep, which is said with what works there.
+  // This version drops `sleep`; the cause also gives the alternative.
   { cause: 'pre-stop-within-grace', effects: ['unknown-field'], follows: (cause, effect) => effect.path === `${cause.path}.sleep` },
   // A kind that the API does not have.
   { cause: 'api-version-served', effects: ['stateful-set-kind'], follows: sameField },

@@ -8,7 +8,7 @@ import type { SetView } from '../objects/set-view';
 import type { Json, Target } from '../rule';
 import { map, text } from '../values/json';
 
-/** A set with every object of the rendering that a rule of the scope `set` could hold against it. */
+/** A set with every object that a rule with `scope: 'set'` may need for it. */
 export interface Family {
   readonly set: SetView;
   /** The set first, then its Services, budget, autoscaler and what its pods refer to by name. */
@@ -90,13 +90,13 @@ function familyOf(set: SetView, all: ObjectSet, perPod: readonly Json[], closedW
   if (services.some((other) => all.setsServedBy(namespace, map(map(other.spec).selector)).length !== 1)) return undefined;
   if (budgets.some((budget) => all.setsSelectedBy(namespace, map(budget.spec).selector).length !== 1)) return undefined;
   if (all.setsSelectedBy(namespace, set.selector).length !== 1) return undefined;
-  // What is missing may be made by something outside of the family; of a declared set it is only told in a closed world.
+  // A missing object may be created outside the family. For a declared set it is only reported with `closedWorld`.
   if ((closedWorld || !isDeclared(set)) && referencesOf(set).some(({ kind, name }) => all.findAnywhere(kind, name).length === 0)) return undefined;
   const referred = new Set(referencesOf(set).flatMap(({ kind, name }) => all.find(kind, namespace, name) ?? all.findAnywhere(kind, name)));
   return { set, objects: [set.object, ...services, ...perPod, ...budgets, ...(autoscaler ? [autoscaler] : []), ...referred] };
 }
 
-/** Whether a name that must be unique is not: of a set anywhere, of any object in its namespace. */
+/** Whether a name is duplicated: a set's in any namespace, or another object's within its namespace. */
 function repeated(all: ObjectSet): boolean {
   const seen = new Set<string>();
   const again = (key: string) => seen.size === seen.add(key).size;
@@ -109,7 +109,7 @@ function repeated(all: ObjectSet): boolean {
   });
 }
 
-/** What is in no family: it has nothing to do with any set, and only rules about a single object can find something in it. */
+/** The objects outside all families. Only rules about single objects apply to them. */
 export function besides(all: ObjectSet, families: readonly Family[]): readonly Json[] {
   const related = new Set(families.flatMap(({ objects }) => objects));
   return related.size === all.objects.length ? [] : all.objects.filter((object) => !related.has(object));

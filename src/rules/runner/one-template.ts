@@ -14,10 +14,7 @@ interface Named {
   readonly objects: Group;
 }
 
-/**
- * The group as a family, if every set of the same shape under another name would have nothing to do with it: each of its
- * selectors asks for a label whose value is the set's own name.
- */
+/** The group as a family, if it is independent of any renamed copy: each of its selectors requires a label whose value is the set's name. */
 export function closedFamily(group: Group, target: Target): Named | undefined {
   const families = familiesOf(new ObjectSet(group), target);
   if (families?.length !== 1) return undefined;

@@ -15,7 +15,7 @@ import { ObjectSet, namespaceOf } from '../objects/object-set';
 import { formatPath, text } from '../values/json';
 import { upToThree } from '../values/up-to-three';
 
-/** A finding with the object it stands on. */
+/** A finding with its object. */
 export interface Judged {
   readonly finding: Finding;
   readonly object: Json;
@@ -37,7 +37,7 @@ export interface Silence {
   closed?: ReturnType<typeof closedFamily>;
 }
 
-/** Nothing is known yet. */
+/** An empty cache. */
 export function silence(): Silence {
   return { families: [] };
 }
@@ -46,7 +46,7 @@ export function silence(): Silence {
  * The findings of the rules for these objects, without those that their annotations acknowledge.
  *
  * @param known what the same rules were silent on; grows by what this call finds
- * @param groups the same objects by the declaration that made them, where each declares one set and nothing stands beside
+ * @param groups the same objects by the declaration that made them, where each declares one set and there are no other objects
  */
 export function judge(objects: readonly Json[], rules: readonly Rule[], target: Target, known: Silence = silence(), groups: readonly Group[] = []): Judged[] {
   return firstOfMany(judgeEach(objects, rules, target, known, groups), objects);
@@ -61,18 +61,18 @@ function judgeEach(objects: readonly Json[], rules: readonly Rule[], target: Tar
   const all = new ObjectSet(objects);
   const [ofSets, ofAll] = [rules.filter(needsSetAlone), rules.filter((rule) => !needsSetAlone(rule))];
   if (groups.length > 0 && judgeTwins(groups, ofSets, target, known)) return checkTogether(all, ofAll, target);
-  // Families of sets that are not alike are not either, and finding out who belongs to whom costs more.
+  // If the sets differ, so do their families, and computing the families costs more.
   if (!repeats(all.sets.map(alone), target, known.families.map(({ set }) => alone(set)))) return checkPlanned(all, rules, target);
   const families = familiesOf(all, target);
   if (!families || !repeats(families, target, known.families)) return checkPlanned(all, rules, target, () => families);
   const run = new Run(rules, target);
   judgeFamilies(families, besides(all, families), ofSets, run, known.families);
-  // Last: whether a family is silent must not depend on what is said of it beside others.
+  // Run last: whether a family is cached as clean must not depend on findings that involve others.
   run.check(all, ofAll);
   return run.inOrder();
 }
 
-/** Without asking rules again that cannot say anything else of sets of the same shape. */
+/** Skips rules whose result must be the same for all sets of one shape. */
 function checkPlanned(all: ObjectSet, rules: readonly Rule[], target: Target, findFamilies?: () => readonly Family[] | undefined): Judged[] {
   const plan = planFor(all, rules.filter((rule) => needsSetAlone(rule) && !isConstraint(rule)), target, findFamilies);
   if (!plan) return checkTogether(all, rules, target);
@@ -109,7 +109,7 @@ function judgeTwins(groups: readonly Group[], rules: readonly Rule[], target: Ta
   return allTwins(closed, groups, target);
 }
 
-/** Tells of a PodDisruptionBudget whether it selects the pods of a StatefulSet among the objects. */
+/** Returns a test of whether a PodDisruptionBudget selects the pods of a StatefulSet among the objects. */
 export function budgetsOver(objects: readonly Json[]): (budget: Json) => boolean {
   const all = new ObjectSet(objects);
   return (budget) => all.setsSelectedBy(namespaceOf(budget), budget.spec?.selector).length > 0;
@@ -177,7 +177,7 @@ function reasonFor({ id }: Rule, { problem, set }: RuleResult): string | undefin
 
 /** Silent families that the next one is compared with: few, since a template's sets come in a row. */
 const REMEMBERED = 16;
-/** So many families show whether comparing them is worth it. */
+/** How many families are sampled to decide whether comparing pays off. */
 const PROBED = 8;
 
 /** Families that differ by name alone are silent together: platforms render hundreds of them from one template. */
@@ -200,7 +200,7 @@ function judgeFamilies(families: readonly Family[], rest: readonly Json[], rules
   }
 }
 
-/** Without what a family says again of an object that another one refers to as well. */
+/** Drops repeated findings about an object that several families refer to. */
 function once(found: readonly Judged[]): Judged[] {
   const seen = new Map<Json, Set<string>>();
   return found.filter(({ object, finding: { ruleId, path, message } }) => {
@@ -210,7 +210,7 @@ function once(found: readonly Judged[]): Judged[] {
   });
 }
 
-/** One finding where a run says the same of many things: the first by the order of the objects, with the names of the others. */
+/** Merges the findings with `oneOf` into the first in object order, which then names the others. */
 function firstOfMany(found: Judged[], objects: readonly Json[]): Judged[] {
   const many = found.filter(({ oneOf }) => oneOf !== undefined);
   if (many.length < 2) return found;

@@ -1,7 +1,7 @@
 import type { Json, Target } from '../rule';
 import { unfilledPart } from '../values/unfilled-text';
 
-/** Stands for the set's own name. */
+/** The placeholder for the set's name. */
 const OWN = '\u0001';
 /** Names that are far from every limit of length, in every place where they are used. */
 const ORDINARY = /^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/;
@@ -13,7 +13,7 @@ export interface Shape {
   readonly objects: readonly Json[];
 }
 
-/** What a string at some place is to the rules. */
+/** The role of a string for the rules. */
 type Place = 'name' | 'labels' | 'text' | 'other';
 
 /** Whether a family is far from every limit that depends on the length or the letters of its name, and its name was not missing. */
@@ -35,7 +35,7 @@ export function alike(a: Shape, b: Shape): boolean {
 /**
  * Whether two ordinary families have the same shape: the same kinds of objects with the same keys and lists as long.
  *
- * @param differs told each place, as `pathKey()` writes it, whose text, number or truth value differs by more than the name of the set
+ * @param differs called with each place, as `pathKey()` writes it, whose text, number or truth value differs by more than the name of the set
  */
 export function sameShape(a: Shape, b: Shape, differs: (place: string) => void): boolean {
   const path: string[] = [];
@@ -51,13 +51,13 @@ export function pathKey(path: readonly string[]): string {
   return path.join('\n');
 }
 
-/** Where a comparison stands, and what it does about a value that differs. */
+/** The current path of a comparison, and its handler for values that differ. */
 interface Differences {
   readonly path: string[];
   readonly differs: () => void;
 }
 
-/** What the first set of a comparison says, with its own name taken out: hundreds of others are held against the same one. */
+/** The strings of the first set with its name removed. Cached, since hundreds of sets are compared with it. */
 class Template {
   private readonly known: Readonly<Record<Place, Map<string, readonly string[] | undefined>>> = {
     name: new Map(), labels: new Map(), text: new Map(), other: new Map(),
@@ -112,12 +112,12 @@ class NamePair {
     if (!hasA && !hasB) return x === y;
     if (!hasA || !hasB) return false;
     const parts = this.a.partsOf(x, place);
-    // The name of the other one may be a word that stands in both texts.
+    // The other set's name may occur as an ordinary word in both strings.
     return parts !== undefined && parts.join(this.b) === y && occurrences(y, this.b) === parts.length - 1;
   }
 }
 
-/** How often a name stands in a text, even across another one: "a-a" twice in "a-a-a". */
+/** Counts the occurrences of a name, including overlapping ones: "a-a" occurs twice in "a-a-a". */
 function occurrences(text: string, name: string): number {
   let found = 0;
   for (let at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) found++;

@@ -6,11 +6,11 @@ import { isOrdinary, sameShape } from './shape';
 
 /** How much of the work can be left out where many sets have one shape. */
 export interface Plan {
-  /** Rules that read what differs, or that found something: they are asked about everything. */
+  /** Rules that read a differing value or found something: they run on everything. */
   readonly everywhere: readonly Rule[];
-  /** The other rules, which say nothing of the sets of these shapes. */
+  /** The other rules, which find nothing in sets of these shapes. */
   readonly elsewhere: readonly Rule[];
-  /** What these are asked about: all that has another shape. */
+  /** The objects that those rules still run on: all of another shape. */
   readonly others: readonly Json[];
 }
 
@@ -22,11 +22,11 @@ interface Alike {
   readonly places: Set<string>;
 }
 
-/** So many families of one shape are worth to find out what each rule reads, which takes as long as to judge some forty. */
+/** From this many families of one shape on, recording what each rule reads pays off. It costs as much as checking about forty. */
 const MANY = 120;
-/** So many sets show whether looking for shapes is worth it. */
+/** How many sets are sampled to decide whether to look for shapes. */
 const PROBED = 8;
-/** Shapes that are told apart. */
+/** The maximum number of shapes. */
 const SHAPES = 8;
 
 /**

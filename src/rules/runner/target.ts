@@ -15,14 +15,14 @@ export const PROVED_MINORS = [28, 37] as const;
 /** So many minor versions are supported upstream at a time: the newest ones. */
 const SUPPORTED = 3;
 
-/** The versions that are judged for: the one that was said, else all that are supported upstream. */
+/** The versions to check: the stated one, or else all that are supported upstream. */
 export function versionsOf(minor: number | undefined): Pick<Target, 'minor' | 'older'> {
   if (minor !== undefined) return { minor };
   const [, newest] = PROVED_MINORS;
   return { minor: newest, older: Array.from({ length: SUPPORTED - 1 }, (_, i) => newest - SUPPORTED + 1 + i) };
 }
 
-/** What is judged for when nothing is said. */
+/** The target if the user states none. */
 export const DEFAULT_TARGET: Target = { ...versionsOf(undefined), clusterDomain: DEFAULT_CLUSTER_DOMAIN };
 
 /** The minor version of `1.31` or `v1.31.4-gke.1`; undefined where it is no version from 1.27 on. */
@@ -31,7 +31,7 @@ export function parseMinor(version: unknown): number | undefined {
   return match && Number(match[1]) >= LOWEST_MINOR ? Number(match[1]) : undefined;
 }
 
-/** The domain that a cluster is said to have, without the dots around it; undefined where no name under it can resolve, or a value was missing. */
+/** The cluster domain without surrounding dots; undefined if it is invalid or shows a missing value. */
 export function parseDomain(domain: unknown): string | undefined {
   const name = String(domain).replace(/^\.|\.$/g, '');
   return name.split('.').every((label) => DNS_LABEL.test(label)) && unfilledPart(name, 'name') === undefined ? name : undefined;

@@ -13,8 +13,8 @@ export interface Reading {
 }
 
 /**
- * Asks each rule about the objects, and notes which values it reads: whatever else stands in another place, it says the same. Each rule sees
- * objects of its own, so that nothing that another rule has read is remembered for it.
+ * Runs each rule and records which values it reads: its result cannot depend on any other. Each rule gets fresh objects, so that no
+ * cache filled by another rule hides a read.
  */
 export function readingsOf(objects: readonly Json[], rules: readonly Rule[], target: Target): Reading[] {
   return rules.map((rule) => {
@@ -28,12 +28,12 @@ function isSilent(rule: Rule, all: ObjectSet, target: Target): boolean {
   try {
     return runRule(rule, all, target).length === 0;
   } catch {
-    // What it does is seen where it is asked in earnest.
+    // The real run will show the error.
     return false;
   }
 }
 
-/** The value, or one in place of an object or a list that tells what is read of it. The same object in two places is two. */
+/** Wraps an object or list so that reads are recorded. An object that occurs in two places gets two wrappers. */
 function watch(value: Json, path: readonly string[], places: Set<string>): Json {
   if (value === null || typeof value !== 'object') return value;
   const parts = new Map<string, Json>();

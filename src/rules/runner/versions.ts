@@ -8,7 +8,7 @@ import { formatPath } from '../values/json';
 export interface RuleResult {
   readonly problem: Problem;
   readonly severity: Severity;
-  /** Whether the API servers that are judged for refuse it at apply, so that accepting the finding cannot make it work. */
+  /** Whether the API servers of the target refuse it at apply, so that it cannot be acknowledged. */
   readonly rejected: boolean;
   /** The set that it is about, if any. */
   readonly set?: SetView;
@@ -36,7 +36,7 @@ export function runRule(rule: Rule, all: ObjectSet, target: Target): readonly Ru
   return mergeVersions(versions.map((version) => version === minor ? newest : version === older[0] ? oldest : at(version)), versions, at(FIRST));
 }
 
-/** The target as a rule sees it, that knows whether the rule asked for the version. One for all rules: they are asked of every set. */
+/** A target that records whether a rule read the version. Shared by all rules, since they run for every set. */
 class Probe implements Target {
   public readonly clusterDomain: string;
   public readonly closedWorld?: boolean;
@@ -84,18 +84,18 @@ export function withVerdict(rule: Rule, problem: Problem, target: Target, minor:
   return { problem, severity: severityOf(rule, problem, target), rejected: isRejected(rule, problem, minor), set: problem.set ?? set };
 }
 
-/** What may be outside is missing for sure only where everything is known to be inside. */
+/** An object that may exist in the cluster is certainly missing only with `closedWorld`. */
 function severityOf(rule: Rule, problem: Problem, target: Target): Severity {
   if (problem.outside) return target.closedWorld ? 'error' : 'warning';
   return problem.severity ?? rule.severity;
 }
 
-/** A server that is newer than all that were asked may take what they refuse. */
+/** A server newer than the tested ones may accept what they refuse. */
 function isRejected(rule: Rule, { rejected }: Problem, minor: number): boolean {
   return minor <= LAST && (rejected ?? rule.rejected?.(minor) ?? false);
 }
 
-/** One problem for what several versions have at the same place, in the words of the newest one. */
+/** Merges the problems of several versions at the same place, with the message of the newest. */
 export function mergeVersions(results: ReadonlyArray<readonly RuleResult[]>, versions: readonly number[], first: readonly RuleResult[]): RuleResult[] {
   const places = new Places();
   const found = new Map<string, Array<RuleResult | undefined>>();
@@ -122,7 +122,7 @@ function spanOf(some: readonly number[], all: readonly number[]): string {
   return some[some.length - 1] === all[all.length - 1] ? `from Kubernetes 1.${some[0]} on` : `on Kubernetes ${some.map((minor) => `1.${minor}`).join(' and ')}`;
 }
 
-/** Tells by object and field what is the same problem in two versions, whose words may differ. */
+/** Identifies a problem across versions by object and field, since the message may differ. */
 class Places {
   private readonly objects = new Map<unknown, number>();
 

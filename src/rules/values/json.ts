@@ -11,7 +11,7 @@ export function isSet(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
-/** The value as a list; empty when it is none. */
+/** The value if it is a list, otherwise an empty one. */
 export function list(value: unknown): any[] {
   return Array.isArray(value) ? value : [];
 }
@@ -21,7 +21,7 @@ export function isMap(value: unknown): value is Record<string, any> {
   return value !== null && typeof value === 'object' && !Array.isArray(value);
 }
 
-/** The value as an object; empty when it is none. */
+/** The value if it is an object, otherwise an empty one. */
 export function map(value: unknown): Record<string, any> {
   return isMap(value) ? value : {};
 }

@@ -75,7 +75,7 @@ class Reader {
   private closed?: Item;
   private header = false;
   private naming = false;
-  /** Whether the pattern of a `case` comes next, which may stand in parentheses. */
+  /** Whether the pattern of a `case` comes next, which may occur in parentheses. */
   private pattern = false;
 
   word(word: string): void {
@@ -181,7 +181,7 @@ class Reader {
     this.depth--;
   }
 
-  /** Ends what stands before an operator; false where there is nothing. */
+  /** Ends what precedes an operator; false where there is nothing. */
   private flush(after: string): boolean {
     const { words, block: outer, closed } = this;
     this.words = [];

@@ -1,6 +1,6 @@
 import { parseImage } from '../../software/image';
 
-/** What a text is, which decides how a word may stand in it. */
+/** What a text is, which decides how a word may occur in it. */
 export type Kind = 'image' | 'name' | 'argument' | 'text';
 
 /** What languages write in place of a value that is missing: JavaScript, Python, Go. */
