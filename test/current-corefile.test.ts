@@ -35,6 +35,6 @@ test('fails on a Corefile with a letter that is lost, since it would be written 
 
 test('what cannot be used is kept for the synth to tell', () => {
   expect(CurrentCorefile.fromText('')._read).toMatchObject({ unusable: 'the Corefile is empty: CoreDNS would serve its built-in default' });
-  expect(CurrentCorefile.fromConfigMap('kind: Secret\n')._read).toMatchObject({ unusable: 'the object is a Secret and no ConfigMap' });
+  expect(CurrentCorefile.fromConfigMap('kind: Secret\n')._read).toMatchObject({ unusable: 'the object is a Secret instead of a ConfigMap' });
   expect(CurrentCorefile.fromFile(join(folder, 'missing'))._read).toMatchObject({ unusable: 'it cannot be read: ENOENT: no such file or directory' });
 });

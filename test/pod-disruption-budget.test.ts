@@ -61,7 +61,7 @@ test.each(['web', '9web', 'web.eu', 'x'.repeat(253)])('takes the name %s', (name
 });
 
 test('fails a choice of no budget at all', () => {
-  expect(refused({ disruption: Disruption.none('x') })).toEqual([expect.stringContaining('pdb-some-field: PodDisruptionBudget prod/web disruption: Disruption.none() is no budget')]);
+  expect(refused({ disruption: Disruption.none('x') })).toEqual([expect.stringContaining('pdb-some-field: PodDisruptionBudget prod/web disruption: Disruption.none() is not a budget')]);
 });
 
 test('fails all of it at once', () => {

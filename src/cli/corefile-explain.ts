@@ -20,7 +20,7 @@ export interface ExplainOptions extends CorefileOptions {
 
 /** Used where no Service is named: any name of the domain that no narrower server block answers for. */
 const ANY = { service: 'any', namespace: 'default' };
-const CLIENTS = 'not counted are the caches of the clients, such as the JVM\'s, which keeps a negative answer 10 s unless it is told otherwise (networkaddress.cache.negative.ttl)';
+const CLIENTS = 'not counted are the caches of the clients, such as the JVM\'s, which keeps a negative answer 10 s unless configured otherwise (networkaddress.cache.negative.ttl)';
 const CUSTOMISED = 'kubeadm from 1.32 on writes a Corefile with both caches switched off for the cluster domain; an upgrade keeps a text that was customised, so the Corefile counts';
 const NOTHING_READ: Explanation = { services: [], sentences: [] };
 

@@ -105,7 +105,7 @@ function platform(id: string | undefined): Platform | undefined {
 }
 
 function version(flag: string, stated: string | undefined, parsed: (text: string) => unknown, example: string): void {
-  if (stated !== undefined && parsed(stated) === undefined) throw new UnusableInput(flag, `"${stated}" is no version`, `write one such as ${example}`);
+  if (stated !== undefined && parsed(stated) === undefined) throw new UnusableInput(flag, `"${stated}" is not a version`, `write one such as ${example}`);
 }
 
 async function services(terminal: Terminal, { for: named, forFile }: CorefileOptions, domain: string): Promise<ServiceName[]> {

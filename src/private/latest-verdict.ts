@@ -61,7 +61,7 @@ export class LatestVerdict {
   public holdsForObject(verdict: Verdict, object: JudgedObject): boolean {
     return this.looking(() => {
       const known = verdict.rendered.get(object);
-      if (!object._stands(known) && !same(known, object._render(), object._render())) return false;
+      if (!object._isUnchanged(known) && !same(known, object._render(), object._render())) return false;
       const chart = Chart.of(object);
       const compared = this.compared.has(chart) || this.sameNeighbours(verdict, chart);
       this.compared.add(chart);

@@ -9,7 +9,7 @@ export interface JudgedObject extends ApiObject {
   /** The manifest as it is now, outside any synth. @internal */
   _render(): any;
   /** Whether the manifest still equals this one; cheaper than rendering it. @internal */
-  _stands(known: any): boolean;
+  _isUnchanged(known: any): boolean;
 }
 
 /** A construct whose objects are checked: a StatefulWorkload, or a PodDisruptionBudget that stands alone. */

@@ -51,7 +51,7 @@ export class PlainObject extends ApiObject {
    *
    * @internal
    */
-  public _stands(known: any): boolean {
+  public _isUnchanged(known: any): boolean {
     if (this.ops.length > 0 || App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return same(known, this._render());
     return equalsAsJson(known.spec, this.body()) && same(known.metadata, metadataJson(this.metadata));
   }

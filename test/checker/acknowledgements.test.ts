@@ -37,7 +37,7 @@ test.each([
 ])('warns of a second acknowledgement in the reason of the first, which counts for nothing: %j', (written) => {
   const { findings } = checked(written);
   expect(findings.filter(({ ruleId }) => /^(pdb-present|readiness-probe-present|acknowledgement)$/.test(ruleId)).map(({ severity, ruleId, message }) => [severity, ruleId, message.slice(0, 90)])).toEqual([
-    ['warning', 'acknowledgement', '"pdb-present": the reason contains the acknowledgement of readiness-probe-present, which coun'],
+    ['warning', 'acknowledgement', '"pdb-present": the reason contains the acknowledgement of readiness-probe-present, which h'],
     ['warning', 'readiness-probe-present', expect.anything()],
   ]);
 });

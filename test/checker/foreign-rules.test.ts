@@ -60,7 +60,7 @@ test('everything that is wrong is told at once, with the file and the rule', () 
     '1 b.js: acme/team: severity is "x"',
     '1 b.js: acme/team: title is 3',
     '1 b.js: acme/team: a.js exports a rule of this id already',
-    '1 b.js: rule 3 of 3: this is 7, and no rule',
+    '1 b.js: rule 3 of 3: this is 7, not a rule',
     '2 gone.js: there is no such file',
     '3 a.js: the file is in the list already',
     '4 none.js: it exports helper, and no rule',

@@ -47,12 +47,12 @@ test.each([
 });
 
 test.each([
-  ['a no-break space before a value', 'a: 1\nb:\u00a03\nc: {d: 1}\n', 7, 'a no-break space (U+00A0) stands here'],
-  ['one in each line of a list', 'a:\n-\u00a0b\n-\u00a0c\n', 4, 'a no-break space (U+00A0) stands here'],
-  ['a byte order mark of a file that was joined', 'a: 1\n\ufeff---\nb: 2\n', 5, 'a byte order mark (U+FEFF) stands here'],
-  ['a full-width colon behind a key', 'a: 1\nb\uff1a2\nc: 3\n', 6, 'a full-width colon (U+FF1A) stands here'],
-  ['the fence of a Markdown block', '```yaml\na: 1\n```\n', 0, 'the fence of a Markdown block stands here'],
-  ['a control character', 'a: b\u001a\n', 4, 'the control character U+001A stands here'],
+  ['a no-break space before a value', 'a: 1\nb:\u00a03\nc: {d: 1}\n', 7, 'a no-break space (U+00A0) is here'],
+  ['one in each line of a list', 'a:\n-\u00a0b\n-\u00a0c\n', 4, 'a no-break space (U+00A0) is here'],
+  ['a byte order mark of a file that was joined', 'a: 1\n\ufeff---\nb: 2\n', 5, 'a byte order mark (U+FEFF) is here'],
+  ['a full-width colon behind a key', 'a: 1\nb\uff1a2\nc: 3\n', 6, 'a full-width colon (U+FF1A) is here'],
+  ['the fence of a Markdown block', '```yaml\na: 1\n```\n', 0, 'a Markdown code fence is not valid YAML'],
+  ['a control character', 'a: b\u001a\n', 4, 'the control character U+001A is not allowed in YAML'],
 ])('fails on %s, which is named at its place', (_, text, offset, message) => {
   const problem = () => {
     try {

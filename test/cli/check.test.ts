@@ -12,7 +12,7 @@ test('help tells every option, the exit codes and examples', async () => {
 test('manifests are judged, and the status is that of the verdict', async () => {
   const { status, out, err } = await ran(`check ${CHART} --min-severity error`);
   expect([status, err]).toEqual([0, '']);
-  expect(out).toMatch(/^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\njudged for Kubernetes 1\.35 to 1\.37; --kubernetes-version names another\n$/);
+  expect(out).toMatch(/^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\nchecked for Kubernetes 1\.35 to 1\.37; --kubernetes-version names another\n$/);
 });
 
 test('--disable may be repeated and takes lists', async () => {

@@ -27,7 +27,7 @@ test('tells both sides of a Corefile, and what is not counted', async () => {
     'after the change: not known: with --platform <name> and --for <service>.<namespace>, the possible changes are shown too',
     'why: a peer looked up too early stays invisible for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
     'why: the address of a restarted member is still answered for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
-    'note: not counted are the caches of the clients, such as the JVM\'s, which keeps a negative answer 10 s unless it is told otherwise (networkaddress.cache.negative.ttl)',
+    'note: not counted are the caches of the clients, such as the JVM\'s, which keeps a negative answer 10 s unless configured otherwise (networkaddress.cache.negative.ttl)',
     '',
   ]);
 });

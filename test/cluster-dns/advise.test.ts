@@ -172,7 +172,7 @@ describe('refusals', () => {
     ['a text without kubernetes', 'kubeadm', { current: text('.:53 {\n forward . 1.1.1.1\n cache 30\n}\n') }, ['no-kubernetes']],
     ['the text of a node cache', 'kubeadm', { current: text(NODE_LOCAL) }, ['no-kubernetes']],
     ['the text of a node cache beside a separate server block', 'aks', { current: text(NODE_LOCAL) }, ['no-kubernetes']],
-    ['reverse zones alone', 'kubeadm', { current: text(kubeadm('cache 30').replace('cluster.local in-addr.arpa ip6.arpa', '10.0.0.0/8')) }, ['kubernetes-zone']],
+    ['only reverse zones', 'kubeadm', { current: text(kubeadm('cache 30').replace('cluster.local in-addr.arpa ip6.arpa', '10.0.0.0/8')) }, ['kubernetes-zone']],
     ['names that no server block answers for', 'kubeadm', { current: text('a.test {\n kubernetes\n cache 30\n}\n'), services: [{ ...REDIS, domain: 'b.test' }] }, ['cluster-domain']],
     ['CoreDNS\'s own text as that of the node cache', 'node-local-dns', { current: text(kubeadm('cache 30')) }, ['no-node-cache']],
     ['CoreDNS\'s own text in front of it', 'kubeadm', { nodeLocal: text(kubeadm('cache 30')) }, ['no-node-cache']],

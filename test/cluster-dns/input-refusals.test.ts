@@ -33,7 +33,7 @@ test('fails for the tag of a node cache in the place of the version of CoreDNS, 
 test('a text of an old CoreDNS is refused nothing once its version is told', () => {
   const current = text('.:53 {\n kubernetes cluster.local {\n  upstream\n }\n proxy . /etc/resolv.conf\n cache 30\n}\n');
   expect([codes('self-managed', { current, coreDnsVersion: '1.4.0' }), codes('kubeadm', { current, kubernetesVersion: '1.13' })]).toEqual([[], []]);
-  expect(inputRefusals(question(situation('self-managed', { current }))).map(({ code, fix }) => [code, fix.includes('if an older CoreDNS runs with it, tell its version')]))
+  expect(inputRefusals(question(situation('self-managed', { current }))).map(({ code, fix }) => [code, fix.includes('if an older CoreDNS runs with it, state its version')]))
     .toEqual([['plugin-arguments', true], ['unknown-plugin', true]]);
 });
 

@@ -141,7 +141,7 @@ test('refreshes do no harm if success is disabled for the zones', () => {
 });
 
 test.each<[Partial<CacheRequest>, string]>([
-  [{ zones: [] }, 'a zone is needed'], [{ zones: ['a.test.'] }, 'without a trailing dot'], [{ zones: ['a b'] }, 'is no zone'],
+  [{ zones: [] }, 'a zone is needed'], [{ zones: ['a.test.'] }, 'without a trailing dot'], [{ zones: ['a b'] }, 'is not a zone'],
   [{ denial: { capacity: 9984, ttl: 0 } }, 'integers from 1'], [{ denial: { capacity: 0.5, ttl: 1 } }, 'integers from 1'],
 ])('fails for the request %j', (request, message) => expect(() => patchCache('. {\n cache\n}', { ...service, ...request })).toThrow(message));
 

@@ -18,8 +18,8 @@ test('fails for a line of disable that is left where none shall be', () => {
 
 test.each([
   ['. {', 'is broken'],
-  [options('keepttl', 'disable denial a.test b.test', 'denial 1 5').replace('loop', 'loop x'), 'something else'],
-  [options('keepttl', 'disable denial a.test b.test', 'denial 1 5').replace('30', '60'), 'something else'],
+  [options('keepttl', 'disable denial a.test b.test', 'denial 1 5').replace('loop', 'loop x'), 'something other'],
+  [options('keepttl', 'disable denial a.test b.test', 'denial 1 5').replace('30', '60'), 'something other'],
   [options('disable denial a.test b.test', 'denial 1 5'), 'another option'],
   [options('keepttl', 'disable denial b.test', 'denial 1 5'), 'is lost'],
   [options('keepttl', 'disable denial a.test b.test c.test', 'denial 1 5'), 'came in'],

@@ -14,7 +14,7 @@ test('fails a target port name of 16 characters, which the API server refuses', 
   const [finding, ...others] = port({ targetPort: 'a'.repeat(16) });
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ ruleId: 'service-port-name-format', severity: 'error', path: 'spec.ports[0].targetPort', acknowledgeable: false });
-  expect(finding.message).toContain('"aaaaaaaaaaaaaaaa" is no port name (at most 15');
+  expect(finding.message).toContain('"aaaaaaaaaaaaaaaa" is not a port name (at most 15');
 });
 
 test('fails a number that is written as text, and says to write the number', () => {

@@ -113,7 +113,7 @@ export const serviceMultiportNames = constraintRule({
   ],
 });
 
-const isNo = (what: string): OfValue<string> => (value, { key }) => value === undefined ? `${key} is not set` : `${shown(value)} is no ${what}`;
+const isNotA = (what: string): OfValue<string> => (value, { key }) => value === undefined ? `${key} is not set` : `${shown(value)} is not a ${what}`;
 
 export const servicePortNameFormat = constraintRule({
   id: 'service-port-name-format',
@@ -123,20 +123,20 @@ export const servicePortNameFormat = constraintRule({
   effect: NO_SERVICE,
   when: ofSet,
   rows: [
-    { field: `${PORT}.port`, required: true, accepts: isPortNumber, message: isNo('port number'), fix: 'write a number from 1 to 65535' },
+    { field: `${PORT}.port`, required: true, accepts: isPortNumber, message: isNotA('port number'), fix: 'write a number from 1 to 65535' },
     {
       field: `${PORT}.targetPort`,
       accepts: (port) => typeof port === 'string' || port === 0 || isPortNumber(port),
-      message: isNo('port number'),
+      message: isNotA('port number'),
       fix: 'write a number from 1 to 65535, or the name of a port of the container',
     },
     {
       field: `${PORT}.targetPort`,
       accepts: (port) => typeof port === 'number' || port === '' || isPortName(port),
-      message: isNo('port name (at most 15 lower-case letters, digits and single inner hyphens, at least one letter)'),
+      message: isNotA('port name (at most 15 lower-case letters, digits and single inner hyphens, at least one letter)'),
       fix: (port) => /^\d+$/.test(port) ? `write the number: targetPort: ${port}` : 'shorten the name here and in the container, or write the port number',
     },
-    { field: `${PORT}.protocol`, ...among('', ...PROTOCOLS), message: isNo('protocol'), fix: `write ${PROTOCOLS.join(', ')}, or nothing, which means TCP` },
+    { field: `${PORT}.protocol`, ...among('', ...PROTOCOLS), message: isNotA('protocol'), fix: `write ${PROTOCOLS.join(', ')}, or nothing, which means TCP` },
     {
       field: `${PORT}.name`,
       accepts: (name) => name === '' || isDnsLabel(name),
@@ -146,7 +146,7 @@ export const servicePortNameFormat = constraintRule({
     {
       field: `${PORT}.appProtocol`,
       accepts: isQualifiedName,
-      message: isNo('qualified name'),
+      message: isNotA('qualified name'),
       fix: 'write a registered name such as http, or a prefixed one such as example.com/name',
     },
   ],

@@ -32,7 +32,7 @@ test('a comment never grows longer than GitHub takes; hazards come first, and wh
   expect(text.length).toBeLessThanOrEqual(65536);
   expect(text.length).toBeGreaterThan(64000);
   expect(text.match(/prod\/s199\d`/g)).toHaveLength(10);
-  expect(text).toMatch(/<\/details>\n\n\d+ more changes did not fit into a comment; `cdk8s-stateful diff` without `--format markdown` tells all\.\n$/);
+  expect(text).toMatch(/<\/details>\n\n\d+ more changes did not fit into a comment; `cdk8s-stateful diff` without `--format markdown` lists everything\.\n$/);
 });
 
 test('nothing that was given is markup, calls somebody or links an issue', () => {

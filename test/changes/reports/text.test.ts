@@ -15,7 +15,7 @@ StatefulSet prod/db, pod restarts: 1, 0
 });
 
 test('without a change there are the totals, and how to name a version', () => {
-  expect(textChanges(compared({}, { isChosen: false }))).toBe('0 refusals, 0 hazards, 0 rolling restarts: 0 of 1 StatefulSet change\njudged for Kubernetes 1.37; --kubernetes-version names another\n');
+  expect(textChanges(compared({}, { isChosen: false }))).toBe('0 refusals, 0 hazards, 0 rolling restarts: 0 of 1 StatefulSet change\nchecked for Kubernetes 1.37; --kubernetes-version names another\n');
 });
 
 test('a terminal gets lines that fit, colours, and a few of many names', () => {
