@@ -39,5 +39,6 @@ function has(set: SetView, name: string, overhead: unknown): boolean | undefined
   if (!found) return undefined;
   const fixed = map(map(found.overhead).podFixed);
   const podOverhead = map(overhead);
-  return [...Object.keys(fixed), ...Object.keys(podOverhead)].every((key) => key in fixed && key in podOverhead && amountOf(fixed[key]) === amountOf(podOverhead[key]));
+  return [...Object.keys(fixed), ...Object.keys(podOverhead)].every((key) => key in fixed
+    && key in podOverhead && amountOf(fixed[key]) === amountOf(podOverhead[key]));
 }
