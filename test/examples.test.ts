@@ -12,7 +12,7 @@ const MAIN_LINES = 90;
 const LONG: Readonly<Record<string, number>> = { 'kafka-secure': 110, 'prometheus-article': 120, 'redis-sentinel': 100 };
 
 test('there is an example for every system of the articles', () => {
-  expect(exampleNames()).toEqual(['coredns-negative-cache', 'elasticsearch', 'etcd', 'etcd-secure', 'glusterfs', 'kafka', 'kafka-secure', 'mariadb', 'mongodb', 'mysql', 'prometheus', 'prometheus-article', 'redis-cluster', 'redis-replication', 'redis-secure', 'redis-sentinel', 'web', 'zookeeper']);
+  expect(exampleNames()).toEqual(['coredns-negative-cache', 'elasticsearch', 'etcd', 'etcd-secure', 'glusterfs', 'kafka', 'kafka-secure', 'mariadb', 'mongodb', 'mysql', 'prometheus', 'prometheus-article', 'redis-cluster', 'redis-cluster-nfs', 'redis-replication', 'redis-secure', 'redis-sentinel', 'web', 'zookeeper']);
 });
 
 describe.each(exampleNames())('the example %s', (name) => {

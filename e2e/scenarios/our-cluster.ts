@@ -1,3 +1,4 @@
+import { dirname, join } from 'path';
 import { ClusterState } from '../cluster/cluster-state';
 
 /** Set for the process that runs inside the network of our own cluster. */
@@ -7,4 +8,9 @@ export const INSIDE = 'CDK8S_STATEFUL_E2E_CLUSTER';
 export function ourCluster(): ClusterState | undefined {
   const told = process.env[INSIDE];
   return told ? JSON.parse(told) as ClusterState : undefined;
+}
+
+/** Where a node of our own cluster keeps its files. */
+export function nodeFolder(node: string): string {
+  return join(dirname(ourCluster()!.kubeconfig), node);
 }

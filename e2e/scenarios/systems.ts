@@ -16,6 +16,7 @@ import { NAMED } from './named/servers';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusReplicas } from './prometheus/replicas';
 import { redisCluster } from './redis/cluster';
+import { redisClusterNfs } from './redis/cluster-nfs';
 import { redisEmptyMaster } from './redis/empty-master';
 import { redisReconnect } from './redis/reconnect';
 import { redisReplication } from './redis/replication';
@@ -37,6 +38,7 @@ export const SYSTEMS: readonly Scenario[] = [
   redisReconnect,
   redisSentinel,
   redisCluster,
+  redisClusterNfs,
   redisSecure,
   etcdQuorum,
   etcdQuorumLost,

@@ -3,26 +3,24 @@ import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Members, StatefulWorkload, UnhealthyPodEviction } from 'cdk8s-stateful';
 
+export const STORAGE = Size.gibibytes(5);
+
 /** A Redis Cluster of three masters with a replica each, which finds together again when all addresses change. */
-export class RedisClusterChart extends Chart {
-  public readonly workload: StatefulWorkload;
+export function addRedisCluster(chart: Chart, replicas: number, storageClassName?: string): StatefulWorkload {
+  const workload = new StatefulWorkload(chart, 'redis-app', {
+    replicas,
+    untracked: true,
+    headlessService: { name: 'redis-service' },
+    members: Members.independent({ bootstrapTogether: true, bootstrapSize: 6 }),
+    // A replica without its master is not ready, and holds the last copy of their keys.
+    unhealthyPodEviction: UnhealthyPodEviction.IF_HEALTHY_BUDGET,
+    runAs: 999,
+  });
 
-  public constructor(scope: Construct, id: string, props: ChartProps = {}) {
-    super(scope, id, { namespace: 'redis-cluster', ...props });
-    const workload = this.workload = new StatefulWorkload(this, 'redis-app', {
-      replicas: 6,
-      untracked: true,
-      headlessService: { name: 'redis-service' },
-      members: Members.independent({ bootstrapTogether: true, bootstrapSize: 6 }),
-      // A replica without its master is not ready, and holds the last copy of their keys.
-      unhealthyPodEviction: UnhealthyPodEviction.IF_HEALTHY_BUDGET,
-      runAs: 999,
-    });
-
-    // Members remember each other by address, and CLUSTER MEET takes no name. So while any member is out of reach,
-    // the loop looks up the names again. `--cluster create` refuses members that are in a cluster: it never makes a second one.
-    // A replica that hears of its master's new address from a third member keeps dialing the old one (seen with 7.0.15), until it is told again.
-    const script = `while sleep 5; do
+  // Members remember each other by address, and CLUSTER MEET takes no name. So while any member is out of reach,
+  // the loop looks up the names again. `--cluster create` refuses members that are in a cluster: it never makes a second one.
+  // A replica that hears of its master's new address from a third member keeps dialing the old one (seen with 7.0.15), until it is told again.
+  const script = `while sleep 5; do
   if redis-cli cluster info | grep -qw cluster_known_nodes:1; then
     [ "$POD_ORDINAL" != 0 ] || redis-cli --cluster create ${workload.peers('{fqdn}:6379', { separator: ' ' })} --cluster-replicas 1 --cluster-yes
   elif redis-cli cluster nodes | grep -Eq ',(fail|noaddr)'; then
@@ -36,33 +34,42 @@ export class RedisClusterChart extends Chart {
 done &
 printf 'requirepass "%s"\\nmasterauth "%s"\\n' "$REDISCLI_AUTH" "$REDISCLI_AUTH" > /tmp/redis.conf
 exec redis-server /tmp/redis.conf "$@"`;
-    const ready = "redis-cli cluster info | grep -q cluster_state:ok && redis-cli info replication | grep -Eq '^(role:master|master_link_status:up)'";
-    const secret = kplus.Secret.fromSecretName(this, 'Password', 'redis-password');
-    workload.addContainer({
-      name: 'redis',
-      image: 'redis:8.10.2',
-      command: ['sh', '-c', script, 'redis'],
-      args: [
-        // nodes.conf, which holds the id of the member, is in this directory too.
-        '--dir', '/data',
-        '--appendonly', 'yes',
-        '--cluster-enabled', 'yes',
-        '--cluster-node-timeout', '5000',
-        // Clients are redirected to names.
-        '--cluster-announce-hostname', workload.self('{fqdn}'),
-        '--cluster-preferred-endpoint-type', 'hostname',
-        // Otherwise a member goes on reporting the address of its previous pod as its own.
-        '--cluster-announce-ip', '$(POD_IP)',
-      ],
-      envVariables: {
-        POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
-        REDISCLI_AUTH: kplus.EnvValue.fromSecretValue({ secret, key: 'password' }),
-      },
-      ports: [{ name: 'redis', number: 6379 }, { name: 'bus', number: 16379 }],
-      readiness: kplus.Probe.fromCommand(['sh', '-c', ready], { periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5) }),
-      resources: { cpu: { request: kplus.Cpu.millis(100) }, memory: { request: Size.mebibytes(256) } },
-    }).mount('/data', workload.claim('data', { storage: Size.gibibytes(5) }));
-    workload.addClientService({ ports: ['redis'] });
+  const ready = "redis-cli cluster info | grep -q cluster_state:ok && redis-cli info replication | grep -Eq '^(role:master|master_link_status:up)'";
+  const secret = kplus.Secret.fromSecretName(chart, 'Password', 'redis-password');
+  workload.addContainer({
+    name: 'redis',
+    image: 'redis:8.10.2',
+    command: ['sh', '-c', script, 'redis'],
+    args: [
+      // nodes.conf, which holds the id of the member, is in this directory too.
+      '--dir', '/data',
+      '--appendonly', 'yes',
+      '--cluster-enabled', 'yes',
+      '--cluster-node-timeout', '5000',
+      // Clients are redirected to names.
+      '--cluster-announce-hostname', workload.self('{fqdn}'),
+      '--cluster-preferred-endpoint-type', 'hostname',
+      // Otherwise a member goes on reporting the address of its previous pod as its own.
+      '--cluster-announce-ip', '$(POD_IP)',
+    ],
+    envVariables: {
+      POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
+      REDISCLI_AUTH: kplus.EnvValue.fromSecretValue({ secret, key: 'password' }),
+    },
+    ports: [{ name: 'redis', number: 6379 }, { name: 'bus', number: 16379 }],
+    readiness: kplus.Probe.fromCommand(['sh', '-c', ready], { periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5) }),
+    resources: { cpu: { request: kplus.Cpu.millis(100) }, memory: { request: Size.mebibytes(256) } },
+  }).mount('/data', workload.claim('data', { storage: STORAGE, storageClassName }));
+  workload.addClientService({ ports: ['redis'] });
+  return workload;
+}
+
+export class RedisClusterChart extends Chart {
+  public readonly workload: StatefulWorkload;
+
+  public constructor(scope: Construct, id: string, props: ChartProps = {}) {
+    super(scope, id, { namespace: 'redis-cluster', ...props });
+    this.workload = addRedisCluster(this, 6);
   }
 }
 

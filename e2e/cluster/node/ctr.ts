@@ -28,3 +28,10 @@ export async function runningContainersOf(socket: string, podUid: string): Promi
   // A kubelet leaves the remains of a container for a minute.
   return ofPod.split('\n').filter((id) => id !== '' && new RegExp(`^${id}\\s+\\d+\\s+RUNNING`, 'm').test(tasks));
 }
+
+/** Sends SIGKILL to the containers of a pod. Its kubelet starts them again. */
+export async function killContainersOf(socket: string, podUid: string): Promise<void> {
+  const { stdout } = await ctr(socket, 'containers', 'list', '--quiet', 'labels."io.cri-containerd.kind"==sandbox');
+  const running = (await runningContainersOf(socket, podUid)).filter((id) => !stdout.includes(id));
+  await Promise.all(running.map((id) => ctr(socket, 'tasks', 'kill', '--signal', 'SIGKILL', id)));
+}

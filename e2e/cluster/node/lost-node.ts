@@ -43,7 +43,7 @@ export class LostNode {
   public constructor(folder: string) {
     const { plugins: [{ bridge }] } = JSON.parse(readFileSync(join(folder, 'cni', '10-pods.conflist'), 'utf8'));
     this.bridge = bridge;
-    this.mounts = mountsOf(join(folder, 'containerd.toml'));
+    this.mounts = readlinkSync(join('/proc', containerdPid(folder), 'ns', 'mnt'));
   }
 
   /** Takes it away. */
@@ -74,8 +74,9 @@ export class LostNode {
   }
 }
 
-/** The mount namespace of the process that was started with this file. */
-function mountsOf(config: string): string {
+/** The containerd of the node that keeps its files in this folder. */
+export function containerdPid(folder: string): string {
+  const config = join(folder, 'containerd.toml');
   const pid = readdirSync('/proc').find((name) => {
     try {
       return /^\d+$/.test(name) && readFileSync(join('/proc', name, 'cmdline'), 'utf8').endsWith(`--config\0${config}\0`);
@@ -84,7 +85,7 @@ function mountsOf(config: string): string {
     }
   });
   if (pid === undefined) throw new Error(`there is no process with ${config}: the node does not run on this machine`);
-  return readlinkSync(join('/proc', pid, 'ns', 'mnt'));
+  return pid;
 }
 
 /** Whether it was there. */

@@ -1,5 +1,5 @@
 import { strictEqual } from 'assert';
-import { dirname, join } from 'path';
+import { join } from 'path';
 import { runningContainersOf } from '../../cluster/node/ctr';
 import { LostNode } from '../../cluster/node/lost-node';
 import { isReady } from '../../control-plane/pod-status';
@@ -9,7 +9,7 @@ import { RESTRICTED } from '../client-pod';
 import { Context } from '../context';
 import { LiveSet } from '../live-set';
 import { memberSet } from '../member-set';
-import { ourCluster } from '../our-cluster';
+import { nodeFolder } from '../our-cluster';
 import { Scenario } from '../scenario';
 
 /** Seconds: a node is unknown 40 s after its last sign of life, from Kubernetes 1.32 on 50 s, and busy machines need some for the rest. */
@@ -33,7 +33,7 @@ export const nodeLost: Scenario = {
     await context.client.create(deployment(context.namespace, node));
     const [loose] = await running(context, (pod) => pod.spec.nodeName === node);
 
-    const folder = join(dirname(ourCluster()!.kubeconfig), node);
+    const folder = nodeFolder(node);
     const runs = () => runningContainersOf(join(folder, 'containerd.sock'), before.uid);
     strictEqual((await runs()).length, 2, 'a pod is its pause container and one more');
     const lost = new LostNode(folder);

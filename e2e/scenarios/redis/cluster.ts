@@ -79,7 +79,7 @@ async function start(context: Context): Promise<LiveSet> {
 }
 
 /** Keeps each word on all three masters. */
-function everyShard(context: Context): Store {
+export function everyShard(context: Context): Store {
   return {
     add: async (word) => match(await context.exec(CLIENT, ['sh', '-c', ADD, word, ...KEYS]), /^([01]\n){3}$/),
     read: async (pod) => {
@@ -91,7 +91,7 @@ function everyShard(context: Context): Store {
 }
 
 /** The steps of the README. */
-async function growAndShrink(context: Context, set: LiveSet, ledger: Ledger): Promise<void> {
+export async function growAndShrink(context: Context, set: LiveSet, ledger: Ledger): Promise<void> {
   const manage = (...args: string[]) => context.exec(CLIENT, ['redis-cli', '--cluster', ...args], 300);
   const agreed = () => context.eventually('all members to agree about the slots', () => manage('check', LOCAL));
   const masters = async () => parseInfo(await redis(context, CLIENT, 'cluster', 'info')).cluster_size;

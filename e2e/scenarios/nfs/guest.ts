@@ -1,0 +1,64 @@
+import { readdirSync } from 'fs';
+import { join } from 'path';
+import { Image } from '../../images/image';
+import { busybox } from '../../images/library';
+
+export const KERNEL = '/usr/bin/linux.uml';
+/** Addresses of the benchmarking range, in a network that no node has. */
+export const [GATEWAY, SERVER] = ['198.18.254.1', '198.18.254.2'];
+/** On the first, the guest runs one line of shell as root. On the second, it serves its files by SFTP. */
+export const [SHELL_PORT, SFTP_PORT] = [2023, 2022];
+/** The directory of the guest that clients mount as `/`. */
+export const EXPORT = '/export';
+export const READY = 'the NFS server is ready';
+
+const MODULES = '/usr/lib/uml/modules';
+const SFTP = '/usr/lib/openssh/sftp-server';
+const PROGRAMS: ReadonlyMap<string, string> = new Map([
+  ['/usr/sbin/exportfs', 'nfs-kernel-server'],
+  ['/usr/sbin/rpc.mountd', 'nfs-kernel-server'],
+  ['/usr/sbin/rpc.nfsd', 'nfs-kernel-server'],
+  [SFTP, 'openssh-sftp-server'],
+]);
+export const GUEST_PACKAGES: ReadonlyMap<string, string> = new Map([[KERNEL, 'user-mode-linux'], ...PROGRAMS]);
+
+const INIT = `set -e
+export PATH=/bin:/usr/sbin
+mount -t proc proc /proc
+for folder in /run /volumes /var/lib/nfs ${EXPORT}; do mount -t tmpfs -o mode=755 tmpfs $folder; done
+ip link set lo up
+ip address add ${SERVER}/30 dev eth0
+ip link set eth0 up
+modprobe nfsd
+modprobe nfsv4
+mount -t nfsd nfsd /proc/fs/nfsd
+mkdir /var/lib/nfs/v4recovery
+touch /var/lib/nfs/etab /var/lib/nfs/rmtab
+exportfs -i -o rw,sync,root_squash,fsid=0,no_subtree_check ${SERVER}:${EXPORT}
+rpc.mountd -N 2 -N 3
+# A new server opens no file during its grace time, which is 90 s by default.
+rpc.nfsd -N 3 --grace-time 10 4
+nc -ll -p ${SFTP_PORT} -e su client -c ${SFTP} &
+nc -ll -p ${SHELL_PORT} -e sh -c 'read -r line; sh -ec "$line" 2>&1 && echo ok' &
+until [ "$(netstat -ltn | grep -Ec ':(${SFTP_PORT}|${SHELL_PORT}) ')" = 2 ]; do sleep 0.1; done
+echo ${READY}
+wait
+`;
+
+/**
+ * The root file system of a guest that runs the NFS server and the NFS client of Linux.
+ *
+ * @param uid the user as whom SFTP reads and writes
+ */
+export function guestFiles(uid: number): Image {
+  const { programs, links } = busybox();
+  const [version] = readdirSync(MODULES);
+  return {
+    name: 'nfs-guest',
+    programs: { ...programs, ...Object.fromEntries([...PROGRAMS.keys()].map((file) => [file, file])) },
+    links,
+    folders: { [join('/lib/modules', version)]: join(MODULES, version) },
+    texts: { '/init': INIT, '/etc/services': 'nfs 2049/tcp\n', '/etc/passwd': `root:x:0:0::/:/bin/sh\nclient:x:${uid}:${uid}::/:/bin/sh\n` },
+    writable: ['/volumes', '/var/lib/nfs', EXPORT],
+  };
+}

@@ -1,0 +1,71 @@
+import { writeFileSync } from 'fs';
+import { connect } from 'net';
+import { text } from 'stream/consumers';
+import { GATEWAY, GUEST_PACKAGES, KERNEL, READY, SERVER, SFTP_PORT, SHELL_PORT, guestFiles } from './guest';
+import { runTool } from '../../build/cached-folder';
+import { containerdPid } from '../../cluster/node/lost-node';
+import { fillRootFolder } from '../../images/root-folder';
+import { PrivateFolder } from '../../process/private-folder';
+import { Processes } from '../../process/processes';
+import { Context } from '../context';
+import { nodeNames } from '../nodes';
+import { nodeFolder, ourCluster } from '../our-cluster';
+
+// The kernel of a test machine may have no NFS, so server and client both run in a User-Mode Linux guest:
+// pod -> sshfs on the node -> NFS client of the guest -> NFS server of the guest.
+// Reads, writes, renames and fsync go all the way. File locks end at the node.
+
+const MOUNT_NFS = '/sbin/mount.nfs';
+const TAP = 'nfs0';
+export const NFS_PACKAGES: ReadonlyMap<string, string> = new Map([...GUEST_PACKAGES, [MOUNT_NFS, 'nfs-common'], ['/usr/bin/sshfs', 'sshfs']]);
+
+/** Takes the place of `mount.nfs SOURCE TARGET -o OPTIONS`, which a kubelet's `mount -t nfs` calls. */
+const RELAY = `#!/bin/sh
+place=/volumes/$(cat /proc/sys/kernel/random/uuid)
+answer=$(echo "mkdir $place; mount -t nfs4 -o $4,addr=${SERVER} $1 $place" | /bin/busybox nc ${SERVER} ${SHELL_PORT})
+[ "$answer" = ok ] || { echo "$answer" >&2; exit 32; }
+exec /usr/bin/sshfs -o directport=${SFTP_PORT},allow_other,sshfs_sync,dir_cache=no "${SERVER}:$place" "$2"
+`;
+
+/**
+ * Starts an NFS server, and lets the nodes of the scenario mount its volumes, until the scenario ends.
+ *
+ * @param uid the user of the pods: the server sees every request as theirs
+ */
+export async function startNfs(context: Context, uid: number): Promise<void> {
+  // The guest asks for no password, so it must be in the cluster's network namespace, which nobody else reaches.
+  if (!ourCluster()) throw new Error('the NFS server runs only in our own cluster');
+  const folder = new PrivateFolder();
+  const processes = new Processes(folder.path);
+  runTool('ip', 'tuntap', 'add', TAP, 'mode', 'tap');
+  context.atEnd(async () => {
+    await processes.stop();
+    runTool('ip', 'link', 'delete', TAP);
+    folder.remove();
+  });
+  runTool('ip', 'address', 'add', `${GATEWAY}/30`, 'dev', TAP);
+  runTool('ip', 'link', 'set', TAP, 'up');
+
+  fillRootFolder(folder.file('root'), guestFiles(uid));
+  const guest = processes.start('nfs', KERNEL, [
+    'mem=256M', `uml_dir=${folder.path}`, 'rootfstype=hostfs', `hostfs=${folder.file('root')}`, 'ro', `eth0=tuntap,${TAP}`,
+    'con=null', 'con0=null,fd:1', 'quiet', 'init=/bin/sh', '--', '/init',
+  ], { onStdout: () => undefined });
+  await context.started('the NFS server', 180, () => { guest.check(); return guest.log.includes(READY); });
+
+  writeFileSync(folder.file('relay'), RELAY, { mode: 0o755 });
+  for (const node of await nodeNames(context)) {
+    const onNode = (...command: string[]) => runTool('nsenter', `--target=${containerdPid(nodeFolder(node))}`, '--mount', '--pid', ...command);
+    onNode('mount', '--bind', folder.file('relay'), MOUNT_NFS);
+    context.atEnd(async () => onNode('umount', '--lazy', MOUNT_NFS));
+  }
+}
+
+/** Runs one line of shell on the server, and returns what it printed. */
+export async function onServer(line: string): Promise<string> {
+  const socket = connect({ host: SERVER, port: SHELL_PORT, signal: AbortSignal.timeout(60_000) });
+  socket.write(`${line}\n`);
+  const output = await text(socket);
+  if (!output.endsWith('ok\n')) throw new Error(`on the NFS server, ${line} failed: ${output}`);
+  return output.slice(0, -'ok\n'.length);
+}

@@ -1,0 +1,335 @@
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: redis-app
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: redis-app
+  name: redis-service
+  namespace: redis-cluster-nfs
+spec:
+  clusterIP: None
+  ports:
+    - name: redis
+      port: 6379
+      protocol: TCP
+      targetPort: 6379
+    - name: bus
+      port: 16379
+      protocol: TCP
+      targetPort: 16379
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: redis-app
+    cdk8s-stateful.dev/set: redis-app
+  type: ClusterIP
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful.dev/bootstrap: together, 6
+  labels:
+    app.kubernetes.io/instance: redis-app
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: redis-app
+  name: redis-app
+  namespace: redis-cluster-nfs
+spec:
+  podManagementPolicy: Parallel
+  replicas: 6
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: redis-app
+      cdk8s-stateful.dev/set: redis-app
+  serviceName: redis-service
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: redis-app
+        cdk8s-stateful.dev/set: redis-app
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - args:
+            - --dir
+            - /data
+            - --appendonly
+            - "yes"
+            - --cluster-enabled
+            - "yes"
+            - --cluster-node-timeout
+            - "5000"
+            - --cluster-announce-hostname
+            - $(POD_NAME).redis-service.redis-cluster-nfs.svc.cluster.local
+            - --cluster-preferred-endpoint-type
+            - hostname
+            - --cluster-announce-ip
+            - $(POD_IP)
+          command:
+            - sh
+            - -c
+            - |-
+              while sleep 5; do
+                if redis-cli cluster info | grep -qw cluster_known_nodes:1; then
+                  [ "$POD_ORDINAL" != 0 ] || redis-cli --cluster create redis-app-0.redis-service.redis-cluster-nfs.svc.cluster.local:6379 redis-app-1.redis-service.redis-cluster-nfs.svc.cluster.local:6379 redis-app-2.redis-service.redis-cluster-nfs.svc.cluster.local:6379 redis-app-3.redis-service.redis-cluster-nfs.svc.cluster.local:6379 redis-app-4.redis-service.redis-cluster-nfs.svc.cluster.local:6379 redis-app-5.redis-service.redis-cluster-nfs.svc.cluster.local:6379 --cluster-replicas 1 --cluster-yes
+                elif redis-cli cluster nodes | grep -Eq ',(fail|noaddr)'; then
+                  getent hosts redis-app-0.redis-service.redis-cluster-nfs.svc.cluster.local redis-app-1.redis-service.redis-cluster-nfs.svc.cluster.local redis-app-2.redis-service.redis-cluster-nfs.svc.cluster.local redis-app-3.redis-service.redis-cluster-nfs.svc.cluster.local redis-app-4.redis-service.redis-cluster-nfs.svc.cluster.local redis-app-5.redis-service.redis-cluster-nfs.svc.cluster.local |
+                    while read -r address _; do redis-cli cluster meet "$address" 6379 > /dev/null; done
+                fi
+                master=$(redis-cli info replication | sed -n 's/^master_host://p' | tr -d '\r')
+                if [ -n "$master" ] && ! redis-cli cluster nodes | grep -qF " $master:"; then
+                  redis-cli cluster replicate "$(redis-cli cluster nodes | grep myself | cut -d' ' -f4)"
+                fi
+              done &
+              printf 'requirepass "%s"\nmasterauth "%s"\n' "$REDISCLI_AUTH" "$REDISCLI_AUTH" > /tmp/redis.conf
+              exec redis-server /tmp/redis.conf "$@"
+            - redis
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_ORDINAL
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+            - name: REDISCLI_AUTH
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: redis-password
+          image: redis:8.10.2
+          name: redis
+          ports:
+            - containerPort: 6379
+              name: redis
+            - containerPort: 16379
+              name: bus
+          readinessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - redis-cli cluster info | grep -q cluster_state:ok && redis-cli info replication | grep -Eq '^(role:master|master_link_status:up)'
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            requests:
+              cpu: 100m
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - mountPath: /data
+              name: data
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: redis-app
+              cdk8s-stateful.dev/set: redis-app
+          maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: redis-app
+              cdk8s-stateful.dev/set: redis-app
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+  updateStrategy:
+    type: RollingUpdate
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 5Gi
+        storageClassName: redis-nfs
+        volumeMode: Filesystem
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: redis-app
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: redis-app
+  name: redis-app
+  namespace: redis-cluster-nfs
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: redis-app
+      cdk8s-stateful.dev/set: redis-app
+  unhealthyPodEvictionPolicy: IfHealthyBudget
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: redis-app
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: redis-app
+  name: redis-app-client
+  namespace: redis-cluster-nfs
+spec:
+  ports:
+    - name: redis
+      port: 6379
+      protocol: TCP
+      targetPort: redis
+  selector:
+    app.kubernetes.io/name: redis-app
+    cdk8s-stateful.dev/set: redis-app
+  type: ClusterIP
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: redis-cluster-nfs-redis-app-0
+spec:
+  accessModes:
+    - ReadWriteOnce
+  capacity:
+    storage: 5Gi
+  claimRef:
+    name: data-redis-app-0
+    namespace: redis-cluster-nfs
+  mountOptions:
+    - nfsvers=4.2
+    - hard
+  nfs:
+    path: /redis/redis-app-0
+    server: nfs.example.com
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: redis-nfs
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: redis-cluster-nfs-redis-app-1
+spec:
+  accessModes:
+    - ReadWriteOnce
+  capacity:
+    storage: 5Gi
+  claimRef:
+    name: data-redis-app-1
+    namespace: redis-cluster-nfs
+  mountOptions:
+    - nfsvers=4.2
+    - hard
+  nfs:
+    path: /redis/redis-app-1
+    server: nfs.example.com
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: redis-nfs
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: redis-cluster-nfs-redis-app-2
+spec:
+  accessModes:
+    - ReadWriteOnce
+  capacity:
+    storage: 5Gi
+  claimRef:
+    name: data-redis-app-2
+    namespace: redis-cluster-nfs
+  mountOptions:
+    - nfsvers=4.2
+    - hard
+  nfs:
+    path: /redis/redis-app-2
+    server: nfs.example.com
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: redis-nfs
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: redis-cluster-nfs-redis-app-3
+spec:
+  accessModes:
+    - ReadWriteOnce
+  capacity:
+    storage: 5Gi
+  claimRef:
+    name: data-redis-app-3
+    namespace: redis-cluster-nfs
+  mountOptions:
+    - nfsvers=4.2
+    - hard
+  nfs:
+    path: /redis/redis-app-3
+    server: nfs.example.com
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: redis-nfs
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: redis-cluster-nfs-redis-app-4
+spec:
+  accessModes:
+    - ReadWriteOnce
+  capacity:
+    storage: 5Gi
+  claimRef:
+    name: data-redis-app-4
+    namespace: redis-cluster-nfs
+  mountOptions:
+    - nfsvers=4.2
+    - hard
+  nfs:
+    path: /redis/redis-app-4
+    server: nfs.example.com
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: redis-nfs
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  name: redis-cluster-nfs-redis-app-5
+spec:
+  accessModes:
+    - ReadWriteOnce
+  capacity:
+    storage: 5Gi
+  claimRef:
+    name: data-redis-app-5
+    namespace: redis-cluster-nfs
+  mountOptions:
+    - nfsvers=4.2
+    - hard
+  nfs:
+    path: /redis/redis-app-5
+    server: nfs.example.com
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: redis-nfs
