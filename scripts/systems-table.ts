@@ -74,6 +74,7 @@ export function systemsTable(run: Run, later: ReadonlyMap<string, Run> = new Map
     `|---|---|${COLUMNS.map(() => '---').join('|')}|`,
     ...systems.map((system) => row(system, results.filter((each) => each.system === system))),
     ...[...NOT_RUN].map(([system, why]) => `| ${system} | ${why} |${' |'.repeat(COLUMNS.length)}`),
+    `| CoreDNS' negative cache | no StatefulSet: see \`core-dns-patch\` in [Tests with real pods](real-cluster.md) |${' |'.repeat(COLUMNS.length)}`,
     '',
     '| scenario | what it shows | measured |',
     '|---|---|---|',

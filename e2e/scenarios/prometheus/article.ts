@@ -116,14 +116,15 @@ async function named(context: Context, set: LiveSet): Promise<void> {
   }
   const all = pods.map(({ address }) => address).sort().join();
   await everyServer(context, PODS[0], 'a', serviceFqdn, (answer) => addresses(answer).sort().join() === all, `with ${all}`);
+  for (const { address } of pods) await everyServer(context, PODS[0], 'a', serviceFqdn, (answer) => addresses(answer)[0] === address, `with ${address} first`, 120);
   const srv = await everyServer(context, PODS[0], 'srv', set.identity.srv('web'), (answer) => answer.match(/service = /g)?.length === pods.length, 'with both');
   for (const { fqdn } of set.identity.pods) match(srv, new RegExp(`service = 0 \\d+ 9090 ${fqdn}\n`));
-  await pinged(context);
+  await pinged(context, serviceFqdn, pods.map(({ address }) => address));
   context.shows('members see each other');
 }
 
-/** As the article does. No echo comes back: a Service of kube-proxy's iptables has an address that answers on its ports alone. */
-async function pinged(context: Context): Promise<void> {
+/** As the article does. A pod answers for a headless Service; the address of a normal one answers on its ports alone, under kube-proxy's iptables. */
+async function pinged(context: Context, headless: string, members: readonly string[]): Promise<void> {
   const pod = 'dns-client';
   const container = { name: pod, image: BUSYBOX, command: ['sleep', '3600'] };
   await context.client.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: pod, namespace: NAMESPACE }, spec: { terminationGracePeriodSeconds: 1, containers: [container] } });
@@ -134,6 +135,7 @@ async function pinged(context: Context): Promise<void> {
     strictEqual(said.startsWith(`PING ${name} (${clusterIP}): 56 data bytes\n`), true, said);
     match(await context.exec(pod, ['timeout', '5', 'wget', '-q', '-O', '-', `http://${name}:9090/-/ready`]), /Ready/);
   }
+  match(await context.exec(pod, ['ping', '-c', '1', headless]), new RegExp(`bytes from (${members.join('|')}):`));
   // A drain takes no pod that nobody would make again.
   await context.client.delete(context.path(`pods/${pod}`));
 }
