@@ -33,11 +33,6 @@ const COLUMNS: ReadonlyArray<readonly [title: string, shown: Cell]> = [
   ['scaled', 'scale'],
 ];
 
-/** Systems that have an example or a place in the articles, and did not run, with the reason. */
-const NOT_RUN: ReadonlyMap<string, string> = new Map([
-  ['Elasticsearch', 'not run yet: only its manifests are checked by the rules'],
-]);
-
 /**
  * Reads a run.
  *
@@ -73,7 +68,6 @@ export function systemsTable(run: Run, later: ReadonlyMap<string, Run> = new Map
     `| system | version | ${COLUMNS.map(([title]) => title).join(' | ')} |`,
     `|---|---|${COLUMNS.map(() => '---').join('|')}|`,
     ...systems.map((system) => row(system, results.filter((each) => each.system === system))),
-    ...[...NOT_RUN].map(([system, why]) => `| ${system} | ${why} |${' |'.repeat(COLUMNS.length)}`),
     `| CoreDNS' negative cache | no StatefulSet: see \`core-dns-patch\` in [Tests with real pods](real-cluster.md) |${' |'.repeat(COLUMNS.length)}`,
     '',
     '| scenario | what it shows | measured |',

@@ -1,3 +1,4 @@
+import { elasticsearchCluster } from './elasticsearch/cluster';
 import { etcdDiskLost } from './etcd/disk-lost';
 import { etcdDrain } from './etcd/drain';
 import { etcdGrow } from './etcd/grow';
@@ -52,6 +53,7 @@ export const SYSTEMS: readonly Scenario[] = [
   zooKeeperGrow,
   kafkaQuorum,
   kafkaGrow,
+  elasticsearchCluster,
   mySqlReplication,
   mariaDbReplication,
   mongoDbReplicaSet,

@@ -85,10 +85,6 @@ test('fails for a result from another machine that did not pass', () => {
   expect(() => readRun(JSON.stringify(RUN), WANTED, [{ ...RUN, results: [{ ...RUN.results[0], passed: false }] }])).toThrow(/holds a scenario that failed/);
 });
 
-test('a system that did not run says why', () => {
-  expect(systemsTable(RUN)).toMatch(/^\| Elasticsearch \| not run yet: .+ \| \| \| \| \| \| \|$/m);
-});
-
 test('a run that passed is read as it is', () => {
   expect(readRun(JSON.stringify(RUN), WANTED)).toEqual(RUN);
 });
