@@ -19,6 +19,11 @@ export function example<P extends ChartProps>({ namespace }: Context, chart: Exa
   return { declared: workload, objects: parseAllDocuments(app.synthYaml()).map((document) => document.toJS()) };
 }
 
+/** The same objects with another `spec.replicas`, to start some pods before the others. */
+export function withReplicas(rendered: Rendered<StatefulWorkload>, replicas: number): Rendered<StatefulWorkload> {
+  return { ...rendered, objects: rendered.objects.map((object) => object.kind === 'StatefulSet' ? { ...object, spec: { ...object.spec, replicas } } : object) };
+}
+
 /** Applies an example, and waits until every pod is ready. */
 export async function startExample<P extends ChartProps>(context: Context, chart: ExampleChart<P>, props?: P): Promise<LiveSet> {
   return startRendered(context, example(context, chart, props));

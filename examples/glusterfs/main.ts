@@ -3,8 +3,6 @@ import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Members, Spread, StatefulWorkload } from 'cdk8s-stateful';
 
-const { CHOWN, DAC_OVERRIDE, FOWNER, FSETID, MKNOD, NET_BIND_SERVICE, SETGID, SETUID, SYS_ADMIN } = kplus.Capability;
-
 /** Three GlusterFS servers that know each other by name, and one volume with a copy on each. */
 export class GlusterFsChart extends Chart {
   public readonly workload: StatefulWorkload;
@@ -19,12 +17,14 @@ export class GlusterFsChart extends Chart {
       runAs: 0,
     });
 
-    // Pod 0 creates the pool and the volume. Each step can be repeated, and fails while another server is missing.
+    // Pod 0 creates the pool and the volume. A `volume create` that fails leaves its mark on the bricks,
+    // and only `force` lets the next one use them.
     const script = `if [ "$POD_ORDINAL" = 0 ]; then
   until gluster volume info gv0 | grep -Eq 'Status: (Started|Stopped)'; do
     sleep 5
     for peer in ${workload.peers('{fqdn}', { separator: ' ' })}; do gluster peer probe "$peer"; done
-    gluster --mode=script volume create gv0 replica 3 ${workload.peers('{fqdn}:/bricks/gv0', { separator: ' ' })}
+    [ "$(gluster peer status | grep -c 'Peer in Cluster (Connected)')" -ge 2 ] || continue
+    gluster --mode=script volume create gv0 replica 3 ${workload.peers('{fqdn}:/bricks/gv0', { separator: ' ' })} force
     gluster volume info gv0 | grep -q 'Status: Created' && gluster volume start gv0
   done &
 fi
@@ -34,11 +34,9 @@ exec glusterd --no-daemon --log-file=/dev/stdout`;
       // Your own: see the README.
       image: 'example.com/glusterfs:10.3',
       command: ['sh', '-c', script],
-      // A brick keeps files of any owner, and its own records in trusted.* attributes, which need SYS_ADMIN.
-      securityContext: {
-        allowPrivilegeEscalation: true,
-        capabilities: { drop: [kplus.Capability.ALL], add: [CHOWN, DAC_OVERRIDE, FOWNER, FSETID, MKNOD, NET_BIND_SERVICE, SETGID, SETUID, SYS_ADMIN] },
-      },
+      // A brick keeps its records in trusted.* attributes, which need SYS_ADMIN. To add a copy, glusterd also
+      // mounts the volume, and only a privileged container has /dev/fuse.
+      securityContext: { privileged: true, allowPrivilegeEscalation: true },
       ports: [{ name: 'glusterd', number: 24007 }],
       // A server starts its brick when it has reached another server.
       readiness: kplus.Probe.fromCommand(['pidof', 'glusterfsd'], { periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5) }),

@@ -3,7 +3,7 @@ import { REDIS_PACKAGES, info, parseInfo, redis, redisImage } from './redis';
 import { RedisClusterChart } from '../../../examples/redis-cluster/main';
 import { showDrain, showLess } from '../columns';
 import { Context } from '../context';
-import { example, startRendered } from '../example';
+import { example, startRendered, withReplicas } from '../example';
 import { Ledger, Store, wordsIn } from '../ledger';
 import { LiveSet } from '../live-set';
 import { cordon, uncordon } from '../nodes';
@@ -69,8 +69,7 @@ export const redisCluster: Scenario = {
 async function start(context: Context): Promise<LiveSet> {
   await createSecret(context, 'redis-password', { password: 'open-sesame' });
   const rendered = example(context, RedisClusterChart);
-  const objects = rendered.objects.map((object) => object.kind === 'StatefulSet' ? { ...object, spec: { ...object.spec, replicas: 1 } } : object);
-  const alone = await LiveSet.apply(context, { ...rendered, objects });
+  const alone = await LiveSet.apply(context, withReplicas(rendered, 1));
   const node = await context.started('pod 0 to have a node', 120, async () => (await alone.pod(0)).node || undefined);
   await cordon(context, node);
   const set = await startRendered(context, rendered);

@@ -57,7 +57,8 @@ spec:
                 until gluster volume info gv0 | grep -Eq 'Status: (Started|Stopped)'; do
                   sleep 5
                   for peer in gluster-0.gluster.glusterfs.svc.cluster.local gluster-1.gluster.glusterfs.svc.cluster.local gluster-2.gluster.glusterfs.svc.cluster.local; do gluster peer probe "$peer"; done
-                  gluster --mode=script volume create gv0 replica 3 gluster-0.gluster.glusterfs.svc.cluster.local:/bricks/gv0 gluster-1.gluster.glusterfs.svc.cluster.local:/bricks/gv0 gluster-2.gluster.glusterfs.svc.cluster.local:/bricks/gv0
+                  [ "$(gluster peer status | grep -c 'Peer in Cluster (Connected)')" -ge 2 ] || continue
+                  gluster --mode=script volume create gv0 replica 3 gluster-0.gluster.glusterfs.svc.cluster.local:/bricks/gv0 gluster-1.gluster.glusterfs.svc.cluster.local:/bricks/gv0 gluster-2.gluster.glusterfs.svc.cluster.local:/bricks/gv0 force
                   gluster volume info gv0 | grep -q 'Status: Created' && gluster volume start gv0
                 done &
               fi
@@ -90,19 +91,7 @@ spec:
               memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: true
-            capabilities:
-              add:
-                - CHOWN
-                - DAC_OVERRIDE
-                - FOWNER
-                - FSETID
-                - MKNOD
-                - NET_BIND_SERVICE
-                - SETGID
-                - SETUID
-                - SYS_ADMIN
-              drop:
-                - ALL
+            privileged: true
           volumeMounts:
             - mountPath: /var/lib/glusterd
               name: state
