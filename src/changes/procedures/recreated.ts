@@ -53,7 +53,7 @@ function before({ old }: Situation, target: Target): Condition[] {
     target.ready,
     {
       what: 'no ReplicaSet or DaemonSet takes the pods over: what this prints selects other labels',
-      command: `kubectl get replicasets,daemonsets${target.at} -o jsonpath='{range .items[*]}{.metadata.name} {.spec.selector}{"\\n"}{end}' | grep -v pod-template-hash`,
+      command: `kubectl get replicasets,daemonsets${target.at} -o jsonpath='{range .items[*]}{.metadata.name} {.spec.selector}{"\\n"}{end}' | sed /pod-template-hash/d`,
     },
   ];
 }

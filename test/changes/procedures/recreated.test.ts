@@ -1,3 +1,4 @@
+import { spawnSync } from 'child_process';
 import { claim, commandsOf, set, template, wayOf } from './sets';
 
 const parallel = { podManagementPolicy: 'Parallel' };
@@ -53,4 +54,10 @@ test('a set whose replicas an autoscaler writes would start with one, so nothing
 test('a restart by hand that the new object does not know restarts the pods once more', () => {
   const restarted = { ...template('db:1'), metadata: { labels: { app: 'db' }, annotations: { 'kubectl.kubernetes.io/restartedAt': '2026-01-01T00:00:00Z' } } };
   expect(wayOf(set({ template: restarted }, { uid: '1' }), set(parallel))?.steps[3].what).toContain('the new template restarts the pods');
+});
+
+test('the search for other controllers succeeds where there are only the ReplicaSets of Deployments', () => {
+  const search = wayOf(set(), set(parallel))?.before.find(({ what }) => what.startsWith('no ReplicaSet'))?.command;
+  const listing = (line: string) => spawnSync('sh', ['-c', `kubectl() { echo '${line}'; }; ${search}`], { encoding: 'utf8' });
+  expect([listing('web-1 pod-template-hash'), listing('agent app')]).toMatchObject([{ status: 0, stdout: '' }, { status: 0, stdout: 'agent app\n' }]);
 });
