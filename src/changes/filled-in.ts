@@ -81,12 +81,18 @@ const ZERO_IS_NOTHING = new Set([
 ]);
 const POINTERS = new Set(['AzureDiskVolumeSource', 'CSIVolumeSource', 'ClientIPConfig']);
 
-/** Texts for which '' says something else than nothing. */
-const EMPTY_IS_SAID = new Set(['storageClassName', 'volumeAttributesClassName', 'apiGroup', 'runtimeClassName']);
+/** Strings that are pointers in Go, so that '' is stored; with the type where the name alone is ambiguous. */
+const KEEPS_EMPTY = new Set([
+  'storageClassName', 'volumeAttributesClassName', 'volumeMode', 'apiGroup', 'runtimeClassName', 'initiatorName', 'cachingMode', 'recursiveReadOnly', 'mountPropagation',
+  'gmsaCredentialSpecName', 'gmsaCredentialSpec', 'runAsUserName', 'localhostProfile', 'supplementalGroupsPolicy', 'fsGroupChangePolicy', 'seLinuxChangePolicy',
+  'preemptionPolicy', 'nodeAffinityPolicy', 'nodeTaintsPolicy', 'resourceClaimName', 'resourceClaimTemplateName', 'hostnameOverride', 'procMount',
+  'AzureDiskVolumeSource fsType', 'AzureDiskVolumeSource kind', 'CSIVolumeSource fsType', 'PodDNSConfigOption value', 'Container restartPolicy',
+  'ClusterTrustBundleProjection name', 'ClusterTrustBundleProjection signerName',
+]);
 
 /** @see k8s.io/api v0.37.3 core/v1/types.go, apps/v1/types.go: `omitempty` leaves it out of what is stored and hashed */
 function isLeftOut(value: unknown, type: string, key: string, of: string | undefined): boolean {
-  if (value === '') return !EMPTY_IS_SAID.has(key);
+  if (value === '') return !KEEPS_EMPTY.has(key) && !KEEPS_EMPTY.has(`${type} ${key}`);
   if (value === 0 || value === false) return ZERO_IS_NOTHING.has(key) && !POINTERS.has(type);
   if (Array.isArray(value)) return value.length === 0;
   if (!isMap(value) || Object.keys(value).length > 0) return false;
@@ -127,13 +133,15 @@ function container(found: Struct): void {
   fill({ imagePullPolicy: pullPolicy(found.image), terminationMessagePath: '/dev/termination-log', terminationMessagePolicy: 'File' })(found);
 }
 
-/** @see github.com/distribution/reference v0.6.0 regexp.go */
+/** @see github.com/distribution/reference v0.6.0 regexp.go, normalize.go L57, reference.go L209 */
 const REFERENCE = /^(?:[a-zA-Z0-9][a-zA-Z0-9.-]*(?::[0-9]+)?\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*(?::\w[\w.-]{0,127})?(?:@[\w+.-]+:[0-9a-fA-F]{32,})?$/;
+const IMAGE_ID = /^[a-f0-9]{64}$/;
+const LONGEST_PATH = 255;
 
 /** @see kubernetes v1.37.3 pkg/util/parsers/parsers.go (ParseImageName): without tag and digest it is `latest`; what is no reference has no tag */
 function pullPolicy(image: unknown): string {
-  const { tag, digest } = parseImage(String(image ?? ''));
-  if (!REFERENCE.test(String(image))) return 'IfNotPresent';
+  const { repository, tag, digest } = parseImage(String(image ?? ''));
+  if (!REFERENCE.test(String(image)) || IMAGE_ID.test(String(image)) || repository.length > LONGEST_PATH) return 'IfNotPresent';
   return tag === 'latest' || (tag === '' && digest === '') ? 'Always' : 'IfNotPresent';
 }
 
@@ -200,11 +208,12 @@ const DEFAULTS: Readonly<Record<string, (found: Struct) => void>> = {
   PodSpec: podSpec,
   Container: container,
   EphemeralContainer: container,
-  ContainerPort: fill({ protocol: 'TCP' }),
+  ContainerPort: fill({ protocol: 'TCP', containerPort: 0 }),
   Probe: fill({ timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 }),
   HTTPGetAction: fill({ path: '/', scheme: 'HTTP', port: 0 }),
   TCPSocketAction: fill({ port: 0 }),
-  GRPCAction: fill({ service: '' }),
+  GRPCAction: fill({ service: '', port: 0 }),
+  SleepAction: fill({ seconds: 0 }),
   ObjectFieldSelector: fill({ apiVersion: 'v1' }),
   FileKeySelector: fill({ optional: false }),
   Volume: volume,
@@ -214,7 +223,9 @@ const DEFAULTS: Readonly<Record<string, (found: Struct) => void>> = {
   ProjectedVolumeSource: MODE,
   ServiceAccountTokenProjection: fill({ expirationSeconds: 3600 }),
   HostPathVolumeSource: fill({ type: '' }),
-  ISCSIVolumeSource: fill({ iscsiInterface: 'default' }),
+  ISCSIVolumeSource: fill({ iscsiInterface: 'default', lun: 0 }),
+  GCEPersistentDiskVolumeSource: fill({ partition: 0 }),
+  AWSElasticBlockStoreVolumeSource: fill({ partition: 0 }),
   RBDVolumeSource: fill({ pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }),
   AzureDiskVolumeSource: fill({ cachingMode: 'ReadWrite', fsType: 'ext4', readOnly: false, kind: 'Shared' }),
   ScaleIOVolumeSource: fill({ storageMode: 'ThinProvisioned', fsType: 'xfs' }),

@@ -153,3 +153,29 @@ test('what a pod template must say and does not is stored as 0, or as an empty s
   expect(spec(preferred([null]))).toEqual(spec(preferred([{ weight: 0, preference: {} }])));
   expect(spec({ containers: [{ startupProbe: { httpGet: {} } }] })).toEqual(spec({ containers: [{ startupProbe: { httpGet: { port: 0 } } }] }));
 });
+
+describe('an empty value and an absent one', () => {
+  const stored = (spec: object) => filledIn({ apiVersion: 'apps/v1', kind: 'StatefulSet', spec: { template: { spec } } }).spec.template.spec;
+
+  test.each<[string, (value?: 0) => object]>([
+    ['the partition of a disk', (partition) => ({ volumes: [{ gcePersistentDisk: { partition } }, { awsElasticBlockStore: { partition } }] })],
+    ['the LUN of iSCSI', (lun) => ({ volumes: [{ iscsi: { lun } }] })],
+    ['a port', (port) => ({ containers: [{ ports: [{ containerPort: port }], readinessProbe: { grpc: { port } } }] })],
+    ['the seconds of a sleep', (seconds) => ({ containers: [{ lifecycle: { preStop: { sleep: { seconds } } } }] })],
+  ])('are the same for %s', (_, spec) => {
+    expect(stored(spec(0))).toEqual(stored(spec()));
+  });
+
+  test.each<[string, (value?: '') => object]>([
+    ['the file system of an Azure disk', (fsType) => ({ volumes: [{ azureDisk: { fsType } }] })],
+    ['the file system of a CSI volume', (fsType) => ({ volumes: [{ csi: { fsType } }] })],
+    ['the value of a DNS option', (value) => ({ dnsConfig: { options: [{ name: 'edns0', value }] } })],
+  ])('differ for %s, so pods restart', (_, spec) => {
+    expect(stored(spec(''))).not.toEqual(stored(spec()));
+  });
+});
+
+test('an image whose path is longer than 255 characters, or that is an image id, is no reference', () => {
+  const policy = (image: string) => filledIn({ apiVersion: 'apps/v1', kind: 'StatefulSet', spec: { template: { spec: { containers: [{ image }] } } } }).spec.template.spec.containers[0].imagePullPolicy;
+  expect(['a'.repeat(200), 'a'.repeat(259), 'a'.repeat(64)].map(policy)).toEqual(['Always', 'IfNotPresent', 'IfNotPresent']);
+});
