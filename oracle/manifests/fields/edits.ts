@@ -1,5 +1,6 @@
 import { exampleSets, generatedSets, wholeSet, besideSet } from './bases';
-import { chanceMistakes, eachMistake, Mutant } from './mutants';
+import { Place, valueAt, withValue } from './field-path';
+import { chanceMistakes, Change, mistakesFor, Mutant, placesByField, withChanges } from './mutants';
 import { randomOf, some } from './random';
 
 /** An object before and after somebody has changed it. */
@@ -21,28 +22,35 @@ const ADDRESS = /^\w+\.(?:apiVersion|kind|metadata|metadata\.(?:name|generateNam
  */
 export function* edits(seed: number): Generator<Edit> {
   const random = randomOf(seed);
-  const byField = new Map<string, Mutant[]>();
-  for (const mutant of [wholeSet(), besideSet()].flatMap((objects) => [...eachMistake(objects, [])])) {
-    const [field] = mutant.fields;
-    byField.set(field, [...byField.get(field) ?? [], mutant]);
+  const targets = [wholeSet(), besideSet()].flat().flatMap((base) => [...placesByField(base)].map(([field, place]) => ({ base, field, place })));
+  const byField = new Map<string, Array<Change & { readonly base: any }>>();
+  for (const { base, field, place } of targets) {
+    byField.set(field, [...byField.get(field) ?? [], ...mistakesFor(valueAt(base, place)).map((value) => ({ base, place, value }))]);
   }
-  const alone = [...byField.values()].map((mutants) => some(mutants, mutants.length, random));
+  const alone = [...byField.values()].map((changes) => some(changes, changes.length, random));
   const sets = [...exampleSets(), ...generatedSets(50, seed)].map((objects) => chanceMistakes(objects, random));
-  const bases = new Map([wholeSet(), besideSet()].flat().map((object) => [`${object.kind} ${object.metadata.name}`, object]));
-  for (let turn = 0; alone.some((mutants) => turn < mutants.length); turn++) {
-    for (const mutants of alone) {
-      if (turn >= mutants.length) continue;
-      const { objects, changed, fields, what } = mutants[turn];
-      const base = bases.get(what.split(' ').slice(0, 2).join(' '));
-      yield* wanted({ old: base, now: objects[changed], fields, what });
-      yield* wanted({ old: objects[changed], now: base, fields, what: `back from ${what}` });
+  for (let turn = 0; alone.some((changes) => turn < changes.length); turn++) {
+    for (const { base, ...change } of alone.flatMap((changes) => changes[turn] ?? [])) {
+      const { objects: [changed], fields, what } = withChanges([base], 0, [change]);
+      yield* wanted({ old: base, now: changed, fields, what });
+      yield* wanted({ old: changed, now: base, fields, what: `back from ${what}` });
     }
+    if (turn === 0) for (const { base, place } of targets) yield* wanted(emptyToAbsent(base, place));
     for (const mutants of sets) {
       const [one, other] = [mutants.next().value as Mutant, mutants.next().value as Mutant];
       // Two that began as the same object, each with changes of its own.
       if (one.changed === other.changed) yield* wanted({ old: one.objects[one.changed], now: other.objects[other.changed], fields: [...one.fields, ...other.fields], what: `${one.what}, then ${other.what}` });
     }
   }
+}
+
+const EMPTY: Readonly<Record<string, unknown>> = { string: '', number: 0, boolean: false, object: {} };
+
+/** Whether this is a change depends on the Go type of each field, and chance seldom finds the pair. */
+function emptyToAbsent(base: any, place: Place): Edit {
+  const value = valueAt(base, place);
+  const { objects: [old], fields, what } = withChanges([base], 0, [{ place, value: Array.isArray(value) ? [] : EMPTY[typeof value] }]);
+  return { old, now: withValue(base, place, undefined), fields, what: `${what}, then left out` };
 }
 
 function* wanted(edit: Edit): Generator<Edit> {

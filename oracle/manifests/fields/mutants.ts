@@ -47,15 +47,18 @@ export function withChanges(objects: readonly any[], index: number, changes: rea
   };
 }
 
+/** The other values to try for a field. */
+export function mistakesFor(value: unknown): unknown[] {
+  const written = JSON.stringify(value);
+  return [...MISTAKES, ...nearby(value)].filter((mistake) => JSON.stringify(mistake) !== written);
+}
+
 /** Every field of every object with every mistake, one at a time. */
 export function* eachMistake(objects: readonly any[], further: Iterable<FieldKey>): Generator<Mutant> {
   const known = [...further];
   for (const [index, object] of objects.entries()) {
     for (const place of placesByField(object, known).values()) {
-      const value = valueAt(object, place);
-      for (const mistake of [...MISTAKES, ...nearby(value)]) {
-        if (JSON.stringify(mistake) !== JSON.stringify(value)) yield withChanges(objects, index, [{ place, value: mistake }]);
-      }
+      for (const value of mistakesFor(valueAt(object, place))) yield withChanges(objects, index, [{ place, value }]);
     }
   }
 }
