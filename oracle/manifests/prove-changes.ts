@@ -4,6 +4,7 @@ import { refusal } from './bench';
 import { Cluster } from './cluster';
 import { ensureNamespace } from './ensure';
 import { Edit } from './fields/edits';
+import { valueAt } from './fields/field-path';
 import { refusalOf } from './fields/verdicts';
 import { Version } from './versions';
 import { ApiError } from '../../e2e/control-plane/api-error';
@@ -156,7 +157,14 @@ export function contradiction(changes: readonly Change[], { refused, changes: ha
   if (revises !== undefined && revises !== forecast) return `the controller writes ${revises ? 'a' : 'no'} new revision, and diff says: ${told(changes)}`;
   // The number of pods is made the same, to keep them away.
   const isCounted = old.spec?.replicas !== now.spec?.replicas;
+  if (inSpec.length === 0 && dropsEmptyStruct(old, now)) return undefined;
   return hasChanged === undefined || isCounted || hasChanged === inSpec.length > 0 ? undefined : `the stored spec ${hasChanged ? 'is another one' : 'stays the same'}, and diff says: ${told(changes)}`;
+}
+
+/** The server stores these two even if they are empty; they then hold only defaults, which `diff` ignores. */
+function dropsEmptyStruct(old: any, now: any): boolean {
+  return [['spec', 'ordinals'], ['spec', 'updateStrategy', 'rollingUpdate']]
+    .some((place) => JSON.stringify(valueAt(old, place)) === '{}' && valueAt(now, place) === undefined);
 }
 
 /** Whether a server has used the words of a message: those behind the colon, with anything for an ellipsis. */

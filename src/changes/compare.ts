@@ -232,7 +232,8 @@ class Comparer {
     switch (now.kind) {
       case 'Service': return changesOfService(change);
       case 'PodDisruptionBudget': return changesOfBudget(change);
-      case 'PersistentVolumeClaim': return changesOfClaim({ ...change, now: { ...is, spec: { ...map(was.spec), ...map(is.spec) } } });
+      // A cluster adds the volume and the default class to a claim. What an earlier rendering had, an apply tries to remove.
+      case 'PersistentVolumeClaim': return changesOfClaim(isLive(old) ? { ...change, now: { ...is, spec: { ...map(was.spec), ...map(is.spec) } } } : change);
       default: return [];
     }
   }

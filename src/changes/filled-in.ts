@@ -81,13 +81,13 @@ const ZERO_IS_NOTHING = new Set([
 ]);
 const POINTERS = new Set(['AzureDiskVolumeSource', 'CSIVolumeSource', 'ClientIPConfig']);
 
-/** Strings that are pointers in Go, so that '' is stored; with the type where the name alone is ambiguous. */
+/** Strings that are pointers or IntOrString in Go, so that '' is stored; with the type where the name alone is ambiguous. */
 const KEEPS_EMPTY = new Set([
   'storageClassName', 'volumeAttributesClassName', 'volumeMode', 'apiGroup', 'runtimeClassName', 'initiatorName', 'cachingMode', 'recursiveReadOnly', 'mountPropagation',
   'gmsaCredentialSpecName', 'gmsaCredentialSpec', 'runAsUserName', 'localhostProfile', 'supplementalGroupsPolicy', 'fsGroupChangePolicy', 'seLinuxChangePolicy',
   'preemptionPolicy', 'nodeAffinityPolicy', 'nodeTaintsPolicy', 'resourceClaimName', 'resourceClaimTemplateName', 'hostnameOverride', 'procMount',
   'AzureDiskVolumeSource fsType', 'AzureDiskVolumeSource kind', 'CSIVolumeSource fsType', 'PodDNSConfigOption value', 'Container restartPolicy',
-  'ClusterTrustBundleProjection name', 'ClusterTrustBundleProjection signerName',
+  'ClusterTrustBundleProjection name', 'ClusterTrustBundleProjection signerName', 'HTTPGetAction port', 'TCPSocketAction port',
 ]);
 
 /** @see k8s.io/api v0.37.3 core/v1/types.go, apps/v1/types.go: `omitempty` leaves it out of what is stored and hashed */
@@ -139,19 +139,19 @@ const IMAGE_ID = /^[a-f0-9]{64}$/;
 const LONGEST_PATH = 255;
 
 /** @see kubernetes v1.37.3 pkg/util/parsers/parsers.go (ParseImageName): without tag and digest it is `latest`; what is no reference has no tag */
-function pullPolicy(image: unknown): string {
-  const { repository, tag, digest } = parseImage(String(image ?? ''));
-  if (!REFERENCE.test(String(image)) || IMAGE_ID.test(String(image)) || repository.length > LONGEST_PATH) return 'IfNotPresent';
+function pullPolicy(value: unknown): string {
+  const image = String(value ?? '');
+  const { repository, tag, digest } = parseImage(image);
+  if (!REFERENCE.test(image) || IMAGE_ID.test(image) || repository.length > LONGEST_PATH) return 'IfNotPresent';
   return tag === 'latest' || (tag === '' && digest === '') ? 'Always' : 'IfNotPresent';
 }
 
 function claimTemplates(found: Struct): void {
   found.volumeClaimTemplates = list(found.volumeClaimTemplates).map((claim) => {
     const { name, labels, annotations } = map(claim?.metadata);
-    return { metadata: { name, ...labels && { labels }, ...annotations && { annotations } }, spec: map(claim?.spec) };
+    return { metadata: { name, ...labels && { labels }, ...annotations && { annotations } }, spec: { volumeMode: 'Filesystem', ...map(claim?.spec) } };
   });
 }
-
 
 /** @see kubernetes v1.37.3 pkg/apis/apps/v1/defaults.go (SetDefaults_StatefulSet) */
 function statefulSet(found: Struct): void {
@@ -160,7 +160,7 @@ function statefulSet(found: Struct): void {
   const { type = 'RollingUpdate', rollingUpdate } = map(found.updateStrategy);
   // Whether the struct is there makes no difference to the controller.
   found.updateStrategy = type === 'RollingUpdate' ? { type, rollingUpdate: { partition: 0, maxUnavailable: 1, ...map(rollingUpdate) } } : { ...map(found.updateStrategy) };
-  found.template = map(found.template);
+  found.template = { ...map(found.template), spec: found.template?.spec ?? struct({}, 'PodSpec', { template: true }) };
   found.persistentVolumeClaimRetentionPolicy = { whenDeleted: 'Retain', whenScaled: 'Retain', ...map(found.persistentVolumeClaimRetentionPolicy) };
   claimTemplates(found);
 }

@@ -136,3 +136,9 @@ test('a rename names the other fields that change with it, except those that onl
   expect(lastWords('postgres:18')).toBe('it also differs in spec.template.spec.containers[0].image');
   expect(lastWords('postgres:17')).toBe('pruning deletes the old one');
 });
+
+test('a class that a rendered claim no longer names is rejected, and one that the cluster has added is no change', () => {
+  const backup = (spec: object, uid?: string) => ({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backup', namespace: 'data', uid }, spec });
+  expect(told([backup({ storageClassName: 'fast' })], [backup({})])).toEqual(['rejected diff-claim spec.storageClassName']);
+  expect(told([backup({ storageClassName: 'fast' }, 'u')], [backup({})])).toEqual([]);
+});

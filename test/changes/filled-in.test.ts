@@ -169,13 +169,19 @@ describe('an empty value and an absent one', () => {
   test.each<[string, (value?: '') => object]>([
     ['the file system of an Azure disk', (fsType) => ({ volumes: [{ azureDisk: { fsType } }] })],
     ['the file system of a CSI volume', (fsType) => ({ volumes: [{ csi: { fsType } }] })],
+    ['the port of a probe', (port) => ({ containers: [{ readinessProbe: { tcpSocket: { port } } }] })],
     ['the value of a DNS option', (value) => ({ dnsConfig: { options: [{ name: 'edns0', value }] } })],
   ])('differ for %s, so pods restart', (_, spec) => {
     expect(stored(spec(''))).not.toEqual(stored(spec()));
   });
 });
 
-test('an image whose path is longer than 255 characters, or that is an image id, is no reference', () => {
+test('an image whose path is longer than 255 characters, or that is an image id or empty, is no reference', () => {
   const policy = (image: string) => filledIn({ apiVersion: 'apps/v1', kind: 'StatefulSet', spec: { template: { spec: { containers: [{ image }] } } } }).spec.template.spec.containers[0].imagePullPolicy;
-  expect(['a'.repeat(200), 'a'.repeat(259), 'a'.repeat(64)].map(policy)).toEqual(['Always', 'IfNotPresent', 'IfNotPresent']);
+  expect(['a'.repeat(200), 'a'.repeat(259), 'a'.repeat(64), ''].map(policy)).toEqual(['Always', 'IfNotPresent', 'IfNotPresent', 'IfNotPresent']);
+});
+
+test('templates of pods and claims get their defaults even without a spec', () => {
+  const stored = (template: object) => filledIn({ apiVersion: 'apps/v1', kind: 'StatefulSet', spec: { template, volumeClaimTemplates: [template] } });
+  expect(stored({})).toEqual(stored({ spec: {} }));
 });
