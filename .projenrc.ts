@@ -45,6 +45,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'fast-check@4.10.2',
     'dns-packet@5.6.1',
     'esbuild@0.25.12',
+    '@typescript/native-preview@7.0.0-dev.20260707.2',
     '@types/dns-packet@5.6.5',
     '@types/picomatch@4.0.3',
     '@types/sarif@2.1.7',
@@ -69,6 +70,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
       collectCoverage: false,
       // jest leaves one core idle, which on two cores is half of the machine.
       maxWorkers: '100%',
+      testEnvironment: '<rootDir>/test/shared-environment.js',
       runtime: '<rootDir>/test/shared-scripts.js',
     },
   },

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The runtime of jest, made cheaper for hundreds of small test files. Each file still gets its own globals and module instances.
+ * The runtime of jest, made cheaper for hundreds of small test files. Each file gets its own instances of all modules but the stateless ones.
  * It uses private parts of jest-runtime: if an upgrade breaks it, the tests also pass without it, only slower.
  */
 const { AsyncLocalStorage } = require('node:async_hooks');
@@ -15,8 +15,10 @@ const compiled = new Map();
 /** @type {Map<string, { code: string, map?: string }>} */
 const transformed = new Map();
 
-/** In a vm context each read of a global calls into Node. A lexical binding of the same name is found first. */
-const FAST_GLOBALS = new Script('const { Array, Boolean, JSON, Map, Math, Number, Object, Reflect, RegExp, Set, String, Symbol, WeakMap } = globalThis;');
+/** The pure layers and libraries that keep no state which a test could see, and that require nothing after they have loaded. */
+const STATELESS = /^\/(?:src\/(?:letters|identity|manifests|corefile|cluster-dns|software|rules|output|checker|changes|templates)|node_modules\/(?:yaml|js-yaml|constructs|cdk8s|cdk8s-plus-\d+|fast-check))\//;
+/** @type {Map<string, unknown>} */
+const loaded = new Map();
 
 /**
  * jest-circus creates a storage per test file and never disables it, and Node 20 visits all enabled ones for every promise.
@@ -51,8 +53,16 @@ module.exports = class extends Runtime {
     const executor = Reflect.get(this, 'executor');
     // Coverage counts characters from the start of a file.
     if (collectCoverage) return;
-    FAST_GLOBALS.runInContext(/** @type {any} */ (environment.getVmContext()));
-    if (!globalConfig?.watch && !globalConfig?.watchAll) shareTransforms(executor.transformCache);
+    if (!globalConfig?.watch && !globalConfig?.watchAll) {
+      shareTransforms(executor.transformCache);
+      /** @type {Map<string, unknown> | undefined} */
+      this.modules = Reflect.get(this, 'registries').getActiveCjsRegistry();
+      for (const [filename, module] of loaded) {
+        this.modules?.set(filename, module);
+        // For the source maps of stack traces.
+        if (filename.endsWith('.ts')) executor.transformCache.transform(filename);
+      }
+    }
     // Compiles each module once per worker.
     const head = `(function (${executor.injectedModuleParameters.join(', ')}) {`;
     const compile = executor.compile.bind(executor);
@@ -74,6 +84,7 @@ module.exports = class extends Runtime {
   }
 
   teardown() {
+    for (const [filename, module] of this.modules ?? []) if (STATELESS.test(filename.slice(ROOT.length))) loaded.set(filename, module);
     super.teardown();
     for (const storage of storages) storage.disable();
     storages.clear();

@@ -1,8 +1,8 @@
-import { readFileSync, readdirSync, statSync } from 'fs';
-import { join, relative } from 'path';
+import { spawnSync } from 'child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'fs';
+import { join } from 'path';
 import { stripVTControlCharacters } from 'util';
 import { PythonVisitor, translateTypeScript } from 'jsii-rosetta';
-import * as ts from 'typescript';
 
 const ROOT = join(__dirname, '..');
 /** Declares what the snippets name that do not import it, for their translation too. */
@@ -35,32 +35,23 @@ function snippets(): Snippet[] {
 test('every TypeScript snippet of the documentation compiles', () => {
   const found = snippets();
   expect(found.length).toBeGreaterThan(5);
-  const sources = new Map(found.map(({ code }, i) => [join(ROOT, `snippet-${i}.ts`), /^import /m.test(code) ? code : `{\n${code}\n}\nexport {};`]));
-  const fixture = join(ROOT, 'fixture.ts');
-  const texts = new Map([...sources, [fixture, readFileSync(join(ROOT, FIXTURE), 'utf8')]]);
-  const options: ts.CompilerOptions = {
-    noEmit: true,
-    strict: true,
-    skipLibCheck: true,
-    target: ts.ScriptTarget.ES2022,
-    module: ts.ModuleKind.Node16,
-    moduleResolution: ts.ModuleResolutionKind.Node16,
-    types: ['jest', 'node'],
-    paths: { 'cdk8s-stateful': [join(ROOT, 'src')] },
-  };
-  const host = ts.createCompilerHost(options);
-  const { getSourceFile, fileExists, readFile } = host;
-  host.fileExists = (name) => texts.has(name) || fileExists(name);
-  host.readFile = (name) => texts.get(name) ?? readFile(name);
-  host.getSourceFile = (name, version, ...rest) => texts.has(name)
-    ? ts.createSourceFile(name, texts.get(name)!, version) : getSourceFile.call(host, name, version, ...rest);
-  const program = ts.createProgram([...texts.keys()], options, host);
-  const problems = [...sources.keys()].flatMap((name, i) => {
-    const file = program.getSourceFile(name)!;
-    return [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)]
-      .map((d) => `${relative(ROOT, join(ROOT, found[i].file))}:${found[i].line}: ${ts.flattenDiagnosticMessageText(d.messageText, ' ')}`);
-  });
-  expect(problems).toEqual([]);
+  // Below the root, where their imports are found.
+  mkdirSync(join(ROOT, '.cache'), { recursive: true });
+  const folder = mkdtempSync(join(ROOT, '.cache/snippets-'));
+  try {
+    for (const { file, line, code } of found) {
+      writeFileSync(join(folder, `${file.replace(/[/\\]/g, '_')}-${line}.ts`), /^import /m.test(code) ? code : `{\n${code}\n}\nexport {};`);
+    }
+    copyFileSync(join(ROOT, FIXTURE), join(folder, 'fixture.ts'));
+    const compilerOptions = {
+      noEmit: true, strict: true, skipLibCheck: true, target: 'es2022', module: 'node16', types: ['jest', 'node'], paths: { 'cdk8s-stateful': [join(ROOT, 'src')] },
+    };
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+    const { status, stdout } = spawnSync('npx --no -- tsgo --singleThreaded', { cwd: folder, encoding: 'utf8', shell: true });
+    expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }, 60_000);
 
 test('every example of the README and of doc comments translates, for package pages and docstrings of other languages', () => {

@@ -17,11 +17,11 @@ function survive(text: string): void {
   check.add({ file: 'x.yaml', text });
   const result = check.run();
   const lines = text.split('\n').length;
-  for (const { line, column, severity } of result.findings) {
-    expect(line! >= 1 && line! <= lines && column! >= 1).toBe(true);
-    expect(['error', 'warning', 'info']).toContain(severity);
-  }
-  for (const report of Object.values(REPORTS)) expect(report({ ...result, version: '0', colours: true }).length).toBeGreaterThan(0);
+  expect({
+    misplaced: result.findings.filter(({ line, column }) => !(line! >= 1 && line! <= lines && column! >= 1)),
+    unrated: result.findings.filter(({ severity }) => !['error', 'warning', 'info'].includes(severity)),
+    empty: Object.values(REPORTS).filter((report) => report({ ...result, version: '0', colours: true }).length === 0),
+  }).toEqual({ misplaced: [], unrated: [], empty: [] });
 }
 
 /** Pieces on which readers and rules have stumbled. */

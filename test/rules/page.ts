@@ -35,7 +35,8 @@ function example(section: string): Example {
   const [yaml, ...more] = fenced(section, 'yaml');
   const [statement, ...others] = fenced(section, 'text');
   if (yaml === undefined || statement === undefined || more.length + others.length > 0) throw new Error('a section has one YAML block and one statement');
-  return { yaml, objects: parse(yaml), statement: statement.trim() };
+  let objects: any[] | undefined;
+  return { yaml, get objects() { return objects ??= parse(yaml); }, statement: statement.trim() };
 }
 
 function fenced(section: string, language: string): string[] {

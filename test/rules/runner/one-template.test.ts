@@ -53,9 +53,10 @@ test('declarations judged as twins are judged as when all are judged together', 
     const closed = closedFamily(groups[0], target);
     if (groups.length > 1 && closed && allTwins(closed, groups, target)) twins++;
     const known = silence();
+    const together = texts(judgeTogether(new ObjectSet(groups.flat()), RULES, target));
     // Twice: what the first call has learned must not change what the second one says.
     for (let i = 0; i < 2; i++) {
-      expect(texts(judge(groups.flat(), RULES, target, known, groups))).toEqual(texts(judgeTogether(new ObjectSet(groups.flat()), RULES, target)));
+      expect(texts(judge(groups.flat(), RULES, target, known, groups))).toEqual(together);
     }
   }), { numRuns: 300 });
   expect(twins).toBeGreaterThan(10);

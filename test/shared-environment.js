@@ -1,0 +1,36 @@
+// @ts-check
+/** One vm context per worker instead of one per test file: V8 cannot use what it has optimized in another context. */
+const { setFlagsFromString } = require('node:v8');
+const { runInContext } = require('node:vm');
+const { TestEnvironment } = require('jest-environment-node');
+
+// Most tests end before code with inlined calls has paid for its compilation.
+setFlagsFromString('--no-turbo-inlining');
+
+/** In a vm context each read of a global calls into Node. A lexical binding of the same name is found first. */
+const FAST_GLOBALS = 'const { Array, Boolean, JSON, Map, Math, Number, Object, Reflect, RegExp, Set, String, Symbol, WeakMap } = globalThis;';
+
+class SharedEnvironment extends TestEnvironment {
+  /** @param {ConstructorParameters<typeof TestEnvironment>} args */
+  constructor(...args) {
+    super(...args);
+    runInContext(FAST_GLOBALS, /** @type {any} */ (this.context));
+    this.symbols = new Set(Object.getOwnPropertySymbols(this.context));
+    this.exit = this.global.process.exit;
+  }
+
+  /** Takes back what a test file and jest-circus leave behind. */
+  async teardown() {
+    this.fakeTimersModern?.useRealTimers();
+    for (const key of Object.getOwnPropertySymbols(this.context)) if (!this.symbols.has(key)) Reflect.deleteProperty(this.global, key);
+    Object.assign(this.global.process, { env: { ...process.env }, exit: this.exit, exitCode: undefined });
+  }
+}
+
+/** @type {SharedEnvironment | undefined} */
+let shared;
+
+/** @param {ConstructorParameters<typeof TestEnvironment>} args */
+module.exports = function (...args) {
+  return shared ??= new SharedEnvironment(...args);
+};
