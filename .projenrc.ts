@@ -1,4 +1,4 @@
-import { cdk8s, javascript } from 'projen';
+import { JsonFile, cdk8s, javascript } from 'projen';
 
 /** The cdk8s-plus line that the published package is built on. */
 const PLUS = '28';
@@ -53,6 +53,8 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'eslint-plugin-import@2.32.0',
     'jsii-pacmak@1.140.0',
     'jsii-diff@1.134.0',
+    'oxlint@1.99.0',
+    'oxlint-tsgolint@7.1.2000',
   ],
   publishToPypi: { distName: 'cdk8s-stateful', module: 'cdk8s_stateful' },
   publishToMaven: { javaPackage: 'org.cdk8s.stateful', mavenGroupId: 'org.cdk8s-stateful', mavenArtifactId: 'cdk8s-stateful' },
@@ -152,7 +154,7 @@ for (const dir of NAMING) {
   }).addExtends(project.tsconfig!);
 }
 
-// One program for the type check and for the linter, which would read the sources and the peers once for each folder.
+// One program for the type check, which would read the sources and the peers once for each folder.
 const EVERYTHING = 'tsconfig.check.json';
 new javascript.TypescriptConfig(project, {
   fileName: EVERYTHING,
@@ -161,15 +163,36 @@ new javascript.TypescriptConfig(project, {
 }).addExtends(project.tsconfig!);
 // So the types are known when jest begins.
 project.jest!.config.transform = { '^.+\\.ts$': '<rootDir>/test/transform.js' };
-project.testTask.updateStep(0, { name: 'Type-check and lint everything', exec: 'ts-node -T -P scripts/tsconfig.json scripts/check-sources.ts' });
-project.testTask.removeStep(project.testTask.steps.findIndex(({ spawn }) => spawn === 'eslint'));
+
+// The lint rules that need types run in oxlint, on the native compiler: in ESLint they cost more than all other rules together.
+const TYPED_RULES = ['no-floating-promises', 'return-await'];
+new JsonFile(project, '.oxlintrc.json', {
+  allowComments: true,
+  obj: { categories: { correctness: 'off' }, rules: Object.fromEntries(TYPED_RULES.map((rule) => [`typescript/${rule}`, 'error'])) },
+});
+for (const rule of TYPED_RULES) project.eslint?.addRules({ [`@typescript-eslint/${rule}`]: 'off' });
+
+/** ESLint and jest make many short-lived objects, and end before code with inlined calls has paid for its compilation. */
+const NODE = ['node', '--no-turbo-inlining', '--max-semi-space-size=64'];
+const SOURCES = ['.projenrc.ts', 'src', 'test', ...NAMING];
+const lint = project.addTask('lint', {
+  description: 'Type-check and lint everything; `eslint` fixes the formatting',
+  env: { ESLINT_USE_FLAT_CONFIG: 'false', NODE_NO_WARNINGS: '1' },
+  steps: [
+    { execArgs: ['tsgo', '--singleThreaded', '-p', EVERYTHING] },
+    { execArgs: ['oxlint', '--type-aware', ...SOURCES] },
+    { execArgs: [...NODE, 'node_modules/eslint/bin/eslint.js', '--cache', '--max-warnings=0', '--ext=.ts', ...SOURCES] },
+  ],
+});
+project.testTask.reset();
+project.testTask.addSteps({ spawn: lint.name }, { execArgs: [...NODE, 'node_modules/jest/bin/jest.js', '--ci'], receiveArgs: true });
 
 // Tests name the package like the examples do; without this they would read what the last build left in lib/.
 project.tryFindObjectFile('test/tsconfig.json')!.addOverride('compilerOptions.paths', { 'cdk8s-stateful': ['../src'] });
 const eslintrc = project.tryFindObjectFile('.eslintrc.json')!;
 eslintrc.addOverride('settings.import/resolver.typescript.project', EVERYTHING);
 eslintrc.addOverride('parserOptions.projectService', undefined);
-eslintrc.addOverride('parserOptions.project', EVERYTHING);
+eslintrc.addOverride('parserOptions.project', undefined);
 
 // --- the import law: who may know whom ------------------------------------------------------------------------
 const law = (target: string, except: string[], message: string) => ({ target: `./src/${target}`, from: './src', except: except.map((e) => `./${e}`), message });

@@ -1,11 +1,7 @@
 // @ts-check
 /** One vm context per worker instead of one per test file: V8 cannot use what it has optimized in another context. */
-const { setFlagsFromString } = require('node:v8');
 const { runInContext } = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
-
-// Most tests end before code with inlined calls has paid for its compilation.
-setFlagsFromString('--no-turbo-inlining');
 
 /** In a vm context each read of a global calls into Node. A lexical binding of the same name is found first. */
 const FAST_GLOBALS = 'const { Array, Boolean, JSON, Map, Math, Number, Object, Reflect, RegExp, Set, String, Symbol, WeakMap } = globalThis;';
