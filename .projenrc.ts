@@ -109,7 +109,7 @@ project.compileTask.exec('ts-node -T -P scripts/tsconfig.json scripts/bundle.ts'
 for (const event of ['prepare', 'prepack']) project.package.setScript(event, 'node scripts/prepare.js');
 
 // --- commands -------------------------------------------------------------------------------------------------
-const script = (name: string) => `ts-node -P scripts/tsconfig.json scripts/${name}.ts`;
+const script = (name: string) => `ts-node -T -P scripts/tsconfig.json scripts/${name}.ts`;
 const synth = project.addTask('synth', { description: 'Synthesize every example and print its identity table', receiveArgs: true });
 synth.exec('tsc -p tsconfig.json');
 synth.exec(script('synth-examples'), { receiveArgs: true });

@@ -56,7 +56,7 @@ function importing(): string[] {
 /** Ends the process at the first failure. */
 function step(title: string, bin: string, args: string[], minutes: number): void {
   console.log(`${title}: ${path.basename(bin)} ${args.join(' ')}`);
-  const { status, error } = spawnSync(process.execPath, [require.resolve(bin), ...args], { cwd: ROOT, stdio: 'inherit', timeout: minutes * 60_000 });
+  const { status, error } = spawnSync(process.execPath, [path.join(MODULES, bin), ...args], { cwd: ROOT, stdio: 'inherit', timeout: minutes * 60_000 });
   if (status === 0) return;
   console.error(`FAILED: ${title}${error ? `: ${error.message}` : ''}`);
   process.exit(status ?? 1);
@@ -64,6 +64,6 @@ function step(title: string, bin: string, args: string[], minutes: number): void
 
 const { version } = JSON.parse(fs.readFileSync(path.join(MODULES, NEXT, 'package.json'), 'utf8'));
 console.log(`${PUBLISHED} replaced by ${NEXT} ${version}`);
-step('type-check src and test', 'typescript/bin/tsc', ['--noEmit', '-p', typecheckConfig()], 5);
-step('test', 'jest/bin/jest', ['--ci', '--config', jestConfig(), ...process.argv.slice(2), '--findRelatedTests', ...importing()], 20);
+step('type-check src and test', '@typescript/native-preview/bin/tsgo', ['--noEmit', '-p', typecheckConfig()], 5);
+step('test', 'jest/bin/jest.js', ['--ci', '--config', jestConfig(), ...process.argv.slice(2), '--findRelatedTests', ...importing()], 20);
 console.log(`src and test hold on ${NEXT} ${version}`);
