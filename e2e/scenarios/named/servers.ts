@@ -1,3 +1,4 @@
+import { namedMySql } from './mysql';
 import { named } from './named';
 import { Software } from '../../../src';
 import { OF_ETCD } from '../etcd/etcd';
@@ -26,4 +27,5 @@ export const NAMED: readonly Scenario[] = [
   }, {
     command: ['wget', '-q', '-O', '-', 'http://localhost:9090/-/ready'], says: /Ready/,
   }),
+  namedMySql,
 ];

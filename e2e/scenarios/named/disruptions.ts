@@ -1,0 +1,14 @@
+import { Context } from '../context';
+import { Ledger, Store } from '../ledger';
+import { LiveSet } from '../live-set';
+
+/** Writes reach every member, and stay when pod 0 is deleted, the node of pod 2 is drained and all pods are updated. */
+export async function showDisruptions(context: Context, set: LiveSet, store: Store): Promise<Ledger> {
+  const ledger = new Ledger(context, set, store);
+  await ledger.replicate('first');
+  context.shows('members see each other');
+  await ledger.showKill(await set.pod(0));
+  await ledger.showDrain(await set.pod(2));
+  await ledger.showUpdate();
+  return ledger;
+}
