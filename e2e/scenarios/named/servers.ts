@@ -1,5 +1,6 @@
 import { namedMySql } from './mysql';
 import { named } from './named';
+import { namedZooKeeper } from './zookeeper';
 import { Software } from '../../../src';
 import { OF_ETCD } from '../etcd/etcd';
 import { prometheusImage } from '../prometheus/prometheus';
@@ -28,4 +29,5 @@ export const NAMED: readonly Scenario[] = [
     command: ['wget', '-q', '-O', '-', 'http://localhost:9090/-/ready'], says: /Ready/,
   }),
   namedMySql,
+  namedZooKeeper,
 ];

@@ -25,10 +25,10 @@ const LOGGING = `<configuration>
 `;
 
 /** The image that the example names: the jars of that version, with small scripts in place of the published ones. */
-function zooKeeperImage(): Image {
+export function zooKeeperImage(name = IMAGE): Image {
   const [shell, runtime] = [busybox(), java()];
   return {
-    name: IMAGE,
+    name,
     programs: {
       ...shell.programs,
       ...runtime.programs,
@@ -39,6 +39,7 @@ function zooKeeperImage(): Image {
     links: { ...shell.links, ...runtime.links },
     folders: { ...runtime.folders, '/opt/zookeeper': javaLibraries('zookeeper') },
     texts: { '/conf/logback.xml': LOGGING },
+    writable: ['/conf'],
   };
 }
 
