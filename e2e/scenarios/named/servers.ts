@@ -1,3 +1,4 @@
+import { namedKafka } from './kafka';
 import { namedMySql } from './mysql';
 import { named } from './named';
 import { namedZooKeeper } from './zookeeper';
@@ -30,4 +31,5 @@ export const NAMED: readonly Scenario[] = [
   }),
   namedMySql,
   namedZooKeeper,
+  namedKafka,
 ];
