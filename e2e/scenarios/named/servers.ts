@@ -1,23 +1,16 @@
 import { namedKafka } from './kafka';
 import { namedMySql } from './mysql';
 import { named } from './named';
+import { namedRedis } from './redis';
 import { namedZooKeeper } from './zookeeper';
 import { Software } from '../../../src';
 import { OF_ETCD } from '../etcd/etcd';
 import { prometheusImage } from '../prometheus/prometheus';
-import { REDIS_PACKAGES, redisImage } from '../redis/redis';
 import { Scenario } from '../scenario';
 
 /** Servers by their names of `Software`, with the versions that this machine has. */
 export const NAMED: readonly Scenario[] = [
-  named(Software.REDIS, {
-    name: 'named-redis',
-    system: 'Redis replication',
-    images: () => [redisImage()],
-    packages: REDIS_PACKAGES,
-  }, {
-    command: ['redis-cli', 'info', 'replication'], says: /master_link_status:up/,
-  }),
+  namedRedis,
   named(Software.ETCD, {
     name: 'named-etcd',
     ...OF_ETCD,
