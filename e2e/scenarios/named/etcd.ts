@@ -9,7 +9,7 @@ import { Scenario } from '../scenario';
 
 export const namedEtcd: Scenario = {
   name: 'named-etcd',
-  law: '`Software.ETCD` keeps every key through a deleted pod, a drain and an update, and a fourth member joins and leaves',
+  law: 'etcd by name keeps every key through a deleted pod, a drain and an update, and a fourth member joins and leaves',
   ...OF_ETCD,
   disturbs: true,
   slow: true,

@@ -8,7 +8,7 @@ import { OF_ZOOKEEPER, zooKeeperImage } from '../zookeeper/zookeeper';
 
 export const namedZooKeeper: Scenario = {
   name: 'named-zookeeper',
-  law: '`Software.ZOOKEEPER` keeps every znode through a deleted pod, a drain and an update, and a fourth server copies them',
+  law: 'ZooKeeper by name keeps every znode through a deleted pod, a drain and an update, and a fourth server copies them',
   ...OF_ZOOKEEPER,
   images: () => [zooKeeperImage('zookeeper:3.9.5')],
   disturbs: true,
