@@ -5,7 +5,7 @@ import { busybox } from '../../images/library';
 import { Context } from '../context';
 
 /** What the published image scrapes when nobody says otherwise. */
-const ITSELF = 'scrape_configs: [{ job_name: prometheus, static_configs: [{ targets: ["localhost:9090"] }] }]\n';
+const ITSELF = 'global: { scrape_interval: 15s }\nscrape_configs: [{ job_name: prometheus, static_configs: [{ targets: ["localhost:9090"] }] }]\n';
 
 /** Prometheus under the name that a manifest has. */
 export function prometheusImage(name: string): Image {
