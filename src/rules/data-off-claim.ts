@@ -1,3 +1,4 @@
+import { CONTAINER, SETTINGS } from './constraints/rows';
 import { type DataPlace, dataPlaces, isWithin, lastingVolumes, mayBeMoved, mountHolding } from './objects/data-place';
 import { type MountView, mountsOf, normalPath } from './objects/mounts';
 import type { ContainerView, SetView } from './objects/set-view';
@@ -21,6 +22,7 @@ export const dataOffClaim: Rule = {
   title: 'the claim of a server is mounted where the server keeps its data',
   source: 'containerd internal/cri/server/container_create.go@301026e (volumeMounts): each VOLUME of an image that is no mount is a new directory for each container; '
     + 'docker-library/postgres#1190; directories: src/software, each with its source',
+  dependsOn: [SETTINGS, `${CONTAINER}.volumeMounts`],
   set: (set, report) => {
     for (const holder of set.containers.filter(({ init, sidecar }) => !init || sidecar)) {
       for (const place of dataPlaces(set, holder)) {

@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { corefileViews } from './objects/corefiles';
 import { peerNames } from './objects/peer-names';
 import type { SetView } from './objects/set-view';
@@ -14,6 +15,7 @@ export const dnsNegativeCache: Rule = {
   severity: 'warning',
   title: 'cluster DNS does not cache NXDOMAIN for members that look each other up before all exist',
   source: 'coredns v1.15.0 plugin/cache (denial TTL); coredns/coredns#2434; kubernetes#92559; measured with CoreDNS 1.15.0',
+  dependsOn: [`${SPEC}.serviceName`],
   all: (all, report, { clusterDomain }) => {
     for (const { object, path, role, file } of corefileViews(all)) {
       const set = role === 'main' ? all.sets.find(asksEarly) : undefined;

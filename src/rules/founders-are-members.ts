@@ -1,10 +1,11 @@
 import { serverOf } from '../software';
+import { SPEC } from './constraints/rows';
 import { type OrdinalRange, ordinalRange } from './objects/ordinal-range';
 import { type Literal, namedTexts } from './objects/peer-names';
 import { valuesOf } from './objects/server-conditions';
+import type { Problem, Rule } from './rule';
 import type { Software } from '../software/software';
 import type { SetView } from './objects/set-view';
-import type { Problem, Rule } from './rule';
 import { map, text } from './values/json';
 import { upToThree } from './values/up-to-three';
 
@@ -15,6 +16,7 @@ export const foundersAreMembers: Rule = {
   title: 'the members that bootstrap a cluster are pods of the set, a majority of them exist, and there is more than one',
   source: 'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java; '
     + 'elastic.co/docs/deploy-manage/distributed-architecture/discovery-cluster-formation/modules-discovery-bootstrap-cluster',
+  dependsOn: [`${SPEC}.replicas`],
   set: (set, report) => {
     const founders = foundedServer(set)?.founders;
     const range = founders && ordinalRange(set);

@@ -1,5 +1,5 @@
 import { serverOf } from '../software';
-import { CONTAINER } from './constraints/rows';
+import { SETTINGS } from './constraints/rows';
 import { type Input, commandLine, variablesOf } from './objects/container-inputs';
 import { keepsData } from './objects/keeps-data';
 import { most } from './objects/scale';
@@ -22,7 +22,7 @@ export const memberSettingShared: Rule = {
   scope: 'set',
   title: 'a setting that identifies a member is unique, and stays the same when its pod is replaced',
   source: 'bitnami/charts#1024; run of etcd 3.6.16 and zookeeper 3.9.4; settings: src/software, each with its source',
-  dependsOn: [`${CONTAINER}.{command,args}`],
+  dependsOn: [SETTINGS],
   set: (set, report) => {
     if (most(set) < 2) return;
     for (const holder of set.containers.filter(({ init }) => !init)) {

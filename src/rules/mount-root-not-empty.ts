@@ -1,3 +1,4 @@
+import { SETTINGS } from './constraints/rows';
 import { dataPlaces, lastingVolumes } from './objects/data-place';
 import { mountsOf, normalPath } from './objects/mounts';
 import { literalsOf } from './objects/peer-names';
@@ -11,6 +12,7 @@ export const mountRootNotEmpty: Rule = {
   scope: 'set',
   title: 'the data of a server that wants an empty directory is below the root of a claim, not the root itself',
   source: 'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/software, each with its source',
+  dependsOn: [SETTINGS],
   set: (set, report) => {
     const claims = lastingVolumes(set);
     for (const holder of set.containers.filter(({ init, sidecar }) => !init || sidecar)) {

@@ -13,7 +13,7 @@ export const networkPolicyAdmitsClients: Rule = {
   severity: 'warning',
   title: 'NetworkPolicies that admit the members of a set also admit the clients of its Services',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
-  dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].{protocol,targetPort}', 'NetworkPolicy.spec.ingress'],
+  dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].{port,protocol,targetPort}', 'NetworkPolicy.spec.ingress'],
   all: (all, report) => {
     if (all.ofKind('NetworkPolicy').length === 0) return;
     const reported = new Set<SetView>();

@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { most } from './objects/scale';
 import { partition } from './objects/update-strategy';
 import { misreadPartition } from './partition-is-offset';
@@ -9,6 +10,7 @@ export const partitionBelowReplicas: Rule = {
   scope: 'set',
   title: 'the partition is below the number of replicas',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L676',
+  dependsOn: [`${SPEC}.replicas`],
   set: (set, report) => {
     const value = partition(set);
     const replicas = most(set);

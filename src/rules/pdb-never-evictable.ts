@@ -1,3 +1,4 @@
+import { SPEC } from './constraints/rows';
 import { betterBudget, verdictOn } from './objects/budget-verdict';
 import { budgetViews } from './objects/budget-view';
 import type { Rule } from './rule';
@@ -8,6 +9,7 @@ export const pdbNeverEvictable: Rule = {
   scope: 'set',
   title: 'a PodDisruptionBudget allows one eviction when all pods are healthy',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L797-L816, L975; pkg/registry/core/pod/storage/eviction.go L429',
+  dependsOn: [`${SPEC}.replicas`],
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
       const verdict = verdictOn(budget);

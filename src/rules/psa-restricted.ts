@@ -1,3 +1,4 @@
+import { SECURITY_CONTEXT } from './constraints/rows';
 import { enforced } from './pod-security/enforced';
 import type { Rule } from './rule';
 
@@ -8,5 +9,6 @@ export const psaRestricted: Rule = {
   title: 'pods of a namespace that enforces the restricted standard meet it',
   source: 'kubernetes v1.28.15 and v1.36.3 staging/src/k8s.io/pod-security-admission/policy; kubernetes.io/docs/concepts/security/pod-security-standards; '
     + 'metal-stack/csi-driver-lvm#99',
+  dependsOn: [SECURITY_CONTEXT],
   set: enforced('restricted'),
 };

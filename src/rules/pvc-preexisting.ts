@@ -1,10 +1,11 @@
+import { CLAIM } from './constraints/rows';
 import { claimKey, claimOwners } from './objects/claim-names';
 import { namespaceOf } from './objects/object-set';
 import type { FieldPath, Json, Rule } from './rule';
 import { list, map, shown, text } from './values/json';
 import { parseQuantity } from './values/quantity';
 
-const CLAIM = /^(.*)-(0|[1-9]\d{0,9})$/;
+const CLAIM_NAME = /^(.*)-(0|[1-9]\d{0,9})$/;
 
 /** What a claim and its template may differ in, each read so that equal meanings are equal. */
 const FIELDS: ReadonlyArray<{ readonly path: FieldPath; readonly read: (spec: Json) => unknown }> = [
@@ -20,12 +21,13 @@ export const pvcPreexisting: Rule = {
   scope: 'set',
   title: 'a PersistentVolumeClaim that a member will take over agrees with the claim template',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_pod_control.go L362',
+  dependsOn: [`${CLAIM}.spec`, 'PersistentVolumeClaim.spec'],
   all: (all, report) => {
     const claims = all.ofKind('PersistentVolumeClaim');
     if (claims.length === 0) return;
     const owners = claimOwners(all);
     for (const object of claims) {
-      const [, prefix, ordinal] = CLAIM.exec(text(object.metadata?.name) ?? '') ?? [];
+      const [, prefix, ordinal] = CLAIM_NAME.exec(text(object.metadata?.name) ?? '') ?? [];
       const owner = owners.get(claimKey(namespaceOf(object), prefix))?.find(({ first }) => Number(ordinal) >= first);
       if (!owner) continue;
       const template = map(owner.set.claims[owner.index].spec);

@@ -1,3 +1,4 @@
+import { CONTAINER } from './constraints/rows';
 import { isDeclared } from './objects/declared';
 import { isCreatedElsewhere } from './objects/made-objects';
 import { intendedName } from './objects/misspelt-names';
@@ -16,6 +17,7 @@ export const referencedObjectsExist: Rule = {
   title: 'the objects, classes and keys that the pods refer to exist',
   source: 'kubernetes v1.28.15 pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), pkg/volume/configmap/configmap.go (MakePayload); '
     + 'plugin/pkg/admission/serviceaccount/admission.go, plugin/pkg/admission/priority/admission.go',
+  dependsOn: [`${CONTAINER}.env[].valueFrom`],
   set: (set, report, target) => {
     const reported = new Set<string>();
     for (const reference of referencesOf(set)) {

@@ -1,3 +1,4 @@
+import { CONTAINER } from './constraints/rows';
 import { asksTheSame } from './liveness-differs-from-readiness';
 import { keepsData } from './objects/keeps-data';
 import { asks } from './objects/needs-members';
@@ -12,6 +13,7 @@ export const startupProbeRecovery: Rule = {
   scope: 'set',
   title: 'a server that is slow to start after a crash has a startup probe, or a liveness probe that waits for it',
   source: 'kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes; sourcegraph/deploy-sourcegraph#4136; docker-library/mysql#937',
+  dependsOn: [`${CONTAINER}.startupProbe`],
   set: (set, report) => {
     for (const holder of set.containers) {
       const { container, path, init } = holder;

@@ -12,7 +12,7 @@ export const storageClassBindingMode: Rule = {
     set.claims.forEach((claim, i) => {
       const name = text(map(claim.spec).storageClassName) ?? '';
       const found = name === '' ? undefined : set.all.find('StorageClass', '', name);
-      if (!found || found.volumeBindingMode === 'WaitForFirstConsumer') return;
+      if (!found || (found.volumeBindingMode ?? 'Immediate') !== 'Immediate') return;
       report({
         object: set.object,
         path: ['spec', 'volumeClaimTemplates', i, 'spec', 'storageClassName'],

@@ -1,3 +1,4 @@
+import { CONTAINER } from './constraints/rows';
 import { TOLERATION } from './fields/scheduling';
 import { list as listOf } from './fields/shape';
 import { misfits } from './fields/walk';
@@ -26,6 +27,7 @@ export const templateAnnotationsValid: Rule = {
   title: 'pod annotations that Kubernetes reads name existing containers, have valid values, and agree with the fields',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (ValidatePodSpecificAnnotations, validateSeccompAnnotationsAndFields); v1.36.3 L194, L5355, L5385',
   rejected: ALWAYS,
+  dependsOn: [`${CONTAINER}.name`],
   set: (set, report, { minor }) => {
     const annotations = set.spec.template?.metadata?.annotations;
     if (!annotations) return;

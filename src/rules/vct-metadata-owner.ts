@@ -1,3 +1,4 @@
+import { CLAIM } from './constraints/rows';
 import type { Rule, Severity } from './rule';
 import { list, map, shown, text } from './values/json';
 
@@ -10,6 +11,7 @@ export const vctMetadataOwner: Rule = {
   scope: 'set',
   title: 'a claim template has no ownerReferences, no finalizers and no foreign namespace',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L390-408',
+  dependsOn: [`${CLAIM}.metadata.{finalizers,ownerReferences}`],
   set: (set, report) => set.claims.forEach((claim, i) => {
     const { ownerReferences, finalizers, namespace } = map(claim.metadata);
     const at = (field: string, value: unknown, outcome: string, severity?: Severity) => report({

@@ -1,3 +1,4 @@
+import { CLAIM } from './constraints/rows';
 import { claimKey, claimOwners } from './objects/claim-names';
 import type { ObjectSet } from './objects/object-set';
 import { push } from './objects/selector-index';
@@ -16,13 +17,14 @@ interface Claimant {
 }
 
 const MANY = 50;
-const CLAIM = /^(.*)-(?:0|[1-9]\d*)$/;
+const CLAIM_NAME = /^(.*)-(?:0|[1-9]\d*)$/;
 
 export const volumeFitsClaim: Rule = {
   id: 'volume-fits-claim',
   severity: 'warning',
   title: 'a PersistentVolume that is made by hand for a claim is large enough, and has the requested modes',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go L185 (FindMatchingVolume)',
+  dependsOn: [`${CLAIM}.spec`],
   all: (all, report) => {
     const volumes = all.ofKind('PersistentVolume').filter((volume) => !isProvisioned(volume, all));
     if (volumes.length === 0) return;
@@ -93,7 +95,7 @@ function ofTemplate(set: SetView, claim: Json, name: string): Claimant {
 
 /** The set whose member has a claim of this name. */
 function ownerOf(all: ObjectSet, namespace: string, claim: string): Claimant | undefined {
-  const [owner] = claimOwners(all).get(claimKey(namespace, CLAIM.exec(claim)?.[1] ?? '')) ?? [];
+  const [owner] = claimOwners(all).get(claimKey(namespace, CLAIM_NAME.exec(claim)?.[1] ?? '')) ?? [];
   return owner && ofTemplate(owner.set, owner.set.claims[owner.index], owner.claim);
 }
 

@@ -8,6 +8,8 @@ export const POD = `${SPEC}.template.spec`;
 export const CONTAINER = `${POD}.{containers,initContainers}[]`;
 /** That of the pod, and that of each container. */
 export const SECURITY_CONTEXT = `${POD}{,.containers[],.initContainers[]}.securityContext`;
+/** Where a container passes settings to its server. */
+export const SETTINGS = `${CONTAINER}.{command,args,env,envFrom}`;
 export const PROBE = `${CONTAINER}.{startupProbe,livenessProbe,readinessProbe}`;
 export const CLAIM = `${SPEC}.volumeClaimTemplates[]`;
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';

@@ -158,7 +158,7 @@ class Run {
   private isKnown({ id, dependsOn = [] }: Rule, { problem, rejected, set }: RuleResult): boolean {
     if (isForeign(id)) return true;
     // A problem of one Service does not depend on the other Services of its set.
-    const involved = () => [problem.object, set?.object, ...set && problem.object?.kind !== 'Service' ? set.services : []];
+    const involved = () => [problem.object, problem.related, set?.object, ...set && problem.object?.kind !== 'Service' ? set.services : []];
     return !this.refused.has(problem.object, problem.path, rejected)
       && !dependsOn.some((field) => involved().some((object) => this.refused.hasWithin(object, field, rejected)));
   }

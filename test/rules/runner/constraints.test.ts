@@ -115,6 +115,9 @@ describe('a relation that depends on a field', () => {
     ['mounts as a mapping leave no claim unmounted', 'field-types', ({ container }) => { container.volumeMounts = container.volumeMounts[0]; }],
     ['ports as a mapping leave no probe without its port', 'field-types', ({ container }) => { container.ports = container.ports[0]; }],
     ['claim templates as a mapping leave no mount without its volume', 'field-types', ({ set, claim }) => { set.spec.volumeClaimTemplates = claim; }],
+    ['variables as a mapping leave no data off the claim', 'field-types', ({ container }) => {
+      Object.assign(container, { image: 'postgres:17.2', env: { PGDATA: '/usr/share/nginx/html/data' }, resources: { requests: { memory: '1Gi' } } });
+    }],
     ['a Service whose name is a number is not missing', 'service-name-dns1035', ({ service }) => { service.metadata.name = 1; }],
   ])('has no verdict where it is refused: %s', (_, ruleId, change) => {
     expect(ids(change)).toEqual([ruleId]);
