@@ -29,7 +29,7 @@ export function correctedLine(finding: Finding, { lineOf }: Pick<Report, 'lineOf
   const scalar = new RegExp(`(^|[\\s{,])(["']?)${escaped(key)}\\2:\\s+$`).exec(place.before);
   if (scalar !== null && (name === key || instead !== undefined)) {
     const before = name === key ? place.before : `${place.before.slice(0, scalar.index)}${scalar[1]}${name}: `;
-    return replaced({ before, rest: place.rest }, value);
+    return replaced({ before, rest: place.rest }, recased(place.rest, fix) ?? value);
   }
   return scalar === null ? added(finding, lineOf, place.rest, { name, value }) : undefined;
 }
@@ -37,6 +37,12 @@ export function correctedLine(finding: Finding, { lineOf }: Pick<Report, 'lineOf
 interface Place {
   readonly before: string;
   readonly rest: string;
+}
+
+/** Among the values that a fix offers, the one that differs from the written one by case alone. */
+function recased(rest: string, fix: string): string | undefined {
+  const written = rest.slice(0, scalarLength(rest)).replace(/["']/g, '');
+  return fix.match(/\b[A-Z]\w*/g)?.find((word) => word !== written && word.toLowerCase() === written.toLowerCase());
 }
 
 function replaced({ before, rest }: Place, value: string): string | undefined {

@@ -61,3 +61,11 @@ test('a name is corrected where it stands alone, and not one of a list whose oth
   const line = (source: string) => correctedLine({ message: '"a-0.old.svc": gone', fix: 'write a-0.new', path: 'spec.x[0]' } as any, { lineOf: () => source });
   expect([line('- --host=a-0.old.svc:80'), line('- a-0.old.svc,a-1.old.svc')]).toEqual(['- --host=a-0.new:80', undefined]);
 });
+
+test.each([
+  ['podManagementPolicy: parallel', 'podManagementPolicy: Parallel'],
+  ['updateStrategy: { type: "onDelete" }', 'updateStrategy: { type: OnDelete }'],
+])('%s is corrected to the value that was meant, not to the first valid one', (written, line) => {
+  const result = judged(`apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: a }\nspec:\n  ${written}\n`);
+  expect(result.findings.filter((finding) => finding.line === 5).map((finding) => correctedLine(finding, result))).toEqual([`  ${line}`]);
+});
