@@ -8,6 +8,7 @@ test('a sound set holds what can be read', () => {
 test.each<[string, Parameters<typeof afterChange>[1], string, string]>([
   ['a flag in quotes', ({ pod }) => { pod.automountServiceAccountToken = 'false'; }, 'spec.template.spec.automountServiceAccountToken', 'automountServiceAccountToken is "false"'],
   ['a command that is not a list', ({ container }) => { container.command = '/db'; }, 'spec.template.spec.containers[0].command', 'command is "/db"'],
+  ['a claim template without its dash', ({ set, claim }) => { set.spec.volumeClaimTemplates = claim; }, 'spec.volumeClaimTemplates', 'volumeClaimTemplates is a mapping'],
   ['an argument that is a number', ({ container }) => { container.args = ['--port', 5432]; }, 'spec.template.spec.containers[0].args[1]', 'args[1] is 5432'],
   ['a variable that is a number', ({ container }) => { container.env = [{ name: 'A', value: 1 }]; }, 'spec.template.spec.containers[0].env[0].value', 'value is 1'],
   ['resources that are text', ({ container }) => { container.resources = '1Gi'; }, 'spec.template.spec.containers[0].resources', 'resources is "1Gi"'],

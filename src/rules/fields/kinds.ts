@@ -35,11 +35,12 @@ export function eachDescribed(all: ObjectSet, visit: (object: Json, shape: Struc
 const isLong = (value: unknown) => value !== null && typeof value === 'object' && !Array.isArray(value) && shown(value).endsWith('…');
 
 /** Field and value, for a message. The values of a Secret must not reach logs. */
-export function describeMisfit(object: Json, { path, value }: Misfit): string {
+export function describeMisfit(object: Json, { path, value, unreadable }: Misfit): string {
   if (path.length === 0) return `the ${object.kind} has an invalid combination of values`;
   const field = typeof path.at(-1) === 'number' ? formatPath(path.slice(-2)) : String(path.at(-1));
   if (value === undefined) return `${field} is missing`;
   if (object.kind === 'Secret') return `${field} has a value that is not shown here`;
   // A truncated object would not help.
-  return isLong(value) ? `${field} has an invalid combination of values` : `${field} is ${shown(value)}`;
+  if (isLong(value)) return unreadable ? `${field} is a mapping` : `${field} has an invalid combination of values`;
+  return `${field} is ${shown(value)}`;
 }
