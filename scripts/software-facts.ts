@@ -74,12 +74,15 @@ function rowsOf(server: Software): Row[] {
   ];
 }
 
+/** The file in src/software keeps it for whoever checks a fact. */
+const COMMIT = /@[0-9a-f]{7,}\b/g;
+
 /** The facts of a server as the lines of a table. */
 export function factsTable(server: Software): string[] {
   return [
     '| what | value | source |',
     '|---|---|---|',
-    ...rowsOf(server).map(([what, value, source]) => `| ${[upper(what), value, source].map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`),
+    ...rowsOf(server).map(([what, value, source]) => `| ${[upper(what), value, source.replace(COMMIT, '')].map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`),
   ];
 }
 

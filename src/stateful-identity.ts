@@ -175,7 +175,7 @@ export class StatefulIdentity {
   public readonly bootstrapOrdinals: number[];
   /** @internal */
   public readonly _names: Names;
-  /** Told of every name that is handed out; without it what has no answer is thrown. @internal */
+  /** Called for every name that is handed out; without it, an unknown name throws. @internal */
   public _watch?: IdentityWatch;
   /** The lowest ordinal. @internal */
   public readonly _start: number;

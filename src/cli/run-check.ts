@@ -44,7 +44,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
     progress.show(`reading ${i + 1} of ${found.length}: ${input.file}`);
     await read(input, check);
   }
-  progress.show('judging');
+  progress.show('checking');
   const judged = check.run();
   const { result, said } = baseline?.settle(judged, { disabled: wanted.disabled, config }) ?? { result: judged };
   progress.clear();

@@ -20,7 +20,7 @@ export const vctTypeWritten: Rule = {
       oneOf: `StatefulSet ${shown(set.name)}`,
       message: `claim template ${shown(set.claimNameAt(i))} has no ${missing.join(' and no ')}; the API server adds them, `
         + 'and Argo CD, which compares what is stored with what is written, shows the set as OutOfSync for ever',
-      fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; an applied set takes it, since that is what it has',
+      fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; this is safe on a running set',
     });
   },
 };

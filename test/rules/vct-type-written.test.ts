@@ -15,7 +15,7 @@ test('a claim template with both passes, and a set without any', () => {
 
 test('fails a claim template without apiVersion and kind, and one without one of them', () => {
   expect(findings(vctTypeWritten, untyped('web').objects)).toMatchObject([{
-    severity: 'info', path: 'spec.volumeClaimTemplates[0].apiVersion', fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; an applied set takes it, since that is what it has',
+    severity: 'info', path: 'spec.volumeClaimTemplates[0].apiVersion', fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; this is safe on a running set',
   }]);
   expect(afterChange(vctTypeWritten, ({ claim }) => { delete claim.kind; })).toMatchObject([{ path: 'spec.volumeClaimTemplates[0].kind' }]);
 });

@@ -25,7 +25,7 @@ test('there is a page for every server that the rules know and no other', () => 
 
 test('the page of a server without a line of its own has its facts with their sources', () => {
   const page = readFileSync(join(PAGES, 'rabbitmq.md'), 'utf8');
-  expect(page).toContain('| User, tags with `alpine` | starts as `root`; write `runAs: 100` | docker-library/rabbitmq 3.13/alpine/Dockerfile@00309be |');
+  expect(page).toContain('| User, tags with `alpine` | starts as `root`; write `runAs: 100` | docker-library/rabbitmq 3.13/alpine/Dockerfile |');
   expect(page).toContain('| Who decides about writes | a majority |  |');
 });
 

@@ -56,7 +56,7 @@ export const projectedPath = exact('a relative path without ".."', (value) => !v
 export const pathSegment = exact('a word without "/" and "%"', (value) => /^(?!\.{1,2}$)[^/%]*$/.test(value));
 export const fileMode = range(0, 511);
 export const noLessThanNothing: Allow = (value) => /^\s*-/.test(String(value)) ? 'a quantity that is not negative' : undefined;
-export const positive: Allow = (value) => (parseQuantity(value) ?? 0) > 0 ? undefined : 'a quantity above nothing';
+export const positive: Allow = (value) => (parseQuantity(value) ?? 0) > 0 ? undefined : 'a quantity greater than 0';
 export const some: Allow = (value) => value.length > 0 ? undefined : 'at least one entry';
 
 /** No two entries have the same text in a field. */
