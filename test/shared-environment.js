@@ -11,15 +11,19 @@ class SharedEnvironment extends TestEnvironment {
   constructor(...args) {
     super(...args);
     runInContext(FAST_GLOBALS, /** @type {any} */ (this.context));
-    this.symbols = new Set(Object.getOwnPropertySymbols(this.context));
+    this.keys = new Set([...Reflect.ownKeys(this.global), ...this.assigned()]);
     this.exit = this.global.process.exit;
+  }
+
+  assigned() {
+    return Reflect.ownKeys(this.context ?? {});
   }
 
   /** Takes back what a test file and jest-circus leave behind. */
   async teardown() {
     this.fakeTimersModern?.useRealTimers();
-    for (const key of Object.getOwnPropertySymbols(this.context)) if (!this.symbols.has(key)) Reflect.deleteProperty(this.global, key);
-    Object.assign(this.global.process, { env: { ...process.env }, exit: this.exit, exitCode: undefined });
+    for (const key of this.assigned()) if (!this.keys.has(key)) Reflect.deleteProperty(this.global, key);
+    Object.assign(this.global.process, { argv: [...process.argv], env: { ...process.env }, exit: this.exit, exitCode: undefined });
   }
 }
 
