@@ -136,6 +136,7 @@ real('e2e:down', 'e2e/cluster/down.ts', 'End the cluster that e2e:up has started
 real('e2e:kubectl', 'e2e/cluster/kubectl.ts', 'kubectl in the cluster that e2e:up has started');
 real('test:e2e', 'e2e/scenarios/run.ts', 'Run the scenarios on a whole Kubernetes, or on that of E2E_KUBECONFIG');
 real('test:gitops', 'e2e/gitops/run.ts', 'Sets and their claims under real Argo CD and Flux, on a real control plane without a network');
+real('test:cert-manager', 'e2e/cert-manager/run.ts', 'Validate the Certificate of the TLS guide against the CRD of cert-manager');
 real('test:yaml', 'oracle/yaml/run.ts', 'Compare the reader of YAML with that of kubectl');
 real('test:oracle', 'oracle/manifests/run.ts', 'Hold rules and their pages against real API servers and controllers of two versions');
 real('test:corefile', 'oracle/run.ts', 'Compare the Corefile reader with that of CoreDNS, and start CoreDNS with every patched text');
