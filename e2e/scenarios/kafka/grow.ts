@@ -28,7 +28,10 @@ export const kafkaGrow: Scenario = {
     await kafka.produce('t', 'first');
 
     await showDrain(context, set, (await set.pod(2)).node, {
-      away: () => kafka.produce('t', 'drained'),
+      away: async () => {
+        await kafka.produce('t', 'drained');
+        deepStrictEqual(await kafka.consume('t'), ['first', 'drained']);
+      },
       back: async () => deepStrictEqual(await kafka.consume('t'), ['first', 'drained']),
     });
 

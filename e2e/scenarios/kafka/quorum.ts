@@ -1,4 +1,4 @@
-import { deepStrictEqual, match, notStrictEqual, strictEqual } from 'assert';
+import { deepStrictEqual, match, notStrictEqual, ok, strictEqual } from 'assert';
 import { Kafka, OF_KAFKA } from './kafka';
 import { KafkaChart } from '../../../examples/kafka/main';
 import { showKill, showUpdate } from '../columns';
@@ -45,10 +45,27 @@ export const kafkaQuorum: Scenario = {
     await kafka.produce('t', 'while one is evicted');
     await set.whenComplete();
 
-    await showUpdate(context, set, () => restart(context, set), async () => {
-      await kafka.produce('t', 'after the update');
-      deepStrictEqual(await kafka.consume('t'), ['first', 'while one is away', 'while one is evicted', 'after the update']);
+    const written = ['first', 'while one is away', 'while one is evicted'];
+    const writeAndRead = async (value: string) => {
+      await kafka.produce('t', value);
+      written.push(value);
+      await context.eventually('every record to be read', async () => deepStrictEqual(await kafka.consume('t'), written));
+    };
+    let updating = true;
+    let traffic = Promise.resolve();
+    await showUpdate(context, set, async () => {
+      await restart(context, set);
+      traffic = (async () => {
+        while (updating) await writeAndRead(`during the update, ${written.length}`);
+      })();
+      // It is awaited below, unless the update fails first.
+      traffic.catch(() => undefined);
+    }, async () => {
+      updating = false;
+      ok(written.length > 3, 'no record was acknowledged during the update');
+      await traffic;
+      await writeAndRead('after the update');
       deepStrictEqual(await kafka.voters(), voters);
-    }, 600);
+    }, 600).finally(() => { updating = false; });
   },
 };
