@@ -33,6 +33,15 @@ const COLUMNS: ReadonlyArray<readonly [title: string, shown: Cell]> = [
   ['scaled', 'scale'],
 ];
 
+/** What a reader may expect of a row's marks, and no scenario does. */
+const NOT_RUN: Readonly<Record<string, string>> = {
+  'Redis replication': 'drain, update and scaling with TLS',
+  'Redis Cluster on NFS': 'the NFS client of each node',
+  'etcd': 'drain, update and scaling with TLS',
+  'Kafka': 'a backup of keys and offsets',
+  'Elasticsearch': 'version 9, security, snapshots',
+};
+
 /**
  * Reads a run.
  *
@@ -65,10 +74,10 @@ export function systemsTable(run: Run, later: ReadonlyMap<string, Run> = new Map
     'The [results](../measured/systems.json) also contain the time and the versions of each scenario.',
     ...[...later].map(([file, other]) => `[${other.results.length} of the scenarios](../measured/${basename(file)}) ran on another machine, on ${conditions(other)}.`),
     '',
-    `| system | version | ${COLUMNS.map(([title]) => title).join(' | ')} |`,
-    `|---|---|${COLUMNS.map(() => '---').join('|')}|`,
+    `| system | version | ${COLUMNS.map(([title]) => title).join(' | ')} | not run |`,
+    `|---|---|---|${COLUMNS.map(() => '---').join('|')}|`,
     ...systems.map((system) => row(system, results.filter((each) => each.system === system))),
-    `| CoreDNS' negative cache | no StatefulSet: see \`core-dns-patch\` in [Tests with real pods](real-cluster.md) |${' |'.repeat(COLUMNS.length)}`,
+    `| CoreDNS' negative cache | no StatefulSet: see \`core-dns-patch\` in [Tests with real pods](real-cluster.md) |${' |'.repeat(COLUMNS.length + 1)}`,
     '',
     '| scenario | what it shows | measured |',
     '|---|---|---|',
@@ -105,7 +114,7 @@ function days(results: readonly Result[], date: string): string {
 function row(system: string, results: readonly Result[]): string {
   const programs = Object.entries(Object.assign({}, ...results.map((each) => each.programs)) as Record<string, string>);
   const marks = COLUMNS.map(([, wanted]) => results.some(({ shown }) => shown!.includes(wanted)) ? '✓' : '-');
-  return `| ${system} | ${programs.map((each) => each.join(' ')).join(', ')} | ${marks.join(' | ')} |`;
+  return `| ${system} | ${programs.map((each) => each.join(' ')).join(', ')} | ${marks.join(' | ')} | ${NOT_RUN[system] ?? ''} |`;
 }
 
 /** Names of the scenarios that the run holds. */

@@ -53,9 +53,9 @@ test('a system has one row, with a mark for each thing that any of its scenarios
     'Run on 2026-11-27 to 2026-11-28 with Kubernetes 1.28.15 and CoreDNS 1.10.1, 3 nodes, 2 CPUs for all of it.',
     'The [results](../measured/systems.json) also contain the time and the versions of each scenario.',
     '',
-    '| system | version | starts | members find each other | pod deleted | node drained | rolling update | scaled |',
-    '|---|---|---|---|---|---|---|---|',
-    '| etcd | etcd 3.6.16 | ✓ | - | ✓ | ✓ | - | - |',
+    '| system | version | starts | members find each other | pod deleted | node drained | rolling update | scaled | not run |',
+    '|---|---|---|---|---|---|---|---|---|',
+    '| etcd | etcd 3.6.16 | ✓ | - | ✓ | ✓ | - | - | drain, update and scaling with TLS |',
   ]);
 });
 
