@@ -15,6 +15,10 @@ interface Node {
 export class RefusedFields {
   private readonly objects = new Map<Json, Node>();
 
+  public get isEmpty(): boolean {
+    return this.objects.size === 0;
+  }
+
   /**
    * @param rejected whether no acknowledgement can accept it
    * @param unreadable whether the value has the wrong type, which makes everything below it unknown too

@@ -156,11 +156,11 @@ class Run {
 
   /** A relation has no verdict on a refused field, nor one that depends on it. The user's own rules report whatever they like. */
   private isKnown({ id, dependsOn = [] }: Rule, { problem, rejected, set }: RuleResult): boolean {
-    if (isForeign(id)) return true;
+    if (isForeign(id) || this.refused.isEmpty) return true;
     // A problem of one Service does not depend on the other Services of its set.
-    const involved = () => [problem.object, problem.related, set?.object, ...set && problem.object?.kind !== 'Service' ? set.services : []];
+    const involved = [problem.object, problem.related, set?.object, ...set && problem.object?.kind !== 'Service' ? set.services : []];
     return !this.refused.has(problem.object, problem.path, rejected)
-      && !dependsOn.some((field) => involved().some((object) => this.refused.hasWithin(object, field, rejected)));
+      && !dependsOn.some((field) => involved.some((object) => this.refused.hasWithin(object, field, rejected)));
   }
 
   private report(rule: Rule, result: RuleResult): void {
