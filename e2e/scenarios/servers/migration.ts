@@ -1,6 +1,4 @@
 import { strictEqual } from 'assert';
-import { writeFileSync } from 'fs';
-import { Yaml } from 'cdk8s';
 import type { TrialProps } from './driver';
 import type { Driver, Fault, Trial } from './trial';
 
@@ -32,7 +30,7 @@ async function migrate(trial: Trial, move: Move): Promise<void> {
   const old = await trial.set.volumes();
 
   trial.driver = driver;
-  writeFileSync(trial.folder.file('dist'), Yaml.stringify(...trial.render().objects));
+  trial.writeDist();
   await trial.runPage('migrate');
   await trial.apply();
   const kept = await trial.set.volumes();

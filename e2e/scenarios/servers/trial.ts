@@ -1,7 +1,8 @@
 import { ok } from 'assert';
+import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { text } from 'stream/consumers';
-import { Cron, Size } from 'cdk8s';
+import { Cron, Size, Yaml } from 'cdk8s';
 import type { DriverOf, FaultOf, TestedServer, TrialProps } from './driver';
 import { filledIn, pageBlock } from './page-commands';
 import { Writer } from './writer';
@@ -91,6 +92,11 @@ export class Trial {
       server.connect(this.writer.declare(chart));
       return server;
     });
+  }
+
+  /** Synthesizes into the file `dist`, which the commands of a page apply. */
+  public writeDist(change: Partial<TrialProps> = {}): void {
+    writeFileSync(this.folder.file('dist'), Yaml.stringify(...this.render(change).objects));
   }
 
   /** What `diff` says about a change. */

@@ -1,6 +1,6 @@
 import { deepStrictEqual, match, rejects } from 'assert';
 import { writeFileSync } from 'fs';
-import { Size, Yaml } from 'cdk8s';
+import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Credentials, Kafka, KafkaProps, Members, Software, StatefulWorkload, Tls } from '../../../../src';
 import { PACKAGES, clientImage, curlImage, exporterImage } from '../../kafka/images';
@@ -139,7 +139,7 @@ const kafka: Driver = {
     await trial.inClient(`head -c 1500000 /dev/zero > /tmp/large; client -P -t large -p ${partition} -X acks=1 -X message.max.bytes=3000000 /tmp/large`);
     await trial.until(`${pod} not to be ready`, async () => !(await trial.set.pod(Number(id))).ready, 60);
     match(await inMember(trial, pod, '/scripts/ready.sh || true'), /not in sync, such as large-/);
-    await config('--delete-config', 'log.segment.bytes');
+    await config('--add-config', 'log.segment.bytes=1073741824');
   },
   afterDiskLoss: async (trial, ordinal) => {
     const asks = async () => /see "A lost disk"/.test(await trial.log(trial.podName(ordinal)));
@@ -238,7 +238,7 @@ const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) 
 async function secureAndLoseDisk(trial: Trial): Promise<void> {
   await trial.verify();
   const secured = { credentials: Credentials.fromSecretName('kafka-password'), tls: Tls.fromSecretName('kafka-tls') };
-  writeFileSync(trial.folder.file('dist'), Yaml.stringify(...trial.render(secured).objects));
+  trial.writeDist(secured);
   await trial.runPage('secure');
   await trial.apply(secured);
   await trial.verify();
@@ -248,8 +248,8 @@ async function secureAndLoseDisk(trial: Trial): Promise<void> {
 
 /** As a reader of the page has done: kubectl removes only fields that it has applied itself. */
 async function applyWithKubectl(trial: Trial): Promise<void> {
-  writeFileSync(trial.folder.file('old'), Yaml.stringify(...trial.render().objects));
-  await trial.shell('kubectl apply -f old');
+  trial.writeDist();
+  await trial.shell('kubectl apply -f dist');
 }
 
 const moved = migration({

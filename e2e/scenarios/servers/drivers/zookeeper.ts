@@ -146,8 +146,10 @@ const move = migration({
   after: async (trial) => {
     await trial.verify();
     await trial.putSecret('tls', certificate(trial.server.tlsNames()));
-    await trial.apply({ credentials: Credentials.fromSecretName('zookeeper-password'), tls: Tls.fromSecretName('zookeeper-tls') });
-    await trial.runPage('restart-all');
+    const secured = { credentials: Credentials.fromSecretName('zookeeper-password'), tls: Tls.fromSecretName('zookeeper-tls') };
+    trial.writeDist(secured);
+    await trial.runPage('secure');
+    await trial.apply(secured);
     await trial.verify();
     await refusesStrangers(trial);
   },
