@@ -3,6 +3,7 @@
 set -euo pipefail
 # shellcheck source=assets/kafka/lib.sh
 . /scripts/lib.sh
+. /scripts/renewal.sh
 trap 'exit 143' TERM
 
 TLS=/etc/tls
@@ -42,12 +43,24 @@ wait_for_name() {
   done
 }
 
+write_keystore() {
+  key_and_certificate > "$RUN"/keystore.new && mv "$RUN"/keystore.new "$RUN"/keystore.pem
+}
+
+# Kafka reads the file again when it is told its path, even the same one.
+reload_keystore() {
+  local listener settings=
+  for listener in "${PROTOCOL,,}" external controller; do settings+=,listener.name.$listener.ssl.keystore.location=$RUN/keystore.pem; done
+  write_keystore && admin configs --alter --entity-type brokers --entity-name "$ID" --add-config "${settings#,}"
+}
+
 prepare_tls() {
   wait_for_name "$POD_NAME.$DOMAIN"
   [ -z "${EXTERNAL_HOST:-}" ] || wait_for_name "$EXTERNAL_HOST"
   grep -q 'BEGIN PRIVATE KEY' $TLS/tls.key ||
     stop 'Kafka reads only keys in PKCS #8. Convert tls.key with: openssl pkcs8 -topk8 -nocrypt -in tls.key'
-  { cat $TLS/tls.key; echo; cat $TLS/tls.crt; } > "$RUN"/keystore.pem
+  on_renewal reload_keystore
+  write_keystore
 }
 
 # Java reads a backslash as an escape.
@@ -122,6 +135,9 @@ security_properties() {
   if [ -d $TLS ]; then
     property ssl.keystore.type PEM
     property ssl.keystore.location "$RUN"/keystore.pem
+    # A renewed certificate has fewer names once brokers were removed.
+    property ssl.allow.san.changes true
+    property ssl.allow.dn.changes true
     property ssl.truststore.type PEM
     property ssl.truststore.location $TLS/ca.crt
   fi
@@ -198,6 +214,7 @@ found_or_join() {
   local role=--no-initial-controllers
   echo "$POD_NAME is empty" > "$RUN"/empty
   while [ -e "$RUN"/empty ]; do timeout 5 nc -l -p $STATE_PORT -e cat "$RUN"/empty || sleep 0.1; done 2> /dev/null &
+  local responder=$!
   until may_join; do
     if [[ $CONTROLLERS == "$ID@"* ]] && others_are_empty; then
       role=--standalone
@@ -211,7 +228,7 @@ found_or_join() {
   # This fails if there are files: data without meta.properties is for a person to look at.
   [ ! -d "$KAFKA_LOG_DIRS" ] || rmdir "$KAFKA_LOG_DIRS"
   mv "$KAFKA_LOG_DIRS.new" "$KAFKA_LOG_DIRS"
-  wait
+  wait $responder || true
 }
 
 [ -z "${PASSWORD+set}" ] || check_password

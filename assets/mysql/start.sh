@@ -2,6 +2,7 @@
 # Starts a member. Accounts and replication are set at every start, so they follow the Secrets and the declaration.
 set -euo pipefail
 . /scripts/lib.sh
+. /scripts/renewal.sh
 trap 'exit 1' TERM
 
 # The entry point of the image keeps the data at the top of the volume. mysql.ibd moves last, so an interrupted move goes on.
@@ -90,5 +91,6 @@ if ! is_primary; then
   role_options=(--event-scheduler=OFF)
   /scripts/catch-up.sh &
 fi
+on_renewal client --execute='ALTER INSTANCE RELOAD TLS'
 exec mysqld "${SERVER_OPTIONS[@]}" --server-id=$((${POD_NAME##*-} + 100)) --report-host="$(host_of "$POD_NAME")" \
   --init-file=/tmp/start.sql "$@" "${role_options[@]}"

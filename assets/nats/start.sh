@@ -7,6 +7,7 @@
 # NATS_CLUSTERED  true or false
 # NATS_TLS        absent without TLS
 set -eu
+. /scripts/renewal.sh
 
 CONFIG=/run/nats/nats.conf
 STORE=/data/jetstream
@@ -64,4 +65,5 @@ umask 077
   if $NATS_CLUSTERED; then cluster; fi
 } > $CONFIG
 umask 022
+on_renewal kill -HUP $$
 exec nats-server --config=$CONFIG --pid=/run/nats/nats.pid "$@"

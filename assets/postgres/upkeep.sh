@@ -2,6 +2,7 @@
 # upkeep.sh PID: runs beside the server. A step that fails is tried again in the next round.
 set -uo pipefail
 . /scripts/lib.sh
+. /scripts/renewal.sh
 server=$1
 
 # The slot of a member that was removed would keep log and dead rows for nobody.
@@ -14,11 +15,7 @@ WHERE slot_name ~ '^member_\d+$' AND NOT active AND slot_name <> ALL (string_to_
 END
 }
 
-certificate() {
-  [ -z "${TLS_DIR:-}" ] || cat "$TLS_DIR/tls.crt"
-}
-
-loaded=$(certificate)
+on_renewal kill -HUP "$server"
 until pg_isready --quiet; do sleep 1; done
 if is_primary; then
   until set_accounts; do sleep 10; done
@@ -30,7 +27,5 @@ while :; do
   elif [ "$(own_state)" = detached ] && primary_answers; then
     keep_slot "$POD_NAME" ask "$PRIMARY_HOST"
   fi
-  current=$(certificate)
-  if [ "$current" != "$loaded" ]; then kill -HUP "$server" && loaded=$current; fi
   sleep 10
 done

@@ -2,6 +2,7 @@
 # The Sentinel beside each server: its start, its probe, and what happens before the pod stops.
 set -eu
 . /scripts/lib.sh
+. /scripts/renewal.sh
 own_host=$(host_of "$POD_NAME")
 
 ask_own_sentinel() {
@@ -38,6 +39,8 @@ start() {
   } > sentinel.new
   sync sentinel.new
   mv sentinel.new sentinel.conf
+  # A Sentinel has no command that loads a certificate. The kubelet starts it again, and it has its state in the file.
+  on_renewal ask_own_sentinel shutdown
   exec "$ENGINE-server" /data/sentinel.conf --sentinel
 }
 

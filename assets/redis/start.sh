@@ -2,6 +2,7 @@
 # Starts a member. Replicas copy whatever their primary has, so a primary with an empty disk starts only if nobody has data.
 set -eu
 . /scripts/lib.sh
+. /scripts/renewal.sh
 trap 'exit 1' TERM
 check_password
 cd /data
@@ -115,6 +116,8 @@ rm -f restore.rdb
     echo "replica-priority 0"
   fi
 } > /run/redis/redis.conf
+
+on_renewal ask_own_server config set tls-cert-file "${TLS_DIR:-}/tls.crt"
 
 # The entry point of the image loads the modules of Redis 8.
 exec docker-entrypoint.sh "$ENGINE-server" /run/redis/redis.conf "$@"

@@ -3,6 +3,7 @@
 # One with an empty disk founds an ensemble only if all disks are empty. Otherwise it has no vote until it has copied the data of a leader.
 set -eu
 . /scripts/lib.sh
+. /scripts/renewal.sh
 trap 'exit 1' TERM
 
 # Logs why the start waits, whenever the reason changes.
@@ -40,8 +41,13 @@ write_secrets() {
   else
     login Server "user_super=$super"
   fi > "$RUN/jaas.conf"
-  [ ! -e /etc/tls/tls.key ] || { cat /etc/tls/tls.key; echo; cat /etc/tls/tls.crt; } > "$RUN/keystore.pem"
 }
+
+# ZooKeeper watches this file.
+write_keystore() (
+  umask 077
+  [ ! -e /etc/tls/tls.key ] || write "$RUN/keystore.pem" "$(key_and_certificate)"
+)
 
 has_data() {
   # ZooKeeper writes this epoch for an empty disk, and replaces it once the leader's data is complete.
@@ -119,6 +125,8 @@ rm -f "$RUN/started"
 check_secrets
 (umask 077 && write_secrets)
 unset PASSWORD
+on_renewal write_keystore
+write_keystore
 mkdir -p "$SNAPSHOTS" "$LOGS" "$(dirname "$CONFIG")"
 write "$ZOO_DATA_DIR/myid" "$(id_of "$POD_NAME")"
 

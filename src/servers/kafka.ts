@@ -239,7 +239,7 @@ function definitionOf(props: KafkaProps, account: string): ServerDefinition {
       ...props.rackFromZone && { serviceAccount: { name: account } as kplus.IServiceAccount, automountServiceAccountToken: true },
     },
     dataMount: DATA,
-    scripts: files.map((file) => `kafka/${file}`),
+    scripts: [...files.map((file) => `kafka/${file}`), 'common/renewal.sh'],
     defaultSettings: {
       'default.replication.factor': copies,
       'min.insync.replicas': inSync,

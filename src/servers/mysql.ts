@@ -61,7 +61,11 @@ const DEFINITION: ServerDefinition = {
     terminationGracePeriod: Duration.minutes(2),
   },
   dataMount: VOLUME,
-  scripts: [...['lib', 'start', 'setup', 'ready', 'catch-up', 'change-password', 'backup'].map((name) => `mysql/${name}.sh`), 'mysql/exporter.cnf'],
+  scripts: [
+    ...['lib', 'start', 'setup', 'ready', 'catch-up', 'change-password', 'backup'].map((name) => `mysql/${name}.sh`),
+    'mysql/exporter.cnf',
+    'common/renewal.sh',
+  ],
   defaultSettings: {
     // New members get a copy, so the log serves only those that were away.
     'binlog-expire-logs-seconds': `${Duration.days(7).toSeconds()}`,

@@ -39,7 +39,7 @@ const DEFINITION: ServerDefinition = {
   versions: { lines: ['2.14'], example: '2.14.5' },
   workload: { members: Members.quorum({ bootstrapTogether: true }), runAs: 1000, terminationGracePeriod: Duration.minutes(1) },
   dataMount: DATA,
-  scripts: ['nats/start.sh', 'nats/stop.sh'],
+  scripts: ['nats/start.sh', 'nats/stop.sh', 'common/renewal.sh'],
   defaultSettings: {
     'jetstream.sync_interval': 'always',
     // NATS would take three quarters of the node's memory.

@@ -159,7 +159,11 @@ function definition(dataMount: string): ServerDefinition {
       terminationGracePeriod: Duration.minutes(2),
     },
     dataMount,
-    scripts: ['lib.sh', 'start.sh', 'fill.sh', 'upkeep.sh', 'ready.sh', 'accounts.sql', 'change-password.sh', 'backup.sh'].map((name) => `postgres/${name}`),
+    scripts: [
+      ...['lib', 'start', 'fill', 'upkeep', 'ready', 'change-password', 'backup'].map((name) => `postgres/${name}.sh`),
+      'postgres/accounts.sql',
+      'common/renewal.sh',
+    ],
     // The first keeps vacuum from cancelling long reads on standbys. The second bounds how long one is ready on a dead connection.
     defaultSettings: { hot_standby_feedback: 'on', wal_receiver_timeout: '30s' },
     refusedSettings: REFUSED_SETTINGS,

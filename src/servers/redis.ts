@@ -197,7 +197,7 @@ function definition(engine: RedisEngine, sentinel: boolean, replicas = FEWEST_SE
       terminationGracePeriod: Duration.minutes(1),
     },
     dataMount: DATA,
-    scripts: scripts.map((name) => `redis/${name}.sh`),
+    scripts: [...scripts.map((name) => `redis/${name}.sh`), 'common/renewal.sh'],
     // With Sentinel, a primary that is cut off must stop taking writes: they are lost when it returns as a replica.
     defaultSettings: { appendfsync: 'always', save: '', ...sentinel && { 'min-replicas-to-write': '1' } },
     refusedSettings: REFUSED_SETTINGS,

@@ -32,7 +32,7 @@ const DEFINITION: ServerDefinition = {
   versions: { lines: ['3.9'], example: '3.9.5' },
   workload: { members: Members.quorum({ bootstrapTogether: true }), runAs: 1000 },
   dataMount: DATA,
-  scripts: ['lib', 'start', 'ready', 'state', 'member'].map((name) => `zookeeper/${name}.sh`),
+  scripts: [...['lib', 'start', 'ready', 'state', 'member'].map((name) => `zookeeper/${name}.sh`), 'common/renewal.sh'],
   defaultSettings: {
     'tickTime': '2000',
     'initLimit': '10',
@@ -100,7 +100,9 @@ const WITH_TLS: Settings = {
   'serverCnxnFactory': 'org.apache.zookeeper.server.NettyServerCnxnFactory',
   ...stores('ssl'),
   'ssl.clientAuth': 'none',
+  'client.certReload': true,
   'sslQuorum': true,
+  'sslQuorumReloadCertFiles': true,
   ...stores('ssl.quorum'),
   // That check looks up the caller's address in DNS, which lags behind new pods.
   'ssl.quorum.clientHostnameVerification': false,

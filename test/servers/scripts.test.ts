@@ -31,6 +31,36 @@ describe('the files of backups', () => {
   });
 });
 
+describe('the watch over a certificate', () => {
+  const SCRIPT = readFileSync(join(__dirname, '../../assets/common/renewal.sh'), 'utf8');
+
+  /** Runs it in a folder where the file has each of these texts for one round, and returns the texts with which the command ran. */
+  function loaded(texts: string[], command = 'true'): string[] {
+    const folder = mkdtempSync(join(tmpdir(), 'renewal-'));
+    const program = `${SCRIPT.replace(/\/etc\/tls/g, '.')}
+      next() { read -r text <&3 && echo "$text" > tls.crt; }
+      sleep() { next; }
+      load() { cat tls.crt >&2; ${command}; }
+      exec 3< texts; next; on_renewal load; wait`;
+    writeFileSync(join(folder, 'texts'), texts.map((text) => `${text}\n`).join(''));
+    const { stderr } = spawnSync('sh', ['-c', program], { cwd: folder, encoding: 'utf8' });
+    rmSync(folder, { recursive: true });
+    return stderr.split('\n').filter(Boolean);
+  }
+
+  test('each new certificate is loaded once, and the first one not at all', () => {
+    expect(loaded(['a', 'a', 'b', 'b', 'c'])).toEqual(['b', 'c']);
+  });
+
+  test('a command that fails is tried again in each round', () => {
+    expect(loaded(['a', 'b', 'b'], 'false')).toEqual(['b', 'b']);
+  });
+
+  test('a server without TLS has no watch', () => {
+    expect(loaded([])).toEqual([]);
+  });
+});
+
 describe('the commands of a page', () => {
   test('only marked blocks are read, without the indent of a list', () => {
     expect([...markedBlocks('```sh\nno\n```\n\n  <!-- run: it -->\n  ```sh\n  one\n    two\n  ```\n')]).toEqual([['it', 'one\n  two']]);

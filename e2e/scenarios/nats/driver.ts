@@ -46,6 +46,7 @@ export const NATS_DRIVER: Driver = {
   name: 'nats',
   images: () => [boxImage(), natsImage(`${VERSION}-alpine`), natsImage(VERSION)],
   writer: everySecond('nats request --raw --timeout=3s numbers "number=$n;" | grep \'"seq": *[1-9]\''),
+  tls: { ports: [6222] },
   metrics: [],
   halfWay: /JetStream cluster bootstrapping/,
   declare: (chart, name, { replicas, storage, credentials, tls }) => new Nats(chart, name, { version: VERSION, replicas, storage, credentials, tls }),

@@ -6,7 +6,6 @@ import { Credentials, Members, Software, StatefulWorkload, Tls } from '../../../
 import { showDrain, showKill } from '../columns';
 import { nodeNames } from '../nodes';
 import { Scenario } from '../scenario';
-import { certificate } from '../secrets';
 import { FAULTS } from '../servers/faults';
 import { migration } from '../servers/migration';
 import { Driver, HARD_PASSWORD, PATIENCE, Trial } from '../servers/trial';
@@ -30,12 +29,13 @@ const STEPS: ReadonlyArray<readonly [title: string, run: (trial: Trial) => Promi
   ['a drain', drainMember],
   ['five members, and three again', growAndShrink],
   ['a backup is restored into a new cluster with TLS', restoreBackup],
+  ['a renewed certificate', fault('renewal')],
 ];
 
 export const natsStreams: Scenario = {
   name: 'nats-streams',
   law: 'NATS keeps every acknowledged message when it moves from its name to the class, gets a password, loses its leader or a disk, '
-    + 'is killed, drained and scaled, and a backup restores them into a cluster with TLS',
+    + 'is killed, drained and scaled, and a backup restores them into a cluster with TLS, which loads a renewed certificate',
   system: 'NATS',
   images: NATS_DRIVER.images,
   ours: true,
@@ -120,7 +120,7 @@ async function restoreBackup(trial: Trial): Promise<void> {
   const saved = Date.now();
   await trial.runPage('backup', { BOX: trial.writer.pod });
   await trial.destroy();
-  await trial.putSecret('tls', certificate(trial.server.tlsNames()));
+  await trial.issueCertificate();
   trial.writer.forgetSince(saved);
   await trial.apply({ tls: Tls.fromSecretName('nats-tls') });
   await trial.until('the empty members to be ready', () => trial.isComplete());

@@ -27,6 +27,8 @@ export interface DriverOf<Trial> {
   readonly password?: string;
   /** A shell script for the client, with the variables of `connect()`: writes numbers from `$FIRST` on, and prints each confirmed one on a line. */
   readonly writer: string;
+  /** Where every member speaks TLS, and the value of OpenSSL's `-starttls` if something else comes first. */
+  readonly tls: { readonly ports: readonly number[]; readonly protocol?: string };
   /** Lines of the first member's metrics. */
   readonly metrics: readonly RegExp[];
   /** A line that the first member logs in the middle of its first start. */

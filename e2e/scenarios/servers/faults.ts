@@ -1,6 +1,7 @@
 import { deepStrictEqual, notDeepStrictEqual, ok, strictEqual } from 'assert';
 import { readdirSync, writeFileSync } from 'fs';
 import { Cron } from 'cdk8s';
+import { renewal } from './renewal';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from './trial';
 import { RestoreSource, Spread } from '../../../src';
 import { whenScraped } from '../metrics';
@@ -15,6 +16,7 @@ const NOT_READY_WITHIN = 60;
 export const FAULTS: readonly Fault[] = [
   { name: 'first-start', title: 'SIGKILL during the first start', fresh: true, run: interruptFirstStart },
   { name: 'access', title: 'clients without password or TLS are refused; metrics are served', run: checkAccess },
+  renewal,
   { name: 'empty-first', title: 'the first member returns with an empty disk', run: async (trial) => loseDisk(trial, 'empty-first', await trial.set.pod(trial.ordinals[0])) },
   { name: 'kill-leader', title: 'SIGKILL of the primary or leader', run: async (trial) => crash(trial, 'kill-leader', [await trial.leader()]) },
   { name: 'empty-other', title: 'another member returns with an empty disk', run: async (trial) => loseDisk(trial, 'empty-other', await trial.follower()) },

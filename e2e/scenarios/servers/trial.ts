@@ -3,6 +3,7 @@ import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { text } from 'stream/consumers';
 import { Cron, Size, Yaml } from 'cdk8s';
+import { Authority } from './authority';
 import type { DriverOf, FaultOf, TestedServer, TrialProps } from './driver';
 import { filledIn, pageBlock } from './page-commands';
 import { Writer } from './writer';
@@ -15,7 +16,6 @@ import { Context, Rendered } from '../context';
 import { LiveSet } from '../live-set';
 import { nodeFolder } from '../our-cluster';
 import { Pod } from '../pod';
-import { certificate } from '../secrets';
 
 export type Driver = DriverOf<Trial>;
 export type Fault = FaultOf<Trial>;
@@ -37,6 +37,7 @@ export class Trial {
   public props: TrialProps;
   public server!: TestedServer;
   public set!: LiveSet;
+  private readonly authority = new Authority(this.folder);
   private objects: readonly KubernetesObject[] = [];
   private tolerated = { from: 0, to: 0 };
 
@@ -74,16 +75,16 @@ export class Trial {
     this.writer.forgetSince(0);
     this.props = { ...this.usualProps(), ...change };
     await this.putSecret('password', { password });
-    await this.putSecret('tls', certificate(this.render({ replicas: 5 }).declared.tlsNames()));
+    await this.issueCertificate();
     await this.writer.restart();
     await this.apply();
   }
 
-  /** Writes the Secret `<name>-<suffix>`. */
-  public async putSecret(suffix: string, values: Readonly<Record<string, string>>): Promise<void> {
-    const metadata = { name: `${this.driver.name}-${suffix}`, namespace: this.context.namespace };
-    const data = Object.fromEntries(Object.entries(values).map(([key, value]) => [key, Buffer.from(value).toString('base64')]));
-    await this.context.client.apply([{ apiVersion: 'v1', kind: 'Secret', metadata, data }]);
+  /** Puts a new certificate for five members into the Secret, always from the same authority, and returns it. */
+  public async issueCertificate(): Promise<string> {
+    const files = this.authority.issue(this.render({ replicas: 5 }).declared.tlsNames());
+    await this.putSecret('tls', files);
+    return files['tls.crt'];
   }
 
   public render(change: Partial<TrialProps> = {}): Rendered<TestedServer> {
@@ -206,6 +207,13 @@ export class Trial {
       ok(lost.length === 0, `${pod} lacks ${lost.length} of ${expected.length} confirmed writes, first ${lost[0]}`);
       return true;
     }, 3000);
+  }
+
+  /** Writes the Secret `<name>-<suffix>`. */
+  private async putSecret(suffix: string, values: Readonly<Record<string, string>>): Promise<void> {
+    const metadata = { name: `${this.driver.name}-${suffix}`, namespace: this.context.namespace };
+    const data = Object.fromEntries(Object.entries(values).map(([key, value]) => [key, Buffer.from(value).toString('base64')]));
+    await this.context.client.apply([{ apiVersion: 'v1', kind: 'Secret', metadata, data }]);
   }
 
   /** Asks again each time: the controller may create a pod before it sees that none is wanted. */

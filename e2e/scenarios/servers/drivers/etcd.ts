@@ -48,6 +48,7 @@ const etcd: Driver = {
   images: () => [clientImage(), serverImage(), shellImage()],
   hasBackups: true,
   writer: everySecond('etcdctl --dial-timeout=10s --command-timeout=10s put numbers/$n $n'),
+  tls: { ports: [2379, 2380] },
   metrics: [/^etcd_server_has_leader 1$/m],
   halfWay: /Founding a cluster/,
   mayLose: { 'empty-majority': 1 },

@@ -110,6 +110,7 @@ const kafka: Driver = {
   packages: PACKAGES,
   // Each write costs the brokers several handshakes.
   writer: everySecond('sleep 1; echo "n=$n;" | client -P -t numbers -X acks=all -X message.timeout.ms=10000'),
+  tls: { ports: [9092, 9093, 9094] },
   metrics: [/^kafka_server_replicamanager_underreplicatedpartitions 0/m, /^kafka_server_brokertopicmetrics_messagesin_total\{topic="numbers"/m],
   halfWay: /Founding a cluster/,
   declare: declare(),

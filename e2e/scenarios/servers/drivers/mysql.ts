@@ -36,6 +36,7 @@ const mysql: Driver = {
   images: () => [mySqlImage(), mySqlExporterImage()],
   hasBackups: true,
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -P "$MYSQL_PORT" -e "${INSERT}"`),
+  tls: { ports: [3306], protocol: 'mysql' },
   metrics: [/^mysql_up 1$/m, /^mysql_exporter_collector_success\{collector="collect.slave_status"\} 1$/m],
   halfWay: /InnoDB initialization has ended/,
   mayLose: { 'empty-first': 2, 'empty-cold': 2 },

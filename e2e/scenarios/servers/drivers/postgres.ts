@@ -178,6 +178,7 @@ const postgres: Driver = {
   packages: POSTGRES_PACKAGES,
   hasBackups: true,
   writer: everySecond('PGCONNECT_TIMEOUT=5 timeout 10 psql -Xqw -c "INSERT INTO numbers VALUES ($n)"'),
+  tls: { ports: [5432], protocol: 'postgres' },
   metrics: [/^pg_up 1$/m, /^pg_stat_database_tup_inserted\{.*datname="shop".*\} [1-9]/m],
   halfWay: /Running \/init-scripts\/2-pause/,
   mayLose: { 'empty-first': 1, 'empty-cold': 1 },

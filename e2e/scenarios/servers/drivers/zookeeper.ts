@@ -5,7 +5,6 @@ import { Credentials, Members, Software, StatefulWorkload, Tls, ZooKeeper } from
 import { JAVA_PACKAGES } from '../../../build/java-libraries';
 import { cordon, uncordon } from '../../nodes';
 import { followProcedure } from '../../printed-procedure';
-import { certificate } from '../../secrets';
 import { VERSION, clientImage, zooKeeperImage } from '../../zookeeper/images';
 import { cutOff } from '../cut-off';
 import { migration } from '../migration';
@@ -68,6 +67,7 @@ const zooKeeper: Driver = {
   images: () => [clientImage(), zooKeeperImage()],
   packages: JAVA_PACKAGES,
   writer: WRITER,
+  tls: { ports: [2281, 3888] },
   metrics: [/^znode_count \d/m],
   halfWay: /Founding an ensemble/,
   mayLose: { 'empty-majority': 1 },
@@ -145,7 +145,7 @@ const move = migration({
   props: { credentials: Credentials.none('as before') },
   after: async (trial) => {
     await trial.verify();
-    await trial.putSecret('tls', certificate(trial.server.tlsNames()));
+    await trial.issueCertificate();
     const secured = { credentials: Credentials.fromSecretName('zookeeper-password'), tls: Tls.fromSecretName('zookeeper-tls') };
     trial.writeDist(secured);
     await trial.runPage('secure');

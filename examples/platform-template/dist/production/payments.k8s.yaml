@@ -684,6 +684,7 @@ data:
     # upkeep.sh PID: runs beside the server. A step that fails is tried again in the next round.
     set -uo pipefail
     . /scripts/lib.sh
+    . /scripts/renewal.sh
     server=$1
 
     # The slot of a member that was removed would keep log and dead rows for nobody.
@@ -696,11 +697,7 @@ data:
     END
     }
 
-    certificate() {
-      [ -z "${TLS_DIR:-}" ] || cat "$TLS_DIR/tls.crt"
-    }
-
-    loaded=$(certificate)
+    on_renewal kill -HUP "$server"
     until pg_isready --quiet; do sleep 1; done
     if is_primary; then
       until set_accounts; do sleep 10; done
@@ -712,8 +709,6 @@ data:
       elif [ "$(own_state)" = detached ] && primary_answers; then
         keep_slot "$POD_NAME" ask "$PRIMARY_HOST"
       fi
-      current=$(certificate)
-      if [ "$current" != "$loaded" ]; then kill -HUP "$server" && loaded=$current; fi
       sleep 10
     done
 ---
@@ -1155,6 +1150,7 @@ data:
     # Starts a member. Replicas copy whatever their primary has, so a primary with an empty disk starts only if nobody has data.
     set -eu
     . /scripts/lib.sh
+    . /scripts/renewal.sh
     trap 'exit 1' TERM
     check_password
     cd /data
@@ -1268,6 +1264,8 @@ data:
         echo "replica-priority 0"
       fi
     } > /run/redis/redis.conf
+
+    on_renewal ask_own_server config set tls-cert-file "${TLS_DIR:-}/tls.crt"
 
     # The entry point of the image loads the modules of Redis 8.
     exec docker-entrypoint.sh "$ENGINE-server" /run/redis/redis.conf "$@"
