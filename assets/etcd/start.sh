@@ -29,9 +29,12 @@ describe_disk() {
   disk="$POD_NAME $(cat "$MEMBER/disk") $checksum"
 }
 
-# Succeeds if this disk is one of the founders of a cluster. Otherwise sets $answers to a line for each other member.
 is_founder() {
-  ! grep -qsxF "founder $disk" "$MEMBER/founders" || return 0
+  grep -qsxF "founder $disk" "$MEMBER/founders"
+}
+
+# Stores the list of founders if another member has this disk in its list, or if all disks are empty. Sets $answers to a line for each other member.
+agree_on_founders() {
   answers=
   disks="founder $disk"
   for pod in $(others); do
@@ -48,7 +51,7 @@ is_founder() {
     esac
     answers=$(printf '%s\n' "$answers" "  $pod $answer")
   done
-  [ "$(echo "$disks" | cut -d ' ' -f 2 | sort)" = "$(sort /scripts/members)" ] || return 1
+  [ "$(echo "$disks" | cut -d ' ' -f 2 | sort)" = "$(sort /scripts/members)" ] || return 0
   write "$MEMBER/founders" "$(echo "$disks" | sort)"
 }
 
@@ -110,6 +113,7 @@ found_or_join() {
   describe_disk
   publish "empty $disk"
   while :; do
+    is_founder || agree_on_founders
     if is_founder; then found; return; fi
     if is_announced; then join; return; fi
     sleep 2
