@@ -1,27 +1,16 @@
 import { strictEqual } from 'assert';
+import { CLIENT_IMAGE, clientImage, serverImage } from './images';
 import { StatefulIdentity } from '../../../src';
-import { goBinary } from '../../build/go-binary';
-import { ETCD, ETCDCTL } from '../../build/programs';
-import { Image } from '../../images/image';
-import { busybox } from '../../images/library';
 import { startClient } from '../client-pod';
 import { Context } from '../context';
 import { Prober } from '../prober';
 import { Scenario } from '../scenario';
 
-const IMAGE = 'gcr.io/etcd-development/etcd:v3.6.16';
-
-/** The image that the examples name, of the same version, with a shell for the client. */
-export function etcdImage(tools: Image['programs'] = {}): Image {
-  const { programs, links } = busybox();
-  return { name: IMAGE, programs: { ...programs, ...tools, '/usr/local/bin/etcd': goBinary(ETCD), '/usr/local/bin/etcdctl': goBinary(ETCDCTL) }, links };
-}
-
-/** What every scenario of etcd is: the published image is distroless since 3.5.7 (etcd-io/etcd, pull request 13556). */
+/** What every scenario of etcd is. */
 export const OF_ETCD: Pick<Scenario, 'system' | 'images' | 'ownImages'> = {
   system: 'etcd',
-  images: () => [etcdImage()],
-  ownImages: new Map([[IMAGE, 'a shell, in which clients run']]),
+  images: () => [serverImage(), clientImage()],
+  ownImages: new Map([[CLIENT_IMAGE, 'a published version: it is etcdctl with a shell']]),
 };
 
 export interface Member {
@@ -36,7 +25,7 @@ export interface Member {
 /** etcdctl in a pod of its own, which knows the members by their full names. */
 export class Etcd {
   public static async start(context: Context, { pods }: StatefulIdentity): Promise<Etcd> {
-    const client = await startClient(context, IMAGE, { 'etcd-client': 'true' });
+    const client = await startClient(context, CLIENT_IMAGE, { 'etcd-client': 'true' });
     await whenKnown(context, client, pods.map(({ fqdn }) => fqdn));
     const etcd = new Etcd(context, client, pods.map((pod) => pod.url('http', 2379)).join(','));
     context.runs('etcd', /Version: (\S+)/.exec(await context.exec('etcd-0', ['etcd', '--version']))![1]);
