@@ -1,5 +1,5 @@
 import { deepStrictEqual, strictEqual } from 'assert';
-import { ask, configReloaderImage, prometheusImage, query, replicaOf, ruleNames, tellVersions } from './prometheus';
+import { ask, prometheusImage, query, replicaOf, ruleNames } from './prometheus';
 import { PrometheusChart } from '../../../examples/prometheus/main';
 import { showDrain, showKill, showScale, showUpdate } from '../columns';
 import { Context } from '../context';
@@ -14,12 +14,12 @@ export const prometheusReplicas: Scenario = {
   name: 'prometheus-replicas',
   law: 'two Prometheus find each other by SRV records, are told apart by their names, and keep their samples',
   system: 'Prometheus',
-  images: () => [prometheusImage('quay.io/prometheus/prometheus:v3.13.2'), configReloaderImage('quay.io/prometheus-operator/prometheus-config-reloader:v0.93.0')],
+  images: () => [prometheusImage('quay.io/prometheus/prometheus:v3.13.2')],
   disturbs: true,
   slow: true,
   run: async (context) => {
     const set = await startExample(context, PrometheusChart);
-    await tellVersions(context, PODS[0]);
+    context.runs('prometheus', (await ask(context, PODS[0], 'status/buildinfo')).version);
     for (const pod of PODS) {
       strictEqual(await replicaOf(context, pod), pod);
       deepStrictEqual(await ruleNames(context, pod), ['PrometheusReplicaDown']);

@@ -45,9 +45,10 @@ spec:
       automountServiceAccountToken: false
       containers:
         - args:
-            - --config.file=/etc/prometheus/config_out/prometheus.yml
+            - --config.file=/etc/prometheus/prometheus.yml
             - --storage.tsdb.path=/prometheus
-            - --web.enable-lifecycle
+            - --web.route-prefix=/
+            - --config.auto-reload
           env:
             - name: POD_NAME
               valueFrom:
@@ -59,7 +60,7 @@ spec:
                   fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
           image: quay.io/prometheus/prometheus:v3.13.2
           livenessProbe:
-            failureThreshold: 6
+            failureThreshold: 24
             httpGet:
               path: /-/healthy
               port: 9090
@@ -88,97 +89,20 @@ spec:
               drop:
                 - ALL
           startupProbe:
-            failureThreshold: 60
+            failureThreshold: 180
             httpGet:
               path: /-/ready
               port: 9090
               scheme: HTTP
-            periodSeconds: 15
+            periodSeconds: 5
             timeoutSeconds: 3
           volumeMounts:
-            - mountPath: /etc/prometheus/config_out
-              name: config-out
-              readOnly: true
-            - mountPath: /etc/prometheus/rules
-              name: rules
-              readOnly: true
             - mountPath: /prometheus
-              name: prometheus-db
-              subPath: prometheus-db
-        - args:
-            - --config-file=/etc/prometheus/config/prometheus.yml
-            - --config-envsubst-file=/etc/prometheus/config_out/prometheus.yml
-            - --watched-dir=/etc/prometheus/rules
-            - --reload-url=http://localhost:9090/-/reload
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_ORDINAL
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-          image: quay.io/prometheus-operator/prometheus-config-reloader:v0.93.0
-          name: config-reloader
-          resources:
-            limits:
-              memory: 50Mi
-            requests:
-              cpu: 10m
-              memory: 50Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - mountPath: /etc/prometheus/config
+              name: data
+            - mountPath: /etc/prometheus
               name: config
-              readOnly: true
-            - mountPath: /etc/prometheus/config_out
-              name: config-out
-            - mountPath: /etc/prometheus/rules
-              name: rules
               readOnly: true
       enableServiceLinks: false
-      initContainers:
-        - args:
-            - --config-file=/etc/prometheus/config/prometheus.yml
-            - --config-envsubst-file=/etc/prometheus/config_out/prometheus.yml
-            - --watched-dir=/etc/prometheus/rules
-            - --watch-interval=0
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_ORDINAL
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-          image: quay.io/prometheus-operator/prometheus-config-reloader:v0.93.0
-          name: init-config-reloader
-          resources:
-            limits:
-              memory: 50Mi
-            requests:
-              cpu: 10m
-              memory: 50Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - mountPath: /etc/prometheus/config
-              name: config
-              readOnly: true
-            - mountPath: /etc/prometheus/config_out
-              name: config-out
-            - mountPath: /etc/prometheus/rules
-              name: rules
-              readOnly: true
       securityContext:
         fsGroup: 65534
         fsGroupChangePolicy: OnRootMismatch
@@ -204,11 +128,6 @@ spec:
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
       volumes:
-        - emptyDir: {}
-          name: config-out
-        - configMap:
-            name: prometheus-rules
-          name: rules
         - configMap:
             name: prometheus-config
           name: config
@@ -218,7 +137,7 @@ spec:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
-        name: prometheus-db
+        name: data
       spec:
         accessModes:
           - ReadWriteOnce
@@ -267,16 +186,25 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  labels:
+    app.kubernetes.io/instance: prometheus
+    app.kubernetes.io/managed-by: cdk8s
+    app.kubernetes.io/name: prometheus
   name: prometheus-config
   namespace: monitoring
 data:
   prometheus.yml: |
     global:
+      scrape_interval: 15s
       external_labels:
+        prometheus_replica: ${POD_NAME}
         prometheus: monitoring/prometheus
-        prometheus_replica: $(POD_NAME)
+    alerting:
+      alert_relabel_configs:
+        - action: labeldrop
+          regex: prometheus_replica
     rule_files:
-      - /etc/prometheus/rules/*.yml
+      - /etc/prometheus/rules.yml
     scrape_configs:
       - job_name: prometheus
         dns_sd_configs:
@@ -286,20 +214,11 @@ data:
       tsdb:
         retention:
           time: 15d
-          size: 16GB
-immutable: false
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: prometheus-rules
-  namespace: monitoring
-data:
-  replicas.yml: |
+          size: 16384MB
+  rules.yml: |
     groups:
       - name: replicas
         rules:
           - alert: PrometheusReplicaDown
             expr: count(up{job="prometheus"} == 1) < 2
             for: 10m
-immutable: false
