@@ -140,7 +140,11 @@ const kafka: Driver = {
     await trial.inClient(`head -c 1500000 /dev/zero > /tmp/large; client -P -t large -p ${partition} -X acks=1 -X message.max.bytes=3000000 /tmp/large`);
     await trial.until(`${pod} not to be ready`, async () => !(await trial.set.pod(Number(id))).ready, 60);
     match(await inMember(trial, pod, '/scripts/ready.sh || true'), /not in sync, such as large-/);
-    await config('--add-config', 'log.segment.bytes=1073741824');
+    await config('--delete-config', 'log.segment.bytes');
+    // A broker starts with the settings of its last snapshot of the metadata, and would give the partition up again.
+    await trial.until('a snapshot without that setting', async () => {
+      return !(await inMember(trial, pod, `tr -cd a-z. < $(ls ${LOGS}/__cluster_metadata-0/*.checkpoint | tail -n 1)`)).includes('log.segment.bytes');
+    });
   },
   afterDiskLoss: async (trial, ordinal) => {
     const asks = async () => /see "A lost disk"/.test(await trial.log(trial.podName(ordinal)));
