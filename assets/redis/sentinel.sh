@@ -4,14 +4,17 @@ set -eu
 . /scripts/lib.sh
 . /scripts/renewal.sh
 own_host=$(host_of "$POD_NAME")
+# The same after a lost disk, or the others would count one more Sentinel.
+own_id=$(echo "$own_host" | sha1sum | cut -d ' ' -f 1)
 
 ask_own_sentinel() {
   "$ENGINE-cli" -e -s /run/redis/sentinel.sock "$@"
 }
 
 # What this Sentinel has learnt, or else what the others know. All other settings are written anew at each start.
+# A file with another id comes from a snapshot of another server, whose members this one must not follow.
 known_state() {
-  if grep -s '^sentinel monitor ' sentinel.conf; then
+  if grep -qsx "sentinel myid $own_id" sentinel.conf && grep '^sentinel monitor ' sentinel.conf; then
     grep -E '^sentinel ([a-z]+-epoch|known-[a-z]+) ' sentinel.conf || true
   else
     primary=$(sentinel_views | awk 'NR == 1 { print $2 }')
@@ -30,8 +33,7 @@ start() {
     echo "sentinel resolve-hostnames yes"
     echo "sentinel announce-hostnames yes"
     echo "sentinel announce-ip $own_host"
-    # The same after a lost disk, or the others would count one more Sentinel.
-    echo "sentinel myid $(echo "$own_host" | sha1sum | cut -d ' ' -f 1)"
+    echo "sentinel myid $own_id"
     known_state
     echo "sentinel down-after-milliseconds $MASTER_NAME $1"
     echo "sentinel failover-timeout $MASTER_NAME 15000"

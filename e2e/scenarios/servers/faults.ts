@@ -190,8 +190,6 @@ async function tryHardestPassword(trial: Trial): Promise<void> {
   await trial.create();
 }
 
-/** The volumes of our cluster are folders of this machine. */
 async function filesOf(trial: Trial, claim: string): Promise<string[]> {
-  const { spec } = await trial.context.client.get(`/api/v1/persistentvolumes/${(await trial.set.volumes())[claim]}`);
-  return readdirSync(spec.local.path).sort();
+  return readdirSync(await trial.folderOf(claim)).sort();
 }

@@ -138,6 +138,12 @@ export class Trial {
     await this.until('the claims to be gone', async () => (await client.get(this.ofMembers('persistentvolumeclaims'))).items.length === 0);
   }
 
+  /** The volumes of our cluster are folders of this machine. */
+  public async folderOf(claim: string): Promise<string> {
+    const { spec } = await this.context.client.get(`/api/v1/persistentvolumes/${(await this.set.volumes())[claim]}`);
+    return spec.local.path;
+  }
+
   /** Sends SIGKILL to all containers of these pods. */
   public async kill(...pods: readonly Pod[]): Promise<void> {
     await Promise.all(pods.map(({ node, uid }) => killContainersOf(join(nodeFolder(node), 'containerd.sock'), uid)));

@@ -1,6 +1,8 @@
 import { doesNotMatch, match, notStrictEqual } from 'assert';
+import { writeFileSync } from 'fs';
+import { join } from 'path';
 import * as kplus from 'cdk8s-plus-28';
-import { Redis, RedisEngine, Software, StatefulWorkload } from '../../../../src';
+import { Credentials, Redis, RedisEngine, Software, StatefulWorkload } from '../../../../src';
 import { wordsIn } from '../../ledger';
 import { cordon, uncordon } from '../../nodes';
 import { VERSIONS, exporterImage, serverImage } from '../../redis/images';
@@ -11,7 +13,7 @@ import { migration } from '../migration';
 import { Driver, Fault, PATIENCE, Trial } from '../trial';
 
 /** For the client. Valkey's image has this name for its program too. */
-const CLI = 'REDISCLI_AUTH=$REDIS_PASSWORD timeout 20 redis-cli -e ${REDIS_CA_FILE:+--tls --cacert $REDIS_CA_FILE}';
+const CLI = 'env ${REDIS_PASSWORD:+"REDISCLI_AUTH=$REDIS_PASSWORD"} timeout 20 redis-cli -e ${REDIS_CA_FILE:+--tls --cacert $REDIS_CA_FILE}';
 const PRIMARY_BY_SENTINEL = `${CLI} -h "$REDIS_SENTINEL_HOST" -p "$REDIS_SENTINEL_PORT" sentinel get-master-addr-by-name "$REDIS_MASTER_NAME" | head -n 1`;
 const writeTo = (host: string) => everySecond(`[ "$(${CLI} -h "${host}" -p "$REDIS_PORT" sadd numbers $n)" = 1 ]`);
 
@@ -88,6 +90,20 @@ const failover: Fault = {
   },
 };
 
+const foreignDisk: Fault = {
+  name: 'foreign-disk',
+  title: 'all members start with the Sentinel\'s file of another server, as after a restore of its snapshots',
+  fresh: true,
+  run: async (trial) => {
+    await trial.create();
+    await trial.verify();
+    const file = `sentinel myid ${'0'.repeat(40)}\nsentinel monitor other other-0-peer 6379 2\n`;
+    await trial.stopAll();
+    for (const { claims: [claim] } of trial.set.identity.pods) writeFileSync(join(await trial.folderOf(claim), 'sentinel.conf'), file);
+    await trial.apply();
+  },
+};
+
 function withSentinel(engine: RedisEngine, title: string): Driver {
   return {
     ...replicated(engine, title),
@@ -95,7 +111,7 @@ function withSentinel(engine: RedisEngine, title: string): Driver {
     writer: writeTo(`$(${PRIMARY_BY_SENTINEL})`),
     mayLose: { 'empty-first': 1, 'empty-cold': 1, 'kill-leader': 1, 'failover': 1 },
     tls: { ports: [6379, 26379] },
-    faults: [failover],
+    faults: [failover, foreignDisk],
     declare: (chart, name, props) => new Redis(chart, name, { ...props, engine, version: VERSIONS[engine], resources: RESOURCES, sentinel: {} }),
     leader: (trial) => trial.until('the Sentinels to name a primary', async () => /^redis-(\d+)-peer/.exec(await trial.inClient(PRIMARY_BY_SENTINEL))?.[1]).then(Number),
     scale: async (trial, replicas) => {
@@ -110,6 +126,22 @@ function withSentinel(engine: RedisEngine, title: string): Driver {
 }
 
 const redis = replicated(RedisEngine.REDIS, 'Redis');
+
+const addPassword: Fault = {
+  name: 'add-password',
+  title: 'a server without a password gets one',
+  fresh: true,
+  run: async (trial) => {
+    await trial.create({ credentials: Credentials.none('until now') });
+    await trial.verify();
+    const secured = { credentials: Credentials.fromSecretName('redis-password') };
+    trial.writeDist(secured);
+    await trial.runPage('secure');
+    await trial.apply(secured);
+    await trial.verify();
+    await redis.refusesStrangers(trial);
+  },
+};
 
 const appendOnlyLog: Fault = {
   name: 'append-only-log',
@@ -144,7 +176,7 @@ const softwareRedis: Driver = {
 };
 
 export const REDIS_DRIVERS: readonly Driver[] = [
-  { ...redis, faults: [migration({ from: softwareRedis })] },
+  { ...redis, faults: [migration({ from: softwareRedis }), addPassword] },
   withSentinel(RedisEngine.REDIS, 'Redis with Sentinel'),
   replicated(RedisEngine.VALKEY, 'Valkey'),
   softwareRedis,
