@@ -96,7 +96,7 @@ describe('diff', () => {
 
   test('a patch release is harmless, and a skipped minor version is not', () => {
     expect(hazards(etcd(), etcd({ version: '3.6.17' }))).toEqual([]);
-    expect(hazards(etcd(), etcd({ image: 'gcr.io/etcd-development/etcd:v3.8.0' }))).toEqual([expect.stringContaining('skips a minor version')]);
+    expect(hazards(etcd(), etcd({ image: 'example.com/etcd-development/etcd:v3.8.0' }))).toEqual([expect.stringContaining('skips a minor version')]);
   });
 
   test('another size of the volumes, and TLS for a running cluster, are not plain restarts', () => {

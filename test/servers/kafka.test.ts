@@ -171,7 +171,7 @@ describe('diff', () => {
   });
 
   test.each<[string, Partial<KafkaProps>, string]>([
-    ['an older version', { image: 'apache/kafka:4.2.0' }, 'downgrade'],
+    ['an older version', { image: 'example.com/apache/kafka:4.2.0' }, 'downgrade'],
     ['another size of the volumes', { storage: Size.gibibytes(30) }, 'volumeClaimTemplates'],
     ['TLS', { tls: EVERYTHING.tls }, 'the protocol between members'],
     ['fewer controllers', { controllers: 1 }, 'the list of controllers'],

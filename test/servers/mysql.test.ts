@@ -103,7 +103,7 @@ describe('diff', () => {
     expect(effects(change)).not.toContain('hazard');
   });
 
-  test.each<Partial<MySqlProps>>([{ image: 'mysql:8.0.40' }, { settings: { lower_case_table_names: '1' } }])('change %# is a hazard for the data', (change) => {
+  test.each<Partial<MySqlProps>>([{ image: 'example.com/library/mysql:8.0.40' }, { settings: { lower_case_table_names: '1' } }])('change %# is a hazard for the data', (change) => {
     expect(effects(change)).toContain('hazard');
   });
 

@@ -96,7 +96,7 @@ describe('diff', () => {
 
   test.each<[string, Partial<NatsProps>, Partial<NatsProps>]>([
     ['another size of the volumes', {}, { storage: Size.gibibytes(20) }],
-    ['a version that cannot read the streams', {}, { image: 'nats:2.9.10-alpine' }],
+    ['a version that cannot read the streams', {}, { image: 'example.com/library/nats:2.9.10-alpine' }],
     ['a single server that becomes a cluster', ALONE, {}],
     ['TLS for a running cluster', {}, TLS],
   ])('%s is a hazard', (_, old, now) => {

@@ -20,6 +20,8 @@ describe('props', () => {
     [{ credentials: undefined }, 'neither a password nor a reason'],
     [{ credentials: Credentials.none(' ') }, 'neither a password nor a reason'],
     [{ image: 'bitnami/redis' }, 'another entry point'],
+    [{ image: 'redis:6.2.0' }, 'redis:6.2.0 is not version 8.8.0'],
+    [{ image: 'redis:latest' }, 'redis:latest is not version 8.8.0'],
     [{ registry: 'https://example.com' }, 'cannot begin the name of an image'],
     [{ settings: { AppendOnly: 'no' } }, 'AppendOnly cannot be set here'],
     [{ settings: { '--hz': '5' } }, 'not the name of a setting'],
@@ -45,6 +47,8 @@ describe('props', () => {
   test.each<[Partial<RedisProps>, string]>([
     [{ version: '8.8.0-alpine' }, 'redis:8.8.0-alpine'],
     [{ image: 'example.com:5000/redis' }, 'example.com:5000/redis:8.8.0'],
+    [{ image: 'redis:8.8.0-trixie' }, 'redis:8.8.0-trixie'],
+    [{ image: 'example.com/redis:3' }, 'example.com/redis:3'],
     [{ image: 'example.com/redis:8.8.0-2' }, 'example.com/redis:8.8.0-2'],
   ])('%j runs %s', (props, image) => {
     expect(server(props).pod.containers[0].image).toBe(image);

@@ -18,7 +18,7 @@ const VERSION = /^(\d+(?:\.\d+)*)(?:-[\w.-]+)?$/;
 
 /** What is wrong with the props that all servers share. */
 export function serverProblems(props: AnyServerProps, definition: ServerDefinition): Problem[] {
-  return [versionProblems, imageProblems, credentialsProblems, settingsProblems, workloadProblems].flatMap((find) => [...find(props, definition)]);
+  return [versionProblems, imageProblems, tagProblems, credentialsProblems, settingsProblems, workloadProblems].flatMap((find) => [...find(props, definition)]);
 }
 
 function* versionProblems({ version }: AnyServerProps, { title, versions: { lines, example } }: ServerDefinition): Iterable<Problem> {
@@ -42,6 +42,17 @@ function* imageProblems({ image, registry, arbitraryUser }: AnyServerProps, { ti
   }
   if (arbitraryUser && needsItsUser) {
     yield { field: 'arbitraryUser', message: `${title} does not start as another user: ${needsItsUser}`, fix: 'leave it out, and allow the pods their user' };
+  }
+}
+
+/** Paths and settings follow `version`. Only the tags of the official image say which version runs. */
+function* tagProblems({ image, version }: AnyServerProps, { repository, tagPrefix = '' }: ServerDefinition): Iterable<Problem> {
+  if (image === undefined) return;
+  const [given, official] = [parseImage(image), parseImage(repository)];
+  const isOfficial = given.registry === official.registry && given.repository === official.repository;
+  const numbersOf = (text: string) => VERSION.exec(text)?.[1];
+  if (isOfficial && given.tag !== '' && numbersOf(given.tag.slice(tagPrefix.length)) !== numbersOf(version)) {
+    yield { field: 'image', message: `${image} is not version ${version}, for which the pods are set up`, fix: 'leave out image, and write its tag as version' };
   }
 }
 
