@@ -31,10 +31,19 @@ describe('props', () => {
     [{ settings: { include: '/etc/more.conf' } }, 'include cannot be set here'],
     [{ workload: { replicas: 5 } }, 'write replicas beside version'],
     [{ backup: { ...BACKUP, keep: 0 } }, '0 is not a number of backups'],
+    [{ backup: { ...BACKUP, schedule: Cron.schedule({ hour: '3' }) } }, '"* 3 * * *" starts a backup every minute'],
+    [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', hour: '1,25' }) } }, 'refuses 25 as hour; write a number from 0 to 23'],
+    [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', weekDay: '7' }) } }, 'refuses 7 as weekDay'],
+    [{ backup: { ...BACKUP, timeZone: 'Berlin' } }, '"Berlin" is not the name of a time zone'],
     [{ backup: BACKUP, workload: { metadata: { name: 'x'.repeat(46) } } }, 'more than 52 characters'],
   ])('mistake %# fails the synth with its reason', (props, message) => {
     expect(() => server(props)).toThrow(message);
   });
+
+  test.each([Cron.everyMinute(), Cron.weekly(), Cron.annually(), Cron.schedule({ minute: '0-30/90', hour: '*/6', weekDay: 'MON-FRI' })])(
+    'the schedule $expressionString is rendered as it is',
+    (schedule) => expect(server({ backup: { ...BACKUP, schedule } }).object('CronJob').spec.schedule).toBe(schedule.expressionString),
+  );
 
   test('a server without members is one mistake, with the way to park it', () => {
     expect(() => server({ replicas: 0 })).toThrow(/errors:\n.*replicas: Redis has no members.*scale its StatefulSet to 0.*$/);

@@ -2,6 +2,7 @@ import { ApiObject, Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { BUSYBOX, TLS, environment, literal, requests, script } from './containers';
 import { helperLabels, helperPeer, helperTemplate } from './helper-pod';
+import { scheduleProblems } from './schedule';
 import type { ServerContainer, ServerSet } from './server-set';
 import { NEVER_PRUNED } from '../../identity/labels';
 import { quantity } from '../../manifests/claim-template';
@@ -38,7 +39,7 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
   const { backup, restoreFrom } = set.props;
   if (!backup) return;
   const name = `${set.name}-backup`;
-  const problems = [...backupProblems(name, backup)];
+  const problems = [...scheduleProblems(backup), ...backupProblems(name, backup)];
   if (problems.length > 0) return set.report(...problems);
 
   const { schedule, timeZone, storage, storageClassName, serviceAccount, timeout = Duration.hours(6) } = backup;
@@ -69,8 +70,7 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
   set.workload._admit(helperPeer(set, 'backup'), method.ports);
 }
 
-function* backupProblems(name: string, { schedule, storage, keep }: BackupOptions): Iterable<Problem> {
-  if (!schedule?.expressionString) yield { field: 'backup.schedule', message: 'the schedule is not a Cron of cdk8s', fix: 'write for example Cron.daily()' };
+function* backupProblems(name: string, { storage, keep }: BackupOptions): Iterable<Problem> {
   if (!storage?.toKibibytes) yield { field: 'backup.storage', message: 'the size is not a Size of cdk8s', fix: 'write for example Size.gibibytes(100)' };
   if (keep !== undefined && !(Number.isInteger(keep) && keep >= 1)) {
     yield { field: 'backup.keep', message: `${keep} is not a number of backups to keep`, fix: 'write a whole number from 1 on' };

@@ -1,0 +1,42 @@
+import type { Problem } from '../../private/validation/problem';
+import type { BackupOptions } from '../backup';
+
+/** The fields of a schedule, in their order, with the numbers that a CronJob accepts. */
+const FIELDS = [['minute', 0, 59], ['hour', 0, 23], ['day', 1, 31], ['month', 1, 12], ['weekDay', 0, 6]] as const;
+
+/** What is wrong with the time of backups. */
+export function* scheduleProblems({ schedule, timeZone }: BackupOptions): Iterable<Problem> {
+  if (timeZone !== undefined && !isTimeZone(timeZone)) {
+    yield { field: 'backup.timeZone', message: `${JSON.stringify(timeZone)} is not the name of a time zone`, fix: "write one such as 'Europe/Berlin' or 'Etc/UTC'" };
+  }
+  const field = 'backup.schedule';
+  if (!schedule?.expressionString) {
+    yield { field, message: 'the schedule is not a Cron of cdk8s', fix: 'write for example Cron.daily()' };
+    return;
+  }
+  const values = schedule.expressionString.split(' ');
+  for (const [index, [name, least, most]] of FIELDS.entries()) {
+    const wrong = numbersIn(values[index]).find((number) => number < least || number > most);
+    if (wrong !== undefined) yield { field, message: `the API server refuses ${wrong} as ${name}`, fix: `write a number from ${least} to ${most}` };
+  }
+  const [minute, ...others] = values;
+  // Cron.schedule() takes a field that is left out for "every".
+  if (minute === '*' && others.some((value) => value !== '*')) {
+    const message = `"${schedule.expressionString}" starts a backup every minute of that time, and these replace all older ones`;
+    yield { field, message, fix: "add minute: '0' to Cron.schedule()" };
+  }
+}
+
+/** Without steps, as the 15 in `0-30/15`. */
+function numbersIn(value = ''): number[] {
+  return value.replace(/\/\d+/g, '').match(/\d+/g)?.map(Number) ?? [];
+}
+
+function isTimeZone(timeZone: string): boolean {
+  try {
+    new Intl.DateTimeFormat('en', { timeZone });
+    return true;
+  } catch {
+    return false;
+  }
+}
