@@ -136,6 +136,10 @@ function* replicationProblems({ settings, workload: { replicas } }: ServerSet): 
   if (settings.wal_level?.toLowerCase() === 'minimal') {
     yield { field: 'settings["wal_level"]', message: 'no standby can follow a minimal log', fix: "leave it out, or write 'logical'" };
   }
+  if (replicas === 1 && settings.synchronous_standby_names) {
+    const message = 'a single member has no standby, so it would be ready and confirm no write';
+    yield { field: 'settings["synchronous_standby_names"]', message, fix: 'leave it out, or write replicas: 3' };
+  }
   if (replicas < 2) return;
   // A standby takes a second connection while it makes its first copy.
   for (const [name, needed] of [['max_wal_senders', replicas], ['max_replication_slots', replicas - 1]] as const) {

@@ -103,6 +103,7 @@ export class Redis extends StatefulServer {
       set.workload.addPeerServices();
     }
 
+    this.checkNeededReplicas();
     const run = set.emptyDir('run', RUN);
     this.addServer(run);
     if (sentinel) this.addSentinel(sentinel, run);
@@ -123,6 +124,14 @@ export class Redis extends StatefulServer {
       ports: [PORT.name],
     });
     addRestore(set, { file: `${DATA}/restore.rdb`, unless: `${DATA}/appendonlydir` });
+  }
+
+  private checkNeededReplicas(): void {
+    const { _set: set, workload: { replicas } } = this;
+    const needed = set.props.settings?.['min-replicas-to-write'];
+    if (!(Number(needed) >= replicas)) return;
+    const message = `the primary is one of the ${replicas} members, so it would never have ${needed} replicas, and refuse all writes`;
+    set.report({ field: 'settings["min-replicas-to-write"]', message, fix: `write at most '${replicas - 1}', or raise replicas` });
   }
 
   private addServer(run: kplus.VolumeMount): void {

@@ -95,6 +95,7 @@ test.each<[Partial<PostgresProps>, string]>([
   [{ settings: { recovery_target_time: 'now' } }, 'what the standbys follow'],
   [{ settings: { wal_level: 'minimal' } }, 'no standby can follow'],
   [{ settings: { max_replication_slots: '1' } }, "write max_replication_slots: '6'"],
+  [{ replicas: 1, settings: { synchronous_standby_names: 'ANY 1 (*)' } }, 'confirm no write'],
   [{ replicas: 11 }, "write max_wal_senders: '22'"],
   [{ database: { ...SHOP, name: 'my-shop' } }, '"my-shop" is not a name'],
   [{ database: { ...SHOP, user: 'x'.repeat(64) } }, 'up to 63 lower-case letters'],

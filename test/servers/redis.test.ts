@@ -66,6 +66,11 @@ test('with Sentinel, clients are sent to the Sentinels', () => {
   expect(variablesOf(pod.containers[1]).MASTER_NAME).toBe('mymaster');
 });
 
+test('a primary cannot wait for more replicas than it has', () => {
+  expect(() => redis({ settings: { 'min-replicas-to-write': '3' } })).toThrow("refuse all writes; write at most '2'");
+  expect(() => redis({ settings: { 'min-replicas-to-write': '2' } })).not.toThrow();
+});
+
 test('Sentinel needs three members and a plain name', () => {
   expect(() => redis({ replicas: 2, sentinel: { masterName: 'my master' } })).toThrow(/no majority of Sentinels[^]*does not accept the name/);
 });
