@@ -101,7 +101,13 @@ describe('diff', () => {
 
   test('another size of the volumes, and TLS for a running cluster, are not plain restarts', () => {
     expect(hazards(etcd(), etcd({ storage: Size.gibibytes(20) }))).toHaveLength(1);
-    expect(hazards(etcd(), etcd({ tls: EVERYTHING.tls }))).toEqual([expect.stringContaining('stored the old addresses')]);
+    expect(hazards(etcd(), etcd({ tls: EVERYTHING.tls }))).toEqual([expect.stringMatching(/stored the old addresses.*restore a backup/)]);
+  });
+
+  test('a password can be added, but not removed', () => {
+    const open = etcd({ credentials: Credentials.none('a test') });
+    expect(hazards(open, etcd())).toEqual([]);
+    expect(hazards(etcd(), open)).toEqual([expect.stringContaining('goes on demanding the password')]);
   });
 
   test('the move from Software.ETCD is no hazard', () => {

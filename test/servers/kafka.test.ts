@@ -174,6 +174,7 @@ describe('diff', () => {
     ['an older version', { image: 'example.com/apache/kafka:4.2.0' }, 'downgrade'],
     ['another size of the volumes', { storage: Size.gibibytes(30) }, 'volumeClaimTemplates'],
     ['TLS', { tls: EVERYTHING.tls }, 'the protocol between members'],
+    ['more copies that confirm a write', { settings: { 'min.insync.replicas': '3' } }, 'stored the value of its first start'],
     ['fewer controllers', { controllers: 1 }, 'the list of controllers'],
   ])('%s is not a plain restart', (_, props, message) => {
     expect(hazards(kafka(), kafka(props))).toContainEqual(expect.stringContaining(message));

@@ -98,6 +98,7 @@ describe('diff', () => {
     ['another size of the volumes', {}, { storage: Size.gibibytes(20) }],
     ['a version that cannot read the streams', {}, { image: 'example.com/library/nats:2.9.10-alpine' }],
     ['a single server that becomes a cluster', ALONE, {}],
+    ['a password for a running cluster', OPEN, {}],
     ['TLS for a running cluster', {}, TLS],
   ])('%s is a hazard', (_, old, now) => {
     expect(hazards(nats(old), nats(now))).not.toEqual([]);

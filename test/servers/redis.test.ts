@@ -82,6 +82,8 @@ test('Sentinel with two members is refused without a word of props that the clas
 test.each<[string, Partial<RedisProps>, Partial<RedisProps>, string]>([
   ['adding TLS', {}, { tls: Tls.fromIssuer('ca') }, 'TLS between members'],
   ['removing TLS beside Sentinel', { sentinel: {}, tls: Tls.fromIssuer('ca') }, { sentinel: {} }, 'TLS between members'],
+  ['adding a password', { credentials: Credentials.none('a test') }, {}, 'the login between members'],
+  ['removing the password', {}, { credentials: Credentials.none('a test') }, 'the login between members'],
   ['adding Sentinel', {}, { sentinel: {} }, 'failover by Sentinel'],
   ['removing Sentinel', { sentinel: {} }, {}, 'failover by Sentinel'],
   ['another name of the primary', { sentinel: {} }, { sentinel: { masterName: 'other' } }, 'failover by Sentinel'],

@@ -60,6 +60,7 @@ function compareSetting(fact: StoredSetting, old: Container, now: Container, out
 function valueOf(fact: StoredSetting, container: Container, other: Container): Value | undefined {
   const values = preparedValuesOf(container, fact);
   if (values.length === 0) return defaultOf(fact, container, other);
+  if (fact.presence) return { name: values[0].name, path: values[0].path, text: 'on' };
   // Of a switch that is given several times the last one counts.
   const texts = fact.otherwise === 'off' ? [asSwitch(values.at(-1)!.text)] : values.map(({ text }) => text).sort();
   return { ...values[0], text: texts.join(' '), secret: values.some(({ secret }) => secret), unknown: values.some(({ unknown }) => unknown) };

@@ -1,4 +1,4 @@
-import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, losesEntry, noDowngrade, peerTls, sharesEntry } from './common';
+import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, losesEntry, noDowngrade, peerLogin, peerTls, sharesEntry } from './common';
 import type { MemberSteps, Names, Upgrades, VersionLimit } from './upgrades';
 import { isBefore, needs, olderMinor, otherMinor, skips, upAcross } from './version';
 
@@ -90,6 +90,13 @@ export const kafka: Upgrades = {
       outcome: 'those that are left out keep their votes, so the quorum can lose its majority; keep them',
       source: 'KIP-853',
     },
+    {
+      what: 'min.insync.replicas',
+      settings: ['--min.insync.replicas'],
+      matches: CLASS_SCRIPT,
+      outcome: 'the cluster has stored the value of its first start, and goes on confirming writes by that one; see docs/software/kafka.md',
+      source: 'Kafka documentation, Eligible Leader Replicas',
+    },
     peerTls({ what: 'the protocol between members', pattern: /\b((?:CONTROLLER|INTERNAL):(?:SASL_)?(?:PLAINTEXT|SSL))\b/, otherwise: undefined, hurts: losesEntry }, KAFKA_SECURITY),
     peerTls({
       what: 'the protocol between brokers',
@@ -154,6 +161,7 @@ export const nats: Upgrades = {
     { what: 'the server name', settings: ['--name', '--server_name', '-n'], keys: ['server_name'], ...NATS_NAME },
     { what: 'the cluster name', settings: ['--cluster_name'], pattern: /\bcluster"?[\s:=]*\{(?:[^{}]|\{[^{}]*\})*?\bname"?[\s:=]+"?([^\s",}]+)/, ...NATS_NAME },
     peerTls({ settings: ['NATS_TLS'], pattern: /\bcluster"?[\s:=]*\{(?:[^{}]|\{[^{}]*\})*?\b(tls)"?[\s:=]*\{/ }, 'NATS documentation, TLS Authentication in clusters'),
+    peerLogin('PASSWORD', 'nats.md', { matches: /^NATS_CLUSTERED=true/m, source: 'assets/nats/start.sh' }),
     {
       what: 'whether it is a cluster',
       settings: ['NATS_CLUSTERED'],

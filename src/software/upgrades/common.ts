@@ -25,6 +25,12 @@ export function peerTls(names: Partial<StoredSetting>, source: string): StoredSe
   return { what: 'TLS between members', otherwise: 'off', betweenMembers: true, outcome: SPLIT, ...names, source };
 }
 
+/** The variable with which the members of a server class log in to each other, when it comes or goes. */
+export function peerLogin(variable: string, page: string, more: Pick<StoredSetting, 'matches' | 'source'>): StoredSetting {
+  const outcome = `a restarted member and the others refuse each other; restart all at once, as docs/software/${page} says`;
+  return { what: 'the login between members', settings: [variable], presence: true, otherwise: 'off', betweenMembers: true, outcome, ...more };
+}
+
 export function bitnamiReadme(chart: string): string {
   return `bitnami/charts bitnami/${chart}/README.md@5165628`;
 }

@@ -39,6 +39,8 @@ const STEPS: MemberSteps = {
 const CLASS_SCRIPT = /\bfound_or_join\b/;
 const CLASS_STEPS: MemberSteps = { ...STEPS, matches: CLASS_SCRIPT, unless: undefined, startWith: undefined, source: 'the fault scale of the class Etcd' };
 
+const OLD_ADDRESSES = 'the members have stored the old addresses, with or without TLS, and go on using them';
+
 const MEMBERSHIP = {
   shrinks: 'they keep their votes, so the next restart may stop all writes; take each out with etcdctl member remove first',
   grows: 'they do not join by themselves; each needs etcdctl member add first',
@@ -57,8 +59,27 @@ export const etcd: Upgrades = {
       what: "a member's peer address",
       ...PEER_URL,
       betweenMembers: true,
-      outcome: 'the members have stored the old addresses, with or without TLS, and go on using them; change each with etcdctl member update',
+      unless: CLASS_SCRIPT,
+      outcome: `${OLD_ADDRESSES}; change each with etcdctl member update`,
       source: RUN,
+    },
+    {
+      what: "a member's peer address",
+      ...PEER_URL,
+      betweenMembers: true,
+      unless: new RegExp(`^(?![^]*${CLASS_SCRIPT.source})`),
+      outcome: `${OLD_ADDRESSES}; restore a backup into a new cluster instead`,
+      source: RUN,
+    },
+    {
+      what: 'the login',
+      settings: ['ETCDCTL_USER'],
+      presence: true,
+      otherwise: 'off',
+      matches: CLASS_SCRIPT,
+      hurts: (_, to) => to === 'off',
+      outcome: 'the cluster goes on demanding the password, which clients, backups and new members no longer get; keep it',
+      source: 'assets/etcd/start.sh',
     },
     peerTls({
       pattern: /listen.peer.urls\W+(https?):/i,

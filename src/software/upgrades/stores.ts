@@ -1,4 +1,4 @@
-import { RUN, SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, losesEntry, noDowngrade, peerTls, sharesEntry } from './common';
+import { RUN, SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, losesEntry, noDowngrade, peerLogin, peerTls, sharesEntry } from './common';
 import type { StoredSetting, Upgrades } from './upgrades';
 import { downAcross, isBefore, moreMinorsThan, needs, olderMinor, olderPatch, otherMajor, otherMinor, skips, upAcross } from './version';
 
@@ -66,11 +66,11 @@ export const redis: Upgrades = {
     },
     peerTls({ settings: ['--tls-replication', '--tls-cluster', 'REDIS_TLS_ENABLED', 'VALKEY_TLS_ENABLED'], keys: ['tls-replication', 'tls-cluster'], matches: REDIS_COPIES }, 'redis/redis redis.conf (tls-replication)'),
     peerTls({ matches: IN_REDIS_CLASS.matches, settings: ['TLS_DIR'] }, IN_REDIS_CLASS.source),
+    peerLogin('REDISCLI_AUTH', 'redis.md', IN_REDIS_CLASS),
     {
       ...IN_REDIS_CLASS,
       what: 'the password',
       settings: ['REDISCLI_AUTH'],
-      otherwise: '',
       secret: true,
       betweenMembers: true,
       outcome: 'a restarted replica cannot log in to the primary with another one, so the update gets stuck; keep it, or change it in the server first',

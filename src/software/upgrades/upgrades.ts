@@ -34,6 +34,8 @@ export interface StoredSetting extends Sourced, Names, Configured {
   /** The default that the start script of Bitnami's image gives it instead. */
   readonly inBitnami?: string;
   readonly secret?: true;
+  /** Set if it only matters whether it is there, whatever its value. It is then a switch. */
+  readonly presence?: true;
   /** Set if members must agree on it: it then matters without a volume too, and not for a single server. */
   readonly betweenMembers?: true;
   /** Which changes hurt, if not all. Switches are given as `on` and `off`. */
