@@ -39,8 +39,6 @@ const STEPS: MemberSteps = {
 const CLASS_SCRIPT = /\bfound_or_join\b/;
 const CLASS_STEPS: MemberSteps = { ...STEPS, matches: CLASS_SCRIPT, unless: undefined, startWith: undefined, source: 'the fault scale of the class Etcd' };
 
-const OLD_ADDRESSES = 'the members have stored the old addresses, with or without TLS, and go on using them';
-
 const MEMBERSHIP = {
   shrinks: 'they keep their votes, so the next restart may stop all writes; take each out with etcdctl member remove first',
   grows: 'they do not join by themselves; each needs etcdctl member add first',
@@ -59,16 +57,8 @@ export const etcd: Upgrades = {
       what: "a member's peer address",
       ...PEER_URL,
       betweenMembers: true,
-      unless: CLASS_SCRIPT,
-      outcome: `${OLD_ADDRESSES}; change each with etcdctl member update`,
-      source: RUN,
-    },
-    {
-      what: "a member's peer address",
-      ...PEER_URL,
-      betweenMembers: true,
-      unless: new RegExp(`^(?![^]*${CLASS_SCRIPT.source})`),
-      outcome: `${OLD_ADDRESSES}; restore a backup into a new cluster instead`,
+      outcome: 'the members have stored the old addresses, with or without TLS, and go on using them; change each with etcdctl member update, '
+        + 'or restore a backup into a new cluster',
       source: RUN,
     },
     {
