@@ -63,6 +63,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public readonly _objects: PlainObject[] = [];
   /** @internal */
   public readonly _target: Target;
+  /** Set by a server class, whose props findings then name. @internal */
+  public _inServerClass = false;
   protected readonly apiObject: ApiObject;
 
   private readonly props: StatefulWorkloadProps;

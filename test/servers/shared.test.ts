@@ -49,6 +49,11 @@ describe('props', () => {
     expect(() => server({ replicas: 0 })).toThrow(/errors:\n.*replicas: Redis has no members.*scale its StatefulSet to 0.*$/);
   });
 
+  test('a finding names the prop of the class, and no call that the user has not written', () => {
+    expect(() => server({ credentials: Credentials.fromSecretName('My_Secret') })).toThrow('in your code: credentials');
+    expect(() => server({ storageClassName: 'Not_Valid' })).toThrow('in your code: storageClassName;');
+  });
+
   test('all mistakes are reported at once', () => {
     expect(() => server({ version: '6.2.1', settings: { dir: '/' } })).toThrow(/cannot run Redis 6.2.1[^]*dir cannot be set/);
   });

@@ -27,6 +27,8 @@ export interface CheckedConstruct extends IConstruct {
 /** A StatefulWorkload. */
 export interface CheckedWorkload extends CheckedConstruct {
   readonly identity: StatefulIdentity;
+  /** @internal */
+  readonly _inServerClass: boolean;
 }
 
 export function isWorkload(construct: CheckedConstruct): construct is CheckedWorkload {

@@ -1,9 +1,10 @@
 import { App } from 'cdk8s';
 import { IConstruct, RootConstruct } from 'constructs';
-import { isWorkload, JudgedObject, CheckedConstruct } from './checked-construct';
+import { JudgedObject, CheckedConstruct } from './checked-construct';
 import { SynthProgress } from './synth-progress';
 import { publicFinding } from '../../rules/details';
 import { Finding } from '../../rules/finding';
+import { declarerOf } from '../validation/advice';
 import { LatestVerdict } from '../validation/latest-verdict';
 import { Refusals } from '../validation/refusals';
 import { printWarnings } from '../validation/report';
@@ -134,7 +135,7 @@ export class Registry {
   }
 
   private print({ findings }: Verdict): void {
-    const advised = new Set([...findings].flatMap(([construct, list]) => isWorkload(construct) ? list : []));
-    printWarnings([...findings.values()].flat(), advised, this.synth.reported);
+    const declarers = new Map([...findings].flatMap(([construct, list]) => list.map((finding) => [finding, declarerOf(construct)] as const)));
+    printWarnings([...findings.values()].flat(), declarers, this.synth.reported);
   }
 }

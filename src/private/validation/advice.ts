@@ -1,5 +1,8 @@
 import type { DetailedFinding } from '../../rules/details';
+import { CheckedConstruct, isWorkload } from '../synth/checked-construct';
 
+/** What the user has written, whose props and calls can be named. */
+export type Declarer = 'workload' | 'server class';
 
 /** The prop or call that sets a field of the manifest. */
 interface Advice {
@@ -27,7 +30,19 @@ const BY_RULE: Readonly<Record<string, Advice>> = {
 };
 
 /** By field of the manifest; the first one that fits. */
-const BY_FIELD: ReadonlyArray<readonly [kind: string, path: RegExp, write: string]> = [
+type ByField = ReadonlyArray<readonly [kind: string, path: RegExp, write: string]>;
+
+/** Before the others for a server class, which adds the containers itself. */
+const BY_FIELD_OF_SERVER: ByField = [
+  ['StatefulSet', /^spec\.template\.spec\.containers\[0\]\.(?:args|command)/, 'settings'],
+  ['StatefulSet', /^spec\.template\.spec\.containers\[0\]\.image/, 'version or image'],
+  ['StatefulSet', /^spec\.template\.spec\.containers\[0\]\.resources/, 'resources'],
+  ['StatefulSet', /^spec\.template\.spec\.(?:init)?[cC]ontainers\[\d+\]\.env\b/, 'credentials, or a variable that you have added'],
+  ['StatefulSet', /^spec\.volumeClaimTemplates\[0\]\.spec\.resources/, 'storage'],
+  ['StatefulSet', /^spec\.volumeClaimTemplates\[0\]\.spec\.storageClassName/, 'storageClassName'],
+];
+
+const BY_FIELD: ByField = [
   ['StatefulSet', /^metadata\.name$/, 'metadata.name, or the construct id'],
   ['StatefulSet', /^spec\.replicas$/, 'replicas'],
   ['StatefulSet', /^spec\.ordinals/, 'ordinalsStart'],
@@ -55,17 +70,23 @@ const BY_FIELD: ReadonlyArray<readonly [kind: string, path: RegExp, write: strin
   ['PodDisruptionBudget', /^spec\.unhealthyPodEvictionPolicy$/, 'unhealthyPodEviction'],
 ];
 
+export function declarerOf(construct: CheckedConstruct): Declarer | undefined {
+  if (!isWorkload(construct)) return undefined;
+  return construct._inServerClass ? 'server class' : 'workload';
+}
+
 /** What a StatefulWorkload writes about a finding: the prop, and how to accept it; empty where there is nothing to add. */
-export function adviceOn(finding: DetailedFinding): string {
+export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
+  const fields = declarer === 'server class' ? [...BY_FIELD_OF_SERVER, ...BY_FIELD] : BY_FIELD;
   // The fix for the user of an image already names a prop.
-  const known = finding.subjects?.imageUser ? undefined : BY_RULE[finding.ruleId] ?? byField(finding);
+  const known = finding.subjects?.imageUser ? undefined : BY_RULE[finding.ruleId] ?? byField(finding, fields);
   const parts = known ? [`in your code: ${known.write}`] : [];
   if (finding.severity === 'error' && finding.acknowledgeable && !known?.accepts) parts.push(`or accept it: acknowledge('${finding.ruleId}', '<why>')`);
   return parts.map((part) => `; ${part}`).join('');
 }
 
-function byField({ kind, path }: DetailedFinding): Advice | undefined {
-  for (const [of, pattern, write] of BY_FIELD) {
+function byField({ kind, path }: DetailedFinding, fields: ByField): Advice | undefined {
+  for (const [of, pattern, write] of fields) {
     const found = of === kind ? pattern.exec(path) : null;
     if (found) return { write: write.replace('$1', found[1] ?? '') };
   }

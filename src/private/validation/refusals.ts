@@ -1,6 +1,7 @@
+import { declarerOf } from './advice';
 import { findingLine } from './report';
 import type { Verdict } from './verdict';
-import { isWorkload, CheckedConstruct } from '../synth/checked-construct';
+import { CheckedConstruct } from '../synth/checked-construct';
 
 const NONE: string[] = [];
 
@@ -29,6 +30,6 @@ export class Refusals {
   }
 
   private linesOf(construct: CheckedConstruct): string[] {
-    return (this.verdict()!.findings.get(construct) ?? []).filter((f) => f.severity === 'error').map((f) => findingLine(f, isWorkload(construct)));
+    return (this.verdict()!.findings.get(construct) ?? []).filter((f) => f.severity === 'error').map((f) => findingLine(f, declarerOf(construct)));
   }
 }

@@ -31,6 +31,7 @@ export class ServerSet {
 
   public constructor(public readonly scope: Construct, public readonly props: AnyServerProps, public readonly definition: ServerDefinition) {
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps());
+    this.workload._inServerClass = true;
     this.report(...serverProblems(props, definition));
     this.image = this.serverImage();
     const settings = Object.entries({ ...definition.defaultSettings, ...props.settings });

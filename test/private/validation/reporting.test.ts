@@ -14,7 +14,7 @@ describe('advice', () => {
   });
 
   test('a line says rule, object, field, what breaks and what to write', () => {
-    expect(findingLine(finding({}), true)).toBe('any-rule: StatefulSet prod/db spec.x: broken; mend it');
+    expect(findingLine(finding({}), 'workload')).toBe('any-rule: StatefulSet prod/db spec.x: broken; mend it');
     expect(findingLine(finding({ namespace: '', path: '' }))).toBe('any-rule: StatefulSet db: broken; mend it');
   });
 
@@ -26,7 +26,7 @@ describe('advice', () => {
     ['StatefulSet', 'spec.template.spec.initContainers[0].image', 'image of addContainer()'],
     ['PodDisruptionBudget', 'spec.minAvailable', 'disruption'],
   ])('names the prop of a workload that becomes the field %s %s', (kind, path, prop) => {
-    expect(findingLine(finding({ kind, path }), true)).toBe(`any-rule: ${kind} prod/db ${path}: broken; mend it; in your code: ${prop}`);
+    expect(findingLine(finding({ kind, path }), 'workload')).toBe(`any-rule: ${kind} prod/db ${path}: broken; mend it; in your code: ${prop}`);
     expect(findingLine(finding({ kind, path }))).toBe(`any-rule: ${kind} prod/db ${path}: broken; mend it`);
   });
 
@@ -37,12 +37,12 @@ describe('advice', () => {
     const subjects = { imageUser: { image: 'redis:8.2', runAs: 999, variables: [] } };
     const findings = new Map([['db', [{ ...finding({ ruleId: 'run-as-user-known', severity: 'warning', path }), subjects }]]]);
     causesOnly(findings);
-    expect(findingLine(findings.get('db')![0], true).split('may be root; ')[1]).toBe(`write ${prop}`);
+    expect(findingLine(findings.get('db')![0], 'workload').split('may be root; ')[1]).toBe(`write ${prop}`);
   });
 
   test('says how to accept an error that can be accepted, and nothing of the kind for others', () => {
-    expect(findingLine(finding({ acknowledgeable: true }), true)).toBe("any-rule: StatefulSet prod/db spec.x: broken; mend it; or accept it: acknowledge('any-rule', '<why>')");
-    expect(findingLine(finding({ acknowledgeable: true, severity: 'warning' }), true)).toBe('any-rule: StatefulSet prod/db spec.x: broken; mend it');
+    expect(findingLine(finding({ acknowledgeable: true }), 'workload')).toBe("any-rule: StatefulSet prod/db spec.x: broken; mend it; or accept it: acknowledge('any-rule', '<why>')");
+    expect(findingLine(finding({ acknowledgeable: true, severity: 'warning' }), 'workload')).toBe('any-rule: StatefulSet prod/db spec.x: broken; mend it');
   });
 
   test('fails a quorum of two with the choice that accepts it', () => {
@@ -237,7 +237,7 @@ describe('report', () => {
 
   test('a warning about what a workload declares ends with the prop to write', () => {
     const own = finding();
-    printWarnings([own, finding({ constructPath: 'test/other' })], new Set([own]));
+    printWarnings([own, finding({ constructPath: 'test/other' })], new Map([[own, 'workload']]));
     expect(written.join('').split('\n').slice(0, 2)).toEqual([
       'warning [test/web] a-rule: StatefulSet prod/web spec.replicas: what breaks; what to write; in your code: replicas',
       'warning [test/other] a-rule: StatefulSet prod/web spec.replicas: what breaks; what to write',
