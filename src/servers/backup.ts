@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 
 /** Scheduled backups: the CronJob `<server>-backup` writes them to a claim of the same name. */
 export interface BackupOptions {
-  /** When a backup is made, for example `Cron.daily()`. */
+  /** When a backup is made, for example `Cron.daily()` or `Cron.schedule({ minute: '0', hour: '3' })`. */
   readonly schedule: Cron;
 
   /** Size of the claim. It needs room for one backup more than you `keep`. */
