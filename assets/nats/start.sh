@@ -26,6 +26,11 @@ check_disk() {
   fi
 }
 
+# option NAME ARGUMENT...: when it loads the configuration again, NATS forgets the names among its arguments. So they are in the file too.
+option() {
+  printf '%s\n' "$@" | sed -n "s/^--$1=//p"
+}
+
 tls() {
   [ -z "${NATS_TLS-}" ] || echo 'tls { cert_file: "/etc/tls/tls.crt", key_file: "/etc/tls/tls.key", ca_file: "/etc/tls/ca.crt", timeout: 10 }'
 }
@@ -41,6 +46,7 @@ users() {
 cluster() {
   login=
   echo "cluster { port: 6222, advertise: \"$POD_NAME.$DOMAIN:6222\", no_advertise: true"
+  echo "name: \"$(option cluster_name "$@")\""
   tls
   if [ -n "${PASSWORD-}" ]; then
     # Unlike the password, its hash can stand in a URL.
@@ -60,9 +66,10 @@ check_disk
 umask 077
 {
   printf '%s\n' "$SETTINGS"
+  echo "server_name: \"$(option name "$@")\""
   tls
   users
-  if $NATS_CLUSTERED; then cluster; fi
+  if $NATS_CLUSTERED; then cluster "$@"; fi
 } > $CONFIG
 umask 022
 on_renewal kill -HUP $$
