@@ -7,16 +7,12 @@ export const renewal: Fault = {
   name: 'renewal',
   title: 'a renewed certificate is served at all ports, and the server does not restart',
   run: async (trial) => {
-    const { context, driver } = trial;
+    const { ports, protocol } = trial.driver.tls;
     const before = await serverContainers(trial);
     const renewed = await trial.issueCertificate();
     for (const pod of await trial.set.pods()) {
-      // A kubelet looks at the Secrets of a pod once a minute, and whenever the pod changes.
-      await context.client.patch(context.path(`pods/${pod.name}`), { metadata: { annotations: { renewed: `${Date.now()}` } } });
-    }
-    for (const pod of await trial.set.pods()) {
-      for (const port of driver.tls.ports) {
-        await trial.until(`${pod.name} to serve it at port ${port}`, async () => (await handshake(pod, port, driver.tls.protocol)).includes(renewed));
+      for (const port of ports) {
+        await trial.until(`${pod.name} to serve it at port ${port}`, async () => (await handshake(pod, port, protocol)).includes(renewed));
       }
     }
     deepStrictEqual(await serverContainers(trial), before);
