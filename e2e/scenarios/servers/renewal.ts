@@ -6,18 +6,20 @@ import { Pod } from '../pod';
 export const renewal: Fault = {
   name: 'renewal',
   title: 'a renewed certificate is served at all ports, and the server does not restart',
-  run: async (trial) => {
-    const { ports, protocol } = trial.driver.tls;
-    const before = await serverContainers(trial);
-    const renewed = await trial.issueCertificate();
-    for (const pod of await trial.set.pods()) {
-      for (const port of ports) {
-        await trial.until(`${pod.name} to serve it at port ${port}`, async () => (await handshake(pod, port, protocol)).includes(renewed));
-      }
-    }
-    deepStrictEqual(await serverContainers(trial), before);
-  },
+  run: (trial) => renew(trial, trial.driver.tls.ports),
 };
+
+/** Issues a new certificate, and waits until every member serves it at these ports. */
+export async function renew(trial: Trial, ports: readonly number[]): Promise<void> {
+  const before = await serverContainers(trial);
+  const renewed = await trial.issueCertificate();
+  for (const pod of await trial.set.pods()) {
+    for (const port of ports) {
+      await trial.until(`${pod.name} to serve it at port ${port}`, async () => (await handshake(pod, port, trial.driver.tls.protocol)).includes(renewed));
+    }
+  }
+  deepStrictEqual(await serverContainers(trial), before);
+}
 
 async function serverContainers({ context, set, server }: Trial): Promise<string[]> {
   const [{ name }] = server.workload.containers;

@@ -9,6 +9,7 @@ import { followProcedure } from '../../printed-procedure';
 import { everySecond } from '../driver';
 import { loseDisk } from '../faults';
 import { migration } from '../migration';
+import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
 
 const VERSION = '4.3.1';
@@ -163,6 +164,8 @@ const kafka: Driver = {
     }
     await trial.apply({ replicas });
     await trial.until('the new brokers to be ready', () => trial.isComplete());
+    // As cert-manager does for the new names. These brokers lack the listener of a controller.
+    await renew(trial, [9092, 9094]);
     await trial.runPage('spread', { TOPIC: 'numbers' });
     await trial.until('a new broker to have a copy', async () => {
       const partitions = await partitionsOf(trial, 'numbers');
