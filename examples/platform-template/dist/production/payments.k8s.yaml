@@ -618,6 +618,32 @@ data:
       paused) fail "This standby has paused its replay. Delete its pod." ;;
       detached) if primary_answers; then fail "The primary runs, and this standby does not follow it. Its log says why."; fi ;;
     esac
+  renewal.sh: |
+    # shellcheck shell=sh
+    # For servers that read their certificate only when they are told to.
+
+    # on_renewal COMMAND...: from now on, runs the command in the background whenever the certificate changes. One that fails is tried again.
+    # Call it before the server reads the certificate, so that no change is missed.
+    on_renewal() {
+      [ -e /etc/tls/tls.crt ] || return 0
+      watch_certificate "$(cat /etc/tls/tls.crt)" "$@" &
+    }
+
+    watch_certificate() {
+      loaded_certificate=$1
+      shift
+      while sleep 10; do
+        current_certificate=$(cat /etc/tls/tls.crt) || continue
+        [ "$current_certificate" != "$loaded_certificate" ] || continue
+        echo "Loading the renewed certificate."
+        if "$@"; then loaded_certificate=$current_certificate; fi
+      done
+    }
+
+    # Both in one text, as Java reads them.
+    key_and_certificate() {
+      cat /etc/tls/tls.key && echo && cat /etc/tls/tls.crt
+    }
   start.sh: |
     #!/bin/bash
     # start.sh SETTING...: starts a member, and stays as process 1. In that place Postgres would take each orphan of a probe
@@ -1145,6 +1171,32 @@ data:
     download "$donor" recovered.rdb
     mv recovered.rdb dump.rdb
     echo "$POD_NAME starts with the data of $1."
+  renewal.sh: |
+    # shellcheck shell=sh
+    # For servers that read their certificate only when they are told to.
+
+    # on_renewal COMMAND...: from now on, runs the command in the background whenever the certificate changes. One that fails is tried again.
+    # Call it before the server reads the certificate, so that no change is missed.
+    on_renewal() {
+      [ -e /etc/tls/tls.crt ] || return 0
+      watch_certificate "$(cat /etc/tls/tls.crt)" "$@" &
+    }
+
+    watch_certificate() {
+      loaded_certificate=$1
+      shift
+      while sleep 10; do
+        current_certificate=$(cat /etc/tls/tls.crt) || continue
+        [ "$current_certificate" != "$loaded_certificate" ] || continue
+        echo "Loading the renewed certificate."
+        if "$@"; then loaded_certificate=$current_certificate; fi
+      done
+    }
+
+    # Both in one text, as Java reads them.
+    key_and_certificate() {
+      cat /etc/tls/tls.key && echo && cat /etc/tls/tls.crt
+    }
   start.sh: |
     #!/bin/sh
     # Starts a member. Replicas copy whatever their primary has, so a primary with an empty disk starts only if nobody has data.
