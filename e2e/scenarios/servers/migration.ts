@@ -37,3 +37,11 @@ async function migrate(trial: Trial, move: Move): Promise<void> {
   for (const claim of claims) strictEqual(kept[claim], old[claim], `${claim} has another volume`);
   await move.after?.(trial);
 }
+
+/** Switches `credentials` or `tls` by the page's steps `secure`, and reads the data back. */
+export async function switchSecurity(trial: Trial, change: Partial<TrialProps>): Promise<void> {
+  trial.writeDist(change);
+  await trial.runPage('secure');
+  await trial.apply(change);
+  await trial.verify();
+}

@@ -8,7 +8,7 @@ import { COMMAND, kafkaImage, votersIn } from '../../kafka/kafka';
 import { followProcedure } from '../../printed-procedure';
 import { everySecond } from '../driver';
 import { loseDisk } from '../faults';
-import { migration } from '../migration';
+import { migration, switchSecurity } from '../migration';
 import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
 
@@ -245,11 +245,7 @@ const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage }) 
 
 async function secureAndLoseDisk(trial: Trial): Promise<void> {
   await trial.verify();
-  const secured = { credentials: Credentials.fromSecretName('kafka-password'), tls: Tls.fromSecretName('kafka-tls') };
-  trial.writeDist(secured);
-  await trial.runPage('secure');
-  await trial.apply(secured);
-  await trial.verify();
+  await switchSecurity(trial, { credentials: Credentials.fromSecretName('kafka-password'), tls: Tls.fromSecretName('kafka-tls') });
   await refusesStrangers(trial);
   await loseDisk(trial, 'migration', await trial.follower());
 }

@@ -9,7 +9,7 @@ import { VERSIONS, exporterImage, serverImage } from '../../redis/images';
 import { parseInfo } from '../../redis/redis';
 import { everySecond } from '../driver';
 import { crash } from '../faults';
-import { migration } from '../migration';
+import { migration, switchSecurity } from '../migration';
 import { Driver, Fault, PATIENCE, Trial } from '../trial';
 
 /** For the client. Valkey's image has this name for its program too. */
@@ -93,6 +93,7 @@ const failover: Fault = {
 const foreignDisk: Fault = {
   name: 'foreign-disk',
   title: 'all members start with the Sentinel\'s file of another server, as after a restore of its snapshots',
+  // In a new server the first member is the primary, as after such a restore.
   fresh: true,
   run: async (trial) => {
     await trial.create();
@@ -129,17 +130,14 @@ const redis = replicated(RedisEngine.REDIS, 'Redis');
 
 const addPassword: Fault = {
   name: 'add-password',
-  title: 'a server without a password gets one',
+  title: 'a server without a password gets one, and gives it up again',
   fresh: true,
   run: async (trial) => {
     await trial.create({ credentials: Credentials.none('until now') });
     await trial.verify();
-    const secured = { credentials: Credentials.fromSecretName('redis-password') };
-    trial.writeDist(secured);
-    await trial.runPage('secure');
-    await trial.apply(secured);
-    await trial.verify();
+    await switchSecurity(trial, { credentials: Credentials.fromSecretName('redis-password') });
     await redis.refusesStrangers(trial);
+    await switchSecurity(trial, { credentials: Credentials.none('as before') });
   },
 };
 

@@ -7,7 +7,7 @@ import { cordon, uncordon } from '../../nodes';
 import { followProcedure } from '../../printed-procedure';
 import { VERSION, clientImage, zooKeeperImage } from '../../zookeeper/images';
 import { cutOff } from '../cut-off';
-import { migration } from '../migration';
+import { migration, switchSecurity } from '../migration';
 import { pageBlock } from '../page-commands';
 import type { Driver, Fault, Trial } from '../trial';
 
@@ -146,11 +146,7 @@ const move = migration({
   after: async (trial) => {
     await trial.verify();
     await trial.issueCertificate();
-    const secured = { credentials: Credentials.fromSecretName('zookeeper-password'), tls: Tls.fromSecretName('zookeeper-tls') };
-    trial.writeDist(secured);
-    await trial.runPage('secure');
-    await trial.apply(secured);
-    await trial.verify();
+    await switchSecurity(trial, { credentials: Credentials.fromSecretName('zookeeper-password'), tls: Tls.fromSecretName('zookeeper-tls') });
     await refusesStrangers(trial);
   },
 });
