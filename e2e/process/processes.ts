@@ -1,6 +1,7 @@
 import { ChildProcess, spawn } from 'child_process';
 import { appendFileSync, closeSync, mkdirSync, openSync, readFileSync } from 'fs';
 import { join } from 'path';
+import { Readable } from 'stream';
 import { Guard, guardGroup } from './guard';
 import { Ended } from './wait';
 
@@ -127,9 +128,22 @@ export class RunningProcess {
   }
 
   private listen(onStdout: (text: string) => void): void {
-    this.child.stdout!.setEncoding('utf8').on('data', (text: string) => {
-      if (!this.options.dialogue) appendFileSync(this.logFile, text);
-      onStdout(text);
+    const stdout = this.child.stdout!.setEncoding('utf8');
+    if (!this.options.dialogue) this.keepLines(stdout);
+    stdout.on('data', onStdout);
+  }
+
+  /** A pipe hands out pieces of lines, and the standard error goes straight into the log: it must not land between two pieces. */
+  private keepLines(stdout: Readable): void {
+    let unfinished = '';
+    stdout.on('data', (piece: string) => {
+      const text = unfinished + piece;
+      const end = text.lastIndexOf('\n') + 1;
+      appendFileSync(this.logFile, text.slice(0, end));
+      unfinished = text.slice(end);
+    });
+    stdout.on('end', () => {
+      if (unfinished !== '') appendFileSync(this.logFile, unfinished);
     });
   }
 }

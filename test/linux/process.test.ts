@@ -315,6 +315,15 @@ describe('processes', () => {
       expect(program.log.split('\n').sort()).toEqual([...said.split('\n'), 'err'].sort());
     });
 
+    test('has whole lines in its log, also if an error comes in the middle of one or the last has no end', async () => {
+      const dir = folder();
+      // The error waits until the first half of the line has been heard.
+      const script = 'printf "one\\nfirst half"; until [ -e heard ]; do sleep 0.05; done; echo err >&2; printf ", second half\\nlast"';
+      const program = new Processes(dir).start('shell', 'sh', ['-c', script], { cwd: dir, onStdout: () => writeFileSync(join(dir, 'heard'), '') });
+      await program.ended;
+      expect(program.log).toBe('one\nerr\nfirst half, second half\nlast');
+    });
+
     test('is spoken to, and its answers fill no log', async () => {
       let said = '';
       const processes = new Processes(folder());
