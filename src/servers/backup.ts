@@ -11,6 +11,7 @@ export interface BackupOptions {
 
   /**
    * Number of backups on the claim. Older ones are deleted after a new one has succeeded. Range: whole numbers from 1 on.
+   * One more stays for as long as each of these has less than half its size, as after a loss of the data.
    *
    * @default 7
    */

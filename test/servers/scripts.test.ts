@@ -24,6 +24,26 @@ describe('the files of backups', () => {
     expect(readFileSync(join(folder, 'latest'), 'utf8')).toBe('new');
   });
 
+  describe('of a server that has lost its data', () => {
+    const SMALL = ['db-20200103T000000Z.rdb', 'db-20200104T000000Z.rdb'];
+    const write = (names: string[], bytes: number) => names.forEach((name) => writeFileSync(join(folder, name), 'x'.repeat(bytes)));
+    const left = () => readdirSync(folder).filter((name) => name.startsWith('db-')).sort();
+    beforeEach(() => write(OLD, 1001));
+
+    test('the last backup with more than twice the size of all that are kept stays, run after run', () => {
+      write(SMALL, 500);
+      expect([step('prune', 'db', 'rdb', '2'), left()]).toEqual([0, [OLD[1], ...SMALL]]);
+      write(['db-20200105T000000Z.rdb'], 500);
+      expect([step('prune', 'db', 'rdb', '2'), left()]).toEqual([0, [OLD[1], SMALL[1], 'db-20200105T000000Z.rdb']]);
+    });
+
+    test('it goes once one that is kept has half of its size', () => {
+      write([SMALL[0]], 501);
+      write([SMALL[1]], 10);
+      expect([step('prune', 'db', 'rdb', '2'), left()]).toEqual([0, SMALL]);
+    });
+  });
+
   test('an empty file never becomes a backup, and the next run removes it', () => {
     writeFileSync(join(folder, '.incomplete-pod'), '');
     expect([step('commit', 'db', 'rdb'), step('clean')]).toEqual([1, 0]);
