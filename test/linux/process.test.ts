@@ -98,14 +98,14 @@ describe('on signal', () => {
     stopOnSignals(() => ${stop});
     setInterval(() => undefined, 1000);
     console.log('ready');`;
-    const child = spawn(process.execPath, [compiled(source)], { cwd: ROOT, stdio: ['ignore', 'pipe', 'pipe'] });
+    // One pipe for both streams: a reader that comes late gets what waits in two pipes in any order.
+    const child = spawn('sh', ['-c', 'exec "$@" 2>&1', 'sh', process.execPath, compiled(source)], { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
     let said = '';
     const hear = (text: string) => {
       said += text;
       if (text.includes('ready') || (text.includes('stopping') && signals > 1)) child.kill('SIGTERM');
     };
     child.stdout.setEncoding('utf8').on('data', hear);
-    child.stderr.setEncoding('utf8').on('data', hear);
     return new Promise((resolve) => child.once('close', (code) => resolve({ code, said })));
   }
 
@@ -226,7 +226,8 @@ describe('processes', () => {
         if (!said.endsWith('\n')) return;
         resolve(Object.assign(result, { own, pids: pids.map(Number) }));
       });
-      void result.ended.then(() => reject(new Error(`the script ended with code ${result.code}:\n${complained}`)));
+      // Its exit may be told before its last words are.
+      child.once('close', (code) => reject(new Error(`the script ended with code ${code}:\n${complained}`)));
     });
   }
 
