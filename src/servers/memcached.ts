@@ -28,6 +28,12 @@ const SMALLEST_CACHE = 2;
 const WITH_HASH_TABLE = 1.25;
 /** MiB for the program, its threads and its connections. */
 const BESIDES = 48;
+const KIB = 1024;
+const MIB = 1024 * KIB;
+/** In MiB, however large the cache is. */
+const LARGEST_ITEM = 1024;
+/** Memcached's default of `slab_chunk_max`. */
+const CHUNK = 512 * KIB;
 
 const DEFINITION: ServerDefinition = {
   title: 'Memcached',
@@ -70,6 +76,7 @@ export class Memcached extends StatefulServer {
     super(scope, id);
     const set = this._set = new ServerSet(this, props, DEFINITION);
     const cache = this.cacheOf(props);
+    this.checkItemSize(cache);
     const options = Object.entries(set.settings).filter(([, value]) => value !== 'false');
     set.addServer({
       name: 'memcached',
@@ -107,4 +114,28 @@ export class Memcached extends StatefulServer {
     }
     return cache;
   }
+
+  private checkItemSize(cache: number): void {
+    const { 'max-item-size': size = 'false', extended = '' } = this._set.settings;
+    if (size === 'false' || cache < SMALLEST_CACHE) return;
+    const refuse = (why: string, fix: string) => {
+      this._set.report({ field: 'settings["max-item-size"]', message: `Memcached does not start with ${JSON.stringify(size)}: ${why}`, fix });
+    };
+    const bytes = bytesOf(size);
+    if (bytes < KIB) {
+      refuse('it knows no unit but k and m, and needs at least 1k', "write a number with k or m, such as '2m'");
+    } else if (bytes > LARGEST_ITEM * MIB) {
+      refuse('no item can be larger than 1 GiB', `write at most ${LARGEST_ITEM}m`);
+    } else if (bytes > cache * MIB / 2) {
+      refuse(`that is more than half of the cache of ${cache} MiB`, `write at most ${Math.floor(cache / 2)}m, or raise cacheSize`);
+    } else if (bytes % CHUNK !== 0 && !extended.includes('slab_chunk_max')) {
+      refuse(`that is not a multiple of ${CHUNK / KIB}k`, `write '${Math.ceil(bytes / CHUNK) * CHUNK / KIB}k'`);
+    }
+  }
+}
+
+/** As Memcached reads a size: its first digits, and its last character if that is k or m. */
+function bytesOf(size: string): number {
+  const unit = { k: KIB, m: MIB }[size.slice(-1).toLowerCase()] ?? 1;
+  return (parseInt(size, 10) || 0) * unit;
 }

@@ -43,6 +43,26 @@ test.each<[Partial<MemcachedProps>, string]>([
   expect(() => memcached(props)).toThrow(message);
 });
 
+test.each([
+  ['33m', 64, 'write at most 32m, or raise cacheSize'],
+  ['1025m', 4096, 'write at most 1024m'],
+  ['5MB', 64, 'no unit but k and m'],
+  ['1g', 4096, 'no unit but k and m'],
+  ['2000000', 64, 'multiple of 512k'],
+  ['256k', 64, 'multiple of 512k'],
+])('a max-item-size of %s is refused for a cache of %d MiB', (size, cache, message) => {
+  expect(() => memcached({ cacheSize: Size.mebibytes(cache), settings: { 'max-item-size': size } })).toThrow(message);
+});
+
+test.each<Record<string, string>>([
+  { 'max-item-size': '32M' },
+  { 'max-item-size': '33554432' },
+  { 'max-item-size': '1536k' },
+  { 'max-item-size': '256k', 'extended': 'slab_chunk_max=128' },
+])('the settings %j fit the usual cache', (settings) => {
+  expect(memcached({ settings }).server.workload.findings).toEqual([]);
+});
+
 test('a switch gets no value, and is left out if it is off', () => {
   const settings = { 'conn-limit': '2048', 'disable-flush-all': 'true', 'disable-cas': 'false' };
   expect(memcached({ settings }).pod.containers[0].args).toEqual(['--memory-limit=64', '--conn-limit=2048', '--disable-flush-all']);
