@@ -9,6 +9,7 @@ import { ServerSet } from './private/server-set';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
+import { goDuration } from '../corefile/go-duration';
 import { Members } from '../members';
 
 /** Settings of `Nats`. */
@@ -30,6 +31,8 @@ const MONITOR = { name: 'monitor', number: 8222 };
 const DATA = '/data';
 /** The logs of Raft need the rest. */
 const SHARE_OF_DISK = 0.9;
+/** The least that NATS allows, in seconds. */
+const SHORTEST_LAME_DUCK = 30;
 
 const DEFINITION: ServerDefinition = {
   title: 'NATS',
@@ -44,8 +47,7 @@ const DEFINITION: ServerDefinition = {
     'jetstream.sync_interval': 'always',
     // NATS would take three quarters of the node's memory.
     'jetstream.max_memory_store': '256MB',
-    // The shortest that NATS allows. It must end within the grace period of the pod.
-    'lame_duck_duration': '30s',
+    'lame_duck_duration': `${SHORTEST_LAME_DUCK}s`,
   },
   refusedSettings: [
     { names: /^(server_name|cluster)(\.|$)/, because: 'the members would not know each other' },
@@ -77,6 +79,7 @@ export class Nats extends StatefulServer {
     if (props.image === undefined && /-(?!alpine)/.test(props.version)) {
       set.report({ field: 'version', message: `the image ${set.image} has no shell for the start script`, fix: 'write the numbers alone' });
     }
+    this.checkLameDuck(props.settings?.lame_duck_duration);
     this.addServer(props.storage);
     const endpoint = set.addService('client', CLIENT);
     set.publish({
@@ -87,6 +90,20 @@ export class Nats extends StatefulServer {
       prefix: 'NATS_',
       variables: ({ password, caFile }) => ({ URL: `${caFile ? 'tls' : 'nats'}://${endpoint.socketAddress}`, USER: password && 'app', PASSWORD: password, CA: caFile }),
     });
+  }
+
+  private checkLameDuck(duration: string | undefined): void {
+    if (typeof duration !== 'string') return;
+    const field = 'settings["lame_duck_duration"]';
+    const seconds = goDuration(duration) ?? 0;
+    const grace = this.workload.terminationGracePeriod!.toSeconds();
+    if (seconds < SHORTEST_LAME_DUCK) {
+      const message = `NATS does not start with ${JSON.stringify(duration)}: it needs a time of ${SHORTEST_LAME_DUCK} s or more, with a unit`;
+      this._set.report({ field, message, fix: "write a time such as '45s', or leave it out" });
+    } else if (seconds > grace) {
+      const message = `a member would take up to ${duration} to send its clients to the others, and is killed after ${grace} s`;
+      this._set.report({ field, message, fix: `raise workload.terminationGracePeriod to ${Math.ceil(seconds)} seconds or more, or leave the setting out` });
+    }
   }
 
   private addServer(storage: Size): void {

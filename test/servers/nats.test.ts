@@ -1,4 +1,4 @@
-import { Size } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
 import { Credentials, Disruption, ManifestChecker, ManifestDiff, Nats, NatsProps, Software, StatefulWorkload, Tls } from '../../src';
@@ -68,6 +68,20 @@ test.each<[Partial<NatsProps>, string]>([
   [{ credentials: undefined }, 'neither a password nor a reason'],
 ])('a declaration that cannot work is refused (%#)', (props, message) => {
   expect(() => nats(props)).toThrow(message);
+});
+
+test.each([
+  ['29s', 'NATS does not start'],
+  ['60', 'NATS does not start'],
+  ['1d', 'NATS does not start'],
+  ['1m1s', 'killed after 60 s'],
+])('a lame_duck_duration of %s is refused', (duration, message) => {
+  expect(() => nats({ settings: { lame_duck_duration: duration } })).toThrow(message);
+});
+
+test.each([['30s', 60], ['1m', 60], ['2m', 120]])('a lame_duck_duration of %s fits into a grace period of %d s', (duration, grace) => {
+  const { server } = nats({ settings: { lame_duck_duration: duration }, workload: { terminationGracePeriod: Duration.seconds(grace) } });
+  expect(server.workload.findings).toEqual([]);
 });
 
 test('a client gets the variables that the command nats reads', () => {
