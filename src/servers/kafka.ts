@@ -1,4 +1,4 @@
-import { Duration } from 'cdk8s';
+import { Duration, Size, SizeRoundingBehavior } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Endpoint } from './endpoint';
@@ -45,6 +45,12 @@ const STATE = { name: 'state', number: 9095 };
 const METRICS = { name: 'metrics', number: 9404 };
 const DATA = '/var/lib/kafka/data';
 const MEMORY_MEBIBYTES = 2048;
+/** The log cleaner takes this buffer from the heap at the start. */
+const CLEANER_BUFFER = { setting: 'log.cleaner.dedupe.buffer.size', mebibytes: 128 };
+/** Kafka 4.3.1 without topics starts with 32 MiB of heap beside that buffer, and not with 22. */
+const OTHER_HEAP = 32;
+/** MiB that such a process takes beside its heap. */
+const BESIDE_HEAP = 80;
 /** Neither Kafka's image nor one of the exporter's own project has its Java agent. */
 const EXPORTER_IMAGE = 'quay.io/strimzi/kafka:1.2.0-kafka-4.3.1';
 
@@ -147,6 +153,28 @@ export class Kafka extends StatefulServer {
     }
   }
 
+  /** Returns the size of the heap in MiB, and reports memory in which a broker does not start. */
+  private heapOf({ request, limit }: Partial<kplus.MemoryResources> = {}): number {
+    const set = this._set;
+    const memory = request ?? limit;
+    const heap = Math.floor((memory ? mebibytes(memory) : MEMORY_MEBIBYTES) / 2);
+    const buffer = cleanerBufferOf(set.settings);
+    if (heap < buffer + OTHER_HEAP) {
+      set.report({
+        field: 'resources.memory',
+        message: `half of it is a heap of ${heap} MiB, and Kafka does not start with less than ${buffer + OTHER_HEAP} MiB, of which its log cleaner takes ${buffer}`,
+        fix: `write ${2 * (buffer + OTHER_HEAP)} MiB or more${buffer > 0 ? `, or lower ${CLEANER_BUFFER.setting} in settings` : ''}`,
+      });
+    } else if (limit && mebibytes(limit) < heap + BESIDE_HEAP) {
+      set.report({
+        field: 'resources.memory.limit',
+        message: `Kafka takes ${BESIDE_HEAP} MiB beside its heap of ${heap} MiB, and the limit is ${mebibytes(limit)} MiB: a member would be killed`,
+        fix: `raise the limit to ${2 * Math.max(heap, BESIDE_HEAP)} MiB or more`,
+      });
+    }
+    return heap;
+  }
+
   private addExternal(external: ExternalAddressOptions): Endpoint[] {
     const { _set: set, workload } = this;
     if (!set.password || !set.tlsSecret) {
@@ -166,8 +194,7 @@ export class Kafka extends StatefulServer {
   private addServer({ external, metrics, resources }: KafkaProps, tmp: kplus.VolumeMount): void {
     const { _set: set, workload, protocol } = this;
     const isExposed = external !== undefined && this.externalEndpoints.length > 0;
-    const memory = resources?.memory?.request ?? resources?.memory?.limit;
-    const heap = Math.floor((memory ? memory.toKibibytes() / 1024 : MEMORY_MEBIBYTES) / 2);
+    const heap = this.heapOf(resources?.memory);
     const protocols = [
       `${protocol}:${protocol}`,
       `CONTROLLER:${protocol}`,
@@ -212,6 +239,16 @@ export class Kafka extends StatefulServer {
     });
     set.addMetrics(METRICS.number);
   }
+}
+
+function mebibytes(size: Size): number {
+  return size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
+}
+
+function cleanerBufferOf(settings: ServerSet['settings']): number {
+  if (settings['log.cleaner.enable']?.toLowerCase() === 'false') return 0;
+  const bytes = settings[CLEANER_BUFFER.setting];
+  return bytes === undefined ? CLEANER_BUFFER.mebibytes : Math.ceil(Number(bytes) / 2 ** 20);
 }
 
 /** The default if `controllers` is not valid, so that one mistake has one message. */

@@ -111,6 +111,32 @@ test.each<[Partial<KafkaProps>, string]>([
   expect(() => kafka(props)).toThrow(message);
 });
 
+describe('little memory', () => {
+  const SMALL_BUFFER = { 'log.cleaner.dedupe.buffer.size': '16777216' };
+  const sized = (memory: Record<string, number>, settings?: Record<string, string>) => () => {
+    return kafka({ resources: { memory: Object.fromEntries(Object.entries(memory).map(([name, size]) => [name, Size.mebibytes(size)])) }, settings });
+  };
+
+  test.each<[Record<string, number>, Record<string, string>, string]>([
+    [{ request: 128 }, {}, 'a heap of 64 MiB'],
+    [{ limit: 300 }, {}, 'write 320 MiB or more'],
+    [{ request: 256, limit: 2048 }, {}, 'write 320 MiB or more'],
+    [{ request: 1024 }, { 'log.cleaner.dedupe.buffer.size': '536870912' }, 'write 1088 MiB or more'],
+    [{ limit: 128 }, SMALL_BUFFER, 'raise the limit to 160 MiB'],
+  ])('%j with the settings %j is refused', (memory, settings, message) => {
+    expect(sized(memory, settings)).toThrow(message);
+  });
+
+  test.each<[Record<string, number>, Record<string, string>]>([
+    [{ request: 320, limit: 320 }, {}],
+    [{ request: 128 }, SMALL_BUFFER],
+    [{ limit: 160 }, SMALL_BUFFER],
+    [{ request: 128 }, { 'log.cleaner.enable': 'false' }],
+  ])('%j with the settings %j is enough', (memory, settings) => {
+    expect(sized(memory, settings)).not.toThrow();
+  });
+});
+
 test('the probe reads any Metadata response, and fails on one that is cut off', () => {
   const int = (size: number, value: number) => Array.from({ length: size }, (_, at) => Math.floor(value / 256 ** (size - 1 - at)) % 256);
   const text = (value: string | null) => value === null ? [255, 255] : [...int(2, value.length), ...Buffer.from(value)];
