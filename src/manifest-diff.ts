@@ -70,7 +70,7 @@ export class ManifestDiff {
   public _compare(before: any, after: any): ManifestComparison {
     const { changes: found, forecasts, notices, notJudged } = compareTexts(rendering('old', before), rendering('new', after), this.minor);
     return {
-      changes: found.map(({ from, to, file: _, procedure, accept, ...change }) => ({
+      changes: found.map(({ from, to, file: _, page: _page, procedure, accept, ...change }) => ({
         ...change,
         ...from === null ? {} : { from },
         ...to === null ? {} : { to },

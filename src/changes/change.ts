@@ -22,6 +22,8 @@ export interface Change {
   readonly message: string;
   /** Commands, in order; empty where none was tried. */
   readonly procedure: readonly string[];
+  /** The section of our pages that has the steps instead. The message names it too. */
+  readonly page?: string;
   /** How to accept a hazard that nobody has accepted yet. */
   readonly accept?: Accept;
   /** The reason with which somebody has accepted this hazard. */
@@ -44,7 +46,7 @@ export interface NotJudged {
 }
 
 /** A change before it is known whose it is. */
-export interface Draft extends Pick<Change, 'ruleId' | 'severity' | 'effect' | 'message'> {
+export interface Draft extends Pick<Change, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'> {
   readonly path: FieldPath;
   /** Where the field was in the old object. */
   readonly before: FieldPath;
@@ -59,7 +61,7 @@ export interface Draft extends Pick<Change, 'ruleId' | 'severity' | 'effect' | '
 }
 
 /** The classification of a difference. */
-export type Verdict = Pick<Draft, 'ruleId' | 'severity' | 'effect' | 'message'>;
+export type Verdict = Pick<Draft, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
 
 export const none = (ruleId: string, message: string): Verdict => ({ ruleId, severity: 'info', effect: 'none', message });
 export const inPlace = (ruleId: string, message: string, severity: Severity = 'info'): Verdict => ({ ruleId, severity, effect: 'in-place', message });

@@ -337,11 +337,12 @@ class Comparer {
   }
 
   private add(object: Json, draft: Draft, way?: Procedure): void {
-    const { ruleId, severity, effect, message, path, from = null, to = null } = draft;
+    const { ruleId, severity, effect, page, path, from = null, to = null } = draft;
+    const message = page === undefined ? draft.message : `${draft.message}; the steps are in ${page}`;
     const acceptance = effect === 'hazard' ? this.acceptances.of(object, draft, this.after.has(object)) : {};
     const whose = { kind: object.kind, namespace: namespaceOf(object), name: nameOf(object) };
     const procedure = way !== undefined && needsPerson(draft) && way.ruleIds.includes(ruleId) ? way.steps.map(({ command }) => command) : [];
-    const change: Change = { ruleId, severity, effect, ...whose, path: formatPath(path), from, to, message, procedure, ...acceptance };
+    const change: Change = { ruleId, severity, effect, ...whose, path: formatPath(path), from, to, message, procedure, ...page && { page }, ...acceptance };
     this.changes.push(change);
     this.places.set(change, { object, path });
   }

@@ -1,5 +1,6 @@
 import { Draft, Verdict, hazard, inPlace, none, rejected } from './change';
 import { type Members, whyNotJoining } from './data/members';
+import { pageFor } from './data/page';
 import { Difference, differences, isSame } from './differences';
 import { refusals, strangeLabels } from './refusals';
 import { UNAVAILABLE_COUNTS, byPodName, orderOf, ordinalsOnlyIn, replacedPods } from './restarts';
@@ -173,7 +174,10 @@ function ofReplicas(change: SetChange, { from, to }: Difference): Verdict {
   const votes = (isQuorum(now) && !(change.isStateless && change.isOutsideQuorum)) || members?.membership.voters !== undefined;
   if (change.isStateless && !votes && !members && to > 0) return inPlace('diff-replicas-down', `${what}; the set keeps no data`);
   const majority = votes && from > 1 && gone.length > tolerated(from) ? `; a majority of the ${from} members goes at once` : '';
-  if (members && to > 0) return hazard('diff-replicas-down', `${what}${majority}; ${members.membership.shrinks}`);
+  if (members && to > 0) {
+    const { membership: { shrinks, page }, container } = members;
+    return { ...hazard('diff-replicas-down', `${what}${majority}; ${shrinks}`), page: pageFor(page, container, newMembers?.container) };
+  }
   if (majority !== '') return hazard('diff-replicas-down', `${what}${majority}${to > 0 ? ': take them out of the cluster first' : ''}`);
   return hazard('diff-replicas-down', votes && to > 0 ? `${what}; they may keep their votes: take them out of the cluster first` : what, 'warning');
 }

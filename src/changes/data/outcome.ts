@@ -7,8 +7,8 @@ export class Outcome {
   readonly notJudged = new Set<string>();
 
   /** @param identity see `Draft` */
-  hazard(ruleId: string, path: FieldPath, message: string, identity: Draft['identity']): void {
+  hazard(ruleId: string, path: FieldPath, message: string, identity: Draft['identity'], page?: string): void {
     if (this.hazards.some((known) => known.message === message)) return;
-    this.hazards.push({ ...hazard(ruleId, message), path, before: path, from: undefined, to: undefined, identity });
+    this.hazards.push({ ...hazard(ruleId, message), path, before: path, from: undefined, to: undefined, identity, page });
   }
 }

@@ -1,5 +1,6 @@
 import type { Container } from './container';
 import type { Outcome } from './outcome';
+import { pageFor } from './page';
 import { parseImage } from '../../software/image';
 import { type Release, shortName } from '../../software/upgrades';
 import { olderMinor, olderPatch, otherMajor, otherMinor, versionOf } from '../../software/upgrades/version';
@@ -8,6 +9,7 @@ import { olderMinor, olderPatch, otherMajor, otherMinor, versionOf } from '../..
 interface Objection {
   readonly message: string;
   readonly uncertain?: boolean;
+  readonly page?: string;
 }
 
 /** Whether the new image can open what the old one has written. */
@@ -16,7 +18,7 @@ export function comparePrograms(old: Container, now: Container, outcome: Outcome
   const objection = objectionTo(old, now);
   if (objection === undefined) return;
   if (objection.uncertain) outcome.notJudged.add(objection.message);
-  else outcome.hazard('diff-data-format', [...now.holder.path, 'image'], objection.message, { what: 'image', values: [old.image, now.image] });
+  else outcome.hazard('diff-data-format', [...now.holder.path, 'image'], objection.message, { what: 'image', values: [old.image, now.image] }, objection.page);
 }
 
 /** A mirror, or a digest beside the same tag. */
@@ -72,7 +74,7 @@ function ofVersions(old: Container, now: Container, was: Release, is: Release): 
   if (!from || !to) return { uncertain: true, message: `whether ${now.image} opens the data of ${old.image}: the tag of ${from ? now.image : old.image} names no version` };
   const step = `${titled(is)} meets the data of ${from.join('.')}`;
   const limit = is.upgrades.versions.find((each) => each.step(from, to) && old.meets({ matches: each.matches }) && now.meets({ unless: each.unless }));
-  if (limit) return { message: `${step}: ${limit.outcome}`, uncertain: limit.uncertain };
+  if (limit) return { message: `${step}: ${limit.outcome}`, uncertain: limit.uncertain, page: pageFor(limit.page, old, now) };
   if (otherMajor(from, to)) return { uncertain: true, message: `${step}: this is another major version; read its release notes` };
   const hasMinors = !is.upgrades.noMinors;
   if (hasMinors && olderMinor(from, to)) return { uncertain: true, message: `${step}: nothing is known about this downgrade` };

@@ -1,5 +1,6 @@
 import type { Container, Value } from './container';
 import type { Outcome } from './outcome';
+import { pageFor } from './page';
 import { preparedValuesOf, unreadSource } from './settings';
 import { dataMounts } from './volumes';
 import { shown } from '../../rules/values/json';
@@ -53,8 +54,9 @@ function compareSetting(fact: StoredSetting, old: Container, now: Container, out
   const isSecret = fact.secret || [was, is].some(({ secret, text }) => secret || /:\/\/[^/]*@/.test(text));
   const isShown = !isSecret && was.text.length + is.text.length < 150;
   const message = `${subject} changes${isShown ? ` from ${shown(was.text)} to ${shown(is.text)}` : ''}: ${fact.outcome}`;
+  const identity = { what: fact.settings?.[0] ?? fact.what, values: isSecret ? undefined : [was.text, is.text] };
   if (fact.uncertain) outcome.notJudged.add(message);
-  else outcome.hazard(RULE, is.path, message, { what: fact.settings?.[0] ?? fact.what, values: isSecret ? undefined : [was.text, is.text] });
+  else outcome.hazard(RULE, is.path, message, identity, pageFor(fact.page, old, now));
 }
 
 function valueOf(fact: StoredSetting, container: Container, other: Container): Value | undefined {

@@ -6,7 +6,7 @@ import type { Procedure } from '../procedures';
 /** Changes with the same message. */
 export interface Point extends Pick<PlacedChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'accept' | 'accepted'> {
   readonly changes: readonly PlacedChange[];
-  /** Whether somebody is needed, and no way was tried. */
+  /** Whether somebody is needed, and neither a procedure nor a page has the steps. */
   readonly untried: boolean;
 }
 
@@ -72,9 +72,9 @@ function byOwner({ changes, setOf }: Compared): Map<string, Owner> {
 function pointsOf(changes: readonly PlacedChange[]): Point[] {
   const points = new Map<string, Point & { readonly changes: PlacedChange[] }>();
   for (const change of changes) {
-    const { ruleId, severity, effect, procedure, accept, accepted } = change;
+    const { ruleId, severity, effect, procedure, page, accept, accepted } = change;
     const message = ruleId === 'diff-metadata' ? METADATA : change.message;
-    const shared = { ruleId, severity, effect, message, accept, accepted, untried: needsPerson(change) && procedure.length === 0 };
+    const shared = { ruleId, severity, effect, message, accept, accepted, untried: needsPerson(change) && procedure.length === 0 && page === undefined };
     const key = JSON.stringify(shared);
     const point = points.get(key);
     if (point) point.changes.push(change);

@@ -97,7 +97,13 @@ export const kafka: Upgrades = {
       outcome: 'the cluster has stored the value of its first start, and goes on confirming writes by that one; see docs/software/kafka.md',
       source: 'Kafka documentation, Eligible Leader Replicas',
     },
-    peerTls({ what: 'the protocol between members', pattern: /\b((?:CONTROLLER|INTERNAL):(?:SASL_)?(?:PLAINTEXT|SSL))\b/, otherwise: undefined, hurts: losesEntry }, KAFKA_SECURITY),
+    peerTls({
+      what: 'the protocol between members',
+      pattern: /\b((?:CONTROLLER|INTERNAL):(?:SASL_)?(?:PLAINTEXT|SSL))\b/,
+      otherwise: undefined,
+      hurts: losesEntry,
+      page: { matches: CLASS_SCRIPT, section: 'kafka.md#switch-credentials-or-tls' },
+    }, KAFKA_SECURITY),
     peerTls({
       what: 'the protocol between brokers',
       ...property('security.inter.broker.protocol', 'inter.broker.listener.name'),
@@ -109,7 +115,16 @@ export const kafka: Upgrades = {
     ...['INTER_BROKER', 'CONTROLLER'].map((who) => ({
       what: 'the password between members', settings: [`KAFKA_${who}_PASSWORD`], secret: true, betweenMembers: true, outcome: SPLIT, source: bitnamiReadme('kafka'),
     } as const)),
-    { what: 'the password', settings: ['PASSWORD'], matches: CLASS_SCRIPT, secret: true, betweenMembers: true, outcome: SPLIT, source: KAFKA_SECURITY },
+    {
+      what: 'the password',
+      settings: ['PASSWORD'],
+      matches: CLASS_SCRIPT,
+      secret: true,
+      betweenMembers: true,
+      outcome: SPLIT,
+      page: { matches: CLASS_SCRIPT, section: 'kafka.md#change-the-password' },
+      source: KAFKA_SECURITY,
+    },
   ],
   membership: [
     {
@@ -153,6 +168,8 @@ export const rabbitmq: Upgrades = {
 };
 
 const JETSTREAM_CLUSTER = /^(?=[^]*(jetstream|\s--?js\b))[^]*(routes|--cluster_name)/i;
+/** A cluster of the class `Nats`. */
+const NATS_CLASS = /^NATS_CLUSTERED=true/m;
 const NATS_NAME = { matches: JETSTREAM_CLUSTER, outcome: 'JetStream has stored the old name, and waits for members that never return; keep the name', source: 'nats-io/nats-server pull request 7418' };
 
 export const nats: Upgrades = {
@@ -161,7 +178,7 @@ export const nats: Upgrades = {
     { what: 'the server name', settings: ['--name', '--server_name', '-n'], keys: ['server_name'], ...NATS_NAME },
     { what: 'the cluster name', settings: ['--cluster_name'], pattern: /\bcluster"?[\s:=]*\{(?:[^{}]|\{[^{}]*\})*?\bname"?[\s:=]+"?([^\s",}]+)/, ...NATS_NAME },
     peerTls({ settings: ['NATS_TLS'], pattern: /\bcluster"?[\s:=]*\{(?:[^{}]|\{[^{}]*\})*?\b(tls)"?[\s:=]*\{/ }, 'NATS documentation, TLS Authentication in clusters'),
-    peerLogin('PASSWORD', 'nats.md', { matches: /^NATS_CLUSTERED=true/m, source: 'assets/nats/start.sh' }),
+    peerLogin({ settings: ['PASSWORD'], presence: true }, { matches: NATS_CLASS, section: 'nats.md#change-the-password' }, 'assets/nats/start.sh'),
     {
       what: 'whether it is a cluster',
       settings: ['NATS_CLUSTERED'],
@@ -172,6 +189,7 @@ export const nats: Upgrades = {
   membership: [{
     matches: JETSTREAM_CLUSTER,
     shrinks: 'they keep their votes and streams until they are removed with peer-remove; remove one at a time',
+    page: { matches: NATS_CLASS, section: 'nats.md#scale-and-update' },
     voters: { pattern: /(?:nats|tls|nats-route):\/\/([^\s",]+):6222/ },
     source: 'nats-io/nats-server issue 3665',
   }],

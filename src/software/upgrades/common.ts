@@ -1,4 +1,4 @@
-import type { StoredSetting, VersionLimit } from './upgrades';
+import type { Page, StoredSetting, VersionLimit } from './upgrades';
 import { type VersionTest, olderMinor } from './version';
 
 /** The source of what e2e/upgrades shows with the real program. */
@@ -25,10 +25,10 @@ export function peerTls(names: Partial<StoredSetting>, source: string): StoredSe
   return { what: 'TLS between members', otherwise: 'off', betweenMembers: true, outcome: SPLIT, ...names, source };
 }
 
-/** The variable with which the members of a server class log in to each other, when it comes or goes. */
-export function peerLogin(variable: string, page: string, more: Pick<StoredSetting, 'matches' | 'source'>): StoredSetting {
-  const outcome = `a restarted member and the others refuse each other; restart all at once, as docs/software/${page} says`;
-  return { what: 'the login between members', settings: [variable], presence: true, otherwise: 'off', betweenMembers: true, outcome, ...more };
+/** Whether the members of a server class log in to each other. */
+export function peerLogin(names: Partial<StoredSetting>, page: Page, source: string): StoredSetting {
+  const outcome = 'a restarted member and the others refuse each other; restart all at once';
+  return { what: 'the login between members', otherwise: 'off', betweenMembers: true, outcome, ...names, matches: page.matches, page, source };
 }
 
 export function bitnamiReadme(chart: string): string {

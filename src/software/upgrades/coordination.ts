@@ -1,4 +1,4 @@
-import { SPLIT, imageDocs, noDowngrade, peerTls } from './common';
+import { SPLIT, imageDocs, noDowngrade, peerLogin, peerTls } from './common';
 import { clickhouse } from './sql';
 import type { Joiner, MemberSteps, ServerStep, Upgrades, VersionLimit } from './upgrades';
 import { moreMinorsThan, upAcross } from './version';
@@ -16,6 +16,7 @@ function needsSnapshot(version: string): VersionLimit {
 
 /** The start script of the class `ZooKeeper`. A new pod follows without a vote, and is not ready until it has one. */
 const CLASS_SCRIPT = /\bfound_or_follow\b/;
+const SWITCHING = { matches: CLASS_SCRIPT, section: 'zookeeper.md#switch-credentials-or-tls' };
 
 function reconfigured(what: string, change: string, { exec, pod, size }: Joiner): ServerStep[] {
   const script = `${exec} /scripts/member.sh`;
@@ -35,16 +36,13 @@ export const zookeeper: Upgrades = {
   dropsRoot: true,
   stored: [
     { what: "a member's id", settings: ['ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID'], outcome: 'the file myid on its volume has the old one', source: imageDocs('zookeeper') },
-    peerTls({ settings: ['ZOO_TLS_QUORUM_ENABLE', 'ZOOKEEPER_SSL_QUORUM'], pattern: /sslQuorum *= *(\w+)/, matches: /^(?![^]*portUnification\W+true)/ }, "ZooKeeper Administrator's Guide, Quorum TLS"),
-    {
-      what: 'the login between members',
-      pattern: /quorum\.auth\.serverRequireSasl *= *(\w+)/,
-      matches: CLASS_SCRIPT,
-      otherwise: 'off',
-      betweenMembers: true,
-      outcome: 'a restarted member and the others refuse each other, and the update stops; restart all at once, as docs/software/zookeeper.md says',
-      source: 'the fault migration of the class ZooKeeper',
-    },
+    peerTls({
+      settings: ['ZOO_TLS_QUORUM_ENABLE', 'ZOOKEEPER_SSL_QUORUM'],
+      pattern: /sslQuorum *= *(\w+)/,
+      matches: /^(?![^]*portUnification\W+true)/,
+      page: SWITCHING,
+    }, "ZooKeeper Administrator's Guide, Quorum TLS"),
+    peerLogin({ pattern: /quorum\.auth\.serverRequireSasl *= *(\w+)/ }, SWITCHING, 'the fault migration of the class ZooKeeper'),
   ],
   membership: [{
     matches: CLASS_SCRIPT,

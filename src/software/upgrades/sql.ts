@@ -1,11 +1,12 @@
 import { RUN, SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, noDowngrade, peerTls } from './common';
 import type { Membership, StoredSetting, Upgrades } from './upgrades';
-import { isBefore, needs, olderMinor, olderPatch, otherMajor, otherMinor, skips } from './version';
+import { isBefore, needs, olderMinor, olderPatch, otherMajor, otherMinor, skips, upAcross } from './version';
 
 const POSTGRES_IMAGE = `${imageDocs('postgres')}; ${bitnamiReadme('postgresql')}`;
 /** Our class `Postgres`, whose primary sets up its accounts at every start. */
 const POSTGRES_CLASS = /^FIRST_POD=/m;
 const IN_POSTGRES_CLASS = { matches: POSTGRES_CLASS, source: 'assets/postgres' };
+const UPGRADES_ITSELF = /pg_upgrade|pgautoupgrade|POSTGRESQL_UPGRADE=/;
 
 export const postgres: Upgrades = {
   names: ['postgresql', 'postgresql-repmgr', 'timescaledb-ha', 'pgvecto-rs'],
@@ -13,9 +14,16 @@ export const postgres: Upgrades = {
   tag: /(?:^|-)pg(\d+(?:\.\d+)?)/,
   noMinors: true,
   versions: [{
+    step: upAcross('18'),
+    matches: POSTGRES_CLASS,
+    unless: UPGRADES_ITSELF,
+    outcome: 'it does not open the data of another major version; keep the version, or restore a backup into a new server',
+    page: { matches: POSTGRES_CLASS, section: 'postgres.md#scale-and-update' },
+    source: 'the fault next-major of the class Postgres',
+  }, {
     // Before 10 a major version had two numbers.
     step: (from, to) => otherMajor(from, to) || (from[0] < 10 && otherMinor(from, to)),
-    unless: /pg_upgrade|pgautoupgrade|POSTGRESQL_UPGRADE=/,
+    unless: UPGRADES_ITSELF,
     outcome: 'it does not open the data of another major version; keep the version, or move the data with pg_upgrade or a dump',
     source: RUN,
   }],
@@ -45,6 +53,7 @@ export const postgres: Upgrades = {
       secret: true,
       betweenMembers: true,
       outcome: 'standbys restart first and cannot log in with another one, so the update gets stuck; keep it, or change it in the server first',
+      page: { matches: POSTGRES_CLASS, section: 'postgres.md#change-a-password' },
     },
     { ...IN_POSTGRES_CLASS, what: 'the database', settings: ['POSTGRES_DB'], outcome: 'clients get a new, empty one; keep the name, or rename it in the server first' },
     { ...IN_POSTGRES_CLASS, what: 'the user', settings: ['APP_USER'], outcome: 'the new one has no rights to the tables; keep the name, or rename it in the server first' },

@@ -13,6 +13,7 @@ function redisOption(name: string, variable?: string): Pick<StoredSetting, 'what
 const OTHER_FILE = { outcome: 'it looks for its data under the new name, and starts empty', source: RUN };
 /** Our class `Redis`, whose start script writes the configuration from variables. */
 const IN_REDIS_CLASS = { matches: /^FIRST_HOST=[^]*^\/scripts\/start\.sh/m, source: 'assets/redis' };
+const REDIS_PASSWORD = { matches: IN_REDIS_CLASS.matches, section: 'redis.md#change-the-password' };
 const LOG_ON = /appendonly\W+yes/;
 
 export const redis: Upgrades = {
@@ -66,7 +67,7 @@ export const redis: Upgrades = {
     },
     peerTls({ settings: ['--tls-replication', '--tls-cluster', 'REDIS_TLS_ENABLED', 'VALKEY_TLS_ENABLED'], keys: ['tls-replication', 'tls-cluster'], matches: REDIS_COPIES }, 'redis/redis redis.conf (tls-replication)'),
     peerTls({ matches: IN_REDIS_CLASS.matches, settings: ['TLS_DIR'] }, IN_REDIS_CLASS.source),
-    peerLogin('REDISCLI_AUTH', 'redis.md', IN_REDIS_CLASS),
+    peerLogin({ settings: ['REDISCLI_AUTH'], presence: true }, REDIS_PASSWORD, IN_REDIS_CLASS.source),
     {
       ...IN_REDIS_CLASS,
       what: 'the password',
@@ -74,6 +75,7 @@ export const redis: Upgrades = {
       secret: true,
       betweenMembers: true,
       outcome: 'a restarted replica cannot log in to the primary with another one, so the update gets stuck; keep it, or change it in the server first',
+      page: REDIS_PASSWORD,
     },
     {
       ...IN_REDIS_CLASS,

@@ -7,11 +7,20 @@ export interface Configured {
   readonly unless?: RegExp;
 }
 
+/** A section of our pages with the steps for a change to a server class. */
+export interface Page {
+  /** Recognizes the class. It is tested on both containers. */
+  readonly matches: RegExp;
+  /** Below docs/software. */
+  readonly section: string;
+}
+
 /** A step between versions that does not work on the same data. `matches` is tested on the old container, `unless` on the new one. */
 export interface VersionLimit extends Sourced, Configured {
   readonly step: VersionTest;
   /** What happens, and what to do instead. */
   readonly outcome: string;
+  readonly page?: Page;
   /** Set if it depends on something that manifests do not show. It is then reported as not judged. */
   readonly uncertain?: true;
 }
@@ -29,6 +38,7 @@ export interface StoredSetting extends Sourced, Names, Configured {
   readonly what: string;
   /** What happens, and what to do instead. */
   readonly outcome: string;
+  readonly page?: Page;
   /** Its default, which may contain `$HOSTNAME` and `$(hostname -f)`. Without one, adding the setting is not judged. */
   readonly otherwise?: string;
   /** The default that the start script of Bitnami's image gives it instead. */
@@ -82,6 +92,8 @@ export interface MemberSteps extends Sourced, Configured {
 export interface Membership extends Sourced, Configured {
   /** What happens if pods just go, and what to do first. */
   readonly shrinks: string;
+  /** For shrinking, if there are no `steps`. */
+  readonly page?: Page;
   /** What happens to new pods; absent if they join by themselves. */
   readonly grows?: string;
   /** Shows that this set has something that makes them join. */
