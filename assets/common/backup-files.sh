@@ -22,28 +22,25 @@ commit() {
   sync .
 }
 
-# last_large KEEP BACKUP...: prints the newest one that has more than twice the size of each of the newest KEEP, if there is one.
-last_large() {
-  keep=$1
+# is_large BACKUP NEWER...: whether it has more than twice the size of each newer one.
+is_large() {
+  size=$(stat -c %s "$1")
   shift
-  largest=$(stat -c %s "$@" | tail -n "$keep" | sort -n | tail -n 1)
-  for backup; do
-    [ "$(stat -c %s "$backup")" -le $((2 * largest)) ] || echo "$backup"
-  done | tail -n 1
+  largest=$(stat -c %s "$@" | sort -n | tail -n 1)
+  [ "$size" -gt $((2 * largest)) ]
 }
 
 # prune SERVER EXTENSION KEEP: files with other names stay.
 prune() {
   keep=$3
   set -- "$1"-????????T??????Z."$2"
-  # The backups of a server that has lost its data succeed too, and would replace all good ones.
-  large=$(last_large "$keep" "$@")
   while [ $# -gt "$keep" ]; do
-    case $1 in
-      "$large") echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
-      "$(readlink latest)") ;;
-      *) rm "$1" ;;
-    esac
+    # The backups of a server that has lost its data succeed too, and would replace all good ones.
+    if is_large "$@"; then
+      echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
+    elif [ "$1" != "$(readlink latest)" ]; then
+      rm "$1"
+    fi
     shift
   done
   printf '%s\n' "$@"

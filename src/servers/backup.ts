@@ -6,12 +6,12 @@ export interface BackupOptions {
   /** When a backup is made, for example `Cron.daily()` or `Cron.schedule({ minute: '0', hour: '3' })`. */
   readonly schedule: Cron;
 
-  /** Size of the claim. It needs room for one backup more than you `keep`. */
+  /** Size of the claim. It needs room for one backup more than you `keep`, and for three at least. */
   readonly storage: Size;
 
   /**
    * Number of backups on the claim. Older ones are deleted after a new one has succeeded. Range: whole numbers from 1 on.
-   * One more stays for as long as each of these has less than half its size, as after a loss of the data.
+   * An older one stays for as long as each newer one has less than half its size, as after a loss of the data.
    *
    * @default 7
    */

@@ -30,14 +30,20 @@ describe('the files of backups', () => {
     const left = () => readdirSync(folder).filter((name) => name.startsWith('db-')).sort();
     beforeEach(() => write(OLD, 1001));
 
-    test('the last backup with more than twice the size of all that are kept stays, run after run', () => {
+    test('the last backup with more than twice the size of all newer ones stays, run after run', () => {
       write(SMALL, 500);
       expect([step('prune', 'db', 'rdb', '2'), left()]).toEqual([0, [OLD[1], ...SMALL]]);
       write(['db-20200105T000000Z.rdb'], 500);
       expect([step('prune', 'db', 'rdb', '2'), left()]).toEqual([0, [OLD[1], SMALL[1], 'db-20200105T000000Z.rdb']]);
     });
 
-    test('it goes once one that is kept has half of its size', () => {
+    test('it stays beside a later one if the data was lost in two steps', () => {
+      write([SMALL[0]], 400);
+      write([SMALL[1]], 10);
+      expect([step('prune', 'db', 'rdb', '1'), left()]).toEqual([0, [OLD[1], ...SMALL]]);
+    });
+
+    test('it goes once a newer one has half of its size', () => {
       write([SMALL[0]], 501);
       write([SMALL[1]], 10);
       expect([step('prune', 'db', 'rdb', '2'), left()]).toEqual([0, SMALL]);
