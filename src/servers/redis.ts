@@ -128,10 +128,12 @@ export class Redis extends StatefulServer {
 
   private checkNeededReplicas(): void {
     const { _set: set, workload: { replicas } } = this;
-    const needed = set.props.settings?.['min-replicas-to-write'];
-    if (!(Number(needed) >= replicas)) return;
-    const message = `the primary is one of the ${replicas} members, so it would never have ${needed} replicas, and refuse all writes`;
-    set.report({ field: 'settings["min-replicas-to-write"]', message, fix: `write at most '${replicas - 1}', or raise replicas` });
+    for (const name of ['min-replicas-to-write', 'min-slaves-to-write']) {
+      const needed = set.props.settings?.[name];
+      if (!(Number(needed) >= replicas)) continue;
+      const message = `the primary is one of the ${replicas} members, so it would never have ${needed} replicas, and refuse all writes`;
+      set.report({ field: `settings["${name}"]`, message, fix: `write at most '${replicas - 1}', or raise replicas` });
+    }
   }
 
   private addServer(run: kplus.VolumeMount): void {

@@ -68,6 +68,7 @@ test('with Sentinel, clients are sent to the Sentinels', () => {
 
 test('a primary cannot wait for more replicas than it has', () => {
   expect(() => redis({ settings: { 'min-replicas-to-write': '3' } })).toThrow("refuse all writes; write at most '2'");
+  expect(() => redis({ settings: { 'min-slaves-to-write': '3' } })).toThrow("refuse all writes; write at most '2'");
   expect(() => redis({ settings: { 'min-replicas-to-write': '2' } })).not.toThrow();
 });
 
