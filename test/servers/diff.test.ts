@@ -71,3 +71,8 @@ test('a hazard with steps on a page has the usual fields in JSON and in Manifest
   expect(fields(new ManifestDiff().compareYaml(rendered(kafka()).yaml, rendered(kafka(TLS)).yaml).changes))
     .toBe('acceptAnnotation column effect kind line message name namespace path procedure ruleId severity');
 });
+
+test('another Secret for NATS is not passed over, although it has a password before and after', () => {
+  const { notJudged } = report(nats(), nats({ credentials: Credentials.fromSecretName('other') }));
+  expect(JSON.stringify(notJudged)).toContain('has stored the old value of PASSWORD');
+});

@@ -19,7 +19,7 @@ export function compareStored(old: Container, now: Container, outcome: Outcome):
   }
   // A variable that only carries a value into a known setting has been judged there.
   if (!hasData || outcome.hazards.some(({ ruleId }) => ruleId === RULE)) return;
-  const known = new Set(facts.flatMap(({ settings = [] }) => settings));
+  const known = new Set(facts.filter(({ presence }) => !presence).flatMap(({ settings = [] }) => settings));
   const changed = [...now.variables.values()].filter(({ name, text }) => OFTEN_STORED.test(name) && !name.endsWith('_FILE') && !known.has(name)
     && (old.variables.get(name)?.text ?? text) !== text);
   if (changed.length > 0) outcome.notJudged.add(`whether ${now.image} has stored the old value of ${changed.map(({ name }) => name).join(', ')}`);
