@@ -28,6 +28,11 @@ test.each([OPEN, TLS])('pod template %# stays the same, since a change would res
   expect(nats(props).object('StatefulSet').spec.template).toMatchSnapshot();
 });
 
+test('the official image without a shell is refused', () => {
+  expect(() => nats({ image: 'nats:2.14.5' })).toThrow('nats:2.14.5 is not the variant alpine, which the start script needs');
+  expect(nats({ image: 'nats:2.14.5-alpine3.22' }).pod.containers[0].image).toBe('nats:2.14.5-alpine3.22');
+});
+
 test('check sees the server and its data directory through the script', () => {
   const moved = nats().yaml.replace('mountPath: /data', 'mountPath: /elsewhere');
   expect(new ManifestChecker().checkYaml(moved).map(({ ruleId }) => ruleId)).toContain('data-off-claim');

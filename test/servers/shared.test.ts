@@ -21,6 +21,7 @@ describe('props', () => {
     [{ credentials: Credentials.none(' ') }, 'neither a password nor a reason'],
     [{ image: 'bitnami/redis' }, 'another entry point'],
     [{ image: 'redis:6.2.0' }, 'redis:6.2.0 is not version 8.8.0'],
+    [{ image: 'docker.io/library/redis:7.0.0' }, 'redis:7.0.0 is not version 8.8.0, for which the pods are set up; leave out image: version chooses the tag'],
     [{ image: 'redis:latest' }, 'redis:latest is not version 8.8.0'],
     [{ registry: 'https://example.com' }, 'cannot begin the name of an image'],
     [{ settings: { AppendOnly: 'no' } }, 'AppendOnly cannot be set here'],
@@ -34,6 +35,9 @@ describe('props', () => {
     [{ backup: { ...BACKUP, schedule: Cron.schedule({ hour: '3' }) } }, '"* 3 * * *" starts a backup every minute'],
     [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', hour: '1,25' }) } }, 'refuses 25 as hour; write a number from 0 to 23'],
     [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', weekDay: '7' }) } }, 'refuses 7 as weekDay'],
+    [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', hour: '22-2' }) } }, 'refuses the range 22-2, which goes backwards'],
+    [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0 3' }) } }, '"0 3 * * * *" has a space within a field'],
+    [{ backup: { ...BACKUP, timeZone: 'europe/berlin' } }, '"europe/berlin" is not the name of a time zone'],
     [{ backup: { ...BACKUP, timeZone: 'Berlin' } }, '"Berlin" is not the name of a time zone'],
     [{ backup: BACKUP, workload: { metadata: { name: 'x'.repeat(46) } } }, 'more than 52 characters'],
   ])('mistake %# fails the synth with its reason', (props, message) => {
@@ -44,6 +48,10 @@ describe('props', () => {
     'the schedule $expressionString is rendered as it is',
     (schedule) => expect(server({ backup: { ...BACKUP, schedule } }).object('CronJob').spec.schedule).toBe(schedule.expressionString),
   );
+
+  test.each(['UTC', 'Europe/Berlin', 'Asia/Kolkata', 'US/Pacific'])('the time zone %s is rendered as it is', (timeZone) => {
+    expect(server({ backup: { ...BACKUP, timeZone } }).object('CronJob').spec.timeZone).toBe(timeZone);
+  });
 
   test('a server without members is one mistake, with the way to park it', () => {
     expect(() => server({ replicas: 0 })).toThrow(/errors:\n.*replicas: Redis has no members.*scale its StatefulSet to 0.*$/);

@@ -15,6 +15,13 @@ export function* scheduleProblems({ schedule, timeZone }: BackupOptions): Iterab
     return;
   }
   const values = schedule.expressionString.split(' ');
+  if (values.length !== FIELDS.length) {
+    yield { field, message: `"${schedule.expressionString}" has a space within a field`, fix: "separate values by commas, as in hour: '3,15'" };
+    return;
+  }
+  for (const [range, from, to] of schedule.expressionString.matchAll(/(\d+)-(\d+)/g)) {
+    if (Number(from) > Number(to)) yield { field, message: `the API server refuses the range ${range}, which goes backwards`, fix: "write two, as in hour: '22-23,0-2'" };
+  }
   for (const [index, [name, least, most]] of FIELDS.entries()) {
     const wrong = numbersIn(values[index]).find((number) => number < least || number > most);
     if (wrong !== undefined) yield { field, message: `the API server refuses ${wrong} as ${name}`, fix: `write a number from ${least} to ${most}` };
@@ -28,14 +35,15 @@ export function* scheduleProblems({ schedule, timeZone }: BackupOptions): Iterab
 }
 
 /** Without steps, as the 15 in `0-30/15`. */
-function numbersIn(value = ''): number[] {
+function numbersIn(value: string): number[] {
   return value.replace(/\/\d+/g, '').match(/\d+/g)?.map(Number) ?? [];
 }
 
 function isTimeZone(timeZone: string): boolean {
   try {
-    new Intl.DateTimeFormat('en', { timeZone });
-    return true;
+    const { timeZone: usual } = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions();
+    // Unlike the API server, Intl ignores case. It may also answer with another name of the zone.
+    return timeZone === usual || timeZone.toLowerCase() !== usual.toLowerCase();
   } catch {
     return false;
   }

@@ -46,14 +46,23 @@ function* imageProblems({ image, registry, arbitraryUser }: AnyServerProps, { ti
 }
 
 /** Paths and settings follow `version`. Only the tags of the official image say which version runs. */
-function* tagProblems({ image, version }: AnyServerProps, { repository, tagPrefix = '' }: ServerDefinition): Iterable<Problem> {
-  if (image === undefined) return;
-  const [given, official] = [parseImage(image), parseImage(repository)];
-  const isOfficial = given.registry === official.registry && given.repository === official.repository;
+function* tagProblems({ image, version }: AnyServerProps, { repository, tagPrefix = '', variant }: ServerDefinition): Iterable<Problem> {
+  if (image === undefined || fullName(image) !== fullName(repository)) return;
+  const { tag } = parseImage(image);
+  if (tag === '') return;
   const numbersOf = (text: string) => VERSION.exec(text)?.[1];
-  if (isOfficial && given.tag !== '' && numbersOf(given.tag.slice(tagPrefix.length)) !== numbersOf(version)) {
-    yield { field: 'image', message: `${image} is not version ${version}, for which the pods are set up`, fix: 'leave out image, and write its tag as version' };
+  const fix = 'leave out image: version chooses the tag';
+  if (numbersOf(tag.slice(tagPrefix.length)) !== numbersOf(version)) {
+    yield { field: 'image', message: `${image} is not version ${version}, for which the pods are set up`, fix };
+  } else if (variant && !tag.includes(`-${variant}`)) {
+    yield { field: 'image', message: `${image} is not the variant ${variant}, which the start script needs`, fix };
   }
+}
+
+/** The same for all ways to name a repository of Docker Hub. */
+function fullName(image: string): string {
+  const { registry, repository } = parseImage(image);
+  return ['', 'docker.io'].includes(registry) ? repository.replace(/^library\//, '') : `${registry}/${repository}`;
 }
 
 function* credentialsProblems({ credentials }: AnyServerProps, { title, credentialsOptional }: ServerDefinition): Iterable<Problem> {
