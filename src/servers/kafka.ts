@@ -1,8 +1,8 @@
-import { Duration, Size, SizeRoundingBehavior } from 'cdk8s';
+import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Endpoint } from './endpoint';
-import { environment, literal, requests, script, scriptProbe } from './private/containers';
+import { environment, literal, mebibytes, requests, script, scriptProbe } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { ServerSet } from './private/server-set';
 import { addZoneReader } from './private/zone';
@@ -239,10 +239,6 @@ export class Kafka extends StatefulServer {
     });
     set.addMetrics(METRICS.number);
   }
-}
-
-function mebibytes(size: Size): number {
-  return size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
 }
 
 function cleanerBufferOf(settings: ServerSet['settings']): number {

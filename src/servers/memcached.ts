@@ -1,8 +1,8 @@
-import { Duration, Size, SizeRoundingBehavior } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Endpoint } from './endpoint';
-import { literal, requests } from './private/containers';
+import { literal, mebibytes, requests } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { ServerSet } from './private/server-set';
 import { StatefulServerProps } from './server-props';
@@ -54,7 +54,6 @@ const DEFINITION: ServerDefinition = {
   ],
 };
 
-const mebibytes = (size: Size) => size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
 const memoryFor = (cache: number) => Math.ceil(cache * WITH_HASH_TABLE) + BESIDES;
 const cacheIn = (memory: number) => Math.floor((memory - BESIDES) / WITH_HASH_TABLE);
 

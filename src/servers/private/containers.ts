@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'fs';
 import { dirname, join } from 'path';
-import { Duration, Size } from 'cdk8s';
+import { Duration, Size, SizeRoundingBehavior } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { Variables } from './definition';
 
@@ -11,8 +11,13 @@ export const TLS = '/etc/tls';
 /** For steps that need tools which the server's image lacks. */
 export const BUSYBOX = 'busybox:1.37.0';
 
-export function requests(cpuMillis: number, mebibytes: number): kplus.ContainerResources {
-  return { cpu: { request: kplus.Cpu.millis(cpuMillis) }, memory: { request: Size.mebibytes(mebibytes) } };
+export function requests(cpuMillis: number, memoryMebibytes: number): kplus.ContainerResources {
+  return { cpu: { request: kplus.Cpu.millis(cpuMillis) }, memory: { request: Size.mebibytes(memoryMebibytes) } };
+}
+
+/** Rounded down. */
+export function mebibytes(size: Size): number {
+  return size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
 }
 
 /** Protects a user's text in a command, an argument or a variable from the kubelet, which rewrites `$$` and `$(NAME)`. */
