@@ -248,6 +248,8 @@ async function secureAndLoseDisk(trial: Trial): Promise<void> {
   await switchSecurity(trial, { credentials: Credentials.fromSecretName('kafka-password'), tls: Tls.fromSecretName('kafka-tls') });
   await refusesStrangers(trial);
   await loseDisk(trial, 'migration', await trial.follower());
+  await trial.verify();
+  await switchSecurity(trial, { credentials: Credentials.none('as before'), tls: undefined });
 }
 
 /** As a reader of the page has done: kubectl removes only fields that it has applied itself. */

@@ -148,6 +148,7 @@ const move = migration({
     await trial.issueCertificate();
     await switchSecurity(trial, { credentials: Credentials.fromSecretName('zookeeper-password'), tls: Tls.fromSecretName('zookeeper-tls') });
     await refusesStrangers(trial);
+    await switchSecurity(trial, { credentials: Credentials.none('as before'), tls: undefined });
   },
 });
 
