@@ -38,10 +38,12 @@ export function faultsTable(drivers: readonly Driver[], records: (id: string) =>
   ].join('\n');
 }
 
-function controlRows(): string[] {
-  return DRIVERS.filter(({ control }) => control).flatMap(({ id, title }) => Object.entries(recordsOf(id)).map(([fault, { passed, note }]) => {
-    return row([title, `\`${fault}\``, passed ? 'passed' : `failed${note ? `: a ready member ${note}` : ''}`]);
-  }));
+function controlRows(driver: Driver): string[] {
+  const records = recordsOf(driver.id);
+  return faultsOf(driver).filter(({ name }) => name in records).map(({ name, title }) => {
+    const { passed, note } = records[name];
+    return row([driver.title, `\`${name}\`: ${title}`, passed ? 'passed' : `failed${note ? `: a ready member ${note}` : ''}`]);
+  });
 }
 
 function faultsPage(): string {
@@ -55,11 +57,11 @@ Commands for a person are read from the page of the server.
 
 ${faultsTable(DRIVERS.filter(({ control }) => !control), recordsOf)}
 
-The same tests with the deprecated \`software:\`:
+The same tests with the deprecated \`software:\`, and the steps that the pages give those who stay with it:
 
 | declaration | fault | result |
 |---|---|---|
-${controlRows().join('\n')}
+${DRIVERS.filter(({ control }) => control).flatMap(controlRows).join('\n')}
 
 ## Limits
 

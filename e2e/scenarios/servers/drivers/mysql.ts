@@ -4,8 +4,9 @@ import { MySql, Software, StatefulWorkload } from '../../../../src';
 import { wordsIn } from '../../ledger';
 import { VERSION, mySqlExporterImage, mySqlImage } from '../../mysql/mysql';
 import { everySecond } from '../driver';
+import { loadDump, rescue } from '../dumps';
 import { migration } from '../migration';
-import { Driver, Fault, PATIENCE, Trial } from '../trial';
+import { Driver, Fault, Trial } from '../trial';
 
 /** For the client. */
 const CLI = 'MYSQL_PWD=$MYSQL_PASSWORD timeout 10 mysql -u "$MYSQL_USER" -N ${MYSQL_CA_FILE:+--ssl-mode=VERIFY_IDENTITY --ssl-ca=$MYSQL_CA_FILE}';
@@ -89,18 +90,10 @@ const sameIds: Fault = {
   },
 };
 
-const loadDump: Fault = {
+const droppedDatabase: Fault = {
   name: 'load-dump',
   title: 'a dump of a replica restores a dropped database',
-  run: async (trial) => {
-    const saved = Date.now();
-    await trial.verify();
-    await trial.runPage('software-backup');
-    await ask(trial, trial.podName(), 'DROP DATABASE shop');
-    await trial.runPage('software-restore');
-    await trial.writer.whenWriting(PATIENCE);
-    trial.writer.forgetSince(saved);
-  },
+  run: (trial) => loadDump(trial, (primary) => ask(trial, primary, 'DROP DATABASE shop')),
 };
 
 /** The deprecated declaration. It loses data, which shows that the suite can fail. */
@@ -109,7 +102,7 @@ const softwareMySql: Driver = {
   id: 'software-mysql',
   title: '`Software.MYSQL`',
   control: true,
-  faults: [loadDump],
+  faults: [droppedDatabase, rescue('copy-again')],
   password: 'short-and-plain',
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -e "CREATE DATABASE IF NOT EXISTS shop; ${TABLE}; ${INSERT}"`),
   declare: (chart, name, { replicas, storage, credentials }) => {

@@ -7,13 +7,17 @@ import { wordsIn } from '../../ledger';
 import { cordon, uncordon } from '../../nodes';
 import { POSTGRES_PACKAGES, exporterImage, serverImage } from '../../postgres/images';
 import { TrialProps, everySecond } from '../driver';
+import { loadDump, rescue } from '../dumps';
 import { FAULTS, loseDisk } from '../faults';
 import { migration } from '../migration';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from '../trial';
 
 const [VERSION, NEXT_VERSION] = ['17.10', '18.6'];
 const APP_PASSWORD = `app${HARD_PASSWORD}\n`;
+/** For the client. */
+const PSQL = 'PGCONNECT_TIMEOUT=5 timeout 10 psql -Xqw';
 const TABLE = 'CREATE TABLE numbers (n bigint)';
+const INSERT = 'INSERT INTO numbers VALUES ($n)';
 /** The suite gives the class these on top of its own props. */
 const OWN_PROPS = {
   version: VERSION,
@@ -177,7 +181,7 @@ const postgres: Driver = {
   images: () => [serverImage(VERSION), serverImage(NEXT_VERSION), exporterImage()],
   packages: POSTGRES_PACKAGES,
   hasBackups: true,
-  writer: everySecond('PGCONNECT_TIMEOUT=5 timeout 10 psql -Xqw -c "INSERT INTO numbers VALUES ($n)"'),
+  writer: everySecond(`${PSQL} -c "${INSERT}"`),
   tls: { ports: [5432], protocol: 'postgres' },
   metrics: [/^pg_up 1$/m, /^pg_stat_database_tup_inserted\{.*datname="shop".*\} [1-9]/m],
   halfWay: /Running \/init-scripts\/2-pause/,
@@ -192,4 +196,21 @@ const postgres: Driver = {
   scale,
 };
 
-export const POSTGRES_DRIVERS: readonly Driver[] = [postgres];
+const droppedTable: Fault = {
+  name: 'load-dump',
+  title: 'a dump restores a dropped table',
+  run: (trial) => loadDump(trial, (primary) => sql(trial, primary, 'DROP TABLE numbers')),
+};
+
+/** The deprecated declaration, for the steps that the page gives those who stay with it. */
+const softwarePostgres: Driver = {
+  ...postgres,
+  id: 'software-postgres',
+  title: '`Software.POSTGRES`',
+  control: true,
+  faults: [droppedTable, rescue('new-copy')],
+  writer: everySecond(`${PSQL} -c "CREATE TABLE IF NOT EXISTS numbers (n bigint)" -c "${INSERT}"`),
+  declare: declareSoftware,
+};
+
+export const POSTGRES_DRIVERS: readonly Driver[] = [postgres, softwarePostgres];

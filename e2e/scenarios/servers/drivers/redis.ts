@@ -8,6 +8,7 @@ import { cordon, uncordon } from '../../nodes';
 import { VERSIONS, exporterImage, serverImage } from '../../redis/images';
 import { parseInfo } from '../../redis/redis';
 import { everySecond } from '../driver';
+import { loadDump } from '../dumps';
 import { crash } from '../faults';
 import { migration, switchSecurity } from '../migration';
 import { Driver, Fault, PATIENCE, Trial } from '../trial';
@@ -105,6 +106,19 @@ const foreignDisk: Fault = {
   },
 };
 
+const addPassword: Fault = {
+  name: 'add-password',
+  title: 'a server without a password gets one, and gives it up again',
+  fresh: true,
+  run: async (trial) => {
+    await trial.create({ credentials: Credentials.none('until now') });
+    await trial.verify();
+    await switchSecurity(trial, { credentials: Credentials.fromSecretName('redis-password') });
+    await trial.driver.refusesStrangers(trial);
+    await switchSecurity(trial, { credentials: Credentials.none('as before') });
+  },
+};
+
 function withSentinel(engine: RedisEngine, title: string): Driver {
   return {
     ...replicated(engine, title),
@@ -112,7 +126,7 @@ function withSentinel(engine: RedisEngine, title: string): Driver {
     writer: writeTo(`$(${PRIMARY_BY_SENTINEL})`),
     mayLose: { 'empty-first': 1, 'empty-cold': 1, 'kill-leader': 1, 'failover': 1 },
     tls: { ports: [6379, 26379] },
-    faults: [failover, foreignDisk],
+    faults: [failover, foreignDisk, addPassword],
     declare: (chart, name, props) => new Redis(chart, name, { ...props, engine, version: VERSIONS[engine], resources: RESOURCES, sentinel: {} }),
     leader: (trial) => trial.until('the Sentinels to name a primary', async () => /^redis-(\d+)-peer/.exec(await trial.inClient(PRIMARY_BY_SENTINEL))?.[1]).then(Number),
     scale: async (trial, replicas) => {
@@ -128,19 +142,6 @@ function withSentinel(engine: RedisEngine, title: string): Driver {
 
 const redis = replicated(RedisEngine.REDIS, 'Redis');
 
-const addPassword: Fault = {
-  name: 'add-password',
-  title: 'a server without a password gets one, and gives it up again',
-  fresh: true,
-  run: async (trial) => {
-    await trial.create({ credentials: Credentials.none('until now') });
-    await trial.verify();
-    await switchSecurity(trial, { credentials: Credentials.fromSecretName('redis-password') });
-    await redis.refusesStrangers(trial);
-    await switchSecurity(trial, { credentials: Credentials.none('as before') });
-  },
-};
-
 const appendOnlyLog: Fault = {
   name: 'append-only-log',
   title: 'the log is switched on, and the primary crashes',
@@ -152,13 +153,26 @@ const appendOnlyLog: Fault = {
   },
 };
 
+const flushedKeys: Fault = {
+  name: 'load-dump',
+  title: 'a dump restores flushed keys, without and with the append-only log',
+  fresh: true,
+  run: async (trial) => {
+    for (const appendonly of ['no', 'yes']) {
+      await trial.create({ settings: { appendonly } });
+      await loadDump(trial, (primary) => trial.context.exec(primary, ['redis-cli', '-e', 'flushall']));
+      await trial.verify();
+    }
+  },
+};
+
 /** The deprecated declaration. It loses data, which shows that the suite can fail. */
 const softwareRedis: Driver = {
   ...redis,
   id: 'software-redis',
   title: '`Software.REDIS`',
   control: true,
-  faults: [appendOnlyLog],
+  faults: [appendOnlyLog, flushedKeys],
   read: async ({ context }, pod) => wordsIn(await context.exec(pod, ['redis-cli', '-e', 'smembers', 'numbers'])),
   declare: (chart, name, { replicas, storage, credentials, settings = {} }) => {
     const args = Object.entries(settings).flatMap(([setting, value]) => [`--${setting}`, value]);

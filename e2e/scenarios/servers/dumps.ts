@@ -1,0 +1,42 @@
+import { deepStrictEqual, ok } from 'assert';
+import { loseDisk } from './faults';
+import { Fault, PATIENCE, Trial } from './trial';
+import { wordsIn } from '../ledger';
+
+/** Follows the steps with which the page of a `software:` makes a dump and loads it, with a loss of all data between them. */
+export async function loadDump(trial: Trial, erase: (primary: string) => Promise<unknown>): Promise<void> {
+  await trial.verify();
+  const saved = Date.now();
+  await trial.verify();
+  await trial.runPage('software-backup');
+  await erase(trial.podName());
+  await trial.runPage('software-restore');
+  await trial.writer.whenWriting(PATIENCE);
+  trial.writer.forgetSince(saved);
+  ok(trial.expected().length > 0, 'no write is older than the dump');
+}
+
+/** @param newCopy the steps of the page that give a replica an empty disk */
+export function rescue(newCopy: string): Fault {
+  return {
+    name: 'rescue',
+    title: 'the primary returns with an empty disk, and gets the dump of a replica',
+    run: async (trial) => {
+      const [primary, ...replicas] = await trial.set.pods();
+      await trial.verify();
+      // The page stops the writers meanwhile. Ours goes on, and what the empty primary confirms is replaced.
+      await trial.risking('empty-first', async () => {
+        await loseDisk(trial, 'empty-first', primary);
+        deepStrictEqual(wordsIn(await trial.runPage('software-newest')).filter((word) => word.startsWith(trial.driver.name)), replicas.map(({ name }) => name));
+        await trial.runPage('software-backup', { POD: replicas[0].name });
+        await trial.runPage('software-restore');
+      });
+      ok(trial.expected().length > 0, 'no write is older than the loss');
+      await trial.whenHolding(primary.name, trial.expected());
+      for (const { name, ordinal, uid } of replicas) {
+        await trial.runPage(newCopy, { POD: name });
+        await trial.until(`${name} to be ready again`, async () => await trial.isComplete() && (await trial.set.pod(ordinal)).uid !== uid);
+      }
+    },
+  };
+}
