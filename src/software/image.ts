@@ -1,5 +1,8 @@
 import { memoized } from './memoized';
 
+/** The values of `registry` that mean Docker Hub. */
+export const DOCKER_HUB = ['', 'docker.io', 'index.docker.io', 'registry-1.docker.io'];
+
 /** The parts of an image reference; each empty when not written. */
 export interface ImageName {
   readonly registry: string;

@@ -22,6 +22,7 @@ describe('props', () => {
     [{ image: 'bitnami/redis' }, 'another entry point'],
     [{ image: 'redis:6.2.0' }, 'redis:6.2.0 is not version 8.8.0'],
     [{ image: 'docker.io/library/redis:7.0.0' }, 'redis:7.0.0 is not version 8.8.0, for which the pods are set up; leave out image: version chooses the tag'],
+    [{ image: 'index.docker.io/library/redis:7.0.0' }, 'redis:7.0.0 is not version 8.8.0'],
     [{ image: 'redis:latest' }, 'redis:latest is not version 8.8.0'],
     [{ registry: 'https://example.com' }, 'cannot begin the name of an image'],
     [{ settings: { AppendOnly: 'no' } }, 'AppendOnly cannot be set here'],

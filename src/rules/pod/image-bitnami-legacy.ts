@@ -1,9 +1,7 @@
-import { parseImage } from '../../software/image';
+import { DOCKER_HUB, parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 import { shown, text } from '../values/json';
-
-const DOCKER_HUB = ['', 'docker.io', 'index.docker.io', 'registry-1.docker.io'];
 
 export const imageBitnamiLegacy: Rule = {
   id: 'image-bitnami-legacy',

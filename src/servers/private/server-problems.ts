@@ -1,6 +1,6 @@
 import type { AnyServerProps, ServerDefinition } from './definition';
 import type { Problem } from '../../private/validation/problem';
-import { parseImage } from '../../software/image';
+import { DOCKER_HUB, parseImage } from '../../software/image';
 import type { StatefulWorkloadProps } from '../../stateful-workload-props';
 
 /** Props of the workload that a class decides, each with what to write instead. */
@@ -62,7 +62,7 @@ function* tagProblems({ image, version }: AnyServerProps, { repository, tagPrefi
 /** The same for all ways to name a repository of Docker Hub. */
 function fullName(image: string): string {
   const { registry, repository } = parseImage(image);
-  return ['', 'docker.io'].includes(registry) ? repository.replace(/^library\//, '') : `${registry}/${repository}`;
+  return DOCKER_HUB.includes(registry) ? repository.replace(/^library\//, '') : `${registry}/${repository}`;
 }
 
 function* credentialsProblems({ credentials }: AnyServerProps, { title, credentialsOptional }: ServerDefinition): Iterable<Problem> {
