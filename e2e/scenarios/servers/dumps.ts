@@ -1,7 +1,6 @@
 import { deepStrictEqual, ok } from 'assert';
 import { loseDisk } from './faults';
 import { Fault, PATIENCE, Trial } from './trial';
-import { wordsIn } from '../ledger';
 
 /** Follows the steps with which the page of a `software:` makes a dump and loads it, with a loss of all data between them. */
 export async function loadDump(trial: Trial, erase: (primary: string) => Promise<unknown>): Promise<void> {
@@ -16,8 +15,11 @@ export async function loadDump(trial: Trial, erase: (primary: string) => Promise
   ok(trial.expected().length > 0, 'no write is older than the dump');
 }
 
-/** @param newCopy the steps of the page that give a replica an empty disk */
-export function rescue(newCopy: string): Fault {
+/**
+ * @param newCopy the steps of the page that give a replica an empty disk
+ * @param position what the steps `software-newest` print after the name of a replica
+ */
+export function rescue(newCopy: string, position: RegExp): Fault {
   return {
     name: 'rescue',
     title: 'the primary returns with an empty disk, and gets the dump of a replica',
@@ -27,7 +29,8 @@ export function rescue(newCopy: string): Fault {
       // The page stops the writers meanwhile. Ours goes on, and what the empty primary confirms is replaced.
       await trial.risking('empty-first', async () => {
         await loseDisk(trial, 'empty-first', primary);
-        deepStrictEqual(wordsIn(await trial.runPage('software-newest')).filter((word) => word.startsWith(trial.driver.name)), replicas.map(({ name }) => name));
+        const lines = (await trial.runPage('software-newest')).trim().split('\n');
+        deepStrictEqual(lines.map((line) => line.replace(position, 'POSITION')), replicas.map(({ name }) => `${name} POSITION`));
         await trial.runPage('software-backup', { POD: replicas[0].name });
         await trial.runPage('software-restore');
       });

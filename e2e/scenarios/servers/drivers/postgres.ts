@@ -208,7 +208,7 @@ const softwarePostgres: Driver = {
   id: 'software-postgres',
   title: '`Software.POSTGRES`',
   control: true,
-  faults: [droppedTable, rescue('new-copy')],
+  faults: [droppedTable, rescue('new-copy', /\d{7,}$/)],
   writer: everySecond(`${PSQL} -c "CREATE TABLE IF NOT EXISTS numbers (n bigint)" -c "${INSERT}"`),
   declare: declareSoftware,
 };
