@@ -22,7 +22,9 @@ const fault = (name: string) => FAULTS.find((each) => each.name === name)!.run;
 /** They hit one set in turn, since starts cost most of the time. */
 const STEPS: ReadonlyArray<readonly [title: string, run: (trial: Trial) => Promise<void>]> = [
   ['from the name to the class', moveToClass],
-  ['a password', addPassword],
+  ['a password', (trial) => switchPassword(trial, true)],
+  ['no password', (trial) => switchPassword(trial, false)],
+  ['a password again', (trial) => switchPassword(trial, true)],
   ['the leader is deleted', deleteLeader],
   ['an empty disk', fault('empty-first')],
   ['SIGKILL of all members', fault('kill-all')],
@@ -34,7 +36,7 @@ const STEPS: ReadonlyArray<readonly [title: string, run: (trial: Trial) => Promi
 
 export const natsStreams: Scenario = {
   name: 'nats-streams',
-  law: 'NATS keeps every acknowledged message when it moves from its name to the class, gets a password, loses its leader or a disk, '
+  law: 'NATS keeps every acknowledged message when it moves from its name to the class, gets and gives up a password, loses its leader or a disk, '
     + 'is killed, drained and scaled, and a backup restores them into a cluster with TLS, which loads a renewed certificate',
   system: 'NATS',
   images: NATS_DRIVER.images,
@@ -58,13 +60,14 @@ async function moveToClass(trial: Trial): Promise<void> {
   trial.context.shows('rendered', 'accepted', 'pods run', 'members see each other', 'rolling update');
 }
 
-async function addPassword(trial: Trial): Promise<void> {
-  await trial.apply({ credentials: Credentials.fromSecretName('nats-password') });
+async function switchPassword(trial: Trial, on: boolean): Promise<void> {
+  await trial.apply({ credentials: on ? Credentials.fromSecretName('nats-password') : Credentials.none('as before') });
   writeFileSync(trial.folder.file('new-password'), `new${HARD_PASSWORD}`);
   await trial.runPage('change-password');
   await trial.writer.restart();
   await trial.verify();
-  strictEqual((await monitor(trial, trial.podName(), 'varz')).auth_required, true);
+  strictEqual(/Authorization Violation/.test(await trial.inClient('env -u NATS_USER -u NATS_PASSWORD nats rtt 2>&1 || true')), on);
+  if (on) strictEqual((await monitor(trial, trial.podName(), 'varz')).auth_required, true);
 }
 
 async function deleteLeader(trial: Trial): Promise<void> {
