@@ -1,8 +1,8 @@
-import { doesNotMatch, match, notStrictEqual } from 'assert';
+import { doesNotMatch, match, notStrictEqual, ok } from 'assert';
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import * as kplus from 'cdk8s-plus-28';
-import { Credentials, Redis, RedisEngine, Software, StatefulWorkload } from '../../../../src';
+import { Credentials, Redis, RedisEngine, RestoreSource, Software, StatefulWorkload } from '../../../../src';
 import { wordsIn } from '../../ledger';
 import { cordon, uncordon } from '../../nodes';
 import { VERSIONS, exporterImage, serverImage } from '../../redis/images';
@@ -142,6 +142,31 @@ function withSentinel(engine: RedisEngine, title: string): Driver {
 
 const redis = replicated(RedisEngine.REDIS, 'Redis');
 
+const emptiedBackup: Fault = {
+  name: 'emptied-backup',
+  title: 'all keys are flushed and backups go on: the last good one stays, and is restored',
+  fresh: true,
+  run: async (trial) => {
+    await trial.create();
+    await trial.verify();
+    const primary = trial.podName();
+    // The numbers alone are hardly larger than an empty backup.
+    await ask(trial, primary, 'eval', "for n = 1, 1000 do redis.call('sadd', 'stock', 'item' .. n) end", '0');
+    const saved = Date.now();
+    await trial.runPage('backup');
+    await ask(trial, primary, 'flushall');
+    await trial.runPage('backup');
+    const file = /^(\S+) stays/m.exec(await trial.runPage('backup'))?.[1];
+    ok(file, 'the log of prune names no backup that stays');
+    await trial.destroy();
+    trial.writer.forgetSince(saved);
+    await trial.apply({ restoreFrom: RestoreSource.fromClaim('redis-backup', file) });
+    await trial.verify();
+    match(await ask(trial, primary, 'scard', 'stock'), /^1000$/m);
+    await trial.apply({ restoreFrom: undefined });
+  },
+};
+
 const appendOnlyLog: Fault = {
   name: 'append-only-log',
   title: 'the log is switched on, and the primary crashes',
@@ -188,7 +213,7 @@ const softwareRedis: Driver = {
 };
 
 export const REDIS_DRIVERS: readonly Driver[] = [
-  { ...redis, faults: [migration({ from: softwareRedis }), addPassword] },
+  { ...redis, faults: [migration({ from: softwareRedis }), addPassword, emptiedBackup] },
   withSentinel(RedisEngine.REDIS, 'Redis with Sentinel'),
   replicated(RedisEngine.VALKEY, 'Valkey'),
   softwareRedis,
