@@ -33,6 +33,7 @@ export * from './servers/nats';
 export * from './servers/postgres';
 export * from './servers/prometheus';
 export * from './servers/redis';
+export * from './servers/restore-source';
 export * from './servers/server-props';
 export * from './servers/sql-server-props';
 export * from './servers/stateful-server';

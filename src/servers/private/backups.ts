@@ -1,8 +1,9 @@
 import { ApiObject, Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { BindJob } from './bind-job';
-import { BUSYBOX, TLS, environment, script } from './containers';
-import { helperLabels, helperPeer, helperResources, helperTemplate } from './helper-pod';
+import { BUSYBOX, TLS, script } from './containers';
+import { helperLabels, helperPeer, helperTemplate } from './helper-pod';
 import { scheduleProblems } from './schedule';
 import type { ServerContainer, ServerSet } from './server-set';
 import { NEVER_PRUNED } from '../../identity/labels';
@@ -10,8 +11,6 @@ import { quantity } from '../../manifests/claim-template';
 import type { Problem } from '../../private/validation/problem';
 import type { BackupOptions } from '../backup';
 
-const FOLDER = '/backup';
-const TRANSFER_PORT = 8080;
 /** The controller adds 11 characters for each Job. */
 const LONGEST_CRON_JOB_NAME = 52;
 
@@ -23,16 +22,6 @@ export interface BackupMethod {
   readonly dump: ServerContainer;
   /** Names of the ports that it connects to. */
   readonly ports: readonly string[];
-}
-
-/** Where a server wants the backup that it starts with. */
-export interface RestoreMethod {
-  /** A path on the data claim. The file is complete or absent. */
-  readonly file: string;
-  /** A path that exists once a member has data; then nothing is fetched. */
-  readonly unless: string;
-  /** Whether all members need the file, and not only the first. */
-  readonly everyMember?: boolean;
 }
 
 /** Adds the CronJob, its claim and the Job that binds it, if the user asks for backups. */
@@ -117,7 +106,7 @@ function backupSteps(
   { upload, keep = 7 }: BackupOptions,
   volume: kplus.Volume,
 ): kplus.ContainerProps[] {
-  const incomplete = `${FOLDER}/.incomplete-$(POD_NAME)`;
+  const incomplete = `${BACKUP_FOLDER}/.incomplete-$(POD_NAME)`;
   const image = set.definition.noShell ? set.mirrored(BUSYBOX) : set.image;
   const files = (name: string, ...args: string[]) => {
     return withBackup(
@@ -140,7 +129,7 @@ function backupSteps(
       incomplete,
     ),
     files('commit', set.name, extension),
-    ...(upload ? [withBackup({ name: 'upload', ...upload }, volume, `${FOLDER}/latest`, true)] : []),
+    ...(upload ? [withBackup({ name: 'upload', ...upload }, volume, `${BACKUP_FOLDER}/latest`, true)] : []),
     files('prune', set.name, extension, `${keep}`),
   ];
 }
@@ -152,97 +141,4 @@ function besideRestore(set: ServerSet): object {
     labelSelector: { matchLabels: helperLabels(set, 'restore') },
   };
   return { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] } };
-}
-
-/**
- * Brings the backup of `restoreFrom` to the members, if the user has set it. One pod serves the file and an init container fetches it:
- * members that mounted the claim of the backups themselves would all have to run on one node, and get their own volumes there.
- */
-export function addRestore(set: ServerSet, { file, unless, everyMember }: RestoreMethod): void {
-  const source = set.props.restoreFrom?._source;
-  if (!source) return;
-  const name = `${set.name}-restore`;
-  const transfer = {
-    image: set.mirrored(BUSYBOX),
-    envVariables: environment({ PASSWORD: set.password }),
-    resources: helperResources(set.props.restorePod),
-  };
-  const member = everyMember ? '$(POD_NAME)' : set.workload.identity.pod(set.first).name;
-  set.workload.addInitContainer({
-    ...transfer,
-    name: 'fetch-backup',
-    command: script('restore-transfer.sh', 'fetch', `${set.serviceHost(name)}:${TRANSFER_PORT}`, file, unless, member),
-    volumeMounts: [...set.mounts.data, ...set.mounts.scripts],
-  });
-
-  const volume = source.download
-    ? set.emptyDir('backup', FOLDER).volume
-    : claimVolume(set, 'RestoreVolume', source.claimName!);
-  const path = `${FOLDER}/${set.literal(source.file)}`;
-  const serve = {
-    ...transfer,
-    name: 'serve',
-    command: script('restore-transfer.sh', 'serve', `${TRANSFER_PORT}`),
-    volumeMounts: set.mounts.scripts,
-  };
-  const steps = [withBackup(serve, volume, path, true)];
-  if (source.download) steps.unshift(withBackup({ name: 'download', ...source.download }, volume, path));
-  const template = helperTemplate(set, {
-    role: 'restore',
-    steps,
-    serviceAccount: source.serviceAccount,
-    options: set.props.restorePod,
-    field: 'restorePod',
-    spec: { terminationGracePeriodSeconds: 1 },
-  });
-  const matchLabels = helperLabels(set, 'restore');
-  const ports = [{ port: TRANSFER_PORT }];
-  set.addObject(
-    'RestorePolicy',
-    'networking.k8s.io/v1',
-    'NetworkPolicy',
-    { name },
-    {
-      spec: {
-        podSelector: { matchLabels },
-        policyTypes: ['Ingress'],
-        ingress: [{ from: [{ podSelector: { matchLabels: set.workload.matchLabels } }], ports }],
-      },
-    },
-  );
-  set.addObject(
-    'RestoreService',
-    'v1',
-    'Service',
-    { name },
-    { spec: { selector: matchLabels, ports: [{ port: TRANSFER_PORT, appProtocol: 'tcp' }] } },
-  );
-  set.addObject(
-    'Restore',
-    'apps/v1',
-    'Deployment',
-    { name },
-    { spec: { replicas: 1, strategy: { type: 'Recreate' }, selector: { matchLabels }, template } },
-  );
-  set.workload._allowUpstream(helperPeer(set, 'restore'));
-}
-
-function claimVolume(set: ServerSet, id: string, name: string): kplus.Volume {
-  return kplus.Volume.fromPersistentVolumeClaim(set.scope, id, { name } as kplus.IPersistentVolumeClaim, {
-    name: 'backup',
-  });
-}
-
-/** Mounts the backups in a container, and tells it which file is meant. */
-function withBackup(
-  container: kplus.ContainerProps,
-  volume: kplus.Volume,
-  file: string,
-  readOnly?: boolean,
-): kplus.ContainerProps {
-  return {
-    ...container,
-    envVariables: { ...environment({ BACKUP_FILE: file }), ...container.envVariables },
-    volumeMounts: [{ path: FOLDER, volume, readOnly }, ...(container.volumeMounts ?? [])],
-  };
 }

@@ -1,0 +1,26 @@
+import * as kplus from 'cdk8s-plus-28';
+import { environment } from './containers';
+import type { ServerSet } from './server-set';
+
+/** Where the containers of backups and restores find the backups. */
+export const BACKUP_FOLDER = '/backup';
+
+export function claimVolume(set: ServerSet, id: string, name: string): kplus.Volume {
+  return kplus.Volume.fromPersistentVolumeClaim(set.scope, id, { name } as kplus.IPersistentVolumeClaim, {
+    name: 'backup',
+  });
+}
+
+/** Mounts the backups in a container, and tells it which file is meant. */
+export function withBackup(
+  container: kplus.ContainerProps,
+  volume: kplus.Volume,
+  file: string,
+  readOnly?: boolean,
+): kplus.ContainerProps {
+  return {
+    ...container,
+    envVariables: { ...environment({ BACKUP_FILE: file }), ...container.envVariables },
+    volumeMounts: [{ path: BACKUP_FOLDER, volume, readOnly }, ...(container.volumeMounts ?? [])],
+  };
+}
