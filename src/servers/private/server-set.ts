@@ -2,12 +2,12 @@ import { basename } from 'path';
 import { ApiObject, ApiObjectMetadata, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
+import { addMetrics } from './add-metrics';
 import { configMapWarnings } from './config-map-size';
-import { SCRIPTS, TLS, asset, requests } from './containers';
+import { SCRIPTS, TLS, asset } from './containers';
 import type { Access, AnyServerProps, ServerDefinition } from './definition';
 import { userOf } from './facts';
 import { mirrorWarnings } from './image-warnings';
-import { blockedScrape } from './policy-warnings';
 import { OWN_WORKLOAD_PROPS, serverProblems } from './server-problems';
 import { userText } from './user-text';
 import { Corrections } from '../../corrections';
@@ -169,40 +169,7 @@ export class ServerSet {
    * @param exporter absent if the server's own container has a port called `metrics`
    */
   public addMetrics(port: number, exporter?: kplus.ContainerProps): void {
-    const {
-      workload,
-      props: { metrics },
-    } = this;
-    if (!metrics) return;
-    const { image, resources, scrapers = [], labels, interval } = metrics._options;
-    if (exporter) {
-      workload.addContainer({
-        name: 'metrics',
-        ...exporter,
-        image: image ?? this.mirrored(exporter.image),
-        ports: [{ name: 'metrics', number: port }],
-        resources: { ...requests(10, 32), ...exporter.resources, ...resources },
-      });
-    }
-    for (const scraper of scrapers) workload._admit(scraper, ['metrics']);
-    if (scrapers.length === 0) workload._checkPolicies(blockedScrape(metrics, port));
-    if (metrics._discovery === 'annotations') {
-      workload.podMetadata.addAnnotation('prometheus.io/scrape', 'true');
-      workload.podMetadata.addAnnotation('prometheus.io/port', `${port}`);
-      return;
-    }
-    this.addObject(
-      'PodMonitor',
-      'monitoring.coreos.com/v1',
-      'PodMonitor',
-      { name: this.name, labels },
-      {
-        spec: {
-          selector: { matchLabels: workload.matchLabels },
-          podMetricsEndpoints: [{ port: 'metrics', interval: interval && `${interval.toSeconds()}s` }],
-        },
-      },
-    );
+    if (this.props.metrics) addMetrics(this, this.props.metrics, port, exporter);
   }
 
   /** Says how clients reach the server. All its names are known by now, so the certificate is requested. */
