@@ -1,5 +1,5 @@
 import type { Change, Draft } from './change';
-import { nameOf } from './pairs';
+import { nameOf } from './object-names';
 import { stableUuid } from '../identity/stable-id';
 import { namespaceOf } from '../rules/objects/object-set';
 import type { Json } from '../rules/rule';

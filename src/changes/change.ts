@@ -45,7 +45,7 @@ export interface NotJudged {
   readonly message: string;
 }
 
-/** A change before it is known whose it is. */
+/** A changed field with its effect, without the object that it belongs to. */
 export interface Draft extends Pick<Change, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'> {
   readonly path: FieldPath;
   /** Where the field was in the old object. */
@@ -75,6 +75,12 @@ export const inPlace = (ruleId: string, message: string, severity: Severity = 'i
   effect: 'in-place',
   message,
 });
+export const rollingRestart = (ruleId: string, message: string, severity: Severity = 'info'): Verdict => ({
+  ruleId,
+  severity,
+  effect: 'rolling-restart',
+  message,
+});
 export const hazard = (ruleId: string, message: string, severity: Severity = 'error'): Verdict => ({
   ruleId,
   severity,
@@ -88,7 +94,12 @@ export const rejected = (ruleId: string, message: string): Verdict => ({
   message,
 });
 
-/** Whether somebody has to look at it before it is applied. */
+/** A change that concerns an object as a whole, and none of its fields. */
+export function ofWholeObject(verdict: Verdict): Draft {
+  return { path: [], before: [], from: undefined, to: undefined, ...verdict };
+}
+
+/** Whether a change cannot simply be applied: the API server rejects it, or it is a hazard that nobody has accepted. */
 export function needsPerson({ effect, accepted }: Pick<Change, 'effect' | 'accepted'>): boolean {
   return effect === 'rejected' || (effect === 'hazard' && accepted === undefined);
 }

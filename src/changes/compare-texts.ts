@@ -1,5 +1,6 @@
 import type { Change } from './change';
-import { Comparison, compare } from './compare';
+import { compare } from './compare';
+import type { Comparison } from './comparison';
 import { FieldName, fieldName } from './reports/field-name';
 import { changeWithoutSecrets, changesSecret, remarksWithoutSecrets } from './reports/without-secrets';
 import { Loaded } from '../checker/load';

@@ -1,11 +1,11 @@
 import { type Draft, hazard, rejected } from './change';
 import { isSame } from './differences';
 import { filledIn } from './filled-in';
-import { type Pair, nameOf } from './pairs';
+import { nameOf } from './object-names';
+import type { Renderings } from './renderings';
 import { Sets } from './sets';
 import { stableField } from '../checker/baseline';
 import { isPlaceholder } from '../checker/placeholders';
-import type { Settings } from '../checker/settings';
 import { Suppressor } from '../checker/suppressions';
 import { type Judged, RULES, judge, withoutConsequences } from '../rules/engine';
 import type { Finding } from '../rules/finding';
@@ -18,85 +18,92 @@ import { STARTUP_RULES } from '../rules/startup';
 export const NEW_ERROR = 'diff-new-error';
 
 /** Rules whose warnings say that a pod does not start. Those that depend on what else the cluster has are left out. */
-const STOPS_START = new Set(
+const PREVENTS_START = new Set(
   [...STARTUP_RULES.filter(({ scope }) => scope === 'set'), runAsUserKnown, referencedObjectsExist].map(({ id }) => id),
 );
 
-export interface Renderings {
-  readonly pairs: readonly Pair[];
-  readonly before: Sets;
-  readonly after: Sets;
-  /** Whether the old objects were read from a cluster. */
-  readonly live: boolean;
+/** The errors of `check` that only the new rendering has, and its new warnings that a pod does not start. */
+export class NewErrors {
+  private readonly byObject: Map<Json, Draft[]>;
+
+  constructor(renderings: Renderings) {
+    this.byObject = findNewErrors(renderings);
+  }
+
+  of(object: Json): readonly Draft[] {
+    return this.byObject.get(object) ?? [];
+  }
+
+  /** Leaves out the errors of an object that one of its changes already explains. */
+  drop(object: Json, isExplained: (error: Draft) => boolean): void {
+    if (!this.byObject.has(object)) return;
+    const unexplained = this.of(object).filter((error) => !isExplained(error));
+    this.byObject.set(object, unexplained);
+  }
+
+  remaining(): ReadonlyMap<Json, readonly Draft[]> {
+    return this.byObject;
+  }
 }
 
-/** The errors of `check` that only the new rendering has, and its warnings that a pod does not start, by their objects. */
-export function newErrors(
-  { pairs, before, after, live }: Renderings,
-  settings: Settings,
-  fileOf?: (object: Json) => string | undefined,
-): Map<Json, Draft[]> {
-  const suppressor = new Suppressor(settings);
-  const errorsOf = (rendering: Sets, rules: readonly Rule[]) =>
-    judge(rendering.all.objects, rules, settings.target).filter(
-      ({ finding, object, path }) =>
-        !isPlaceholder(finding.ruleId, object, path) &&
-        isGrave(suppressor.apply({ ...finding, file: fileOf?.(rendering.original(object)) })),
-    );
+function findNewErrors(renderings: Renderings): Map<Json, Draft[]> {
+  const { before, after, live } = renderings;
+  const errors = errorsIn(after, RULES, renderings);
+  if (errors.length === 0) return new Map();
 
-  const drafts = new Map<Json, Draft[]>();
-  const errors = errorsOf(after, RULES);
-  if (errors.length === 0) return drafts;
+  // The old rendering only needs the rules that the new one breaks.
+  const brokenIds = new Set(errors.map(({ finding }) => finding.ruleId));
+  const brokenRules = RULES.filter(({ id }) => brokenIds.has(id));
+  const old = live ? manifestsOfLiveObjects(renderings, errors) : before;
+  const oldErrors = byPairAndRule(errorsIn(old, brokenRules, renderings), old, renderings);
 
-  const refused = new Set(
-    errors.filter(({ finding }) => !finding.acknowledgeable).map(({ object }) => after.original(object)),
-  );
-  const old = live ? asApplied(pairs, refused, settings.target.minor) : before;
-  const broken = new Set(errors.map(({ finding }) => finding.ruleId));
-  const numbers = new Map(
-    pairs.flatMap((pair, i) => [
-      [pair.old, i],
-      [pair.now, i],
-    ]),
-  );
-  const grouped = (rendering: Sets, found: readonly Judged[]) => {
-    const groups = new Map<string, Judged[]>();
-    for (const each of found) {
-      push(groups, `${numbers.get(rendering.original(each.set?.object ?? each.object))} ${each.finding.ruleId}`, each);
-    }
-    return groups;
-  };
-  const known = grouped(
-    old,
-    errorsOf(
-      old,
-      RULES.filter(({ id }) => broken.has(id)),
-    ),
-  );
   const added = new Map<Json, Judged[]>();
-  for (const [key, group] of grouped(after, errors)) {
-    for (const each of beyond(group, known.get(key) ?? [])) push(added, after.original(each.object), each);
+  for (const [key, group] of byPairAndRule(errors, after, renderings)) {
+    for (const error of additionalErrors(group, oldErrors.get(key) ?? [])) {
+      push(added, after.original(error.object), error);
+    }
   }
-  for (const [object, found] of added) {
-    const causes = new Set(withoutConsequences(found.map(({ finding }) => finding)));
-    drafts.set(object, found.filter(({ finding }) => causes.has(finding)).map(draftOf));
-  }
-  return drafts;
+  return new Map([...added].map(([object, found]) => [object, rootCauses(found).map(asChange)]));
 }
 
-function isGrave(finding: Finding | undefined): boolean {
-  return finding?.severity === 'error' || (finding?.severity === 'warning' && STOPS_START.has(finding.ruleId));
+function errorsIn(rendering: Sets, rules: readonly Rule[], { settings, minor, fileOf }: Renderings): Judged[] {
+  const target = { ...settings.target, minor, older: undefined };
+  const suppressor = new Suppressor({ ...settings, target });
+  return judge(rendering.all.objects, rules, target).filter(
+    ({ finding, object, path }) =>
+      !isPlaceholder(finding.ruleId, object, path) &&
+      isSerious(suppressor.apply({ ...finding, file: fileOf(rendering.original(object)) })),
+  );
+}
+
+function isSerious(finding: Finding | undefined): boolean {
+  return finding?.severity === 'error' || (finding?.severity === 'warning' && PREVENTS_START.has(finding.ruleId));
+}
+
+/** Groups errors under a key that is the same for an old object and its successor. */
+function byPairAndRule(errors: readonly Judged[], rendering: Sets, { allPairs }: Renderings): Map<string, Judged[]> {
+  const pairIndex = new Map<Json, number>();
+  allPairs.forEach(({ old, now }, index) => pairIndex.set(old, index).set(now, index));
+  const groups = new Map<string, Judged[]>();
+  for (const error of errors) {
+    const owner = rendering.original(error.set?.object ?? error.object);
+    push(groups, `${pairIndex.get(owner)} ${error.finding.ruleId}`, error);
+  }
+  return groups;
 }
 
 /**
- * The manifests behind the objects of a cluster. What was not fetched counts as unchanged. The API server stores some mistakes in another form,
- * such as null as an empty string, so a manifest stands for the object that it would become.
+ * The manifests behind the objects of a cluster. Kinds that were not fetched count as unchanged. The API server stores some mistakes in
+ * another form, such as null as an empty string, so a new manifest stands for the live object that it would become.
  */
-function asApplied(pairs: readonly Pair[], refused: ReadonlySet<Json>, minor: number): Sets {
-  const fetched = new Set(pairs.map(({ old }) => old?.kind));
+function manifestsOfLiveObjects({ allPairs, after, minor }: Renderings, errors: readonly Judged[]): Sets {
+  const fetchedKinds = new Set(allPairs.map(({ old }) => old?.kind));
+  const refused = new Set(
+    errors.filter(({ finding }) => !finding.acknowledgeable).map(({ object }) => after.original(object)),
+  );
   return new Sets(
-    pairs.flatMap(({ old, now }) => {
-      if (old === undefined) return fetched.has(now.kind) ? [] : now;
+    allPairs.flatMap(({ old, now }) => {
+      if (old === undefined) return fetchedKinds.has(now.kind) ? [] : now;
       const isStoredForm =
         now?.spec !== undefined &&
         !refused.has(now) &&
@@ -107,16 +114,21 @@ function asApplied(pairs: readonly Pair[], refused: ReadonlySet<Json>, minor: nu
   );
 }
 
-/** Errors are counted first, since a renamed container or a moved value has its old error in a new field. */
-function beyond(errors: readonly Judged[], known: readonly Judged[]): readonly Judged[] {
-  if (errors.length <= known.length) return [];
-  const fields = new Set(known.map(({ object, path }) => stableField(object, path)));
-  const elsewhere = errors.filter(({ object, path }) => !fields.has(stableField(object, path)));
-  return elsewhere.length > 0 ? elsewhere : errors.slice(known.length);
+/** Errors are counted first, because a renamed container or a moved value has its old error in a new field. */
+function additionalErrors(errors: readonly Judged[], oldErrors: readonly Judged[]): readonly Judged[] {
+  if (errors.length <= oldErrors.length) return [];
+  const oldFields = new Set(oldErrors.map(({ object, path }) => stableField(object, path)));
+  const inOtherFields = errors.filter(({ object, path }) => !oldFields.has(stableField(object, path)));
+  return inOtherFields.length > 0 ? inOtherFields : errors.slice(oldErrors.length);
 }
 
-function draftOf({ finding: { ruleId, severity, message, fix, acknowledgeable }, object, path }: Judged): Draft {
-  const what = severity === 'warning' && STOPS_START.has(ruleId) ? 'warning' : 'error';
+function rootCauses(errors: readonly Judged[]): Judged[] {
+  const causes = new Set(withoutConsequences(errors.map(({ finding }) => finding)));
+  return errors.filter(({ finding }) => causes.has(finding));
+}
+
+function asChange({ finding: { ruleId, severity, message, fix, acknowledgeable }, object, path }: Judged): Draft {
+  const what = severity === 'warning' && PREVENTS_START.has(ruleId) ? 'warning' : 'error';
   const verdict = (acknowledgeable ? hazard : rejected)(
     NEW_ERROR,
     `check finds a new ${what}, ${ruleId}: ${message}; ${fix}`,

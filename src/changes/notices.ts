@@ -10,8 +10,8 @@ import { isMap } from '../rules/values/json';
 
 export interface Notices {
   readonly lines: readonly string[];
-  /** Kinds that were not asked of the cluster: nothing is known of what the new rendering has of them. */
-  readonly unasked: ReadonlySet<string>;
+  /** Kinds that were not fetched from the cluster, so that their objects in the new rendering cannot be compared. */
+  readonly unfetchedKinds: ReadonlySet<string>;
 }
 
 /** Fewer that are missing may well have been removed. */
@@ -30,15 +30,15 @@ export function notices(
   const [old, now] = [pairs.filter((pair) => pair.old !== undefined), pairs.filter((pair) => pair.now !== undefined)];
   const both = old.filter((pair) => pair.now !== undefined).length;
   const known = new Set(old.map((pair) => pair.old.kind));
-  const unasked = new Set(
+  const unfetchedKinds = new Set(
     live ? now.map((pair): string => pair.now.kind).filter((kind) => !known.has(kind) && kind !== 'Deployment') : [],
   );
   const lines: string[] = [];
   if (!live && isPart(both, old.length)) lines.push(part('new', 'old', both, old.length, 'removed'));
   if (!live && isPart(both, now.length)) lines.push(part('old', 'new', both, now.length, 'new'));
-  if (unasked.size > 0) {
+  if (unfetchedKinds.size > 0) {
     lines.push(
-      `the old objects are from a cluster, and hold no ${[...unasked].sort().join(', no ')}: those of the new rendering are not compared`,
+      `the old objects are from a cluster, and hold no ${[...unfetchedKinds].sort().join(', no ')}: those of the new rendering are not compared`,
     );
   }
   if (repeatedBefore.length > 0) {
@@ -59,7 +59,7 @@ export function notices(
   if (unread.length > 0) {
     lines.push(`not compared, though ${unread.length === 1 ? 'it differs' : 'they differ'}: ${unread.join(', ')}`);
   }
-  return { lines, unasked };
+  return { lines, unfetchedKinds };
 }
 
 /** The Job of a server class that gets the PVC of its backups bound. It touches no data, and another one takes its place with each new image. */

@@ -1,6 +1,6 @@
 import { FieldPath, Json, formatPath, isMap, map, text } from '../../rules/values/json';
 import type { Change } from '../change';
-import type { Written } from '../compare';
+import type { ChangePlace } from '../comparison';
 
 /** A changed field in the words of a reviewer. */
 export interface FieldName {
@@ -17,7 +17,7 @@ const CONTAINERS = new Map<unknown, string>([
   ['initContainers', 'init container'],
 ]);
 
-export function fieldName({ object, path }: Written, { from, to }: Pick<Change, 'from' | 'to'>): FieldName {
+export function fieldName({ object, path }: ChangePlace, { from, to }: Pick<Change, 'from' | 'to'>): FieldName {
   const { names, value } = follow(object, path);
   // The path of an item that is gone ends at its list.
   const gone = to === null && typeof path.at(-1) === 'string' && Array.isArray(value) ? nameOfItem(from) : undefined;

@@ -1,6 +1,6 @@
 import { Field, Secrets, secretsIn } from '../../secrets';
 import type { Change } from '../change';
-import type { Comparison } from '../compare';
+import type { Comparison } from '../comparison';
 import { isSame } from '../differences';
 import type { Procedure } from '../procedures';
 

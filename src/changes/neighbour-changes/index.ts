@@ -1,0 +1,4 @@
+export { changesOfBudget } from './budget';
+export { changesOfClaim, claimRemoved } from './claim';
+export type { NeighbourChange } from './neighbour-change';
+export { changesOfService } from './service';

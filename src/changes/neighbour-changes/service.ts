@@ -1,0 +1,94 @@
+import { type NeighbourChange, podLabelsOf } from './neighbour-change';
+import type { Json } from '../../rules/rule';
+import { list } from '../../rules/values/json';
+import { mapSelects } from '../../rules/values/selector';
+import { type Draft, type Verdict, hazard, inPlace, none, rejected } from '../change';
+import { type Difference, differences } from '../differences';
+
+const IMMEDIATE = 'takes effect at once; no pod restarts';
+
+/** The effect of each changed field of a Service. */
+export function changesOfService(change: NeighbourChange): Draft[] {
+  const { old, now, unsaid } = change;
+  const drafts = differences(old, now).map((difference): Draft => ({ ...difference, ...judge(change, difference) }));
+  const losesNone = unsaid && !drafts.some(({ path }) => path[1] === 'clusterIP');
+  return losesNone ? [...drafts, removalOfNone()] : drafts;
+}
+
+function removalOfNone(): Draft {
+  const path = ['spec', 'clusterIP'];
+  const verdict = none(
+    'diff-service-none-removed',
+    'the API server puts None back; in a new cluster the Service gets an address, and its pods lose their names',
+  );
+  return { path, before: path, from: 'None', to: undefined, ...verdict, severity: 'warning' };
+}
+
+function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Verdict {
+  if (top === 'metadata') return none('diff-metadata', 'labels and annotations of a Service change no address');
+  const bothSpecs: Json[] = [change.old.spec, change.now.spec];
+  switch (field) {
+    case 'clusterIP':
+    case 'clusterIPs':
+      return judgeClusterIp(change);
+    case 'type':
+      return judgeType(change, to);
+    case 'selector':
+      return judgeSelector(change);
+    case 'healthCheckNodePort':
+      return bothSpecs.every((spec) => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local')
+        ? refusal('diff-service-health-port', 'spec.healthCheckNodePort: Forbidden: field is immutable')
+        : inPlace('diff-service', IMMEDIATE);
+    case 'loadBalancerClass':
+      return bothSpecs.every((spec) => spec.type === 'LoadBalancer')
+        ? refusal(
+            'diff-service-load-balancer-class',
+            'spec.loadBalancerClass: Invalid value: …: may not change once set',
+          )
+        : inPlace('diff-service', IMMEDIATE);
+    case 'publishNotReadyAddresses':
+      return from === true && change.governs
+        ? inPlace(
+            'diff-service-publish-not-ready',
+            'members that are not ready have no name from now on, also during a rolling restart',
+            'warning',
+          )
+        : inPlace('diff-service-publish-not-ready', IMMEDIATE);
+    default:
+      return inPlace('diff-service', IMMEDIATE);
+  }
+}
+
+function judgeClusterIp({ now, minor }: NeighbourChange): Verdict {
+  const { type, clusterIP, clusterIPs } = now.spec;
+  if (type === 'ExternalName') return inPlace('diff-service-cluster-ip', 'an ExternalName has no address');
+  const value = minor < 36 ? '…' : JSON.stringify(list(clusterIPs).length > 0 ? clusterIPs : [clusterIP]);
+  return refusal('diff-service-cluster-ip', `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`);
+}
+
+function judgeType({ now, governs }: NeighbourChange, type: string): Verdict {
+  if (now.spec.clusterIP === 'None' && type !== 'ClusterIP' && type !== 'ExternalName') {
+    return refusal(
+      'diff-service-type',
+      `spec.clusterIPs[0]: Invalid value: "None": may not be set to 'None' for ${type} services`,
+    );
+  }
+  return governs && type === 'ExternalName'
+    ? hazard('diff-service-type', 'the pods of the set lose their names')
+    : inPlace('diff-service-type', IMMEDIATE);
+}
+
+function judgeSelector({ old, now, sets }: NeighbourChange): Verdict {
+  const served = sets.filter((set) => mapSelects(old.spec.selector, podLabelsOf(set)));
+  if (served.length === 0 || served.some((set) => mapSelects(now.spec.selector, podLabelsOf(set)))) {
+    return inPlace('diff-service-selector', IMMEDIATE);
+  }
+  return hazard(
+    'diff-service-selector',
+    'no running pod has these labels: the Service is empty until pods with a new template run',
+  );
+}
+
+function refusal(ruleId: string, messageOfServer: string): Verdict {
+  return rejected(ruleId, `the API server refuses the Service: ${messageOfServer}`);
+}

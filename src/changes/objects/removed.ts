@@ -1,0 +1,116 @@
+import { judgeData } from './data-hazards';
+import { namespaceOf } from '../../rules/objects/object-set';
+import type { SetView } from '../../rules/objects/set-view';
+import type { Json } from '../../rules/rule';
+import { type Verdict, hazard, inPlace, none, ofWholeObject } from '../change';
+import { filledIn } from '../filled-in';
+import { claimRemoved } from '../neighbour-changes';
+import { nameOf } from '../object-names';
+import type { Renderings } from '../renderings';
+import type { Results } from '../results';
+import { setRemoved } from '../set-changes';
+
+const OTHER_KIND: Readonly<Record<string, string>> = { StatefulSet: 'Deployment', Deployment: 'StatefulSet' };
+
+/** Reports an object that only the old rendering has. */
+export function reportRemoved(old: Json, renderings: Renderings, results: Results): void {
+  const replacement = renderings.addedAs(OTHER_KIND[old.kind], old);
+  const verdict =
+    replacement === undefined ? judgeRemoval(old, renderings) : judgeOtherKind(old, replacement, renderings, results);
+  if (verdict !== undefined) results.add(old, ofWholeObject(verdict));
+}
+
+/** Reports the removed Namespaces that contain a StatefulSet or a PVC. */
+export function reportRemovedNamespaces({ live, before, paired }: Renderings, results: Results): void {
+  if (live) return;
+  const inUse = new Set([
+    ...before.all.sets.map(({ namespace }) => namespace),
+    ...before.all.ofKind('PersistentVolumeClaim').map(namespaceOf),
+  ]);
+  const verdict = hazard(
+    'diff-namespace-removed',
+    'the Namespace is no longer rendered: pruning deletes it with every set and claim in it, whatever their retention policy',
+  );
+  for (const { old, now } of paired.others) {
+    if (now !== undefined || old.kind !== 'Namespace') continue;
+    // A StatefulSet without a namespace may be applied to this one.
+    if (inUse.has(nameOf(old)) || inUse.has('')) results.add(old, ofWholeObject(verdict));
+  }
+}
+
+/** A StatefulSet becomes a Deployment with the same name, or the other way round. */
+function judgeOtherKind(old: Json, now: Json, renderings: Renderings, results: Results): Verdict {
+  const what = `this ${old.kind} is a ${now.kind} now`;
+  if (!keepsClaims(renderings.before.viewOf(old), renderings.after.viewOf(now))) {
+    return hazard('diff-kind-changed', `${what}: its claims and their data are not carried over`);
+  }
+  results.addAll(now, judgeData(old, now, renderings, results));
+  return inPlace(
+    'diff-kind-changed',
+    `${what}, on the same claims; stop the old one first, so that they do not both write`,
+    'warning',
+  );
+}
+
+function keepsClaims(old: SetView, now: SetView): boolean {
+  const [oldClaims, newClaims] = [old, now].map(({ volumes }): string[] =>
+    volumes.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []),
+  );
+  return old.claims.length === 0 && oldClaims.length > 0 && oldClaims.every((claim) => newClaims.includes(claim));
+}
+
+function judgeRemoval(old: Json, renderings: Renderings): Verdict | undefined {
+  if (old.kind === 'Deployment') return undefined;
+  if (renderings.live) return judgeLiveObject(old, renderings);
+  switch (old.kind) {
+    case 'StatefulSet':
+      return setRemoved(nameOf(old), filledIn(old));
+    case 'PersistentVolumeClaim':
+      return claimRemoved(old);
+    case 'Service':
+      return judgeRemovedService(old, renderings);
+    default:
+      return judgeRemovedBudget(old, renderings);
+  }
+}
+
+/** An object that is in the cluster and not in the manifests may never have been part of them. */
+function judgeLiveObject(old: Json, { before }: Renderings): Verdict | undefined {
+  // The StatefulSet controller creates these PVCs, so they are in no manifest.
+  if (old.kind === 'PersistentVolumeClaim' && before.of(old) !== undefined) return undefined;
+  return none(
+    'diff-not-rendered',
+    'runs in the cluster, and is not in the new rendering: an apply leaves it there, and pruning may delete it',
+  );
+}
+
+function judgeRemovedService(service: Json, renderings: Renderings): Verdict {
+  if (renderings.remaining(renderings.before.namedBy(service)).length > 0) {
+    return hazard(
+      'diff-prune-order',
+      'a remaining set gets its DNS names from this Service: pruning takes them away at once',
+    );
+  }
+  return inPlace(
+    'diff-removed',
+    'the Service is no longer rendered: pruning deletes it, and clients that use it find nothing',
+  );
+}
+
+function judgeRemovedBudget(budget: Json, renderings: Renderings): Verdict {
+  const hasNoBudgetLeft = (set: Json): boolean => {
+    const successor = renderings.successorOf(set);
+    return successor !== undefined && renderings.after.budgetsOf(successor).length === 0;
+  };
+  const unprotected = renderings
+    .remaining(renderings.before.selectedBy(budget).filter(hasNoBudgetLeft))
+    .find(({ spec }) => spec.replicas > 1);
+  if (unprotected === undefined) {
+    return inPlace('diff-removed', 'the budget is no longer rendered, and no set needs it');
+  }
+  return hazard(
+    'diff-pdb-removed',
+    `no budget is left: a drain may evict all ${unprotected.spec.replicas} members at once`,
+    'warning',
+  );
+}

@@ -1,0 +1,85 @@
+import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates';
+import { judgeOrdinals, judgeReplicas } from './replicas';
+import { judgeTemplate, judgeUpdateStrategy } from './rollout';
+import type { SetChange } from './set-change';
+import { type Draft, type Verdict, hazard, inPlace, none, rejected } from '../change';
+import { type Difference, differences, isSame } from '../differences';
+import { refusals, strangeLabels } from '../refusals';
+import { replacedPods } from '../restarts';
+
+/** The rule ids of the immutable fields. The oracle sends each such change to real API servers. */
+const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
+  serviceName: 'diff-service-name',
+  selector: 'diff-selector',
+  podManagementPolicy: 'diff-pod-management-policy',
+  revisionHistoryLimit: 'diff-revision-history-limit',
+};
+
+/** The effect of each changed field of a StatefulSet. */
+export function changesOfSet(change: SetChange): Draft[] {
+  const refused = refusals(change.old.spec, change.now.spec, change.minor);
+  return withRenamedClaimTemplates(differences(change.old, change.now)).map(
+    (difference): Draft => ({
+      ...difference,
+      ...(judgeRefusal(change, difference, refused) ?? judgeField(change, difference)),
+    }),
+  );
+}
+
+/** The pods that a change replaces, in order. There are none if the API server refuses the StatefulSet. */
+export function restartsOf({ old, now, minor }: SetChange): number[][] {
+  if (isSame(old.spec.template, now.spec.template)) return [];
+  const isRefused = refusals(old.spec, now.spec, minor).size > 0 || strangeLabels(now.spec) !== undefined;
+  return isRefused ? [] : replacedPods(old.spec, now.spec, minor);
+}
+
+/** @param refused the messages of the API server for the immutable fields that change */
+function judgeRefusal(
+  { now }: SetChange,
+  difference: Difference,
+  refused: ReadonlyMap<string, string>,
+): Verdict | undefined {
+  const [top, field, ...rest] = difference.path.map(String);
+  if (top === 'metadata') return undefined;
+  if (refused.has(field)) {
+    const ruleId = field === 'volumeClaimTemplates' ? claimTemplateRule(difference) : IMMUTABLE_FIELD_RULES[field];
+    return rejected(ruleId, `the API server refuses the whole set: ${refused.get(field)}`);
+  }
+  const isPodLabel = field === 'template' && rest[0] === 'metadata' && rest[1] === 'labels';
+  const mismatch = isPodLabel ? strangeLabels(now.spec) : undefined;
+  return mismatch === undefined
+    ? undefined
+    : rejected('diff-template-labels', `the API server refuses the whole set: ${mismatch}`);
+}
+
+function judgeField(change: SetChange, difference: Difference): Verdict {
+  const [top, field] = difference.path;
+  if (top === 'metadata') return none('diff-metadata', 'labels and annotations of the set itself reach no pod');
+  switch (field) {
+    case 'template':
+      return judgeTemplate(change);
+    case 'replicas':
+      return judgeReplicas(change, difference);
+    case 'ordinals':
+      return judgeOrdinals(change);
+    case 'updateStrategy':
+      return judgeUpdateStrategy(change, difference);
+    case 'minReadySeconds':
+      return inPlace('diff-min-ready-seconds', 'takes effect at once, and restarts no pod');
+    case 'revisionHistoryLimit':
+      return inPlace('diff-revision-history-limit', 'old revisions are kept or removed; no pod restarts');
+    case 'persistentVolumeClaimRetentionPolicy':
+      return judgeRetentionPolicy(difference);
+    default:
+      return inPlace('diff-field', 'takes effect without a restart');
+  }
+}
+
+function judgeRetentionPolicy({ path, to }: Difference): Verdict {
+  if (to !== 'Delete') return inPlace('diff-retention', 'the claims are kept from now on');
+  const message =
+    path[2] === 'whenScaled'
+      ? 'a scale-down deletes the claims of the pods that go, with their data'
+      : 'deleting the set deletes its claims, with their data';
+  return hazard('diff-retention-to-delete', message, 'warning');
+}

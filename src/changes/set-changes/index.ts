@@ -1,0 +1,4 @@
+export { changesOfSet, restartsOf } from './fields';
+export { isQuorum, votersOf } from './quorum';
+export { setRemoved, setRenamed } from './removal';
+export type { Scaling, SetChange } from './set-change';

@@ -1,0 +1,40 @@
+import { claimName } from '../../identity/names';
+import type { Json } from '../../rules/rule';
+import { list } from '../../rules/values/json';
+import { upToThree } from '../../rules/values/up-to-three';
+import { type Verdict, hazard } from '../change';
+
+/** The effect of removing a StatefulSet from the manifests. */
+export function setRemoved(name: string, old: Json): Verdict {
+  const claims = fateOfClaims(name, old);
+  return hazard(
+    'diff-sts-removed',
+    `the set is no longer rendered: pruning deletes its pods${claims && `; ${claims}`}`,
+  );
+}
+
+/** The effect of another name or namespace: to the API server, one StatefulSet is removed and another one is added. */
+export function setRenamed(name: string, old: Json, isMoved: boolean, otherFields: readonly string[] = []): Verdict {
+  const claims = fateOfClaims(name, old);
+  const remedy = isMoved ? '' : `to keep the running set, set metadata.name to ${JSON.stringify(name)}; otherwise `;
+  const sentences = [
+    `${remedy}this is a new set, with new pods and new names`,
+    'pruning deletes the old one',
+    ...(claims === '' ? [] : [`${claims}, and the new ones start empty`]),
+    ...(otherFields.length === 0 ? [] : [`it also differs in ${otherFields.join(', ')}`]),
+  ];
+  return hazard(isMoved ? 'diff-namespace' : 'diff-sts-rename', sentences.join('; '));
+}
+
+/** What happens to the PVCs when the StatefulSet is deleted; empty if it has none. */
+function fateOfClaims(name: string, { spec }: Json): string {
+  const claims = upToThree(
+    list(spec.volumeClaimTemplates),
+    () => true,
+    (claim) => claimName(String(claim?.metadata?.name), name, spec.ordinals.start),
+  );
+  if (claims === undefined) return '';
+  return spec.persistentVolumeClaimRetentionPolicy.whenDeleted === 'Delete'
+    ? `whenDeleted deletes its claims with the data (${claims}, …)`
+    : `its claims stay behind (${claims}, …)`;
+}

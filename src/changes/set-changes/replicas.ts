@@ -1,0 +1,85 @@
+import { isQuorum } from './quorum';
+import type { SetChange } from './set-change';
+import { claimName, podName } from '../../identity/names';
+import { tolerated } from '../../identity/quorum';
+import { list } from '../../rules/values/json';
+import { upToThree } from '../../rules/values/up-to-three';
+import { type Verdict, hazard, inPlace } from '../change';
+import { whyNotJoining } from '../data/members';
+import { pageFor } from '../data/page';
+import type { Difference } from '../differences';
+import { ordinalsOnlyIn } from '../restarts';
+
+/** The effect of another `spec.replicas`. */
+export function judgeReplicas(change: SetChange, { from, to }: Difference): Verdict {
+  return to > from ? judgeScaleUp(change, from) : judgeScaleDown(change, from, to);
+}
+
+/** The effect of another `spec.ordinals.start`. */
+export function judgeOrdinals(change: SetChange): Verdict {
+  const { name, old, now } = change;
+  const [added, removed] = [ordinalsOnlyIn(now.spec, old.spec), ordinalsOnlyIn(old.spec, now.spec)];
+  return hazard(
+    'diff-ordinals-start',
+    `members are replaced by others that start empty: new ${podNames(name, added) ?? 'none'}, gone ${podNames(name, removed) ?? 'none'}${fateOfClaims(change, removed)}`,
+  );
+}
+
+function judgeScaleUp({ name, old, now, newMembers }: SetChange, from: number): Verdict {
+  const added = `new pods: ${podNames(name, ordinalsOnlyIn(now.spec, old.spec))}`;
+  // From zero, the old members come back.
+  const obstacle = from > 0 && newMembers && whyNotJoining(newMembers);
+  return obstacle ? hazard('diff-replicas-up', `${added}; ${obstacle}`) : inPlace('diff-replicas-up', added);
+}
+
+function judgeScaleDown(change: SetChange, from: number, to: number): Verdict {
+  const { name, old, now, unsaid, isStateless, isOutsideQuorum, members, newMembers } = change;
+  const removed = ordinalsOnlyIn(old.spec, now.spec);
+  const what = `removes ${podNames(name, removed) ?? 'pods'}${fateOfClaims(change, removed)}`;
+  if (unsaid) {
+    return hazard('diff-replicas-removed', `without spec.replicas the API server scales the set to 1: this ${what}`);
+  }
+
+  const podsVote = (isQuorum(now) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
+  const keepsPods = to > 0;
+  if (isStateless && !podsVote && !members && keepsPods) {
+    return inPlace('diff-replicas-down', `${what}; the set keeps no data`);
+  }
+
+  const losesMajority = podsVote && from > 1 && removed.length > tolerated(from);
+  const loss = losesMajority ? `${what}; a majority of the ${from} members goes at once` : what;
+  if (members && keepsPods) {
+    const { shrinks, page } = members.membership;
+    return {
+      ...hazard('diff-replicas-down', `${loss}; ${shrinks}`),
+      page: pageFor(page, members.container, newMembers?.container),
+    };
+  }
+  if (losesMajority) {
+    return hazard('diff-replicas-down', keepsPods ? `${loss}: take them out of the cluster first` : loss);
+  }
+  const advice = podsVote && keepsPods ? '; they may keep their votes: take them out of the cluster first' : '';
+  return hazard('diff-replicas-down', what + advice, 'warning');
+}
+
+function podNames(set: string, ordinals: readonly number[]): string | undefined {
+  return upToThree(
+    ordinals,
+    () => true,
+    (ordinal) => podName(set, ordinal),
+  );
+}
+
+/** The end of a message that says what happens to the PVCs of removed pods. */
+function fateOfClaims({ name, old, now }: SetChange, ordinals: readonly number[]): string {
+  const [template] = list(old.spec.volumeClaimTemplates);
+  if (template === undefined) return '';
+  const names = upToThree(
+    ordinals,
+    () => true,
+    (ordinal) => claimName(String(template.metadata?.name), name, ordinal),
+  );
+  return now.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete'
+    ? `; whenScaled deletes their claims with the data (${names})`
+    : `; their claims stay (${names}), and a later scale-up brings the old data back`;
+}

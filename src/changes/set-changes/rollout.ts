@@ -1,0 +1,85 @@
+import { isQuorum, votersOf } from './quorum';
+import type { SetChange } from './set-change';
+import { tolerated } from '../../identity/quorum';
+import { acknowledged } from '../../rules/objects/acknowledged';
+import { parallelUpdateAtOnce } from '../../rules/ordering/parallel-update-at-once';
+import { type Verdict, hazard, inPlace, none, rollingRestart } from '../change';
+import { type Difference, isSame } from '../differences';
+import { UNAVAILABLE_COUNTS, byPodName, orderOf, ordinalsOnlyIn, replacedPods } from '../restarts';
+
+/** The effect of a new pod template: which pods restart, and whether a quorum survives that. */
+export function judgeTemplate(change: SetChange): Verdict {
+  const { name, old, now, minor } = change;
+  const batches = replacedPods(old.spec, now.spec, minor);
+  const remainingPods = old.spec.replicas - ordinalsOnlyIn(old.spec, now.spec).length;
+  const heldPods = remainingPods - batches.flat().length;
+  if (batches.length === 0) return judgeWithoutRestart(change, heldPods);
+
+  const order = `pods restart in this order: ${byPodName(name, orderOf(batches))}`;
+  const hasQuorum = isQuorum(now);
+  const lossOfMajority = hasQuorum ? whyMajorityIsLost(change, batches) : undefined;
+  if (lossOfMajority !== undefined) return hazard('diff-template', `${order}; ${lossOfMajority}`);
+  if (heldPods > 0) {
+    const message = `${order}; the partition keeps ${heldPods} on the old template`;
+    return rollingRestart('diff-partition-left', message, 'warning');
+  }
+  if (!hasQuorum || now.spec.podManagementPolicy !== 'Parallel') return rollingRestart('diff-template', order);
+  const caveat =
+    minor < UNAVAILABLE_COUNTS
+      ? 'it does not wait for a member that was not ready before'
+      : 'members that are not available go first, all at once';
+  return rollingRestart('diff-template', `${order}; ${caveat}`);
+}
+
+/** The manifests do not show whether a partition or OnDelete still holds pods on an earlier template. */
+export function judgeUpdateStrategy({ name, old, now, minor }: SetChange, { path }: Difference): Verdict {
+  if (path.length === 4 && path[3] === 'maxUnavailable' && minor < UNAVAILABLE_COUNTS) {
+    return none(
+      'diff-update-strategy',
+      `the API server drops maxUnavailable before Kubernetes 1.${UNAVAILABLE_COUNTS}`,
+    );
+  }
+  const neverHeld = new Set(replacedPods(old.spec, old.spec, minor).flat());
+  const released = replacedPods(old.spec, now.spec, minor)
+    .flat()
+    .filter((ordinal) => !neverHeld.has(ordinal));
+  if (released.length === 0 || !isSame(old.spec.template, now.spec.template)) {
+    return inPlace(
+      'diff-update-strategy',
+      'applies to the next new template, and for one that still waits at a partition',
+    );
+  }
+  return inPlace(
+    'diff-update-strategy',
+    `these pods are no longer held, and restart if they still run an earlier template: ${byPodName(name, released.join(', '))}`,
+    'warning',
+  );
+}
+
+function judgeWithoutRestart({ now }: SetChange, heldPods: number): Verdict {
+  const severity = heldPods > 0 ? 'warning' : 'info';
+  if (now.spec.updateStrategy.type === 'OnDelete') {
+    const message = 'no pod restarts: with OnDelete each gets the new template when somebody deletes it';
+    return inPlace('diff-template', message, severity);
+  }
+  const message = heldPods > 0 ? 'no pod restarts: the partition is above all of them' : 'there is no pod to restart';
+  return inPlace('diff-template', message, severity);
+}
+
+/** @param batches the ordinals of the pods that restart together, in order */
+function whyMajorityIsLost({ now, minor }: SetChange, batches: readonly number[][]): string | undefined {
+  const { replicas, podManagementPolicy, minReadySeconds } = now.spec;
+  // With one or two members, every restart interrupts the service, and no setting avoids that.
+  if (!(replicas > 2)) return undefined;
+  const mayBeDown = tolerated(votersOf(now));
+  const downAtOnce = batches[0].length;
+  if (downAtOnce > mayBeDown) {
+    return `${downAtOnce} of ${replicas} members are down at once, and no majority is left; with maxUnavailable: 1 they go one after the other`;
+  }
+  const replacesYoungPodsAtOnce =
+    minor >= UNAVAILABLE_COUNTS && podManagementPolicy === 'Parallel' && minReadySeconds > 0;
+  if (replacesYoungPodsAtOnce && batches.flat().length > mayBeDown && !acknowledged(now, parallelUpdateAtOnce.id)) {
+    return `but members that have been ready for less than minReadySeconds (${minReadySeconds}) go first, all at once: soon after a start that is the majority`;
+  }
+  return undefined;
+}

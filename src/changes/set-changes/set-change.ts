@@ -1,0 +1,24 @@
+import type { Json } from '../../rules/rule';
+import type { Members } from '../data/members';
+
+/** What is known about the server of a StatefulSet whose number of replicas changes. */
+export interface Scaling {
+  /** Whether its pods have no volume that outlives them. */
+  readonly isStateless?: boolean;
+  /** Whether its settings show that its pods do not vote, whatever its software is known for. */
+  readonly isOutsideQuorum?: boolean;
+  /** Its server before the change, if that keeps a list of its members. */
+  readonly members?: Members;
+  /** The same after the change. */
+  readonly newMembers?: Members;
+}
+
+/** A StatefulSet before and after a change, with its defaults. */
+export interface SetChange extends Scaling {
+  readonly name: string;
+  readonly old: Json;
+  readonly now: Json;
+  readonly minor: number;
+  /** Whether the old manifest has `spec.replicas` and the new one does not. */
+  readonly unsaid: boolean;
+}
