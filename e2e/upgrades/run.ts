@@ -4,7 +4,7 @@ import { rmSync } from 'fs';
 import { Pod } from './pod';
 import { type Case, type Server, type Spec, manifestOf } from './server';
 import { SERVERS } from './servers';
-import { needsPerson } from '../../src/changes/change';
+import { needsManualSteps } from '../../src/changes/change';
 import { compare } from '../../src/changes/compare';
 import { DEFAULT_TARGET } from '../../src/rules/runner/target';
 import { freePort } from '../process/ports';
@@ -35,7 +35,7 @@ class Trial {
       DEFAULT_TARGET,
     );
     assert.deepStrictEqual(
-      changes.filter(needsPerson).map((each) => each.ruleId),
+      changes.filter(needsManualSteps).map((each) => each.ruleId),
       ruleId ? [ruleId] : [],
     );
 

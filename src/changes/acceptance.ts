@@ -1,4 +1,4 @@
-import type { Change, Draft } from './change';
+import type { Change, FieldChange } from './change';
 import { nameOf } from './object-names';
 import { stableUuid } from '../identity/stable-id';
 import { namespaceOf } from '../rules/objects/object-set';
@@ -26,16 +26,16 @@ export class Acceptances {
   }
 
   /** The reason for a hazard, or else the lines that would accept it. */
-  of(object: Json, draft: Draft, isRendered: boolean): Pick<Change, 'accept' | 'accepted'> {
-    const { what, values } = draft.identity ?? identityOf(draft);
+  of(object: Json, fieldChange: FieldChange, isRendered: boolean): Pick<Change, 'accept' | 'accepted'> {
+    const { what, values } = fieldChange.identity ?? identityOf(fieldChange);
     // Users keep these ids, so what goes into them must not change.
-    const id = `${draft.ruleId}-${stableUuid(JSON.stringify([object.kind, namespaceOf(object), nameOf(object), what, values])).slice(0, 8)}`;
+    const id = `${fieldChange.ruleId}-${stableUuid(JSON.stringify([object.kind, namespaceOf(object), nameOf(object), what, values])).slice(0, 8)}`;
     this.used.add(id);
-    const isSpent = this.annotated.has(id) && this.annotated.get(id) === this.earlier.get(id);
-    const reasons = [isSpent ? undefined : this.annotated.get(id), values && this.settings.get(id)];
+    const isForEarlierChange = this.annotated.has(id) && this.annotated.get(id) === this.earlier.get(id);
+    const reasons = [isForEarlierChange ? undefined : this.annotated.get(id), values && this.settings.get(id)];
     const accepted = reasons.find((reason) => reason && reason !== PLACEHOLDER);
     if (accepted) return { accepted };
-    if (isSpent) {
+    if (isForEarlierChange) {
       this.remarks.add(
         `the annotation for ${id} is in the old manifests too, so it is for an earlier change; write a new reason`,
       );
@@ -62,7 +62,7 @@ export class Acceptances {
 }
 
 /** Values in a pod template may be secret, and the labels of a selector are one hazard together. */
-function identityOf({ path, from, to }: Draft): NonNullable<Draft['identity']> {
+function identityOf({ path, from, to }: FieldChange): NonNullable<FieldChange['identity']> {
   return path[1] === 'template' || path[1] === 'selector'
     ? { what: path[1] }
     : { what: path.join('.'), values: [from, to] };

@@ -46,7 +46,7 @@ export interface NotJudged {
 }
 
 /** A changed field with its effect, without the object that it belongs to. */
-export interface Draft extends Pick<Change, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'> {
+export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'> {
   readonly path: FieldPath;
   /** Where the field was in the old object. */
   readonly before: FieldPath;
@@ -61,7 +61,7 @@ export interface Draft extends Pick<Change, 'ruleId' | 'severity' | 'effect' | '
 }
 
 /** The classification of a difference. */
-export type Verdict = Pick<Draft, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
+export type Verdict = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
 
 export const none = (ruleId: string, message: string): Verdict => ({
   ruleId,
@@ -95,11 +95,11 @@ export const rejected = (ruleId: string, message: string): Verdict => ({
 });
 
 /** A change that concerns an object as a whole, and none of its fields. */
-export function ofWholeObject(verdict: Verdict): Draft {
+export function ofWholeObject(verdict: Verdict): FieldChange {
   return { path: [], before: [], from: undefined, to: undefined, ...verdict };
 }
 
 /** Whether a change cannot simply be applied: the API server rejects it, or it is a hazard that nobody has accepted. */
-export function needsPerson({ effect, accepted }: Pick<Change, 'effect' | 'accepted'>): boolean {
+export function needsManualSteps({ effect, accepted }: Pick<Change, 'effect' | 'accepted'>): boolean {
   return effect === 'rejected' || (effect === 'hazard' && accepted === undefined);
 }

@@ -20,11 +20,11 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   const { lines, unfetchedKinds } = notices(renderings.paired, renderings.live, renderings.after.configuration());
 
   reportDuplicates(renderings, results);
-  for (const { old, now } of renderings.paired.pairs) {
-    if (old === undefined) reportAdded(now, unfetchedKinds, renderings, results);
-    else if (now === undefined) reportRemoved(old, renderings, results);
-    else if (isSame(old, now)) reportUnchanged(old, now, renderings, results);
-    else reportUpdated(old, now, renderings, results);
+  for (const { old, next } of renderings.paired.pairs) {
+    if (old === undefined) reportAdded(next, unfetchedKinds, renderings, results);
+    else if (next === undefined) reportRemoved(old, renderings, results);
+    else if (isSame(old, next)) reportUnchanged(old, next, renderings, results);
+    else reportUpdated(old, next, renderings, results);
   }
   reportNewErrors(results);
   reportSharedQuorums(renderings, results);

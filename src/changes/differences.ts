@@ -17,43 +17,43 @@ export interface Difference {
 const KEYS = ['name', 'metadata', 'mountPath', 'devicePath', 'containerPort', 'port', 'key', 'ip'];
 
 /** The smallest fields that differ. Items of lists are found by their names, so that one more at the top is one difference. */
-export function differences(old: Json, now: Json, before: FieldPath = [], path: FieldPath = []): Difference[] {
-  if (Object.is(old, now)) return [];
-  if (Array.isArray(old) && Array.isArray(now)) return ofLists(old, now, before, path);
-  if (!isMap(old) || !isMap(now)) return [{ path, before, from: old, to: now }];
-  return [...new Set([...Object.keys(old), ...Object.keys(now)])]
+export function differences(old: Json, next: Json, before: FieldPath = [], path: FieldPath = []): Difference[] {
+  if (Object.is(old, next)) return [];
+  if (Array.isArray(old) && Array.isArray(next)) return ofLists(old, next, before, path);
+  if (!isMap(old) || !isMap(next)) return [{ path, before, from: old, to: next }];
+  return [...new Set([...Object.keys(old), ...Object.keys(next)])]
     .sort()
-    .flatMap((key) => differences(old[key], now[key], [...before, key], [...path, key]));
+    .flatMap((key) => differences(old[key], next[key], [...before, key], [...path, key]));
 }
 
 /** Whether two values are the same, whatever the order of their keys. */
-export function isSame(old: Json, now: Json): boolean {
-  if (Object.is(old, now)) return true;
-  if (Array.isArray(old) && Array.isArray(now)) {
-    return old.length === now.length && old.every((item, i) => isSame(item, now[i]));
+export function isSame(old: Json, next: Json): boolean {
+  if (Object.is(old, next)) return true;
+  if (Array.isArray(old) && Array.isArray(next)) {
+    return old.length === next.length && old.every((item, i) => isSame(item, next[i]));
   }
-  if (!isMap(old) || !isMap(now)) return false;
+  if (!isMap(old) || !isMap(next)) return false;
   const keys = Object.keys(old);
   return (
-    keys.length === Object.keys(now).length &&
-    keys.every((key) => Object.hasOwn(now, key) && isSame(old[key], now[key]))
+    keys.length === Object.keys(next).length &&
+    keys.every((key) => Object.hasOwn(next, key) && isSame(old[key], next[key]))
   );
 }
 
-function ofLists(old: readonly Json[], now: readonly Json[], before: FieldPath, path: FieldPath): Difference[] {
-  const key = KEYS.find((each) => isKey(each, old) && isKey(each, now));
+function ofLists(old: readonly Json[], next: readonly Json[], before: FieldPath, path: FieldPath): Difference[] {
+  const key = KEYS.find((each) => isKey(each, old) && isKey(each, next));
   if (key === undefined) {
-    return isSame(old, now) ? [] : (ofPlaces(old, now, before, path) ?? [{ path, before, from: old, to: now }]);
+    return isSame(old, next) ? [] : (ofPlaces(old, next, before, path) ?? [{ path, before, from: old, to: next }]);
   }
   const nameOf = (item: Json) => keyOf(item, key);
   const places = new Map(old.map((item, i) => [nameOf(item), i]));
-  const names = now.map(nameOf);
+  const names = next.map(nameOf);
   const left = new Set(names);
-  const found = now.flatMap((item, i) => {
-    const was = places.get(nameOf(item));
-    return was === undefined
+  const found = next.flatMap((item, i) => {
+    const previous = places.get(nameOf(item));
+    return previous === undefined
       ? [{ path: [...path, i], before, from: undefined, to: item }]
-      : differences(old[was], item, [...before, was], [...path, i]);
+      : differences(old[previous], item, [...before, previous], [...path, i]);
   });
   const gone = old.flatMap((item, i) =>
     left.has(nameOf(item)) ? [] : [{ path, before: [...before, i], from: item, to: undefined }],
@@ -66,15 +66,15 @@ function ofLists(old: readonly Json[], now: readonly Json[], before: FieldPath, 
 /** Pairs unnamed mappings by index; undefined if most of them differ, as after an insertion at the top. */
 function ofPlaces(
   old: readonly Json[],
-  now: readonly Json[],
+  next: readonly Json[],
   before: FieldPath,
   path: FieldPath,
 ): Difference[] | undefined {
-  if (old.length !== now.length || ![...old, ...now].every(isMap)) return undefined;
-  const changed = now.flatMap((item, i) => (isSame(old[i], item) ? [] : i));
-  return changed.length * 2 > now.length
+  if (old.length !== next.length || ![...old, ...next].every(isMap)) return undefined;
+  const changed = next.flatMap((item, i) => (isSame(old[i], item) ? [] : i));
+  return changed.length * 2 > next.length
     ? undefined
-    : changed.flatMap((i) => differences(old[i], now[i], [...before, i], [...path, i]));
+    : changed.flatMap((i) => differences(old[i], next[i], [...before, i], [...path, i]));
 }
 
 function isKey(key: string, items: readonly Json[]): boolean {

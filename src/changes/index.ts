@@ -1,4 +1,4 @@
-export { needsPerson, type Change } from './change';
+export { needsManualSteps, type Change } from './change';
 export { compareTexts, type ComparedTexts } from './compare-texts';
 export { CHANGE_REPORTS } from './reports';
 export { problemsOf } from './text-problems';

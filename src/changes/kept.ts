@@ -59,9 +59,12 @@ const UNIONS = new Set([
 function merged(live: Struct, applied: Struct, declared: Struct): Struct {
   const found: Struct = { ...declared };
   for (const key of Object.keys(live)) {
-    const now = declared[key];
-    if (now === undefined && !(key in applied) && key !== 'status') found[key] = live[key];
-    else if (isMap(now) && isMap(live[key]) && !UNIONS.has(key)) found[key] = merged(live[key], map(applied[key]), now);
+    const next = declared[key];
+    if (next === undefined && !(key in applied) && key !== 'status') {
+      found[key] = live[key];
+    } else if (isMap(next) && isMap(live[key]) && !UNIONS.has(key)) {
+      found[key] = merged(live[key], map(applied[key]), next);
+    }
   }
   return found;
 }
@@ -71,8 +74,8 @@ function merged(live: Struct, applied: Struct, declared: Struct): Struct {
  *
  * @see kubernetes v1.37.3 pkg/registry/core/service/storage/storage.go (patchAllocatedValues); `clusterIP: None` is put back too
  */
-export function withAllocated(old: Json, now: Json): Json {
-  const [before, spec] = [map(old.spec), { ...map(now.spec) }];
+export function withAllocated(old: Json, next: Json): Json {
+  const [before, spec] = [map(old.spec), { ...map(next.spec) }];
   if (before.type !== 'ExternalName' && spec.type !== 'ExternalName') {
     for (const key of ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy']) {
       if (
@@ -86,14 +89,14 @@ export function withAllocated(old: Json, now: Json): Json {
   }
   if (before.type === spec.type) spec.healthCheckNodePort ??= before.healthCheckNodePort;
   if (spec.healthCheckNodePort === undefined) delete spec.healthCheckNodePort;
-  if (!hasNodePorts(before) || !hasNodePorts(spec)) return { ...now, spec };
+  if (!hasNodePorts(before) || !hasNodePorts(spec)) return { ...next, spec };
   const ports = new Map(list(before.ports).map((port) => [port?.name, port?.nodePort]));
   const used = new Set(list(spec.ports).map((port) => port?.nodePort));
   spec.ports = list(spec.ports).map((port) => {
     const nodePort = port?.nodePort ?? ports.get(port?.name);
     return port?.nodePort !== undefined || nodePort === undefined || used.has(nodePort) ? port : { ...port, nodePort };
   });
-  return { ...now, spec };
+  return { ...next, spec };
 }
 
 function hasNodePorts({ type }: Struct): boolean {

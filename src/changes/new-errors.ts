@@ -1,4 +1,4 @@
-import { type Draft, hazard, rejected } from './change';
+import { type FieldChange, hazard, rejected } from './change';
 import { isSame } from './differences';
 import { filledIn } from './filled-in';
 import { nameOf } from './object-names';
@@ -24,29 +24,29 @@ const PREVENTS_START = new Set(
 
 /** The errors of `check` that only the new rendering has, and its new warnings that a pod does not start. */
 export class NewErrors {
-  private readonly byObject: Map<Json, Draft[]>;
+  private readonly byObject: Map<Json, FieldChange[]>;
 
   constructor(renderings: Renderings) {
     this.byObject = findNewErrors(renderings);
   }
 
-  of(object: Json): readonly Draft[] {
+  of(object: Json): readonly FieldChange[] {
     return this.byObject.get(object) ?? [];
   }
 
   /** Leaves out the errors of an object that one of its changes already explains. */
-  drop(object: Json, isExplained: (error: Draft) => boolean): void {
+  drop(object: Json, isExplained: (error: FieldChange) => boolean): void {
     if (!this.byObject.has(object)) return;
     const unexplained = this.of(object).filter((error) => !isExplained(error));
     this.byObject.set(object, unexplained);
   }
 
-  remaining(): ReadonlyMap<Json, readonly Draft[]> {
+  remaining(): ReadonlyMap<Json, readonly FieldChange[]> {
     return this.byObject;
   }
 }
 
-function findNewErrors(renderings: Renderings): Map<Json, Draft[]> {
+function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
   const { before, after, live } = renderings;
   const errors = errorsIn(after, RULES, renderings);
   if (errors.length === 0) return new Map();
@@ -83,7 +83,7 @@ function isSerious(finding: Finding | undefined): boolean {
 /** Groups errors under a key that is the same for an old object and its successor. */
 function byPairAndRule(errors: readonly Judged[], rendering: Sets, { allPairs }: Renderings): Map<string, Judged[]> {
   const pairIndex = new Map<Json, number>();
-  allPairs.forEach(({ old, now }, index) => pairIndex.set(old, index).set(now, index));
+  allPairs.forEach(({ old, next }, index) => pairIndex.set(old, index).set(next, index));
   const groups = new Map<string, Judged[]>();
   for (const error of errors) {
     const owner = rendering.original(error.set?.object ?? error.object);
@@ -102,14 +102,14 @@ function manifestsOfLiveObjects({ allPairs, after, minor }: Renderings, errors: 
     errors.filter(({ finding }) => !finding.acknowledgeable).map(({ object }) => after.original(object)),
   );
   return new Sets(
-    allPairs.flatMap(({ old, now }) => {
-      if (old === undefined) return fetchedKinds.has(now.kind) ? [] : now;
+    allPairs.flatMap(({ old, next }) => {
+      if (old === undefined) return fetchedKinds.has(next.kind) ? [] : next;
       const isStoredForm =
-        now?.spec !== undefined &&
-        !refused.has(now) &&
-        nameOf(old) === nameOf(now) &&
-        isSame(filledIn(old, minor).spec, filledIn(now, minor).spec);
-      return isStoredForm ? now : old;
+        next?.spec !== undefined &&
+        !refused.has(next) &&
+        nameOf(old) === nameOf(next) &&
+        isSame(filledIn(old, minor).spec, filledIn(next, minor).spec);
+      return isStoredForm ? next : old;
     }),
   );
 }
@@ -127,7 +127,7 @@ function rootCauses(errors: readonly Judged[]): Judged[] {
   return errors.filter(({ finding }) => causes.has(finding));
 }
 
-function asChange({ finding: { ruleId, severity, message, fix, acknowledgeable }, object, path }: Judged): Draft {
+function asChange({ finding: { ruleId, severity, message, fix, acknowledgeable }, object, path }: Judged): FieldChange {
   const what = severity === 'warning' && PREVENTS_START.has(ruleId) ? 'warning' : 'error';
   const verdict = (acknowledgeable ? hazard : rejected)(
     NEW_ERROR,

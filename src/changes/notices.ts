@@ -27,15 +27,15 @@ export function notices(
   live: boolean,
   inUse: ReadonlySet<Json> = new Set(),
 ): Notices {
-  const [old, now] = [pairs.filter((pair) => pair.old !== undefined), pairs.filter((pair) => pair.now !== undefined)];
-  const both = old.filter((pair) => pair.now !== undefined).length;
+  const [old, next] = [pairs.filter((pair) => pair.old !== undefined), pairs.filter((pair) => pair.next !== undefined)];
+  const both = old.filter((pair) => pair.next !== undefined).length;
   const known = new Set(old.map((pair) => pair.old.kind));
   const unfetchedKinds = new Set(
-    live ? now.map((pair): string => pair.now.kind).filter((kind) => !known.has(kind) && kind !== 'Deployment') : [],
+    live ? next.map((pair): string => pair.next.kind).filter((kind) => !known.has(kind) && kind !== 'Deployment') : [],
   );
   const lines: string[] = [];
   if (!live && isPart(both, old.length)) lines.push(part('new', 'old', both, old.length, 'removed'));
-  if (!live && isPart(both, now.length)) lines.push(part('old', 'new', both, now.length, 'new'));
+  if (!live && isPart(both, next.length)) lines.push(part('old', 'new', both, next.length, 'new'));
   if (unfetchedKinds.size > 0) {
     lines.push(
       `the old objects are from a cluster, and hold no ${[...unfetchedKinds].sort().join(', no ')}: those of the new rendering are not compared`,
@@ -46,11 +46,11 @@ export function notices(
       `the old rendering holds ${[...new Set(repeatedBefore.map(nameOf))].sort().join(', ')} twice: the last one was applied last, and is compared`,
     );
   }
-  const differing = others.filter((pair) => differs(pair, live) && !bindsBackup(pair.now ?? pair.old));
+  const differing = others.filter((pair) => differs(pair, live) && !bindsBackup(pair.next ?? pair.old));
   const namesOf = (isUsed: boolean) =>
     differing
-      .filter((pair) => inUse.has(pair.now) === isUsed)
-      .map((pair) => nameOf(pair.now ?? pair.old))
+      .filter((pair) => inUse.has(pair.next) === isUsed)
+      .map((pair) => nameOf(pair.next ?? pair.old))
       .sort();
   const [read, unread] = [namesOf(true), namesOf(false)];
   if (read.length > 0) {
@@ -80,10 +80,10 @@ function nameOf(object: Json): string {
 }
 
 /** Of what is in a cluster and is not rendered nothing is known: it may be anybody's. */
-function differs({ old, now }: Pair, live: boolean): boolean {
-  if (old === undefined || now === undefined) return !live;
-  if (isSame(old, now)) return false;
-  return isLive(old) ? !holds(filledIn(old), filledIn(now)) : !isSame(filledIn(old), filledIn(now));
+function differs({ old, next }: Pair, live: boolean): boolean {
+  if (old === undefined || next === undefined) return !live;
+  if (isSame(old, next)) return false;
+  return isLive(old) ? !holds(filledIn(old), filledIn(next)) : !isSame(filledIn(old), filledIn(next));
 }
 
 /** Whether a live object has all that is declared: what it has beside that may be defaults. */

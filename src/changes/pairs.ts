@@ -1,13 +1,13 @@
+import { keyOf, nameOf } from './object-names';
 import { type Unpaired, grouped, pairRenamed } from './renames';
 import { itemsOf } from '../checker/list-items';
 import { identityOf, namespaceOf } from '../rules/objects/object-set';
 import type { Json } from '../rules/rule';
-import { keyOf, nameOf } from './object-names';
 
 /** An object in the old and in the new rendering. One of the two is missing if the object is added or removed. */
 export interface Pair {
   readonly old?: Json;
-  readonly now?: Json;
+  readonly next?: Json;
 }
 
 export interface Pairs {
@@ -35,11 +35,11 @@ type PairingStep = (unpaired: Unpaired, predecessors: Map<Json, Json>) => void;
 
 /** Pairs the objects of two renderings by kind, namespace and name. Lists are flattened. */
 export function paired(before: readonly Json[], after: readonly Json[]): Pairs {
-  const [old, now] = [indexed(before), indexed(after)];
+  const [old, next] = [indexed(before), indexed(after)];
   return {
-    pairs: pairAll(old.objects, now.objects, [pairWithoutNamespace, pairRenamed]),
-    others: pairAll(old.others, now.others, [pairWithoutNamespace]),
-    repeated: now.repeated,
+    pairs: pairAll(old.objects, next.objects, [pairWithoutNamespace, pairRenamed]),
+    others: pairAll(old.others, next.others, [pairWithoutNamespace]),
+    repeated: next.repeated,
     repeatedBefore: old.repeated,
   };
 }
@@ -96,7 +96,7 @@ function pairAll(
   };
   for (const step of steps) step(unpaired(), predecessors);
   return [
-    ...[...after.values()].map((now): Pair => ({ old: predecessors.get(now), now })),
+    ...[...after.values()].map((next): Pair => ({ old: predecessors.get(next), next })),
     ...unpaired().removed.map((old): Pair => ({ old })),
   ];
 }

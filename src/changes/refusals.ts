@@ -16,10 +16,10 @@ const BY_FIELD = 37;
  *
  * @see kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L192; v1.37.3 (ValidateStatefulSetUpdate); 1.33 to 1.36: seen on 1.36.3
  */
-export function refusals(old: Json, now: Json, minor: number): ReadonlyMap<string, string> {
+export function refusals(old: Json, next: Json, minor: number): ReadonlyMap<string, string> {
   const fields = minor < LIMIT_MUTABLE ? [...IMMUTABLE, 'revisionHistoryLimit'] : IMMUTABLE;
-  const changed = fields.filter((field) => !isSame(old[field], now[field]));
-  return new Map(changed.map((field) => [field, minor < BY_FIELD ? ofSpec(minor) : ofField(field, now[field])]));
+  const changed = fields.filter((field) => !isSame(old[field], next[field]));
+  return new Map(changed.map((field) => [field, minor < BY_FIELD ? ofSpec(minor) : ofField(field, next[field])]));
 }
 
 function ofSpec(minor: number): string {
@@ -36,7 +36,7 @@ function ofField(field: string, value: Json = ''): string {
  *
  * @see kubernetes v1.37.3 pkg/apis/apps/validation/validation.go L443 (ValidateStatefulSetSpec); v1.28.15 L354
  */
-export function strangeLabels({ selector, template }: Json): string | undefined {
+export function selectorMismatch({ selector, template }: Json): string | undefined {
   const labels = template?.metadata?.labels ?? {};
   return selector === undefined || selects(selector, labels)
     ? undefined

@@ -30,13 +30,13 @@ export class Renderings {
     this.paired = paired(before, after);
     this.allPairs = [...this.paired.pairs, ...this.paired.others];
     this.before = new Sets(this.allPairs.flatMap(({ old }) => old ?? []));
-    this.after = new Sets(this.allPairs.flatMap(({ now }) => now ?? []));
+    this.after = new Sets(this.allPairs.flatMap(({ next }) => next ?? []));
     this.live = this.paired.pairs.some(({ old }) => isLive(old));
-    for (const { old, now } of this.allPairs) {
-      if (old !== undefined && now !== undefined) this.successors.set(old, now);
+    for (const { old, next } of this.allPairs) {
+      if (old !== undefined && next !== undefined) this.successors.set(old, next);
     }
-    for (const { old, now } of this.paired.pairs) {
-      if (old === undefined) this.addedObjects.set(keyOf(now), now);
+    for (const { old, next } of this.paired.pairs) {
+      if (old === undefined) this.addedObjects.set(keyOf(next), next);
     }
   }
 

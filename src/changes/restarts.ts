@@ -18,10 +18,10 @@ function rangeOf({ replicas, ordinals }: Json): readonly [first: number, end: nu
  * @see kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679: the partition counts from the first pod on;
  * v1.37.3 L819-934 (updateStatefulSetAfterInvariantEstablished); a run of 1.37.3 with `maxUnavailable: 2`: 4+3, 2+1, 0
  */
-export function replacedPods(old: Json, now: Json, minor: number): number[][] {
-  const { type, rollingUpdate } = map(now.updateStrategy);
+export function replacedPods(old: Json, next: Json, minor: number): number[][] {
+  const { type, rollingUpdate } = map(next.updateStrategy);
   if (type === 'OnDelete') return [];
-  const [first, end] = rangeOf(now);
+  const [first, end] = rangeOf(next);
   const [from, until] = rangeOf(old);
   const { partition = 0, maxUnavailable } = map(rollingUpdate);
   const lowest = Math.max(from, first + Number(partition));

@@ -1,5 +1,5 @@
 import { Acceptances } from './acceptance';
-import { type Change, type Draft, type NotJudged, needsPerson } from './change';
+import { type Change, type FieldChange, type NotJudged, needsManualSteps } from './change';
 import type { ChangePlace, Comparison, Forecast } from './comparison';
 import { NewErrors } from './new-errors';
 import { nameOf } from './object-names';
@@ -29,9 +29,9 @@ export class Results {
   }
 
   /** @param procedure the manual steps for the object, which only the changes that need them get */
-  add(object: Json, draft: Draft, procedure?: Procedure): void {
-    const { ruleId, severity, effect, page, path, from = null, to = null } = draft;
-    const needsSteps = procedure !== undefined && needsPerson(draft) && procedure.ruleIds.includes(ruleId);
+  add(object: Json, fieldChange: FieldChange, procedure?: Procedure): void {
+    const { ruleId, severity, effect, page, path, from = null, to = null } = fieldChange;
+    const needsSteps = procedure !== undefined && needsManualSteps(fieldChange) && procedure.ruleIds.includes(ruleId);
     const change: Change = {
       ruleId,
       severity,
@@ -42,17 +42,17 @@ export class Results {
       path: formatPath(path),
       from,
       to,
-      message: page === undefined ? draft.message : `${draft.message}; the steps are in ${page}`,
+      message: page === undefined ? fieldChange.message : `${fieldChange.message}; the steps are in ${page}`,
       procedure: needsSteps ? procedure.steps.map(({ command }) => command) : [],
       ...(page && { page }),
-      ...(effect === 'hazard' && this.acceptances.of(object, draft, this.renderings.after.has(object))),
+      ...(effect === 'hazard' && this.acceptances.of(object, fieldChange, this.renderings.after.has(object))),
     };
     this.changes.push(change);
     this.places.set(change, { object, path });
   }
 
-  addAll(object: Json, drafts: readonly Draft[]): void {
-    for (const draft of drafts) this.add(object, draft);
+  addAll(object: Json, fieldChanges: readonly FieldChange[]): void {
+    for (const fieldChange of fieldChanges) this.add(object, fieldChange);
   }
 
   addNotJudged(set: Json, message: string): void {
@@ -66,7 +66,7 @@ export class Results {
       forecasts: this.forecasts,
       placeOf: (change) => this.places.get(change),
       setOf: (change) => this.setOf(this.places.get(change)?.object),
-      sets: pairs.filter(({ old, now }) => (now ?? old).kind === 'StatefulSet').length,
+      sets: pairs.filter(({ old, next }) => (next ?? old).kind === 'StatefulSet').length,
       notices: [...notices, ...this.acceptances.notices()],
       notJudged: this.notJudged,
       procedures: this.procedures,

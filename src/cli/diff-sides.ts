@@ -7,7 +7,7 @@ import { UsageError } from './usage-error';
 /** What `diff` reads for the old and for the new rendering. */
 export interface Sides {
   readonly old: readonly Input[];
-  readonly now: readonly Input[];
+  readonly next: readonly Input[];
   /** How the arguments were read, where they could mean something else. */
   readonly notes?: readonly string[];
 }
@@ -22,7 +22,7 @@ export function sides(paths: readonly string[], revision?: string): Sides {
   if (paths.every((path) => path === '-')) {
     throw new UsageError('stdin can be read once; give the old or the new rendering as a path');
   }
-  return { old: inputs([paths[0]]), now: inputs([paths[1]]) };
+  return { old: inputs([paths[0]]), next: inputs([paths[1]]) };
 }
 
 function gitSides(paths: readonly string[], revision: string): Sides {
@@ -32,7 +32,7 @@ function gitSides(paths: readonly string[], revision: string): Sides {
   if (paths.length > 2) throw new UsageError(`${miscounted}; ${quoteIt}`);
 
   const [from, to = from] = paths;
-  const found = { old: gitInputs(revision, from), now: inputs([to]) };
+  const found = { old: gitInputs(revision, from), next: inputs([to]) };
   const mayBeExpandedGlob = to !== '-' && resolve(from) !== resolve(to) && existsSync(from);
   if (!mayBeExpandedGlob) return found;
   if (wasFile(revision, from) && wasFile(revision, to)) {

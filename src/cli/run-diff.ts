@@ -6,7 +6,7 @@ import { read } from './read-input';
 import { screenOf } from './screen';
 import { fromFile, minorOf } from './settings-file';
 import { UsageError } from './usage-error';
-import { CHANGE_REPORTS, compareTexts, needsPerson, problemsOf } from '../changes';
+import { CHANGE_REPORTS, compareTexts, needsManualSteps, problemsOf } from '../changes';
 import { DEFAULT_SETTINGS, Texts } from '../checker';
 
 export interface DiffArguments {
@@ -23,7 +23,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   if (CHANGE_REPORTS[format] === undefined) {
     throw new UsageError(`--format ${format} is none of ${Object.keys(CHANGE_REPORTS).join(', ')}`);
   }
-  const { old, now, notes = [] } = sides(args.paths, args.git);
+  const { old, next, notes = [] } = sides(args.paths, args.git);
   const config = args.config ?? findConfig(process.cwd());
   const settings = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
   const minor = minorOf(kubernetesVersion) ?? settings.target.minor;
@@ -32,7 +32,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   await read(
     [
       { inputs: old, into: before },
-      { inputs: now, into: after },
+      { inputs: next, into: after },
     ],
     progress,
   );
@@ -47,5 +47,5 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   const isChosen = kubernetesVersion !== undefined || settings.target.older === undefined;
   const notices = [...notes, ...oldProblems.notes, ...newProblems.notes, ...compared.notices];
   out(CHANGE_REPORTS[format]({ ...compared, notices, minor, isChosen, ...screenOf(process.stdout, process.env) }));
-  return compared.changes.some(needsPerson) ? Exit.REFUSED : Exit.DONE;
+  return compared.changes.some(needsManualSteps) ? Exit.REFUSED : Exit.DONE;
 }

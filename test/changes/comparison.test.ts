@@ -106,12 +106,12 @@ describe('compare', () => {
   });
 
   test('a change tells where it stands in the new rendering', () => {
-    const now = set({ template: template('db:2') });
+    const next = set({ template: template('db:2') });
     const {
       changes: [change],
       placeOf,
-    } = compare([set()], [now], { minor: 37 });
-    expect(placeOf(change)).toEqual({ object: now, path: ['spec', 'template', 'spec', 'containers', 0, 'image'] });
+    } = compare([set()], [next], { minor: 37 });
+    expect(placeOf(change)).toEqual({ object: next, path: ['spec', 'template', 'spec', 'containers', 0, 'image'] });
   });
 
   test('a default that follows another field is no change of its own', () => {
@@ -133,9 +133,9 @@ describe('compare', () => {
 
   test('a field that the server of the version does not keep restarts no pod', () => {
     const named = template('db:1');
-    const now = set({ template: { ...named, spec: { ...named.spec, hostnameOverride: 'db' } } });
-    expect(told([set()], [now], 33)).toEqual(['none diff-unknown-field spec.template.spec.hostnameOverride']);
-    expect(told([set()], [now], 34)).toEqual(['rolling-restart diff-template spec.template.spec.hostnameOverride']);
+    const next = set({ template: { ...named, spec: { ...named.spec, hostnameOverride: 'db' } } });
+    expect(told([set()], [next], 33)).toEqual(['none diff-unknown-field spec.template.spec.hostnameOverride']);
+    expect(told([set()], [next], 34)).toEqual(['rolling-restart diff-template spec.template.spec.hostnameOverride']);
   });
 
   test('another name or namespace is a rename with its claims, not a set that goes and one that comes', () => {
@@ -388,7 +388,7 @@ describe('pairs', () => {
   const set = (name: string, namespace?: string, spec: object = {}) => object('StatefulSet', name, namespace, spec);
   const label = (given: any) => given && `${given.metadata.namespace ?? ''}/${given.metadata.name}`;
   const pairs = (before: object[], after: object[]) =>
-    paired(before, after).pairs.map(({ old, now }) => [label(old), label(now)]);
+    paired(before, after).pairs.map(({ old, next }) => [label(old), label(next)]);
 
   test('objects belong together by kind, namespace and name', () => {
     expect(pairs([set('a', 'x'), set('a', 'y')], [set('a', 'y'), set('a', 'x')])).toEqual([
@@ -480,7 +480,7 @@ describe('pairs', () => {
     const [first, last] = [set('a', 'x'), set('a', 'x')];
     const { pairs: found, repeated } = paired([], [{ apiVersion: 'v1', kind: 'List', items: [first, last] }]);
     expect(found).toHaveLength(1);
-    expect(found[0].now).toBe(last);
+    expect(found[0].next).toBe(last);
     expect(repeated).toEqual([last]);
   });
 

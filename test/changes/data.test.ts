@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { ManifestAssertions, ManifestDiff } from '../../src';
-import { needsPerson } from '../../src/changes/change';
+import { needsManualSteps } from '../../src/changes/change';
 import { compare } from '../../src/changes/compare';
 import { readConfig } from '../../src/checker/config';
 import { SOFTWARE } from '../../src/software';
@@ -93,14 +93,14 @@ const compared = (old: Short, now: Short, settings = '') =>
   });
 const stoppers = (old: any[], now: any[]) =>
   compare(old, now, { minor: 37 })
-    .changes.filter(needsPerson)
+    .changes.filter(needsManualSteps)
     .map(({ effect, ruleId }) => `${effect} ${ruleId}`);
 
 /** The ids of the hazards, without errors of `check`, which such short manifests have plenty of. */
 function verdict(old: Short, now: Short): string {
   const { changes, notJudged } = compared(old, now);
   const ids = changes
-    .filter(needsPerson)
+    .filter(needsManualSteps)
     .map(({ ruleId }) => ruleId.replace(/^diff-(data-)?/, ''))
     .filter((id) => id !== 'new-error');
   return [...new Set(ids)].join(' ') || (notJudged.length > 0 ? 'not judged' : 'harmless');
@@ -665,7 +665,7 @@ describe('stored settings', () => {
     const { changes, notJudged } = compare([live], rendering({ image: 'redis:7.4.3', file: 'appendonly yes' }), {
       minor: 37,
     });
-    expect([changes.filter(needsPerson), notJudged.map(({ message }) => message)]).toEqual([
+    expect([changes.filter(needsManualSteps), notJudged.map(({ message }) => message)]).toEqual([
       [],
       ['whether a stored setting in ConfigMap db changes: only the new manifests have it'],
     ]);
@@ -818,7 +818,7 @@ describe('the rest of the rendering', () => {
 
   test('what the API server refuses is rejected, and restarts no pod', () => {
     const { changes, forecasts } = compared({}, { pod: { restartPolicy: 'Never' } });
-    expect([changes.filter(needsPerson), forecasts]).toMatchObject([
+    expect([changes.filter(needsManualSteps), forecasts]).toMatchObject([
       [{ ruleId: 'diff-new-error', effect: 'rejected' }],
       [{ restarts: 'none' }],
     ]);
@@ -834,7 +834,7 @@ describe('the rest of the rendering', () => {
   });
 
   test('an error of check counts once it is new, and not again when its container is renamed', () => {
-    expect(compared({}, unmounted('server')).changes.filter(needsPerson)).toMatchObject([
+    expect(compared({}, unmounted('server')).changes.filter(needsManualSteps)).toMatchObject([
       { message: expect.stringContaining('mount-volume-exists') },
     ]);
     expect(stoppers(rendering(unmounted('server')), rendering(unmounted('other')))).toEqual([]);
@@ -845,7 +845,7 @@ describe('the rest of the rendering', () => {
     const password = { ...POSTGRES, env: { POSTGRES_PASSWORD: fromSecret() }, secret: { password: 'one' } };
     const messages = (old: Short, now: Short) =>
       compared(old, now)
-        .changes.filter(needsPerson)
+        .changes.filter(needsManualSteps)
         .map(({ message }) => message.split(':')[0]);
     expect(messages(POSTGRES, readOnly)).toEqual(['check finds a new warning, written-path-writable']);
     expect(messages(POSTGRES, { pod: { securityContext: { runAsNonRoot: true } } })).toEqual([
@@ -909,7 +909,7 @@ describe('accepting a hazard', () => {
     expect(hazards(POSTGRES, { ...upgraded, ...annotated(ID, 'migrated') })[0].accepted).toBe('migrated');
     expect(hazards(POSTGRES, upgraded, `acceptedHazards: {${ID}: migrated}`)[0].accepted).toBe('migrated');
     const other = compared(POSTGRES, { image: 'postgres:15.1' }, `acceptedHazards: {${ID}: migrated}`);
-    expect([other.changes.some(needsPerson), other.notices]).toEqual([
+    expect([other.changes.some(needsManualSteps), other.notices]).toEqual([
       true,
       [expect.stringContaining(`no hazard of this change: ${ID}`)],
     ]);

@@ -5,7 +5,7 @@ import {
   changesOfService,
   NeighbourChange,
 } from '../../src/changes/neighbour-changes';
-import { refusals, strangeLabels } from '../../src/changes/refusals';
+import { refusals, selectorMismatch } from '../../src/changes/refusals';
 import { atOnce, byPodName, orderOf, ordinalsOnlyIn, replacedPods } from '../../src/changes/restarts';
 import { changesOfSet, isQuorum, restartsOf, setRemoved, setRenamed } from '../../src/changes/set-changes';
 
@@ -16,18 +16,18 @@ describe('neighbour changes', () => {
     metadata: { name: 'db', annotations: { 'cdk8s-stateful.dev/members': 'quorum' } },
     spec: { replicas: 3, serviceName: 'db', template: { metadata: { labels: { app: 'db' } } } },
   });
-  const change = (kind: string, old: object, now: object, more: Partial<NeighbourChange> = {}): NeighbourChange => {
-    const [before, after] = [old, now].map((spec) =>
+  const change = (kind: string, old: object, next: object, more: Partial<NeighbourChange> = {}): NeighbourChange => {
+    const [before, after] = [old, next].map((spec) =>
       filledIn({ apiVersion: kind === 'PodDisruptionBudget' ? 'policy/v1' : 'v1', kind, spec }),
     );
-    return { old: before, now: after, minor: 36, sets: [set], governs: true, unsaid: false, ...more };
+    return { old: before, next: after, minor: 36, sets: [set], isGoverning: true, dropsClusterIpNone: false, ...more };
   };
-  const service = (now: object, old: object = {}, more = {}) =>
+  const service = (next: object, old: object = {}, more = {}) =>
     changesOfService(
       change(
         'Service',
         { clusterIP: 'None', selector: { app: 'db' }, ...old },
-        { clusterIP: 'None', selector: { app: 'db' }, ...old, ...now },
+        { clusterIP: 'None', selector: { app: 'db' }, ...old, ...next },
         more,
       ),
     ).map(({ effect, ruleId }) => `${effect} ${ruleId}`);
@@ -46,7 +46,7 @@ describe('neighbour changes', () => {
   });
 
   test('clusterIP: None that is no longer written stays, and is told', () => {
-    expect(service({}, {}, { unsaid: true })).toEqual(['none diff-service-none-removed']);
+    expect(service({}, {}, { dropsClusterIpNone: true })).toEqual(['none diff-service-none-removed']);
   });
 
   test('a selector that no running pod fits empties the Service', () => {
@@ -63,12 +63,12 @@ describe('neighbour changes', () => {
     ]);
   });
 
-  const budget = (old: object, now: object) =>
+  const budget = (old: object, next: object) =>
     changesOfBudget(
       change(
         'PodDisruptionBudget',
         { selector: { matchLabels: { app: 'db' } }, ...old },
-        { selector: { matchLabels: { app: 'db' } }, ...now },
+        { selector: { matchLabels: { app: 'db' } }, ...next },
       ),
     ).map(({ effect }) => effect);
 
@@ -82,8 +82,8 @@ describe('neighbour changes', () => {
 
   test('a claim may grow, and changes in nothing else (v1.28.15 validation.go L2254-2266)', () => {
     const claim = (storage: string, more: object = {}) => ({ resources: { requests: { storage } }, ...more });
-    const effects = (now: object) =>
-      changesOfClaim(change('PersistentVolumeClaim', claim('1Gi'), now)).map(({ effect }) => effect);
+    const effects = (next: object) =>
+      changesOfClaim(change('PersistentVolumeClaim', claim('1Gi'), next)).map(({ effect }) => effect);
     expect([
       effects(claim('1024Mi')),
       effects(claim('2Gi')),
@@ -140,8 +140,8 @@ describe('refusals', () => {
   });
 
   test('labels of the pods must be those that the set selects', () => {
-    expect(strangeLabels({ ...old, template: { metadata: { labels: { app: 'db', tier: 'x' } } } })).toBeUndefined();
-    expect(strangeLabels({ ...old, template: { metadata: { labels: { app: 'web' } } } })).toBe(
+    expect(selectorMismatch({ ...old, template: { metadata: { labels: { app: 'db', tier: 'x' } } } })).toBeUndefined();
+    expect(selectorMismatch({ ...old, template: { metadata: { labels: { app: 'web' } } } })).toBe(
       'spec.template.metadata.labels: Invalid value: …: `selector` does not match template `labels`',
     );
   });
@@ -150,7 +150,7 @@ describe('refusals', () => {
 describe('restarts', () => {
   const rolling = (rollingUpdate: object = {}) => ({ type: 'RollingUpdate', rollingUpdate });
   const five = { replicas: 5, updateStrategy: rolling() };
-  const order = (old: object, now: object, minor = 36) => orderOf(replacedPods(old, now, minor));
+  const order = (old: object, next: object, minor = 36) => orderOf(replacedPods(old, next, minor));
 
   test('a new template replaces the pods from the highest ordinal down, one by one', () => {
     expect(order(five, five)).toBe('4, 3, 2, 1, 0');
@@ -236,11 +236,17 @@ describe('set changes', () => {
         ...spec,
       },
     });
-  const change = (old: object, now: object, minor = 36, unsaid = false) => ({ name: 'db', old, now, minor, unsaid });
-  const told = (now: object, minor = 36, old = set()) =>
-    changesOfSet(change(old, now, minor)).map(({ effect, ruleId }) => `${effect} ${ruleId}`);
-  const said = (now: object, minor = 36, old = set(), unsaid = false) =>
-    changesOfSet(change(old, now, minor, unsaid)).map(({ message }) => message);
+  const change = (old: object, next: object, minor = 36, dropsReplicas = false) => ({
+    name: 'db',
+    old,
+    next,
+    minor,
+    dropsReplicas,
+  });
+  const told = (next: object, minor = 36, old = set()) =>
+    changesOfSet(change(old, next, minor)).map(({ effect, ruleId }) => `${effect} ${ruleId}`);
+  const said = (next: object, minor = 36, old = set(), dropsReplicas = false) =>
+    changesOfSet(change(old, next, minor, dropsReplicas)).map(({ message }) => message);
 
   test('fields that both 1.28 and 1.36 refused when they were changed are rejected', () => {
     for (const minor of [28, 36, 37]) {
@@ -304,8 +310,11 @@ describe('set changes', () => {
   });
 
   test('maxUnavailable is dropped before 1.37', () => {
-    const now = set({ updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } });
-    expect([told(now, 36), told(now, 37)]).toEqual([['none diff-update-strategy'], ['in-place diff-update-strategy']]);
+    const next = set({ updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } });
+    expect([told(next, 36), told(next, 37)]).toEqual([
+      ['none diff-update-strategy'],
+      ['in-place diff-update-strategy'],
+    ]);
   });
 
   test('a new template restarts the pods that partition and strategy leave to it', () => {
@@ -321,8 +330,8 @@ describe('set changes', () => {
   test('an update that takes the majority of a quorum at once is a hazard', () => {
     const quick = { podManagementPolicy: 'Parallel', updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } };
     const quorum = { 'cdk8s-stateful.dev/members': 'quorum' };
-    const [old, now] = [set(quick, quorum), set({ ...quick, template: template('db:2') }, quorum)];
-    expect([told(now, 36, old), told(now, 37, old)]).toEqual([
+    const [old, next] = [set(quick, quorum), set({ ...quick, template: template('db:2') }, quorum)];
+    expect([told(next, 36, old), told(next, 37, old)]).toEqual([
       ['rolling-restart diff-template'],
       ['hazard diff-template'],
     ]);

@@ -1,5 +1,5 @@
 import { compared } from './reports/compared';
-import { needsPerson } from '../../src/changes/change';
+import { needsManualSteps } from '../../src/changes/change';
 import { jsonChanges } from '../../src/changes/reports/json';
 import { markdownChanges, MARKER } from '../../src/changes/reports/markdown';
 import { partsOf } from '../../src/changes/reports/parts';
@@ -124,7 +124,7 @@ describe('parts', () => {
       }),
     );
     expect([part.title, part.restarts]).toEqual(['StatefulSet prod/db', 'none']);
-    expect(part.points.map(({ ruleId, effect, changes }) => `${effect} ${ruleId} ${changes.length}`)).toEqual([
+    expect(part.entries.map(({ ruleId, effect, changes }) => `${effect} ${ruleId} ${changes.length}`)).toEqual([
       'rejected diff-service-name 1',
       'rolling-restart diff-template 2',
     ]);
@@ -132,7 +132,7 @@ describe('parts', () => {
 
   test('sets that differ by their name alone are told once, whatever words have the name in them', () => {
     const parts = partsOf(compared({ 'db:1.2.3': 'db:1.2.4' }, {}, ['db', 'es', 'a']));
-    expect(parts.map(({ title, alike }) => [title, alike])).toEqual([
+    expect(parts.map(({ title, sameChanges }) => [title, sameChanges])).toEqual([
       ['StatefulSet prod/db', ['StatefulSet prod/es', 'StatefulSet prod/a']],
     ]);
   });
@@ -140,26 +140,26 @@ describe('parts', () => {
   test('a refusal and a hazard need a person', () => {
     expect(
       (['none', 'in-place', 'rolling-restart', 'rejected', 'hazard'] as const).filter((effect) =>
-        needsPerson({ effect }),
+        needsManualSteps({ effect }),
       ),
     ).toEqual(['rejected', 'hazard']);
   });
 
   test('the signature of sets leaves out their commands, and a point without a tried way says so', () => {
     const [part, ...others] = partsOf(compared({ 'serviceName: db': 'serviceName: other' }, {}, ['db', 'es']));
-    expect([part.procedure?.name, part.alike, others, part.points.map(({ untried }) => untried)]).toEqual([
-      'db',
-      ['StatefulSet prod/es'],
-      [],
-      [false],
-    ]);
+    expect([
+      part.procedure?.name,
+      part.sameChanges,
+      others,
+      part.entries.map(({ lacksProcedure }) => lacksProcedure),
+    ]).toEqual(['db', ['StatefulSet prod/es'], [], [false]]);
     const [selector] = partsOf(
       compared({
         'matchLabels: {app: db}\n  template:\n    metadata:\n      labels: {app: db}':
           'matchLabels: {app: x}\n  template:\n    metadata:\n      labels: {app: x}',
       }),
     );
-    expect([selector.procedure, selector.points[0].untried]).toEqual([undefined, true]);
+    expect([selector.procedure, selector.entries[0].lacksProcedure]).toEqual([undefined, true]);
   });
 });
 
@@ -174,7 +174,7 @@ describe('report', () => {
 
   test('a change is shown with field, values and place; of a neighbour its kind, and its name where that is another one', () => {
     const report = compared({ 'port: 5432}\n---': 'port: 5433}\n---' });
-    const [point] = partsOf(report)[0].points;
+    const [point] = partsOf(report)[0].entries;
     expect(rowsOf(point, 'db', report)).toEqual([
       { file: 'new.yaml', line: 12, column: 25, field: 'Service spec.ports[sql].port', values: '5432 → 5433' },
     ]);
@@ -286,7 +286,7 @@ describe('for a reviewer', () => {
       'db}\n    spec:': 'db, chart: b, version: c}\n    spec:',
     });
     expect(
-      rowsOf(partsOf(report)[0].points[0], 'db', report).map(({ field, values }) => `${field}: ${values}`),
+      rowsOf(partsOf(report)[0].entries[0], 'db', report).map(({ field, values }) => `${field}: ${values}`),
     ).toEqual([
       'container db, image: "example.org/db:1.2.3" → "example.org/db:1.2.4"',
       'container db, args: new: ["-v"]',

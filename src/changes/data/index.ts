@@ -16,39 +16,39 @@ import { shortName } from '../../software/upgrades';
 import { isSame } from '../differences';
 
 /** What the new pods of a set make of the data that the old ones leave: its place, its format, its owner, and what the server has stored. */
-export function compareData(old: SetView, now: SetView): Outcome {
+export function compareData(old: SetView, next: SetView): Outcome {
   const outcome = new Outcome();
-  const isReconfigured = compareConfiguration(old, now, outcome);
-  const isRenamed = old.name !== now.name || old.namespace !== now.namespace || old.serviceName !== now.serviceName;
+  const isReconfigured = compareConfiguration(old, next, outcome);
+  const isRenamed = old.name !== next.name || old.namespace !== next.namespace || old.serviceName !== next.serviceName;
   // Most updates bring patch releases and nothing else, and then no setting needs to be read.
-  const keepsSettings = !isReconfigured && !isRenamed && isSame(withoutPatchLevels(old), withoutPatchLevels(now));
-  const keepsVersion = old.annotations[VERSION_ANNOTATION] === now.annotations[VERSION_ANNOTATION];
-  if (keepsSettings && keepsVersion && isSame(old.pod, now.pod)) return outcome;
-  const after = containersOf(now, old);
-  const before = containersOf(old, now);
+  const keepsSettings = !isReconfigured && !isRenamed && isSame(withoutPatchLevels(old), withoutPatchLevels(next));
+  const keepsVersion = old.annotations[VERSION_ANNOTATION] === next.annotations[VERSION_ANNOTATION];
+  if (keepsSettings && keepsVersion && isSame(old.pod, next.pod)) return outcome;
+  const after = containersOf(next, old);
+  const before = containersOf(old, next);
   for (const container of servers(before)) {
-    const next = successorOf(container, before, after);
+    const successor = successorOf(container, before, after);
     const [mount] = dataMounts(container);
-    if (next === undefined) {
+    if (successor === undefined) {
       if (mount) {
         outcome.hazard(
           'diff-data-moved',
-          now.podPath('containers'),
+          next.podPath('containers'),
           `container ${container.name} is gone, and no other one mounts its data on ${mount.volume}`,
           { what: mount.volume, values: [] },
         );
       }
       continue;
     }
-    if (mount) comparePrograms(container, next, outcome);
+    if (mount) comparePrograms(container, successor, outcome);
     if (keepsSettings) continue;
     if (mount) {
-      comparePlaces(container, next, outcome);
-      compareOwners(container, next, outcome);
+      comparePlaces(container, successor, outcome);
+      compareOwners(container, successor, outcome);
     }
-    compareStored(container, next, outcome);
+    compareStored(container, successor, outcome);
   }
-  if (keepsData(old)) compareZones(old, now, outcome);
+  if (keepsData(old)) compareZones(old, next, outcome);
   return outcome;
 }
 
@@ -61,17 +61,17 @@ function withoutPatchLevels({ pod }: SetView): Json {
 }
 
 /** Whether a ConfigMap or Secret that the set keeps using has changed. */
-function compareConfiguration(old: SetView, now: SetView, outcome: Outcome): boolean {
+function compareConfiguration(old: SetView, next: SetView, outcome: Outcome): boolean {
   const used = new Set(referencesOf(old).map(({ kind, name }) => `${kind} ${name}`));
   let hasChanged = false;
-  for (const { kind, name } of referencesOf(now)) {
+  for (const { kind, name } of referencesOf(next)) {
     if (!used.delete(`${kind} ${name}`)) continue;
-    const [was, is] = [old, now].map((set) => set.all.find(kind, set.namespace, name));
-    if (was && is) {
-      hasChanged ||= ['data', 'stringData', 'binaryData'].some((field) => !isSame(was[field], is[field]));
-    } else if (was ?? is) {
+    const [previous, proposed] = [old, next].map((set) => set.all.find(kind, set.namespace, name));
+    if (previous && proposed) {
+      hasChanged ||= ['data', 'stringData', 'binaryData'].some((field) => !isSame(previous[field], proposed[field]));
+    } else if (previous ?? proposed) {
       outcome.notJudged.add(
-        `whether a stored setting in ${kind} ${name} changes: only the ${was ? 'old' : 'new'} manifests have it`,
+        `whether a stored setting in ${kind} ${name} changes: only the ${previous ? 'old' : 'new'} manifests have it`,
       );
     }
   }
@@ -94,11 +94,11 @@ function servers(containers: readonly ComparedContainer[]): ComparedContainer[] 
   return [...containers]
     .sort((a, b) => rank(a) - rank(b))
     .filter((container) => {
-      const owned = dataMounts(container)
+      const ownedVolumes = dataMounts(container)
         .map(({ volume }) => volume)
         .concat(container.release?.software.id ?? []);
-      const isFirst = owned.some((each) => !taken.has(each));
-      owned.forEach((each) => taken.add(each));
+      const isFirst = ownedVolumes.some((each) => !taken.has(each));
+      ownedVolumes.forEach((each) => taken.add(each));
       return isFirst;
     });
 }

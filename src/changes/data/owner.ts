@@ -8,30 +8,30 @@ import { shortName } from '../../software/upgrades';
 const ROOT = 0;
 
 /** Whether the new container may write the files of the old one. */
-export function compareOwners(old: ComparedContainer, now: ComparedContainer, outcome: Outcome): void {
-  const [owner, user] = [ownerOfFiles(old), startsAs(now)];
+export function compareOwners(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  const [owner, user] = [ownerOfFiles(old), startsAs(next)];
   if (user === ROOT || owner === user) return;
   const written = new Set(dataMounts(old).map(({ volume }) => volume));
-  const mount = dataMounts(now).find(
-    (each) => written.has(each.volume) && !isChowned(now, each, user) && !isSharedByGroup(old, now, each),
+  const mount = dataMounts(next).find(
+    (each) => written.has(each.volume) && !isChowned(next, each, user) && !isSharedByGroup(old, next, each),
   );
   if (mount === undefined) return;
   if (owner === undefined || user === undefined) {
-    const isMirror = runAsUser(old) === runAsUser(now) && shortName(old.image) === shortName(now.image);
+    const isMirror = runAsUser(old) === runAsUser(next) && shortName(old.image) === shortName(next.image);
     if (!isMirror) {
       outcome.notJudged.add(
-        `whether container ${now.name} may still write its files: the user of ${owner === undefined ? old.image : now.image} is not known`,
+        `whether container ${next.name} may still write its files: the user of ${owner === undefined ? old.image : next.image} is not known`,
       );
     }
     return;
   }
-  const cure = now.release?.upgrades.mustOwn
-    ? `${now.release.software.title} must own them, so fsGroup is not enough`
+  const cure = next.release?.upgrades.mustOwn
+    ? `${next.release.software.title} must own them, so fsGroup is not enough`
     : 'nothing hands them over';
   const message =
-    `container ${now.name} runs as user ${user}, but its files on ${mount.volume} belong to user ${owner}, and ${cure}; ` +
+    `container ${next.name} runs as user ${user}, but its files on ${mount.volume} belong to user ${owner}, and ${cure}; ` +
     `keep the user, or add an init container that runs chown -R ${user} ${mount.at} as root`;
-  outcome.hazard('diff-data-owner', userField(now), message, { what: mount.volume, values: [owner, user] });
+  outcome.hazard('diff-data-owner', userField(next), message, { what: mount.volume, values: [owner, user] });
 }
 
 function runAsUser({ holder, set }: ComparedContainer): number | undefined {
@@ -65,8 +65,8 @@ function ownerOfFiles(container: ComparedContainer): number | undefined {
   return release.fact(release.software.users)?.runAs;
 }
 
-function isChowned(now: ComparedContainer, { volume }: Mount, user: number | undefined): boolean {
-  return now.initContainers.some((init) => {
+function isChowned(next: ComparedContainer, { volume }: Mount, user: number | undefined): boolean {
+  return next.initContainers.some((init) => {
     if ((runAsUser(init) ?? ROOT) !== ROOT || !mounts(init).some((each) => each.volume === volume)) return false;
     // A name or a variable may stand for any user.
     return [...init.text.matchAll(/\bchown(?: +-\S+)* +["']?(\d*)/g)].some(
@@ -76,9 +76,9 @@ function isChowned(now: ComparedContainer, { volume }: Mount, user: number | und
 }
 
 /** The kubelet makes all files on a claim writable for `fsGroup`, but with OnRootMismatch only if the group is a new one. */
-function isSharedByGroup(old: ComparedContainer, now: ComparedContainer, { keptBy }: Mount): boolean {
-  const { fsGroup, fsGroupChangePolicy } = map(now.set.pod.securityContext);
-  if (!Number.isInteger(fsGroup) || keptBy === 'node' || keptBy === 'server' || now.release?.upgrades.mustOwn) {
+function isSharedByGroup(old: ComparedContainer, next: ComparedContainer, { keptBy }: Mount): boolean {
+  const { fsGroup, fsGroupChangePolicy } = map(next.set.pod.securityContext);
+  if (!Number.isInteger(fsGroup) || keptBy === 'node' || keptBy === 'server' || next.release?.upgrades.mustOwn) {
     return false;
   }
   return fsGroupChangePolicy !== 'OnRootMismatch' || fsGroup !== old.set.pod.securityContext?.fsGroup;

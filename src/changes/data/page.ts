@@ -5,7 +5,7 @@ import type { Page } from '../../software/upgrades/upgrades';
 export function pageFor(
   page: Page | undefined,
   old: ComparedContainer,
-  now: ComparedContainer | undefined,
+  next: ComparedContainer | undefined,
 ): string | undefined {
-  return page && old.meets(page) && now?.meets(page) ? `docs/software/${page.section}` : undefined;
+  return page && old.meets(page) && next?.meets(page) ? `docs/software/${page.section}` : undefined;
 }

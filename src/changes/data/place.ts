@@ -29,8 +29,8 @@ interface Directory extends Value {
 }
 
 /** Whether the new container looks for its data where the old one has left it. */
-export function comparePlaces(old: ComparedContainer, now: ComparedContainer, outcome: Outcome): void {
-  new Places(old, now, outcome).compare();
+export function comparePlaces(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  new Places(old, next, outcome).compare();
 }
 
 class Places {
@@ -39,18 +39,18 @@ class Places {
 
   constructor(
     private readonly old: ComparedContainer,
-    private readonly now: ComparedContainer,
+    private readonly next: ComparedContainer,
     private readonly outcome: Outcome,
   ) {}
 
   compare(): void {
-    const { old, now } = this;
-    if (old.release && now.release) {
+    const { old, next } = this;
+    if (old.release && next.release) {
       // A mirror, or a tag without a version, does not say that the layout is another one.
       const isVague =
-        old.release.software.id === now.release.software.id &&
-        (!now.release.maker || (!now.release.version && old.release.maker === now.release.maker));
-      const after = directoriesOf(now, isVague ? old.release : now.release);
+        old.release.software.id === next.release.software.id &&
+        (!next.release.maker || (!next.release.version && old.release.maker === next.release.maker));
+      const after = directoriesOf(next, isVague ? old.release : next.release);
       directoriesOf(old, old.release).forEach((before, i) => this.compareDirectories(before, after[i] ?? after[0]));
     }
     const all = dataMounts(old);
@@ -62,8 +62,8 @@ class Places {
 
   /** A new volume inside a claim hides that folder of it. */
   private noteCoveredFolders(): void {
-    const { old, now } = this;
-    for (const mount of mounts(now).filter(({ keptBy, volume }) => keptBy || volume === EMPTY_DIR)) {
+    const { old, next } = this;
+    for (const mount of mounts(next).filter(({ keptBy, volume }) => keptBy || volume === EMPTY_DIR)) {
       const outer = mountOf(old, mount.at);
       if (
         !outer?.keptBy ||
@@ -74,32 +74,32 @@ class Places {
         continue;
       }
       this.outcome.notJudged.add(
-        `whether container ${now.name} has data in ${mount.at}: ${mount.volume} now hides that folder of ${outer.volume}`,
+        `whether container ${next.name} has data in ${mount.at}: ${mount.volume} now hides that folder of ${outer.volume}`,
       );
     }
   }
 
   private compareDirectories(before: readonly Directory[], after: readonly Directory[]): void {
-    const { old, now } = this;
+    const { old, next } = this;
     if (after.length === 0) {
       const dropped = before.find(({ name, value }) => name !== '' && locationOf(old, value).keptBy);
-      if (dropped && !now.unreadSource(old) && !now.text.includes(dropped.value)) {
+      if (dropped && !next.unreadSource(old) && !next.text.includes(dropped.value)) {
         this.outcome.hazard(
           RULE,
-          now.holder.path,
-          `container ${now.name} no longer has ${dropped.name}, which said where its data lies; it starts without the data`,
+          next.holder.path,
+          `container ${next.name} no longer has ${dropped.name}, which said where its data lies; it starts without the data`,
           { what: dropped.name },
         );
       }
       return;
     }
     const isHidden =
-      (before[0]?.name === '' && after[0].name !== '' && old.unreadSource(now)) ||
-      (before[0]?.name && after[0].name === '' && now.unreadSource(old));
+      (before[0]?.name === '' && after[0].name !== '' && old.unreadSource(next)) ||
+      (before[0]?.name && after[0].name === '' && next.unreadSource(old));
     if (isHidden || [...before, ...after].some(({ unknown }) => unknown)) {
       if (before[0]?.value !== after[0].value) {
         this.outcome.notJudged.add(
-          `the data directory of container ${now.name} may change; the manifests do not show its value`,
+          `the data directory of container ${next.name} may change; the manifests do not show its value`,
         );
       }
       return;
@@ -107,12 +107,12 @@ class Places {
     for (const directory of before) {
       if (!locationOf(old, directory.value, directory.imageVolume).keptBy) continue;
       this.judged.add(mountOf(old, directory.value));
-      const was = comparable(old, directory, after[0]);
-      const same = after.find((each) => isSameLocation(was, comparable(now, each, directory)));
+      const previous = comparable(old, directory, after[0]);
+      const same = after.find((each) => isSameLocation(previous, comparable(next, each, directory)));
       if (same) {
         this.checkWritable(same.value);
       } else {
-        this.moved(was, comparable(now, after[0], directory), {
+        this.moved(previous, comparable(next, after[0], directory), {
           ...after[0],
           secret: directory.secret || after[0].secret,
         });
@@ -122,78 +122,80 @@ class Places {
 
   /** Without knowing the software: by the settings that name a path on the mount, or else by the mount path. */
   private compareMount(mount: Mount): void {
-    const { old, now } = this;
-    const paths = namedPaths(now);
+    const { old, next } = this;
+    const paths = namedPaths(next);
     const settings = [...namedPaths(old).values()].filter(
       ({ name, value }) => paths.has(name) && mountOf(old, value) === mount,
     );
     const follows = ({ name, value }: Value) =>
-      isSameLocation(locationOf(old, value), locationOf(now, paths.get(name)!.value));
-    const astray = settings.find(
+      isSameLocation(locationOf(old, value), locationOf(next, paths.get(name)!.value));
+    const misplaced = settings.find(
       (each) => DATA_SETTING.test(each.name) && !DISPOSABLE.test(each.name) && !follows(each),
     );
-    if (astray) {
-      const target = paths.get(astray.name)!;
-      return this.moved(locationOf(old, astray.value), locationOf(now, target.value), {
+    if (misplaced) {
+      const target = paths.get(misplaced.name)!;
+      return this.moved(locationOf(old, misplaced.value), locationOf(next, target.value), {
         ...target,
-        secret: astray.secret || target.secret,
+        secret: misplaced.secret || target.secret,
       });
     }
-    const there = locationOf(now, mount.at);
+    const there = locationOf(next, mount.at);
     if (isSameLocation(mount, there)) return this.checkWritable(mount.at);
     if (settings.some(follows)) return;
-    const elsewhere = mounts(now).find((each) => isSameLocation(each, mount));
-    if (elsewhere && [...paths.values()].some(({ value }) => mountOf(now, value) === elsewhere)) {
+    const elsewhere = mounts(next).find((each) => isSameLocation(each, mount));
+    if (elsewhere && [...paths.values()].some(({ value }) => mountOf(next, value) === elsewhere)) {
       this.outcome.notJudged.add(
         `${mount.volume} moves from ${mount.at} to ${elsewhere.at}, which a new setting names; whether the data was in that folder is not known`,
       );
       return;
     }
-    this.moved(mount, there, ofContainer(now, mount.at));
+    this.moved(mount, there, ofContainer(next, mount.at));
   }
 
   private checkWritable(directory: string): void {
-    const mount = mountOf(this.now, directory);
+    const mount = mountOf(this.next, directory);
     if (mount?.readOnly && !mountOf(this.old, directory)?.readOnly) {
       this.outcome.hazard(
         RULE,
         mount.path,
-        `container ${this.now.name} can no longer write its data: ${mount.at} is mounted read-only`,
+        `container ${this.next.name} can no longer write its data: ${mount.at} is mounted read-only`,
         { what: 'readOnly', values: [mount.at] },
       );
     }
   }
 
-  private moved(was: Location, is: Location, directory: Directory): void {
-    const { old, now, outcome } = this;
-    const source = mounts(old).find(({ volume }) => volume === was.volume)!;
+  private moved(previous: Location, proposed: Location, directory: Directory): void {
+    const { old, next, outcome } = this;
+    const source = mounts(old).find(({ volume }) => volume === previous.volume)!;
     // The API server refuses a set that loses a claim template, and that is reported.
-    if (was.keptBy === 'template' && old.set.name === now.set.name && !claimNames(now.set).has(source.name)) return;
-    const mover = now.initContainers.find(
+    if (previous.keptBy === 'template' && old.set.name === next.set.name && !claimNames(next.set).has(source.name)) {
+      return;
+    }
+    const mover = next.initContainers.find(
       (init) =>
         /\b(mv|rsync|cp -\w*[ar]\w*) /.test(init.commandLine) &&
-        mounts(init).some(({ volume }) => volume === was.volume) &&
+        mounts(init).some(({ volume }) => volume === previous.volume) &&
         !old.initContainers.some(({ name }) => name === init.name),
     );
-    if (mover && is.keptBy) {
+    if (mover && proposed.keptBy) {
       outcome.notJudged.add(
-        `container ${now.name} looks for its data in another place; whether init container ${mover.name} moves it there is not known`,
+        `container ${next.name} looks for its data in another place; whether init container ${mover.name} moves it there is not known`,
       );
       return;
     }
-    const mount = mountOf(now, directory.value) ?? mounts(now).find(({ volume }) => volume === was.volume);
-    const path = directory.name === '' ? (mount?.path ?? now.holder.path) : directory.origin;
+    const mount = mountOf(next, directory.value) ?? mounts(next).find(({ volume }) => volume === previous.volume);
+    const path = directory.name === '' ? (mount?.path ?? next.holder.path) : directory.origin;
     const named = directory.name === '' ? directory.value : `${directory.value} (${directory.name})`;
     const where = directory.secret
       ? `is not where ${directory.name || 'the default'} points now`
-      : `lies ${described(was)}, but ${named} is now ${described(is)}`;
-    const effect = is.keptBy
+      : `lies ${described(previous)}, but ${named} is now ${described(proposed)}`;
+    const effect = proposed.keptBy
       ? 'it starts empty or not at all'
       : 'it starts empty, and loses what it writes with the pod';
-    const message = `the data of container ${now.name} ${where}: ${effect}; keep the place, or move the data first`;
+    const message = `the data of container ${next.name} ${where}: ${effect}; keep the place, or move the data first`;
     outcome.hazard(RULE, path, message, {
-      what: was.volume,
-      values: directory.secret ? undefined : [was.folder, is.volume, is.folder],
+      what: previous.volume,
+      values: directory.secret ? undefined : [previous.folder, proposed.volume, proposed.folder],
     });
   }
 }

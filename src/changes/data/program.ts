@@ -14,25 +14,25 @@ interface Objection {
 }
 
 /** Whether the new image can open what the old one has written. */
-export function comparePrograms(old: ComparedContainer, now: ComparedContainer, outcome: Outcome): void {
-  if (now.release?.overruled !== undefined) {
+export function comparePrograms(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  if (next.release?.overruled !== undefined) {
     outcome.notJudged.add(
-      `whether ${now.image} works in pods that are set up for version ${now.release.overruled}; the data is judged by the tag`,
+      `whether ${next.image} works in pods that are set up for version ${next.release.overruled}; the data is judged by the tag`,
     );
   }
-  if (isSameBuild(old, now)) return;
-  const objection = objectionTo(old, now);
+  if (isSameBuild(old, next)) return;
+  const objection = objectionTo(old, next);
   if (objection === undefined) return;
   if (objection.uncertain) {
     outcome.notJudged.add(objection.message);
   } else {
     const path =
-      old.image === now.image ? ['metadata', 'annotations', VERSION_ANNOTATION] : [...now.holder.path, 'image'];
+      old.image === next.image ? ['metadata', 'annotations', VERSION_ANNOTATION] : [...next.holder.path, 'image'];
     outcome.hazard(
       'diff-data-format',
       path,
       objection.message,
-      { what: 'image', values: [old, now].map(imageWithVersion) },
+      { what: 'image', values: [old, next].map(imageWithVersion) },
       objection.page,
     );
   }
@@ -44,47 +44,49 @@ function imageWithVersion({ image, release }: ComparedContainer): string {
 }
 
 /** A mirror, or a digest beside the same tag. */
-function isSameBuild(old: ComparedContainer, now: ComparedContainer): boolean {
-  const [was, is] = [parseImage(old.image), parseImage(now.image)];
-  if (was.digest !== '' && was.digest === is.digest) return true;
-  const [from, to] = [old.release?.declared, now.release?.declared];
+function isSameBuild(old: ComparedContainer, next: ComparedContainer): boolean {
+  const [previous, proposed] = [parseImage(old.image), parseImage(next.image)];
+  if (previous.digest !== '' && previous.digest === proposed.digest) return true;
+  const [from, to] = [old.release?.declared, next.release?.declared];
   if (from !== undefined && to !== undefined && from !== to) return false;
-  const hasMoved = was.digest !== '' && is.digest !== '' && versionOf(is.tag) === undefined;
-  const makers = new Set([old, now].flatMap(({ release }) => release?.maker ?? []));
-  return shortName(old.image) === shortName(now.image) && was.tag === is.tag && makers.size < 2 && !hasMoved;
+  const hasMoved = previous.digest !== '' && proposed.digest !== '' && versionOf(proposed.tag) === undefined;
+  const makers = new Set([old, next].flatMap(({ release }) => release?.maker ?? []));
+  return (
+    shortName(old.image) === shortName(next.image) && previous.tag === proposed.tag && makers.size < 2 && !hasMoved
+  );
 }
 
-function objectionTo(old: ComparedContainer, now: ComparedContainer): Objection | undefined {
-  const [was, is] = [old.release, now.release];
-  if (!was || !is) return ofUnknown(old, now);
-  if (was.software.id !== is.software.id) return ofOtherServer(was, is);
-  const ofVersion = ofVersions(old, now, was, is);
+function objectionTo(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+  const [previous, proposed] = [old.release, next.release];
+  if (!previous || !proposed) return ofUnknown(old, next);
+  if (previous.software.id !== proposed.software.id) return ofOtherServer(previous, proposed);
+  const ofVersion = ofVersions(old, next, previous, proposed);
   if (ofVersion && !ofVersion.uncertain) return ofVersion;
-  return ofBuilds(old, now, was, is) ?? ofVersion ?? ofUnchangedVersion(old, now);
+  return ofBuilds(old, next, previous, proposed) ?? ofVersion ?? ofUnchangedVersion(old, next);
 }
 
 /** A tool such as Renovate changes the image of a server class and leaves its `version` as it is. */
-function ofUnchangedVersion(old: ComparedContainer, now: ComparedContainer): Objection | undefined {
-  const declared = now.release?.declared;
+function ofUnchangedVersion(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+  const declared = next.release?.declared;
   const isUnchanged = declared !== undefined && declared === old.set.annotations[VERSION_ANNOTATION];
-  if (!isUnchanged || isLaterPatch(old, now)) return undefined;
+  if (!isUnchanged || isLaterPatch(old, next)) return undefined;
   return {
     uncertain: true,
-    message: `whether ${now.image} still contains version ${declared}: the image changes, but the version of the server does not`,
+    message: `whether ${next.image} still contains version ${declared}: the image changes, but the version of the server does not`,
   };
 }
 
-function isLaterPatch(old: ComparedContainer, now: ComparedContainer): boolean {
-  const [from, to] = [old, now].map(({ image }) => versionOf(parseImage(image).tag));
-  if (!from || !to || shortName(old.image) !== shortName(now.image)) return false;
+function isLaterPatch(old: ComparedContainer, next: ComparedContainer): boolean {
+  const [from, to] = [old, next].map(({ image }) => versionOf(parseImage(image).tag));
+  if (!from || !to || shortName(old.image) !== shortName(next.image)) return false;
   return !otherMinor(from, to) && !olderPatch(from, to);
 }
 
-function ofUnknown(old: ComparedContainer, now: ComparedContainer): Objection | undefined {
-  if (isLaterPatch(old, now)) return undefined;
+function ofUnknown(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+  if (isLaterPatch(old, next)) return undefined;
   return {
     uncertain: true,
-    message: `whether ${now.image} opens the data of ${old.image}: nothing is known about this software`,
+    message: `whether ${next.image} opens the data of ${old.image}: nothing is known about this software`,
   };
 }
 
@@ -92,56 +94,73 @@ function titled({ software, version }: Release): string {
   return [software.title, version?.join('.')].filter(Boolean).join(' ');
 }
 
-function ofOtherServer(was: Release, is: Release): Objection | undefined {
-  const known = is.upgrades.opens?.[was.software.id];
+function ofOtherServer(previous: Release, proposed: Release): Objection | undefined {
+  const known = proposed.upgrades.opens?.[previous.software.id];
   if (known) {
-    if (!known.step || !was.version || !is.version) {
-      return { uncertain: true, message: `whether ${titled(is)} opens the data of another maker's ${titled(was)}` };
+    if (!known.step || !previous.version || !proposed.version) {
+      return {
+        uncertain: true,
+        message: `whether ${titled(proposed)} opens the data of another maker's ${titled(previous)}`,
+      };
     }
-    if (known.step(was.version, is.version)) return undefined;
+    if (known.step(previous.version, proposed.version)) return undefined;
   }
-  return { message: `${titled(is)} cannot open the data of ${titled(was)}; copy the data into a new set instead` };
+  return {
+    message: `${titled(proposed)} cannot open the data of ${titled(previous)}; copy the data into a new set instead`,
+  };
 }
 
-function ofBuilds(old: ComparedContainer, now: ComparedContainer, was: Release, is: Release): Objection | undefined {
-  const isSameName = shortName(old.image) === shortName(now.image);
-  const isComparable = was.maker !== undefined && is.maker !== undefined;
+function ofBuilds(
+  old: ComparedContainer,
+  next: ComparedContainer,
+  previous: Release,
+  proposed: Release,
+): Objection | undefined {
+  const isSameName = shortName(old.image) === shortName(next.image);
+  const isComparable = previous.maker !== undefined && proposed.maker !== undefined;
   // A mirror's name does not show its maker, and a digest alone not its variant.
-  const [before, after] = [old, now].map(({ image, release }) => {
+  const [before, after] = [old, next].map(({ image, release }) => {
     const maker = isComparable ? release!.maker : '';
     return `${maker} ${shortName(image)}:${parseImage(image).tag} ${release!.declared ?? ''}`;
   });
   const build =
-    was.version && is.version && is.upgrades.builds?.find(({ image }) => image.test(before) !== image.test(after));
+    previous.version &&
+    proposed.version &&
+    proposed.upgrades.builds?.find(({ image }) => image.test(before) !== image.test(after));
   if (build) {
-    return { message: `${now.image} meets the data of ${old.image}: ${build.outcome}`, uncertain: build.uncertain };
+    return { message: `${next.image} meets the data of ${old.image}: ${build.outcome}`, uncertain: build.uncertain };
   }
-  if (isSameName && (!isComparable || was.maker === is.maker)) return undefined;
+  if (isSameName && (!isComparable || previous.maker === proposed.maker)) return undefined;
   return {
     uncertain: true,
-    message: `whether ${now.image} reads the same settings as ${old.image}, and has the same extensions`,
+    message: `whether ${next.image} reads the same settings as ${old.image}, and has the same extensions`,
   };
 }
 
-function ofVersions(old: ComparedContainer, now: ComparedContainer, was: Release, is: Release): Objection | undefined {
-  const [from, to] = [was.version, is.version];
+function ofVersions(
+  old: ComparedContainer,
+  next: ComparedContainer,
+  previous: Release,
+  proposed: Release,
+): Objection | undefined {
+  const [from, to] = [previous.version, proposed.version];
   if (!from || !to) {
     return {
       uncertain: true,
-      message: `whether ${now.image} opens the data of ${old.image}: the tag of ${from ? now.image : old.image} names no version`,
+      message: `whether ${next.image} opens the data of ${old.image}: the tag of ${from ? next.image : old.image} names no version`,
     };
   }
-  const step = `${titled(is)} meets the data of ${from.join('.')}`;
-  const limit = is.upgrades.versions.find(
-    (each) => each.step(from, to) && old.meets({ matches: each.matches }) && now.meets({ unless: each.unless }),
+  const step = `${titled(proposed)} meets the data of ${from.join('.')}`;
+  const limit = proposed.upgrades.versions.find(
+    (each) => each.step(from, to) && old.meets({ matches: each.matches }) && next.meets({ unless: each.unless }),
   );
   if (limit) {
-    return { message: `${step}: ${limit.outcome}`, uncertain: limit.uncertain, page: pageFor(limit.page, old, now) };
+    return { message: `${step}: ${limit.outcome}`, uncertain: limit.uncertain, page: pageFor(limit.page, old, next) };
   }
   if (otherMajor(from, to)) {
     return { uncertain: true, message: `${step}: this is another major version; read its release notes` };
   }
-  const hasMinors = !is.upgrades.noMinors;
+  const hasMinors = !proposed.upgrades.noMinors;
   if (hasMinors && olderMinor(from, to)) {
     return { uncertain: true, message: `${step}: nothing is known about this downgrade` };
   }

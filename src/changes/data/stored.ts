@@ -11,16 +11,16 @@ const RULE = 'diff-stored-setting';
 const OFTEN_STORED = /PASSWORD|COOKIE|(ENCRYPTION|SECRET|MASTER)_?KEY|(CLUSTER|NODE)_?(ID|NAME)/i;
 
 /** Whether a setting changes that the server has stored, or that its members must agree on. */
-export function compareStored(old: ComparedContainer, now: ComparedContainer, outcome: Outcome): void {
+export function compareStored(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
   const hasData = dataMounts(old).length > 0;
-  const facts = now.release?.upgrades.stored ?? [];
+  const facts = next.release?.upgrades.stored ?? [];
   for (const fact of facts) {
-    if (fact.betweenMembers ? hasPeers(old) : hasData) compareSetting(fact, old, now, outcome);
+    if (fact.betweenMembers ? hasPeers(old) : hasData) compareSetting(fact, old, next, outcome);
   }
   // A variable that only carries a value into a known setting has been judged there.
   if (!hasData || outcome.hazards.some(({ ruleId }) => ruleId === RULE)) return;
   const known = new Set(facts.filter(({ presence }) => !presence).flatMap(({ settings = [] }) => settings));
-  const changed = [...now.variables.values()].filter(
+  const changed = [...next.variables.values()].filter(
     ({ name, value }) =>
       OFTEN_STORED.test(name) &&
       !name.endsWith('_FILE') &&
@@ -29,7 +29,7 @@ export function compareStored(old: ComparedContainer, now: ComparedContainer, ou
   );
   if (changed.length > 0) {
     outcome.notJudged.add(
-      `whether ${now.image} has stored the old value of ${changed.map(({ name }) => name).join(', ')}`,
+      `whether ${next.image} has stored the old value of ${changed.map(({ name }) => name).join(', ')}`,
     );
   }
 }
@@ -44,35 +44,38 @@ function hasPeers(container: ComparedContainer): boolean {
   );
 }
 
-function compareSetting(fact: StoredSetting, old: ComparedContainer, now: ComparedContainer, outcome: Outcome): void {
-  const [was, is] = [valueOf(fact, old, now), valueOf(fact, now, old)];
-  if (was?.value === is?.value) return;
-  if (!old.meets({ matches: fact.matches }) || !now.meets({ unless: fact.unless })) return;
-  const setting = is?.name || was?.name || '';
-  const subject = `${now.release!.software.title}: ${fact.what}${setting === '' || setting.endsWith(fact.what) ? '' : ` (${setting})`}`;
-  if (!is) {
+function compareSetting(fact: StoredSetting, old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  const [previous, proposed] = [valueOf(fact, old, next), valueOf(fact, next, old)];
+  if (previous?.value === proposed?.value) return;
+  if (!old.meets({ matches: fact.matches }) || !next.meets({ unless: fact.unless })) return;
+  const setting = proposed?.name || previous?.name || '';
+  const subject = `${next.release!.software.title}: ${fact.what}${setting === '' || setting.endsWith(fact.what) ? '' : ` (${setting})`}`;
+  if (!proposed) {
     if (fact.betweenMembers) {
       outcome.notJudged.add(`${subject} is no longer set; the manifests do not show what the members will use instead`);
     }
     return;
   }
-  if (!was) {
+  if (!previous) {
     outcome.notJudged.add(
       `${subject} is set for the first time; the manifests do not show what the server has used so far`,
     );
     return;
   }
-  if (was.unknown || is.unknown) {
+  if (previous.unknown || proposed.unknown) {
     outcome.notJudged.add(`${subject} may change; the manifests do not show both values`);
     return;
   }
-  if (fact.hurts && !fact.hurts(was.value, is.value)) return;
-  const isSecret = fact.secret || [was, is].some(({ secret, value }) => secret || /:\/\/[^/]*@/.test(value));
-  const isShown = !isSecret && was.value.length + is.value.length < 150;
-  const message = `${subject} changes${isShown ? ` from ${shown(was.value)} to ${shown(is.value)}` : ''}: ${fact.outcome}`;
-  const identity = { what: fact.settings?.[0] ?? fact.what, values: isSecret ? undefined : [was.value, is.value] };
+  if (fact.hurts && !fact.hurts(previous.value, proposed.value)) return;
+  const isSecret = fact.secret || [previous, proposed].some(({ secret, value }) => secret || /:\/\/[^/]*@/.test(value));
+  const isShown = !isSecret && previous.value.length + proposed.value.length < 150;
+  const message = `${subject} changes${isShown ? ` from ${shown(previous.value)} to ${shown(proposed.value)}` : ''}: ${fact.outcome}`;
+  const identity = {
+    what: fact.settings?.[0] ?? fact.what,
+    values: isSecret ? undefined : [previous.value, proposed.value],
+  };
   if (fact.uncertain) outcome.notJudged.add(message);
-  else outcome.hazard(RULE, is.origin, message, identity, pageFor(fact.page, old, now));
+  else outcome.hazard(RULE, proposed.origin, message, identity, pageFor(fact.page, old, next));
 }
 
 function valueOf(fact: StoredSetting, container: ComparedContainer, other: ComparedContainer): Value | undefined {

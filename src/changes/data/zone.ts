@@ -9,11 +9,11 @@ import { isSame } from '../differences';
 const TOPOLOGY = { zone: /(^|\/)zone$/, region: /(^|\/)region$/, node: /(^|\/)hostname$/ };
 
 /** Whether the new pods may still run where the volumes of the old ones are. */
-export function compareZones(old: SetView, now: SetView, outcome: Outcome): void {
-  const field = ['nodeSelector', 'affinity', 'nodeName'].find((each) => !isSame(old.pod[each], now.pod[each]));
+export function compareZones(old: SetView, next: SetView, outcome: Outcome): void {
+  const field = ['nodeSelector', 'affinity', 'nodeName'].find((each) => !isSame(old.pod[each], next.pod[each]));
   if (field === undefined) return;
   for (const [what, label] of Object.entries(TOPOLOGY)) {
-    const [before, after] = [termsOf(old, label), termsOf(now, label)];
+    const [before, after] = [termsOf(old, label), termsOf(next, label)];
     if (isSame(before, after) || after.some((term) => term.length === 0)) continue;
     const possible = namedIn(before);
     const lost = possible?.filter((value) => !allows(after, value));
@@ -27,7 +27,7 @@ export function compareZones(old: SetView, now: SetView, outcome: Outcome): void
     }
     const left = lost ? `${what} ${lost.join(', ')}` : `all ${what}s that they are spread over`;
     const message = `the pods may no longer run in ${left}, but their volumes do not move: a pod whose volume is there cannot start on its data; keep the ${what}, or move the data first`;
-    outcome.hazard('diff-data-zone', now.podPath(field), message, { what, values: [possible, namedIn(after)] });
+    outcome.hazard('diff-data-zone', next.podPath(field), message, { what, values: [possible, namedIn(after)] });
   }
 }
 

@@ -4,28 +4,29 @@ import type { Json } from '../../rules/rule';
 import { allowedDisruptions, desiredHealthy } from '../../rules/values/budget-arithmetic';
 import { map } from '../../rules/values/json';
 import { selects } from '../../rules/values/selector';
-import { type Draft, type Verdict, hazard, inPlace, none } from '../change';
+import { type FieldChange, type Verdict, hazard, inPlace, none } from '../change';
 import { type Difference, differences } from '../differences';
 import { isQuorum, votersOf } from '../set-changes';
 
 /** The effect of each changed field of a PodDisruptionBudget. None of them is immutable. */
-export function changesOfBudget(change: NeighbourChange): Draft[] {
-  return differences(change.old, change.now).map(
-    (difference): Draft => ({ ...difference, ...judge(change, difference) }),
-  );
+export function changesOfBudget(change: NeighbourChange): FieldChange[] {
+  return differences(change.old, change.next).map((difference): FieldChange => ({
+    ...difference,
+    ...judge(change, difference),
+  }));
 }
 
-function judge({ old, now, sets }: NeighbourChange, { path: [top, field] }: Difference): Verdict {
+function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Difference): Verdict {
   if (top === 'metadata') return none('diff-metadata', 'labels and annotations of a budget protect nothing');
   const protectedSets = sets.filter((set) => selects(old.spec?.selector, podLabelsOf(set)));
-  const isStillSelected = (set: Json): boolean => selects(now.spec?.selector, podLabelsOf(set));
+  const isStillSelected = (set: Json): boolean => selects(next.spec?.selector, podLabelsOf(set));
   if (field === 'selector' && protectedSets.length > 0 && !protectedSets.some(isStillSelected)) {
     return hazard(
       'diff-pdb-selector',
       'no running pod has these labels: a drain may evict all members at once until pods with a new template run',
     );
   }
-  const endangered = protectedSets.find((set) => isQuorum(set) && keepsMajority(old, set) && !keepsMajority(now, set));
+  const endangered = protectedSets.find((set) => isQuorum(set) && keepsMajority(old, set) && !keepsMajority(next, set));
   if (endangered !== undefined) {
     return hazard(
       'diff-pdb-quorum',

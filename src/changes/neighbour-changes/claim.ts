@@ -2,7 +2,7 @@ import type { NeighbourChange } from './neighbour-change';
 import { NEVER_PRUNED } from '../../identity/labels';
 import type { Json } from '../../rules/rule';
 import { map } from '../../rules/values/json';
-import { type Draft, type Verdict, hazard, inPlace, none, rejected } from '../change';
+import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../change';
 import { type Difference, differences } from '../differences';
 import { LAST_APPLIED } from '../filled-in';
 import { amountOf } from '../quantity';
@@ -22,8 +22,8 @@ export function claimRemoved(claim: Json): Verdict {
 }
 
 /** The effect of each changed field of a PVC. */
-export function changesOfClaim({ old, now }: NeighbourChange): Draft[] {
-  return differences(old, now).map((difference): Draft => ({ ...difference, ...judge(difference) }));
+export function changesOfClaim({ old, next }: NeighbourChange): FieldChange[] {
+  return differences(old, next).map((difference): FieldChange => ({ ...difference, ...judge(difference) }));
 }
 
 /** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2598-2622 */

@@ -2,20 +2,23 @@ import { type NeighbourChange, podLabelsOf } from './neighbour-change';
 import type { Json } from '../../rules/rule';
 import { list } from '../../rules/values/json';
 import { mapSelects } from '../../rules/values/selector';
-import { type Draft, type Verdict, hazard, inPlace, none, rejected } from '../change';
+import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../change';
 import { type Difference, differences } from '../differences';
 
 const IMMEDIATE = 'takes effect at once; no pod restarts';
 
 /** The effect of each changed field of a Service. */
-export function changesOfService(change: NeighbourChange): Draft[] {
-  const { old, now, unsaid } = change;
-  const drafts = differences(old, now).map((difference): Draft => ({ ...difference, ...judge(change, difference) }));
-  const losesNone = unsaid && !drafts.some(({ path }) => path[1] === 'clusterIP');
-  return losesNone ? [...drafts, removalOfNone()] : drafts;
+export function changesOfService(change: NeighbourChange): FieldChange[] {
+  const { old, next, dropsClusterIpNone } = change;
+  const fieldChanges = differences(old, next).map((difference): FieldChange => ({
+    ...difference,
+    ...judge(change, difference),
+  }));
+  const losesNone = dropsClusterIpNone && !fieldChanges.some(({ path }) => path[1] === 'clusterIP');
+  return losesNone ? [...fieldChanges, removalOfNone()] : fieldChanges;
 }
 
-function removalOfNone(): Draft {
+function removalOfNone(): FieldChange {
   const path = ['spec', 'clusterIP'];
   const verdict = none(
     'diff-service-none-removed',
@@ -26,7 +29,7 @@ function removalOfNone(): Draft {
 
 function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Verdict {
   if (top === 'metadata') return none('diff-metadata', 'labels and annotations of a Service change no address');
-  const bothSpecs: Json[] = [change.old.spec, change.now.spec];
+  const bothSpecs: Json[] = [change.old.spec, change.next.spec];
   switch (field) {
     case 'clusterIP':
     case 'clusterIPs':
@@ -47,7 +50,7 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
           )
         : inPlace('diff-service', IMMEDIATE);
     case 'publishNotReadyAddresses':
-      return from === true && change.governs
+      return from === true && change.isGoverning
         ? inPlace(
             'diff-service-publish-not-ready',
             'members that are not ready have no name from now on, also during a rolling restart',
@@ -59,28 +62,28 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
   }
 }
 
-function judgeClusterIp({ now, minor }: NeighbourChange): Verdict {
-  const { type, clusterIP, clusterIPs } = now.spec;
+function judgeClusterIp({ next, minor }: NeighbourChange): Verdict {
+  const { type, clusterIP, clusterIPs } = next.spec;
   if (type === 'ExternalName') return inPlace('diff-service-cluster-ip', 'an ExternalName has no address');
   const value = minor < 36 ? '…' : JSON.stringify(list(clusterIPs).length > 0 ? clusterIPs : [clusterIP]);
   return refusal('diff-service-cluster-ip', `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`);
 }
 
-function judgeType({ now, governs }: NeighbourChange, type: string): Verdict {
-  if (now.spec.clusterIP === 'None' && type !== 'ClusterIP' && type !== 'ExternalName') {
+function judgeType({ next, isGoverning }: NeighbourChange, type: string): Verdict {
+  if (next.spec.clusterIP === 'None' && type !== 'ClusterIP' && type !== 'ExternalName') {
     return refusal(
       'diff-service-type',
       `spec.clusterIPs[0]: Invalid value: "None": may not be set to 'None' for ${type} services`,
     );
   }
-  return governs && type === 'ExternalName'
+  return isGoverning && type === 'ExternalName'
     ? hazard('diff-service-type', 'the pods of the set lose their names')
     : inPlace('diff-service-type', IMMEDIATE);
 }
 
-function judgeSelector({ old, now, sets }: NeighbourChange): Verdict {
+function judgeSelector({ old, next, sets }: NeighbourChange): Verdict {
   const served = sets.filter((set) => mapSelects(old.spec.selector, podLabelsOf(set)));
-  if (served.length === 0 || served.some((set) => mapSelects(now.spec.selector, podLabelsOf(set)))) {
+  if (served.length === 0 || served.some((set) => mapSelects(next.spec.selector, podLabelsOf(set)))) {
     return inPlace('diff-service-selector', IMMEDIATE);
   }
   return hazard(

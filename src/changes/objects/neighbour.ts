@@ -1,30 +1,30 @@
 import type { Update } from './update';
 import { map } from '../../rules/values/json';
-import type { Draft } from '../change';
+import type { FieldChange } from '../change';
 import { isLive, withAllocated } from '../kept';
 import { type NeighbourChange, changesOfBudget, changesOfClaim, changesOfService } from '../neighbour-changes';
 import type { Renderings } from '../renderings';
 
 /** Returns the effect of each changed field of a Service, a PodDisruptionBudget or a PVC. */
-export function judgeNeighbour({ old, now, oldStored, newStored }: Update, renderings: Renderings): Draft[] {
+export function judgeNeighbour({ old, next, oldStored, newStored }: Update, renderings: Renderings): FieldChange[] {
   const change: NeighbourChange = {
     old: oldStored,
-    now: newStored,
+    next: newStored,
     minor: renderings.minor,
     sets: renderings.remaining(renderings.before.selectedBy(old)),
-    governs: renderings.remaining(renderings.before.namedBy(old)).length > 0,
-    unsaid: map(old.spec).clusterIP === 'None' && !map(now.spec).clusterIP,
+    isGoverning: renderings.remaining(renderings.before.namedBy(old)).length > 0,
+    dropsClusterIpNone: map(old.spec).clusterIP === 'None' && !map(next.spec).clusterIP,
   };
-  switch (now.kind) {
+  switch (next.kind) {
     case 'Service':
-      return changesOfService({ ...change, now: withAllocated(oldStored, newStored) });
+      return changesOfService({ ...change, next: withAllocated(oldStored, newStored) });
     case 'PodDisruptionBudget':
       return changesOfBudget(change);
     case 'PersistentVolumeClaim': {
       // A cluster adds the volume and the default class to a PVC, and an apply keeps them. It tries to remove only what an earlier manifest had.
       if (!isLive(old)) return changesOfClaim(change);
       const spec = { ...map(oldStored.spec), ...map(newStored.spec) };
-      return changesOfClaim({ ...change, now: { ...newStored, spec } });
+      return changesOfClaim({ ...change, next: { ...newStored, spec } });
     }
     default:
       return [];

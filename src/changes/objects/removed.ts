@@ -31,20 +31,20 @@ export function reportRemovedNamespaces({ live, before, paired }: Renderings, re
     'diff-namespace-removed',
     'the Namespace is no longer rendered: pruning deletes it with every set and claim in it, whatever their retention policy',
   );
-  for (const { old, now } of paired.others) {
-    if (now !== undefined || old.kind !== 'Namespace') continue;
+  for (const { old, next } of paired.others) {
+    if (next !== undefined || old.kind !== 'Namespace') continue;
     // A StatefulSet without a namespace may be applied to this one.
     if (inUse.has(nameOf(old)) || inUse.has('')) results.add(old, ofWholeObject(verdict));
   }
 }
 
 /** A StatefulSet becomes a Deployment with the same name, or the other way round. */
-function judgeOtherKind(old: Json, now: Json, renderings: Renderings, results: Results): Verdict {
-  const what = `this ${old.kind} is a ${now.kind} now`;
-  if (!keepsClaims(renderings.before.viewOf(old), renderings.after.viewOf(now))) {
+function judgeOtherKind(old: Json, next: Json, renderings: Renderings, results: Results): Verdict {
+  const what = `this ${old.kind} is a ${next.kind} now`;
+  if (!keepsClaims(renderings.before.viewOf(old), renderings.after.viewOf(next))) {
     return hazard('diff-kind-changed', `${what}: its claims and their data are not carried over`);
   }
-  results.addAll(now, judgeData(old, now, renderings, results));
+  results.addAll(next, judgeData(old, next, renderings, results));
   return inPlace(
     'diff-kind-changed',
     `${what}, on the same claims; stop the old one first, so that they do not both write`,
@@ -52,8 +52,8 @@ function judgeOtherKind(old: Json, now: Json, renderings: Renderings, results: R
   );
 }
 
-function keepsClaims(old: SetView, now: SetView): boolean {
-  const [oldClaims, newClaims] = [old, now].map(({ volumes }): string[] =>
+function keepsClaims(old: SetView, next: SetView): boolean {
+  const [oldClaims, newClaims] = [old, next].map(({ volumes }): string[] =>
     volumes.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []),
   );
   return old.claims.length === 0 && oldClaims.length > 0 && oldClaims.every((claim) => newClaims.includes(claim));

@@ -7,7 +7,7 @@ export interface Update {
   /** The old object as it is written. */
   readonly old: Json;
   /** The new object as it is written. */
-  readonly now: Json;
+  readonly next: Json;
   /** The old object with its defaults. */
   readonly oldStored: Json;
   /** The new object with its defaults, and with the fields of a live object that an apply leaves in place. */
@@ -16,12 +16,12 @@ export interface Update {
   readonly hasDroppedFields: boolean;
 }
 
-export function updateOf(old: Json, now: Json, minor: number): Update {
+export function updateOf(old: Json, next: Json, minor: number): Update {
   let hasDroppedFields = false;
-  const [oldStored, newStored] = [old, withKept(old, now)].map((object) =>
+  const [oldStored, newStored] = [old, withKept(old, next)].map((object) =>
     filledIn(object, minor, () => {
       hasDroppedFields = true;
     }),
   );
-  return { old, now, oldStored, newStored, hasDroppedFields };
+  return { old, next, oldStored, newStored, hasDroppedFields };
 }

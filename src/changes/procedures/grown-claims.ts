@@ -1,6 +1,6 @@
 import type { Condition, Step } from './procedure';
 import { quoted } from './shell';
-import type { Situation, SetCommands } from './situation';
+import type { Transition, SetCommands } from './transition';
 import { claimName } from '../../identity/names';
 import type { Json } from '../../rules/rule';
 import { list } from '../../rules/values/json';
@@ -14,11 +14,11 @@ export interface Growth {
 
 const storageOf = (claim: Json) => claim?.spec?.resources?.requests?.storage;
 
-export function grownClaims({ name, old, declared }: Situation, target: SetCommands): Growth {
+export function grownClaims({ name, old, declared }: Transition, target: SetCommands): Growth {
   const larger = list(declared.spec.volumeClaimTemplates).flatMap((claim) => {
-    const was = list(old.spec.volumeClaimTemplates).find(({ metadata }) => metadata.name === claim.metadata.name);
+    const previous = list(old.spec.volumeClaimTemplates).find(({ metadata }) => metadata.name === claim.metadata.name);
     const claims = target.ordinals.map((ordinal) => claimName(claim.metadata.name, name, ordinal));
-    return Number(amountOf(storageOf(claim))) > Number(amountOf(storageOf(was)))
+    return Number(amountOf(storageOf(claim))) > Number(amountOf(storageOf(previous)))
       ? [{ claims, storage: String(written(storageOf(claim))) }]
       : [];
   });

@@ -1,51 +1,51 @@
 import { changedMembers } from './members';
-import type { Procedure, Way } from './procedure';
+import type { Procedure, ManualSteps } from './procedure';
 import { recreated } from './recreated';
 import { renamed } from './renamed';
 import { scaledDown } from './scaled-down';
-import type { Situation } from './situation';
 import { staged } from './staged';
+import type { Transition } from './transition';
 import { namespaceOf } from '../../rules/objects/object-set';
-import type { Draft } from '../change';
+import type { FieldChange } from '../change';
 import { isQuorum } from '../set-changes';
 
 export type { Procedure, Step } from './procedure';
-export type { Situation } from './situation';
+export type { Transition } from './transition';
 
 /** Names that need no quotes in a shell, and that the API server takes. */
 const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 
 /**
- * The way to a new set for which somebody is needed; undefined where none was tried.
+ * The manual steps that lead to the new StatefulSet; undefined if no tested ones exist.
  *
- * @param drafts what an apply would do
+ * @param fieldChanges what an apply would do
  */
-export function procedureOf(situation: Situation, drafts: readonly Draft[]): Procedure | undefined {
-  return isUsable(situation) ? owned(situation, wayOf(situation, drafts)) : undefined;
+export function procedureOf(transition: Transition, fieldChanges: readonly FieldChange[]): Procedure | undefined {
+  return isUsable(transition) ? withOwner(transition, manualStepsFor(transition, fieldChanges)) : undefined;
 }
 
-function wayOf(situation: Situation, drafts: readonly Draft[]): Way | undefined {
-  const { old, now, members } = situation;
-  if (drafts.some(({ effect }) => effect === 'rejected')) return recreated(situation);
-  if (old.spec.replicas === now.spec.replicas) return staged(situation, drafts);
+function manualStepsFor(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
+  const { old, next, members } = transition;
+  if (fieldChanges.some(({ effect }) => effect === 'rejected')) return recreated(transition);
+  if (old.spec.replicas === next.spec.replicas) return staged(transition, fieldChanges);
   // Without the server's own steps, removing the pods of a quorum is the outage itself.
-  if (members || isQuorum(now)) return now.spec.replicas > 0 ? changedMembers(situation, drafts) : undefined;
-  return scaledDown(situation, drafts);
+  if (members || isQuorum(next)) return next.spec.replicas > 0 ? changedMembers(transition, fieldChanges) : undefined;
+  return scaledDown(transition, fieldChanges);
 }
 
 /** The same for a set that had another name or namespace. */
 export function procedureOfRenamed(
-  situation: Situation,
-  was: Pick<Situation, 'name' | 'namespace'>,
+  transition: Transition,
+  previous: Pick<Transition, 'name' | 'namespace'>,
 ): Procedure | undefined {
-  return isUsable(situation) && isUsable({ ...situation, ...was })
-    ? owned(situation, renamed(situation, was))
+  return isUsable(transition) && isUsable({ ...transition, ...previous })
+    ? withOwner(transition, renamed(transition, previous))
     : undefined;
 }
 
 /** Whether pods run, and all names can be used in a command. */
-function isUsable({ name, namespace, old, now }: Situation): boolean {
-  const claims = [...old.spec.volumeClaimTemplates, ...now.spec.volumeClaimTemplates].map(
+function isUsable({ name, namespace, old, next }: Transition): boolean {
+  const claims = [...old.spec.volumeClaimTemplates, ...next.spec.volumeClaimTemplates].map(
     (claim) => claim?.metadata?.name,
   );
   return (
@@ -57,6 +57,6 @@ function isUsable({ name, namespace, old, now }: Situation): boolean {
   );
 }
 
-function owned({ declared, name }: Situation, way: Way | undefined): Procedure | undefined {
-  return way && { namespace: namespaceOf(declared), name, ...way };
+function withOwner({ declared, name }: Transition, manualSteps: ManualSteps | undefined): Procedure | undefined {
+  return manualSteps && { namespace: namespaceOf(declared), name, ...manualSteps };
 }

@@ -1,16 +1,16 @@
-import type { Step, Way } from './procedure';
+import type { Step, ManualSteps } from './procedure';
 import { quoted } from './shell';
-import { PAUSED, SetCommands, type Situation } from './situation';
+import { PAUSED, SetCommands, type Transition } from './transition';
 import { claimName, podName } from '../../identity/names';
 import { commandLine } from '../../rules/objects/container-inputs';
 import type { Json } from '../../rules/rule';
 import type { Joiner, MemberSteps, Names } from '../../software/upgrades/upgrades';
-import type { Draft } from '../change';
+import type { FieldChange } from '../change';
 import type { ComparedContainer } from '../data/compared-container';
 import { isSame } from '../differences';
 
 /** The pod template often lists the members, so it may change with their number. */
-const BESIDE = new Set(['diff-metadata', 'diff-template']);
+const MAY_ACCOMPANY = new Set(['diff-metadata', 'diff-template']);
 /** No quorum has more voters, and each one adds several steps. */
 const MOST_MEMBERS = 15;
 
@@ -19,23 +19,24 @@ const MOST_MEMBERS = 15;
  *
  * @returns undefined where no steps are known for the server as it is configured, or something else changes too
  */
-export function changedMembers(situation: Situation, drafts: readonly Draft[]): Way | undefined {
-  const { old, now, members, newMembers } = situation;
-  if (!members || !newMembers || Math.max(old.spec.replicas, now.spec.replicas) > MOST_MEMBERS) return undefined;
+export function changedMembers(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
+  const { old, next, members, newMembers } = transition;
+  if (!members || !newMembers || Math.max(old.spec.replicas, next.spec.replicas) > MOST_MEMBERS) return undefined;
   const steps = members.membership.steps?.find(
     (each) => members.container.meets(each) && newMembers.container.meets(each),
   );
-  const ruleId = now.spec.replicas > old.spec.replicas ? 'diff-replicas-up' : 'diff-replicas-down';
-  const isPlain = [old, now].every(
+  const ruleId = next.spec.replicas > old.spec.replicas ? 'diff-replicas-up' : 'diff-replicas-down';
+  const isPlain = [old, next].every(
     ({ spec }) => spec.updateStrategy.type === 'RollingUpdate' && !spec.updateStrategy.rollingUpdate?.partition,
   );
-  const isAlone = drafts.every(
-    (draft) => draft.ruleId === ruleId || (BESIDE.has(draft.ruleId) && draft.effect !== 'hazard'),
+  const isAlone = fieldChanges.every(
+    (fieldChange) =>
+      fieldChange.ruleId === ruleId || (MAY_ACCOMPANY.has(fieldChange.ruleId) && fieldChange.effect !== 'hazard'),
   );
   if (!steps || !isPlain || !isAlone) return undefined;
-  const writer = new MemberWriter(situation, steps, members.container, newMembers.container);
-  const way = ruleId === 'diff-replicas-up' ? writer.grow() : writer.shrink();
-  return writer.isComplete ? { ruleIds: [ruleId], ...way, back: [] } : undefined;
+  const writer = new MemberWriter(transition, steps, members.container, newMembers.container);
+  const manualSteps = ruleId === 'diff-replicas-up' ? writer.grow() : writer.shrink();
+  return writer.isComplete ? { ruleIds: [ruleId], ...manualSteps, back: [] } : undefined;
 }
 
 class MemberWriter {
@@ -44,21 +45,21 @@ class MemberWriter {
   private readonly commands: SetCommands;
 
   constructor(
-    private readonly situation: Situation,
+    private readonly transition: Transition,
     private readonly server: MemberSteps,
     private readonly old: ComparedContainer,
-    private readonly now: ComparedContainer,
+    private readonly next: ComparedContainer,
   ) {
-    this.commands = new SetCommands(situation);
+    this.commands = new SetCommands(transition);
   }
 
-  shrink(): Pick<Way, 'before' | 'steps'> {
+  shrink(): Pick<ManualSteps, 'before' | 'steps'> {
     const {
-      situation: { old, now },
+      transition: { old, next },
       commands,
     } = this;
     const steps: Step[] = [];
-    for (let size = old.spec.replicas - 1; size >= now.spec.replicas; size--) {
+    for (let size = old.spec.replicas - 1; size >= next.spec.replicas; size--) {
       const member = this.member(this.old, size, size);
       steps.push(...this.server.leave(member), {
         what: `remove the pod ${member.pod}`,
@@ -73,16 +74,16 @@ class MemberWriter {
     };
   }
 
-  grow(): Pick<Way, 'before' | 'steps'> {
+  grow(): Pick<ManualSteps, 'before' | 'steps'> {
     const {
-      situation: { name, old, now },
+      transition: { name, old, next },
       commands,
       server,
     } = this;
     const steps: Step[] = [];
     const claims: string[] = [];
-    for (let size = old.spec.replicas + 1; size <= now.spec.replicas; size++) {
-      const member = this.member(this.now, size - 1, size);
+    for (let size = old.spec.replicas + 1; size <= next.spec.replicas; size++) {
+      const member = this.member(this.next, size - 1, size);
       claims.push(
         ...old.spec.volumeClaimTemplates.map(({ metadata }: Json) => claimName(metadata.name, name, member.ordinal)),
       );
@@ -93,7 +94,7 @@ class MemberWriter {
       command: `found=$(kubectl get pvc ${claims.join(' ')}${commands.at} --ignore-not-found -o name) && echo "\${found:-none}"`,
       prints: 'none',
     };
-    const ready = this.counts('readyReplicas', now.spec.replicas).check;
+    const ready = this.counts('readyReplicas', next.spec.replicas).check;
     const release = `kubectl patch statefulset ${commands.set} -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'`;
     const apply = {
       what: 'once all are ready, apply the file to all members',
@@ -138,7 +139,7 @@ class MemberWriter {
 
   private member(container: ComparedContainer, index: number, size: number): Joiner {
     const {
-      situation: { name, old },
+      transition: { name, old },
       commands,
     } = this;
     const ordinal = old.spec.ordinals.start + index;
@@ -168,7 +169,7 @@ class MemberWriter {
   private counts(field: string, count: number): Pick<Step, 'check' | 'prints'> {
     return {
       check: `kubectl wait statefulset/${this.commands.set} --for=jsonpath='{.status.${field}}'=${count} --timeout=10m`,
-      prints: `statefulset.apps/${this.situation.name} condition met`,
+      prints: `statefulset.apps/${this.transition.name} condition met`,
     };
   }
 

@@ -18,7 +18,7 @@ export interface Step {
 }
 
 /** A way from the old set to the new one that keeps its data. The oracle runs each kind of it, there and back. */
-export interface Way {
+export interface ManualSteps {
   /** The changes that need it. */
   readonly ruleIds: readonly string[];
   readonly before: readonly Condition[];
@@ -27,8 +27,8 @@ export interface Way {
   readonly back: readonly Step[];
 }
 
-/** A way, and whose it is. */
-export interface Procedure extends Way {
+/** Manual steps, with the StatefulSet that they are for. */
+export interface Procedure extends ManualSteps {
   readonly namespace: string;
   readonly name: string;
 }

@@ -1,6 +1,6 @@
 import { grownClaims } from './grown-claims';
-import type { Condition, Step, Way } from './procedure';
-import { notByLabel, PAUSED, Situation, SetCommands } from './situation';
+import type { Condition, Step, ManualSteps } from './procedure';
+import { notTrackedByLabel, PAUSED, Transition, SetCommands } from './transition';
 import { isSame } from '../differences';
 import { filledIn } from '../filled-in';
 import { changesOfSet } from '../set-changes';
@@ -16,7 +16,7 @@ const REFUSED = new Set([
 ]);
 
 /** Fields that may change in the same step. */
-const BESIDE = new Set([
+const MAY_ACCOMPANY = new Set([
   'diff-metadata',
   'diff-template',
   'diff-update-strategy',
@@ -27,34 +27,34 @@ const BESIDE = new Set([
 /**
  * The set is deleted without its pods and made again, for fields that the API server lets nobody change.
  *
- * @returns undefined where something changes with which it was not tried
+ * @returns undefined if something else changes with which these steps were not tested
  */
-export function recreated(situation: Situation): Way | undefined {
-  const { name, old, minor, declared } = situation;
+export function recreated(transition: Transition): ManualSteps | undefined {
+  const { name, old, minor, declared } = transition;
   // Nothing is left of the old object then: neither what an autoscaler has written, nor a restart by hand.
-  const now = filledIn(declared, minor);
-  const drafts = changesOfSet({ name, old, now, minor, unsaid: false });
-  const isTried = drafts.every(({ ruleId, effect }) =>
-    effect === 'rejected' ? REFUSED.has(ruleId) : effect !== 'hazard' && BESIDE.has(ruleId),
+  const next = filledIn(declared, minor);
+  const fieldChanges = changesOfSet({ name, old, next, minor, dropsReplicas: false });
+  const isTested = fieldChanges.every(({ ruleId, effect }) =>
+    effect === 'rejected' ? REFUSED.has(ruleId) : effect !== 'hazard' && MAY_ACCOMPANY.has(ruleId),
   );
-  const restarts = !isSame(old.spec.template, now.spec.template);
-  const isMoved = old.spec.serviceName !== now.spec.serviceName;
+  const restarts = !isSame(old.spec.template, next.spec.template);
+  const isMoved = old.spec.serviceName !== next.spec.serviceName;
   // Members that restart with new names find no others before those have restarted too.
-  if (!isTried || declared.spec.replicas === undefined || (isMoved && restarts)) return undefined;
+  if (!isTested || declared.spec.replicas === undefined || (isMoved && restarts)) return undefined;
   if (
-    now.spec.updateStrategy.type !== 'RollingUpdate' ||
+    next.spec.updateStrategy.type !== 'RollingUpdate' ||
     old.spec.persistentVolumeClaimRetentionPolicy.whenDeleted !== 'Retain'
   ) {
     return undefined;
   }
-  const target = new SetCommands(situation);
-  const growth = grownClaims(situation, target);
+  const target = new SetCommands(transition);
+  const growth = grownClaims(transition, target);
   const members = target.members(restarts ? { pods: [] } : {});
   const settled = target.settled(members);
   const effects = [
     'make the new set: this applies everything in the file',
     ...(restarts ? ['the new template restarts the pods'] : []),
-    ...(growth.steps.length === 0 && drafts.some(({ ruleId }) => ruleId.startsWith('diff-vct-'))
+    ...(growth.steps.length === 0 && fieldChanges.some(({ ruleId }) => ruleId.startsWith('diff-vct-'))
       ? ['claims that exist stay as they are']
       : []),
     ...(isMoved
@@ -64,8 +64,8 @@ export function recreated(situation: Situation): Way | undefined {
       : []),
   ];
   return {
-    ruleIds: [...new Set(drafts.flatMap(({ ruleId, effect }) => (effect === 'rejected' ? ruleId : [])))],
-    before: [...before(situation, target), ...growth.before],
+    ruleIds: [...new Set(fieldChanges.flatMap(({ ruleId, effect }) => (effect === 'rejected' ? ruleId : [])))],
+    before: [...before(transition, target), ...growth.before],
     steps: [
       target.kept,
       target.noted(members),
@@ -80,10 +80,10 @@ export function recreated(situation: Situation): Way | undefined {
   };
 }
 
-function before({ old }: Situation, target: SetCommands): Condition[] {
+function before({ old }: Transition, target: SetCommands): Condition[] {
   return [
     PAUSED,
-    ...notByLabel(old),
+    ...notTrackedByLabel(old),
     target.retains('whenDeleted'),
     target.ready,
     {

@@ -1,5 +1,5 @@
-import type { Step, Way } from './procedure';
-import { notByLabel, PAUSED, Situation, SetCommands } from './situation';
+import type { Step, ManualSteps } from './procedure';
+import { notTrackedByLabel, PAUSED, Transition, SetCommands } from './transition';
 import type { Json } from '../../rules/rule';
 import { isSame } from '../differences';
 
@@ -9,41 +9,44 @@ const RETAIN = '-p \'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}\'';
 /**
  * The old set stops, and its volumes are bound to the claims of a set with another name or namespace.
  *
- * @param was name and namespace of the old set
+ * @param previous name and namespace of the old set
  * @returns undefined where the new set asks for other volumes than the old one has, or where there are none
  */
-export function renamed(situation: Situation, was: Pick<Situation, 'name' | 'namespace'>): Way | undefined {
-  const { old, now } = situation;
-  const [before, after] = [old, now].map(({ spec }) => [
+export function renamed(
+  transition: Transition,
+  previous: Pick<Transition, 'name' | 'namespace'>,
+): ManualSteps | undefined {
+  const { old, next } = transition;
+  const [before, after] = [old, next].map(({ spec }) => [
     spec.replicas,
     spec.ordinals.start,
     spec.volumeClaimTemplates.map((claim: Json) => [claim.metadata.name, claim.spec]),
   ]);
   if (old.spec.volumeClaimTemplates.length === 0 || !isSame(before, after)) return undefined;
   if (
-    [old, now].some(({ spec }) => spec.updateStrategy.type !== 'RollingUpdate') ||
+    [old, next].some(({ spec }) => spec.updateStrategy.type !== 'RollingUpdate') ||
     old.spec.persistentVolumeClaimRetentionPolicy.whenDeleted !== 'Retain'
   ) {
     return undefined;
   }
-  const [from, to] = [new SetCommands({ ...situation, ...was }), new SetCommands(situation)];
+  const [from, to] = [new SetCommands({ ...transition, ...previous }), new SetCommands(transition)];
   const volumes = new Volumes(from);
   return {
-    ruleIds: [was.namespace === situation.namespace ? 'diff-sts-rename' : 'diff-namespace'],
+    ruleIds: [previous.namespace === transition.namespace ? 'diff-sts-rename' : 'diff-namespace'],
     before: [
       PAUSED,
-      ...notByLabel(old, now),
+      ...notTrackedByLabel(old, next),
       { what: `${to.set} is meant to get the data of ${from.set}: diff has only seen that they are alike` },
       {
         what: 'you have a backup, all pods may be down for a while, and the software starts on its data under new host names',
       },
-      ...(was.namespace === situation.namespace
+      ...(previous.namespace === transition.namespace
         ? []
         : [
             {
               what: 'the new namespace exists, with the Secrets and ConfigMaps that the pods need',
-              command: `kubectl get namespace ${situation.namespace} -o name`,
-              prints: `namespace/${situation.namespace}`,
+              command: `kubectl get namespace ${transition.namespace} -o name`,
+              prints: `namespace/${transition.namespace}`,
             },
           ]),
       { what: 'the new set has no claims yet', command: none('pvc', to.claims, to), prints: 'none' },
@@ -55,7 +58,7 @@ export function renamed(situation: Situation, was: Pick<Situation, 'name' | 'nam
       volumes.noted,
       volumes.retained,
       volumes.released(from, 'old'),
-      volumes.reserved(to, situation.namespace, `\${claim%-${was.name}-*}-${situation.name}-\${claim##*-}`),
+      volumes.reserved(to, transition.namespace, `\${claim%-${previous.name}-*}-${transition.name}-\${claim##*-}`),
       {
         what: 'make the new set: this applies everything in the file, so bring other renamed sets in it to this step first',
         command: to.apply,

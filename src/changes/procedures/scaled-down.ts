@@ -1,25 +1,25 @@
-import type { Way } from './procedure';
-import { PAUSED, Situation, SetCommands } from './situation';
-import type { Draft } from '../change';
+import type { ManualSteps } from './procedure';
+import { PAUSED, Transition, SetCommands } from './transition';
+import type { FieldChange } from '../change';
 
 /**
  * Pods that the others do not count on go from the top, and their claims stay.
  *
- * @returns undefined where something changes with which it was not tried, or claims are to go
+ * @returns undefined if something else changes with which these steps were not tested, or claims are to go
  */
-export function scaledDown(situation: Situation, drafts: readonly Draft[]): Way | undefined {
-  const { old, now } = situation;
-  const keeps = [old, now].every(({ spec }) => spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Retain');
+export function scaledDown(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
+  const { old, next } = transition;
+  const keeps = [old, next].every(({ spec }) => spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Retain');
   // kubectl has no rollout status for OnDelete.
   if (
     !keeps ||
-    now.spec.updateStrategy.type !== 'RollingUpdate' ||
-    !drafts.every(({ ruleId }) => ruleId === 'diff-replicas-down' || ruleId === 'diff-metadata')
+    next.spec.updateStrategy.type !== 'RollingUpdate' ||
+    !fieldChanges.every(({ ruleId }) => ruleId === 'diff-replicas-down' || ruleId === 'diff-metadata')
   ) {
     return undefined;
   }
-  const target = new SetCommands(situation);
-  const [from, to]: number[] = [old.spec.replicas, now.spec.replicas];
+  const target = new SetCommands(transition);
+  const [from, to]: number[] = [old.spec.replicas, next.spec.replicas];
   const staying = target.members({ names: target.pods.slice(0, to) });
   const scale = (replicas: number) => `kubectl scale statefulset ${target.set} --replicas=${replicas}`;
   return {
@@ -31,7 +31,7 @@ export function scaledDown(situation: Situation, drafts: readonly Draft[]): Way 
         what: 'remove the pods',
         command: scale(to),
         check: `kubectl wait statefulset/${target.set} --for=jsonpath='{.status.replicas}'=${to} --timeout=10m`,
-        prints: `statefulset.apps/${situation.name} condition met`,
+        prints: `statefulset.apps/${transition.name} condition met`,
       },
       { what: 'apply the file', command: target.apply, ...target.settled(staying) },
     ],

@@ -1,10 +1,10 @@
-import type { Step, Way } from './procedure';
-import { PAUSED, Situation, SetCommands } from './situation';
+import type { Step, ManualSteps } from './procedure';
+import { PAUSED, Transition, SetCommands } from './transition';
 import { map } from '../../rules/values/json';
-import type { Draft } from '../change';
+import type { FieldChange } from '../change';
 
 /** Fields that may change in the same step. */
-const BESIDE = new Set([
+const MAY_ACCOMPANY = new Set([
   'diff-metadata',
   'diff-template',
   'diff-update-strategy',
@@ -15,20 +15,22 @@ const BESIDE = new Set([
 /**
  * The new template reaches one member after the other, from the top, each when somebody has seen that the others are well.
  *
- * @returns undefined where something changes with which it was not tried, or where the manifest itself names a partition, which an apply would set
+ * @returns undefined if something else changes with which these steps were not tested, or where the manifest itself names a partition, which an apply would set
  */
-export function staged(situation: Situation, drafts: readonly Draft[]): Way | undefined {
-  const { old, now, declared } = situation;
-  const isRolling = [old, now].every(({ spec }) => spec.updateStrategy.type === 'RollingUpdate');
+export function staged(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
+  const { old, next, declared } = transition;
+  const isRolling = [old, next].every(({ spec }) => spec.updateStrategy.type === 'RollingUpdate');
   const isHeld = map(map(declared.spec.updateStrategy).rollingUpdate).partition !== undefined;
   if (
     !isRolling ||
     isHeld ||
-    !drafts.every(({ ruleId, effect }) => BESIDE.has(ruleId) && (effect !== 'hazard' || ruleId === 'diff-template'))
+    !fieldChanges.every(
+      ({ ruleId, effect }) => MAY_ACCOMPANY.has(ruleId) && (effect !== 'hazard' || ruleId === 'diff-template'),
+    )
   ) {
     return undefined;
   }
-  const target = new SetCommands(situation);
+  const target = new SetCommands(transition);
   const count = target.pods.length;
   const partition = `kubectl get statefulset ${target.set} -o jsonpath='{.spec.updateStrategy.rollingUpdate.partition}'`;
   const revision = `kubectl get statefulset ${target.set} -o jsonpath='{.status.updateRevision}'`;
@@ -52,7 +54,7 @@ export function staged(situation: Situation, drafts: readonly Draft[]): Way | un
       {
         what: 'each has been ready for minReadySeconds',
         command: `kubectl wait statefulset/${target.set} --for=jsonpath='{.status.availableReplicas}'=${count}`,
-        prints: `statefulset.apps/${situation.name} condition met`,
+        prints: `statefulset.apps/${transition.name} condition met`,
       },
     ],
     steps: [
@@ -71,7 +73,7 @@ export function staged(situation: Situation, drafts: readonly Draft[]): Way | un
       { what: 'apply the file: no pod restarts yet', command: target.apply, check: partition, prints: String(count) },
       {
         what: 'remove from the template what the file no longer has: an apply leaves it if Flux wrote it',
-        command: replaceTemplate(situation, target),
+        command: replaceTemplate(transition, target),
         check: partition,
         prints: String(count),
       },
@@ -92,7 +94,7 @@ export function staged(situation: Situation, drafts: readonly Draft[]): Way | un
 }
 
 /** Otherwise the next sync removes it, which is a second update that nobody stages. */
-function replaceTemplate({ name, namespace }: Situation, { set, file }: SetCommands): string {
+function replaceTemplate({ name, namespace }: Transition, { set, file }: SetCommands): string {
   const templates = `kubectl create --dry-run=client${file} -o jsonpath='{.kind}/{.metadata.namespace}/{.metadata.name} {.spec.template}{"\\n"}'`;
   const template = `${templates} | sed -n 's|^StatefulSet/${namespace || '[^/]*'}/${name} ||p' | tail -n 1`;
   return `kubectl patch statefulset ${set} --type json -p "[{op: replace, path: /spec/template, value: $(${template})}]"`;

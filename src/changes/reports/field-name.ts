@@ -30,7 +30,7 @@ export function fieldName({ object, path }: ChangePlace, { from, to }: Pick<Chan
         ];
   const container = steps[1] === 'template' && steps.length > 4 ? CONTAINERS.get(steps[3]) : undefined;
   if (container === undefined) {
-    return { name: spelt(steps, named), isImage: false, metadataKeys: metadataKeys(path, from ?? to) };
+    return { name: withItemNames(steps, named), isImage: false, metadataKeys: metadataKeys(path, from ?? to) };
   }
   const inner = withinContainer(steps.slice(5), named.slice(5));
   return {
@@ -57,12 +57,12 @@ function follow(object: Json, path: FieldPath): { readonly names: Names; readonl
 
 function withinContainer(steps: FieldPath, names: Names): string[] {
   if (steps.length === 0) return [];
-  if (steps[0] !== 'env' || names[1] === undefined) return [spelt(steps, names)];
+  if (steps[0] !== 'env' || names[1] === undefined) return [withItemNames(steps, names)];
   const variable = `variable ${names[1]}`;
   return steps.length === 2 || steps[2] === 'value' ? [variable] : [variable, formatPath(steps.slice(2))];
 }
 
-function spelt(steps: FieldPath, names: Names): string {
+function withItemNames(steps: FieldPath, names: Names): string {
   return steps
     .map((step, i) => {
       const part = names[i] === undefined ? formatPath([step]) : `[${names[i]}]`;

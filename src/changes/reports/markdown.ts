@@ -1,10 +1,10 @@
-import { Part, Point, partsOf, titleOfSet } from './parts';
+import { Part, Entry, partsOf, titleOfSet } from './parts';
 import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf } from './report';
 import { Row, rowsOf } from './rows';
 import { TRIED, scriptOf } from './script';
 import { counted } from '../../checker/reports/report';
 import { oneLine } from '../../text/printable';
-import { needsPerson } from '../change';
+import { needsManualSteps } from '../change';
 import type { Procedure } from '../procedures';
 
 /** Nobody sees it, and a workflow finds the comment by it that is to be renewed. */
@@ -14,19 +14,19 @@ export const MARKER = '<!-- cdk8s-stateful diff -->';
 const LIMIT = 65536;
 /** Room for the note about what was cut, and for the end of a section. */
 const REST = 300;
-/** How many fields and names one point lists. */
+/** How many fields and names one entry lists. */
 const PLACES = 10;
 
-/** One comment of a pull request: what needs a person first, and what has no effect on pods folded. */
+/** One comment of a pull request: what needs manual steps first, and what has no effect on pods folded. */
 export function markdownChanges(report: ChangesReport): string {
   const parts = partsOf(report);
-  const items = (wanted: (point: Point) => boolean) =>
-    parts.flatMap((part) => part.points.filter(wanted).map((point) => item(part, point, report)));
-  const hasImage = ({ changes }: Point) => changes.some((change) => report.fieldOf(change).isImage);
-  const isQuiet = ({ effect }: Point) => effect === 'in-place' || effect === 'none';
+  const items = (wanted: (entry: Entry) => boolean) =>
+    parts.flatMap((part) => part.entries.filter(wanted).map((entry) => item(part, entry, report)));
+  const hasImage = ({ changes }: Entry) => changes.some((change) => report.fieldOf(change).isImage);
+  const isQuiet = ({ effect }: Entry) => effect === 'in-place' || effect === 'none';
   const page = new Page();
   page.add(headOf(report, parts));
-  page.section('Before it is applied', items(needsPerson));
+  page.section('Before it is applied', items(needsManualSteps));
   page.section(
     'Not judged',
     report.notJudged.map((remark) => `- ${named(titleOfSet(remark))}: ${plain(remark.message)}`),
@@ -41,13 +41,13 @@ export function markdownChanges(report: ChangesReport): string {
   );
   page.section(
     'New images without a restart',
-    items((point) => isQuiet(point) && hasImage(point)),
+    items((entry) => isQuiet(entry) && hasImage(entry)),
   );
   // Behind all that is shown unfolded: a procedure is as long as ten changes.
   for (const { procedure } of parts) if (procedure !== undefined) page.add(script(procedure), 'more procedure');
   page.foldedSection(
     'Without a restart',
-    items((point) => isQuiet(point) && !hasImage(point)),
+    items((entry) => isQuiet(entry) && !hasImage(entry)),
   );
   return page.text();
 }
@@ -99,15 +99,15 @@ class Page {
   }
 }
 
-function item({ title, name, alike }: Part, point: Point, report: ChangesReport): string {
-  const others = alike.map((each) => code(each.slice(each.indexOf(' ') + 1)));
+function item({ title, name, sameChanges }: Part, entry: Entry, report: ChangesReport): string {
+  const others = sameChanges.map((each) => code(each.slice(each.indexOf(' ') + 1)));
   const also = others.length === 0 ? '' : ` and ${few(others, PLACES).join(', ')}`;
   const details = [
-    ...few(rowsOf(point, name, report).map(row), PLACES),
-    ...(point.accepted === undefined ? [] : [`reason: ${plain(point.accepted)}`]),
-    ...acceptLines(point).map(({ where, line }) => `${plain(where)}: ${code(line)}`),
+    ...few(rowsOf(entry, name, report).map(row), PLACES),
+    ...(entry.accepted === undefined ? [] : [`reason: ${plain(entry.accepted)}`]),
+    ...acceptLines(entry).map(({ where, line }) => `${plain(where)}: ${code(line)}`),
   ];
-  return [`- ${named(title)}${also}: ${plain(messageOf(point))} (${code(point.ruleId)})`, ...details].join('\n  - ');
+  return [`- ${named(title)}${also}: ${plain(messageOf(entry))} (${code(entry.ruleId)})`, ...details].join('\n  - ');
 }
 
 /** The kind as text, and the name as code. */

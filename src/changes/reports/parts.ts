@@ -1,16 +1,16 @@
 import { subject } from '../../checker/reports/report';
-import { Effect, needsPerson } from '../change';
+import { Effect, needsManualSteps } from '../change';
 import type { ComparedTexts, PlacedChange } from '../compare-texts';
 import type { Procedure } from '../procedures';
 
 /** Changes with the same message. */
-export interface Point extends Pick<
+export interface Entry extends Pick<
   PlacedChange,
   'ruleId' | 'severity' | 'effect' | 'message' | 'accept' | 'accepted'
 > {
   readonly changes: readonly PlacedChange[];
-  /** Whether somebody is needed, and neither a procedure nor a page has the steps. */
-  readonly untried: boolean;
+  /** Whether it needs manual steps, and neither a procedure nor a page has the steps. */
+  readonly lacksProcedure: boolean;
 }
 
 /** A set with what belongs to it, or an object that belongs to none. */
@@ -19,12 +19,12 @@ export interface Part {
   readonly name: string;
   /** Ordinals in the order in which their pods restart, or `none`; undefined where the set itself stays as it is. */
   readonly restarts?: string;
-  /** What needs a person first. */
-  readonly points: readonly Point[];
-  /** The way to what needs a person, where one was tried. */
+  /** What needs manual steps comes first. */
+  readonly entries: readonly Entry[];
+  /** The manual steps, if tested ones exist. */
   readonly procedure?: Procedure;
   /** Others that change in the same way. */
-  readonly alike: readonly string[];
+  readonly sameChanges: readonly string[];
 }
 
 type Compared = Pick<ComparedTexts, 'changes' | 'forecasts' | 'procedures' | 'setOf' | 'fieldOf'>;
@@ -40,22 +40,22 @@ export function partsOf(compared: Compared): Part[] {
   const orders = new Map(compared.forecasts.map((forecast) => [titleOfSet(forecast), forecast.restarts]));
   const procedures = new Map(compared.procedures.map((procedure) => [titleOfSet(procedure), procedure]));
   const order = worstFirst(compared);
-  const parts = new Map<string, Part & { readonly alike: string[] }>();
+  const parts = new Map<string, Part & { readonly sameChanges: string[] }>();
   for (const [title, { kind, name, changes }] of byOwner(compared)) {
     const part = {
       title,
       name,
       restarts: orders.get(title),
-      points: pointsOf(changes).sort(order),
+      entries: entriesOf(changes).sort(order),
       procedure: procedures.get(title),
-      alike: [],
+      sameChanges: [],
     };
     const key = `${kind} ${signature(part, compared)}`;
     const known = parts.get(key);
-    if (known) known.alike.push(title);
+    if (known) known.sameChanges.push(title);
     else parts.set(key, part);
   }
-  return [...parts.values()].sort((a, b) => order(a.points[0], b.points[0]));
+  return [...parts.values()].sort((a, b) => order(a.entries[0], b.entries[0]));
 }
 
 export function titleOfSet({ namespace, name }: Pick<PlacedChange, 'namespace' | 'name'>): string {
@@ -79,8 +79,8 @@ function byOwner({ changes, setOf }: Compared): Map<string, Owner> {
   return owners;
 }
 
-function pointsOf(changes: readonly PlacedChange[]): Point[] {
-  const points = new Map<string, Point & { readonly changes: PlacedChange[] }>();
+function entriesOf(changes: readonly PlacedChange[]): Entry[] {
+  const entries = new Map<string, Entry & { readonly changes: PlacedChange[] }>();
   for (const change of changes) {
     const { ruleId, severity, effect, procedure, page, accept, accepted } = change;
     const message = ruleId === 'diff-metadata' ? METADATA : change.message;
@@ -91,22 +91,22 @@ function pointsOf(changes: readonly PlacedChange[]): Point[] {
       message,
       accept,
       accepted,
-      untried: needsPerson(change) && procedure.length === 0 && page === undefined,
+      lacksProcedure: needsManualSteps(change) && procedure.length === 0 && page === undefined,
     };
     const key = JSON.stringify(shared);
-    const point = points.get(key);
-    if (point) point.changes.push(change);
-    else points.set(key, { ...shared, changes: [change] });
+    const entry = entries.get(key);
+    if (entry) entry.changes.push(change);
+    else entries.set(key, { ...shared, changes: [change] });
   }
-  return [...points.values()];
+  return [...entries.values()];
 }
 
 /** Refusals and hazards, accepted hazards, new images, and then the rest. */
-function worstFirst({ fieldOf }: Compared): (a: Point, b: Point) => number {
-  const urgency = (point: Point) => {
-    if (needsPerson(point)) return 0;
-    if (point.accepted !== undefined) return 1;
-    return point.changes.some((change) => fieldOf(change).isImage) ? 2 : 3;
+function worstFirst({ fieldOf }: Compared): (a: Entry, b: Entry) => number {
+  const urgency = (entry: Entry) => {
+    if (needsManualSteps(entry)) return 0;
+    if (entry.accepted !== undefined) return 1;
+    return entry.changes.some((change) => fieldOf(change).isImage) ? 2 : 3;
   };
   return (a, b) =>
     urgency(a) - urgency(b) ||
@@ -115,15 +115,16 @@ function worstFirst({ fieldOf }: Compared): (a: Point, b: Point) => number {
 }
 
 /** The same for sets that differ by their name alone; of what comes or goes as a whole it is enough that the worst is the same. */
-function signature({ name, restarts, points }: Part, { fieldOf }: Compared): string {
-  const isWhole = points.every(({ changes }) => changes.every(({ path }) => path === ''));
+function signature({ name, restarts, entries }: Part, { fieldOf }: Compared): string {
+  const isWhole = entries.every(({ changes }) => changes.every(({ path }) => path === ''));
   const fields = (change: PlacedChange) => [change.kind, fieldOf(change), change.from, change.to];
-  const said = isWhole
-    ? { ...points[0], changes: [] }
-    : points.map((point) => ({ ...point, changes: point.changes.map(fields) }));
+  const summary = isWhole
+    ? { ...entries[0], changes: [] }
+    : entries.map((entry) => ({ ...entry, changes: entry.changes.map(fields) }));
   // A line that accepts a hazard is copied, so each is printed.
   return (
-    withoutName(JSON.stringify([restarts, said]), name) + JSON.stringify(points.flatMap(({ accept }) => accept ?? []))
+    withoutName(JSON.stringify([restarts, summary]), name) +
+    JSON.stringify(entries.flatMap(({ accept }) => accept ?? []))
   );
 }
 

@@ -1,6 +1,6 @@
-import type { Part, Point } from './parts';
+import type { Part, Entry } from './parts';
 import { counted } from '../../checker/reports/report';
-import { needsPerson } from '../change';
+import { needsManualSteps } from '../change';
 import type { ComparedTexts } from '../compare-texts';
 
 /** What is written, and where to. */
@@ -24,7 +24,7 @@ export interface Totals {
 }
 
 export function totalsOf({ changes, forecasts, sets }: ChangesReport, parts: readonly Part[]): Totals {
-  const count = (effect: string) => countPoints(parts, (point) => point.effect === effect && needsPerson(point));
+  const count = (effect: string) => countEntries(parts, (entry) => entry.effect === effect && needsManualSteps(entry));
   const restarting = forecasts.filter(({ restarts }) => restarts !== 'none').length;
   const changing = new Set(
     changes.filter(({ kind }) => kind === 'StatefulSet').map(({ namespace, name }) => `${namespace}/${name}`),
@@ -35,22 +35,22 @@ export function totalsOf({ changes, forecasts, sets }: ChangesReport, parts: rea
   };
 }
 
-/** What a point says. */
-export function messageOf({ message, untried }: Point): string {
-  return untried ? `${message}; no procedure was tried` : message;
+/** The message of an entry. */
+export function messageOf({ message, lacksProcedure }: Entry): string {
+  return lacksProcedure ? `${message}; no procedure was tried` : message;
 }
 
-/** What exit code 0 means here; undefined if something needs a person. It is never "safe": manifests do not show everything. */
+/** What exit code 0 means here; undefined if something needs manual steps. It is never "safe": manifests do not show everything. */
 export function verdictOf({ changes, notJudged }: ChangesReport, parts: readonly Part[]): string | undefined {
-  if (changes.some(needsPerson)) return undefined;
-  const accepted = countPoints(parts, (point) => point.accepted !== undefined);
+  if (changes.some(needsManualSteps)) return undefined;
+  const accepted = countEntries(parts, (entry) => entry.accepted !== undefined);
   const beyond = accepted === 0 ? '' : ` beyond ${accepted} accepted`;
   const open = notJudged.length === 0 ? '' : `, but ${counted(notJudged.length, 'change')} not judged`;
   return `no hazard found${beyond}${open}`;
 }
 
-/** The ways to accept the hazard of a point: where to write, and what. */
-export function acceptLines({ accept, changes }: Point): Array<{ readonly where: string; readonly line: string }> {
+/** The ways to accept the hazard of an entry: where to write, and what. */
+export function acceptLines({ accept, changes }: Entry): Array<{ readonly where: string; readonly line: string }> {
   const lines = [];
   if (accept?.annotation !== undefined) {
     lines.push({ where: `to accept it, add to the annotations of the ${changes[0].kind}`, line: accept.annotation });
@@ -64,6 +64,9 @@ export function acceptLines({ accept, changes }: Point): Array<{ readonly where:
   return lines;
 }
 
-function countPoints(parts: readonly Part[], counts: (point: Point) => boolean): number {
-  return parts.reduce((sum, { points, alike }) => sum + points.filter(counts).length * (1 + alike.length), 0);
+function countEntries(parts: readonly Part[], counts: (entry: Entry) => boolean): number {
+  return parts.reduce(
+    (sum, { entries, sameChanges }) => sum + entries.filter(counts).length * (1 + sameChanges.length),
+    0,
+  );
 }

@@ -1,4 +1,4 @@
-import type { Point } from './parts';
+import type { Entry } from './parts';
 import { valuesOf } from './values';
 import type { ComparedTexts, PlacedChange } from '../compare-texts';
 
@@ -13,11 +13,11 @@ export interface Row extends Pick<PlacedChange, 'file' | 'line' | 'column'> {
 const KEYS = 6;
 
 /**
- * The changed fields of a point: images first, and labels and annotations last in one line, unless they are what is dangerous.
+ * The changed fields of an entry: images first, and labels and annotations last in one line, unless they are what is dangerous.
  *
- * @param set the name of the set that the point is listed under
+ * @param set the name of the set that the entry is listed under
  */
-export function rowsOf({ changes, effect }: Point, set: string, { fieldOf }: Pick<ComparedTexts, 'fieldOf'>): Row[] {
+export function rowsOf({ changes, effect }: Entry, set: string, { fieldOf }: Pick<ComparedTexts, 'fieldOf'>): Row[] {
   const metadata = changes.filter((change) => fieldOf(change).metadataKeys !== undefined);
   const folded = new Set(metadata.length > 1 && effect !== 'hazard' && effect !== 'rejected' ? metadata : []);
   const single = changes

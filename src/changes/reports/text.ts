@@ -1,4 +1,4 @@
-import { Part, Point, partsOf, titleOfSet } from './parts';
+import { Part, Entry, partsOf, titleOfSet } from './parts';
 import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf } from './report';
 import { Row, rowsOf } from './rows';
 import { TRIED, scriptOf } from './script';
@@ -60,13 +60,15 @@ class Page {
   }
 
   part(part: Part): string[] {
-    const { title, name, points, procedure, alike } = part;
-    const others = alike.map((other) => other.slice(other.indexOf(' ') + 1));
+    const { title, name, entries, procedure, sameChanges } = part;
+    const others = sameChanges.map((other) => other.slice(other.indexOf(' ') + 1));
     return [
       this.paint('bold', logged(`${title}${forecastOf(part)}`)),
-      ...points.flatMap((point) => this.point(point, name)),
+      ...entries.flatMap((entry) => this.entry(entry, name)),
       ...(procedure === undefined ? [] : this.prose('a procedure for this set follows below', 1)),
-      ...(alike.length === 0 ? [] : this.prose(`the same for ${alike.length} more: ${this.few(others).join(', ')}`, 1)),
+      ...(sameChanges.length === 0
+        ? []
+        : this.prose(`the same for ${sameChanges.length} more: ${this.few(others).join(', ')}`, 1)),
     ];
   }
 
@@ -101,12 +103,12 @@ class Page {
     return lines.map((each) => logged(`${INDENT}${INDENT}${each}`));
   }
 
-  private point(point: Point, set: string): string[] {
-    const { effect, severity, ruleId, accepted } = point;
+  private entry(entry: Entry, set: string): string[] {
+    const { effect, severity, ruleId, accepted } = entry;
     const label = accepted === undefined ? effect : `accepted ${effect}`;
-    const [first, ...rest] = this.prose(`${label} ${ruleId}: ${messageOf(point)}`, 1);
+    const [first, ...rest] = this.prose(`${label} ${ruleId}: ${messageOf(entry)}`, 1);
     const isMild = effect === 'hazard' && (severity !== 'error' || accepted !== undefined);
-    const rows = rowsOf(point, set, this.report).map((row) => this.row(row));
+    const rows = rowsOf(entry, set, this.report).map((row) => this.row(row));
     return [
       first.replace(label, this.paint(isMild ? 'warning' : effect, label)),
       ...rest,
@@ -114,7 +116,7 @@ class Page {
         .flatMap((row) => row.split('\n'))
         .map((line) => logged(`${INDENT}${INDENT}${line}`)),
       ...(accepted === undefined ? [] : this.prose(`reason: ${accepted}`, 2)),
-      ...acceptLines(point)
+      ...acceptLines(entry)
         .flatMap(({ where, line }) => [...this.prose(`${where}:`, 2), logged(INDENT.repeat(3) + oneLine(line))])
         .map((line) => this.paint('dim', line)),
     ];

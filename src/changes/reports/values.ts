@@ -17,14 +17,14 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
   if (from === null && to === null) return '';
   if (from === null) return `new: ${summary(to)}`;
   if (to === null) return `gone: ${summary(from)}`;
-  const [old, now] = withoutCommonItems(from, to).map((value) => JSON.stringify(value));
-  if (old === now && old.includes(HIDDEN)) {
+  const [old, next] = withoutCommonItems(from, to).map((value) => JSON.stringify(value));
+  if (old === next && old.includes(HIDDEN)) {
     const marker = old.indexOf(HIDDEN);
     return from === HIDDEN
       ? `${HIDDEN} (changed)`
       : `${around(old, marker, marker + HIDDEN.length)} (a hidden part changed)`;
   }
-  const both = aroundDifference(old, now).join(' → ');
+  const both = aroundDifference(old, next).join(' → ');
   return secretChanges ? `${both} (a hidden part changed too)` : both;
 }
 
@@ -51,13 +51,13 @@ function onlyIn(items: readonly Json[], others: readonly Json[]): Json[] {
   );
 }
 
-function aroundDifference(old: string, now: string): string[] {
-  const shorter = Math.min(old.length, now.length);
+function aroundDifference(old: string, next: string): string[] {
+  const shorter = Math.min(old.length, next.length);
   let equalStart = 0;
-  while (equalStart < shorter && old[equalStart] === now[equalStart]) equalStart++;
+  while (equalStart < shorter && old[equalStart] === next[equalStart]) equalStart++;
   let equalEnd = 0;
-  while (equalStart + equalEnd < shorter && old.at(-1 - equalEnd) === now.at(-1 - equalEnd)) equalEnd++;
-  return [old, now].map((text) => around(text, equalStart, text.length - equalEnd));
+  while (equalStart + equalEnd < shorter && old.at(-1 - equalEnd) === next.at(-1 - equalEnd)) equalEnd++;
+  return [old, next].map((text) => around(text, equalStart, text.length - equalEnd));
 }
 
 /** A long text cut to a part of it with some context. Of a long part both ends are shown. */

@@ -19,12 +19,12 @@ export function changeWithoutSecrets(change: Change, field: Field, secrets: Secr
 
 /** Whether the old and the new value both hold secrets, and not the same ones. */
 export function changesSecret({ from, to }: Change, field: Field): boolean {
-  const [old, now] = [from, to].map((value) =>
+  const [old, next] = [from, to].map((value) =>
     secretsIn(value, field)
       .map((secret) => secret.value)
       .sort(),
   );
-  return old.length > 0 && now.length > 0 && !isSame(old, now);
+  return old.length > 0 && next.length > 0 && !isSame(old, next);
 }
 
 export function remarksWithoutSecrets({ notJudged, procedures }: Remarks, secrets: Secrets): Remarks {

@@ -2,9 +2,9 @@ import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates'
 import { judgeOrdinals, judgeReplicas } from './replicas';
 import { judgeTemplate, judgeUpdateStrategy } from './rollout';
 import type { SetChange } from './set-change';
-import { type Draft, type Verdict, hazard, inPlace, none, rejected } from '../change';
+import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../change';
 import { type Difference, differences, isSame } from '../differences';
-import { refusals, strangeLabels } from '../refusals';
+import { refusals, selectorMismatch } from '../refusals';
 import { replacedPods } from '../restarts';
 
 /** The rule ids of the immutable fields. The oracle sends each such change to real API servers. */
@@ -16,26 +16,24 @@ const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
 };
 
 /** The effect of each changed field of a StatefulSet. */
-export function changesOfSet(change: SetChange): Draft[] {
-  const refused = refusals(change.old.spec, change.now.spec, change.minor);
-  return withRenamedClaimTemplates(differences(change.old, change.now)).map(
-    (difference): Draft => ({
-      ...difference,
-      ...(judgeRefusal(change, difference, refused) ?? judgeField(change, difference)),
-    }),
-  );
+export function changesOfSet(change: SetChange): FieldChange[] {
+  const refused = refusals(change.old.spec, change.next.spec, change.minor);
+  return withRenamedClaimTemplates(differences(change.old, change.next)).map((difference): FieldChange => ({
+    ...difference,
+    ...(judgeRefusal(change, difference, refused) ?? judgeField(change, difference)),
+  }));
 }
 
 /** The pods that a change replaces, in order. There are none if the API server refuses the StatefulSet. */
-export function restartsOf({ old, now, minor }: SetChange): number[][] {
-  if (isSame(old.spec.template, now.spec.template)) return [];
-  const isRefused = refusals(old.spec, now.spec, minor).size > 0 || strangeLabels(now.spec) !== undefined;
-  return isRefused ? [] : replacedPods(old.spec, now.spec, minor);
+export function restartsOf({ old, next, minor }: SetChange): number[][] {
+  if (isSame(old.spec.template, next.spec.template)) return [];
+  const isRefused = refusals(old.spec, next.spec, minor).size > 0 || selectorMismatch(next.spec) !== undefined;
+  return isRefused ? [] : replacedPods(old.spec, next.spec, minor);
 }
 
 /** @param refused the messages of the API server for the immutable fields that change */
 function judgeRefusal(
-  { now }: SetChange,
+  { next }: SetChange,
   difference: Difference,
   refused: ReadonlyMap<string, string>,
 ): Verdict | undefined {
@@ -46,7 +44,7 @@ function judgeRefusal(
     return rejected(ruleId, `the API server refuses the whole set: ${refused.get(field)}`);
   }
   const isPodLabel = field === 'template' && rest[0] === 'metadata' && rest[1] === 'labels';
-  const mismatch = isPodLabel ? strangeLabels(now.spec) : undefined;
+  const mismatch = isPodLabel ? selectorMismatch(next.spec) : undefined;
   return mismatch === undefined
     ? undefined
     : rejected('diff-template-labels', `the API server refuses the whole set: ${mismatch}`);

@@ -17,30 +17,30 @@ export function judgeReplicas(change: SetChange, { from, to }: Difference): Verd
 
 /** The effect of another `spec.ordinals.start`. */
 export function judgeOrdinals(change: SetChange): Verdict {
-  const { name, old, now } = change;
-  const [added, removed] = [ordinalsOnlyIn(now.spec, old.spec), ordinalsOnlyIn(old.spec, now.spec)];
+  const { name, old, next } = change;
+  const [added, removed] = [ordinalsOnlyIn(next.spec, old.spec), ordinalsOnlyIn(old.spec, next.spec)];
   return hazard(
     'diff-ordinals-start',
     `members are replaced by others that start empty: new ${podNames(name, added) ?? 'none'}, gone ${podNames(name, removed) ?? 'none'}${fateOfClaims(change, removed)}`,
   );
 }
 
-function judgeScaleUp({ name, old, now, newMembers }: SetChange, from: number): Verdict {
-  const added = `new pods: ${podNames(name, ordinalsOnlyIn(now.spec, old.spec))}`;
+function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number): Verdict {
+  const added = `new pods: ${podNames(name, ordinalsOnlyIn(next.spec, old.spec))}`;
   // From zero, the old members come back.
   const obstacle = from > 0 && newMembers && whyNotJoining(newMembers);
   return obstacle ? hazard('diff-replicas-up', `${added}; ${obstacle}`) : inPlace('diff-replicas-up', added);
 }
 
 function judgeScaleDown(change: SetChange, from: number, to: number): Verdict {
-  const { name, old, now, unsaid, isStateless, isOutsideQuorum, members, newMembers } = change;
-  const removed = ordinalsOnlyIn(old.spec, now.spec);
+  const { name, old, next, dropsReplicas, isStateless, isOutsideQuorum, members, newMembers } = change;
+  const removed = ordinalsOnlyIn(old.spec, next.spec);
   const what = `removes ${podNames(name, removed) ?? 'pods'}${fateOfClaims(change, removed)}`;
-  if (unsaid) {
+  if (dropsReplicas) {
     return hazard('diff-replicas-removed', `without spec.replicas the API server scales the set to 1: this ${what}`);
   }
 
-  const podsVote = (isQuorum(now) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
+  const podsVote = (isQuorum(next) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
   const keepsPods = to > 0;
   if (isStateless && !podsVote && !members && keepsPods) {
     return inPlace('diff-replicas-down', `${what}; the set keeps no data`);
@@ -71,7 +71,7 @@ function podNames(set: string, ordinals: readonly number[]): string | undefined 
 }
 
 /** The end of a message that says what happens to the PVCs of removed pods. */
-function fateOfClaims({ name, old, now }: SetChange, ordinals: readonly number[]): string {
+function fateOfClaims({ name, old, next }: SetChange, ordinals: readonly number[]): string {
   const [template] = list(old.spec.volumeClaimTemplates);
   if (template === undefined) return '';
   const names = upToThree(
@@ -79,7 +79,7 @@ function fateOfClaims({ name, old, now }: SetChange, ordinals: readonly number[]
     () => true,
     (ordinal) => claimName(String(template.metadata?.name), name, ordinal),
   );
-  return now.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete'
+  return next.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete'
     ? `; whenScaled deletes their claims with the data (${names})`
     : `; their claims stay (${names}), and a later scale-up brings the old data back`;
 }

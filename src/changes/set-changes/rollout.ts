@@ -9,21 +9,21 @@ import { UNAVAILABLE_COUNTS, byPodName, orderOf, ordinalsOnlyIn, replacedPods } 
 
 /** The effect of a new pod template: which pods restart, and whether a quorum survives that. */
 export function judgeTemplate(change: SetChange): Verdict {
-  const { name, old, now, minor } = change;
-  const batches = replacedPods(old.spec, now.spec, minor);
-  const remainingPods = old.spec.replicas - ordinalsOnlyIn(old.spec, now.spec).length;
+  const { name, old, next, minor } = change;
+  const batches = replacedPods(old.spec, next.spec, minor);
+  const remainingPods = old.spec.replicas - ordinalsOnlyIn(old.spec, next.spec).length;
   const heldPods = remainingPods - batches.flat().length;
   if (batches.length === 0) return judgeWithoutRestart(change, heldPods);
 
   const order = `pods restart in this order: ${byPodName(name, orderOf(batches))}`;
-  const hasQuorum = isQuorum(now);
+  const hasQuorum = isQuorum(next);
   const lossOfMajority = hasQuorum ? whyMajorityIsLost(change, batches) : undefined;
   if (lossOfMajority !== undefined) return hazard('diff-template', `${order}; ${lossOfMajority}`);
   if (heldPods > 0) {
     const message = `${order}; the partition keeps ${heldPods} on the old template`;
     return rollingRestart('diff-partition-left', message, 'warning');
   }
-  if (!hasQuorum || now.spec.podManagementPolicy !== 'Parallel') return rollingRestart('diff-template', order);
+  if (!hasQuorum || next.spec.podManagementPolicy !== 'Parallel') return rollingRestart('diff-template', order);
   const caveat =
     minor < UNAVAILABLE_COUNTS
       ? 'it does not wait for a member that was not ready before'
@@ -32,7 +32,7 @@ export function judgeTemplate(change: SetChange): Verdict {
 }
 
 /** The manifests do not show whether a partition or OnDelete still holds pods on an earlier template. */
-export function judgeUpdateStrategy({ name, old, now, minor }: SetChange, { path }: Difference): Verdict {
+export function judgeUpdateStrategy({ name, old, next, minor }: SetChange, { path }: Difference): Verdict {
   if (path.length === 4 && path[3] === 'maxUnavailable' && minor < UNAVAILABLE_COUNTS) {
     return none(
       'diff-update-strategy',
@@ -40,10 +40,10 @@ export function judgeUpdateStrategy({ name, old, now, minor }: SetChange, { path
     );
   }
   const neverHeld = new Set(replacedPods(old.spec, old.spec, minor).flat());
-  const released = replacedPods(old.spec, now.spec, minor)
+  const released = replacedPods(old.spec, next.spec, minor)
     .flat()
     .filter((ordinal) => !neverHeld.has(ordinal));
-  if (released.length === 0 || !isSame(old.spec.template, now.spec.template)) {
+  if (released.length === 0 || !isSame(old.spec.template, next.spec.template)) {
     return inPlace(
       'diff-update-strategy',
       'applies to the next new template, and for one that still waits at a partition',
@@ -56,9 +56,9 @@ export function judgeUpdateStrategy({ name, old, now, minor }: SetChange, { path
   );
 }
 
-function judgeWithoutRestart({ now }: SetChange, heldPods: number): Verdict {
+function judgeWithoutRestart({ next }: SetChange, heldPods: number): Verdict {
   const severity = heldPods > 0 ? 'warning' : 'info';
-  if (now.spec.updateStrategy.type === 'OnDelete') {
+  if (next.spec.updateStrategy.type === 'OnDelete') {
     const message = 'no pod restarts: with OnDelete each gets the new template when somebody deletes it';
     return inPlace('diff-template', message, severity);
   }
@@ -67,18 +67,18 @@ function judgeWithoutRestart({ now }: SetChange, heldPods: number): Verdict {
 }
 
 /** @param batches the ordinals of the pods that restart together, in order */
-function whyMajorityIsLost({ now, minor }: SetChange, batches: readonly number[][]): string | undefined {
-  const { replicas, podManagementPolicy, minReadySeconds } = now.spec;
+function whyMajorityIsLost({ next, minor }: SetChange, batches: readonly number[][]): string | undefined {
+  const { replicas, podManagementPolicy, minReadySeconds } = next.spec;
   // With one or two members, every restart interrupts the service, and no setting avoids that.
   if (!(replicas > 2)) return undefined;
-  const mayBeDown = tolerated(votersOf(now));
+  const mayBeDown = tolerated(votersOf(next));
   const downAtOnce = batches[0].length;
   if (downAtOnce > mayBeDown) {
     return `${downAtOnce} of ${replicas} members are down at once, and no majority is left; with maxUnavailable: 1 they go one after the other`;
   }
   const replacesYoungPodsAtOnce =
     minor >= UNAVAILABLE_COUNTS && podManagementPolicy === 'Parallel' && minReadySeconds > 0;
-  if (replacesYoungPodsAtOnce && batches.flat().length > mayBeDown && !acknowledged(now, parallelUpdateAtOnce.id)) {
+  if (replacesYoungPodsAtOnce && batches.flat().length > mayBeDown && !acknowledged(next, parallelUpdateAtOnce.id)) {
     return `but members that have been ready for less than minReadySeconds (${minReadySeconds}) go first, all at once: soon after a start that is the majority`;
   }
   return undefined;

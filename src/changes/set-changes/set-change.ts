@@ -17,8 +17,8 @@ export interface Scaling {
 export interface SetChange extends Scaling {
   readonly name: string;
   readonly old: Json;
-  readonly now: Json;
+  readonly next: Json;
   readonly minor: number;
   /** Whether the old manifest has `spec.replicas` and the new one does not. */
-  readonly unsaid: boolean;
+  readonly dropsReplicas: boolean;
 }

@@ -7,8 +7,8 @@ import { TRACKING } from '../../rules/values/argo-cd-tracking';
 import { list, map } from '../../rules/values/json';
 import type { SetChange } from '../set-changes';
 
-/** A set that is to become another one. */
-export interface Situation extends Pick<SetChange, 'members' | 'newMembers'> {
+/** A StatefulSet before and after a change that needs manual steps. */
+export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
   readonly namespace: string;
   readonly name: string;
   /**
@@ -20,7 +20,7 @@ export interface Situation extends Pick<SetChange, 'members' | 'newMembers'> {
   /** With its defaults. */
   readonly old: Json;
   /** As an apply makes it of the old one, with its defaults. */
-  readonly now: Json;
+  readonly next: Json;
   /** As it is declared, without what an apply leaves of the old one. */
   readonly declared: Json;
   readonly minor: number;
@@ -35,7 +35,7 @@ export const PAUSED: Condition = {
 const INSTANCE = 'app.kubernetes.io/instance';
 
 /** For a set that is deleted or made by hand. A pause is not enough: Argo CD 2.14 was seen to prune the claims of the new set when it was resumed. */
-export function notByLabel(...sets: readonly Json[]): Condition[] {
+export function notTrackedByLabel(...sets: readonly Json[]): Condition[] {
   const labels = sets.flatMap(({ spec }) => [spec.selector?.matchLabels, spec.template?.metadata?.labels]);
   return labels.some((each) => INSTANCE in map(each))
     ? [
@@ -78,8 +78,8 @@ export class SetCommands {
   /** Where it is written down who was there. */
   readonly notes: string;
 
-  constructor(private readonly situation: Situation) {
-    const { name, namespace, old } = situation;
+  constructor(private readonly transition: Transition) {
+    const { name, namespace, old } = transition;
     this.ordinals = Array.from({ length: old.spec.replicas }, (_, i): number => old.spec.ordinals.start + i);
     this.pods = this.ordinals.map((ordinal) => podName(name, ordinal));
     this.claims = list(old.spec.volumeClaimTemplates).flatMap(({ metadata }: Json) =>
@@ -98,7 +98,7 @@ export class SetCommands {
 
   /** The options that name the file of the new set, behind a space. */
   get file(): string {
-    const { file = 'NEW', declared } = this.situation;
+    const { file = 'NEW', declared } = this.transition;
     const at = namespaceOf(declared) === '' ? this.at : '';
     return `${at} -f ${quoted(file.startsWith('-') ? `./${file}` : file)}`;
   }
@@ -135,7 +135,7 @@ export class SetCommands {
   members({ names = this.pods, pods = names }: Members = {}): string {
     const all = [...pods.map((pod) => `pod/${pod}`), ...this.claims.map((claim) => `pvc/${claim}`)];
     if (all.length === 0) {
-      return `kubectl get ${names.length === 0 ? `statefulset ${this.situation.name}` : `pod ${names.join(' ')}`}${this.at} -o name`;
+      return `kubectl get ${names.length === 0 ? `statefulset ${this.transition.name}` : `pod ${names.join(' ')}`}${this.at} -o name`;
     }
     return `kubectl get ${all.join(' ')}${this.at} --no-headers -o custom-columns=:.metadata.name,:.metadata.uid`;
   }
