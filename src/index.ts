@@ -33,6 +33,8 @@ export * from './servers/nats';
 export * from './servers/postgres';
 export * from './servers/prometheus';
 export * from './servers/redis';
+export * from './servers/redis-cache';
+export * from './servers/redis-engine';
 export * from './servers/restore-source';
 export * from './servers/server-props';
 export * from './servers/sql-server-props';

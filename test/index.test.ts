@@ -47,6 +47,7 @@ test('the public names are these', () => {
     'Postgres',
     'Prometheus',
     'Redis',
+    'RedisCache',
     'RedisEngine',
     'RestoreSource',
     'Software',

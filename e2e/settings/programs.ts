@@ -6,7 +6,7 @@ import type { Run } from '../process/run';
 /** The newest patch release that conda-forge has of each release line that a class runs, from the oldest line to the newest. */
 export const VERSIONS: Readonly<Record<Program['id'], readonly string[]>> = {
   postgres: ['17.10', '18.6'],
-  redis: ['8.6.2', '8.8.0'],
+  redis: ['7.2.11', '7.4.7', '8.6.2', '8.8.0'],
   valkey: ['9.0.3', '9.1.0'],
 };
 

@@ -3,24 +3,26 @@ import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { BackupProps } from './backup';
 import { addBackup } from './private/backups';
-import { TLS, environment, requests, script, scriptProbe } from './private/containers';
+import { environment, requests, script, scriptProbe } from './private/containers';
 import type { RefusedSetting, ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
+import {
+  ALWAYS_REFUSED,
+  ENGINES,
+  PORT,
+  RUN,
+  addExporter,
+  loginVariables,
+  settingArguments,
+} from './private/redis-parts';
 import { addRestore } from './private/restore';
 import { ServerSet } from './private/server-set';
+import { RedisCache, RedisCacheProps } from './redis-cache';
+import { RedisEngine } from './redis-engine';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Members } from '../members';
 import { redis } from '../software/redis';
-import { valkey } from '../software/valkey';
-
-/** The servers that the class `Redis` runs. */
-export enum RedisEngine {
-  /** Redis 8, from the image `redis`. */
-  REDIS = 'redis',
-  /** Valkey 8 or 9, from the image `valkey/valkey`. */
-  VALKEY = 'valkey',
-}
 
 /** Options of failover by Sentinel. */
 export interface RedisSentinelOptions {
@@ -64,14 +66,10 @@ export interface RedisProps extends DataServerProps, BackupProps {
   readonly sentinel?: RedisSentinelOptions;
 }
 
-const PORT = { name: 'redis', number: redis.ports.redis };
 const SENTINEL_PORT = { name: 'sentinel', number: redis.ports.sentinel };
 const DATA = dataMountOf(redis);
-const RUN = '/run/redis';
 const FEWEST_SENTINELS = 3;
 const SCRIPTS = ['lib', 'history', 'start', 'clock', 'guard', 'ready', 'recover', 'change-password', 'backup'];
-
-const ENGINES = { redis, valkey };
 
 const REFUSED_SETTINGS: RefusedSetting[] = [
   {
@@ -86,24 +84,10 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
     fix: 'use credentials',
   },
   {
-    names: /^tls-(port|replication|auth-clients|(ca-cert|cert|key)-file)$/,
-    because: 'probes, backups and clients must agree with it',
-    fix: 'use tls',
-  },
-  {
-    names: /^(port|bind|unixsocket|daemonize|protected-mode)$/,
-    because: 'probes and Services would not reach the server',
-  },
-  {
     names: /^((replica|slave)(of|-announce-ip|-announce-port|-priority)|cluster-enabled)$/,
     because: 'the class decides who follows whom',
   },
-  { names: /^(user|rename-command)$/, because: 'the server would get all its words as one, and not start' },
-  {
-    names: /^include$/,
-    because: 'that file could undo what the class sets',
-    fix: 'write each of its lines into settings',
-  },
+  ...ALWAYS_REFUSED,
 ];
 
 /**
@@ -112,6 +96,17 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
  * A write is on the primary's disk before it is confirmed, and a member that has lost its disk, or has an older one, never erases the others. See docs/software/redis.md.
  */
 export class Redis extends StatefulServer {
+  /**
+   * Declares a cache: one pod without a PVC, which evicts the least recently used keys when it is full, and is empty after each restart.
+   *
+   * @param scope the chart, or a construct in it
+   * @param id name of the construct, and of the StatefulSet
+   * @param props settings of the cache
+   */
+  public static cache(scope: Construct, id: string, props: RedisCacheProps): RedisCache {
+    return new RedisCache(scope, id, props);
+  }
+
   /** The name by which clients ask the Sentinels for the primary, or undefined without `sentinel`. */
   public readonly masterName?: string;
   /** @internal */
@@ -142,22 +137,13 @@ export class Redis extends StatefulServer {
     const run = set.emptyDir('run', RUN);
     this.addServer(run);
     if (sentinel) this.addSentinel(sentinel, run);
-    set.addMetrics(9121, {
-      image: 'oliver006/redis_exporter:v1.99.0',
-      envVariables: environment({
-        REDIS_ADDR: `unix://${RUN}/redis.sock`,
-        REDIS_PASSWORD: set.password,
-        // That endpoint would send the password to any host that a caller names.
-        REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT: 'true',
-      }),
-      volumeMounts: [run],
-    });
+    addExporter(set, run);
     this.publish();
     addBackup(set, {
       extension: 'rdb',
       dump: {
         command: script('backup.sh', this.readEndpoint.hostname),
-        envVariables: environment(this.loginVariables()),
+        envVariables: environment(loginVariables(set, this.engine)),
       },
       ports: [PORT.name],
     });
@@ -178,12 +164,9 @@ export class Redis extends StatefulServer {
   }
 
   private addServer(run: kplus.VolumeMount): void {
-    const settings = Object.entries(this._set.settings).flatMap(([name, value]) =>
-      option(name, this._set.literal(value)),
-    );
     this._set.addServer({
       command: script('start.sh'),
-      args: ['--dir', DATA, '--appendonly', 'yes', ...settings],
+      args: ['--dir', DATA, '--appendonly', 'yes', ...settingArguments(this._set)],
       envVariables: environment(this.memberVariables()),
       ports: [PORT],
       volumeMounts: [run],
@@ -256,14 +239,10 @@ export class Redis extends StatefulServer {
     });
   }
 
-  private loginVariables(): Variables {
-    return { ENGINE: this.engine, REDISCLI_AUTH: this._set.password, TLS_DIR: this._set.tlsSecret && TLS };
-  }
-
   private memberVariables(): Variables {
     const first = this.workload.identity.pod(this._set.first);
     return {
-      ...this.loginVariables(),
+      ...loginVariables(this._set, this.engine),
       FIRST_HOST: this.masterName ? first.peerFqdn : first.fqdn,
       MASTER_NAME: this.masterName,
     };
@@ -288,12 +267,4 @@ function definition(engine: RedisEngine, sentinel: boolean, replicas = FEWEST_SE
     defaultSettings: { appendfsync: 'always', save: '', ...(sentinel && { 'min-replicas-to-write': '1' }) },
     refusedSettings: REFUSED_SETTINGS,
   };
-}
-
-/**
- * The arguments of a setting. Flux reads a replaced variable as YAML, so an argument that is only `${COUNT}` would become a number, which the API
- * server refuses. Redis also takes the name and the value in one argument.
- */
-function option(name: string, value: string): string[] {
-  return /^[\w.-]*(\$\{[^\s"'}]+\}[\w.-]*)+$/.test(value) ? [`--${name} ${value}`] : [`--${name}`, value];
 }

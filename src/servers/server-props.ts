@@ -9,7 +9,10 @@ import { StatefulWorkloadProps } from '../stateful-workload-props';
 
 /** Settings that every server has. */
 export interface StatefulServerProps {
-  /** Version of the server, as in the tag of its image. The page of the server lists the versions that it can run. */
+  /**
+   * Version of the server, as in the tag of its image. The page of the server lists the versions that it can run.
+   * The digest of the image may follow, as Renovate writes it: `17.10@sha256:…`.
+   */
   readonly version: string;
 
   /**
@@ -20,9 +23,9 @@ export interface StatefulServerProps {
   readonly corrections?: Corrections;
 
   /**
-   * Number of members. With a single one, also set `disruption`.
+   * Number of members. A single one is unavailable while its pod is replaced, for example when its node is drained.
    *
-   * @default 3
+   * @default - 3, and 1 for a Redis cache
    */
   readonly replicas?: number;
 
@@ -68,7 +71,7 @@ export interface StatefulServerProps {
   /**
    * How many members may be missing at the same time while nodes are drained.
    *
-   * @default - Disruption.oneAtATime(); with one replica you have to choose
+   * @default - Disruption.oneAtATime(), which lets a drain stop a single member
    */
   readonly disruption?: Disruption;
 

@@ -34,20 +34,24 @@ const CLASSES = {
 export type ServerName = keyof typeof CLASSES;
 export const SERVER_NAMES = Object.keys(CLASSES) as ServerName[];
 
-/** Synthesizes a server, which must succeed, and returns the warnings about its declaration. */
-export function warningsOf(
+/** Synthesizes a server with the props that it requires and these. */
+export function renderedServer(
   name: ServerName,
   props: object | ((chart: Chart) => object),
   afterwards?: (server: StatefulServer, chart: Chart) => unknown,
 ) {
   const [Class, required] = CLASSES[name];
-  const { server } = rendered((chart) => {
+  return rendered((chart) => {
     const given = typeof props === 'function' ? props(chart) : props;
     const declared = new Class(chart, 'db', { ...required, corrections: Corrections.V1, ...given });
     afterwards?.(declared, chart);
     return declared;
   });
-  return server.workload.findings
-    .filter(({ ruleId }) => ruleId.startsWith('server-'))
+}
+
+/** Synthesizes a server, which must succeed, and returns the warnings about its declaration. */
+export function warningsOf(...declaration: Parameters<typeof renderedServer>) {
+  return renderedServer(...declaration)
+    .server.workload.findings.filter(({ ruleId }) => ruleId.startsWith('server-'))
     .map(({ ruleId, path, message, fix }) => `${ruleId}: ${path}: ${message}; ${fix.split('; or acknowledge')[0]}`);
 }

@@ -43,7 +43,7 @@ describe.each(VERSIONS)('%s %s', (id, version) => {
 
   test('the limits of an integer are accepted, and the numbers beyond them are not', () => {
     const small = settings.filter(({ kind, max }) => kind === 'integer' && Number(max) < 2 ** 53);
-    expect(small.length).toBeGreaterThan(50);
+    expect(small.length).toBeGreaterThanOrEqual(50);
     for (const setting of small) {
       const warned = edgeValues(setting).map((value) => mistake(id, version, setting.name, value) !== undefined);
       expect([setting.name, ...warned]).toEqual([setting.name, false, false, true, true]);

@@ -18,6 +18,7 @@ export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, str
 };
 
 const VERSION = /^(\d+(?:\.\d+)*)(?:-[\w.-]+)?$/;
+const DIGEST = /^sha256:[0-9a-f]{64}$/;
 
 type Check = (props: AnyServerProps, definition: ServerDefinition) => Iterable<Problem>;
 
@@ -29,6 +30,35 @@ export function serverProblems(props: AnyServerProps, definition: ServerDefiniti
     ...(ofImage.length > 0 ? ofImage : run(imageWarnings)),
     ...run(credentialsProblems, settingsProblems, workloadProblems),
   ];
+}
+
+/** What is wrong with the digest that `version` was given with. */
+export function* digestProblems(
+  digest: string | undefined,
+  { version, image }: AnyServerProps,
+  { software: { serverClass } }: ServerDefinition,
+): Iterable<Problem> {
+  if (digest === undefined) return;
+  const own = image === undefined ? undefined : parseImage(image);
+  if (!DIGEST.test(digest)) {
+    yield {
+      field: 'version',
+      message: `${JSON.stringify(digest)} is not the digest of an image, so the image could not be pulled`,
+      fix: `write '${version}@sha256:' followed by 64 hexadecimal digits in lower case, or '${version}' alone`,
+    };
+  } else if (own?.tag || own?.digest) {
+    yield {
+      field: 'version',
+      message: `its digest would have no effect, because ${image} names its own tag or digest`,
+      fix: `write '${version}', and pin the digest in image`,
+    };
+  } else if (serverClass.variant && !version.includes('-')) {
+    yield {
+      field: 'version',
+      message: `the digest of the tag ${version} is not that of the variant ${serverClass.variant}, which the start script needs`,
+      fix: `write '${version}-${serverClass.variant}@' followed by the digest of that tag`,
+    };
+  }
 }
 
 function* versionProblems(

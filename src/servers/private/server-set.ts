@@ -8,7 +8,8 @@ import { SCRIPTS, TLS, asset } from './containers';
 import type { Access, AnyServerProps, ServerDefinition } from './definition';
 import { userOf } from './facts';
 import { mirrorWarnings } from './image-warnings';
-import { OWN_WORKLOAD_PROPS, serverProblems } from './server-problems';
+import { splitDigest } from './pinned-version';
+import { OWN_WORKLOAD_PROPS, digestProblems, serverProblems } from './server-problems';
 import { userText } from './user-text';
 import { Corrections } from '../../corrections';
 import { CLASS_ANNOTATION, NEVER_SUBSTITUTED, VERSION_ANNOTATION } from '../../identity/labels';
@@ -21,12 +22,15 @@ import type { StatefulWorkloadProps } from '../../stateful-workload-props';
 import { Endpoint } from '../endpoint';
 
 const SHORT_IMAGE_NAMES = 'image names have no registry, which CRI-O 1.34 can refuse, as on OpenShift and OKE';
+const ONLY_MEMBER = 'the server has one member, which a drain has to stop';
 
 /** A container whose image is that of the server unless it names another. */
 export type ServerContainer = kplus.ContainerOpts & { readonly image?: string };
 
 /** The parts that every server class is built from. A class calls `addServer()` first and `publish()` last. */
 export class ServerSet {
+  /** As the user has given them, except that `version` has no digest. */
+  public readonly props: AnyServerProps;
   public readonly workload: StatefulWorkload;
   public readonly image: string;
   /** The defaults of the class, overridden by the user's settings. */
@@ -40,14 +44,16 @@ export class ServerSet {
 
   public constructor(
     public readonly scope: Construct,
-    public readonly props: AnyServerProps,
+    given: AnyServerProps,
     public readonly definition: ServerDefinition,
   ) {
+    const { props, digest } = splitDigest(given);
+    this.props = props;
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps());
     this.workload._inServerClass = true;
-    this.report(...serverProblems(props, definition));
+    this.report(...serverProblems(props, definition), ...digestProblems(digest, props, definition));
     this.annotate();
-    this.image = this.serverImage();
+    this.image = this.serverImage(digest);
     const settings = Object.entries({ ...definition.defaultSettings, ...props.settings });
     this.settings = Object.fromEntries(settings.map(([name, value]) => [name, String(value)]));
     this.password = props.credentials?.password;
@@ -207,6 +213,7 @@ export class ServerSet {
       ([name, value]) => value !== undefined && !(name in OWN_WORKLOAD_PROPS),
     );
     const reason = 'the platform assigns the user and fsGroup';
+    const hasChosenBudget = (disruption ?? workload.disruption) !== undefined;
     return {
       untracked: true,
       runAs: arbitraryUser ? undefined : userOf(definition.software),
@@ -220,6 +227,7 @@ export class ServerSet {
       acknowledge: {
         ...definition.workload.acknowledge,
         ...(arbitraryUser && { 'run-as-user-known': reason, 'fs-group-set': reason }),
+        ...(replicas === 1 && !hasChosenBudget && { 'pdb-single-replica': ONLY_MEMBER }),
         ...workload.acknowledge,
       },
     };
@@ -232,13 +240,14 @@ export class ServerSet {
     metadata.addAnnotation(VERSION_ANNOTATION, `${this.props.version}`);
   }
 
-  private serverImage(): string {
+  private serverImage(pinned?: string): string {
     const { image, version } = this.props;
     const { repository, tagPrefix = '', variant } = this.definition.software.serverClass;
     const usualTag = `${tagPrefix}${version}${variant && !/-/.test(version) ? `-${variant}` : ''}`;
-    if (image === undefined) return this.mirrored(`${repository}:${usualTag}`);
+    const pin = pinned === undefined ? '' : `@${pinned}`;
+    if (image === undefined) return this.mirrored(`${repository}:${usualTag}`) + pin;
     const { tag, digest } = parseImage(image);
-    return tag || digest ? image : `${image}:${usualTag}`;
+    return tag || digest ? image : `${image}:${usualTag}${pin}`;
   }
 
   private addClaim(): kplus.VolumeMount[] {

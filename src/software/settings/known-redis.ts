@@ -2,7 +2,7 @@
 import type { SettingsTable } from './table';
 
 export const REDIS_SETTINGS: SettingsTable = {
-  versions: ['8.6.2', '8.8.0'],
+  versions: ['7.2.11', '7.4.7', '8.6.2', '8.8.0'],
   lines: `
 acl-pubsub-default choice words=allchannels,resetchannels
 aclfile text
@@ -18,9 +18,9 @@ activedefrag switch
 activerehashing switch
 always-show-logo switch
 aof-disable-auto-gc switch
-aof-load-corrupt-tail-max-size integer min=0 max=9223372036854775807
+aof-load-corrupt-tail-max-size integer min=0 max=9223372036854775807 in=8.6.2,8.8.0
 aof-load-truncated switch
-aof-rewrite-cpulist text
+aof-rewrite-cpulist text in=7.4.7,8.6.2,8.8.0
 aof-rewrite-incremental-fsync switch
 aof-timestamp-enabled switch
 aof-use-rdb-preamble switch
@@ -34,11 +34,11 @@ array-sparse-kmax integer min=0 max=256 in=8.8.0
 array-sparse-kmin integer min=0 max=256 in=8.8.0
 auto-aof-rewrite-min-size size min=0 max=9223372036854775807
 auto-aof-rewrite-percentage integer min=0 max=2147483647
-bgsave-cpulist text
+bgsave-cpulist text in=7.4.7,8.6.2,8.8.0
 bgsave_cpulist text
 bind text
 bind-source-addr text
-bio-cpulist text
+bio-cpulist text in=7.4.7,8.6.2,8.8.0
 bio_cpulist text
 busy-reply-threshold integer min=0 max=9223372036854775807
 client-output-buffer-limit text
@@ -52,7 +52,7 @@ cluster-announce-human-nodename text
 cluster-announce-ip text
 cluster-announce-port integer min=0 max=65535
 cluster-announce-tls-port integer min=0 max=65535
-cluster-compatibility-sample-ratio integer min=0 max=100
+cluster-compatibility-sample-ratio integer min=0 max=100 in=8.6.2,8.8.0
 cluster-config-file text
 cluster-enabled switch
 cluster-link-sendbuf-limit size
@@ -66,11 +66,11 @@ cluster-replica-validity-factor integer min=0 max=2147483647
 cluster-require-full-coverage switch
 cluster-slave-no-failover switch
 cluster-slave-validity-factor integer min=0 max=2147483647
-cluster-slot-migration-handoff-max-lag-bytes size min=0 max=9223372036854775807
-cluster-slot-migration-max-archived-tasks integer min=1 max=2147483647
-cluster-slot-migration-sync-buffer-drain-timeout integer min=0 max=9223372036854775807
-cluster-slot-migration-write-pause-timeout integer min=0 max=9223372036854775807
-cluster-slot-stats-enabled choices words=no,yes,cpu,net,mem
+cluster-slot-migration-handoff-max-lag-bytes size min=0 max=9223372036854775807 in=8.6.2,8.8.0
+cluster-slot-migration-max-archived-tasks integer min=1 max=2147483647 in=8.6.2,8.8.0
+cluster-slot-migration-sync-buffer-drain-timeout integer min=0 max=9223372036854775807 in=8.6.2,8.8.0
+cluster-slot-migration-write-pause-timeout integer min=0 max=9223372036854775807 in=8.6.2,8.8.0
+cluster-slot-stats-enabled choices words=no,yes,cpu,net,mem in=8.6.2,8.8.0
 crash-log-enabled switch
 crash-memcheck-enabled switch
 daemonize switch
@@ -86,19 +86,20 @@ hash-max-listpack-entries integer min=0 max=9223372036854775807
 hash-max-listpack-value size min=0 max=9223372036854775807
 hash-max-ziplist-entries integer min=0 max=9223372036854775807
 hash-max-ziplist-value size min=0 max=9223372036854775807
-hide-user-data-from-log switch
+hide-user-data-from-log switch in=7.4.7,8.6.2,8.8.0
 hll-sparse-max-bytes size min=0 max=9223372036854775807
 hz integer min=0 max=2147483647
 ignore-warnings text
 io-threads integer min=1 max=128
-io-threads-do-reads text
+io-threads-do-reads switch in=7.2.11,7.4.7
+io-threads-do-reads text in=8.6.2,8.8.0
 jemalloc-bg-thread switch
 key-load-delay integer min=-2147483648 max=2147483647
-key-memory-histograms switch
+key-memory-histograms switch in=8.6.2,8.8.0
 latency-monitor-threshold integer min=0 max=9223372036854775807
 latency-tracking switch
 latency-tracking-info-percentiles text
-lazyexpire-nested-arbitrary-keys switch
+lazyexpire-nested-arbitrary-keys switch in=8.6.2,8.8.0
 lazyfree-lazy-eviction switch
 lazyfree-lazy-expire switch
 lazyfree-lazy-server-del switch
@@ -116,20 +117,22 @@ loadmodule text
 locale-collate text
 logfile text
 loglevel choice words=debug,verbose,notice,warning,nothing
-lookahead integer min=1 max=2147483647
+lookahead integer min=1 max=2147483647 in=8.6.2,8.8.0
 lua-enable-deprecated-api switch
 lua-replicate-commands text
 lua-time-limit integer min=0 max=9223372036854775807
 masterauth text
 masteruser text
-max-new-connections-per-cycle integer min=1 max=1000
-max-new-tls-connections-per-cycle integer min=1 max=1000
+max-new-connections-per-cycle integer min=1 max=1000 in=7.4.7,8.6.2,8.8.0
+max-new-tls-connections-per-cycle integer min=1 max=1000 in=7.4.7,8.6.2,8.8.0
 maxclients integer min=1 max=4294967295
 maxmemory size
 maxmemory-clients size-or-percent
 maxmemory-eviction-tenacity integer min=0 max=100
-maxmemory-policy choice words=volatile-lru,volatile-lfu,volatile-random,volatile-ttl,volatile-lrm,allkeys-lru,allkeys-lfu,allkeys-random,allkeys-lrm,noeviction
-maxmemory-samples integer min=1 max=64
+maxmemory-policy choice words=volatile-lru,volatile-lfu,volatile-random,volatile-ttl,allkeys-lru,allkeys-lfu,allkeys-random,noeviction in=7.2.11,7.4.7
+maxmemory-policy choice words=volatile-lru,volatile-lfu,volatile-random,volatile-ttl,volatile-lrm,allkeys-lru,allkeys-lfu,allkeys-random,allkeys-lrm,noeviction in=8.6.2,8.8.0
+maxmemory-samples integer min=1 max=2147483647 in=7.2.11
+maxmemory-samples integer min=1 max=64 in=7.4.7,8.6.2,8.8.0
 min-replicas-max-lag integer min=0 max=2147483647
 min-replicas-to-write integer min=0 max=2147483647
 min-slaves-max-lag integer min=0 max=2147483647
@@ -140,7 +143,7 @@ oom-score-adj choice words=no,yes,relative,absolute
 oom-score-adj-values text
 pidfile text
 port integer min=0 max=65535
-prefetch-batch-max-size integer min=0 max=128
+prefetch-batch-max-size integer min=0 max=128 in=8.6.2,8.8.0
 proc-title-template text
 propagation-error-behavior choice words=ignore,panic,panic-on-replicas
 protected-mode switch
@@ -153,18 +156,19 @@ rdbcompression switch
 repl-backlog-size size min=1 max=9223372036854775807
 repl-backlog-ttl integer min=0 max=9223372036854775807
 repl-disable-tcp-nodelay switch
-repl-diskless-load choice words=disabled,on-empty-db,swapdb,flushdb
+repl-diskless-load choice words=disabled,on-empty-db,swapdb in=7.2.11,7.4.7
+repl-diskless-load choice words=disabled,on-empty-db,swapdb,flushdb in=8.6.2,8.8.0
 repl-diskless-sync switch
 repl-diskless-sync-delay integer min=0 max=2147483647
 repl-diskless-sync-max-replicas integer min=0 max=2147483647
 repl-ping-replica-period integer min=1 max=2147483647
 repl-ping-slave-period integer min=1 max=2147483647
-repl-rdb-channel switch
+repl-rdb-channel switch in=8.6.2,8.8.0
 repl-timeout integer min=1 max=2147483647
 replica-announce-ip text
 replica-announce-port integer min=0 max=65535
 replica-announced switch
-replica-full-sync-buffer-limit size min=0 max=9223372036854775807
+replica-full-sync-buffer-limit size min=0 max=9223372036854775807 in=8.6.2,8.8.0
 replica-ignore-disk-write-errors switch
 replica-ignore-maxmemory switch
 replica-lazy-flush switch
@@ -175,7 +179,7 @@ replicaof text
 requirepass text
 sanitize-dump-payload choice words=no,yes,clients
 save text
-server-cpulist text
+server-cpulist text in=7.4.7,8.6.2,8.8.0
 server_cpulist text
 set-max-intset-entries integer min=0 max=9223372036854775807
 set-max-listpack-entries integer min=0 max=9223372036854775807
@@ -198,8 +202,8 @@ slowlog-log-slower-than integer min=-1 max=9223372036854775807
 slowlog-max-len integer min=0 max=9223372036854775807
 socket-mark-id integer min=0 max=4294967295
 stop-writes-on-bgsave-error switch
-stream-idmp-duration integer min=1 max=86400
-stream-idmp-maxsize integer min=1 max=10000
+stream-idmp-duration integer min=1 max=86400 in=8.6.2,8.8.0
+stream-idmp-maxsize integer min=1 max=10000 in=8.6.2,8.8.0
 stream-node-max-bytes size min=0 max=9223372036854775807
 stream-node-max-entries integer min=0 max=9223372036854775807
 supervised choice words=upstart,systemd,auto,no
@@ -210,7 +214,7 @@ tcp-backlog integer min=0 max=2147483647
 tcp-keepalive integer min=0 max=2147483647
 timeout integer min=0 max=2147483647
 tls-auth-clients choice words=no,yes,optional
-tls-auth-clients-user choice words=CN,off
+tls-auth-clients-user choice words=CN,off in=8.6.2,8.8.0
 tls-ca-cert-dir text
 tls-ca-cert-file text
 tls-cert-file text
@@ -234,7 +238,7 @@ tracking-table-max-keys integer min=0 max=9223372036854775807
 unixsocket text
 unixsocketperm octal min=0 max=777
 use-exit-on-panic switch
-vset-force-single-threaded-execution text
+vset-force-single-threaded-execution text in=8.6.2,8.8.0
 watchdog-period integer min=0 max=2147483647
 zset-max-listpack-entries integer min=0 max=9223372036854775807
 zset-max-listpack-value size min=0 max=9223372036854775807

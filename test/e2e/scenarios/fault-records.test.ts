@@ -65,7 +65,11 @@ describe('the hash of a server', () => {
     const scripts = readdirSync(join(ROOT, 'assets'), { recursive: true, encoding: 'utf8' }).filter((path) =>
       path.includes('.'),
     );
-    expect(scripts.filter((path) => !read.has(path)).sort()).toEqual(['nats/start.sh', 'nats/stop.sh']);
+    expect(scripts.filter((path) => !read.has(path)).sort()).toEqual([
+      'nats/start.sh',
+      'nats/stop.sh',
+      'redis/cache.sh',
+    ]);
   });
 
   test.each([

@@ -1,0 +1,26 @@
+#!/bin/sh
+# A cache: its start and its probe. It has one member and keeps nothing, so it needs none of the scripts that protect data.
+set -eu
+. /scripts/lib.sh
+. /scripts/renewal.sh
+
+# start ARGUMENT...
+start() {
+  check_password
+  cd /run/redis
+  # A snapshot that a client has asked for would bring old values back after a crash.
+  rm -f ./*.rdb
+  {
+    password_config requirepass
+    echo "unixsocket /run/redis/redis.sock"
+    listen_config 6379
+  } > redis.conf
+  on_renewal ask_own_server config set tls-cert-file "${TLS_DIR:-}/tls.crt"
+  # The entry point of the image loads the modules of Redis 8.
+  exec docker-entrypoint.sh "$ENGINE-server" /run/redis/redis.conf "$@"
+}
+
+case $1 in
+  start) shift && start "$@" ;;
+  ready) ask_own_server ping ;;
+esac

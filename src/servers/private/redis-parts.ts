@@ -1,0 +1,64 @@
+// What `Redis` and `RedisCache` share.
+import type * as kplus from 'cdk8s-plus-28';
+import { TLS, environment } from './containers';
+import type { RefusedSetting, Variables } from './definition';
+import type { ServerSet } from './server-set';
+import { redis } from '../../software/redis';
+import { valkey } from '../../software/valkey';
+import type { RedisEngine } from '../redis-engine';
+
+export const ENGINES = { redis, valkey };
+export const PORT = { name: 'redis', number: redis.ports.redis };
+/** The folder of the socket and of the generated configuration. */
+export const RUN = '/run/redis';
+
+/** Settings that break a server however many members it has. */
+export const ALWAYS_REFUSED: readonly RefusedSetting[] = [
+  {
+    names: /^tls-(port|replication|auth-clients|(ca-cert|cert|key)-file)$/,
+    because: 'probes, backups and clients must agree with it',
+    fix: 'use tls',
+  },
+  {
+    names: /^(port|bind|unixsocket|daemonize|protected-mode)$/,
+    because: 'probes and Services would not reach the server',
+  },
+  { names: /^(user|rename-command)$/, because: 'the server would get all its words as one, and not start' },
+  {
+    names: /^include$/,
+    because: 'that file could undo what the class sets',
+    fix: 'write each of its lines into settings',
+  },
+];
+
+/** What lib.sh needs to log in. */
+export function loginVariables(set: ServerSet, engine: RedisEngine): Variables {
+  return { ENGINE: engine, REDISCLI_AUTH: set.password, TLS_DIR: set.tlsSecret && TLS };
+}
+
+/** The settings as arguments of the server. */
+export function settingArguments(set: ServerSet, settings = set.settings): string[] {
+  return Object.entries(settings).flatMap(([name, value]) => option(name, set.literal(value)));
+}
+
+/**
+ * The arguments of a setting. Flux reads a replaced variable as YAML, so an argument that is only `${COUNT}` would become a number, which the API
+ * server refuses. Redis also takes the name and the value in one argument.
+ */
+function option(name: string, value: string): string[] {
+  return /^[\w.-]*(\$\{[^\s"'}]+\}[\w.-]*)+$/.test(value) ? [`--${name} ${value}`] : [`--${name}`, value];
+}
+
+/** Does nothing unless the user asks for metrics. */
+export function addExporter(set: ServerSet, run: kplus.VolumeMount): void {
+  set.addMetrics(9121, {
+    image: 'oliver006/redis_exporter:v1.99.0',
+    envVariables: environment({
+      REDIS_ADDR: `unix://${RUN}/redis.sock`,
+      REDIS_PASSWORD: set.password,
+      // That endpoint would send the password to any host that a caller names.
+      REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT: 'true',
+    }),
+    volumeMounts: [run],
+  });
+}

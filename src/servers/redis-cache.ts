@@ -1,0 +1,176 @@
+import { Duration, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
+import { Credentials } from './credentials';
+import { Metrics } from './metrics';
+import { environment, mebibytes, requests, script } from './private/containers';
+import type { RefusedSetting, ServerDefinition } from './private/definition';
+import {
+  ALWAYS_REFUSED,
+  ENGINES,
+  PORT,
+  RUN,
+  addExporter,
+  loginVariables,
+  settingArguments,
+} from './private/redis-parts';
+import { ServerSet } from './private/server-set';
+import { RedisEngine } from './redis-engine';
+import { StatefulServerProps } from './server-props';
+import { StatefulServer } from './stateful-server';
+import { Tls } from './tls';
+import { Corrections } from '../corrections';
+import { Members } from '../members';
+import type { Problem } from '../private/validation/problem';
+
+/** Settings of `Redis.cache()`. A cache has one member, and always has the corrections of `Corrections.V1`. */
+export interface RedisCacheProps extends StatefulServerProps {
+  /**
+   * The memory request and the memory limit of the container, at least 64 MiB. Keys get half of what is left after 32 MiB for the program,
+   * because memory that evicted keys have freed cannot always be used again. `settings: { maxmemory }` changes that share.
+   */
+  readonly memory: Size;
+
+  /** The password, or `Credentials.none()`. */
+  readonly credentials: Credentials;
+
+  /**
+   * Whether Redis or Valkey runs.
+   *
+   * @default RedisEngine.REDIS
+   */
+  readonly engine?: RedisEngine;
+
+  /**
+   * Encrypts the connections of clients.
+   *
+   * @default - no encryption
+   */
+  readonly tls?: Tls;
+
+  /**
+   * Serves metrics for Prometheus.
+   *
+   * @default - none
+   */
+  readonly metrics?: Metrics;
+}
+
+/** In MiB. */
+const SMALLEST_MEMORY = 64;
+/** MiB for the program, its modules and the probe. */
+const BESIDES_KEYS = 32;
+
+const USE_REDIS = 'leave it out, or declare a Redis with storage';
+const REFUSED_SETTINGS: readonly RefusedSetting[] = [
+  { names: /^(appendonly|dir|dbfilename)$/, because: 'a cache has no PVC, and keeps no files', fix: USE_REDIS },
+  {
+    names: /^(requirepass|aclfile)$/,
+    because: 'the probe logs in with the password of the class',
+    fix: 'use credentials',
+  },
+  { names: /^((replica|slave)of|cluster-enabled)$/, because: 'a cache is a single server', fix: USE_REDIS },
+  ...ALWAYS_REFUSED,
+];
+
+/**
+ * Redis or Valkey as a cache: one pod without a PVC, which evicts the least recently used keys when it is full, and is empty after each restart.
+ *
+ * Declare it with `Redis.cache()`. See docs/software/redis.md.
+ */
+export class RedisCache extends StatefulServer {
+  /** @internal */
+  protected readonly _set: ServerSet;
+
+  /**
+   * @param scope the chart, or a construct in it
+   * @param id name of the construct, and of the StatefulSet
+   * @param props settings of the cache
+   */
+  public constructor(scope: Construct, id: string, props: RedisCacheProps) {
+    super(scope, id);
+    const { engine = RedisEngine.REDIS, corrections = Corrections.V1, memory } = props;
+    const set = (this._set = new ServerSet(this, { ...props, corrections, replicas: 1 }, definition(engine, props)));
+    set.report(...cacheProblems(props));
+
+    const run = set.emptyDir('run', RUN);
+    set.addServer({
+      command: script('cache.sh', 'start'),
+      args: settingArguments(set),
+      envVariables: environment(loginVariables(set, engine)),
+      ports: [PORT],
+      volumeMounts: [run],
+      readiness: kplus.Probe.fromCommand(script('cache.sh', 'ready'), {
+        periodSeconds: Duration.seconds(5),
+        timeoutSeconds: Duration.seconds(5),
+      }),
+      resources: { ...requests(100, SMALLEST_MEMORY), memory: { request: memory, limit: memory } },
+    });
+    addExporter(set, run);
+    this.publish();
+  }
+
+  /** The Service and the variables are those of `Redis`, so that a client works with either. */
+  private publish(): void {
+    const endpoint = this._set.addService('primary', PORT);
+    this._set.publish({
+      endpoint,
+      ports: [PORT.name],
+      prefix: 'REDIS_',
+      variables: ({ password, caFile }) => ({
+        HOST: endpoint.hostname,
+        READ_HOST: endpoint.hostname,
+        PORT: `${PORT.number}`,
+        PASSWORD: password,
+        CA_FILE: caFile,
+      }),
+    });
+  }
+}
+
+function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDefinition {
+  const limit = Math.max(memory ? mebibytes(memory) : 0, SMALLEST_MEMORY);
+  return {
+    software: ENGINES[engine],
+    workload: {
+      members: Members.independent(),
+      // With OrderedReady, a pod that fails with a wrong setting is not replaced when the setting is corrected.
+      podManagementPolicy: kplus.PodManagementPolicy.PARALLEL,
+      acknowledge: { 'stateful-without-storage': 'a cache keeps nothing' },
+    },
+    scripts: ['redis/lib.sh', 'redis/cache.sh', 'common/renewal.sh'],
+    defaultSettings: {
+      'save': '',
+      // When the size of the values changes, a few old keys keep most pages of the old size in use, so the process grows to twice this.
+      'maxmemory': `${Math.floor((limit - BESIDES_KEYS) / 2)}mb`,
+      'maxmemory-policy': 'allkeys-lru',
+      // No eviction frees the answers that clients do not read. Above this share, the server disconnects those clients.
+      'maxmemory-clients': '25%',
+    },
+    refusedSettings: REFUSED_SETTINGS,
+  };
+}
+
+function* cacheProblems({ memory, replicas = 1, resources }: RedisCacheProps): Iterable<Problem> {
+  if (!memory || mebibytes(memory) < SMALLEST_MEMORY) {
+    yield {
+      field: 'memory',
+      message: `a cache needs at least ${SMALLEST_MEMORY} MiB, and ${memory ? `${mebibytes(memory)} MiB leave too little room for keys` : 'none is given'}`,
+      fix: `write memory: Size.mebibytes(${SMALLEST_MEMORY}) or more`,
+    };
+  }
+  if (resources && 'memory' in resources) {
+    yield {
+      field: 'resources.memory',
+      message: 'the cache would not evict in time for another limit than memory',
+      fix: 'leave it out: memory sets both the request and the limit',
+    };
+  }
+  if (replicas !== 1) {
+    yield {
+      field: 'replicas',
+      message: `a cache has one member, not ${replicas}: a primary without a PVC restarts empty, and its replicas would then delete their keys too`,
+      fix: USE_REDIS,
+    };
+  }
+}

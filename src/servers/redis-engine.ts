@@ -1,0 +1,7 @@
+/** The servers that the class `Redis` runs. */
+export enum RedisEngine {
+  /** Redis 7.2, 7.4 or 8, from the image `redis`. */
+  REDIS = 'redis',
+  /** Valkey 8 or 9, from the image `valkey/valkey`. */
+  VALKEY = 'valkey',
+}

@@ -1,0 +1,88 @@
+import { Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { rendered, variablesOf } from './support';
+import {
+  Credentials,
+  ManifestChecker,
+  ManifestDiff,
+  Metrics,
+  Redis,
+  RedisCacheProps,
+  RedisEngine,
+  Tls,
+} from '../../src';
+
+const PROPS = { version: '8.8.0', memory: Size.mebibytes(256), credentials: Credentials.fromSecretName('password') };
+const cache = (props: Partial<RedisCacheProps> = {}) =>
+  rendered((chart) => Redis.cache(chart, 'cache', { ...PROPS, ...props }));
+
+test.each<[string, Partial<RedisCacheProps>]>([
+  ['the defaults', {}],
+  ['every option', { tls: Tls.fromIssuer('ca'), metrics: Metrics.podMonitor(), replicas: 1, arbitraryUser: true }],
+  ['Valkey', { engine: RedisEngine.VALKEY, version: '9.1.0' }],
+  ['the least memory', { version: '7.2.11', memory: Size.mebibytes(64), credentials: Credentials.none('a test') }],
+])('neither the synth nor check finds anything in a cache with %s', (_, props) => {
+  const { server, yaml } = cache(props);
+  expect(server.workload.findings).toEqual([]);
+  expect(new ManifestChecker().checkYaml(yaml)).toEqual([]);
+});
+
+test('a cache is one pod without a PVC, which evicts well below its memory limit', () => {
+  const { object, pod } = cache({ resources: { cpu: { request: kplus.Cpu.millis(20) } } });
+  const { replicas, volumeClaimTemplates } = object('StatefulSet').spec;
+  expect([replicas, volumeClaimTemplates]).toEqual([1, undefined]);
+  expect(pod.containers[0].resources).toEqual({
+    limits: { memory: '256Mi' },
+    requests: { cpu: '20m', memory: '256Mi' },
+  });
+  expect(pod.containers[0].args.join(' ')).toBe(
+    '--save  --maxmemory 112mb --maxmemory-policy allkeys-lru --maxmemory-clients 25%',
+  );
+});
+
+test('the pod template of a cache stays the same, since a change would empty it', () => {
+  expect(cache().object('StatefulSet').spec.template).toMatchSnapshot();
+});
+
+test('a maxmemory that takes up the limit gets a warning', () => {
+  const { findings } = cache({ settings: { maxmemory: '256mb' } }).server.workload;
+  expect(findings.map(({ ruleId }) => ruleId)).toEqual(['memory-fits-limit']);
+});
+
+test('a client of a cache gets the variables of Redis', () => {
+  const { object } = rendered((chart) =>
+    Redis.cache(chart, 'cache', PROPS).connect(
+      new kplus.Deployment(chart, 'app', { containers: [{ image: 'app:1' }] }),
+    ),
+  );
+  expect(variablesOf(object('Deployment').spec.template.spec.containers[0])).toEqual({
+    REDIS_HOST: 'cache-primary.prod.svc.cluster.local',
+    REDIS_READ_HOST: 'cache-primary.prod.svc.cluster.local',
+    REDIS_PORT: '6379',
+    REDIS_PASSWORD: 'password/password',
+  });
+});
+
+test.each<[Partial<RedisCacheProps>, string]>([
+  [{ memory: Size.mebibytes(63) }, 'a cache needs at least 64 MiB, and 63 MiB leave too little room for keys'],
+  [{ memory: undefined }, 'a cache needs at least 64 MiB, and none is given'],
+  [{ replicas: 3 }, 'a cache has one member, not 3'],
+  [{ resources: { memory: { limit: Size.gibibytes(1) } } }, 'memory sets both the request and the limit'],
+  [{ settings: { appendonly: 'yes' } }, 'a cache has no PVC'],
+  [{ settings: { replicaof: 'other 6379' } }, 'a cache is a single server'],
+  [{ settings: { port: '1' } }, 'probes and Services would not reach the server'],
+])('a cache refuses props %#', (props, message) => {
+  expect(() => cache(props)).toThrow(message);
+});
+
+test.each<[string, Partial<RedisCacheProps>]>([
+  ['more memory', { memory: Size.gibibytes(1) }],
+  ['an older version', { version: '7.2.11' }],
+  ['the other engine', { engine: RedisEngine.VALKEY, version: '9.1.0' }],
+  ['another password', { credentials: Credentials.fromSecretName('other') }],
+  ['no password', { credentials: Credentials.none('a test') }],
+  ['TLS', { tls: Tls.fromIssuer('ca') }],
+])('diff sees no hazard when a cache gets %s', (_, props) => {
+  const { changes } = new ManifestDiff().compareYaml(cache().yaml, cache(props).yaml);
+  expect(changes.filter(({ effect }) => effect === 'hazard')).toEqual([]);
+});
