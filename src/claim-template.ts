@@ -1,9 +1,9 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { claimTemplate, quantity } from './manifests/claim-template';
+import { claimTemplate } from './manifests/claim-template';
 import { compact } from './manifests/json';
-import { spellingOf } from './private/workload/spelled-size';
+import { writtenSize } from './private/workload/spelled-size';
 
 /** A snapshot or claim whose data is copied into a new claim: `dataSource` of a PersistentVolumeClaim. */
 export interface ClaimDataSource {
@@ -44,9 +44,20 @@ export interface ClaimOptions {
   /**
    * Size of each volume (`spec.resources.requests.storage`), for example `Size.gibibytes(10)` or `ExactSize.of('8G')`.
    *
-   * You cannot change the template once it is applied, not even to a larger size. Resize the existing claims one by one.
+   * You cannot change the template once it is applied, not even to a larger size. For larger volumes, leave this as it is and add `growTo`.
    */
   readonly storage: Size;
+
+  /**
+   * A larger size for the volumes of an existing set. Each pod's PVC is rendered with this size, while the template keeps `storage`, so no pod
+   * restarts. The StorageClass must allow volume expansion. Range: from `storage` on. You can raise it again, but never lower it.
+   *
+   * Read docs/guides/growing-a-volume.md first if you use `kubectl apply --prune`, Flux's `force`, or Argo CD's `Replace` or `Force`: these can
+   * delete a PVC that is in the manifests.
+   *
+   * @default - the volumes have the size `storage`, and their PVCs are not in the manifests
+   */
+  readonly growTo?: Size;
 
   /**
    * Name of the StorageClass.
@@ -299,7 +310,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
     return claimTemplate({
       name: this.name,
       namespace: o.templateNamespace,
-      storage: spellingOf(o.storage) ?? quantity(o.storage.toKibibytes()),
+      storage: writtenSize(o.storage),
       accessModes: o.accessModes ?? [kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE],
       volumeMode: o.volumeMode ?? kplus.PersistentVolumeMode.FILE_SYSTEM,
       storageClassName: o.storageClassName,

@@ -26,7 +26,9 @@ import { ChosenCorrections } from './private/workload/chosen-corrections';
 import { Configuration } from './private/workload/configuration';
 import { DeclaredPod, labelSelector } from './private/workload/declared-pod';
 import { protect } from './private/workload/deletion-protection';
+import { growClaims } from './private/workload/grown-claims';
 import { ignoredOptions } from './private/workload/ignored-options';
+import { MemberClaims } from './private/workload/member-claims';
 import { ordinalCases } from './private/workload/ordinal-cases';
 import { podProblems } from './private/workload/pod-parts';
 import { resolvedProps } from './private/workload/resolved-props';
@@ -91,6 +93,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private readonly configuration = new Configuration();
   private readonly declaredPod: DeclaredPod;
   private readonly setServices: SetServices;
+  private readonly memberClaims: MemberClaims;
   /** Whether an autoscaler of cdk8s-plus targets the workload. */
   private scaled = false;
   private podMeta?: ApiObjectMetadataDefinition;
@@ -154,6 +157,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.declaredPod = new DeclaredPod(this, props, this.recommended, this.declaration, this.registry);
     const make = (...object: Parameters<Make>) => this.object(...object);
     this.setServices = new SetServices(this, this.declaration, this.declaredPod, make, governing);
+    this.memberClaims = new MemberClaims(this, make);
     this.budget = this.addBudget(name);
     if (props.deletionProtection) {
       const {
@@ -294,7 +298,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public claim(name: string, options: ClaimOptions): ClaimTemplate {
     this.known = undefined;
-    return this.declaredPod.claim(name, options);
+    const template = this.declaredPod.claim(name, options);
+    if (options?.growTo !== undefined) {
+      const field = this._inServerClass && name === 'data' ? 'growTo' : `claim(${JSON.stringify(name)}).growTo`;
+      growClaims(this.memberClaims, template._toTemplate(), options.growTo, field);
+      this.declaration.use.fromReplicas.push('the list of PVCs that growTo renders');
+    }
+    return template;
   }
 
   /**
@@ -308,7 +318,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @returns the claims, with the construct ids `Claim-<claim>-<ordinal>`
    */
   public restoreClaims(claim: string, options: RestoreClaimsOptions): ApiObject[] {
-    return restoreClaims(this, (...object) => this.object(...object), this.declaredPod.claimTemplates, claim, options);
+    return restoreClaims(this.memberClaims, this.declaredPod.claimTemplates, claim, options);
   }
 
   /**

@@ -75,6 +75,7 @@ const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the `dataSource` of a claim has no placeholder such as `{ordinal}`, which only `restoreClaims()` fills in',
   ],
+  ['claim-growth-autoscaled', 'warning', true, '`growTo` renders no PVCs for pods that an autoscaler may never start'],
   [
     'pod-metadata-ignored',
     'warning',

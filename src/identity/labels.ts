@@ -50,6 +50,9 @@ export const POD_ORDINAL_ENV = 'POD_ORDINAL';
 /** On claims that are filled from snapshots; its value is the name of the set. */
 export const RESTORED_LABEL = 'cdk8s-stateful.dev/restored';
 
+/** On claims that are rendered with a larger size than their template has; its value is the name of the set. */
+export const GROWN_LABEL = 'cdk8s-stateful.dev/grown';
+
 /** `app.kubernetes.io/component` of the pod that gets the PVC of a server's backups bound. */
 export const BIND_BACKUP_COMPONENT = 'backup-bind';
 

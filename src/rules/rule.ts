@@ -155,6 +155,9 @@ export const POD_METADATA_IGNORED = 'pod-metadata-ignored';
 /** A placeholder in the source of a claim template, where nothing fills it in. */
 export const SOURCE_PLACEHOLDER = 'claim-source-placeholder';
 
+/** `growTo` renders PVCs for pods that an autoscaler may never start. */
+export const GROWTH_AUTOSCALED = 'claim-growth-autoscaled';
+
 /** The pods have faults that the prop `corrections` would remove. */
 export const CORRECTIONS_MISSING = 'corrections-missing';
 
@@ -184,6 +187,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   SOFTWARE_STALE_REPLICA,
   SOFTWARE_CACHE_SIZE,
   SOURCE_PLACEHOLDER,
+  GROWTH_AUTOSCALED,
   METRICS_BLOCKED,
   EGRESS_BLOCKED,
   IMAGE_MISMATCH,

@@ -18,7 +18,7 @@ import { prometheus } from '../software/prometheus';
 /** Settings of `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {
   /**
-   * How long samples are kept, unless they fill 80 % of `storage` earlier. A shorter time deletes the older ones.
+   * How long samples are kept, unless they fill 80 % of the volume earlier. A shorter time deletes the older ones.
    *
    * @default Duration.days(15)
    */
@@ -161,7 +161,7 @@ export class Prometheus extends StatefulServer {
     };
   }
 
-  private retentionOf({ retention, storage, config }: PrometheusProps): object {
+  private retentionOf({ retention, storage, growTo, config }: PrometheusProps): object {
     const given = config?.storage?.tsdb?.retention;
     if (retention && given?.time !== undefined) {
       this._set.report({
@@ -176,8 +176,10 @@ export class Prometheus extends StatefulServer {
         ...settingWarnings(this._set.props, DEFINITION, { field: `config.${name}`, name, value: given.size }),
       );
     }
+    // A `growTo` that is no Size is reported with the claim.
+    const volume = growTo?.toMebibytes ? growTo : storage;
     // Prometheus' MB is a MiB.
-    const size = `${Math.floor(storage.toMebibytes({ rounding: SizeRoundingBehavior.NONE }) * SHARE_OF_DISK)}MB`;
+    const size = `${Math.floor(volume.toMebibytes({ rounding: SizeRoundingBehavior.NONE }) * SHARE_OF_DISK)}MB`;
     return { time: retention ? `${Math.ceil(retention.toSeconds({ integral: false }))}s` : '15d', size, ...given };
   }
 }

@@ -85,8 +85,19 @@ export interface StatefulServerProps {
 
 /** Settings of a server with a volume for each member. */
 export interface StorageProps {
-  /** Size of each member's volume. To change it later, follow the steps that `diff` prints. */
+  /** Size of each member's volume. It cannot be changed later: for larger volumes, add `growTo`. */
   readonly storage: Size;
+
+  /**
+   * A larger size for the volumes of an existing server. Each member's PVC is rendered with this size, and no pod restarts. The StorageClass
+   * must allow volume expansion. Range: from `storage` on. You can raise it again, but never lower it.
+   *
+   * Read docs/guides/growing-a-volume.md first if you use `kubectl apply --prune`, Flux's `force`, or Argo CD's `Replace` or `Force`: these can
+   * delete a PVC that is in the manifests.
+   *
+   * @default - the volumes have the size `storage`, and their PVCs are not in the manifests
+   */
+  readonly growTo?: Size;
 
   /**
    * Name of the StorageClass of the volumes.

@@ -76,12 +76,16 @@ export function usableOptions(options: ClaimOptions): ClaimOptions {
   return isToken(options.storage) ? { ...options, storage: resolvedValue(options.storage)! } : options;
 }
 
-function sizeFault(storage: unknown): { readonly message: string; readonly fix: string } | undefined {
+/** @param prop the name of the prop that has the size */
+export function sizeFault(
+  storage: unknown,
+  prop = 'storage',
+): { readonly message: string; readonly fix: string } | undefined {
   const size = resolvedValue(storage) as Size | undefined;
   if (typeof size?.toKibibytes !== 'function') {
     return {
       message: `${JSON.stringify(size) ?? 'nothing'} is given: a claim without a size is refused by the API server`,
-      fix: 'write a Size, for example storage: Size.gibibytes(10)',
+      fix: `write a Size, for example ${prop}: Size.gibibytes(10)`,
     };
   }
   if (spellingOf(size) !== undefined) return undefined;

@@ -1,23 +1,9 @@
 import type { ApiObject } from 'cdk8s';
-import type { IConstruct } from 'constructs';
+import type { MemberClaims } from './member-claims';
 import type { RestoreClaimsOptions } from '../../claim-template';
-import { NEVER_PRUNED, RESTORED_LABEL } from '../../identity/labels';
-import { claimName } from '../../identity/names';
 import type { Json } from '../../manifests/json';
 import { isDnsSubdomain } from '../../rules/values/label-syntax';
-import type { StatefulIdentity } from '../../stateful-identity';
-import type { Make } from '../synth/plain-object';
 import type { Problem } from '../validation/problem';
-
-interface Owner extends IConstruct {
-  readonly identity: StatefulIdentity;
-  readonly statefulSet: ApiObject;
-  readonly matchLabels: Record<string, string>;
-  _report(...problems: Problem[]): void;
-}
-
-/** The second keeps the app in sync for Argo CD once the claims are no longer rendered. */
-const ANNOTATIONS = { ...NEVER_PRUNED, 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
 
 /**
  * Adds the claims that the controller would make of a template, each with a snapshot as its source. After a mistake it adds none.
@@ -25,17 +11,17 @@ const ANNOTATIONS = { ...NEVER_PRUNED, 'argocd.argoproj.io/compare-options': 'Ig
  * @param templates all claim templates of the set
  */
 export function restoreClaims(
-  owner: Owner,
-  make: Make,
+  claims: MemberClaims,
   templates: readonly Json[],
   claim: string,
   options: RestoreClaimsOptions,
 ): ApiObject[] {
+  const { owner } = claims;
   const call = `restoreClaims(${JSON.stringify(claim)})`;
   const template = templates.find(({ metadata }) => metadata.name === claim);
   const problems = [
     ...templateProblems(call, template),
-    ...ordinalProblems(`${call}.ordinals`, owner, claim, options?.ordinals),
+    ...ordinalProblems(`${call}.ordinals`, claims, claim, options?.ordinals),
   ];
   const ordinals = problems.length === 0 ? options.ordinals : [];
   const snapshots = ordinals.map((ordinal) =>
@@ -45,27 +31,7 @@ export function restoreClaims(
   owner._report(...problems);
   if (problems.length > 0) return [];
 
-  const { setName } = owner.identity;
-  const { metadata, spec } = template!;
-  // The controller adds the labels of the selector to the claims that it makes.
-  const labels = { ...metadata.labels, ...owner.matchLabels, [RESTORED_LABEL]: setName };
-  const annotations = { ...metadata.annotations, ...ANNOTATIONS };
-  const claims = ordinals.map((ordinal, i) => {
-    const dataSource = { apiGroup: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshot', name: snapshots[i] };
-    const name = claimName(claim, setName, ordinal);
-    return make(idOf(claim, ordinal), 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, () => ({
-      ...spec,
-      dataSource,
-      dataSourceRef: undefined,
-    }));
-  });
-  // A set that is applied first makes empty claims.
-  owner.statefulSet.addDependency(...claims);
-  return claims;
-}
-
-function idOf(claim: string, ordinal: number): string {
-  return `Claim-${claim}-${ordinal}`;
+  return ordinals.map((ordinal, i) => claims.restore(template, ordinal, snapshots[i]));
 }
 
 function* templateProblems(field: string, template: Json | undefined): Iterable<Problem> {
@@ -86,10 +52,11 @@ function* templateProblems(field: string, template: Json | undefined): Iterable<
 
 function* ordinalProblems(
   field: string,
-  { identity, node }: Owner,
+  claims: MemberClaims,
   claim: string,
   ordinals: readonly number[] | undefined,
 ): Iterable<Problem> {
+  const { identity } = claims.owner;
   if (!Array.isArray(ordinals) || ordinals.length === 0) {
     yield {
       field,
@@ -108,7 +75,7 @@ function* ordinalProblems(
         message,
         fix: `write ordinals of the set, which begin at ${identity._start}`,
       };
-    } else if (seen.has(ordinal) || node.tryFindChild(idOf(claim, ordinal))) {
+    } else if (seen.has(ordinal) || claims.isRestored(claim, ordinal)) {
       yield { field, message: `ordinal ${ordinal} is named twice, and a claim has one source`, fix: 'name it once' };
     }
     seen.add(ordinal);

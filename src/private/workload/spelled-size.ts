@@ -1,5 +1,6 @@
 import { Size } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
+import { quantity as inLargestUnit } from '../../manifests/claim-template';
 import { parseQuantity } from '../../rules/values/quantity';
 
 /** `Size` cannot be subclassed, so the text of an `ExactSize` is kept beside it. */
@@ -29,6 +30,11 @@ export function spelledSize(quantity: string): Size {
 /** The text of an `ExactSize`; undefined for any other size. */
 export function spellingOf(size: Size | undefined): string | undefined {
   return size && spellings.get(size);
+}
+
+/** The size of a volume as a manifest has it. */
+export function writtenSize(size: Size): string {
+  return spellingOf(size) ?? inLargestUnit(size.toKibibytes());
 }
 
 /** cdk8s-plus refuses fractions of its units, so it gets exact sizes rounded up. `restoreSpellings()` corrects what it renders. */

@@ -1,3 +1,4 @@
+import { GROWN_LABEL } from '../../identity/labels';
 import { causing } from '../../text/message';
 import { CLAIM } from '../constraints/rows';
 import { claimKey, claimOwners } from '../objects/claim-names';
@@ -8,12 +9,18 @@ import { parseQuantity } from '../values/quantity';
 
 const CLAIM_NAME = /^(.*)-(0|[1-9]\d{0,9})$/;
 
+const SIZE: FieldPath = ['spec', 'resources', 'requests', 'storage'];
+
+const sizeOf = (spec: Json) => parseQuantity(map(map(spec.resources).requests).storage);
+
+/** Whether the claim is larger than its template on purpose, as `growTo` renders it. */
+function isGrown(claim: Json, template: Json): boolean {
+  return GROWN_LABEL in map(claim.metadata?.labels) && Number(sizeOf(map(claim.spec))) > Number(sizeOf(template));
+}
+
 /** What a claim and its template may differ in, each read so that equal meanings are equal. */
 const FIELDS: ReadonlyArray<{ readonly path: FieldPath; readonly read: (spec: Json) => unknown }> = [
-  {
-    path: ['spec', 'resources', 'requests', 'storage'],
-    read: (spec) => parseQuantity(map(map(spec.resources).requests).storage),
-  },
+  { path: SIZE, read: sizeOf },
   { path: ['spec', 'storageClassName'], read: (spec) => text(spec.storageClassName) },
   { path: ['spec', 'accessModes'], read: (spec) => [...new Set(list(spec.accessModes))].map(String).sort().join() },
   { path: ['spec', 'volumeMode'], read: (spec) => text(spec.volumeMode) || 'Filesystem' },
@@ -35,7 +42,9 @@ export const pvcPreexisting: Rule = {
       const owner = owners.get(claimKey(namespaceOf(object), prefix))?.find(({ first }) => Number(ordinal) >= first);
       if (!owner) continue;
       const template = map(owner.set.claims[owner.index].spec);
-      const differing = FIELDS.filter(({ read }) => read(map(object.spec)) !== read(template));
+      const differing = FIELDS.filter(
+        ({ path, read }) => read(map(object.spec)) !== read(template) && !(path === SIZE && isGrown(object, template)),
+      );
       if (differing.length === 0) continue;
       report({
         object,

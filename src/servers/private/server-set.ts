@@ -252,13 +252,12 @@ export class ServerSet {
 
   private addClaim(): kplus.VolumeMount[] {
     const {
-      props: { storage, storageClassName },
+      props: { storage, growTo, storageClassName },
       definition: { dataMount },
     } = this;
     if (dataMount === undefined) return [];
-    return [
-      { path: dataMount, volume: this.workload.claim('data', { storage: storage!, storageClassName }).asVolume() },
-    ];
+    const claim = this.workload.claim('data', { storage: storage!, growTo, storageClassName });
+    return [{ path: dataMount, volume: claim.asVolume() }];
   }
 
   /** Scripts and members are outside the pod template, so that neither a corrected script nor another size restarts a pod. */
