@@ -29,7 +29,7 @@ export interface MetricsOptions {
 /** Options of `Metrics.podMonitor`. */
 export interface PodMonitorOptions extends MetricsOptions {
   /**
-   * Labels by which your Prometheus selects the PodMonitor, for example `{ release: 'prometheus' }`.
+   * Labels by which your Prometheus selects the PodMonitor and the PrometheusRule, for example `{ release: 'prometheus' }`.
    *
    * @default - only the labels of the server
    */
@@ -41,6 +41,14 @@ export interface PodMonitorOptions extends MetricsOptions {
    * @default - as configured in Prometheus
    */
   readonly interval?: Duration;
+
+  /**
+   * Whether to add a `PrometheusRule` with these alerts: a backup or trial restore has failed or is overdue, a volume is nearly full, a member is
+   * missing, a replica lags. Prometheus must also scrape kube-state-metrics and the kubelets. See docs/guides/alerts.md.
+   *
+   * @default false
+   */
+  readonly alerts?: boolean;
 }
 
 /** Prometheus metrics of each member, at the container port `metrics`, without password or TLS. */

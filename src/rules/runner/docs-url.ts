@@ -2,6 +2,11 @@ import { ACKNOWLEDGEMENT } from '../rule';
 
 const PAGES = 'https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs';
 
+/** @param page such as `alerts.md#servermembermissing` */
+export function guideUrl(page: string): string {
+  return `${PAGES}/guides/${page}`;
+}
+
 /** Address of the page that every rule has, or of the chapter about what is no rule of manifests. */
 export function docsUrl(id: string): string {
   if (id === ACKNOWLEDGEMENT) return `${PAGES}/guides/findings.md#acknowledging`;

@@ -1,13 +1,16 @@
+import { type Cron, Duration, Lazy } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
+import { type WatchedCronJob, type WatchedServer, alertRules } from './alerts';
 import { requests } from './containers';
 import { blockedScrape } from './policy-warnings';
 import type { ServerSet } from './server-set';
+import type { BackupOptions } from '../backup';
 import type { Metrics } from '../metrics';
 
 /** Adds the exporter, admits the scrapers, and tells Prometheus where to find the members. */
 export function addMetrics(set: ServerSet, metrics: Metrics, port: number, exporter?: kplus.ContainerProps): void {
   const { workload } = set;
-  const { image, resources, scrapers = [], labels, interval } = metrics._options;
+  const { image, resources, scrapers = [], labels, interval, alerts } = metrics._options;
   if (exporter) {
     workload.addContainer({
       name: 'metrics',
@@ -36,4 +39,39 @@ export function addMetrics(set: ServerSet, metrics: Metrics, port: number, expor
       },
     },
   );
+  if (alerts) addAlerts(set, labels);
+}
+
+function addAlerts(set: ServerSet, labels: Record<string, string> | undefined): void {
+  // The user can add claims to the workload later.
+  const rules = Lazy.any({ produce: () => alertRules(watched(set)) });
+  set.addObject(
+    'PrometheusRule',
+    'monitoring.coreos.com/v1',
+    'PrometheusRule',
+    { name: set.name, labels },
+    { spec: { groups: [{ name: set.name, rules }] } },
+  );
+}
+
+function watched({ name, workload, definition, props: { backup } }: ServerSet): WatchedServer {
+  return {
+    namespace: workload.identity.namespace,
+    name,
+    className: definition.software.serverClass.name,
+    replicas: workload.replicas,
+    claims: workload.identity.claims,
+    backupClaim: backup?.storage && `${name}-backup`,
+    cronJobs: backup ? cronJobsOf(name, backup) : [],
+  };
+}
+
+function cronJobsOf(server: string, backup: BackupOptions & { readonly verify?: Cron }): WatchedCronJob[] {
+  const { schedule, verify, timeout = Duration.hours(6) } = backup;
+  const timeoutMinutes = Math.ceil(timeout.toMinutes({ integral: false }));
+  const watch = (task: WatchedCronJob['task'], cron: Cron | undefined) =>
+    cron?.expressionString
+      ? [{ name: `${server}-${task}`, task, schedule: cron.expressionString, timeoutMinutes }]
+      : [];
+  return [...watch('backup', schedule), ...watch('verify', verify)];
 }

@@ -1,0 +1,196 @@
+import { longestPause } from './longest-pause';
+import { REPLICA_LAG } from './replica-lag';
+import { guideUrl } from '../../rules/runner/docs-url';
+
+/** What the alerts need to know of a server. */
+export interface WatchedServer {
+  readonly namespace: string;
+  readonly name: string;
+  /** Such as `Postgres`. */
+  readonly className: string;
+  readonly replicas: number;
+  /** Names of the claim templates. */
+  readonly claims: readonly string[];
+  /** Name of the PVC with the backups, if there is one. */
+  readonly backupClaim?: string;
+  readonly cronJobs: readonly WatchedCronJob[];
+}
+
+export interface WatchedCronJob {
+  readonly name: string;
+  readonly task: keyof typeof TASKS;
+  readonly schedule: string;
+  readonly timeoutMinutes: number;
+}
+
+interface Alert {
+  /** In lower case, it is also the anchor of its section in the guide. */
+  readonly name: string;
+  readonly expr: string;
+  readonly for: string;
+  readonly severity: 'warning' | 'critical';
+  readonly summary: string;
+  readonly description: string;
+}
+
+const TASKS = {
+  backup: { alert: 'ServerBackup', title: 'backup', overdue: 'critical' },
+  verify: { alert: 'ServerTrialRestore', title: 'trial restore', overdue: 'warning' },
+} as const;
+
+const FULL_PERCENT = 85;
+/** The end of daylight saving time makes one pause an hour longer. */
+const CLOCK_CHANGE_MINUTES = 60;
+
+/** The `rules` of a group in a PrometheusRule. docs/guides/alerts.md has a section for each. */
+export function alertRules(server: WatchedServer): object[] {
+  const alerts = [
+    ...server.cronJobs.flatMap((cronJob) => [jobFailed(server, cronJob), jobOverdue(server, cronJob)]),
+    ...volumeNearlyFull(server),
+    memberMissing(server),
+    ...replicaLagging(server),
+    metricsMissing(server),
+  ];
+  return alerts.map(({ name, expr, for: duration, severity, summary, description }) => ({
+    alert: name,
+    expr,
+    for: duration,
+    labels: { server: server.name, severity },
+    annotations: { summary, description, runbook_url: guideUrl(`alerts.md#${name.toLowerCase()}`) },
+  }));
+}
+
+/** Unlike the status of the CronJob, the failed Job is still there while the next one runs, so the alert lasts until a success. */
+function jobFailed(server: WatchedServer, cronJob: WatchedCronJob): Alert {
+  const { alert, title } = TASKS[cronJob.task];
+  const namespace = `namespace="${server.namespace}"`;
+  return {
+    name: `${alert}Failed`,
+    expr: [
+      'max by (namespace) (',
+      `  kube_job_created{${namespace}}`,
+      `  and on (job_name) kube_job_failed{${namespace},condition="true"} == 1`,
+      `  and on (job_name) kube_job_owner{${namespace},owner_kind="CronJob",owner_name="${cronJob.name}"}`,
+      `) >= ${lastSuccess(server, cronJob)}`,
+    ].join('\n'),
+    for: '5m',
+    severity: 'warning',
+    summary: `The last ${title} of ${titleOf(server)} has failed.`,
+    description: `Read the logs of the last Job of the CronJob ${cronJob.name}.`,
+  };
+}
+
+function jobOverdue(server: WatchedServer, cronJob: WatchedCronJob): Alert {
+  const { alert, title, overdue } = TASKS[cronJob.task];
+  // A schedule that never runs, such as 30 February, is overdue right away.
+  const minutes = (longestPause(cronJob.schedule) ?? 0) + cronJob.timeoutMinutes + CLOCK_CHANGE_MINUTES;
+  return {
+    name: `${alert}Overdue`,
+    expr: `time() - ${lastSuccess(server, cronJob)} > ${minutes * 60}`,
+    for: '5m',
+    severity: overdue,
+    summary: `The ${title} of ${titleOf(server)} is overdue.`,
+    description: `No Job of the CronJob ${cronJob.name} has succeeded for more than ${Math.floor(minutes / 60)} hours.`,
+  };
+}
+
+/** A CronJob that has never succeeded has no such metric, and its creation counts instead. */
+function lastSuccess(server: WatchedServer, cronJob: WatchedCronJob): string {
+  const labels = ofCronJob(server, cronJob);
+  return `max by (namespace) (kube_cronjob_status_last_successful_time{${labels}} or kube_cronjob_created{${labels}})`;
+}
+
+function volumeNearlyFull(server: WatchedServer): Alert[] {
+  const { namespace, name, claims, backupClaim } = server;
+  const isFull = (matcher: string, read: (series: string) => string) => {
+    const [available, capacity] = ['available', 'capacity'].map((what) =>
+      read(`kubelet_volume_stats_${what}_bytes{namespace="${namespace}",persistentvolumeclaim${matcher}}`),
+    );
+    return `min by (namespace, persistentvolumeclaim) (100 - 100 * ${available} / ${capacity}) > ${FULL_PERCENT}`;
+  };
+  const ofMembers = `=~"(${claims.map(literal).join('|')})-${literal(name)}-[0-9]+"`;
+  const queries = [
+    ...(claims.length > 0 ? [isFull(ofMembers, (series) => series)] : []),
+    // The kubelet reports a volume only while a pod has mounted it.
+    ...(backupClaim ? [isFull(`="${backupClaim}"`, (series) => `last_over_time(${series}[1d])`)] : []),
+  ];
+  if (queries.length === 0) return [];
+  return [
+    {
+      name: 'ServerVolumeNearlyFull',
+      expr: queries.join('\nor '),
+      for: '10m',
+      severity: 'warning',
+      summary: `A volume of ${titleOf(server)} is nearly full.`,
+      description: `The PVC ${valueOf('persistentvolumeclaim')} is more than ${FULL_PERCENT} % full.`,
+    },
+  ];
+}
+
+/** It compares with the replicas in the cluster, so a server that was scaled to 0 there raises no alert. */
+function memberMissing(server: WatchedServer): Alert {
+  const labels = ofSet(server);
+  return {
+    name: 'ServerMemberMissing',
+    expr:
+      `max by (namespace) (kube_statefulset_status_replicas_ready{${labels}})\n` +
+      `< max by (namespace) (kube_statefulset_replicas{${labels}})`,
+    for: '10m',
+    severity: server.replicas === 1 ? 'critical' : 'warning',
+    summary: `A member of ${titleOf(server)} is missing.`,
+    description: `The StatefulSet ${server.name} has fewer ready pods than replicas.`,
+  };
+}
+
+function replicaLagging(server: WatchedServer): Alert[] {
+  const lag = REPLICA_LAG[server.className];
+  if (!lag || server.replicas === 1) return [];
+  return [
+    {
+      name: 'ServerReplicaLagging',
+      expr: lag.query(`namespace="${server.namespace}",pod=~"${literal(server.name)}-[0-9]+"`),
+      for: '10m',
+      severity: 'warning',
+      summary: `A replica of ${titleOf(server)} is behind.`,
+      description: `The member ${valueOf(lag.label)} ${lag.says}.`,
+    },
+  ];
+}
+
+/** Without these metrics the other alerts are silent, which looks as if all were well. */
+function metricsMissing(server: WatchedServer): Alert {
+  const series = [
+    `kube_statefulset_replicas{${ofSet(server)}}`,
+    ...server.cronJobs.map((cronJob) => `kube_cronjob_created{${ofCronJob(server, cronJob)}}`),
+  ];
+  return {
+    name: 'ServerMetricsMissing',
+    expr: series.map((each) => `absent(${each})`).join('\nor '),
+    for: '30m',
+    severity: 'warning',
+    summary: `The other alerts of ${titleOf(server)} cannot fire.`,
+    description: 'Prometheus has no metrics from kube-state-metrics for its StatefulSet or one of its CronJobs.',
+  };
+}
+
+function ofSet({ namespace, name }: WatchedServer): string {
+  return `namespace="${namespace}",statefulset="${name}"`;
+}
+
+function ofCronJob({ namespace }: WatchedServer, { name }: WatchedCronJob): string {
+  return `namespace="${namespace}",cronjob="${name}"`;
+}
+
+function titleOf({ namespace, name }: WatchedServer): string {
+  return `${namespace}/${name}`;
+}
+
+/** A label of the alert, in an annotation. The usual `$labels` would stop Helm, which reads the manifests of a chart as templates too. */
+function valueOf(label: string): string {
+  return `{{ with .Labels }}{{ .${label} }}{{ end }}`;
+}
+
+/** A name in a regular expression. Of its characters, only a dot has a meaning there. */
+function literal(name: string): string {
+  return name.replaceAll('.', '[.]');
+}

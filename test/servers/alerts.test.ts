@@ -1,0 +1,122 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { Cron, Duration, Size } from 'cdk8s';
+import { Corrections, Credentials, Disruption, Metrics, Postgres, ZooKeeper } from '../../src';
+import { longestPause } from '../../src/servers/private/longest-pause';
+import { chart, rendered } from '../support';
+
+// What the rules do with real series is tested with promtool, in e2e/alerts.
+
+const COMMON = {
+  corrections: Corrections.V1,
+  storage: Size.gibibytes(10),
+  credentials: Credentials.fromSecretName('login'),
+  metrics: Metrics.podMonitor({ alerts: true }),
+};
+const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(50) };
+
+function ruleOf(props: object = {}, Server: any = Postgres) {
+  const scope = chart();
+  new Server(scope, 'db', { version: '17.10', ...COMMON, ...props });
+  return rendered(scope)['PrometheusRule/db'];
+}
+
+function alertsOf(rule: any): Record<string, any> {
+  return Object.fromEntries(rule.spec.groups[0].rules.map((each: any) => [each.alert, each]));
+}
+
+describe('alerts', () => {
+  test('a PrometheusRule is rendered only on request, with the labels of the PodMonitor', () => {
+    expect(ruleOf({ metrics: Metrics.podMonitor() })).toBeUndefined();
+    expect(ruleOf({ metrics: Metrics.podMonitor({ alerts: true, labels: { release: 'main' } }) })).toMatchObject({
+      apiVersion: 'monitoring.coreos.com/v1',
+      metadata: { namespace: 'prod', labels: { release: 'main' } },
+    });
+  });
+
+  test('a server gets only the alerts of what it has', () => {
+    const always = ['ServerVolumeNearlyFull', 'ServerMemberMissing', 'ServerMetricsMissing'];
+    expect(Object.keys(alertsOf(ruleOf({ replicas: 1, disruption: Disruption.allowOutage('a test') })))).toEqual(
+      always,
+    );
+    expect(Object.keys(alertsOf(ruleOf({ version: '3.9.5' }, ZooKeeper)))).toEqual(always);
+    expect(Object.keys(alertsOf(ruleOf({ backup: BACKUP })))).toEqual([
+      'ServerBackupFailed',
+      'ServerBackupOverdue',
+      'ServerVolumeNearlyFull',
+      'ServerMemberMissing',
+      'ServerReplicaLagging',
+      'ServerMetricsMissing',
+    ]);
+  });
+
+  test('a backup is overdue after the longest pause of its schedule, its timeout and one hour', () => {
+    const backup = { ...BACKUP, schedule: Cron.schedule({ minute: '0', hour: '3', weekDay: '1-5' }) };
+    const { expr, annotations } = alertsOf(
+      ruleOf({ backup: { ...backup, timeout: Duration.hours(2) } }),
+    ).ServerBackupOverdue;
+    expect(expr).toMatch(/ > 270000$/);
+    expect(annotations.description).toBe('No Job of the CronJob db-backup has succeeded for more than 75 hours.');
+  });
+
+  test('a claim that is added to the workload later is watched too', () => {
+    const scope = chart();
+    const server = new Postgres(scope, 'db', { version: '17.10', ...COMMON });
+    server.workload.claim('wal', { storage: Size.gibibytes(1) }).mount(server.container, '/wal');
+    expect(alertsOf(rendered(scope)['PrometheusRule/db']).ServerVolumeNearlyFull.expr).toContain(
+      'persistentvolumeclaim=~"(data|wal)-db-[0-9]+"',
+    );
+  });
+
+  test('each alert links to its own section of the guide', () => {
+    const page = readFileSync(join(__dirname, '../../docs/guides/alerts.md'), 'utf8');
+    const alerts = Object.values(alertsOf(ruleOf({ backup: { ...BACKUP, verify: Cron.weekly() } })));
+    expect(alerts).toHaveLength(8);
+    for (const { alert, annotations } of alerts) {
+      expect(page).toContain(`\n## ${alert}\n`);
+      expect(annotations.runbook_url.split('/docs/')[1]).toBe(`guides/alerts.md#${alert.toLowerCase()}`);
+    }
+  });
+});
+
+describe('the longest pause of a schedule', () => {
+  const [HOUR, DAY] = [60, 24 * 60];
+
+  test.each([
+    ['* * * * *', 1],
+    ['*/25 * * * *', 25],
+    ['5/20 * * * *', 20],
+    ['0 0 * * *', DAY],
+    ['30 3,9 * * *', 18 * HOUR],
+    ['0 1,23 * * *', 22 * HOUR],
+    ['0 3 ? * MON-FRI', 3 * DAY],
+    ['0 0 1 * *', 31 * DAY],
+    ['0 0 31 * *', 61 * DAY],
+    ['0 0 1 * 0', 7 * DAY],
+    ['0 0 1 jan,Jul *', 184 * DAY],
+    ['0 0 29 2 *', 1461 * DAY],
+    ['0 0 30 2 *', undefined],
+    ['0 0 * * someday', undefined],
+    ['*/0 * * * *', undefined],
+    ['daily', undefined],
+  ])('that of "%s" is %s minutes', (schedule, minutes) => {
+    expect(longestPause(schedule)).toBe(minutes);
+  });
+
+  test('for seeded weekly schedules, it is what a walk through two weeks finds', () => {
+    let seed = 35;
+    const random = (below: number) => (seed = (seed * 48271) % 2147483647) % below;
+    const someOf = (count: number) => Array.from({ length: 1 + random(3) }, () => random(count));
+    for (let round = 0; round < 50; round++) {
+      const [minutes, hours, weekDays] = [someOf(60), someOf(24), someOf(7)];
+      let [last, longest] = [Infinity, 0];
+      for (let at = 0; at < 14 * DAY; at++) {
+        const [hour, weekDay] = [Math.floor(at / HOUR) % 24, Math.floor(at / DAY) % 7];
+        if (!minutes.includes(at % 60) || !hours.includes(hour) || !weekDays.includes(weekDay)) continue;
+        [last, longest] = [at, Math.max(longest, at - last)];
+      }
+      const schedule = `${minutes} ${hours} * * ${weekDays}`;
+      expect([schedule, longestPause(schedule)]).toEqual([schedule, longest]);
+    }
+  });
+});
