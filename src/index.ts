@@ -22,6 +22,7 @@ export * from './pod-disruption-budget';
 export * from './rules/finding';
 export * from './rules/manifest-rule';
 export * from './servers/backup';
+export * from './servers/bucket';
 export * from './servers/credentials';
 export * from './servers/endpoint';
 export * from './servers/etcd';

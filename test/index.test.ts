@@ -12,6 +12,8 @@ test('every run-time export is a class or an enum of texts', () => {
 
 test('the public names are these', () => {
   expect(Object.keys(library).sort()).toEqual([
+    'Bucket',
+    'BucketCredentials',
     'ClaimRetention',
     'ClaimTemplate',
     'ClusterContext',

@@ -1,5 +1,6 @@
 import { Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { Bucket } from './bucket';
 import { RestoreSource } from './restore-source';
 
 /** Labels and annotations of a pod. */
@@ -44,16 +45,50 @@ export interface HelperPodOptions {
   readonly priorityClassName?: string;
 }
 
-/** Scheduled backups: the CronJob `<server>-backup` writes them to a claim of the same name. */
+/** Scheduled backups: the CronJob `<server>-backup` writes them to a bucket, to a PVC of the same name, or to both. */
 export interface BackupOptions extends HelperPodOptions {
   /** When a backup is made, for example `Cron.daily()` or `Cron.schedule({ minute: '0', hour: '3' })`. */
   readonly schedule: Cron;
 
-  /** Size of the claim. It needs room for one backup more than you `keep`, and for three at least. */
-  readonly storage: Size;
+  /**
+   * A bucket that gets each backup as a plain file. If the upload fails, the Job fails.
+   *
+   * @default - none, and `storage` is required
+   */
+  readonly bucket?: Bucket;
 
   /**
-   * Number of backups on the claim. Older ones are deleted after a new one has succeeded. Range: whole numbers from 1 on.
+   * Size of a PVC for the backups. It needs room for one backup more than you `keep`, for three at least, and for another one with `verify`.
+   *
+   * @default - no PVC, and `bucket` is required
+   */
+  readonly storage?: Size;
+
+  /**
+   * When the CronJob `<server>-verify` loads the newest backup into a throwaway server, for example `Cron.weekly()`. It fails if the restore
+   * fails. The last backup that has passed is not deleted. `Etcd` has no trial restore.
+   *
+   * @default - no trial restores
+   */
+  readonly verify?: Cron;
+
+  /**
+   * Options of the pod of a trial restore. `resources` applies to the throwaway server.
+   *
+   * @default - the resources of a member, and otherwise the options of the backups
+   */
+  readonly verifyPod?: HelperPodOptions;
+
+  /**
+   * Size of a temporary PVC for each pod that would otherwise use the disk of its node: for a backup on its way to `bucket`, and for a trial
+   * restore, which needs room for the backup and for the restored data.
+   *
+   * @default - an `emptyDir`
+   */
+  readonly scratchStorage?: Size;
+
+  /**
+   * Number of backups in the bucket and on the PVC. Older ones are deleted after a new one has succeeded. Range: whole numbers from 1 on.
    * An older one stays for as long as each newer one has less than half its size, as after a loss of the data.
    *
    * @default 7
@@ -61,7 +96,7 @@ export interface BackupOptions extends HelperPodOptions {
   readonly keep?: number;
 
   /**
-   * Name of the StorageClass of the claim.
+   * Name of the StorageClass of `storage` and of `scratchStorage`.
    *
    * @default - the default class of the cluster
    */
@@ -76,29 +111,29 @@ export interface BackupOptions extends HelperPodOptions {
   readonly bindClaim?: boolean;
 
   /**
-   * Time zone of the schedule, for example `Europe/Berlin`.
+   * Time zone of `schedule` and `verify`, for example `Europe/Berlin`.
    *
    * @default - that of the cluster's controller manager
    */
   readonly timeZone?: string;
 
   /**
-   * Time after which a backup counts as failed. One that hangs would keep all later ones from starting.
+   * Time after which a backup or a trial restore counts as failed. One that hangs would keep all later ones from starting.
    *
    * @default Duration.hours(6)
    */
   readonly timeout?: Duration;
 
   /**
-   * A container that copies each complete backup to another place. The backups are in `/backup`, and `$BACKUP_FILE` is a link to the new one.
+   * A container that copies each complete backup to a place other than `bucket`. The backups are in `/backup`, and `$BACKUP_FILE` is a link to the new one.
    * It runs as the user of the server. If it fails, the Job fails and no backup is deleted.
    *
-   * @default - backups stay in the cluster
+   * @default - none
    */
   readonly upload?: kplus.ContainerProps;
 
   /**
-   * Service account of the Job, for example one that may write to your bucket.
+   * Service account of the Jobs, for example one that `upload` needs.
    *
    * @default - that of the server
    */

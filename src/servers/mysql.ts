@@ -143,6 +143,8 @@ export class MySql extends StatefulServer {
       extension: 'sql.gz',
       dump: { command: script('backup.sh'), envVariables: environment(this.loginVariables()) },
       ports: [PORT.name],
+      origin: 'mysql/origin.sh',
+      trial: { script: 'mysql/verify.sh', file: `${VOLUME}/restore.sql` },
     });
     addRestore(set, { file: `${VOLUME}/restore.sql`, unless: DATA });
   }

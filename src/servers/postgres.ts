@@ -92,6 +92,8 @@ export class Postgres extends StatefulServer {
       extension: 'sql.gz',
       dump: { command: script('backup.sh'), envVariables: environment(this.loginVariables()) },
       ports: [PORT.name],
+      origin: 'postgres/origin.sh',
+      trial: { script: 'postgres/verify.sh', file: `${volume}/restore.sql.gz` },
     });
     addRestore(set, { file: `${volume}/restore.sql.gz`, unless: `${data}/PG_VERSION` });
   }

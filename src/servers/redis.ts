@@ -146,6 +146,8 @@ export class Redis extends StatefulServer {
         envVariables: environment(loginVariables(set, this.engine)),
       },
       ports: [PORT.name],
+      origin: 'redis/origin.sh',
+      trial: { script: 'redis/verify.sh', file: `${DATA}/restore.rdb` },
     });
     addRestore(set, { file: `${DATA}/restore.rdb`, unless: `${DATA}/appendonlydir` });
   }

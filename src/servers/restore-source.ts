@@ -1,4 +1,5 @@
 import * as kplus from 'cdk8s-plus-28';
+import { Bucket, BucketRestoreOptions } from './bucket';
 
 /** The backup that a new server starts with. */
 export class RestoreSource {
@@ -22,11 +23,22 @@ export class RestoreSource {
     return new RestoreSource({ download, serviceAccount, file: 'download' });
   }
 
+  /**
+   * A backup that `backup.bucket` has put into a bucket. By default it is the newest one of the server with the same name and namespace.
+   *
+   * @param bucket with the same prefix as in `backup`
+   * @param options another server, or another file
+   */
+  public static fromBucket(bucket: Bucket, options: BucketRestoreOptions = {}): RestoreSource {
+    return new RestoreSource({ inBucket: { bucket, options }, file: 'download' });
+  }
+
   private constructor(
     /** @internal */
     public readonly _source: {
       file: string;
       claimName?: string;
+      inBucket?: { bucket: Bucket; options: BucketRestoreOptions };
       download?: kplus.ContainerProps;
       serviceAccount?: kplus.IServiceAccount;
     },

@@ -1,38 +1,67 @@
-import { ApiObject, Duration } from 'cdk8s';
+import { ApiObject, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { addCronJob, beside, notesMount, scratchVolume, withScratchStorage } from './backup-pod';
+import { backupProblems } from './backup-problems';
 import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { BindJob } from './bind-job';
+import { BucketSteps } from './bucket-steps';
 import { BUSYBOX, TLS, script } from './containers';
 import { helperLabels, helperPeer, helperTemplate } from './helper-pod';
-import { scheduleProblems } from './schedule';
 import type { ServerContainer, ServerSet } from './server-set';
+import { type TrialMethod, addTrialRestore } from './trial-restore';
 import { NEVER_PRUNED } from '../../identity/labels';
 import { quantity } from '../../manifests/claim-template';
-import type { Problem } from '../../private/validation/problem';
 import type { BackupOptions } from '../backup';
-
-/** The controller adds 11 characters for each Job. */
-const LONGEST_CRON_JOB_NAME = 52;
 
 /** How a server is backed up. */
 export interface BackupMethod {
-  /** Of the files, such as `rdb`. */
+  /** Of the files, such as `rdb`. bucket-files.sh must know it. */
   readonly extension: string;
   /** Writes `$BACKUP_FILE`, and fails unless that is complete. It gets the scripts and `ca.crt`. */
   readonly dump: ServerContainer;
   /** Names of the ports that it connects to. */
   readonly ports: readonly string[];
+  /** The server's origin.sh in assets/. It runs with the arguments and the variables of `dump`. */
+  readonly origin?: string;
+  /** Absent if the server has no trial restore. */
+  readonly trial?: TrialMethod;
 }
 
-/** Adds the CronJob, its claim and the Job that binds it, if the user asks for backups. */
+/** Adds the CronJobs of the backups and of their trial restores, the PVC and the Job that binds it, as far as the user asks for them. */
 export function addBackup(set: ServerSet, method: BackupMethod): void {
   const { backup, restoreFrom } = set.props;
   if (!backup) return;
   const name = `${set.name}-backup`;
-  const problems = [...scheduleProblems(backup), ...backupProblems(name, backup)];
+  const problems = [...backupProblems(name, backup, method.trial !== undefined)];
   if (problems.length > 0) return set.report(...problems);
 
-  const { schedule, timeZone, storage, storageClassName, serviceAccount, timeout = Duration.hours(6) } = backup;
+  const claim = backup.storage && addClaim(set, name, backup.storage, backup.storageClassName);
+  const bucket = backup.bucket && new BucketSteps(set, 'BackupBucket', backup.bucket);
+  const serviceAccount = bucket?.serviceAccount ?? backup.serviceAccount;
+  const restores = claim && restoreFrom?._source.claimName === name ? ['restore'] : [];
+  const template = helperTemplate(set, {
+    role: 'backup',
+    steps: backupSteps(set, method, backup, claim, bucket),
+    serviceAccount,
+    options: backup,
+    field: 'backup',
+    spec: {
+      restartPolicy: 'Never',
+      affinity: beside(set, [...restores, ...(claim && backup.verify && !bucket ? ['verify'] : [])]),
+    },
+    finish: (spec) => withScratchStorage(spec, backup),
+  });
+  const schedule = backup.schedule.expressionString;
+  const cronJob = addCronJob(set, 'Backup', { name, schedule, backoffLimit: 2, template }, backup);
+  if (claim && backup.bindClaim !== false) new BindJob(set, cronJob);
+  set.workload._admit(helperPeer(set, 'backup'), method.ports);
+
+  // With both, the copy in the bucket is the one that is left after a disaster.
+  const place = bucket ? { bucket } : { claim: claim!, sharedWith: ['backup', ...restores] };
+  if (backup.verify) addTrialRestore(set, method.trial!, { backup, serviceAccount, place });
+}
+
+function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?: string): kplus.Volume {
   // Whoever deletes the claims of the members by a label must not get this one too.
   const labels = helperLabels(set, 'backup');
   const { namespace } = set.workload.service.metadata;
@@ -47,98 +76,59 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
       resources: { requests: { storage: quantity(storage.toKibibytes()) } },
     },
   });
-  const template = helperTemplate(set, {
-    role: 'backup',
-    steps: backupSteps(set, method, backup, claimVolume(set, 'BackupVolume', name)),
-    serviceAccount,
-    options: backup,
-    field: 'backup',
-    spec: {
-      restartPolicy: 'Never',
-      affinity: restoreFrom?._source.claimName === name ? besideRestore(set) : undefined,
-    },
-  });
-  const cronJob = set.addObject(
-    'Backup',
-    'batch/v1',
-    'CronJob',
-    { name },
-    {
-      spec: {
-        schedule: schedule.expressionString,
-        timeZone,
-        concurrencyPolicy: 'Forbid',
-        jobTemplate: { spec: { backoffLimit: 2, activeDeadlineSeconds: timeout.toSeconds(), template } },
-      },
-    },
-  );
-  if (backup.bindClaim !== false) new BindJob(set, cronJob);
-  set.workload._admit(helperPeer(set, 'backup'), method.ports);
-}
-
-function* backupProblems(name: string, { storage, keep }: BackupOptions): Iterable<Problem> {
-  if (!storage?.toKibibytes) {
-    yield {
-      field: 'backup.storage',
-      message: 'the size is not a Size of cdk8s',
-      fix: 'write for example Size.gibibytes(100)',
-    };
-  }
-  if (keep !== undefined && !(Number.isInteger(keep) && keep >= 1)) {
-    yield {
-      field: 'backup.keep',
-      message: `${keep} is not a number of backups to keep`,
-      fix: 'write a whole number from 1 on',
-    };
-  }
-  if (name.length > LONGEST_CRON_JOB_NAME) {
-    yield {
-      field: 'backup',
-      message: `the API server refuses the CronJob ${name}: its name has more than ${LONGEST_CRON_JOB_NAME} characters`,
-      fix: 'give the server a shorter name',
-    };
-  }
+  return claimVolume(set, 'BackupVolume', name);
 }
 
 function backupSteps(
   set: ServerSet,
-  { dump, extension }: BackupMethod,
+  { dump, extension, origin }: BackupMethod,
   { upload, keep = 7 }: BackupOptions,
-  volume: kplus.Volume,
+  claim?: kplus.Volume,
+  bucket?: BucketSteps,
 ): kplus.ContainerProps[] {
-  const incomplete = `${BACKUP_FOLDER}/.incomplete-$(POD_NAME)`;
+  const volume = claim ?? scratchVolume(set, 'BackupScratch');
+  const writing = (container: kplus.ContainerProps) =>
+    withBackup(container, volume, `${BACKUP_FOLDER}/.incomplete-$(POD_NAME)`);
+  const reading = (container: kplus.ContainerProps) => withBackup(container, volume, `${BACKUP_FOLDER}/latest`, true);
   const image = set.definition.noShell ? set.mirrored(BUSYBOX) : set.image;
-  const files = (name: string, ...args: string[]) => {
-    return withBackup(
-      { name, image, command: script('backup-files.sh', name, ...args), volumeMounts: set.mounts.scripts },
-      volume,
-      incomplete,
-    );
-  };
+  const files = (name: string, ...args: string[]) =>
+    writing({ name, image, command: script('backup-files.sh', name, ...args), volumeMounts: set.mounts.scripts });
   const ca = set.tlsSecret ? [{ path: TLS, volume: set.caVolume(set.scope, 'ca', set.tlsSecret), readOnly: true }] : [];
-  return [
-    files('clean'),
-    withBackup(
-      {
-        name: 'dump',
-        image: set.image,
-        ...dump,
-        volumeMounts: [...set.mounts.scripts, ...ca, ...(dump.volumeMounts ?? [])],
-      },
-      volume,
-      incomplete,
-    ),
+  const client = {
+    image: set.image,
+    ...dump,
+    volumeMounts: [...set.mounts.scripts, ...ca, ...(dump.volumeMounts ?? [])],
+  };
+
+  const clean = files('clean');
+  const make = [
+    writing({ name: 'dump', ...client }),
     files('commit', set.name, extension),
-    ...(upload ? [withBackup({ name: 'upload', ...upload }, volume, `${BACKUP_FOLDER}/latest`, true)] : []),
-    files('prune', set.name, extension, `${keep}`),
+    ...(upload ? [reading({ name: 'upload', ...upload })] : []),
+  ];
+  const prune = files('prune', set.name, extension, `${keep}`);
+  if (!bucket) return [clean, ...make, prune];
+
+  const notes = notesMount(set, 'BackupNotes');
+  return [
+    ...(claim ? [clean] : []),
+    // Before the dump, which has to contain the origin.
+    ...(origin ? [originStep(set, origin, client, notes)] : []),
+    ...make,
+    // Before the upload, so that the PVC does not fill up while the bucket is away.
+    ...(claim ? [{ ...prune, name: 'prune-pvc' }] : []),
+    reading(bucket.step('upload-to-bucket', ['upload', extension], [notes])),
+    bucket.step('prune', ['prune', `${keep}`], [notes]),
   ];
 }
 
-/** A claim can be mounted on one node at a time. */
-function besideRestore(set: ServerSet): object {
-  const podAffinityTerm = {
-    topologyKey: 'kubernetes.io/hostname',
-    labelSelector: { matchLabels: helperLabels(set, 'restore') },
-  };
-  return { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] } };
+function originStep(
+  set: ServerSet,
+  asset: string,
+  client: kplus.ContainerProps,
+  notes: kplus.VolumeMount,
+): kplus.ContainerProps {
+  set.addScripts(asset);
+  const command = script('origin.sh', ...client.command!.slice(1));
+  return { ...client, name: 'origin', command, volumeMounts: [...client.volumeMounts!, notes] };
 }

@@ -18,6 +18,8 @@ export interface HelperPod {
   readonly field?: string;
   /** Further fields of the pod spec. */
   readonly spec?: object;
+  /** Changes the rendered pod spec, for what cdk8s-plus cannot declare. */
+  readonly finish?: (spec: any) => object;
 }
 
 /** They have no label of the set's selector, so that its Services and its budget leave such pods alone. */
@@ -31,7 +33,7 @@ export function helperPeer(set: ServerSet, role: string): kplus.Pods {
 
 /** The pod template, with the user, the nodes and the pull secrets of the members. */
 export function helperTemplate(set: ServerSet, pod: HelperPod): object {
-  const { role, steps, serviceAccount, spec, options = {} } = pod;
+  const { role, steps, serviceAccount, spec, options = {}, finish = (whole) => whole } = pod;
   set.report(...labelProblems(set, pod));
   const sized = steps.map((step) => ({ ...step, resources: step.resources ?? helperResources(options) }));
   // A workload outside the app renders the containers, so that they get our defaults and not the limits of cdk8s-plus.
@@ -43,7 +45,7 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): object {
     const { containers, initContainers, volumes, automountServiceAccountToken, enableServiceLinks } = own._podSpec();
     const { securityContext, imagePullSecrets, nodeSelector, tolerations, serviceAccountName } =
       set.workload._podSpec();
-    return {
+    return finish({
       containers,
       initContainers,
       volumes,
@@ -56,7 +58,7 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): object {
       serviceAccountName: serviceAccount?.name ?? serviceAccountName,
       priorityClassName: options.priorityClassName,
       ...spec,
-    };
+    });
   };
   const { labels, annotations } = options.podMetadata ?? {};
   return { metadata: { labels: { ...labels, ...helperLabels(set, role) }, annotations }, spec: Lazy.any({ produce }) };

@@ -1,4 +1,5 @@
 import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
+import { withBucketDownload } from './bucket-steps';
 import { BUSYBOX, environment, script } from './containers';
 import { helperLabels, helperPeer, helperResources, helperTemplate } from './helper-pod';
 import type { ServerSet } from './server-set';
@@ -20,7 +21,7 @@ export interface RestoreMethod {
  * members that mounted the claim of the backups themselves would all have to run on one node, and get their own volumes there.
  */
 export function addRestore(set: ServerSet, { file, unless, everyMember }: RestoreMethod): void {
-  const source = set.props.restoreFrom?._source;
+  const source = withBucketDownload(set, set.props.restoreFrom?._source);
   if (!source) return;
   const name = `${set.name}-restore`;
   const transfer = {

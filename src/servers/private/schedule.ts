@@ -1,3 +1,4 @@
+import type { Cron } from 'cdk8s';
 import type { Problem } from '../../private/validation/problem';
 import type { BackupOptions } from '../backup';
 
@@ -19,7 +20,15 @@ export function* scheduleProblems({ schedule, timeZone }: BackupOptions): Iterab
       fix: "write one such as 'Europe/Berlin' or 'Etc/UTC'",
     };
   }
-  const field = 'backup.schedule';
+  yield* cronProblems(
+    'backup.schedule',
+    schedule,
+    'a backup every minute of that time, and these replace all older ones',
+  );
+}
+
+/** @param tooOften what the schedule starts if it has no minute */
+export function* cronProblems(field: string, schedule: Cron, tooOften: string): Iterable<Problem> {
   if (!schedule?.expressionString) {
     yield { field, message: 'the schedule is not a Cron of cdk8s', fix: 'write for example Cron.daily()' };
     return;
@@ -55,7 +64,7 @@ export function* scheduleProblems({ schedule, timeZone }: BackupOptions): Iterab
   const [minute, ...others] = values;
   // Cron.schedule() takes a field that is left out for "every".
   if (minute === '*' && others.some((value) => value !== '*')) {
-    const message = `"${schedule.expressionString}" starts a backup every minute of that time, and these replace all older ones`;
+    const message = `"${schedule.expressionString}" starts ${tooOften}`;
     yield { field, message, fix: "add minute: '0' to Cron.schedule()" };
   }
 }

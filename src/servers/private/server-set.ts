@@ -39,6 +39,8 @@ export class ServerSet {
   public readonly tlsSecret?: kplus.ISecret;
   /** Each has one mount, or none if the server has no such thing. */
   public readonly mounts: Readonly<Record<'data' | 'scripts' | 'tls', kplus.VolumeMount[]>>;
+  /** The content of the ConfigMap `<server>-scripts`. */
+  public readonly scriptFiles: Record<string, string> = {};
   public access!: Access;
   private readonly services: string[] = [];
 
@@ -64,7 +66,7 @@ export class ServerSet {
         props.tls._issuer ? `${this.name}-tls` : props.tls._name,
       );
     }
-    this.mounts = { data: this.addClaim(), scripts: this.addScripts(), tls: this.tlsMount() };
+    this.mounts = { data: this.addClaim(), scripts: this.scriptsMount(), tls: this.tlsMount() };
     if (props.arbitraryUser && definition.dataMount) {
       this.workload.statefulSet.addJsonPatch(JsonPatch.remove('/spec/template/spec/securityContext/fsGroup'));
     }
@@ -126,6 +128,11 @@ export class ServerSet {
       ...container,
       volumeMounts: [...data, ...(hasShell ? scripts : []), ...tls, ...(container.volumeMounts ?? [])],
     };
+  }
+
+  /** Puts further files of assets/ into /scripts, for a server that has scripts. That restarts no pod. */
+  public addScripts(...paths: string[]): void {
+    for (const path of paths) this.scriptFiles[basename(path)] = asset(path);
   }
 
   /** A folder that lasts as long as the pod. */
@@ -261,20 +268,15 @@ export class ServerSet {
   }
 
   /** Scripts and members are outside the pod template, so that neither a corrected script nor another size restarts a pod. */
-  private addScripts(): kplus.VolumeMount[] {
+  private scriptsMount(): kplus.VolumeMount[] {
     const paths = [...(this.definition.scripts ?? [])];
     if (this.props.backup) paths.push('common/backup-files.sh');
     if (this.props.restoreFrom) paths.push('common/restore-transfer.sh');
     if (paths.length === 0) return [];
     const name = `${this.name}-scripts`;
-    const members = this.workload.identity.pods.map((pod) => `${pod.name}\n`).join('');
-    this.addObject(
-      'Scripts',
-      'v1',
-      'ConfigMap',
-      { name, annotations: NEVER_SUBSTITUTED },
-      { data: { members, ...Object.fromEntries(paths.map((path) => [basename(path), asset(path)])) } },
-    );
+    this.scriptFiles.members = this.workload.identity.pods.map((pod) => `${pod.name}\n`).join('');
+    this.addScripts(...paths);
+    this.addObject('Scripts', 'v1', 'ConfigMap', { name, annotations: NEVER_SUBSTITUTED }, { data: this.scriptFiles });
     const volume = kplus.Volume.fromConfigMap(this.scope, 'Volume-scripts', { name } as kplus.IConfigMap, {
       name: 'scripts',
       defaultMode: 0o555,

@@ -1,0 +1,64 @@
+# shellcheck shell=sh
+# Decides which files of the folder of $SERVER in a bucket are deleted, restored and tried. A listing has a line "SIZE NAME" for each file.
+#
+# A backup is called SERVER-TIME-ORIGIN-CLUSTER.EXTENSION. The origin is a random ID that is stored in the database, so a restore keeps it
+# and a server that has started empty gets another one. The last part tells clusters apart, which can have the same database after a restore.
+# A file NAME.verified says that the backup NAME has passed a trial restore.
+
+# backups_in LISTING: a line "NAME SIZE ORIGIN CLUSTER" for each backup, the oldest first. Files with other names are not ours.
+backups_in() {
+  printf '%s\n' "$1" |
+    sed -nE "s/^([0-9]+) ($SERVER-[0-9]{8}T[0-9]{6}Z-([0-9a-f]{8})-([0-9a-f]{8})\.(sql\.gz|rdb|db))\$/\2 \1 \3 \4/p" | LC_ALL=C sort
+}
+
+# has_file LISTING NAME
+has_file() {
+  printf '%s\n' "$1" | cut -d ' ' -f 2- | grep -qxF -- "$2"
+}
+
+# verdicts LISTING NEW KEEP: a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only those that are "outdated" may be deleted.
+verdicts() {
+  verified=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.verified$/\1/p')
+  { printf '%s\n' "$verified" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
+    NF == 1 { is_verified[$1] = 1 }
+    NF == 4 {
+      count++
+      name[count] = $1; size[count] = $2 + 0; writer[count] = $3 "-" $4
+      if ($1 == new) own = writer[count]
+    }
+    END {
+      for (i = count; i > 0; i--) {
+        if (writer[i] != own) { verdict[i] = "foreign"; continue }
+        if (++seen <= keep + 0 || name[i] == new) verdict[i] = "recent"
+        else if (name[i] in is_verified && !has_verified) verdict[i] = "verified"
+        else if (size[i] > 2 * largest) verdict[i] = "large"
+        else verdict[i] = "outdated"
+        if (name[i] in is_verified) has_verified = 1
+        if (size[i] > largest) largest = size[i]
+      }
+      for (i = 1; i <= count; i++) print verdict[i], name[i]
+    }'
+}
+
+# is_one_series BACKUPS: whether all are of one database, and no two clusters have written them in turns.
+# The empty strings keep awk from comparing IDs such as 0e123456 as numbers.
+is_one_series() {
+  printf '%s\n' "$1" | awk '
+    NR > 1 && ($3 "" != origin || ($4 "" != cluster && $4 in seen)) { exit 1 }
+    { origin = $3; cluster = $4; seen[$4] = 1 }'
+}
+
+# newest_of_each BACKUPS: the newest backup of each database in each cluster, with its size.
+newest_of_each() {
+  printf '%s\n' "$1" | awk '{ newest[$3 $4] = $1 " (" $2 " bytes)" } END { for (writer in newest) print newest[writer] }' | LC_ALL=C sort
+}
+
+# newest BACKUPS [CLUSTER]: the name of the newest backup. Those of this cluster are preferred.
+newest() {
+  printf '%s\n' "$1" | awk -v cluster="${2:-}" '{ any = $1 } $4 "" == cluster { own = $1 } END { print own ? own : any }'
+}
+
+# much_larger BACKUPS: the name of the newest backup that has more than twice the size of the last one, if there is one.
+much_larger() {
+  printf '%s\n' "$1" | awk '{ name[NR] = $1; size[NR] = $2 + 0 } END { for (i = NR; i > 0; i--) if (size[i] > 2 * size[NR]) { print name[i]; exit } }'
+}

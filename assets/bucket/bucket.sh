@@ -1,0 +1,123 @@
+#!/bin/sh
+# The steps that use a bucket. They run in the image of rclone, and read these variables:
+#   BUCKET                the name of the bucket, with the user's prefix
+#   NAMESPACE, SERVER     whose backups are meant
+#   BACKUP_FILE           the file in this pod
+#   RCLONE_*              settings of rclone
+set -eu
+. /scripts/bucket-files.sh
+
+FOLDER=$BUCKET/$NAMESPACE/$SERVER
+PAGE=docs/guides/backups.md
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+# A Secret that was made from a file often ends with a line break. With empty keys, rclone would try without any.
+check_keys() {
+  [ -n "${RCLONE_S3_ACCESS_KEY_ID+set}" ] || return 0
+  RCLONE_S3_ACCESS_KEY_ID=$(printf %s "$RCLONE_S3_ACCESS_KEY_ID" | tr -d '\r\n')
+  RCLONE_S3_SECRET_ACCESS_KEY=$(printf %s "$RCLONE_S3_SECRET_ACCESS_KEY" | tr -d '\r\n')
+  if [ -z "$RCLONE_S3_ACCESS_KEY_ID" ] || [ -z "$RCLONE_S3_SECRET_ACCESS_KEY" ]; then fail "A key of the bucket is empty in its Secret."; fi
+}
+
+# Every namespace has the certificate of the cluster's authority in a ConfigMap.
+cluster_id() {
+  sha256sum < /cluster/ca.crt | cut -c 1-8
+}
+
+# The Job or the kubelet tries a failed step again, so rclone only repeats single requests.
+s3() {
+  rclone --config=/dev/null --retries=1 --low-level-retries=4 --contimeout=15s --timeout=2m "$@"
+}
+
+read_listing() {
+  listing=$(s3 lsf --files-only --format=sp --separator=' ' ":s3:$FOLDER/") || fail "The files in $FOLDER cannot be listed, for the reason above."
+}
+
+read_backups() {
+  read_listing
+  backups=$(backups_in "$listing")
+  [ -n "$backups" ] || fail "There is no backup in $FOLDER. Check the prefix of the bucket, and the namespace and the name of the server that has made the backups."
+}
+
+# fetch NAME: rclone compares size and checksum before it gives the file its name.
+fetch() {
+  echo "Downloading $FOLDER/$1."
+  s3 copyto --ignore-times ":s3:$FOLDER/$1" "$BACKUP_FILE" || fail "The download has failed, for the reason above."
+  [ -s "$BACKUP_FILE" ] || fail "$FOLDER/$1 is empty or gone."
+}
+
+# upload EXTENSION: S3 shows a file only when all of it has arrived. A server that cannot store an origin has left no note.
+upload() {
+  origin=00000000
+  [ ! -e /notes/origin ] || origin=$(cat /notes/origin)
+  file=$(readlink -f "$BACKUP_FILE")
+  name=$(basename "$file" ".$1")-$origin-$(cluster_id).$1
+  [ -n "$(backups_in "0 $name")" ] || fail "$name is not the name of a backup, so it would never be restored."
+  s3 copyto "$file" ":s3:$FOLDER/$name" || fail "The upload to $FOLDER has failed, for the reason above. No backup in the bucket was deleted."
+  echo "$name" > /notes/name
+  echo "Uploaded $FOLDER/$name."
+}
+
+# delete NAME
+delete() {
+  s3 deletefile ":s3:$FOLDER/$1" < /dev/null || fail "The new backup is in the bucket, but the old $1 cannot be deleted, for the reason above."
+}
+
+# prune KEEP: prints the backups that are left.
+prune() {
+  read_listing
+  new=$(cat /notes/name)
+  has_file "$listing" "$new" || fail "The bucket does not list $new, which was just uploaded. No backup was deleted."
+  echo "The backups in $FOLDER:"
+  verdicts "$listing" "$new" "$1" | while read -r verdict name; do
+    case $verdict in
+      recent) echo "$name" ;;
+      verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
+      large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
+      foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
+      outdated)
+        delete "$name"
+        if has_file "$listing" "$name.verified"; then delete "$name.verified"; fi
+        ;;
+    esac
+  done
+}
+
+# download [NAME]: for restoreFrom.
+download() {
+  if [ $# -gt 0 ]; then
+    read_listing
+    has_file "$listing" "$1" || fail "There is no file $1 in $FOLDER. These are there (size, name):
+$listing"
+    fetch "$1"
+    return
+  fi
+  read_backups
+  is_one_series "$backups" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
+started empty, and when two environments use the same prefix. Name one in RestoreSource.fromBucket(bucket, { file }). The newest of each are:
+$(newest_of_each "$backups")"
+  larger=$(much_larger "$backups")
+  [ -z "$larger" ] || echo "Warning: the newest backup has less than half the size of $larger. If data was lost in between, name that file in restoreFrom."
+  fetch "$(newest "$backups")"
+}
+
+download_for_trial() {
+  read_backups
+  name=$(newest "$backups" "$(cluster_id)")
+  fetch "$name"
+  echo "$name" > /notes/name
+}
+
+record_trial() {
+  name=$(cat /notes/name)
+  date -u +%Y-%m-%dT%H:%M:%SZ > /notes/passed
+  s3 copyto --ignore-times /notes/passed ":s3:$FOLDER/$name.verified" || fail "$name can be restored, but that cannot be noted in the bucket, for the reason above."
+  echo "$FOLDER/$name has passed the trial restore."
+}
+
+check_keys
+"$@"

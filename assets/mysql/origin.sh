@@ -1,0 +1,12 @@
+#!/bin/bash
+# Notes the origin of the data for the name of a backup: see bucket-files.sh. It is in a table that a dump includes.
+set -euo pipefail
+. /scripts/lib.sh
+
+TABLE=mysql.cdk8s_backup_origin
+ask "$PRIMARY_HOST" "SELECT origin FROM $TABLE" > /notes/origin 2> /dev/null && [ -s /notes/origin ] && exit
+
+ask "$PRIMARY_HOST" "$SESSION
+  CREATE TABLE IF NOT EXISTS $TABLE (id INT PRIMARY KEY, origin CHAR(8) NOT NULL) ENGINE = InnoDB;
+  INSERT IGNORE INTO $TABLE VALUES (1, '$(od -An -N4 -tx4 /dev/urandom | tr -d ' ')');
+  SELECT origin FROM $TABLE" > /notes/origin

@@ -1,0 +1,13 @@
+#!/bin/bash
+# verify.sh OPTION...: restores a backup into a throwaway server, and says what that has.
+set -euo pipefail
+. /scripts/lib.sh
+. /scripts/trial.sh
+
+# This copy must not reach the real server, or run its scheduled events.
+export PRIMARY_HOST=$POD_NAME.invalid
+try_restore "$@" --event-scheduler=OFF
+
+client --execute="SELECT CONCAT('Tables in the database ', schema_name, ': ', COUNT(table_name))
+  FROM information_schema.schemata LEFT JOIN information_schema.tables ON table_schema = schema_name
+  WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') GROUP BY schema_name ORDER BY schema_name"

@@ -1,0 +1,27 @@
+#!/bin/sh
+# origin.sh HOST: notes the origin of the data for the name of a backup: see bucket-files.sh. It is in a function library, which a snapshot
+# includes and which is not among the keys.
+set -eu
+. /scripts/lib.sh
+export SECONDS_TO_ANSWER=10
+LIBRARY=cdk8s_backup_origin
+
+# read_origin HOST
+read_origin() {
+  ask "$1" function list libraryname "$LIBRARY" withcode | sed -n 's/^--origin //p'
+}
+
+origin=$(read_origin "$1")
+if [ -z "$origin" ]; then
+  # The Service leads to any member. With one connection, both answers are of the same member.
+  answer=$(printf 'config get replica-announce-ip\ninfo replication\n' | ask "$1") || fail "The server does not answer."
+  primary=$(field master_host "$answer")
+  [ -n "$primary" ] || primary=$(echo "$answer" | sed -n 2p)
+  # Without REPLACE, this fails and changes nothing if the library exists.
+  refusal=$(ask "${primary:-$1}" function load "#!lua name=$LIBRARY
+redis.register_function('$LIBRARY', function() end)
+--origin $(od -An -N4 -tx4 /dev/urandom | tr -d ' ')" 2>&1) || true
+  origin=$(read_origin "${primary:-$1}")
+  [ -n "$origin" ] || fail "The server does not store the origin of its backups: $refusal"
+fi
+echo "$origin" > /notes/origin

@@ -1,0 +1,31 @@
+#!/bin/sh
+# The steps of a trial restore that use the PVC of the backups.
+set -eu
+cd /backup
+
+fetch() {
+  if [ ! -s latest ]; then
+    echo "There is no backup on the PVC yet." >&2
+    exit 1
+  fi
+  name=$(readlink latest)
+  echo "Copying $name."
+  cp "$name" "$BACKUP_FILE"
+  echo "$name" > /notes/name
+}
+
+# A second name keeps the file when it is pruned, and takes no room until then.
+record() {
+  name=$(cat /notes/name)
+  rm -f .verified
+  if ln "$name" .verified; then
+    # mv refuses two names of one file, as after a second trial of the same backup.
+    [ "$(stat -c %i .verified)" = "$(stat -c %i verified 2> /dev/null)" ] || mv -f .verified verified
+    rm -f .verified
+  else
+    echo "Warning: this backup cannot be kept under the name verified, for the reason above."
+  fi
+  echo "$name has passed the trial restore."
+}
+
+"$@"

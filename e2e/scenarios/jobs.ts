@@ -1,0 +1,53 @@
+import { ok } from 'assert';
+import { text } from 'stream/consumers';
+import { Context } from './context';
+
+/** Seconds for a Job of several steps on a busy machine. */
+const LIMIT = 420;
+let started = 0;
+
+export interface JobResult {
+  readonly succeeded: boolean;
+  /** The step that has failed. */
+  readonly failedStep?: string;
+  /** The log of all steps that have run. */
+  readonly log: string;
+}
+
+/** Runs the Job of a CronJob now, without retries, and waits for its end. */
+export async function runCronJob(context: Context, cronJob: string): Promise<JobResult> {
+  const { client, namespace } = context;
+  const name = `${cronJob}-${++started}`;
+  context.step(`the Job ${name} in ${namespace}`);
+  const { spec } = (await client.get(context.path(`batch/v1/cronjobs/${cronJob}`))).spec.jobTemplate;
+  await client.create({
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name, namespace },
+    spec: { ...spec, backoffLimit: 0 },
+  });
+  const hasEnded = async () => {
+    const { status } = await client.get(context.path(`batch/v1/jobs/${name}`));
+    return (status.succeeded > 0 || status.failed > 0) && status;
+  };
+  const { succeeded } = await context.until(`the Job ${name} to end`, LIMIT, hasEnded, 1000);
+  const [pod] = (await client.get(`${context.path('pods')}?labelSelector=job-name%3D${name}`)).items;
+  const steps = [...(pod.status.initContainerStatuses ?? []), ...pod.status.containerStatuses].filter(
+    ({ state }) => state.terminated,
+  );
+  const logs = await Promise.all(steps.map((step) => logOf(context, pod.metadata.name, step.name)));
+  const failedStep = steps.find(({ state }) => state.terminated.exitCode !== 0)?.name;
+  return { succeeded: succeeded > 0, failedStep, log: logs.join('') };
+}
+
+/** Like `runCronJob()`, but asserts that the Job succeeds. Returns its log. */
+export async function passCronJob(context: Context, cronJob: string): Promise<string> {
+  const { succeeded, failedStep, log } = await runCronJob(context, cronJob);
+  ok(succeeded, `the step ${failedStep} of ${cronJob} has failed:\n${log.slice(-3000)}`);
+  return log;
+}
+
+/** The log of a container, or nothing if it has not started. */
+export function logOf(context: Context, pod: string, container: string): Promise<string> {
+  return context.client.open(`${context.path(`pods/${pod}/log`)}?container=${container}`).then(text, () => '');
+}

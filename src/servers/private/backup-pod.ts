@@ -1,0 +1,53 @@
+import { Duration } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { helperLabels } from './helper-pod';
+import type { ServerSet } from './server-set';
+import { quantity } from '../../manifests/claim-template';
+import type { BackupOptions } from '../backup';
+
+/** The volume with the files that a pod needs only while it runs. */
+const SCRATCH = 'scratch';
+
+/** Adds the CronJob of the backups or of their trial restores. */
+export function addCronJob(
+  set: ServerSet,
+  id: string,
+  job: { name: string; schedule: string; backoffLimit: number; template: object },
+  { timeZone, timeout = Duration.hours(6), scratchStorage }: BackupOptions,
+) {
+  const { name, schedule, backoffLimit, template } = job;
+  // The PVC of a pod lasts as long as the pod, also after that has ended.
+  const history = scratchStorage && { successfulJobsHistoryLimit: 1 };
+  const jobTemplate = { spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template } };
+  const spec = { schedule, timeZone, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
+  return set.addObject(id, 'batch/v1', 'CronJob', { name }, { spec });
+}
+
+/** A folder in which the steps of a pod leave notes for each other. */
+export function notesMount(set: ServerSet, id: string): kplus.VolumeMount {
+  return { path: '/notes', volume: kplus.Volume.fromEmptyDir(set.scope, id, 'notes') };
+}
+
+/** An `emptyDir`, until `withScratchStorage()` replaces it. */
+export function scratchVolume(set: ServerSet, id: string): kplus.Volume {
+  return kplus.Volume.fromEmptyDir(set.scope, id, SCRATCH);
+}
+
+/** Gives the scratch volume of a pod spec a PVC of its own, if the user asks for one. cdk8s-plus has no such volumes. */
+export function withScratchStorage(spec: any, { scratchStorage, storageClassName }: BackupOptions): any {
+  if (!scratchStorage) return spec;
+  const resources = { requests: { storage: quantity(scratchStorage.toKibibytes()) } };
+  const ephemeral = { volumeClaimTemplate: { spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources } } };
+  const volumes = spec.volumes.map((volume: any) => (volume.name === SCRATCH ? { name: SCRATCH, ephemeral } : volume));
+  return { ...spec, volumes };
+}
+
+/** A PVC can be mounted on one node at a time, so a pod prefers the node of the other pods that mount it. */
+export function beside(set: ServerSet, roles: readonly string[]): object | undefined {
+  if (roles.length === 0) return undefined;
+  const terms = roles.map((role) => ({
+    weight: 100,
+    podAffinityTerm: { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: helperLabels(set, role) } },
+  }));
+  return { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: terms } };
+}

@@ -1,0 +1,107 @@
+import * as kplus from 'cdk8s-plus-28';
+import { bucketProblems, bucketRestoreProblems } from './bucket-problems';
+import { environment, script } from './containers';
+import type { Variables } from './definition';
+import type { ServerSet } from './server-set';
+import type { Bucket, BucketRestoreOptions } from '../bucket';
+import type { RestoreSource } from '../restore-source';
+
+type Source = RestoreSource['_source'];
+
+/** Alpine with rclone, so it has the shell and the programs of BusyBox. */
+export const RCLONE = 'rclone/rclone:1.73.3';
+/** The controller manager puts it into every namespace. Its hash tells the backups of two clusters apart. */
+const CLUSTER_CA = 'kube-root-ca.crt';
+const STORE_CA = '/etc/bucket';
+
+/** Makes the containers that run the steps of bucket.sh. */
+export class BucketSteps {
+  /** That of the cloud identity, if the bucket has one. */
+  public readonly serviceAccount?: kplus.IServiceAccount;
+  private readonly container: kplus.ContainerProps;
+
+  /**
+   * @param id tells the volumes from those of the server's other bucket
+   * @param owner whose folder is meant, if not that of this server
+   */
+  public constructor(set: ServerSet, id: string, bucket: Bucket, owner: BucketRestoreOptions = {}) {
+    const { name, prefix, credentials, caSecretName, image } = bucket._options;
+    set.addScripts('bucket/bucket.sh', 'bucket/bucket-files.sh');
+    this.serviceAccount = credentials._serviceAccount as kplus.IServiceAccount | undefined;
+    const cluster = kplus.Volume.fromConfigMap(set.scope, `${id}Cluster`, { name: CLUSTER_CA } as kplus.IConfigMap, {
+      name: 'cluster',
+    });
+    const storeCa = (secret: string) =>
+      kplus.Volume.fromSecret(set.scope, `${id}Ca`, { name: secret } as kplus.ISecret, {
+        name: 'bucket-ca',
+        items: { 'ca.crt': { path: 'ca.crt' } },
+      });
+    const texts = {
+      BUCKET: prefix === undefined ? name : `${name}/${prefix.replace(/\/$/, '')}`,
+      SERVER: owner.server ?? set.name,
+      NAMESPACE: owner.namespace,
+      ...storeVariables(bucket),
+    };
+    this.container = {
+      image: image ?? set.mirrored(RCLONE),
+      envVariables: environment({
+        ...Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, text && set.literal(text)])),
+        // The manifest may be applied to another namespace than the one that the synth knows.
+        ...(owner.namespace === undefined && {
+          NAMESPACE: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE),
+        }),
+        ...loginVariables(bucket),
+      }),
+      volumeMounts: [
+        ...set.mounts.scripts,
+        { path: '/cluster', volume: cluster, readOnly: true },
+        ...(caSecretName ? [{ path: STORE_CA, volume: storeCa(caSecretName), readOnly: true }] : []),
+      ],
+    };
+  }
+
+  /** A container that runs bucket.sh with these arguments. */
+  public step(name: string, args: readonly string[], mounts: readonly kplus.VolumeMount[] = []): kplus.ContainerProps {
+    const { container } = this;
+    return {
+      ...container,
+      name,
+      command: script('bucket.sh', ...args),
+      volumeMounts: [...container.volumeMounts!, ...mounts],
+    };
+  }
+}
+
+/** Turns a source of `fromBucket()` into one of `fromContainer()`, and leaves others as they are. Undefined if it has problems, which are reported. */
+export function withBucketDownload(set: ServerSet, source?: Source): Source | undefined {
+  if (!source?.inBucket) return source;
+  const { bucket, options } = source.inBucket;
+  const problems = [...bucketProblems('restoreFrom.bucket', bucket), ...bucketRestoreProblems(options)];
+  set.report(...problems);
+  if (problems.length > 0) return undefined;
+  const steps = new BucketSteps(set, 'RestoreBucket', bucket, options);
+  const file = options.file === undefined ? [] : [set.literal(options.file)];
+  return { ...source, download: steps.step('download', ['download', ...file]), serviceAccount: steps.serviceAccount };
+}
+
+function storeVariables({ _options: { endpoint, region, caSecretName, settings = {} } }: Bucket): {
+  [name: string]: string | undefined;
+} {
+  // Without no_check_bucket, rclone tries to create the bucket, which needs another permission.
+  const options = { provider: endpoint ? 'Other' : 'AWS', no_check_bucket: 'true', ...settings, endpoint, region };
+  return {
+    ...Object.fromEntries(Object.entries(options).map(([name, value]) => [`RCLONE_S3_${name.toUpperCase()}`, value])),
+    RCLONE_CA_CERT: caSecretName && `${STORE_CA}/ca.crt`,
+  };
+}
+
+/** Only with `env_auth` does rclone ask the environment and the cloud for credentials. */
+function loginVariables({ _options: { credentials } }: Bucket): Variables {
+  if (!credentials._secret) return { RCLONE_S3_ENV_AUTH: 'true' };
+  const { name, accessKeyIdKey, secretAccessKeyKey } = credentials._secret;
+  const fromSecret = (key: string) => kplus.EnvValue.fromSecretValue({ secret: { name } as kplus.ISecret, key });
+  return {
+    RCLONE_S3_ACCESS_KEY_ID: fromSecret(accessKeyIdKey),
+    RCLONE_S3_SECRET_ACCESS_KEY: fromSecret(secretAccessKeyKey),
+  };
+}

@@ -1,0 +1,149 @@
+import * as kplus from 'cdk8s-plus-28';
+import { addCronJob, beside, notesMount, scratchVolume, withScratchStorage } from './backup-pod';
+import { BACKUP_FOLDER } from './backup-volume';
+import type { BucketSteps } from './bucket-steps';
+import { SCRIPTS, environment, script } from './containers';
+import { helperLabels, helperTemplate } from './helper-pod';
+import type { ServerSet } from './server-set';
+import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../identity/labels';
+import type { BackupOptions } from '../backup';
+
+const ROLE = 'verify';
+/** The container in which the throwaway server runs. */
+const SERVER = 'restore';
+/** The key of the scripts' ConfigMap that the throwaway server sees as `members`. */
+const ALONE = 'trial-members';
+/** Volumes of a member that a second pod can have without sharing any data with it. */
+const HARMLESS_VOLUMES = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'image'];
+
+/** How a server tries a restore. */
+export interface TrialMethod {
+  /** The server's verify.sh in assets/. */
+  readonly script: string;
+  /** Where its start script looks for a backup. */
+  readonly file: string;
+}
+
+export interface Trial {
+  readonly backup: BackupOptions;
+  readonly serviceAccount?: kplus.IServiceAccount;
+  /** Where the backups are. A PVC comes with the roles of the other pods that mount it. */
+  readonly place: { bucket: BucketSteps } | { claim: kplus.Volume; sharedWith: readonly string[] };
+}
+
+/** Adds the CronJob that loads the newest backup into a throwaway server, with the container and the scripts of a member. */
+export function addTrialRestore(set: ServerSet, method: TrialMethod, trial: Trial): void {
+  const { backup, serviceAccount, place } = trial;
+  const name = `${set.name}-${ROLE}`;
+  set.addScripts('trial/trial.sh', method.script);
+  set.scriptFiles[ALONE] = `${set.workload.identity.pod(set.first).name}\n`;
+  const { resources, podMetadata, priorityClassName } = backup;
+  const template = helperTemplate(set, {
+    role: ROLE,
+    steps: trialSteps(set, method, trial),
+    serviceAccount,
+    options: { podMetadata, priorityClassName, ...backup.verifyPod, resources },
+    field: backup.verifyPod?.podMetadata ? 'backup.verifyPod' : 'backup',
+    spec: { restartPolicy: 'Never', affinity: beside(set, 'claim' in place ? place.sharedWith : []) },
+    finish: (spec) => withScratchStorage(withServer(set, spec), backup),
+  });
+  // A second attempt tells a lost node or a hiccup of the bucket from a backup that does not load.
+  addCronJob(set, 'Verify', { name, schedule: backup.verify!.expressionString, backoffLimit: 1, template }, backup);
+  // The throwaway server has all the data, and no client has any business with it.
+  const spec = { podSelector: { matchLabels: helperLabels(set, ROLE) }, policyTypes: ['Ingress'] };
+  set.addObject('VerifyPolicy', 'networking.k8s.io/v1', 'NetworkPolicy', { name }, { spec });
+}
+
+function trialSteps(set: ServerSet, { file }: TrialMethod, { backup, place }: Trial): kplus.ContainerProps[] {
+  const notes = notesMount(set, 'VerifyNotes');
+  const data = { path: set.definition.dataMount!, volume: scratchVolume(set, 'VerifyScratch') };
+  const withData = (step: kplus.ContainerProps): kplus.ContainerProps => ({
+    ...step,
+    envVariables: { ...step.envVariables, ...environment({ BACKUP_FILE: file }) },
+    volumeMounts: [...(step.volumeMounts ?? []), data],
+  });
+  const [fetch, record] = outerSteps(set, place, notes);
+  // Without resources of its own, it would get the small ones of the other steps, and withServer() could not tell them from the user's.
+  const resources = backup.verifyPod?.resources ?? {};
+  const server = { name: SERVER, image: set.image, command: script('verify.sh'), volumeMounts: [notes], resources };
+  return [withData(fetch), withData(server), record];
+}
+
+/** The step that fetches the newest backup, and the one that notes that it has passed. */
+function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMount): kplus.ContainerProps[] {
+  if ('bucket' in place) {
+    const { bucket } = place;
+    return [bucket.step('fetch', ['download_for_trial'], [notes]), bucket.step('record', ['record_trial'], [notes])];
+  }
+  set.addScripts('trial/trial-pvc.sh');
+  return ['fetch', 'record'].map((name) => ({
+    name,
+    image: set.image,
+    command: script('trial-pvc.sh', name),
+    volumeMounts: [
+      ...set.mounts.scripts,
+      notes,
+      { path: BACKUP_FOLDER, volume: place.claim, readOnly: name === 'fetch' },
+    ],
+  }));
+}
+
+/** Gives the step of the server the settings, the variables and the files of a member, as they are at the synth. */
+function withServer(set: ServerSet, spec: any): any {
+  const { containers, volumes = [] } = set.workload._podSpec();
+  const member = containers.find(({ name }: any) => name === set.definition.software.serverClass.container);
+  const step = spec.initContainers.find(({ name }: any) => name === SERVER);
+  const identity = [
+    { name: POD_NAME_ENV, value: set.workload.identity.pod(set.first).name },
+    { name: POD_ORDINAL_ENV, value: `${set.first}` },
+  ];
+  const mounts = member.volumeMounts.filter(({ mountPath }: any) => mountPath !== set.definition.dataMount);
+  const server = {
+    ...step,
+    imagePullPolicy: member.imagePullPolicy,
+    args: member.args,
+    env: uniqueByName([...identity, ...member.env, ...step.env]),
+    envFrom: member.envFrom,
+    resources: overridden(member.resources, step.resources),
+    securityContext: member.securityContext,
+    volumeMounts: [...step.volumeMounts, ...mounts.map((mount: any) => ({ ...mount, name: copyName(mount.name) }))],
+  };
+  return {
+    ...spec,
+    initContainers: spec.initContainers.map((each: any) => (each === step ? server : each)),
+    volumes: [...spec.volumes, ...uniqueByName(mounts.map((mount: any) => volumeFor(set, mount, volumes)))],
+  };
+}
+
+/** A resource that the user names replaces both the request and the limit of the member. */
+function overridden(member: any = {}, own: any = {}): object {
+  const isOwn = (resource: string) => own.requests?.[resource] !== undefined || own.limits?.[resource] !== undefined;
+  const merged = (kind: string) => {
+    const entries = Object.entries(member[kind] ?? {}).filter(([resource]) => !isOwn(resource));
+    const result = { ...Object.fromEntries(entries), ...own[kind] };
+    return Object.keys(result).length > 0 ? result : undefined;
+  };
+  return { requests: merged('requests'), limits: merged('limits') };
+}
+
+/** What the throwaway server gets in place of a member's volume. */
+function volumeFor(set: ServerSet, mount: { name: string; mountPath: string }, ofMember: any[]): { name: string } {
+  const volume = ofMember.find(({ name }) => name === mount.name) ?? {};
+  const name = copyName(mount.name);
+  if (mount.mountPath === SCRIPTS) {
+    const keys = Object.keys(set.scriptFiles).filter((key) => key !== 'members');
+    const items = keys.map((key) => ({ key, path: key === ALONE ? 'members' : key }));
+    return { ...volume, name, configMap: { ...volume.configMap, items } };
+  }
+  return { ...(HARMLESS_VOLUMES.some((kind) => kind in volume) ? volume : { emptyDir: {} }), name };
+}
+
+/** The other steps have volumes whose names a member may use too. */
+function copyName(volume: string): string {
+  return `member-${volume}`.slice(0, 63).replace(/-+$/, '');
+}
+
+/** Keeps the first item of each name. */
+function uniqueByName<T extends { name: string }>(items: readonly T[]): T[] {
+  return items.filter(({ name }, index) => items.findIndex((other) => other.name === name) === index);
+}

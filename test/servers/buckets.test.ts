@@ -1,0 +1,261 @@
+import { Cron, Size, Yaml } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { rendered, variablesOf } from './support';
+import {
+  BackupOptions,
+  Bucket,
+  BucketCredentials,
+  Corrections,
+  Credentials,
+  Etcd,
+  Postgres,
+  PostgresProps,
+  Redis,
+  RestoreSource,
+  S3BucketOptions,
+} from '../../src';
+
+const KEYS = BucketCredentials.fromSecretName('s3-keys');
+const COMMON = {
+  corrections: Corrections.V1,
+  storage: Size.gibibytes(1),
+  credentials: Credentials.fromSecretName('password'),
+};
+const schedule = Cron.daily();
+const verify = Cron.weekly();
+const s3 = (options: Partial<S3BucketOptions> = {}) => Bucket.s3({ name: 'backups', credentials: KEYS, ...options });
+
+function postgres(props: Partial<PostgresProps>, afterwards?: (server: Postgres) => void) {
+  return rendered((chart) => {
+    const server = new Postgres(chart, 'db', { ...COMMON, version: '17.10', ...props });
+    afterwards?.(server);
+    return server;
+  });
+}
+
+const withBackup = (backup: Partial<BackupOptions>) => postgres({ backup: { schedule, ...backup } });
+const podOf = (cronJob: any) => cronJob.spec.jobTemplate.spec.template.spec;
+const stepsOf = (pod: any): any[] => [...pod.initContainers, ...pod.containers];
+const namesOf = (items: any[]) => items.map(({ name }) => name);
+const stepOf = (pod: any, name: string) => stepsOf(pod).find((step) => step.name === name);
+
+describe('backups in a bucket', () => {
+  test('they need no PVC and no Job that binds one, and raise no finding', () => {
+    const { object, server } = withBackup({ bucket: s3(), verify });
+    expect([object('PersistentVolumeClaim'), object('Job'), server.workload.findings]).toEqual([
+      undefined,
+      undefined,
+      withBackup({ storage: Size.gibibytes(1) }).server.workload.findings,
+    ]);
+    expect(namesOf(stepsOf(podOf(object('CronJob', 'db-backup'))))).toEqual([
+      'origin',
+      'dump',
+      'commit',
+      'upload-to-bucket',
+      'prune',
+    ]);
+  });
+
+  test('a bucket and a trial restore restart no member', () => {
+    expect(withBackup({ bucket: s3(), verify }).pod).toEqual(postgres({}).pod);
+  });
+
+  test('beside a PVC, that is pruned before the upload, so that it does not fill up while the bucket is away', () => {
+    const { object } = withBackup({ bucket: s3(), storage: Size.gibibytes(1) });
+    expect(namesOf(stepsOf(podOf(object('CronJob')))).join()).toBe(
+      'clean,origin,dump,commit,prune-pvc,upload-to-bucket,prune',
+    );
+  });
+
+  test('only the steps of rclone get the keys, and they do not get the password of the server', () => {
+    const bucket = s3({ prefix: 'eu/prod/', region: 'eu-central-1', settings: { storage_class: 'STANDARD_IA' } });
+    const pod = podOf(withBackup({ bucket }).object('CronJob'));
+    expect(namesOf(stepsOf(pod).filter((step) => JSON.stringify(step).includes('s3-keys')))).toEqual([
+      'upload-to-bucket',
+      'prune',
+    ]);
+    expect(stepOf(pod, 'prune').image).toBe('docker.io/rclone/rclone:1.73.3');
+    expect(variablesOf(stepOf(pod, 'prune'))).toEqual({
+      BUCKET: 'backups/eu/prod',
+      SERVER: 'db',
+      RCLONE_S3_PROVIDER: 'AWS',
+      RCLONE_S3_NO_CHECK_BUCKET: 'true',
+      RCLONE_S3_REGION: 'eu-central-1',
+      RCLONE_S3_STORAGE_CLASS: 'STANDARD_IA',
+      RCLONE_S3_ACCESS_KEY_ID: 's3-keys/AWS_ACCESS_KEY_ID',
+      RCLONE_S3_SECRET_ACCESS_KEY: 's3-keys/AWS_SECRET_ACCESS_KEY',
+    });
+  });
+
+  test('a cloud identity goes to the pods of backups, trials and restores, and not to the members', () => {
+    const bucket = s3({ credentials: BucketCredentials.fromServiceAccountName('backups') });
+    const { object, pod, yaml } = postgres({
+      backup: { schedule, bucket, verify },
+      restoreFrom: RestoreSource.fromBucket(bucket),
+    });
+    const pods = [
+      podOf(object('CronJob', 'db-backup')),
+      podOf(object('CronJob', 'db-verify')),
+      object('Deployment').spec.template.spec,
+    ];
+    expect([...pods, pod].map(({ serviceAccountName }) => serviceAccountName)).toEqual([
+      'backups',
+      'backups',
+      'backups',
+      undefined,
+    ]);
+    expect(variablesOf(stepOf(pods[2], 'download')).RCLONE_S3_ENV_AUTH).toBe('true');
+    expect(yaml).not.toContain('name: RCLONE_S3_ACCESS_KEY_ID');
+  });
+
+  test('variables of Flux can stand for the name, the prefix and the endpoint', () => {
+    const bucket = s3({ name: '${BUCKET}', prefix: 'clusters/${CLUSTER}', endpoint: '${S3_URL}' });
+    expect(variablesOf(stepOf(podOf(withBackup({ bucket }).object('CronJob')), 'prune'))).toMatchObject({
+      BUCKET: '${BUCKET}/clusters/${CLUSTER}',
+      RCLONE_S3_ENDPOINT: '${S3_URL}',
+      RCLONE_S3_PROVIDER: 'Other',
+    });
+  });
+
+  test('a restore can name the server, the namespace and the file', () => {
+    const restoreFrom = RestoreSource.fromBucket(s3(), { server: 'old', namespace: 'live', file: 'mine.sql.gz' });
+    const download = stepOf(postgres({ restoreFrom }).object('Deployment').spec.template.spec, 'download');
+    expect(download.command).toEqual(['/scripts/bucket.sh', 'download', 'mine.sql.gz']);
+    expect(variablesOf(download)).toMatchObject({ SERVER: 'old', NAMESPACE: 'live', BACKUP_FILE: '/backup/download' });
+  });
+
+  test('etcd uploads without an origin, and refuses a trial restore with a way out', () => {
+    const etcd = (backup: BackupOptions) =>
+      rendered((chart) => new Etcd(chart, 'etcd', { ...COMMON, version: '3.6.16', backup }));
+    expect(namesOf(stepsOf(podOf(etcd({ schedule, bucket: s3() }).object('CronJob')))).join()).toBe(
+      'dump,commit,upload-to-bucket,prune',
+    );
+    expect(() => etcd({ schedule, bucket: s3(), verify })).toThrow('declare a second server with restoreFrom');
+  });
+});
+
+describe('a trial restore', () => {
+  const trialOf = ({ object }: ReturnType<typeof rendered>) => podOf(object('CronJob', 'db-verify'));
+
+  test('the throwaway server has the settings, the variables and the resources of a member, and is its only member', () => {
+    const all = postgres({ settings: { work_mem: '8MB' }, backup: { schedule, bucket: s3(), verify } }, (server) =>
+      server.container.env.addVariable('POSTGRES_INITDB_ARGS', kplus.EnvValue.fromValue('--locale=C')),
+    );
+    const [pod, [member]] = [trialOf(all), all.pod.containers];
+    const server = stepOf(pod, 'restore');
+    expect(namesOf(stepsOf(pod))).toEqual(['fetch', 'restore', 'record']);
+    expect([server.image, server.args, server.resources]).toEqual([member.image, member.args, member.resources]);
+    expect(variablesOf(server)).toMatchObject({ POD_NAME: 'db-0', POSTGRES_INITDB_ARGS: '--locale=C' });
+    expect(server.readinessProbe).toBeUndefined();
+    const { items } = pod.volumes.find(({ name }: any) => name === 'member-scripts').configMap;
+    const { key } = items.find(({ path }: any) => path === 'members');
+    expect(all.object('ConfigMap', 'db-scripts').data[key]).toBe('db-0\n');
+    expect(all.object('NetworkPolicy', 'db-verify').spec).toEqual({
+      podSelector: { matchLabels: { 'app.kubernetes.io/component': 'verify', 'app.kubernetes.io/part-of': 'db' } },
+      policyTypes: ['Ingress'],
+    });
+  });
+
+  test('it never mounts a PVC of a member', () => {
+    const all = postgres({ backup: { schedule, bucket: s3(), verify } }, (server) => {
+      server.workload.acknowledge('shared-claim-in-template', 'it is ReadWriteMany');
+      const shared = kplus.PersistentVolumeClaim.fromClaimName(server, 'shared', 'archive');
+      server.container.mount('/archive', kplus.Volume.fromPersistentVolumeClaim(server, 'archive', shared));
+      server.container.mount('/space', server.workload.claim('space', { storage: Size.gibibytes(1) }).asVolume());
+    });
+    const pod = trialOf(all);
+    const kindAt = (path: string) => {
+      const { name } = stepOf(pod, 'restore').volumeMounts.find(({ mountPath }: any) => mountPath === path);
+      return Object.keys(pod.volumes.find((volume: any) => volume.name === name)).filter((key) => key !== 'name');
+    };
+    expect(['/var/lib/postgresql/data', '/archive', '/space'].flatMap(kindAt)).toEqual([
+      'emptyDir',
+      'emptyDir',
+      'emptyDir',
+    ]);
+    expect(Yaml.stringify(pod)).not.toContain('persistentVolumeClaim');
+  });
+
+  test('a resource of verifyPod replaces the request and the limit of the member, and leaves the others', () => {
+    const all = postgres({
+      resources: { memory: { request: Size.gibibytes(4), limit: Size.gibibytes(4) } },
+      backup: { schedule, bucket: s3(), verify, verifyPod: { resources: { memory: { request: Size.gibibytes(1) } } } },
+    });
+    expect(stepOf(trialOf(all), 'restore').resources).toEqual({ requests: { cpu: '500m', memory: '1Gi' } });
+  });
+
+  test('with scratchStorage, both CronJobs use a temporary PVC and keep only their last successful Job', () => {
+    const { objects } = withBackup({
+      bucket: s3(),
+      verify,
+      scratchStorage: Size.gibibytes(50),
+      storageClassName: 'cheap',
+    });
+    const cronJobs = objects.filter(({ kind }) => kind === 'CronJob');
+    expect(cronJobs.map(({ spec }) => spec.successfulJobsHistoryLimit)).toEqual([1, 1]);
+    for (const cronJob of cronJobs) {
+      expect(
+        podOf(cronJob).volumes.find(({ name }: any) => name === 'scratch').ephemeral.volumeClaimTemplate.spec,
+      ).toEqual({
+        accessModes: ['ReadWriteOnce'],
+        storageClassName: 'cheap',
+        resources: { requests: { storage: '50Gi' } },
+      });
+    }
+  });
+
+  test('with a PVC, it and the backups prefer the node of each other', () => {
+    const { object } = withBackup({ storage: Size.gibibytes(1), verify });
+    const preferred = (name: string) =>
+      podOf(object('CronJob', name)).affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution.map(
+        ({ podAffinityTerm }: any) => podAffinityTerm.labelSelector.matchLabels['app.kubernetes.io/component'],
+      );
+    expect([preferred('db-backup'), preferred('db-verify')]).toEqual([['verify'], ['backup']]);
+  });
+
+  test('of Redis with Sentinels, it has no Sentinel and no hook that hands over', () => {
+    const backup = { schedule, bucket: s3(), verify };
+    const pod = trialOf(
+      rendered((chart) => new Redis(chart, 'db', { ...COMMON, version: '8.8.0', sentinel: {}, backup })),
+    );
+    expect([namesOf(stepsOf(pod)), stepOf(pod, 'restore').lifecycle]).toEqual([
+      ['fetch', 'restore', 'record'],
+      undefined,
+    ]);
+  });
+});
+
+describe('mistakes', () => {
+  const serviceAccount = { name: 'other' } as kplus.IServiceAccount;
+  test.each<[string, Partial<BackupOptions>]>([
+    ['the backups have no place to go', {}],
+    ['this is not a Bucket', { bucket: 'backups' as any }],
+    ['"s3://backups" is not the name of a bucket', { bucket: s3({ name: 's3://backups' }) }],
+    ['"../other" is not a folder in a bucket', { bucket: s3({ prefix: '../other' }) }],
+    ['"/prod" is not a folder in a bucket', { bucket: s3({ prefix: '/prod' }) }],
+    ['this is not the URL of a store', { bucket: s3({ endpoint: 's3.example.com' }) }],
+    ['would not be encrypted', { bucket: s3({ endpoint: 'http://s3.example.com', caSecretName: 'ca' }) }],
+    ['a bucket needs an access key or a cloud identity', { bucket: s3({ credentials: COMMON.credentials as any }) }],
+    ['env_auth cannot be set here', { bucket: s3({ settings: { env_auth: 'true' } }) }],
+    ['not the name of an option of rclone', { bucket: s3({ settings: { '--s3-acl': 'private' } }) }],
+    [
+      'the bucket needs mine',
+      { bucket: s3({ credentials: BucketCredentials.fromServiceAccountName('mine') }), serviceAccount },
+    ],
+    ['starts a trial restore every minute', { bucket: s3(), verify: Cron.schedule({ weekDay: '0' }) }],
+    ['the schedule is not a Cron', { bucket: s3(), verify: true as any }],
+    ['there is no trial restore that these options could apply to', { bucket: s3(), verifyPod: {} }],
+    ['the size is not a Size', { bucket: s3(), scratchStorage: '1Gi' as any }],
+  ])('the synth fails with: %s', (message, backup) => {
+    expect(() => withBackup(backup)).toThrow(message);
+  });
+
+  test('all mistakes of a restore are reported at once, and a password in the URL is not repeated', () => {
+    const restoreFrom = RestoreSource.fromBucket(s3({ endpoint: 'https://me:hunter2@s3.example.com' }), {
+      file: 'prod/db/x',
+    });
+    const synth = () => postgres({ restoreFrom });
+    expect(synth).toThrow(/a login in the URL[^]*"prod\/db\/x" is not the name of a file/);
+    expect(synth).not.toThrow('hunter2');
+  });
+});
