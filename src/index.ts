@@ -24,6 +24,7 @@ export * from './rules/manifest-rule';
 export * from './servers/backup';
 export * from './servers/bucket';
 export * from './servers/credentials';
+export * from './servers/database';
 export * from './servers/endpoint';
 export * from './servers/etcd';
 export * from './servers/kafka';

@@ -1,13 +1,16 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Application, addApplication } from './private/application';
+import { IDatabase, AddDatabaseOptions } from './database';
+import { AddedDatabases } from './private/added-databases';
+import { type Application, type Login, addApplication } from './private/application';
 import { addBackup } from './private/backups';
 import { SCRIPTS, TLS, environment, requests, script, scriptProbe } from './private/containers';
-import type { RefusedSetting, ServerDefinition, Variables } from './private/definition';
+import type { Access, RefusedSetting, ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { addRestore } from './private/restore';
 import { ServerSet } from './private/server-set';
+import { mySqlUrl } from './private/urls';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { Corrections } from '../corrections';
@@ -28,13 +31,13 @@ const NAMES = {
 };
 
 /** Options in all the spellings that mysqld reads: with dashes or underscores, and with prefixes such as `skip-`. */
-function options(...names: string[]): RegExp {
+function spellings(...names: string[]): RegExp {
   return new RegExp(`^((loose|skip|disable|enable)-)*(${names.join('|')})$`.replace(/-/g, '[-_]'));
 }
 
 const REFUSED_SETTINGS: RefusedSetting[] = [
   {
-    names: options(
+    names: spellings(
       'datadir',
       'innodb-(data-home-dir|log-group-home-dir|undo-directory|doublewrite-dir|directories)',
       'initialize(-insecure)?',
@@ -42,18 +45,18 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
     because: 'a member would not find its data, or keep it outside its volume',
   },
   {
-    names: options('port', 'socket', 'bind-address', 'networking', 'daemonize', 'user'),
+    names: spellings('port', 'socket', 'bind-address', 'networking', 'daemonize', 'user'),
     because: 'probes and Services would not reach the server',
   },
-  { names: options('grant-tables'), because: 'everybody could log in', fix: 'use credentials' },
-  { names: options('init-file'), because: 'the class sets accounts and replication with it', fix: 'use initScripts' },
+  { names: spellings('grant-tables'), because: 'everybody could log in', fix: 'use credentials' },
+  { names: spellings('init-file'), because: 'the class sets accounts and replication with it', fix: 'use initScripts' },
   {
-    names: options('ssl-(ca|cert|key)', 'auto-generate-certs'),
+    names: spellings('ssl-(ca|cert|key)', 'auto-generate-certs'),
     because: 'replicas, backups and clients must agree with it',
     fix: 'use tls',
   },
   {
-    names: options(
+    names: spellings(
       'server-id',
       'report-host',
       'gtid-mode',
@@ -65,16 +68,16 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
     because: 'the class decides who follows whom, and how',
   },
   {
-    names: options(
+    names: spellings(
       'replicate-(wild-)?(do|ignore|rewrite)-(db|table)',
       'binlog-(do|ignore)-db',
       '(replica|slave)-skip-errors',
     ),
     because: 'replicas would lack data, and a primary that has lost its disk gets its data from them',
   },
-  { names: options('performance-schema'), because: 'the probe reads the state of replication there' },
+  { names: spellings('performance-schema'), because: 'the probe reads the state of replication there' },
   {
-    names: options('plugin-load', 'clone'),
+    names: spellings('plugin-load', 'clone'),
     because: 'new members get their data with the clone plugin',
     fix: 'load your plugins with plugin-load-add',
   },
@@ -120,6 +123,7 @@ const DEFINITION: ServerDefinition = {
 export class MySql extends StatefulServer {
   /** @internal */
   protected readonly _set: ServerSet;
+  private readonly databases: AddedDatabases;
 
   /**
    * @param scope the chart, or a construct in it
@@ -138,7 +142,15 @@ export class MySql extends StatefulServer {
       args: [`--config.my-cnf=${SCRIPTS}/exporter.cnf`, `--mysqld.username=${METRICS_USER}`],
       volumeMounts: [socket, ...set.mounts.scripts],
     });
-    this.publish(application);
+    const accessOf = this.addServices();
+    set.publish(accessOf(application));
+    this.databases = new AddedDatabases(set, props, {
+      accessOf,
+      limits: NAMES,
+      hasExtensions: false,
+      files: ['sql/grants.sh', 'mysql/databases.sh'],
+      login: { ...this.loginVariables(), PRIMARY_HOST: this.endpoint.hostname },
+    });
     addBackup(set, {
       extension: 'sql.gz',
       dump: { command: script('backup.sh'), envVariables: environment(this.loginVariables()) },
@@ -147,6 +159,17 @@ export class MySql extends StatefulServer {
       trial: { script: 'mysql/verify.sh', file: `${VOLUME}/restore.sql` },
     });
     addRestore(set, { file: `${VOLUME}/restore.sql`, unless: DATA });
+  }
+
+  /**
+   * Adds a database and a user who owns it, also to a running server and without a restart. A Job creates both, or takes over those that a
+   * restore has brought. Removing the call drops nothing. See docs/guides/databases-and-users.md.
+   *
+   * @param name name of the database: lower-case letters, digits and underscores, with no digit first
+   * @param options the user and the password
+   */
+  public addDatabase(name: string, options: AddDatabaseOptions): IDatabase {
+    return this.databases.addDatabase(name, options);
   }
 
   private addServer({ database, user, credentials, mounts }: Application, socket: kplus.VolumeMount): void {
@@ -185,16 +208,18 @@ export class MySql extends StatefulServer {
     });
   }
 
-  private publish({ database, user = 'root', credentials }: Application): void {
+  /** @returns how the clients of a user reach these Services */
+  private addServices(): (login: Login) => Access {
     const set = this._set;
     const endpoint = set.addService('primary', PORT, set.first);
     const readEndpoint = set.addService('read', PORT);
-    set.publish({
+    return ({ database, user = 'root', credentials }) => ({
       endpoint,
       readEndpoint,
       ports: [PORT.name],
       credentials,
       prefix: 'MYSQL_',
+      url: (client) => mySqlUrl(endpoint, user, database, client),
       variables: ({ password, caFile }) => ({
         HOST: endpoint.hostname,
         READ_HOST: readEndpoint.hostname,

@@ -1,13 +1,16 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { type Application, addApplication } from './private/application';
+import { IDatabase, PostgresDatabaseOptions } from './database';
+import { AddedDatabases } from './private/added-databases';
+import { type Application, type Login, addApplication } from './private/application';
 import { addBackup } from './private/backups';
 import { TLS, environment, requests, script, scriptProbe } from './private/containers';
-import type { RefusedSetting, ServerDefinition, Variables } from './private/definition';
+import type { Access, RefusedSetting, ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { addRestore } from './private/restore';
 import { ServerSet } from './private/server-set';
+import { postgresUrl } from './private/urls';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { Members } from '../members';
@@ -61,6 +64,7 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
 export class Postgres extends StatefulServer {
   /** @internal */
   protected readonly _set: ServerSet;
+  private readonly databases: AddedDatabases;
 
   /**
    * @param scope the chart, or a construct in it
@@ -87,7 +91,18 @@ export class Postgres extends StatefulServer {
       }),
       volumeMounts: [sockets],
     });
-    this.publish(application);
+    const accessOf = this.addServices();
+    set.publish(accessOf(application));
+    this.databases = new AddedDatabases(set, props, {
+      accessOf,
+      limits: NAME_LIMITS,
+      hasExtensions: true,
+      files: [
+        'sql/grants.sh',
+        ...['databases.sh', 'role.sql', 'database.sql', 'owner.sql', 'reader.sql'].map((name) => `postgres/${name}`),
+      ],
+      login: this.loginVariables(),
+    });
     addBackup(set, {
       extension: 'sql.gz',
       dump: { command: script('backup.sh'), envVariables: environment(this.loginVariables()) },
@@ -96,6 +111,17 @@ export class Postgres extends StatefulServer {
       trial: { script: 'postgres/verify.sh', file: `${volume}/restore.sql.gz` },
     });
     addRestore(set, { file: `${volume}/restore.sql.gz`, unless: `${data}/PG_VERSION` });
+  }
+
+  /**
+   * Adds a database and a user who owns it, also to a running server and without a restart. A Job creates both, or takes over those that a
+   * restore has brought. Removing the call drops nothing. See docs/guides/databases-and-users.md.
+   *
+   * @param name name of the database: lower-case letters, digits and underscores, with no digit first
+   * @param options the user, the password and the extensions
+   */
+  public addDatabase(name: string, options: PostgresDatabaseOptions): IDatabase {
+    return this.databases.addDatabase(name, options);
   }
 
   private addServer(
@@ -136,16 +162,18 @@ export class Postgres extends StatefulServer {
     }
   }
 
-  private publish({ database = 'postgres', user = ADMINISTRATOR, credentials }: Application): void {
+  /** @returns how the clients of a user reach these Services */
+  private addServices(): (login: Login) => Access {
     const set = this._set;
     const endpoint = set.addService('primary', PORT, set.first);
     const readEndpoint = set.addService('read', PORT);
-    set.publish({
+    return ({ database = 'postgres', user = ADMINISTRATOR, credentials }) => ({
       endpoint,
       readEndpoint,
       credentials,
       ports: [PORT.name],
       prefix: 'PG',
+      url: (client) => postgresUrl(endpoint, user, database, client),
       variables: ({ password, caFile }) => ({
         HOST: endpoint.hostname,
         READHOST: readEndpoint.hostname,

@@ -15,6 +15,7 @@ import {
   settingArguments,
 } from './private/redis-parts';
 import { ServerSet } from './private/server-set';
+import { redisUrl } from './private/urls';
 import { RedisEngine } from './redis-engine';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
@@ -117,6 +118,7 @@ export class RedisCache extends StatefulServer {
       endpoint,
       ports: [PORT.name],
       prefix: 'REDIS_',
+      url: (client) => redisUrl(endpoint, client),
       variables: ({ password, caFile }) => ({
         HOST: endpoint.hostname,
         READ_HOST: endpoint.hostname,

@@ -17,6 +17,7 @@ import {
 } from './private/redis-parts';
 import { addRestore } from './private/restore';
 import { ServerSet } from './private/server-set';
+import { redisUrl } from './private/urls';
 import { RedisCache, RedisCacheProps } from './redis-cache';
 import { RedisEngine } from './redis-engine';
 import { DataServerProps } from './server-props';
@@ -231,6 +232,7 @@ export class Redis extends StatefulServer {
       readEndpoint,
       ports: masterName ? [PORT.name, SENTINEL_PORT.name] : [PORT.name],
       prefix: 'REDIS_',
+      url: masterName ? undefined : (client) => redisUrl(endpoint, client),
       variables: ({ password, caFile }) => ({
         ...writer,
         READ_HOST: readEndpoint.hostname,

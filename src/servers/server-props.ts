@@ -137,11 +137,28 @@ export interface ConnectOptions {
   readonly prefix?: string;
 
   /**
-   * The containers that get the variables.
+   * Name of a further variable that gets the URL of the server, for example `DATABASE_URL`. For Postgres, MySQL, and Redis without Sentinel.
+   *
+   * Kubernetes puts the password into the URL as it is, so it may have only letters, digits and `-._~=!*'()`. An init container stops the pod
+   * if it has other characters. For such a password, pass `encodedPassword`.
+   *
+   * @default - no URL
+   */
+  readonly url?: string;
+
+  /**
+   * A percent-encoded copy of the password, which `url` then contains. With it, any password works. The init container checks that the two agree.
+   *
+   * @default - the URL contains the password itself
+   */
+  readonly encodedPassword?: Credentials;
+
+  /**
+   * The containers that get the variables. They can be of any line of cdk8s-plus.
    *
    * @default - all containers and init containers that the client has at the time of the call
    */
-  readonly containers?: kplus.Container[];
+  readonly containers?: any[];
 
   /**
    * A copy of the password, for a client in another namespace: a pod can only read Secrets of its own.

@@ -1,5 +1,6 @@
 import { BackupProps } from './backup';
 import { Credentials } from './credentials';
+import { DatabaseJobOptions } from './database';
 import { DataServerProps } from './server-props';
 
 /** The database of an application, and the user who may do everything in it and nothing else. */
@@ -21,11 +22,19 @@ export interface DatabaseOptions {
 /** Settings that Postgres and MySQL share. */
 export interface SqlServerProps extends DataServerProps, BackupProps {
   /**
-   * A database and a user for your application. `connect()` gives clients this user.
+   * A database and a user for your application. `connect()` gives clients this user. Adding it to a running server restarts the
+   * members, which `addDatabase()` does not.
    *
    * @default - none: `connect()` gives clients the administrator
    */
   readonly database?: DatabaseOptions;
+
+  /**
+   * Schedule, resources and annotations of the pods that create the databases and users of `addDatabase()`.
+   *
+   * @default - every five minutes, with small requests
+   */
+  readonly databaseJobs?: DatabaseJobOptions;
 
   /**
    * Texts of `.sql` and `.sh` files by file name, for example `{ '01-schema.sql': 'CREATE TABLE …' }`. They run in the order of their names when

@@ -6,6 +6,9 @@ import type { ServerSet } from './private/server-set';
 import { ConnectOptions } from './server-props';
 import { StatefulWorkload } from '../stateful-workload';
 
+// The client of connect() has the type `any`. The classes of two lines of cdk8s-plus have no common type, and a union with a structural one
+// would break programs that implement IStatefulServer and pass the client on. connectClient() checks it instead.
+
 /** What clients need of a server. Implement it for one that runs elsewhere, and their code stays the same. */
 export interface IStatefulServer {
   /** Where clients connect to write. */
@@ -17,10 +20,10 @@ export interface IStatefulServer {
   /**
    * Gives a client what it needs to connect.
    *
-   * @param client a Deployment, Job or other workload
+   * @param client a Deployment, Job or other workload of any line of cdk8s-plus
    * @param options names of the variables, and who gets them
    */
-  connect(client: kplus.AbstractPod, options?: ConnectOptions): void;
+  connect(client: any, options?: ConnectOptions): void;
 }
 
 /** What the server classes of this library have in common. For a server of your own, use `StatefulWorkload`. */
@@ -63,10 +66,10 @@ export abstract class StatefulServer extends Construct implements IStatefulServe
    *
    * If the server has a network policy (`workload.addNetworkPolicy()`, before or after this call), the client is admitted. No policy is created.
    *
-   * @param client a Deployment, Job or other workload that has its containers
+   * @param client a Deployment, Job or other workload of any line of cdk8s-plus, with its containers
    * @param options names of the variables, and who gets them
    */
-  public connect(client: kplus.AbstractPod, options: ConnectOptions = {}): void {
-    connectClient(this._set, client, options);
+  public connect(client: any, options: ConnectOptions = {}): void {
+    connectClient(this._set, this._set.access, client, options);
   }
 }

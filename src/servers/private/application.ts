@@ -20,11 +20,15 @@ export interface NameLimits {
   readonly reserved: RegExp;
 }
 
-export interface Application {
+/** Whom clients log in as. */
+export interface Login {
   /** All three are absent without the prop `database`. Names need no escaping in SQL, but quotes, since they may be keywords. */
   readonly database?: string;
   readonly user?: string;
   readonly credentials?: Credentials;
+}
+
+export interface Application extends Login {
   /** One mount for the init scripts, or none. */
   readonly mounts: kplus.VolumeMount[];
 }
@@ -57,25 +61,30 @@ function* databaseProblems(
     const ofUser = nameProblem('database.user', database.user ?? database.name, limits.user);
     if (ofUser) yield ofUser;
   }
+  const ofPassword = passwordProblem('database.credentials', database.credentials, credentials);
+  if (ofPassword) yield ofPassword;
+}
 
-  const field = 'database.credentials';
-  const hasPassword = database.credentials?.password !== undefined;
-  if (credentials?.password && !hasPassword) {
-    yield {
+/** A user has a password exactly if the administrator has one. */
+export function passwordProblem(field: string, ofUser?: Credentials, ofServer?: Credentials): Problem | undefined {
+  if (ofServer?.password && !ofUser?.password) {
+    return {
       field,
       message: 'the server asks everybody for a password, so this user could not log in',
       fix: "write Credentials.fromSecretName('<name>')",
     };
-  } else if (!credentials?.password && hasPassword) {
-    yield {
+  }
+  if (!ofServer?.password && ofUser?.password) {
+    return {
       field,
       message: 'this password protects nothing, since the administrator has none',
       fix: 'give the server credentials too, or write Credentials.none() for both',
     };
   }
+  return undefined;
 }
 
-function nameProblem(field: string, name: string, { longest, reserved }: NameLimits): Problem | undefined {
+export function nameProblem(field: string, name: string, { longest, reserved }: NameLimits): Problem | undefined {
   if (typeof name !== 'string' || !/^[a-z_][a-z0-9_]*$/.test(name) || name.length > longest) {
     const fix = `write up to ${longest} lower-case letters, digits and underscores, with no digit first`;
     return {

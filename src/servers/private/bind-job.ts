@@ -1,11 +1,8 @@
-import { createHash } from 'crypto';
-import { ApiObject, Lazy } from 'cdk8s';
+import { ApiObject } from 'cdk8s';
+import { HashedJob } from './hashed-job';
 import { helperLabels } from './helper-pod';
 import type { ServerSet } from './server-set';
 import { BIND_BACKUP_COMPONENT } from '../../identity/labels';
-
-/** A name of 52 characters, the most that the CronJob may have, then gives the 63 that a Job may have. */
-const HASH_LENGTH = 5;
 
 /** With the requests of a large backup, the Job could stay Pending on a full cluster, and the whole app would wait for it. */
 const SMALL = { cpu: '50m', memory: '64Mi' };
@@ -16,35 +13,14 @@ const NO_SIDECAR = {
   annotations: { 'linkerd.io/inject': 'disabled', 'consul.hashicorp.com/connect-inject': 'false' },
 };
 
-/** An overlay or a variable can change the template after the synth, under the same name. Flux and Argo CD then delete the Job and create it again. */
-const REPLACED_IF_REFUSED = {
-  'kustomize.toolkit.fluxcd.io/force': 'enabled',
-  'argocd.argoproj.io/sync-options': 'Force=true,ServerSideApply=false',
-};
-
 /**
  * The Job that gets the PVC of the backups bound. A storage class with `WaitForFirstConsumer` creates a volume only when a pod with the PVC is
  * scheduled, and until then Flux, Argo CD and Helm wait for the app.
- *
- * The Job stays after it has completed, because Flux and Argo CD would create a deleted one again.
  */
-export class BindJob extends ApiObject {
+export class BindJob extends HashedJob {
   /** @param cronJob the CronJob of the backups */
   public constructor(set: ServerSet, cronJob: ApiObject) {
-    const { namespace, labels } = set.workload.service.metadata.toJson();
-    super(set.scope, 'BackupBind', {
-      apiVersion: 'batch/v1',
-      kind: 'Job',
-      metadata: { name: `${cronJob.name}-bind`, namespace, labels, annotations: REPLACED_IF_REFUSED },
-      spec: Lazy.any({ produce: () => ({ template: templateOf(set, cronJob) }) }),
-    });
-  }
-
-  /** The template of a Job cannot be changed, so another template gets another name. */
-  public toJson(): any {
-    const json = super.toJson();
-    const hash = createHash('sha256').update(JSON.stringify(json.spec.template)).digest('hex').slice(0, HASH_LENGTH);
-    return { ...json, metadata: { ...json.metadata, name: `${json.metadata.name}-${hash}` } };
+    super(set, 'BackupBind', `${cronJob.name}-bind`, () => ({ template: templateOf(set, cronJob) }));
   }
 }
 

@@ -1,45 +1,113 @@
+import { isDeepStrictEqual } from 'util';
 import type * as kplus from 'cdk8s-plus-28';
+import { addPasswordCheck, isPasswordCheck, urlProblem, urlVariables } from './client-url';
+import { addVariables } from './client-variables';
 import { environment } from './containers';
+import type { Access } from './definition';
 import type { ServerSet } from './server-set';
+import type { Problem } from '../../private/validation/problem';
 import type { ConnectOptions } from '../server-props';
 
-/** Gives a client its variables and the CA, and admits it to the network policies of the set. */
-export function connectClient(set: ServerSet, client: kplus.AbstractPod, options: ConnectOptions): void {
-  const { access } = set;
-  const { prefix = access.prefix, containers = [...client.containers, ...client.initContainers] } = options;
-  const refuse = (message: string, fix: string) => set.report({ field: `connect(${client.node.id})`, message, fix });
+type Refusal = Pick<Problem, 'message' | 'fix'>;
+
+/**
+ * Gives a client its variables and the CA, and admits it to the network policies of the set.
+ *
+ * @param client may be of another line of cdk8s-plus, so this code must not use `instanceof`
+ */
+export function connectClient(
+  set: ServerSet,
+  access: Access,
+  client: kplus.AbstractPod,
+  options: ConnectOptions,
+): void {
+  const refuse = (...refusals: Refusal[]) =>
+    set.report(...refusals.map((refusal) => ({ field: `connect(${client?.node?.id})`, ...refusal })));
+  const ofTypes = typeProblem(client, options);
+  if (ofTypes) return refuse(ofTypes);
+
+  const { prefix = access.prefix } = options;
   const password = (options.credentials ?? access.credentials ?? set.props.credentials)?.password;
   const ca = caMount(set, client, options);
-  const variables = Object.entries(environment(access.variables({ password, caFile: ca && `${ca.path}/ca.crt` })));
+  const login = { prefix, password, caFile: ca && `${ca.path}/ca.crt` };
+  const parts = Object.entries(environment(access.variables(login))).map(([name, value]) => [prefix + name, value]);
+  const usual: Record<string, kplus.EnvValue> = Object.fromEntries(parts);
+  const ofUrl = urlProblem(access, options, login, Object.keys(usual));
+  const variables = ofUrl ? usual : { ...usual, ...environment(urlVariables(access, options, login)) };
+  const containers: kplus.Container[] =
+    options.containers ?? [...client.containers, ...client.initContainers].filter((each) => !isPasswordCheck(each));
 
-  if (containers.length === 0) {
-    refuse('the client has no container that could get the variables', 'call connect() after addContainer()');
-  }
-  const { namespace } = client.metadata;
-  if (namespace !== undefined && namespace !== set.workload.identity.namespace) {
-    const where = `the client is in the namespace ${namespace}, where it cannot read the Secret`;
-    if (password && !options.credentials) {
-      refuse(`${where} with the password`, 'copy the password there, and pass it as the option credentials');
-    }
-    if (ca && !options.caSecret) {
-      refuse(`${where} with the CA`, 'copy ca.crt there, and pass it as the option caSecret');
-    }
-  }
-
+  refuse(...containerProblems(containers, variables, usual), ...namespaceProblems(set, client, options, password));
   for (const container of containers) {
-    const taken = variables.map(([name]) => prefix + name).find((name) => name in container.env.variables);
-    if (taken) {
-      refuse(
-        `container ${container.name} already has the variable ${taken}, which would be overwritten`,
-        'pass another prefix',
-      );
-    }
-    for (const [name, value] of variables) container.env.addVariable(prefix + name, value);
+    addVariables(container, variables);
     if (ca && !container.mounts.some(({ volume }) => volume === ca.volume)) {
       container.mount(ca.path, ca.volume, { readOnly: true });
     }
   }
+  if (ofUrl) refuse(ofUrl);
+  else addPasswordCheck(set, client, options, login);
   set.workload._admit(client, access.ports);
+}
+
+/** The compiler cannot check these two, since they may be of any line of cdk8s-plus. */
+function typeProblem(client: kplus.AbstractPod, { containers = [] }: ConnectOptions): Refusal | undefined {
+  if (typeof client?.addInitContainer !== 'function') {
+    return {
+      message: 'the client is not a workload of cdk8s-plus',
+      fix: 'pass a Deployment, Job or other workload of any line of cdk8s-plus; for other objects, use endpoint',
+    };
+  }
+  if (containers.some((container) => typeof container?.env?.addVariable !== 'function')) {
+    return {
+      message: 'the option containers has an entry that is not a container of cdk8s-plus',
+      fix: 'pass what addContainer() has returned, or entries of the containers of the client',
+    };
+  }
+  return undefined;
+}
+
+function* containerProblems(
+  containers: readonly kplus.Container[],
+  variables: Readonly<Record<string, kplus.EnvValue>>,
+  prefixed: Readonly<Record<string, kplus.EnvValue>>,
+): Iterable<Refusal> {
+  if (containers.length === 0) {
+    yield {
+      message: 'the client has no container that could get the variables',
+      fix: 'call connect() after addContainer()',
+    };
+  }
+  for (const container of containers) {
+    const existing = container.env.variables;
+    // Containers that were declared with one object as their envVariables share it, so the second already has the same values.
+    const taken = Object.keys(variables).find(
+      (name) => name in existing && !isDeepStrictEqual(existing[name], variables[name]),
+    );
+    if (taken === undefined) continue;
+    yield {
+      message: `container ${container.name} already has the variable ${taken}, which would be overwritten`,
+      fix: taken in prefixed ? 'pass another prefix' : 'remove that variable, or pass another name as url',
+    };
+  }
+}
+
+function* namespaceProblems(
+  set: ServerSet,
+  { metadata: { namespace } }: kplus.AbstractPod,
+  options: ConnectOptions,
+  password?: kplus.EnvValue,
+): Iterable<Refusal> {
+  if (namespace === undefined || namespace === set.workload.identity.namespace) return;
+  const where = `the client is in the namespace ${namespace}, where it cannot read the Secret`;
+  if (password && !options.credentials) {
+    yield {
+      message: `${where} with the password`,
+      fix: 'copy the password there, and pass it as the option credentials',
+    };
+  }
+  if (set.tlsSecret && !options.caSecret) {
+    yield { message: `${where} with the CA`, fix: 'copy ca.crt there, and pass it as the option caSecret' };
+  }
 }
 
 function caMount(

@@ -1,4 +1,5 @@
 import type * as kplus from 'cdk8s-plus-28';
+import type { UrlParts } from './urls';
 import type { SoftwareWithClass } from '../../software/software';
 import type { StatefulWorkloadProps } from '../../stateful-workload-props';
 import type { BackupProps } from '../backup';
@@ -54,4 +55,6 @@ export interface Access {
   readonly prefix: string;
   /** The variables of a client, without the prefix. */
   readonly variables: (client: { readonly password?: kplus.EnvValue; readonly caFile?: string }) => Variables;
+  /** The URL of a client, if the server has one. */
+  readonly url?: (client: UrlParts) => string;
 }

@@ -12,7 +12,10 @@ const FIELDS = [
 ] as const;
 
 /** What is wrong with the time of backups. */
-export function* scheduleProblems({ schedule, timeZone }: BackupOptions): Iterable<Problem> {
+export function* scheduleProblems({
+  schedule,
+  timeZone,
+}: Pick<BackupOptions, 'schedule' | 'timeZone'>): Iterable<Problem> {
   if (timeZone !== undefined && !isTimeZone(timeZone)) {
     yield {
       field: 'backup.timeZone',

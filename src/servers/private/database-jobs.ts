@@ -1,0 +1,116 @@
+import { createHash } from 'crypto';
+import { basename } from 'path';
+import { ApiObject, JsonPatch } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { TLS, asset, environment } from './containers';
+import type { Variables } from './definition';
+import { HashedJob } from './hashed-job';
+import { helperPeer, helperTemplate } from './helper-pod';
+import { scheduleProblems } from './schedule';
+import type { ServerSet } from './server-set';
+import { DATABASES_COMPONENT, type Grant, databasesName, grantArgument } from '../../identity/added-databases';
+import { NEVER_SUBSTITUTED } from '../../identity/labels';
+import type { DatabaseJobOptions } from '../database';
+
+const FOLDER = '/databases';
+const CONTAINER = '/spec/jobTemplate/spec/template/spec/containers/0';
+/** The controller adds 11 characters for each Job. */
+const LONGEST_CRON_JOB_NAME = 52;
+const MINUTES_BETWEEN_RUNS = 5;
+
+/**
+ * The Jobs never give up. A failed Job would stay failed after the user has corrected a Secret, until somebody deletes it with kubectl. For the
+ * same reason they have no deadline: the server takes no client while it copies another one, which can take hours.
+ */
+const ENDLESS_RETRIES = 2 ** 31 - 1;
+
+/** How a server gets its databases and users. */
+export interface DatabaseScripts {
+  /** Files of assets/. One of them is `databases.sh`. */
+  readonly files: readonly string[];
+  /** With which the scripts log in as the administrator. */
+  readonly login: Variables;
+}
+
+/**
+ * Creates databases and users from outside the members, which therefore need no restart. A Job does so after each change of the declaration.
+ * A CronJob repeats it for what changes no manifest: a new password in a Secret, or a server that has come back empty or from an older backup.
+ */
+export class DatabaseJobs {
+  private readonly cronJob: ApiObject;
+
+  public constructor(set: ServerSet, scripts: DatabaseScripts, options: DatabaseJobOptions = {}) {
+    const name = databasesName(set.name);
+    reportProblems(set, name, options);
+    const template = helperTemplate(set, {
+      role: DATABASES_COMPONENT,
+      steps: [container(set, name, scripts)],
+      options,
+      field: 'databaseJobs',
+      // The kubelet reads the Secrets again for each attempt.
+      spec: { restartPolicy: 'OnFailure' },
+    });
+    const spec = {
+      schedule: options.schedule?.expressionString ?? usualSchedule(set),
+      // With Forbid, a run that cannot end would hold up those with a corrected declaration.
+      concurrencyPolicy: 'Replace',
+      successfulJobsHistoryLimit: 1,
+      jobTemplate: { spec: { backoffLimit: ENDLESS_RETRIES, template } },
+    };
+    this.cronJob = set.addObject('Databases', 'batch/v1', 'CronJob', { name }, { spec });
+    this.cronJob.addJsonPatch(JsonPatch.add(`${CONTAINER}/args`, []));
+    new HashedJob(set, 'DatabasesJob', name, () => this.cronJob.toJson().spec.jobTemplate.spec);
+    set.workload._admit(helperPeer(set, DATABASES_COMPONENT), set.access.ports);
+  }
+
+  public addGrant(grant: Grant): void {
+    this.cronJob.addJsonPatch(JsonPatch.add(`${CONTAINER}/args/-`, grantArgument(grant)));
+  }
+
+  public addPassword(user: string, { valueFrom }: kplus.EnvValue): void {
+    const { name, key } = valueFrom.secretKeyRef;
+    const variable = { name: `PASSWORD_OF_${user}`, valueFrom: { secretKeyRef: { key, name } } };
+    this.cronJob.addJsonPatch(JsonPatch.add(`${CONTAINER}/env/-`, variable));
+  }
+}
+
+function reportProblems(set: ServerSet, name: string, { schedule }: DatabaseJobOptions): void {
+  if (schedule !== undefined) {
+    set.report(...[...scheduleProblems({ schedule })].map((each) => ({ ...each, field: 'databaseJobs.schedule' })));
+  }
+  if (name.length > LONGEST_CRON_JOB_NAME) {
+    set.report({
+      field: 'addDatabase',
+      message: `the API server refuses the CronJob ${name}: its name has more than ${LONGEST_CRON_JOB_NAME} characters`,
+      fix: 'give the server a shorter name',
+    });
+  }
+}
+
+/** The scripts have a ConfigMap of their own, so that nothing of the members changes with the first `addDatabase()`. */
+function container(set: ServerSet, name: string, { files, login }: DatabaseScripts): kplus.ContainerProps {
+  const data = Object.fromEntries(files.map((path) => [basename(path), asset(path)]));
+  set.addObject('DatabaseScripts', 'v1', 'ConfigMap', { name, annotations: NEVER_SUBSTITUTED }, { data });
+  const scripts = kplus.Volume.fromConfigMap(set.scope, 'Volume-databases', { name } as kplus.IConfigMap, {
+    name: 'databases',
+    defaultMode: 0o555,
+  });
+  const ca = set.tlsSecret && set.caVolume(set.scope, 'databases-ca', set.tlsSecret);
+  return {
+    name: 'databases',
+    image: set.image,
+    command: [`${FOLDER}/databases.sh`],
+    envVariables: environment(login),
+    volumeMounts: [
+      ...set.mounts.scripts,
+      { path: FOLDER, volume: scripts, readOnly: true },
+      ...(ca ? [{ path: TLS, volume: ca, readOnly: true }] : []),
+    ],
+  };
+}
+
+/** The first minute depends on the server, so that the servers of a cluster do not all start a pod at once. */
+function usualSchedule({ name, workload }: ServerSet): string {
+  const [byte] = createHash('sha256').update(`${workload.identity.namespace}/${name}`).digest();
+  return `${byte % MINUTES_BETWEEN_RUNS}-59/${MINUTES_BETWEEN_RUNS} * * * *`;
+}

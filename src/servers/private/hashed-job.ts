@@ -1,0 +1,39 @@
+import { createHash } from 'crypto';
+import { ApiObject, Lazy } from 'cdk8s';
+import type { ServerSet } from './server-set';
+
+/** An overlay or a variable can change the template after the synth, under the same name. Flux and Argo CD then delete the Job and create it again. */
+const REPLACED_IF_REFUSED = {
+  'kustomize.toolkit.fluxcd.io/force': 'enabled',
+  'argocd.argoproj.io/sync-options': 'Force=true,ServerSideApply=false',
+};
+
+/** A name of 52 characters, the most that a CronJob may have, and `-bind` then give the 63 that a Job may have. */
+const HASH_LENGTH = 5;
+
+/**
+ * A Job that can be applied again and again. The template of a Job cannot be changed, so another template gets another name.
+ *
+ * The Job stays after it has completed, because Flux and Argo CD would create a deleted one again.
+ */
+export class HashedJob extends ApiObject {
+  /**
+   * @param name gets the hash as a suffix
+   * @param spec called at synth
+   */
+  public constructor(set: ServerSet, id: string, name: string, spec: () => object) {
+    const { namespace, labels } = set.workload.service.metadata.toJson();
+    super(set.scope, id, {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { name, namespace, labels, annotations: REPLACED_IF_REFUSED },
+      spec: Lazy.any({ produce: spec }),
+    });
+  }
+
+  public toJson(): any {
+    const json = super.toJson();
+    const hash = createHash('sha256').update(JSON.stringify(json.spec.template)).digest('hex').slice(0, HASH_LENGTH);
+    return { ...json, metadata: { ...json.metadata, name: `${json.metadata.name}-${hash}` } };
+  }
+}

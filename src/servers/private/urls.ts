@@ -1,0 +1,30 @@
+import type { Endpoint } from '../endpoint';
+
+/** What the URL of a client depends on. */
+export interface UrlParts {
+  /** A reference to the variable that has the password, such as `$(PGPASSWORD)`. */
+  readonly password?: string;
+  /** Where the client finds the CA, if the server uses TLS. */
+  readonly caFile?: string;
+}
+
+/** SQLAlchemy refuses the scheme `postgres`, and lib/pq demands TLS unless the URL says otherwise. */
+export function postgresUrl(endpoint: Endpoint, user: string, database: string, client: UrlParts): string {
+  const tls = client.caFile ? `sslmode=verify-full&sslrootcert=${client.caFile}` : 'sslmode=disable';
+  return `postgresql://${authority(endpoint, user, client)}/${database}?${tls}`;
+}
+
+/** The drivers of MySQL share no parameter for TLS. A server with TLS refuses a client that does not use it. */
+export function mySqlUrl(endpoint: Endpoint, user: string, database: string | undefined, client: UrlParts): string {
+  return `mysql://${authority(endpoint, user, client)}/${database ?? ''}`;
+}
+
+/** With a password it names the user, since redis-cli would take an empty name literally. */
+export function redisUrl(endpoint: Endpoint, client: UrlParts): string {
+  const address = client.password ? authority(endpoint, 'default', client) : endpoint.socketAddress;
+  return `${client.caFile ? 'rediss' : 'redis'}://${address}`;
+}
+
+function authority({ socketAddress }: Endpoint, user: string, { password }: UrlParts): string {
+  return `${password ? `${user}:${password}` : user}@${socketAddress}`;
+}

@@ -1,0 +1,228 @@
+import { spawnSync } from 'child_process';
+import { Chart, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { rendered, variablesOf } from './support';
+import {
+  ConnectOptions,
+  Corrections,
+  Credentials,
+  Etcd,
+  IStatefulServer,
+  MySql,
+  Postgres,
+  Redis,
+  StatefulWorkload,
+  Tls,
+} from '../../src';
+
+const BASE = {
+  corrections: Corrections.V1,
+  storage: Size.gibibytes(5),
+  credentials: Credentials.fromSecretName('admin'),
+};
+const DATABASE = { database: { name: 'shop', credentials: Credentials.fromSecretName('shop') } };
+const TLS = { tls: Tls.fromSecretName('certificate') };
+const OPEN = { credentials: Credentials.none('a test') };
+const ENCODED = Credentials.fromSecretName('shop', { key: 'encoded' });
+
+type Declare = (chart: Chart) => IStatefulServer;
+const postgres =
+  (props: object = DATABASE): Declare =>
+  (chart) =>
+    new Postgres(chart, 'db', { version: '17.10', ...BASE, ...props });
+const mySql =
+  (props: object = {}): Declare =>
+  (chart) =>
+    new MySql(chart, 'db', { version: '8.4.10', ...BASE, ...props });
+const redis =
+  (props: object = {}): Declare =>
+  (chart) =>
+    new Redis(chart, 'cache', { version: '8.8.0', ...BASE, ...props });
+const cache: Declare = (chart) => Redis.cache(chart, 'cache', { version: '8.8.0', memory: Size.mebibytes(256), corrections: Corrections.V1, credentials: BASE.credentials });
+const etcd: Declare = (chart) => new Etcd(chart, 'etcd', { version: '3.6.5', ...BASE });
+const names = (items: any[]) => items.map(({ name }) => name);
+const values = (variables: Record<string, string>) =>
+  Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, kplus.EnvValue.fromValue(value)]));
+
+/** The pod spec of a Deployment that is connected to each server. */
+function clientOf(props: kplus.DeploymentProps, ...calls: Array<[Declare, ConnectOptions?]>): any {
+  const { object } = rendered((chart) => {
+    const client = new kplus.Deployment(chart, 'shop', { containers: [{ image: 'shop:1' }], ...props });
+    for (const [declare, options] of calls) declare(chart).connect(client, options);
+  });
+  return object('Deployment').spec.template.spec;
+}
+
+describe('the option url', () => {
+  const DB = 'db-primary.prod.svc.cluster.local';
+  const CACHE = 'cache-primary.prod.svc.cluster.local:6379';
+
+  test.each<[string, Declare]>([
+    [`postgresql://shop:$(PGPASSWORD)@${DB}:5432/shop?sslmode=disable`, postgres()],
+    [
+      `postgresql://postgres:$(PGPASSWORD)@${DB}:5432/postgres?sslmode=verify-full&sslrootcert=/etc/db-ca/ca.crt`,
+      postgres(TLS),
+    ],
+    [`postgresql://postgres@${DB}:5432/postgres?sslmode=disable`, postgres(OPEN)],
+    [`mysql://shop:$(MYSQL_PASSWORD)@${DB}:3306/shop`, mySql(DATABASE)],
+    [`mysql://root:$(MYSQL_PASSWORD)@${DB}:3306/`, mySql()],
+    [`redis://default:$(REDIS_PASSWORD)@${CACHE}`, redis()],
+    [`rediss://default:$(REDIS_PASSWORD)@${CACHE}`, redis(TLS)],
+    [`redis://${CACHE}`, redis(OPEN)],
+    [`redis://default:$(REDIS_PASSWORD)@${CACHE}`, cache],
+  ])('the last variable is %s', (value, declare) => {
+    const { containers, initContainers = [] } = clientOf({}, [declare, { url: 'URL' }]);
+    expect(containers[0].env.at(-1)).toEqual({ name: 'URL', value });
+    expect(names(initContainers)).toEqual(value.includes('PASSWORD') ? ['check-url'] : []);
+  });
+
+  test('the URL refers to the password under its prefix, or to the encoded copy', () => {
+    const urlOf = (options: ConnectOptions) =>
+      variablesOf(clientOf({}, [redis(), { url: 'URL', ...options }]).containers[0]);
+    expect(urlOf({ prefix: 'CACHE_' }).URL).toBe(`redis://default:$(CACHE_PASSWORD)@${CACHE}`);
+    expect(urlOf({ encodedPassword: ENCODED })).toMatchObject({
+      REDIS_PASSWORD: 'admin/password',
+      URL_PASSWORD: 'shop/encoded',
+      URL: `redis://default:$(URL_PASSWORD)@${CACHE}`,
+    });
+  });
+
+  test("the checks run before the user's init containers, and get no variables of a later call", () => {
+    const { initContainers } = clientOf(
+      { initContainers: [{ name: 'migrate', image: 'shop:1' }] },
+      [postgres(), { url: 'DATABASE_URL' }],
+      [redis(), { url: 'REDIS_URL' }],
+    );
+    expect(names(initContainers)).toEqual(['check-database-url', 'check-redis-url', 'migrate']);
+    expect(variablesOf(initContainers[0])).toEqual({
+      URL_VARIABLE: 'DATABASE_URL',
+      SOURCE: 'the key password of the Secret shop',
+      PASSWORD: 'shop/password',
+    });
+    expect(names(initContainers[2].env)).toEqual(expect.arrayContaining(['DATABASE_URL', 'REDIS_URL']));
+  });
+
+  test('the check is small, suits the restricted Pod Security level, and has nothing that Flux rewrites', () => {
+    const [check] = clientOf({}, [postgres(), { url: 'URL', encodedPassword: ENCODED }]).initContainers;
+    expect(check).toMatchObject({
+      image: 'docker.io/library/busybox:1.37.0',
+      resources: { requests: { cpu: '50m', memory: '32Mi' }, limits: { cpu: '50m', memory: '32Mi' } },
+      securityContext: {
+        runAsUser: 65534,
+        runAsNonRoot: true,
+        allowPrivilegeEscalation: false,
+        capabilities: { drop: ['ALL'] },
+        seccompProfile: { type: 'RuntimeDefault' },
+      },
+    });
+    expect(JSON.stringify([check, clientOf({}, [postgres(), { url: 'URL' }])])).not.toMatch(/\$[${]/);
+  });
+
+  test('the check leaves its user to the pod or the platform, if either chooses one', () => {
+    const userOf = (props: kplus.DeploymentProps, declare: Declare) =>
+      clientOf(props, [declare, { url: 'URL' }]).initContainers[0].securityContext.runAsUser;
+    expect(userOf({ securityContext: { user: 1000 } }, postgres())).toBeUndefined();
+    expect(userOf({}, postgres({ arbitraryUser: true }))).toBeUndefined();
+  });
+
+  test('a StatefulWorkload can be the client, without a finding about the check', () => {
+    const { server: client, object } = rendered((chart) => {
+      const workload = new StatefulWorkload(chart, 'shop', { replicas: 2, containers: [{ image: 'shop:1' }] });
+      postgres()(chart).connect(workload, { url: 'URL' });
+      return workload;
+    });
+    expect(names(object('StatefulSet', 'shop').spec.template.spec.initContainers)).toEqual(['check-url']);
+    expect(client.findings.filter(({ path }) => path.includes('initContainers'))).toEqual([]);
+  });
+
+  test.each<[string, Declare, ConnectOptions]>([
+    ['only Postgres, MySQL and Redis without Sentinel have a URL', redis({ sentinel: {} }), { url: 'URL' }],
+    ['only Postgres, MySQL and Redis without Sentinel have a URL', etcd, { url: 'URL' }],
+    ['the option url is not the name of a variable', postgres(), { url: 'postgres://shop:hunter2@db' }],
+    ['connect() already sets PGHOST', postgres(), { url: 'PGHOST' }],
+    ['encodedPassword has no effect', postgres(), { encodedPassword: ENCODED }],
+    ['not a container of cdk8s-plus', postgres(), { containers: ['main'] }],
+  ])('the synth says: %s', (message, declare, options) => {
+    expect(() => clientOf({}, [declare, options])).toThrow(message);
+    expect(() => clientOf({}, [declare, options])).not.toThrow('hunter2');
+  });
+
+  test('a client that is no workload is refused', () => {
+    expect(() => rendered((chart) => postgres()(chart).connect(new kplus.ConfigMap(chart, 'shop')))).toThrow('the client is not a workload of cdk8s-plus');
+  });
+
+  test('a variable of that name is not overwritten', () => {
+    const containers = [{ image: 'shop:1', envVariables: values({ URL: 'sqlite://' }) }];
+    expect(() => clientOf({ containers }, [postgres(), { url: 'URL' }])).toThrow('pass another name as url');
+  });
+});
+
+describe('the check of the password', () => {
+  function check(
+    options: ConnectOptions,
+    variables: Record<string, string>,
+  ): { status: number | null; stderr: string } {
+    const [{ command }] = clientOf({}, [postgres(), { url: 'URL', ...options }]).initContainers;
+    // The printf of bash decodes \x as that of busybox does. The scenario "clients" runs the check in busybox.
+    return spawnSync('bash', ['--norc', '-c', command[2].replace('/dev/termination-log', '/dev/null')], {
+      env: { PATH: process.env.PATH, LC_ALL: 'C', URL_VARIABLE: 'URL', SOURCE: 'the Secret', ...variables },
+      encoding: 'utf8',
+    });
+  }
+
+  test('a password of all permitted characters passes', () => {
+    expect(check({}, { PASSWORD: "azAZ09-._~=!*'()" })).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  test.each([...'@/%# +?:&$\\"[é\n'])('a password with %j fails, and is not printed', (character) => {
+    const { status, stderr } = check({}, { PASSWORD: `hunter2${character}` });
+    expect(status).toBe(1);
+    expect(stderr).toContain('The password in the Secret cannot be put into URL.');
+    expect(stderr).not.toContain('hunter2');
+  });
+
+  test.each<[string, string, number]>([
+    ['@/%# é\\n\n', '%40%2f%25%23%20%C3%A9%5Cn%0A', 0],
+    ['%41a', '%2541a', 0],
+    ['plain', 'plain', 0],
+    ['a b', 'a+b', 1],
+    ['a/b', 'a/b', 1],
+    ['new', 'old', 1],
+    ['a\n', 'a', 1],
+    ['\x04', '%4', 1],
+  ])('the password %j with the copy %j ends with %i', (PASSWORD, copy, status) => {
+    expect(check({ encodedPassword: ENCODED }, { PASSWORD, ENCODED: copy }).status).toBe(status);
+  });
+});
+
+describe("the order of a client's variables", () => {
+  const OF_POSTGRES = ['PGHOST', 'PGREADHOST', 'PGPORT', 'PGDATABASE', 'PGUSER', 'PGPASSWORD'];
+  const OF_REDIS = ['REDIS_HOST', 'REDIS_READ_HOST', 'REDIS_PORT', 'REDIS_PASSWORD'];
+  const orderOf = (own: Array<Record<string, string>>, ...calls: Array<[Declare, ConnectOptions?]>) => {
+    const containers = own.map((each, i) => ({ name: `c${i}`, image: 'shop:1', envVariables: values(each) }));
+    return clientOf({ containers }, ...calls).containers.map(({ env }: any) => names(env));
+  };
+
+  test('those of connect() come before the first that refers to one of them, only in that container', () => {
+    const referring = { A: 'a', DSN: 'postgres://$(PGUSER)@$(PGHOST)/$(A)', COPY: '$(DSN)' };
+    expect(orderOf([referring, { A: '$$(PGUSER)', B: '$(A) $(PGUSERS) $PGUSER' }], [postgres()])).toEqual([
+      ['A', ...OF_POSTGRES, 'DSN', 'COPY'],
+      ['A', 'B', ...OF_POSTGRES],
+    ]);
+  });
+
+  test('a variable can refer to two servers, and to a URL', () => {
+    expect(orderOf([{ BOTH: '$(PGHOST) $(REDIS_URL)/1' }], [postgres()], [redis(), { url: 'REDIS_URL' }])).toEqual([
+      [...OF_POSTGRES, ...OF_REDIS, 'REDIS_URL', 'BOTH'],
+    ]);
+  });
+
+  test('two containers that share one object of variables can both be connected', () => {
+    const envVariables = values({ DSN: '$(PGHOST)' });
+    const containers = ['web', 'worker'].map((name) => ({ name, image: 'shop:1', envVariables }));
+    expect(clientOf({ containers }, [postgres()]).containers.map(({ env }: any) => names(env))).toEqual([
+      [...OF_POSTGRES, 'DSN'],
+      [...OF_POSTGRES, 'DSN'],
+    ]);
+  });
+});

@@ -1,0 +1,143 @@
+import { Chart, Cron, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { rendered, variablesOf } from './support';
+import { Corrections, Credentials, ManifestChecker, MySql, Postgres, PostgresProps, Tls } from '../../src';
+
+const secret = (name: string) => ({ credentials: Credentials.fromSecretName(name) });
+const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), ...secret('admin') };
+
+function postgres(add: (db: Postgres, chart: Chart) => unknown, props: Partial<PostgresProps> = {}, name = 'db') {
+  return rendered((chart) => add(new Postgres(chart, name, { version: '17.10', ...BASE, ...props }), chart));
+}
+
+const addShop = (db: Postgres) => db.addDatabase('shop', secret('shop'));
+const containerOf = (job: any) => job.spec.template.spec.containers[0];
+
+test('the Job gets each grant as an argument, and each password once', () => {
+  const { object } = postgres((db) => {
+    db.addDatabase('shop', { ...secret('shop'), extensions: ['citext', 'uuid-ossp'] }).addReadOnlyUser(
+      'bi',
+      secret('bi'),
+    );
+    db.addDatabase('crm', { ...secret('sales'), user: 'sales' }).addReadOnlyUser('bi', secret('bi'));
+  });
+  const container = containerOf(object('Job'));
+  expect(container.args).toEqual([
+    'owner shop shop citext uuid-ossp',
+    'reader shop bi',
+    'owner crm sales',
+    'reader crm bi',
+  ]);
+  expect(variablesOf(container)).toEqual({
+    PRIMARY_HOST: 'db-primary.prod.svc.cluster.local',
+    POSTGRES_PASSWORD: 'admin/password',
+    PASSWORD_OF_shop: 'shop/password',
+    PASSWORD_OF_bi: 'bi/password',
+    PASSWORD_OF_sales: 'sales/password',
+  });
+  expect(container.env.filter(({ name }: any) => name === 'PASSWORD_OF_bi')).toHaveLength(1);
+  expect(object('CronJob').spec.jobTemplate.spec).toEqual(object('Job').spec);
+});
+
+test('a call adds three objects, and changes none that the server had', () => {
+  const props = { tls: Tls.fromSecretName('tls'), backup: { schedule: Cron.daily(), storage: Size.gibibytes(1) } };
+  const before = postgres(() => undefined, props).objects;
+  const after = postgres(addShop, props).objects;
+  expect(after.slice(0, before.length)).toEqual(before);
+  expect(after.slice(before.length).map(({ kind, metadata }) => `${kind} ${metadata.name}`)).toEqual([
+    'ConfigMap db-databases',
+    'CronJob db-databases',
+    expect.stringMatching(/^Job db-databases-[0-9a-f]{5}$/),
+  ]);
+  expect(new ManifestChecker().checkObjects(after).filter(({ kind }) => kind.endsWith('Job'))).toEqual([]);
+});
+
+test('the name of the Job changes with its template, and with nothing else', () => {
+  const nameOf = (...args: Parameters<typeof postgres>) => postgres(...args).object('Job').metadata.name;
+  const usual = nameOf(addShop);
+  expect(nameOf(addShop, { replicas: 5, databaseJobs: { schedule: Cron.hourly() } })).toBe(usual);
+  expect(nameOf(addShop, { version: '17.11' })).not.toBe(usual);
+  expect(nameOf((db) => addShop(db).addReadOnlyUser('bi', secret('bi')))).not.toBe(usual);
+});
+
+test('the Job has no deadline and never gives up, and a new run of the CronJob replaces one that is stuck', () => {
+  const { object } = postgres(addShop);
+  expect(object('Job').spec).toEqual({ backoffLimit: 2147483647, template: expect.anything() });
+  expect(object('CronJob').spec).toMatchObject({
+    concurrencyPolicy: 'Replace',
+    schedule: expect.stringMatching(/^[0-4]-59\/5 \* \* \* \*$/),
+  });
+});
+
+test('databaseJobs sets the schedule and the pod', () => {
+  const databaseJobs = { schedule: Cron.hourly(), podMetadata: { annotations: { mesh: 'native' } } };
+  const { object } = postgres(addShop, { databaseJobs });
+  expect(object('CronJob').spec.schedule).toBe('0 * * * *');
+  expect(object('Job').spec.template.metadata.annotations).toEqual({ mesh: 'native' });
+});
+
+test('a network policy admits the Job', () => {
+  const { object } = postgres((db) => [db.workload.addNetworkPolicy(), addShop(db)]);
+  expect(object('NetworkPolicy').spec.ingress.at(-1)).toMatchObject({
+    from: [{ podSelector: { matchLabels: object('Job').spec.template.metadata.labels } }],
+    ports: [{ port: 5432 }],
+  });
+});
+
+test('connect() gives a client the user that it is called on', () => {
+  const { object } = postgres((db, chart) => {
+    const client = new kplus.Deployment(chart, 'app', { containers: [{ image: 'app:1' }] });
+    const shop = addShop(db);
+    shop.connect(client);
+    shop.addReadOnlyUser('bi', secret('bi')).connect(client, { prefix: 'BI_', url: 'BI_URL' });
+  });
+  expect(variablesOf(containerOf(object('Deployment')))).toMatchObject({
+    PGDATABASE: 'shop',
+    PGUSER: 'shop',
+    PGPASSWORD: 'shop/password',
+    BI_PASSWORD: 'bi/password',
+    BI_URL: 'postgresql://bi:$(BI_PASSWORD)@db-primary.prod.svc.cluster.local:5432/shop?sslmode=disable',
+  });
+});
+
+test('the database of the prop database can be added too, for extensions and readers', () => {
+  const { object } = postgres(addShop, { database: { name: 'shop', ...secret('shop') } });
+  expect(containerOf(object('Job')).args).toEqual(['owner shop shop']);
+});
+
+test('MySQL has the same Job with its own script, and no extensions', () => {
+  const mySql = (options: object) =>
+    rendered((chart) =>
+      new MySql(chart, 'db', { version: '8.4.10', ...BASE }).addDatabase('shop', { ...secret('shop'), ...options }),
+    );
+  const { object } = mySql({});
+  expect(Object.keys(object('ConfigMap', 'db-databases').data)).toEqual(['databases.sh', 'grants.sh']);
+  expect(variablesOf(containerOf(object('Job')))).toEqual({
+    PRIMARY_HOST: 'db-primary.prod.svc.cluster.local',
+    MYSQL_PWD: 'admin/password',
+    PASSWORD_OF_shop: 'shop/password',
+  });
+  expect(() => mySql({ extensions: ['citext'] })).toThrow('only Postgres has extensions');
+});
+
+test.each<[string, (db: Postgres) => unknown, Partial<PostgresProps>?, string?]>([
+  ['"Shop; DROP" is not a name', (db) => db.addDatabase('Shop; DROP', secret('a'))],
+  ['needs the name template1', (db) => db.addDatabase('template1', secret('a'))],
+  ['needs the name postgres', (db) => db.addDatabase('shop', { ...secret('a'), user: 'postgres' })],
+  ['needs the name replication', (db) => addShop(db).addReadOnlyUser('replication', secret('a'))],
+  ['this user could not log in', (db) => db.addDatabase('shop', undefined as any)],
+  ['this password protects nothing', addShop, { credentials: Credentials.none('a test') }],
+  ['the database shop is added twice', (db) => [addShop(db), addShop(db)]],
+  ['shop is already a user of the database shop', (db) => addShop(db).addReadOnlyUser('shop', secret('shop'))],
+  [
+    'of the Secret shop, and can have only one',
+    (db) => [addShop(db), db.addDatabase('b', { ...secret('b'), user: 'shop' })],
+  ],
+  ['of the Secret old, and can have only one', addShop, { database: { name: 'shop', ...secret('old') } }],
+  ['gives shop to the user app', addShop, { database: { name: 'shop', user: 'app', ...secret('a') } }],
+  ['"a b" is not the name of an extension', (db) => db.addDatabase('shop', { ...secret('a'), extensions: ['a b'] })],
+  ['databaseJobs.schedule', addShop, { databaseJobs: { schedule: Cron.schedule({ minute: '61' }) } }],
+  ['give the server a shorter name', addShop, {}, 'a'.repeat(43)],
+])('the synth says: %s', (message, ...args) => {
+  expect(() => postgres(...args)).toThrow(message);
+});
