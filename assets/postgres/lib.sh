@@ -15,6 +15,9 @@ VOLUME=$(dirname "${PGDATA:-}")
 # Exists on a standby that has writes which its primary lacks.
 OTHER_HISTORY=$VOLUME/other-history
 
+# In the Debian image, /usr/bin/psql is a Perl wrapper that takes 40 ms of CPU time for each probe. The program itself is in this folder.
+[ -z "${PG_MAJOR:-}" ] || PATH=/usr/lib/postgresql/$PG_MAJOR/bin:$PATH
+
 fail() {
   echo "$*" >&2
   exit 1

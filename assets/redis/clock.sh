@@ -14,18 +14,42 @@ begin_term() {
   past=$(echo "$2" | tr ' ' '\n' | grep -v "^$1:" | tail -n "$TERMS_KEPT" | xargs)
 }
 
-# The variables of this process count for more than what is stored, which FUNCTION FLUSH or FUNCTION RESTORE may have replaced.
-add_tick() {
+# Whether this is still the same primary, with the history that the last tick has left. This answers nearly every round with one client
+# and no other program, which halves the cost of an idle member.
+is_unchanged() {
+  [ -n "$current" ] && [ ! -e "$WAITING" ] || return
+  state=$(ask_own_server 2> /dev/null <<END
+info replication
+$LIST_LIBRARIES
+ping
+END
+  ) || return
+  case $state in *master_replid:"${current#?}"*) ;; *) return 1 ;; esac
+  has_line role:master "$state" && has_line "--now $current:$tick" "$state" || return
+  case $state in
+    *"--past $past"[[:cntrl:]]*) return 0 ;;
+    *--past*) return 1 ;;
+    *) [ -z "$past" ] ;;
+  esac
+}
+
+# Fails unless this is the primary. The variables of this process count for more than what is stored, which FUNCTION FLUSH or
+# FUNCTION RESTORE may have replaced.
+prepare_tick() {
   info=$(ask_own_server info replication 2> /dev/null) || return
   if ! has_line role:master "$info"; then
     current=
-    return
+    return 1
   fi
   [ ! -e "$WAITING" ] || return
   stored=$(stored_history ask_own_server) || return
   term=$(term_of "$info")
   [ "$term" = "$current" ] || begin_term "$term" "$stored"
-  [ "$stored" = "${past:+$past }$current:$tick" ] || store past "$past" || return
+  [ "$stored" = "${past:+$past }$current:$tick" ] || store past "$past"
+}
+
+add_tick() {
+  is_unchanged || prepare_tick || return
   store now "$current:$((tick + 1))" && tick=$((tick + 1))
 }
 

@@ -115,7 +115,8 @@ allow_writes() {
 
 # guard_primary INFO
 guard_primary() {
-  if [ -z "$usually_needed" ] && [ "$(replicas_in_contact "$1")" -ge $(($(members | wc -l) - 1)) ]; then return; fi
+  count_contacts "$1"
+  if [ -z "$usually_needed" ] && [ "$in_contact" -ge "$member_count" ]; then return; fi
   use_current_password && find_newer_copies || return
   # After FUNCTION FLUSH, the clock stores the history again within a second.
   [ -n "$own_history" ] || return

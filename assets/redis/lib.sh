@@ -80,9 +80,14 @@ has_line() {
   return 1
 }
 
-# replicas_in_contact INFO: how many replicas a primary has heard from in the last five seconds.
-replicas_in_contact() {
-  echo "$1" | grep -Ec '^slave[0-9]+:.*,port=6379,state=online,.*,lag=[0-5][^0-9]' || true
+# count_contacts INFO: sets $member_count, and $in_contact to the primary plus the replicas that it has heard from in the last five seconds.
+# It starts no process, since it runs all the time.
+count_contacts() {
+  member_count=0 in_contact=1
+  while read -r _; do member_count=$((member_count + 1)); done < /scripts/members
+  for line in $1; do
+    case $line in slave[0-9]*:*,port=6379,state=online,*,lag=[0-5][!0-9]*) in_contact=$((in_contact + 1)) ;; esac
+  done
 }
 
 # count_keys INFO

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Ready is the primary, a replica that follows it, and a replica with data whose primary is away.
+# shellcheck disable=SC2154 # count_contacts sets $in_contact and $member_count.
 set -eu
 . /scripts/lib.sh
 
@@ -12,7 +13,8 @@ says() {
 
 # The Sentinels can replace a primary that is cut off from most members, and its data then grows old.
 may_have_been_replaced() {
-  [ $(($(replicas_in_contact "$info") + 1)) -le $(($(members | wc -l) / 2)) ] || return 1
+  count_contacts "$info"
+  [ "$in_contact" -le $((member_count / 2)) ] || return 1
   ! ask_own_sentinel sentinel ckquorum "$MASTER_NAME" > /dev/null || ! is_named_by_own_sentinel
 }
 
