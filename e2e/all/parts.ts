@@ -133,6 +133,11 @@ export const PARTS: readonly Part[] = [
     needs: ['root'],
   },
   {
+    name: 'appendfsync',
+    about: 'what appendfsync always costs against everysec, by redis-benchmark',
+    commands: [script('e2e/appendfsync/run.ts')],
+  },
+  {
     name: 'gitops',
     about: 'StatefulSets and their PVCs under real Argo CD and Flux',
     commands: [script('e2e/gitops/run.ts')],
