@@ -74,11 +74,16 @@ export function controlRows(driver: Driver, records: Record<string, FaultRecord>
 
 export function faultsPage(): string {
   const records = new FaultRecords();
+  const tableOf = (wanted: (driver: Driver) => boolean) =>
+    faultsTable(
+      DRIVERS.filter((driver) => !driver.control && wanted(driver)),
+      (id) => records.of(id),
+    );
   return `<!-- Generated from docs/measured/servers. Do not edit: run ${COMMAND} -->
 
 # What the servers survive
 
-Each [server class](servers.md) runs as three real pods with a password and TLS, while a client writes all the time. ✓ means that after the fault
+Each [server class](servers.md) runs as real pods with a password and TLS, while a client writes all the time. ✓ means that after the fault
 all members became ready, new writes were confirmed, and every member had every confirmed write. – means that the fault does not apply.
 Commands for a person are read from the page of the server.
 
@@ -89,10 +94,17 @@ the kubelet's delay before a restart, and any steps of the page. The client writ
 Each [result](../measured/servers) carries a hash of the scripts and the pod templates that it ran with, including those of backups and restores.
 "Out of date" means that the last run passed, but its hash is missing or differs from today's.
 
-${faultsTable(
-  DRIVERS.filter(({ control }) => !control),
-  (id) => records.of(id),
-)}
+## One member
+
+These servers have \`replicas: 1\`, so the only member is the primary. Writes fail whenever it is away.
+
+${tableOf(({ replicas }) => replicas === 1)}
+
+## Three members
+
+${tableOf(({ replicas }) => replicas !== 1)}
+
+## Deprecated declarations
 
 The same tests with the deprecated \`software:\`, and the steps that the pages give those who stay with it:
 

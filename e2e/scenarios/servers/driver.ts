@@ -30,6 +30,8 @@ export interface DriverOf<Trial> {
   /** Common faults in which a control loses confirmed writes. A run of it fails if it keeps them. */
   readonly losesWritesIn?: readonly string[];
   readonly hasBackups?: boolean;
+  /** The number of members; three when absent. */
+  readonly replicas?: number;
   /** For a server that refuses the suite's password, which has quotes, a backslash and a space. */
   readonly password?: string;
   /** A shell script for the client, with the variables of `connect()`: writes numbers from `$FIRST` on, and prints each confirmed one on a line. */

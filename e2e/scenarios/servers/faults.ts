@@ -196,14 +196,17 @@ async function changePassword(trial: Trial): Promise<void> {
   strictEqual(Buffer.from(data.password, 'base64').toString(), password);
   await trial.writer.restart();
   await trial.verify();
-  await loseDisk(trial, 'change-password', await trial.follower());
+  if (!trial.isSingle) await loseDisk(trial, 'change-password', await trial.follower());
 }
 
 async function growAndShrink(trial: Trial): Promise<void> {
-  await trial.scale(5);
+  const { replicas } = trial.props;
+  await trial.scale(replicas + 2);
   await trial.verify();
-  await trial.scale(3);
+  await trial.scale(replicas);
   await trial.verify();
+  // Its start must not wait for the removed members for ever.
+  if (trial.isSingle) return crash(trial, 'scale', [await trial.leader()]);
   // If five still vote, two of the three are no majority.
   const away = await trial.follower();
   await cordon(trial.context, away.node);

@@ -1,6 +1,7 @@
 import { strictEqual } from 'assert';
 import type { TrialProps } from './driver';
 import type { Driver, Fault, Trial } from './trial';
+import { Disruption } from '../../../src';
 
 /** How a server moves from `software:` to its class. */
 export interface Move {
@@ -27,7 +28,9 @@ export function migration(move: Move): Fault {
 async function migrate(trial: Trial, move: Move): Promise<void> {
   const { driver } = trial;
   trial.driver = { ...driver, ...move.from };
-  await trial.create({ tls: undefined, ...move.props });
+  // Unlike the class, `software:` asks for this if it has one member.
+  const disruption = driver.replicas === 1 ? Disruption.allowOutage('a test') : undefined;
+  await trial.create({ tls: undefined, disruption, ...move.props });
   await trial.until('the old members to be ready', () => trial.isComplete());
   await move.before?.(trial);
   await trial.verify();

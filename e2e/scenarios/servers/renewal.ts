@@ -20,7 +20,7 @@ export const newAuthority: Fault = {
     // Clients read the CA at their start.
     await trial.writer.restart();
     await trial.verify();
-    const member = await trial.follower();
+    const member = await (trial.isSingle ? trial.leader() : trial.follower());
     await trial.set.remove(member);
     await trial.until(
       `${member.name} to be replaced`,
@@ -57,7 +57,7 @@ async function serverContainers({ context, set, server }: Trial): Promise<string
 }
 
 /** What OpenSSL prints, which has the server's certificate even if the server then asks for one of the client. */
-function handshake({ address }: Pod, port: number, protocol?: string): Promise<string> {
+export function handshake({ address }: Pod, port: number, protocol?: string): Promise<string> {
   const args = ['s_client', '-connect', `${address}:${port}`, ...(protocol ? ['-starttls', protocol] : [])];
   return new Promise((resolve) =>
     execFile('openssl', args, { timeout: 20_000 }, (_, stdout) => resolve(stdout)).stdin!.end(),

@@ -5,7 +5,7 @@ import type { Driver } from './trial';
 import { usualProps } from './usual-props';
 import * as library from '../../../src';
 
-type Declaration = Pick<Driver, 'name' | 'hasBackups' | 'declare'>;
+type Declaration = Pick<Driver, 'name' | 'hasBackups' | 'replicas' | 'declare'>;
 
 /** Pod templates contain the namespace, and each run has its own, so the hash is computed in a fixed one. */
 const NAMESPACE = 'faults';

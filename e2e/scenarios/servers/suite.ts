@@ -29,23 +29,26 @@ export function faultScenarios(options: SuiteOptions): Scenario[] {
   const drivers = options.servers === 'all' ? DRIVERS : named(DRIVERS, ({ id }) => id, options.servers);
   const offered = new Set(drivers.flatMap((driver) => faultsOf(driver)).map(({ name }) => name));
   const names = options.faults === undefined ? undefined : named([...offered], String, options.faults);
-  return drivers.map((driver) => {
-    const faults = chosenFaults(driver, names).filter((fault) => whySkipped(driver, fault) === undefined);
-    if (faults.length === 0) throw new Error(`none of these faults applies to ${driver.id}`);
-    return {
-      name: `faults-${driver.id}`,
-      namespace: options.group === undefined ? undefined : `faults-${driver.id}-${options.group}`,
-      law: `${driver.title} keeps its confirmed writes through ${faults.map(({ name }) => name).join(', ')}`,
-      images: () => [
-        ...driver.images(),
-        ...faults.flatMap((fault) => fault.images?.(driver) ?? []),
-        { ...busybox(), name: BUSYBOX },
-      ],
-      packages: driver.packages,
-      ours: true,
-      run: (context) => runFaults(context, driver, faults, options.record ?? false),
-    };
-  });
+  return drivers.map((driver) => faultScenario(driver, names, options));
+}
+
+/** @param names of the faults, in the order in which they run; all when undefined */
+export function faultScenario(driver: Driver, names?: readonly string[], options: SuiteOptions = {}): Scenario {
+  const faults = chosenFaults(driver, names).filter((fault) => whySkipped(driver, fault) === undefined);
+  if (faults.length === 0) throw new Error(`none of these faults applies to ${driver.id}`);
+  return {
+    name: `faults-${driver.id}`,
+    namespace: options.group === undefined ? undefined : `faults-${driver.id}-${options.group}`,
+    law: `${driver.title} keeps its confirmed writes through ${faults.map(({ name }) => name).join(', ')}`,
+    images: () => [
+      ...driver.images(),
+      ...faults.flatMap((fault) => fault.images?.(driver) ?? []),
+      { ...busybox(), name: BUSYBOX },
+    ],
+    packages: driver.packages,
+    ours: true,
+    run: (context) => runFaults(context, driver, faults, options.record ?? false),
+  };
 }
 
 /** A fault that only another of the chosen servers has is left out. */

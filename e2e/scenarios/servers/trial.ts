@@ -65,6 +65,10 @@ export class Trial {
     return this.set.identity.ordinals;
   }
 
+  public get isSingle(): boolean {
+    return this.props.replicas === 1;
+  }
+
   public podName(ordinal: number = this.ordinals[0]): string {
     return `${this.driver.name}-${ordinal}`;
   }

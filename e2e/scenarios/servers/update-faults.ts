@@ -42,7 +42,7 @@ async function rollBackSetting(trial: Trial): Promise<void> {
     const { uid, restarts } = await trial.set.pod(last.ordinal);
     return uid !== last.uid && restarts > 0;
   });
-  await trial.writer.whenWriting(PATIENCE);
+  if (!trial.isSingle) await trial.writer.whenWriting(PATIENCE);
   for (const { ordinal, uid, name } of pods) {
     strictEqual((await trial.set.pod(ordinal)).uid, uid, `the update went on to ${name}`);
   }

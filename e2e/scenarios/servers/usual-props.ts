@@ -1,15 +1,19 @@
 import { Cron, Size } from 'cdk8s';
-import type { TrialProps } from './driver';
+import type { DriverOf, TrialProps } from './driver';
 import { Corrections, Credentials, Metrics, Tls } from '../../../src';
 
 /** A schedule that does not come while a test runs. */
 const LEAP_DAY = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
 
 /** The props with which a server runs, unless a fault changes them. */
-export function usualProps({ name, hasBackups }: { readonly name: string; readonly hasBackups?: boolean }): TrialProps {
+export function usualProps({
+  name,
+  hasBackups,
+  replicas = 3,
+}: Pick<DriverOf<unknown>, 'name' | 'hasBackups' | 'replicas'>): TrialProps {
   return {
     corrections: Corrections.V1,
-    replicas: 3,
+    replicas,
     storage: Size.gibibytes(1),
     credentials: Credentials.fromSecretName(`${name}-password`),
     tls: Tls.fromSecretName(`${name}-tls`),

@@ -8,6 +8,7 @@ import { longestPause } from '../../../e2e/scenarios/servers/pause';
 import { FaultRecord, FaultRecords } from '../../../e2e/scenarios/servers/records';
 import { serverHash } from '../../../e2e/scenarios/servers/server-hash';
 import { Driver } from '../../../e2e/scenarios/servers/trial';
+import { usualProps } from '../../../e2e/scenarios/servers/usual-props';
 import { controlRows, faultsPage, faultsTable } from '../../../e2e/tables/faults-table';
 import * as containers from '../../../src/servers/private/containers';
 
@@ -51,8 +52,21 @@ describe('the hash of a server', () => {
 
   test.each([
     ['etcd/start.sh', ['etcd']],
-    ['postgres/backup.sh', ['postgres']],
-    ['common/restore-transfer.sh', ['redis', 'redis-sentinel', 'valkey', 'postgres', 'etcd', 'mysql']],
+    ['postgres/backup.sh', ['postgres', 'postgres-single']],
+    [
+      'common/restore-transfer.sh',
+      [
+        'redis',
+        'redis-sentinel',
+        'valkey',
+        'redis-single',
+        'postgres',
+        'postgres-single',
+        'etcd',
+        'mysql',
+        'mysql-single',
+      ],
+    ],
     ['nats/start.sh', []],
   ])('a change of %s changes the hash of %j and of no other server', (script, servers) => {
     expect(outdatedBy(script)).toEqual(servers);
@@ -109,6 +123,25 @@ describe('the page of the faults', () => {
       '| `Software.REDIS` | `drain`: the node of the primary or leader is drained | passed |',
       '| `Software.REDIS` | `update`: rolling update | passed; out of date |',
     ]);
+  });
+});
+
+describe('a server with one member', () => {
+  const singles = DRIVERS.filter(({ replicas }) => replicas === 1);
+
+  test('Redis, Postgres and MySQL each have a column', () => {
+    expect(singles.map(({ id, title }) => [id, title])).toEqual([
+      ['redis-single', 'Redis, one member'],
+      ['postgres-single', 'Postgres, one member'],
+      ['mysql-single', 'MySQL, one member'],
+    ]);
+  });
+
+  test.each(singles)('$id runs with one pod, and shows a fault of a replica as not applying', (driver) => {
+    const table = faultsTable([driver], () => ({}));
+    expect(usualProps(driver).replicas).toBe(1);
+    expect(table).toMatch(/^\| `empty-other`: .* \| – \(\d\) \|$/m);
+    expect(table).toContain('| `scale`: 1 → 3 → 1 members | not run |');
   });
 });
 

@@ -1,6 +1,7 @@
 import { deepStrictEqual, match, rejects, strictEqual } from 'assert';
 import { Chart, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { withOneMember } from './single';
 import { MySql, Software, StatefulWorkload } from '../../../../src';
 import type { Library } from '../../../release/server-declarations';
 import { wordsIn } from '../../ledger';
@@ -10,7 +11,7 @@ import { appendZeros, newestFile } from '../disks';
 import { TrialProps, everySecond } from '../driver';
 import { loadDump, rescue } from '../dumps';
 import { crash } from '../faults';
-import { migration } from '../migration';
+import { Move, migration } from '../migration';
 import { Driver, Fault, Trial } from '../trial';
 
 /** For the client. */
@@ -90,6 +91,7 @@ const mysql: Driver = {
       ),
       /insecure transport/,
     );
+    if (trial.isSingle) return;
     match(
       await answer(`${CLI} -h ${trial.server.workload.fqdn(1)} -u root -e 'DELETE FROM shop.numbers'`),
       /--super-read-only/,
@@ -185,10 +187,11 @@ const softwareMySql: Driver = {
   faults: [droppedDatabase, rescue('copy-again', /[\da-f-]{36}:1-\d+.*$/)],
   password: 'short-and-plain',
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -e "CREATE DATABASE IF NOT EXISTS shop; ${TABLE}; ${INSERT}"`),
-  declare: (chart, name, { replicas, storage, credentials }) => {
+  declare: (chart, name, { replicas, disruption, storage, credentials }) => {
     const workload = new StatefulWorkload(chart, name, {
       software: Software.MYSQL,
       replicas,
+      disruption,
       server: { passwordSecret: `${name}-password`, claim: { storage } },
     });
     const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
@@ -215,13 +218,15 @@ async function copyAgain(trial: Trial): Promise<void> {
   await trial.until('the replica to get a new volume', async () => ![undefined, old].includes(await volume()));
 }
 
-const move = migration({
+const MOVE: Move = {
   from: softwareMySql,
-  props: { replicas: 2 },
   before: (trial) => ask(trial, 'mysql-0', `CREATE DATABASE IF NOT EXISTS shop; ${TABLE}`),
-  after: copyAgain,
-});
+};
 
-const OWN_FAULTS = [...ABSENT_COPY_FAULTS, sameIds, passwordRules, timeLimit, pluginSettings, move];
+const OWN_FAULTS = [...ABSENT_COPY_FAULTS, sameIds, passwordRules, timeLimit, pluginSettings];
 
-export const MYSQL_DRIVERS: readonly Driver[] = [{ ...mysql, faults: OWN_FAULTS }, softwareMySql];
+export const MYSQL_DRIVERS: readonly Driver[] = [
+  { ...mysql, faults: [...OWN_FAULTS, migration({ ...MOVE, props: { replicas: 2 }, after: copyAgain })] },
+  withOneMember({ ...mysql, faults: [...OWN_FAULTS, migration(MOVE)] }),
+  softwareMySql,
+];

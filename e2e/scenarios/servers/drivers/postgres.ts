@@ -2,6 +2,7 @@ import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { readFileSync, writeFileSync } from 'fs';
 import { Chart } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { withOneMember } from './single';
 import { Credentials, Postgres, PostgresProps, RestoreSource, Software, StatefulWorkload } from '../../../../src';
 import type { Library } from '../../../release/server-declarations';
 import { wordsIn } from '../../ledger';
@@ -111,11 +112,10 @@ async function scale(trial: Trial, replicas: number): Promise<void> {
   if (!shrinks) return;
   const slots = async () =>
     wordsIn(await sql(trial, trial.podName(), 'SELECT slot_name FROM pg_replication_slots ORDER BY 1')).join();
-  await trial.until(
-    'the slots of the removed members to be dropped',
-    async () => (await slots()) === 'member_1,member_2',
-  );
-  await trial.runPage('after-shrinking');
+  const kept = trial.ordinals.slice(1).map((ordinal) => `member_${ordinal}`);
+  await trial.until('the slots of the removed members to be dropped', async () => (await slots()) === kept.join());
+  // The commands of the page name the fourth and the fifth member.
+  if (!trial.isSingle) await trial.runPage('after-shrinking');
 }
 
 /** A file of the log has its full size from the start, so a power cut leaves zeros inside it. Here the disk has even lost a confirmed write. */
@@ -253,9 +253,9 @@ const nextMajor: Fault = {
   },
 };
 
-const declareSoftware: Driver['declare'] = (chart, name, { replicas, storage, credentials }) => {
+const declareSoftware: Driver['declare'] = (chart, name, { replicas, disruption, storage, credentials }) => {
   const server = { image: `postgres:${VERSION}`, passwordSecret: `${name}-password`, claim: { storage } };
-  const workload = new StatefulWorkload(chart, name, { software: Software.POSTGRES, replicas, server });
+  const workload = new StatefulWorkload(chart, name, { software: Software.POSTGRES, replicas, disruption, server });
   const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
     env.addVariable('PGHOST', kplus.EnvValue.fromValue(workload.fqdn(0)));
     env.addVariable('PGUSER', kplus.EnvValue.fromValue('postgres'));
@@ -327,4 +327,9 @@ const softwarePostgres: Driver = {
   declare: declareSoftware,
 };
 
-export const POSTGRES_DRIVERS: readonly Driver[] = [postgres, softwarePostgres];
+const single = withOneMember({
+  ...postgres,
+  skip: { ...postgres.skip, zeros: 'the zeros replace a confirmed write, of which there is no other copy' },
+});
+
+export const POSTGRES_DRIVERS: readonly Driver[] = [postgres, single, softwarePostgres];

@@ -2,6 +2,7 @@ import { deepStrictEqual, doesNotMatch, match, notStrictEqual, ok, strictEqual }
 import { appendFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import * as kplus from 'cdk8s-plus-28';
+import { withOneMember } from './single';
 import { Credentials, Redis, RedisEngine, RestoreSource, Software, StatefulWorkload } from '../../../../src';
 import { wordsIn } from '../../ledger';
 import { cordon, uncordon } from '../../nodes';
@@ -56,23 +57,21 @@ const killedRewrite: Fault = {
   },
 };
 
-function replicated(engine: RedisEngine, title: string): Driver {
+export function replicated(engine: RedisEngine, title: string, version = VERSIONS[engine]): Driver {
+  const earlier = EARLIER_VERSIONS[engine];
   return {
     id: engine,
     title,
     page: 'redis.md',
     name: 'redis',
-    images: () => [serverImage(engine), exporterImage()],
+    images: () => [serverImage(engine, version), exporterImage()],
     hasBackups: true,
     writer: writeTo('$REDIS_HOST'),
     tls: { ports: [6379] },
     metrics: [/^redis_up 1$/m, /^redis_db_keys\{db="db0"\} [12]$/m],
     halfWay: /has an empty disk|Waiting for a majority|is starting/,
     mayLose: DISK_LOSSES,
-    earlierPatch: {
-      version: EARLIER_VERSIONS[engine],
-      images: () => [serverImage(engine, EARLIER_VERSIONS[engine])],
-    },
+    earlierPatch: { version: earlier, images: () => [serverImage(engine, earlier)] },
     refusedSettings: { maxmemory: '1Gi' },
     olderDisk: {
       asks: ASKS_FOR_DECISION,
@@ -84,7 +83,7 @@ function replicated(engine: RedisEngine, title: string): Driver {
     writeMuch: async (trial) =>
       ask(trial, (await trial.leader()).name, 'eval', "redis.call('set', 'filler', string.rep('x', 500000))", '0'),
     declare: (chart, name, props, library) =>
-      new library.Redis(chart, name, { version: VERSIONS[engine], ...props, engine, resources: RESOURCES }),
+      new library.Redis(chart, name, { version, ...props, engine, resources: RESOURCES }),
     read: async (trial, pod) => wordsIn(await ask(trial, pod, 'smembers', 'numbers')),
     version: async (trial) =>
       /v=(\S+)/.exec(await trial.context.exec(trial.podName(), [`${engine}-server`, '--version']))![1],
@@ -218,9 +217,9 @@ async function checkCutOffPrimary(trial: Trial, ordinal: number): Promise<void> 
   trial.notes.add('loses the writes that the old primary takes, for about 10 s');
 }
 
-function withSentinel(engine: RedisEngine, title: string): Driver {
+export function withSentinel(engine: RedisEngine, title: string, version = VERSIONS[engine]): Driver {
   return {
-    ...replicated(engine, title),
+    ...replicated(engine, title, version),
     id: `${engine}-sentinel`,
     writer: writeTo(`$(${PRIMARY_BY_SENTINEL})`),
     mayLose: {
@@ -235,7 +234,7 @@ function withSentinel(engine: RedisEngine, title: string): Driver {
     faults: [rollBackWhileStopped, newerReturns, failover, foreignDisk, addPassword, backupOfReplica],
     declare: (chart, name, props, library) =>
       new library.Redis(chart, name, {
-        version: VERSIONS[engine],
+        version,
         ...props,
         engine,
         resources: RESOURCES,
@@ -322,10 +321,10 @@ const softwareRedis: Driver = {
   losesWritesIn: ['empty-first', 'kill-leader'],
   faults: [appendOnlyLog, flushedKeys],
   read: async ({ context }, pod) => wordsIn(await context.exec(pod, ['redis-cli', '-e', 'smembers', 'numbers'])),
-  declare: (chart, name, { replicas, storage, credentials, settings = {} }) => {
+  declare: (chart, name, { replicas, disruption, storage, credentials, settings = {} }) => {
     const args = Object.entries(settings).flatMap(([setting, value]) => [`--${setting}`, value]);
     const server = { image: `redis:${VERSIONS.redis}`, args, passwordSecret: `${name}-password`, claim: { storage } };
-    const workload = new StatefulWorkload(chart, name, { software: Software.REDIS, replicas, server });
+    const workload = new StatefulWorkload(chart, name, { software: Software.REDIS, replicas, disruption, server });
     const connect = ({ containers: [{ env }] }: kplus.AbstractPod) => {
       env.addVariable('REDIS_HOST', kplus.EnvValue.fromValue(workload.fqdn(0)));
       env.addVariable('REDIS_PORT', kplus.EnvValue.fromValue('6379'));
@@ -335,9 +334,15 @@ const softwareRedis: Driver = {
   },
 };
 
+const withOwnFaults: Driver = {
+  ...redis,
+  faults: [...redis.faults!, migration({ from: softwareRedis }), addPassword, emptiedBackup],
+};
+
 export const REDIS_DRIVERS: readonly Driver[] = [
-  { ...redis, faults: [...redis.faults!, migration({ from: softwareRedis }), addPassword, emptiedBackup] },
+  withOwnFaults,
   withSentinel(RedisEngine.REDIS, 'Redis with Sentinel'),
   replicated(RedisEngine.VALKEY, 'Valkey'),
+  withOneMember(withOwnFaults),
   softwareRedis,
 ];
