@@ -7,6 +7,7 @@ import { etcdQuorumLost } from './etcd/quorum-lost';
 import { etcdStart } from './etcd/start';
 import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
 import { glusterVolume } from './glusterfs/volume';
+import { IDLE_COST } from './idle/idle-cost';
 import { memcachedCache } from './memcached/cache';
 import { mongoDbReplicaSet } from './mongodb/replica-set';
 import { mariaDbReplication } from './mysql/mariadb';
@@ -15,12 +16,14 @@ import { natsStreams } from './nats/streams';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusReplicas } from './prometheus/replicas';
 import { prometheusUpkeep } from './prometheus/upkeep';
+import { redisCache } from './redis/cache';
 import { redisCluster } from './redis/cluster';
 import { redisClusterNfs } from './redis/cluster-nfs';
 import { redisEmptyMaster } from './redis/empty-master';
 import { redisReconnect } from './redis/reconnect';
 import { redisReplication } from './redis/replication';
 import { redisUpkeep } from './redis/upkeep';
+import { REDIS_7 } from './redis/version-7';
 import { Scenario } from './scenario';
 import { webDeployment } from './web/deployment';
 import { webOrder } from './web/order';
@@ -54,4 +57,7 @@ export const SYSTEMS: readonly Scenario[] = [
   webUpdatePolicies,
   webDeployment,
   ...NAMED,
+  redisCache,
+  ...REDIS_7,
+  ...IDLE_COST,
 ];
