@@ -15,6 +15,8 @@ started=$(date +%s)
 SECONDS_WITH_WITNESS=10
 SECONDS_WITHOUT_WITNESS=60
 SECONDS_FOR_FAILOVER=60
+# In seconds. No member can have newer data then, and each round costs CPU time.
+PAUSE_WHILE_ALL_FOLLOW=3
 # As min-replicas-to-write. Other scripts refuse writes with 1000, which this one must not undo.
 FENCE=999
 
@@ -116,7 +118,10 @@ allow_writes() {
 # guard_primary INFO
 guard_primary() {
   count_contacts "$1"
-  if [ -z "$usually_needed" ] && [ "$in_contact" -ge "$member_count" ]; then return; fi
+  if [ -z "$usually_needed" ] && [ "$in_contact" -ge "$member_count" ]; then
+    pause=$PAUSE_WHILE_ALL_FOLLOW
+    return
+  fi
   use_current_password && find_newer_copies || return
   # After FUNCTION FLUSH, the clock stores the history again within a second.
   [ -n "$own_history" ] || return
@@ -152,7 +157,9 @@ join_primary() {
 
 usually_needed=
 [ ! -e "$WAITING" ] || open_port
-while sleep 1; do
+pause=1
+while sleep "$pause"; do
+  pause=1
   replication=$(ask_own_server info replication 2> /dev/null) || continue
   if has_line role:master "$replication"; then
     guard_primary "$replication"

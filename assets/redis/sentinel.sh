@@ -3,9 +3,6 @@
 set -eu
 . /scripts/lib.sh
 . /scripts/renewal.sh
-own_host=$(host_of "$POD_NAME")
-# The same after a lost disk, or the others would count one more Sentinel.
-own_id=$(echo "$own_host" | sha1sum | cut -d ' ' -f 1)
 
 # What this Sentinel has learnt, or else what the others know. All other settings are written anew at each start.
 # A file with another id comes from a snapshot of another server, whose members this one must not follow.
@@ -30,6 +27,9 @@ trust_previous_authority() {
 # start MILLISECONDS
 start() {
   check_password
+  own_host=$(host_of "$POD_NAME")
+  # The same after a lost disk, or the others would count one more Sentinel.
+  own_id=$(echo "$own_host" | sha1sum | cut -d ' ' -f 1)
   cd /data
   umask 077
   {
