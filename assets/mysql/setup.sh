@@ -67,9 +67,7 @@ furthest_ahead() {
 
 load_backup() {
   echo "Restoring the backup."
-  # The restored database has another origin than the replicas of the saved one.
-  { gzip -dcf < "$VOLUME/restore.sql" && echo $'\nDROP TABLE IF EXISTS mysql.cdk8s_origin;'; } |
-    client --init-command='SET sql_log_bin = OFF' --binary-mode --max-allowed-packet=1G ${APP_DATABASE:+"$APP_DATABASE"}
+  /scripts/restore.sh "$VOLUME/restore.sql"
 }
 
 run_init_scripts() {
@@ -85,6 +83,7 @@ run_init_scripts() {
 }
 
 create_database() {
+  [ -e "$VOLUME/restore.sql" ] || [ ! -e "$VOLUME/restore.pending" ] || fail "$(cat "$VOLUME/restore.pending")"
   # A first transaction, by which copies of this database can be told from those of any other.
   client --execute='FLUSH PRIVILEGES'
   mysql_tzinfo_to_sql /usr/share/zoneinfo 2>/dev/null | client --init-command='SET sql_log_bin = OFF' mysql

@@ -14,7 +14,7 @@ adopt_data_at_top() {
     [ ! -e "$DATA/mysql.ibd" ] || fail "There are two databases, in $VOLUME and in $DATA. Remove one of them."
     mkdir -p "$moved"
     for file in "$VOLUME"/*; do
-      case ${file##*/} in lost+found | mysql.ibd | restore.sql) ;; *) mv "$file" "$moved" ;; esac
+      case ${file##*/} in lost+found | mysql.ibd | restore.*) ;; *) mv "$file" "$moved" ;; esac
     done
     mv "$VOLUME/mysql.ibd" "$moved"
   fi
@@ -107,7 +107,7 @@ if ! has_data; then
   wait $!
   use_complete_directory
 fi
-rm -f "$VOLUME/restore.sql" /var/run/mysqld/*.lock
+rm -f "$VOLUME"/restore.* /var/run/mysqld/*.lock
 (umask 077 && start_sql > /tmp/start.sql)
 
 options=("--server-id=$((${POD_NAME##*-} + 100))" "--report-host=$(host_of "$POD_NAME")" "$@")

@@ -29,11 +29,12 @@ copy() {
 
 # Silence cannot tell the primary that this member is empty: one with data may just be down. The image has no other program that listens.
 wait_as_empty() {
-  local folder=$PGHOST/empty
+  local folder=$PGHOST/empty options=()
   # Where the node has huge pages and the pod has none, an attempt to use them can end in a bus error.
-  init_folder --pgdata="$folder" --no-sync --wal-segsize=1 --set=huge_pages=off
+  if is_at_least 16; then options=(--set=huge_pages=off); fi
+  init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
   postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
-    --shared_buffers=1MB --fsync=off --log_min_messages=panic &
+    --shared_buffers=1MB --huge_pages=off --fsync=off --log_min_messages=panic &
   # shellcheck disable=SC2034 # lib.sh reads it.
   server=$!
   until primary_answers; do
@@ -125,10 +126,8 @@ take_over() {
 }
 
 restore() {
-  local existing='/^CREATE ROLE postgres;$/'
   echo "Restoring the backup."
-  gzip -dc "$BACKUP" | LC_ALL=C sed "1,$existing{${existing}d;}" | private_sql > /dev/null ||
-    fail "The backup cannot be restored, for the reason above. The next start begins anew."
+  /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start begins anew."
 }
 
 run_init_scripts() {
@@ -145,12 +144,14 @@ run_init_scripts() {
 }
 
 create() {
-  local arguments
+  local arguments no_limits=(--statement_timeout=0)
+  [ -e "$BACKUP" ] || [ ! -e "$VOLUME/restore.pending" ] || fail "$(cat "$VOLUME/restore.pending")"
   echo "No member has data. Creating the database."
   read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
   init_folder --pgdata="$NEW" --data-checksums "${arguments[@]}"
   # Limits that are meant for clients would end a long restore.
-  start_private_server "$NEW" "${settings[@]}" --statement_timeout=0 --transaction_timeout=0
+  if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
+  start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}"
   if [ -e "$BACKUP" ]; then
     restore
     set_accounts

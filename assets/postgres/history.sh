@@ -6,9 +6,10 @@ PAGE=docs/software/postgres.md
 
 # inspect POD ARGUMENT...: runs SQL on any member as the administrator, who alone may read the files of the log.
 inspect() {
-  local host=$1.$MEMBER_DOMAIN target=
+  local host=$1.$MEMBER_DOMAIN target='' only_scram=''
   [ "$1" != "$FIRST_POD" ] || host=$PRIMARY_HOST
-  [ "$1" = "$POD_NAME" ] || target="$(login "$host" postgres)${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}"
+  if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
+  [ "$1" = "$POD_NAME" ] || target=$(login "$host" postgres)$only_scram
   PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${@:2}"
 }
 

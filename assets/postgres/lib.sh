@@ -29,6 +29,11 @@ report() {
   reported=$1
 }
 
+# is_at_least MAJOR_VERSION: the image sets the variable.
+is_at_least() {
+  [ "${PG_MAJOR:-17}" -ge "$1" ]
+}
+
 is_primary() {
   [ "$POD_NAME" = "$FIRST_POD" ]
 }

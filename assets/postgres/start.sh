@@ -55,7 +55,7 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
   /scripts/fill.sh "${settings[@]}" &
   wait $!
 fi
-rm -f "$VOLUME/restore.sql.gz"
+rm -f "$VOLUME"/restore.*
 # The kubelet opens the volume to the group, which Postgres refuses.
 chmod 00700 "$PGDATA"
 # After a crash, these name a process of the old container, whose number may be in use again.

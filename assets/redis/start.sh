@@ -114,8 +114,10 @@ elif [ -s dump.rdb ]; then
   start_log_with dump.rdb
 elif [ -s restore.rdb ] && [ "$primary" = "$own_host" ]; then
   start_log_with restore.rdb
+elif [ -e restore.pending ] && [ "$primary" = "$own_host" ]; then
+  fail "$(cat restore.pending)"
 fi
-rm -f restore.rdb replacement.rdb
+rm -f restore.* replacement.rdb
 sync .
 
 {

@@ -56,6 +56,9 @@ export const GROWN_LABEL = 'cdk8s-stateful.dev/grown';
 /** `app.kubernetes.io/component` of the pod that gets the PVC of a server's backups bound. */
 export const BIND_BACKUP_COMPONENT = 'backup-bind';
 
+/** `app.kubernetes.io/component` of the PVC that records that a server with `restoreFrom` has had data. It holds no data of the user. */
+export const RESTORE_RECEIPT_COMPONENT = 'restore-receipt';
+
 /** The annotations by which Argo CD, Flux and Helm keep an object that is no longer rendered, or whose app is deleted. kubectl has none. */
 export const NEVER_PRUNED: Readonly<Record<string, string>> = {
   'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',

@@ -150,11 +150,19 @@ export interface BackupProps {
   readonly backup?: BackupOptions;
 
   /**
-   * The backup that a new server starts with. It never replaces existing data. Remove it once the data is back.
+   * The backup or the running server whose data a new server starts with. It never replaces existing data. Remove it once the data is there.
    *
    * @default - a new server is empty
    */
   readonly restoreFrom?: RestoreSource;
+
+  /**
+   * Once a server has had data, `restoreFrom` fills no further disk, so that a lost disk does not bring old data back unnoticed. The empty
+   * member waits instead. Raise this number while it waits, to load `restoreFrom` all the same. For `Postgres`, `MySql` and `Redis`.
+   *
+   * @default 1
+   */
+  readonly restoreAttempt?: number;
 
   /**
    * Options of the pod that hands the backup of `restoreFrom` to the members. `resources` also applies to the members' init container that fetches it.

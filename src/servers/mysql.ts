@@ -93,13 +93,14 @@ const DEFINITION: ServerDefinition = {
   },
   dataMount: VOLUME,
   scripts: [
-    ...['lib', 'history', 'start', 'setup', 'ready', 'catch-up', 'change-password', 'backup'].map(
+    ...['lib', 'history', 'start', 'setup', 'restore', 'ready', 'catch-up', 'change-password', 'backup'].map(
       (name) => `mysql/${name}.sh`,
     ),
     'mysql/exporter.cnf',
     'sql/newer-copies.sh',
     'common/renewal.sh',
   ],
+  sourceScript: 'mysql/source.sh',
   defaultSettings: {
     // New members get a copy, so the log serves only those that were away.
     'binlog-expire-logs-seconds': `${Duration.days(7).toSeconds()}`,

@@ -238,13 +238,15 @@ function definition(dataMount: string): ServerDefinition {
     },
     dataMount,
     scripts: [
-      ...['lib', 'history', 'start', 'fill', 'upkeep', 'ready', 'change-password', 'backup'].map(
+      ...['lib', 'history', 'start', 'fill', 'restore', 'upkeep', 'ready', 'change-password', 'backup'].map(
         (name) => `postgres/${name}.sh`,
       ),
       'postgres/accounts.sql',
+      'postgres/restored.sql',
       'sql/newer-copies.sh',
       'common/renewal.sh',
     ],
+    sourceScript: 'postgres/source.sh',
     // The first keeps vacuum from cancelling long reads on standbys. The second bounds how long one is ready on a dead connection.
     defaultSettings: { hot_standby_feedback: 'on', wal_receiver_timeout: '30s' },
     refusedSettings: REFUSED_SETTINGS,

@@ -150,7 +150,11 @@ export class Redis extends StatefulServer {
       origin: 'redis/origin.sh',
       trial: { script: 'redis/verify.sh', file: `${DATA}/restore.rdb` },
     });
-    addRestore(set, { file: `${DATA}/restore.rdb`, unless: `${DATA}/appendonlydir` });
+    addRestore(set, {
+      file: `${DATA}/restore.rdb`,
+      unless: `${DATA}/appendonlydir`,
+      copy: { variables: { ENGINE: this.engine }, isWhole: true },
+    });
   }
 
   private checkNeededReplicas(): void {
@@ -267,6 +271,7 @@ function definition(engine: RedisEngine, sentinel: boolean, replicas = FEWEST_SE
     },
     dataMount: DATA,
     scripts: [...scripts.map((name) => `redis/${name}.sh`), 'common/renewal.sh'],
+    sourceScript: 'redis/source.sh',
     // With Sentinel, a primary that is cut off must stop taking writes: they are lost when it returns as a replica.
     defaultSettings: { appendfsync: 'always', save: '', ...(sentinel && { 'min-replicas-to-write': '1' }) },
     refusedSettings: REFUSED_SETTINGS,

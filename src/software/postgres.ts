@@ -153,7 +153,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     name: 'Postgres',
     container: 'postgres',
     repository: IMAGE,
-    versions: { lines: ['17', '18'], example: '17.11' },
+    versions: { lines: ['15', '16', '17', '18'], example: '17.11' },
     unannotated: [
       { variables: ['FIRST_POD', 'PGDATA=/var/lib/postgresql/data/pgdata'], line: '17' },
       { variables: ['FIRST_POD', 'PGDATA=/var/lib/postgresql/pgdata'], line: '18' },
@@ -176,11 +176,11 @@ function upgrades(): Upgrades {
     noMinors: true,
     versions: [
       {
-        step: upAcross('18'),
+        step: upAcross('16', '17', '18'),
         matches: OUR_CLASS,
         unless: UPGRADES_ITSELF,
         outcome:
-          'it does not open the data of another major version; keep the version, or restore a backup into a new server',
+          'it does not open the data of another major version; keep the version, or copy the data into a new server with RestoreSource.fromServer()',
         page: { matches: OUR_CLASS, section: 'postgres.md#scale-and-update' },
         source: 'the fault next-major of the class Postgres',
       },

@@ -52,7 +52,8 @@ describe('a server without the corrections', () => {
         ruleId: 'corrections-missing',
         severity: 'warning',
         message:
-          'the pods are rendered as in earlier releases, with known faults: image names have no registry, which CRI-O 1.34 can refuse, as on OpenShift and OKE',
+          'the pods are rendered as in earlier releases, with known faults: image names have no registry, which CRI-O 1.34 can refuse, as on OpenShift and OKE; ' +
+          'a member that loses its disk while restoreFrom is set silently loads the old backup again',
         fix: expect.stringContaining('write corrections: Corrections.V1, which restarts running pods once'),
       }),
     ]);

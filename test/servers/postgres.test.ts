@@ -66,6 +66,8 @@ test.each([{}, { ...EVERYTHING, version: '18.6' }])(
 );
 
 test.each([
+  ['15.18', '/var/lib/postgresql/data'],
+  ['16.14', '/var/lib/postgresql/data'],
   ['17.10', '/var/lib/postgresql/data'],
   ['18.6', '/var/lib/postgresql'],
 ])('the claim of %s is mounted where its image has a volume', (version, path) => {
@@ -121,7 +123,7 @@ test('init scripts are rendered as they are, and a changed one restarts no pod',
 });
 
 test.each<[Partial<PostgresProps>, string]>([
-  [{ version: '16.4' }, 'cannot run Postgres 16.4'],
+  [{ version: '14.18' }, 'cannot run Postgres 14.18'],
   [{ version: '17' }, 'not a full version'],
   [{ settings: { FSYNC: 'off' } }, 'can damage the whole database'],
   [{ settings: { 'data-directory': '/x' } }, 'write underscores'],

@@ -5,6 +5,9 @@ import { condaPackages } from '../../build/conda-packages';
 import { condaPrograms } from '../../images/conda';
 import { DEFAULT_TEXTS, Image } from '../../images/image';
 
+/** The newest build that conda-forge has of each major version that the class runs. */
+export const MAJOR_VERSIONS = { 15: '15.18', 16: '16.14', 17: '17.10', 18: '18.6' } as const;
+
 const PROGRAMS = [
   'postgres',
   'initdb',
@@ -15,6 +18,7 @@ const PROGRAMS = [
   'pg_dump',
   'pg_dumpall',
   'pg_isready',
+  'pg_restore',
 ];
 /** Those of the scripts that differ from busybox's. */
 const DEBIAN_PROGRAMS = [
@@ -22,6 +26,7 @@ const DEBIAN_PROGRAMS = [
   'chmod',
   'df',
   'env',
+  'grep',
   'gzip',
   'id',
   'mawk',
@@ -44,8 +49,8 @@ export const POSTGRES_PACKAGES: ReadonlyMap<string, string> = new Map([
 export function serverImage(version: string): Image {
   const folder = condaPackages(`postgresql=${version}`);
   const { programs, links } = condaPrograms(folder, PROGRAMS);
-  const modules = ['plpgsql.so', 'dict_snowball.so', 'libpqwalreceiver.so', 'pg_stat_statements.so'].map((name) =>
-    join(folder, 'lib', name),
+  const modules = ['plpgsql.so', 'dict_snowball.so', 'libpqwalreceiver.so', 'pg_stat_statements.so', 'pg_trgm.so'].map(
+    (name) => join(folder, 'lib', name),
   );
   const shared = readdirSync(join(folder, 'share'))
     .filter((name) => /\.(sql|bki|sample|txt)$/.test(name))
@@ -54,7 +59,8 @@ export function serverImage(version: string): Image {
   // The programs look for their files where they were installed, before the folder got its name.
   const prefix = dirname(runTool(join(folder, 'bin', 'pg_config'), '--sharedir').trim());
   const major = version.split('.')[0];
-  const data = major === '17' ? '/var/lib/postgresql/data' : `/var/lib/postgresql/${major}/docker`;
+  const hasVolumeAtData = Number(major) < 18;
+  const data = hasVolumeAtData ? '/var/lib/postgresql/data' : `/var/lib/postgresql/${major}/docker`;
   return {
     name: `postgres:${version}`,
     programs: {
@@ -69,7 +75,7 @@ export function serverImage(version: string): Image {
       '/usr/lib/locale/en_US.utf8': '/usr/lib/locale/C.utf8',
     },
     texts: { '/etc/passwd': `${DEFAULT_TEXTS['/etc/passwd']}postgres:x:999:999::/var/lib/postgresql:/bin/bash\n` },
-    writable: ['/var/lib/postgresql', '/var/run/postgresql', ...(major === '17' ? [data] : [])],
+    writable: ['/var/lib/postgresql', '/var/run/postgresql', ...(hasVolumeAtData ? [data] : [])],
     variables: { LANG: 'en_US.utf8', PG_MAJOR: major, PGDATA: data },
     stopSignal: 'SIGINT',
   };

@@ -1,5 +1,5 @@
 import type { NeighbourChange } from './neighbour-change';
-import { NEVER_PRUNED } from '../../identity/labels';
+import { APP_COMPONENT, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../identity/labels';
 import type { Json } from '../../rules/rule';
 import { map } from '../../rules/values/json';
 import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../change';
@@ -13,6 +13,9 @@ import { amountOf } from '../quantity';
  * @see kubectl v0.28.15 pkg/cmd/apply/prune.go L118: only what has the annotation of an apply is pruned
  */
 export function claimRemoved(claim: Json): Verdict {
+  if (map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT) {
+    return inPlace('diff-removed', 'the record of a restore is no longer rendered: it holds none of your data');
+  }
   const annotations = map(claim.metadata?.annotations);
   const isKept = Object.entries(NEVER_PRUNED).every(([key, value]) => annotations[key] === value);
   const outcome = isKept

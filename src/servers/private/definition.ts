@@ -25,6 +25,8 @@ export interface ServerDefinition {
   readonly dataMount?: string;
   /** Files of assets/ that the pods get in /scripts, such as `redis/start.sh`. */
   readonly scripts?: readonly string[];
+  /** The file of assets/ that reads a running server of this kind. The start script of such a class also heeds the file `restore.pending`. */
+  readonly sourceScript?: string;
   /** Set if the image has no shell: it gets no scripts, and busybox runs those of a backup. */
   readonly noShell?: boolean;
   /** Names of the ports, besides `metrics`, that always speak plain HTTP. */

@@ -12,6 +12,8 @@ export interface HelperPod {
   readonly role: string;
   /** Containers that run one after another, each only if those before it have succeeded. */
   readonly steps: readonly kplus.ContainerProps[];
+  /** How many of the last steps run side by side; 1 when absent. */
+  readonly together?: number;
   readonly serviceAccount?: kplus.IServiceAccount;
   /** What the user has chosen, and the prop that has it. */
   readonly options?: HelperPodOptions;
@@ -33,13 +35,13 @@ export function helperPeer(set: ServerSet, role: string): kplus.Pods {
 
 /** The pod template, with the user, the nodes and the pull secrets of the members. */
 export function helperTemplate(set: ServerSet, pod: HelperPod): object {
-  const { role, steps, serviceAccount, spec, options = {}, finish = (whole) => whole } = pod;
+  const { role, steps, serviceAccount, spec, together = 1, options = {}, finish = (whole) => whole } = pod;
   set.report(...labelProblems(set, pod));
   const sized = steps.map((step) => ({ ...step, resources: step.resources ?? helperResources(options) }));
   // A workload outside the app renders the containers, so that they get our defaults and not the limits of cdk8s-plus.
   const own = new StatefulWorkload(new Chart(new App(), 'aside'), role, {
-    initContainers: sized.slice(0, -1),
-    containers: sized.slice(-1),
+    initContainers: sized.slice(0, -together),
+    containers: sized.slice(-together),
   });
   const produce = () => {
     const { containers, initContainers, volumes, automountServiceAccountToken, enableServiceLinks } = own._podSpec();

@@ -1,8 +1,12 @@
 import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { withBucketDownload } from './bucket-steps';
 import { BUSYBOX, environment, script } from './containers';
+import type { Variables } from './definition';
 import { helperLabels, helperPeer, helperResources, helperTemplate } from './helper-pod';
+import { type Receipt, addReceipt } from './restore-receipt';
+import { type CopyMethod, copyContainer } from './server-copy';
 import type { ServerSet } from './server-set';
+import type { RestoreSource } from '../restore-source';
 
 const TRANSFER_PORT = 8080;
 
@@ -14,49 +18,77 @@ export interface RestoreMethod {
   readonly unless: string;
   /** Whether all members need the file, and not only the first. */
   readonly everyMember?: boolean;
+  readonly copy?: CopyMethod;
 }
 
 /**
- * Brings the backup of `restoreFrom` to the members, if the user has set it. One pod serves the file and an init container fetches it:
+ * Brings the data of `restoreFrom` to the members, if the user has set it. One pod serves the file and an init container fetches it:
  * members that mounted the claim of the backups themselves would all have to run on one node, and get their own volumes there.
  */
-export function addRestore(set: ServerSet, { file, unless, everyMember }: RestoreMethod): void {
+export function addRestore(set: ServerSet, method: RestoreMethod): void {
   const source = withBucketDownload(set, set.props.restoreFrom?._source);
   if (!source) return;
-  const name = `${set.name}-restore`;
-  const transfer = {
+  const receipt = addReceipt(set);
+  addFetch(set, method, receipt);
+  addDeployment(set, servingTemplate(set, source, method, receipt));
+}
+
+/** Either end of the transfer. */
+function transfer(set: ServerSet, receipt: Receipt | undefined, args: string[], variables?: Variables) {
+  return {
+    name: args[0],
     image: set.mirrored(BUSYBOX),
-    envVariables: environment({ PASSWORD: set.password }),
+    command: script(receipt ? 'restore-once.sh' : 'restore-transfer.sh', ...args),
+    envVariables: environment({ PASSWORD: set.password, ...variables }),
     resources: helperResources(set.props.restorePod),
   };
+}
+
+function addFetch(set: ServerSet, { file, unless, everyMember }: RestoreMethod, receipt?: Receipt): void {
+  const address = `${set.serviceHost(`${set.name}-restore`)}:${TRANSFER_PORT}`;
   const member = everyMember ? '$(POD_NAME)' : set.workload.identity.pod(set.first).name;
   set.workload.addInitContainer({
-    ...transfer,
+    ...transfer(set, receipt, ['fetch', address, file, unless, member], { RESTORE_SOURCE: receipt?.sourceHash }),
     name: 'fetch-backup',
-    command: script('restore-transfer.sh', 'fetch', `${set.serviceHost(name)}:${TRANSFER_PORT}`, file, unless, member),
     volumeMounts: [...set.mounts.data, ...set.mounts.scripts],
   });
+}
 
-  const volume = source.download
-    ? set.emptyDir('backup', BACKUP_FOLDER).volume
-    : claimVolume(set, 'RestoreVolume', source.claimName!);
+function servingTemplate(
+  set: ServerSet,
+  source: RestoreSource['_source'],
+  { copy }: RestoreMethod,
+  receipt?: Receipt,
+): object {
+  const volume =
+    source.claimName === undefined
+      ? set.emptyDir('backup', BACKUP_FOLDER).volume
+      : claimVolume(set, 'RestoreVolume', source.claimName);
   const path = `${BACKUP_FOLDER}/${set.literal(source.file)}`;
   const serve = {
-    ...transfer,
-    name: 'serve',
-    command: script('restore-transfer.sh', 'serve', `${TRANSFER_PORT}`),
-    volumeMounts: set.mounts.scripts,
+    ...transfer(set, receipt, ['serve', `${TRANSFER_PORT}`], {
+      ...receipt?.variables,
+      ON_DEMAND: source.server && 'copy',
+    }),
+    volumeMounts: [...set.mounts.scripts, ...(receipt ? [receipt.mount] : [])],
   };
-  const steps = [withBackup(serve, volume, path, true)];
+  const steps = [withBackup(serve, volume, path, source.server ? undefined : true)];
   if (source.download) steps.unshift(withBackup({ name: 'download', ...source.download }, volume, path));
-  const template = helperTemplate(set, {
+  // It runs beside the other, so that the source is read only when a member is about to load the copy.
+  if (source.server) steps.unshift(withBackup(copyContainer(set, source.server, copy), volume, path));
+  return helperTemplate(set, {
     role: 'restore',
     steps,
+    together: source.server ? 2 : 1,
     serviceAccount: source.serviceAccount,
     options: set.props.restorePod,
     field: 'restorePod',
     spec: { terminationGracePeriodSeconds: 1 },
   });
+}
+
+function addDeployment(set: ServerSet, template: object): void {
+  const name = `${set.name}-restore`;
   const matchLabels = helperLabels(set, 'restore');
   const ports = [{ port: TRANSFER_PORT }];
   set.addObject(

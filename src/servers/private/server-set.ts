@@ -9,6 +9,7 @@ import type { Access, AnyServerProps, ServerDefinition } from './definition';
 import { userOf } from './facts';
 import { mirrorWarnings } from './image-warnings';
 import { splitDigest } from './pinned-version';
+import { restoreScripts } from './restore-scripts';
 import { OWN_WORKLOAD_PROPS, digestProblems, serverProblems } from './server-problems';
 import { userText } from './user-text';
 import { Corrections } from '../../corrections';
@@ -271,7 +272,7 @@ export class ServerSet {
   private scriptsMount(): kplus.VolumeMount[] {
     const paths = [...(this.definition.scripts ?? [])];
     if (this.props.backup) paths.push('common/backup-files.sh');
-    if (this.props.restoreFrom) paths.push('common/restore-transfer.sh');
+    if (this.props.restoreFrom) paths.push(...restoreScripts(this.props, this.definition));
     if (paths.length === 0) return [];
     const name = `${this.name}-scripts`;
     this.scriptFiles.members = this.workload.identity.pods.map((pod) => `${pod.name}\n`).join('');

@@ -1,0 +1,112 @@
+#!/bin/sh
+# Reads the running server of RestoreSource.fromServer(). See copy.sh. It changes nothing there.
+set -eu
+export LC_ALL=C
+
+# The commands of probes, exporters, Sentinels, replicas and this script. The clock of the class Redis is a function library.
+HARMLESS='acl|auth|client|cluster|command|config|dbsize|dump|echo|function|hello|info|latency|memory|module|ping|psync|pttl|publish|quit|replconf|role|scan|select|slowlog|subscribe|sync|time'
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+# source_cli ARGUMENT...: with SECONDS_TO_ANSWER=0 it may take any time.
+source_cli() {
+  if [ -n "${SOURCE_CA:-}" ]; then
+    set -- --tls --sni "$SOURCE_HOST" --cacert "$SOURCE_CA" "$@"
+  elif [ -n "${SOURCE_TLS:-}" ]; then
+    set -- --tls --sni "$SOURCE_HOST" --insecure "$@"
+  fi
+  [ -z "${SOURCE_USER:-}" ] || set -- --user "$SOURCE_USER" "$@"
+  (
+    [ -z "${SOURCE_PASSWORD:-}" ] || export REDISCLI_AUTH="$SOURCE_PASSWORD"
+    exec timeout "${SECONDS_TO_ANSWER:-30}" "$ENGINE-cli" -h "$SOURCE_HOST" -p "${SOURCE_PORT:-6379}" "$@"
+  )
+}
+
+# info SECTION...
+info() {
+  answer=$(source_cli info "$@") || return
+  case $answer in '# '*) echo "$answer" | tr -d '\r' ;; *) fail "INFO was refused: $answer" ;; esac
+}
+
+writers() {
+  state=$(info)
+  case $state in *role:slave*) echo "This is a replica, which does not see the clients of its primary. Name the primary as the host." ;; esac
+  clients=$(source_cli client list)
+  case $clients in
+    # Left out are replicas, the server's own scripts and probes, Sentinels, exporters, and this call.
+    id=*) echo "$clients" | grep -vE ' flags=[A-Za-z]*[SMOU]| name=(sentinel-|redis_exporter)| cmd=client([|]list)? .*' |
+      sed -E 's/.* addr=([^ ]*):[0-9]+ .*/a client from \1/' | sort -u ;;
+    *) echo "$state" | awk -F : '$1 == "connected_clients" && $2 > 1 { print $2 - 1 " other connections" }' ;;
+  esac
+}
+
+# The count of changes since the last snapshot will not do: it includes expired keys, and the copy itself resets it.
+changes() {
+  statistics=$(info commandstats)
+  echo "$statistics" | grep -vE "^cmdstat_($HARMLESS)[:|]" | cut -d , -f 1 | sort
+}
+
+own_cli() {
+  "$ENGINE-cli" -s "$work/redis.sock" "$@"
+}
+
+# copy_keys DATABASE: the client writes and reads any bytes as quoted text on one line. A pipeline hides the failure of its first commands, so the
+# confirmed keys are counted. An answer that is missing shifts the columns, and makes the commands after it invalid.
+copy_keys() {
+  SECONDS_TO_ANSWER=0 source_cli -n "$1" --no-raw --scan > "$work/keys"
+  tab=$(printf '\t')
+  sed 's/.*/pttl &\ndump &/' "$work/keys" | SECONDS_TO_ANSWER=0 source_cli -n "$1" --csv | paste "$work/keys" - - |
+    sed -E -e "s/^[^$tab]*$tab(-2|0)$tab(\".*|NULL|NIL)\$/echo OK/" -e "s/^[^$tab]*$tab-?[0-9]+$tab(NULL|NIL)\$/echo OK/" -e "s/$tab-1$tab/${tab}0$tab/" \
+      -e "s/^(\"[^$tab]*)$tab([0-9]+)$tab(\"[^$tab]*)\$/restore \1 \2 \3 replace/" -e '/^(restore|echo) /!s/.*/echo "the source has refused PTTL or DUMP"/' |
+    own_cli -n "$1" > "$work/answers"
+  [ "$(grep -cx OK "$work/answers")" = "$(grep -c . "$work/keys")" ] ||
+    fail "Not all keys of database $1 could be copied: $(grep -vx OK "$work/answers" | head -n 1)"
+}
+
+copy_functions() {
+  functions=$(source_cli --csv function dump)
+  case $functions in
+    \"*) [ "$(printf 'function restore %s\n' "$functions" | own_cli)" = OK ] || fail "The function libraries cannot be loaded." ;;
+    *) echo "Function libraries are not copied, since the source refuses FUNCTION DUMP." >&2 ;;
+  esac
+}
+
+# dump_by_keys FILE: for a user or a service that does not allow replication. A temporary server collects the keys, and writes the snapshot.
+dump_by_keys() {
+  databases=$(info keyspace)
+  work=$1.keys
+  rm -rf "$work"
+  mkdir "$work"
+  last=$(echo "$databases" | sed -n 's/^db\([0-9]*\):.*/\1/p' | tail -n 1)
+  # The entry point of the image loads the modules of Redis 8.
+  docker-entrypoint.sh "$ENGINE-server" --dir "$work" --port 0 --unixsocket "$work/redis.sock" --save '' --databases $((${last:-0} + 1)) > "$work/log" &
+  server=$!
+  trap 'kill -9 "$server"; rm -rf "$work"' EXIT
+  until own_cli ping > /dev/null 2>&1; do
+    kill -0 "$server" || fail "The temporary server has stopped: $(cat "$work/log")"
+    sleep 1
+  done
+  for database in $(echo "$databases" | sed -n 's/^db\([0-9]*\):.*/\1/p'); do copy_keys "$database"; done
+  copy_functions
+  own_cli -e save > /dev/null
+  mv "$work/dump.rdb" "$1"
+}
+
+dump() {
+  state=$(info)
+  case $state in *cluster_enabled:1*) fail "The source is a Redis Cluster, of which one address has only a part of the keys." ;; esac
+  rm -f "$1"
+  if refusal=$(SECONDS_TO_ANSWER=0 source_cli --rdb "$1" 2>&1); then
+    "$ENGINE-check-rdb" "$1" > /dev/null || fail "This version of $ENGINE cannot read the snapshot of the source."
+  else
+    # Other failures, such as a connection that breaks, are tried again.
+    case $refusal in *NOPERM* | *'unknown command'* | *'not allowed'* | *'not supported'* | *disabled*) ;; *) fail "$refusal" ;; esac
+    echo "The source does not allow replication, so its keys are copied one by one." >&2
+    dump_by_keys "$1"
+  fi
+}
+
+"$@"

@@ -1,0 +1,158 @@
+#!/bin/sh
+# Brings the data of restoreFrom to a member with an empty disk, unless the server has had data before: that of restoreFrom is then out of date.
+# An empty disk cannot tell, so the pod that serves the data keeps a receipt on a PVC of its own.
+#
+# The serving pod has these variables:
+#   BACKUP_FILE     the file to serve
+#   RESTORE_SOURCE  a hash of restoreFrom
+#   ATTEMPT         the value of restoreAttempt. Each has its own receipt
+#   READY_MEMBERS   a DNS name that exists while a member is ready
+#   ON_DEMAND       set if copy.sh writes the file when a member asks for it
+set -eu
+
+PAGE=docs/guides/copying.md
+RECEIPT=/receipt/attempt-${ATTEMPT:-}
+# Only those who know the server's password know the addresses.
+token=$(printf 'restore:%s' "${PASSWORD:-}" | sha256sum | cut -d ' ' -f 1)
+
+# Logs why this script waits, whenever the reason changes.
+report() {
+  [ "$1" = "${reported:-}" ] || echo "$1"
+  reported=$1
+}
+
+# put FILE TEXT: the file is complete or absent, also after a power cut.
+put() {
+  echo "$2" > "$1.new"
+  fsync_and_rename "$1.new" "$1"
+}
+
+# The published busybox ignores the arguments of sync, and would wait for every file system of the node.
+flush() {
+  if command -v fsync > /dev/null; then fsync "$1"; else sync "$1"; fi
+}
+
+fsync_and_rename() {
+  flush "$1" && mv "$1" "$2" && flush "$(dirname "$2")"
+}
+
+# write_receipt DISK: only that disk gets the data from now on.
+write_receipt() {
+  put "$RECEIPT" "$1 $RESTORE_SOURCE $(date -u '+%Y-%m-%d %H:%M UTC')"
+}
+
+# A server that had data before it got restoreFrom never asks. DNS works whatever network policies and meshes are in between.
+watch_members() {
+  until [ -e "$RECEIPT" ]; do
+    if nslookup "$READY_MEMBERS." 2> /dev/null | grep -q '^Name:' && [ ! -e "$RECEIPT" ]; then
+      write_receipt none && echo "The server has data, so nothing is restored."
+    fi
+    sleep 3
+  done
+}
+
+# serve PORT
+serve() {
+  if [ -n "${ON_DEMAND:-}" ]; then
+    echo "Serving the copy when a member with an empty disk asks for it."
+  elif [ -s "$BACKUP_FILE" ]; then
+    # Resolved once, so that a newer backup does not replace it in the middle of a download.
+    BACKUP_FILE=$(readlink -f "$BACKUP_FILE")
+    echo "Serving $BACKUP_FILE."
+  elif [ ! -e "$RECEIPT" ]; then
+    echo "There is no backup $BACKUP_FILE. Name one of these in restoreFrom:" >&2
+    ls "$(dirname "$BACKUP_FILE")" >&2
+    exit 1
+  fi
+  folder=$(mktemp -d)
+  mkdir "$folder/cgi-bin"
+  ln -s "$BACKUP_FILE" "$folder/$token"
+  ln -s /scripts/restore-once.sh "$folder/cgi-bin/$token"
+  watch_members &
+  exec httpd -f -p "$1" -h "$folder"
+}
+
+# answer QUESTION DISK: httpd runs this. The questions are "want", "keep" from a member that has a file from an earlier start,
+# and "confirm" after a download. The first word of the answer is "used", "done", "ready" or "wait".
+answer() {
+  printf 'Content-Type: text/plain\r\n\r\n'
+  case $2 in '' | *[!0-9a-f]*) return ;; esac
+  copy_folder=$(dirname "$BACKUP_FILE")
+  filled=$2 filled_from='' filled_at=''
+  [ ! -e "$RECEIPT" ] || read -r filled filled_from filled_at < "$RECEIPT"
+  if [ "$filled" != "$2" ]; then
+    echo "used $((ATTEMPT + 1)) $filled_at"
+  elif [ "$1" = confirm ]; then
+    write_receipt "$2" || return
+    [ -z "${ON_DEMAND:-}" ] || rm -f "$copy_folder/wanted" "$BACKUP_FILE"
+    echo "done"
+  elif [ "$1" = keep ] && [ "$filled_from" = "$RESTORE_SOURCE" ]; then
+    echo "done"
+  elif [ -s "$BACKUP_FILE" ]; then
+    echo ready
+  elif [ -n "${ON_DEMAND:-}" ]; then
+    touch "$copy_folder/wanted"
+    echo "wait $(cat "$copy_folder/status" 2> /dev/null || echo 'Waiting for the copy.')"
+  else
+    echo "wait There is no backup $BACKUP_FILE."
+  fi
+}
+
+ask() {
+  wget -q -T 30 -O - "http://$address/cgi-bin/$token?$1-$disk" 2> /dev/null || true
+}
+
+download() {
+  report "Downloading the data."
+  wget -q -T 60 -O "$file.incomplete" "http://$address/$token" && fsync_and_rename "$file.incomplete" "$file"
+}
+
+# refuse NEXT_ATTEMPT TIME: succeeds if the member may start all the same, to look for data on the others.
+refuse() {
+  members=$(grep -c . /scripts/members)
+  reason="This member has an empty disk, but the server already had data at $2. What restoreFrom names may be out of date, so it is not loaded.
+To load it anyway, or another source that you name in restoreFrom, set restoreAttempt: $1"
+  [ "$members" -le 1 ] || reason="$reason, and then delete the pod $POD_NAME. That is needed only if no other member has data"
+  reason="$reason. See $PAGE#a-lost-disk."
+  [ "$reason" = "${reported:-}" ] || put "$pending" "$reason" || return
+  report "$reason"
+  [ ! -e "$file" ] || mv "$file" "$file.incomplete" || return
+  [ "$members" -gt 1 ]
+}
+
+try_to_fetch() {
+  if [ -s "$file" ]; then reply=$(ask keep); else reply=$(ask want); fi
+  if [ "$reply" = ready ]; then
+    download || return
+    reply=$(ask confirm)
+  fi
+  case $reply in
+    done) echo "The data is on the disk. The server loads it next." ;;
+    used\ *)
+      reply=${reply#used }
+      refuse "${reply%% *}" "${reply#* }"
+      ;;
+    wait\ *) report "${reply#wait }" && false ;;
+    *) report "Waiting for the backup: see the log of the Deployment ${address%%.*}." && false ;;
+  esac
+}
+
+# fetch ADDRESS FILE UNLESS MEMBER: the start script of the server removes the files restore.* once it has data.
+fetch() {
+  address=$1 file=$2
+  [ "$POD_NAME" = "$4" ] || return 0
+  if [ -e "$3" ]; then
+    echo "This member has data, so nothing is restored."
+    return
+  fi
+  trap 'exit 1' TERM
+  volume=$(dirname "$file")
+  # While this file exists, the server does not start empty, even if restoreFrom is removed. It prints the text instead.
+  pending=$volume/restore.pending
+  put "$pending" "This member has no data, and its restore has not finished. Put restoreFrom back. To start empty, delete its PVC and its pod."
+  [ -s "$volume/restore.disk" ] || put "$volume/restore.disk" "$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')"
+  disk=$(cat "$volume/restore.disk")
+  until try_to_fetch; do sleep 2; done
+}
+
+if [ -n "${GATEWAY_INTERFACE:-}" ]; then answer "${QUERY_STRING%%-*}" "${QUERY_STRING#*-}"; else "$@"; fi

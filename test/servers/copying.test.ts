@@ -1,0 +1,134 @@
+import { Size } from 'cdk8s';
+import { rendered, variablesOf } from './support';
+import {
+  Corrections,
+  Credentials,
+  Etcd,
+  ManifestChecker,
+  ManifestDiff,
+  MySql,
+  Postgres,
+  PostgresProps,
+  Redis,
+  RestoreSource,
+  SourceServerOptions,
+} from '../../src';
+
+const DATA = {
+  corrections: Corrections.V1,
+  storage: Size.gibibytes(5),
+  credentials: Credentials.fromSecretName('admin'),
+};
+const OLD = { host: 'old', credentials: Credentials.fromSecretName('old', { key: 'postgres-password' }) };
+
+const postgres = (props: Partial<PostgresProps> = {}) =>
+  rendered((chart) => new Postgres(chart, 'db', { version: '17.10', ...DATA, ...props }));
+const from = (options: Partial<SourceServerOptions> = {}) => ({
+  restoreFrom: RestoreSource.fromServer({ ...OLD, ...options }),
+});
+const containersOf = ({ object }: ReturnType<typeof postgres>) => object('Deployment').spec.template.spec.containers;
+
+describe('the copy of a running server', () => {
+  test.each([
+    ['Postgres', Postgres, '17.10'],
+    ['MySql', MySql, '8.4.10'],
+    ['Redis', Redis, '8.8.0'],
+  ])('neither the synth nor check finds anything in that of %s', (_, Server, version) => {
+    const { server, yaml, object } = rendered(
+      (chart) => new Server(chart, 'db', { version, ...DATA, ...from({ caSecretName: 'old-ca' }) }),
+    );
+    expect([server.workload.findings, new ManifestChecker().checkYaml(yaml)]).toEqual([[], []]);
+    expect(Object.keys(object('ConfigMap', 'db-scripts').data)).toEqual(
+      expect.arrayContaining(['restore-once.sh', 'copy.sh', 'source.sh']),
+    );
+  });
+
+  test('it runs with the image of the new server, and gets every option', () => {
+    const options = { port: 6432, user: 'a$(B)', databases: ['shop', 'my wiki'], tls: true, allowWriters: true };
+    const [copy] = containersOf(postgres(from({ ...options, caSecretName: 'old-ca' })));
+    expect([copy.image, variablesOf(copy)]).toEqual([
+      'docker.io/library/postgres:17.10',
+      {
+        BACKUP_FILE: '/backup/copy',
+        SOURCE_HOST: 'old',
+        SOURCE_PORT: '6432',
+        SOURCE_USER: 'a$$(B)',
+        SOURCE_PASSWORD: 'old/postgres-password',
+        SOURCE_DATABASES: 'shop\nmy wiki',
+        SOURCE_TLS: 'required',
+        SOURCE_CA: '/etc/source-tls/ca.crt',
+        ALLOW_WRITERS: 'allowed',
+      },
+    ]);
+  });
+
+  test('the members never get the password of the source', () => {
+    expect(JSON.stringify(postgres(from()).pod)).not.toContain('postgres-password');
+  });
+
+  test('other databases replace a member that cannot load the first choice, and allowWriters replaces none', () => {
+    expect(postgres(from({ databases: ['shop'] })).pod).not.toEqual(postgres(from()).pod);
+    expect(postgres(from({ allowWriters: true })).pod).toEqual(postgres(from()).pod);
+  });
+
+  test.each(['old.other.svc', 'db.example.com', 'db.other', '10.0.0.7', 'fd00::7', '${OLD_HOST}'])(
+    'the host %s is accepted',
+    (host) => expect(variablesOf(containersOf(postgres(from({ host })))[0]).SOURCE_HOST).toBe(host),
+  );
+
+  test.each<[Partial<SourceServerOptions>, string]>([
+    [{ host: 'postgres://old/shop' }, 'write the host alone'],
+    [{ host: 'old:5432' }, 'write the host alone'],
+    [{ host: '' }, 'write the host alone'],
+    [{ host: 'db' }, 'a copy of itself'],
+    [{ host: 'db-primary.prod.svc' }, 'a copy of itself'],
+    [{ port: 0 }, '0 is not a port'],
+    [{ credentials: undefined }, 'no password for the source'],
+    [{ tls: false, caSecretName: 'ca' }, 'but tls is false'],
+    [{ databases: [] }, 'not a list of names'],
+    [{ databases: ['a\nb'] }, 'not a list of names'],
+    [{ databases: ['a', 'a'] }, 'named twice'],
+  ])('the options %j are refused, with the reason', (options, reason) => {
+    expect(() => postgres(from(options))).toThrow(reason);
+  });
+
+  test('Redis refuses a choice of databases, and etcd the copy itself', () => {
+    const props = { ...DATA, ...from({ databases: ['0'] }) };
+    expect(() => rendered((chart) => new Redis(chart, 'db', { version: '8.8.0', ...props }))).toThrow(
+      'Redis copies all databases',
+    );
+    expect(() => rendered((chart) => new Etcd(chart, 'db', { version: '3.6.16', ...props }))).toThrow(
+      'etcd cannot copy a running server',
+    );
+  });
+});
+
+describe('the receipt of a restore', () => {
+  const restoreFrom = RestoreSource.fromClaim('old-backup');
+  const hasReceipt = (props: Partial<PostgresProps>) =>
+    postgres(props).object('PersistentVolumeClaim', 'db-restore-receipt') !== undefined;
+
+  test('only a released kind of source without the corrections and without restoreAttempt lacks it', () => {
+    const declarations = [
+      { restoreFrom, corrections: undefined },
+      { restoreFrom },
+      { restoreFrom, corrections: undefined, restoreAttempt: 1 },
+      { ...from(), corrections: undefined },
+    ];
+    expect(declarations.map(hasReceipt)).toEqual([false, true, true, true]);
+  });
+
+  test('it has the storage class of the server', () => {
+    const { object } = postgres({ restoreFrom, storageClassName: 'fast' });
+    expect(object('PersistentVolumeClaim', 'db-restore-receipt').spec.storageClassName).toBe('fast');
+  });
+
+  test('diff sees no hazard when restoreFrom is removed', () => {
+    const { changes } = new ManifestDiff().compareYaml(postgres(from()).yaml, postgres().yaml);
+    expect(changes.filter(({ effect }) => effect === 'hazard' || effect === 'rejected')).toEqual([]);
+  });
+
+  test.each([0, 1.5, NaN])('restoreAttempt: %s is refused', (restoreAttempt) => {
+    expect(() => postgres({ restoreFrom, restoreAttempt })).toThrow('is not the number of an attempt');
+  });
+});
