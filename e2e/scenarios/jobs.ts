@@ -14,8 +14,16 @@ export interface JobResult {
   readonly log: string;
 }
 
-/** Runs the Job of a CronJob now, without retries, and waits for its end. */
-export async function runCronJob(context: Context, cronJob: string): Promise<JobResult> {
+/**
+ * Runs the Job of a CronJob now, without retries, and waits for its end.
+ *
+ * @param edit changes the pod spec
+ */
+export async function runCronJob(
+  context: Context,
+  cronJob: string,
+  edit = (pod: any): object => pod,
+): Promise<JobResult> {
   const { client, namespace } = context;
   const name = `${cronJob}-${++started}`;
   context.step(`the Job ${name} in ${namespace}`);
@@ -24,7 +32,7 @@ export async function runCronJob(context: Context, cronJob: string): Promise<Job
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata: { name, namespace },
-    spec: { ...spec, backoffLimit: 0 },
+    spec: { ...spec, backoffLimit: 0, template: { ...spec.template, spec: edit(spec.template.spec) } },
   });
   const hasEnded = async () => {
     const { status } = await client.get(context.path(`batch/v1/jobs/${name}`));

@@ -1,3 +1,4 @@
+import { BACKUPS } from './backups/scenarios';
 import { elasticsearchCluster } from './elasticsearch/cluster';
 import { etcdDiskLost } from './etcd/disk-lost';
 import { etcdDrain } from './etcd/drain';
@@ -60,4 +61,5 @@ export const SYSTEMS: readonly Scenario[] = [
   redisCache,
   ...REDIS_7,
   ...IDLE_COST,
+  ...BACKUPS,
 ];

@@ -1,0 +1,53 @@
+import { ok } from 'assert';
+import { Site } from './site';
+import { NAME, PSQL } from './subjects';
+import { runCronJob } from '../jobs';
+import { S3Server } from '../s3';
+
+/** Rows of 64 KiB that gzip cannot compress. Ten times as many are above the size from which rclone copies in several streams. */
+const ROWS = 400;
+/** How many MiB more a step may need for the large backup, which has about 250 MiB more. */
+const SLACK = 48;
+/** BusyBox 1.35 takes the kernel's KiB for pages of 4 KiB, so its figure is four times that of GNU time. */
+const PER_MEBIBYTE = 4 * 1024;
+
+/** Compares the peak memory of each step for two backups, of which one is ten times as large. */
+export async function flatMemory(site: Site, s3: S3Server): Promise<void> {
+  // The pages of the shared buffers count for each process that has touched them.
+  await site.start({ settings: { shared_buffers: '16MB' } });
+  await site.shell(
+    `head -c 65536 /dev/urandom > /tmp/noise; ${PSQL} -c 'CREATE UNLOGGED TABLE noise (bytes bytea STORAGE EXTERNAL)'`,
+  );
+  const small = await peaksAfterAdding(site, s3, ROWS);
+  const large = await peaksAfterAdding(site, s3, 9 * ROWS);
+  ok(large.bytes > 9.5 * small.bytes, `the backups have ${small.bytes} and ${large.bytes} bytes`);
+  const rows = [...small.peaks].map(([step, peak]) => ({ step, peak, later: large.peaks.get(step)! }));
+  for (const { step, peak, later } of rows) site.context.step(`${step}: ${peak} MiB, then ${later} MiB`);
+  for (const { step, peak, later } of rows) ok(later <= peak + SLACK, `${step} grows from ${peak} to ${later} MiB`);
+}
+
+async function peaksAfterAdding(site: Site, s3: S3Server, rows: number) {
+  const { context } = site;
+  await site.shell(
+    `${PSQL} -c "INSERT INTO noise SELECT pg_read_binary_file('/tmp/noise') FROM generate_series(1, ${rows})"`,
+  );
+  const peaks = new Map<string, number>();
+  for (const cronJob of ['backup', 'verify']) {
+    const { succeeded, log } = await runCronJob(context, `${NAME}-${cronJob}`, timed);
+    ok(succeeded, log.slice(-3000));
+    for (const [, step, reported] of log.matchAll(/peak of (\S+): (\d+)/g)) {
+      peaks.set(`${cronJob}/${step}`, Math.round(Number(reported) / PER_MEBIBYTE));
+    }
+  }
+  ok(peaks.size === 8, `only these steps were measured: ${[...peaks.keys()]}`);
+  const sizes = await s3.shell(`rclone lsf --format=s :s3:backups/${site.folder}/`);
+  const bytes = Math.max(...sizes.trim().split('\n').map(Number));
+  context.step(`the backup has ${Math.round(bytes / 2 ** 20)} MiB`);
+  return { bytes, peaks };
+}
+
+/** BusyBox's `time` reports the largest resident set of any process that the step has waited for. */
+function timed(pod: any): object {
+  const wrap = (step: any) => ({ ...step, command: ['time', '-f', `peak of ${step.name}: %M`, ...step.command] });
+  return { ...pod, initContainers: pod.initContainers.map(wrap), containers: pod.containers.map(wrap) };
+}

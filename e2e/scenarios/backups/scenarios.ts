@@ -1,0 +1,223 @@
+import { deepStrictEqual, doesNotMatch, match, notStrictEqual, strictEqual } from 'assert';
+import { Size } from 'cdk8s';
+import { flatMemory } from './memory';
+import { PAGE, Site } from './site';
+import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
+import { RestoreSource } from '../../../src';
+import { isGone } from '../../control-plane/api-error';
+import { passCronJob } from '../jobs';
+import { otherNamespace } from '../namespaces';
+import { S3Server, S3_KEYS, s3Images } from '../s3';
+import { Scenario } from '../scenario';
+import { filledIn, pageBlock } from '../servers/page-commands';
+
+/** A dump runs with an empty `search_path`, so `outer_word` does not find `inner_word` while the rows are loaded. */
+const BREAK_RESTORES = `${PSQL} <<'END'
+CREATE FUNCTION inner_word(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT upper($1)';
+CREATE FUNCTION outer_word(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT inner_word($1)';
+ALTER TABLE words ADD loud text GENERATED ALWAYS AS (outer_word(word)) STORED;
+END`;
+
+const originOf = (backup: string) => backup.split('-')[2];
+
+/** The S3 server has a namespace of its own, which outlasts that of the server. */
+function scenario(
+  name: string,
+  subject: Subject,
+  law: string,
+  run: (site: Site, s3: S3Server) => Promise<void>,
+): Scenario {
+  return {
+    name,
+    law,
+    system: `Backups of ${subject.title}`,
+    slow: true,
+    images: () => [...subject.images(), ...s3Images()],
+    packages: subject.packages,
+    run: async (context) => {
+      const s3 = await S3Server.start(await otherNamespace(context, 's3'));
+      await run(new Site(context, subject, s3), s3);
+    },
+  };
+}
+
+function roundTrip(id: string, subject: Subject, replicas = 1): Scenario {
+  const trial = subject.trialSays ? ', passes a trial restore' : '';
+  const law = `${subject.title} is backed up to a bucket${trial}, comes back from it after its namespace was deleted, and goes on with the same series of backups`;
+  return scenario(`bucket-${id}`, subject, law, async (site, s3) => {
+    await site.start({ replicas });
+    await site.write('first');
+    const first = await site.backUp();
+    deepStrictEqual(await site.files(), [first]);
+    if (subject.trialSays) match(await passCronJob(site.context, `${NAME}-verify`), subject.trialSays);
+
+    await site.loseNamespace();
+    await site.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+    await site.assertWords('first');
+    await site.write('second');
+    const second = await site.backUp();
+    strictEqual(originOf(second), originOf(first));
+    deepStrictEqual(await site.files(), subject.trialSays ? [first, `${first}.verified`, second] : [second]);
+  });
+}
+
+const unrestorable = scenario(
+  'bucket-unrestorable',
+  POSTGRES,
+  'a dump that succeeds and cannot be restored fails the trial restore, the last backup that has passed stays, and the steps of the page mend the dump',
+  async (site, s3) => {
+    await site.start();
+    await site.write('first');
+    const [good] = /^orders-\S+$/m.exec(await site.runPage('backup'))!;
+    match(await site.runPage('verify'), POSTGRES.trialSays!);
+
+    await site.shell(BREAK_RESTORES);
+    await site.write('second');
+    await site.backUp();
+    const broken = await site.backUp();
+    const { failedStep, log } = await site.run('verify');
+    strictEqual(failedStep, 'restore');
+    match(log, /function inner_word\(text\) does not exist[^]*The trial restore of orders-\S+ has failed/);
+    deepStrictEqual(await site.files(), [good, `${good}.verified`, broken]);
+
+    const values = { FOLDER: `:s3:backups/${site.folder}`, FILE: broken };
+    await s3.shell(`cd /tmp\n${filledIn(pageBlock(PAGE, 'mend'), site.context.namespace, values)}`);
+    await site.loseNamespace();
+    await site.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: 'mended.sql.gz' }) });
+    await site.assertWords('first', 'second');
+  },
+);
+
+const recreatedEmpty = scenario(
+  'bucket-recreated-empty',
+  POSTGRES,
+  'a server that was recreated empty deletes no backup of the lost data, and a restore does not take its empty backup but asks for a file',
+  async (site, s3) => {
+    await site.start();
+    await site.write('first');
+    const good = await site.backUp();
+
+    await site.loseNamespace();
+    await site.start();
+    await site.backUp();
+    const empty = await site.backUp();
+    notStrictEqual(originOf(empty), originOf(good));
+    deepStrictEqual(await site.files(), [good, empty]);
+
+    await site.loseNamespace();
+    await site.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+    await site.whenDownloadSays(/The newest of each are:\n.*\n.*\n/);
+    match(await site.runPage('restore-log'), new RegExp(`${good} \\(\\d+ bytes\\)\n${empty} `));
+    strictEqual(await site.isReady(), false);
+    await site.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: good }) });
+    await site.assertWords('first');
+  },
+);
+
+const twoEnvironments = scenario(
+  'bucket-shared',
+  REDIS,
+  'two environments with the same server in one bucket leave the backups of each other alone, also if one was restored from the other',
+  async (prod, s3) => {
+    await prod.start();
+    await prod.write('prod');
+    const ofProd = await prod.backUp();
+
+    const dev = new Site(await otherNamespace(prod.context, 'dev'), REDIS, s3);
+    await dev.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { namespace: prod.context.namespace }) });
+    await dev.assertWords('prod');
+    await dev.backUp();
+    const ofDev = await dev.backUp();
+    deepStrictEqual([await prod.files(), await dev.files()], [[ofProd], [ofDev]]);
+
+    // What the same namespace of another cluster would write. This test has only one cluster.
+    const ofOtherCluster = ofProd.replace(/-[0-9a-f]{8}\.rdb$/, '-0123abcd.rdb');
+    const folder = `:s3:backups/${prod.folder}`;
+    await s3.shell(
+      `rclone copyto ${folder}/${ofProd} ${folder}/${ofOtherCluster}; echo mine | rclone rcat ${folder}/readme.txt`,
+    );
+    const newer = await prod.backUp();
+    deepStrictEqual([await prod.files(), await dev.files()], [[ofOtherCluster, newer, 'readme.txt'], [ofDev]]);
+  },
+);
+
+const outage = scenario(
+  'bucket-outage',
+  REDIS,
+  'while the store is down or refuses the keys, a backup fails and deletes nothing in the bucket, and a restore waits instead of starting empty',
+  async (site, s3) => {
+    const { context } = site;
+    await site.start({ backup: { storage: Size.gibibytes(1) } });
+    await site.write('first');
+    const good = await site.backUp();
+
+    await s3.giveKeys(context, { ...S3_KEYS, secretKey: 'not-the-key' });
+    const refused = await site.run('backup');
+    strictEqual(refused.failedStep, 'upload-to-bucket');
+    match(refused.log, /StatusCode: 403/);
+    doesNotMatch(refused.log, /not-the-key/);
+    strictEqual((await site.run('verify')).failedStep, 'fetch');
+    // As a Secret that was made from a file has it.
+    await s3.giveKeys(context, { ...S3_KEYS, secretKey: `${S3_KEYS.secretKey}\n` });
+    await passCronJob(context, `${NAME}-verify`);
+
+    await s3.whileDown(async () => {
+      const start = Date.now();
+      strictEqual((await site.run('backup')).failedStep, 'upload-to-bucket');
+      context.measure('a backup fails while the store is down', (Date.now() - start) / 1000);
+      await site.loseNamespace();
+      await site.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+      await site.whenDownloadSays(/cannot be listed/);
+      strictEqual(await site.isReady(), false);
+    });
+    await site.start();
+    await site.assertWords('first');
+    deepStrictEqual(await site.files(), [good, `${good}.verified`]);
+  },
+);
+
+const trialOnPvc: Scenario = scenario(
+  'trial-on-pvc',
+  POSTGRES,
+  'with a PVC, the trial restore fails without a backup and with one that does not load, and the last one that has passed outlasts the pruning',
+  async (site) => {
+    const { context } = site;
+    const backUp = () => passCronJob(context, `${NAME}-backup`);
+    await site.start({ backup: { bucket: undefined, storage: Size.gibibytes(1), scratchStorage: Size.gibibytes(1) } });
+    match((await site.run('verify')).log, /There is no backup on the PVC yet/);
+    await site.write('first');
+    await backUp();
+    match(await passCronJob(context, `${NAME}-verify`), POSTGRES.trialSays!);
+
+    await site.shell(BREAK_RESTORES);
+    await site.write('second');
+    strictEqual((await backUp()).match(/^orders-\d+T/gm)?.length, 1);
+    strictEqual((await site.run('verify')).failedStep, 'restore');
+
+    await context.client.delete(context.path(`apps/v1/statefulsets/${NAME}`));
+    const claim = context.path(`persistentvolumeclaims/data-${NAME}-0`);
+    await context.client.delete(claim);
+    await context.until('the PVC to be gone', 180, () => context.client.get(claim).then(() => false, isGone));
+    await site.start({ restoreFrom: RestoreSource.fromClaim(`${NAME}-backup`, 'verified') });
+    await site.assertWords('first');
+  },
+);
+
+/** Backups in a bucket, and trial restores. */
+export const BACKUPS: readonly Scenario[] = [
+  roundTrip('postgres', POSTGRES),
+  unrestorable,
+  recreatedEmpty,
+  trialOnPvc,
+  scenario(
+    'bucket-memory',
+    POSTGRES,
+    'no step of a backup or a trial restore needs much more memory for a backup that is ten times as large',
+    flatMemory,
+  ),
+  roundTrip('redis', REDIS, 3),
+  twoEnvironments,
+  outage,
+  roundTrip('mysql', MYSQL),
+  roundTrip('etcd', ETCD),
+];

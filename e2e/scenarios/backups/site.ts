@@ -1,0 +1,138 @@
+import { deepStrictEqual } from 'assert';
+import { tmpdir } from 'os';
+import { Cron, Size } from 'cdk8s';
+import { NAME, Subject, SubjectProps } from './subjects';
+import { BackupOptions, Corrections, Credentials, Tls } from '../../../src';
+import { PrivateFolder } from '../../process/private-folder';
+import { Context } from '../context';
+import { JobResult, logOf, passCronJob, runCronJob } from '../jobs';
+import { wordsIn } from '../ledger';
+import { recreateNamespace } from '../namespaces';
+import { S3Server } from '../s3';
+import { Authority } from '../servers/authority';
+import { filledIn, pageBlock } from '../servers/page-commands';
+import { HARD_PASSWORD, PATIENCE } from '../servers/trial';
+
+/** A schedule that does not come while a test runs. */
+export const NEVER = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
+export const PAGE = '../guides/backups.md';
+
+type Props = Partial<Omit<SubjectProps, 'backup'>> & { readonly backup?: Partial<BackupOptions> };
+
+/** One server with a password and TLS in a namespace. By default it has one member and keeps one backup in the bucket. */
+export class Site {
+  public readonly folder: string;
+  private readonly authority: Authority;
+  private props: Props = {};
+  private hasSecrets = false;
+
+  public constructor(
+    public readonly context: Context,
+    private readonly subject: Subject,
+    private readonly s3: S3Server,
+  ) {
+    this.folder = `${context.namespace}/${NAME}`;
+    const files = new PrivateFolder();
+    context.atEnd(async () => files.remove());
+    this.authority = new Authority(files);
+  }
+
+  /** Applies the server with these props in addition to the earlier ones. Does not wait. */
+  public async apply(change: Props = {}): Promise<void> {
+    const { context, subject, s3 } = this;
+    this.props = { ...this.props, ...change };
+    const verify = subject.trialSays && NEVER;
+    const rendered = context.synth((chart) =>
+      subject.declare(chart, {
+        corrections: Corrections.V1,
+        replicas: 1,
+        storage: Size.gibibytes(1),
+        credentials: Credentials.fromSecretName('password'),
+        tls: Tls.fromSecretName('tls'),
+        ...this.props,
+        backup: { schedule: NEVER, keep: 1, bucket: s3.bucket(), verify, ...this.props.backup },
+      }),
+    );
+    if (!this.hasSecrets) await this.createSecrets(rendered.declared.tlsNames());
+    await context.apply(rendered);
+  }
+
+  /** Applies the server, and waits until all members are ready. */
+  public async start(change: Props = {}): Promise<void> {
+    await this.apply(change);
+    this.context.step(`waiting for the server in ${this.context.namespace}`);
+    await this.context.until('all members to be ready', 2 * PATIENCE, () => this.isReady(), 1000);
+  }
+
+  public async isReady(): Promise<boolean> {
+    const { spec, status } = await this.context.client.get(this.context.path(`apps/v1/statefulsets/${NAME}`));
+    return status.readyReplicas === spec.replicas;
+  }
+
+  /** Deletes the namespace with the server, its PVCs and its Secrets. */
+  public async loseNamespace(): Promise<void> {
+    await recreateNamespace(this.context);
+    this.hasSecrets = false;
+  }
+
+  public shell(line: string): Promise<string> {
+    return this.context.exec(`${NAME}-0`, ['sh', '-ec', line], 2 * PATIENCE);
+  }
+
+  public write(word: string): Promise<void> {
+    return this.context.eventually(`the write of "${word}"`, () => this.shell(this.subject.write(word)));
+  }
+
+  public async assertWords(...expected: string[]): Promise<void> {
+    deepStrictEqual(wordsIn(await this.shell(this.subject.read)).sort(), expected.sort());
+  }
+
+  /** Makes a backup, and returns its name in the bucket. */
+  public async backUp(): Promise<string> {
+    return /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(this.context, `${NAME}-backup`))![1];
+  }
+
+  public run(cronJob: 'backup' | 'verify'): Promise<JobResult> {
+    return runCronJob(this.context, `${NAME}-${cronJob}`);
+  }
+
+  /** The files in this server's folder of the bucket. */
+  public files(): Promise<string[]> {
+    return this.s3.files(this.folder);
+  }
+
+  /** Waits until the pod of the restore logs this, and returns its log. */
+  public whenDownloadSays(pattern: RegExp): Promise<string> {
+    const { context } = this;
+    const says = async () => {
+      const { items } = await context.client.get(
+        `${context.path('pods')}?labelSelector=app.kubernetes.io%2Fcomponent%3Drestore`,
+      );
+      const log = await logOf(context, items[0].metadata.name, 'download');
+      return pattern.test(log) && log;
+    };
+    return context.until(`the download to log ${pattern}`, 2 * PATIENCE, says, 1000);
+  }
+
+  /** Runs the commands that the page has after `<!-- run: NAME -->`. */
+  public runPage(name: string): Promise<string> {
+    const { context } = this;
+    context.step(`the steps "${name}" of the page`);
+    return context.kubectl.shell(filledIn(pageBlock(PAGE, name), context.namespace, {}), tmpdir(), 2 * PATIENCE);
+  }
+
+  private async createSecrets(tlsNames: readonly string[]): Promise<void> {
+    const { context } = this;
+    const secrets = { password: { password: HARD_PASSWORD }, tls: this.authority.issue(tlsNames) };
+    for (const [name, stringData] of Object.entries(secrets)) {
+      await context.client.create({
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name, namespace: context.namespace },
+        stringData,
+      });
+    }
+    await this.s3.giveKeys(context);
+    this.hasSecrets = true;
+  }
+}

@@ -1,0 +1,79 @@
+import { Chart } from 'cdk8s';
+import { BackupProps, DataServerProps, Etcd, MySql, Postgres, Redis, StatefulServer } from '../../../src';
+import { Image } from '../../images/image';
+import * as etcd from '../etcd/images';
+import { VERSION as MYSQL_VERSION, mySqlImage } from '../mysql/mysql';
+import { POSTGRES_PACKAGES, serverImage as postgresImage } from '../postgres/images';
+import { VERSIONS, serverImage as redisImage } from '../redis/images';
+
+/** The name of the server in docs/guides/backups.md. */
+export const NAME = 'orders';
+const POSTGRES_VERSION = '17.10';
+
+export type SubjectProps = Omit<DataServerProps, 'version'> & BackupProps;
+
+/** A server class whose backups are tested. The lines of shell run in its first pod. */
+export interface Subject {
+  readonly title: string;
+  readonly images: () => readonly Image[];
+  readonly packages?: ReadonlyMap<string, string>;
+  readonly declare: (chart: Chart, props: SubjectProps) => StatefulServer;
+  readonly write: (word: string) => string;
+  /** Prints the words that were written. */
+  readonly read: string;
+  /** What a trial restore logs once a word was written; absent if the server has none. */
+  readonly trialSays?: RegExp;
+}
+
+export const PSQL = 'psql -XAtq -v ON_ERROR_STOP=1 -d shop';
+export const POSTGRES: Subject = {
+  title: 'Postgres',
+  images: () => [postgresImage(POSTGRES_VERSION)],
+  packages: POSTGRES_PACKAGES,
+  declare: (chart, props) =>
+    new Postgres(chart, NAME, {
+      ...props,
+      version: POSTGRES_VERSION,
+      database: { name: 'shop', credentials: props.credentials },
+      initScripts: { 'words.sql': 'CREATE TABLE words (word text)' },
+    }),
+  write: (word) => `${PSQL} -c "INSERT INTO words VALUES ('${word}')"`,
+  read: `${PSQL} -c 'SELECT word FROM words'`,
+  trialSays: /^Tables in the database shop: 1$/m,
+};
+
+export const MYSQL: Subject = {
+  title: 'MySQL',
+  images: () => [mySqlImage()],
+  declare: (chart, props) =>
+    new MySql(chart, NAME, {
+      ...props,
+      version: MYSQL_VERSION,
+      database: { name: 'shop', credentials: props.credentials },
+      initScripts: { 'words.sql': 'CREATE TABLE words (word VARCHAR(20) PRIMARY KEY)' },
+      // Less to allocate: starts take most of the time.
+      settings: { innodb_buffer_pool_size: '32M', innodb_redo_log_capacity: '16M', innodb_log_writer_threads: 'OFF' },
+    }),
+  write: (word) => `mysql -uroot shop -e "INSERT INTO words VALUES ('${word}')"`,
+  read: "mysql -uroot -N shop -e 'SELECT word FROM words'",
+  trialSays: /^Tables in the database shop: 1$/m,
+};
+
+/** With several members, it has Sentinels. */
+export const REDIS: Subject = {
+  title: 'Redis',
+  images: () => [redisImage('redis')],
+  declare: (chart, props) =>
+    new Redis(chart, NAME, { ...props, version: VERSIONS.redis, sentinel: props.replicas === 1 ? undefined : {} }),
+  write: (word) => `redis-cli -e -s /run/redis/redis.sock sadd words ${word}`,
+  read: 'redis-cli -e -s /run/redis/redis.sock smembers words',
+  trialSays: /^Keys: 1$/m,
+};
+
+export const ETCD: Subject = {
+  title: 'etcd',
+  images: () => [etcd.serverImage(), etcd.shellImage()],
+  declare: (chart, props) => new Etcd(chart, NAME, { ...props, version: etcd.VERSION }),
+  write: (word) => `etcdctl put words/${word} ${word}`,
+  read: 'etcdctl get --prefix --print-value-only words/',
+};
