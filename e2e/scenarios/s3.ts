@@ -12,6 +12,8 @@ import { busybox } from '../images/library';
 import { PrivateFolder } from '../process/private-folder';
 
 const SEAWEEDFS = 'chrislusf/seaweedfs:4.18';
+/** Both programs need the dynamic loader, although ldd calls them static. It comes along with any dynamic program. */
+const LOADER = { '/usr/bin/true': '/usr/bin/true' };
 const BUCKET = 'backups';
 const PORTS = { http: 8333, https: 8443 };
 const LABELS = { app: 's3' };
@@ -25,13 +27,22 @@ export const S3_KEYS = { accessKey: 'backups', secretKey: 'se/cr+et$HOME$(POD_NA
 export function rcloneImage(): Image {
   const { programs, links } = busybox();
   const rclone = join(condaPackages(`rclone=${RCLONE.split(':')[1]}`), 'bin', 'rclone');
-  return { name: RCLONE, programs: { ...programs, '/usr/local/bin/rclone': rclone }, links, entrypoint: ['rclone'] };
+  return {
+    name: RCLONE,
+    programs: { ...programs, ...LOADER, '/usr/local/bin/rclone': rclone },
+    links,
+    entrypoint: ['rclone'],
+  };
 }
 
 /** The images of the S3 server, of the steps that use a bucket, and of the pod that hands a backup to the members. */
 export function s3Images(): Image[] {
   const weed = join(condaPackages(`seaweedfs=${SEAWEEDFS.split(':')[1]}`), 'bin', 'weed');
-  return [{ name: SEAWEEDFS, programs: { '/usr/bin/weed': weed } }, rcloneImage(), { ...busybox(), name: BUSYBOX }];
+  return [
+    { name: SEAWEEDFS, programs: { ...LOADER, '/usr/bin/weed': weed } },
+    rcloneImage(),
+    { ...busybox(), name: BUSYBOX },
+  ];
 }
 
 /** SeaweedFS with the bucket `backups`. Clients reach it over TLS, with a private authority. */
