@@ -1,9 +1,10 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { Scenario } from './scenario';
+import { runTool } from '../build/cached-folder';
 import { NodeGroup } from '../cluster/cluster-state';
 import { installPackages } from '../cluster/debian-packages';
-import { importImage } from '../cluster/node/ctr';
+import { imagesOf, importImage } from '../cluster/node/ctr';
 import { missingPackages, THIS_MACHINE } from '../cluster/requirements';
 import { imageArchive } from '../images/archive';
 import { Image } from '../images/image';
@@ -28,8 +29,17 @@ async function bringToNode(archives: readonly string[], socket: string): Promise
   const list = join(dirname(socket), 'last-images');
   const present = existsSync(list) ? readFileSync(list, 'utf8').split('\n') : [];
   rmSync(list, { force: true });
-  for (const archive of archives) if (!present.includes(archive)) await importImage(socket, archive);
+  for (const archive of archives) if (!present.includes(archive)) await importUnlessThere(archive, socket);
   writeFileSync(list, archives.join('\n'));
+}
+
+/** An archive gets the same digest on every node, so its first import tells how to recognize it. */
+async function importUnlessThere(archive: string, socket: string): Promise<void> {
+  const note = `${archive}.imported`;
+  if (existsSync(note) && (await imagesOf(socket)).includes(readFileSync(note, 'utf8'))) return;
+  await importImage(socket, archive);
+  const [{ RepoTags }] = JSON.parse(runTool('tar', '-xOf', archive, './manifest.json'));
+  writeFileSync(note, (await imagesOf(socket)).find((image) => image.startsWith(`${RepoTags[0]} `)) ?? '');
 }
 
 /** The name of an archive in a folder. */

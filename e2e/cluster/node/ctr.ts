@@ -21,6 +21,12 @@ export async function importImage(socket: string, archive: string): Promise<void
   await ctr(socket, 'images', 'import', archive);
 }
 
+/** The name and the digest of each image that a node has, as one text for each. */
+export async function imagesOf(socket: string): Promise<string[]> {
+  const { stdout } = await ctr(socket, 'images', 'list');
+  return [...stdout.matchAll(/^(\S+) +\S+ +(sha256:\w+)/gm)].map(([, name, digest]) => `${name} ${digest}`);
+}
+
 /** The containers of a pod that run on a node, whatever the API server says of it. */
 export async function runningContainersOf(socket: string, podUid: string): Promise<readonly string[]> {
   const { stdout: ofPod } = await ctr(
