@@ -33,6 +33,11 @@ export function amountOf(value: unknown): unknown {
   return amount === undefined ? value : scaled(amount.thousandths, THOUSAND, ['m', '']);
 }
 
+/** False if either is not a quantity. */
+export function isLarger(value: unknown, than: unknown): boolean {
+  return Number(amountOf(value)) > Number(amountOf(than));
+}
+
 function parse(value: unknown): Amount | undefined {
   const { number, suffix = '', exponent } = readQuantity(value) ?? {};
   // Nobody has so many bytes, and the digits would fill the memory.

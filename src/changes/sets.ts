@@ -97,11 +97,19 @@ export class Sets {
     }
   }
 
-  /** Whether a pod of these sets has a claim of that name. */
-  hasClaim(namespace: string, name: string): boolean {
+  /** The claim template from which a pod of these sets has a claim of that name; undefined if no pod has one. */
+  templateOf(namespace: string, name: string): Json | undefined {
     const [, prefix = '', ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
     const owners = claimOwners(this.all).get(claimKey(namespace, prefix)) ?? [];
-    return owners.some(({ set }) => set.start <= Number(ordinal) && Number(ordinal) <= set.last);
+    const owner = owners.find(({ set }) => set.start <= Number(ordinal) && Number(ordinal) <= set.last);
+    return owner?.set.claims[owner.index];
+  }
+
+  /** The size of a claim of a set: that of the PVC if it is among the objects, and otherwise that of its template. */
+  claimSize(set: Json, name: string): unknown {
+    const { namespace } = this.viewOf(set);
+    const claim = this.all.find('PersistentVolumeClaim', namespace, name) ?? this.templateOf(namespace, name);
+    return claim?.spec?.resources?.requests?.storage;
   }
 
   /** The set whose controller would make a claim of this name: `<template>-<set>-<ordinal>`. */

@@ -1,11 +1,23 @@
 import type { NeighbourChange } from './neighbour-change';
-import { APP_COMPONENT, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../identity/labels';
+import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../identity/labels';
 import type { Json } from '../../rules/rule';
 import { map } from '../../rules/values/json';
 import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../change';
 import { type Difference, differences } from '../differences';
 import { LAST_APPLIED } from '../filled-in';
 import { amountOf } from '../quantity';
+
+/** The refusal of a field makes these tools delete the object and create it again. */
+const REFUSED = 'the API server refuses the claim, and a forced sync of Flux or Argo CD would delete it with its data';
+
+const ENTERS_MANIFESTS =
+  "the PVC is in the manifests from now on, where kubectl apply --prune, Flux's force, and Argo CD's Replace and Force can delete it or fail " +
+  'the sync; if you use one of these, read docs/guides/growing-a-volume.md first';
+
+/** Whether the object is a PVC that `growTo` renders. */
+export function isGrown(object: Json): boolean {
+  return object.kind === 'PersistentVolumeClaim' && GROWN_LABEL in map(object.metadata?.labels);
+}
 
 /**
  * The effect of removing a PVC from the manifests.
@@ -25,25 +37,34 @@ export function claimRemoved(claim: Json): Verdict {
 }
 
 /** The effect of each changed field of a PVC. */
-export function changesOfClaim({ old, next }: NeighbourChange): FieldChange[] {
-  return differences(old, next).map((difference): FieldChange => ({ ...difference, ...judge(difference) }));
+export function changesOfClaim({ old, next }: Pick<NeighbourChange, 'old' | 'next'>): FieldChange[] {
+  const found = differences(old, withKeptSource(old, next));
+  return found.map((difference): FieldChange => ({ ...difference, ...judge(difference) }));
+}
+
+/** When `restoreClaims()` is removed, the API server copies the source back from `dataSourceRef`, which no apply has written. */
+function withKeptSource(old: Json, next: Json): Json {
+  const { dataSource, dataSourceRef } = map(old.spec);
+  const losesSource = GROWN_LABEL in next.metadata.labels && dataSource && !map(next.spec).dataSourceRef;
+  return losesSource ? { ...next, spec: { ...next.spec, dataSource, dataSourceRef } } : next;
 }
 
 /** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2598-2622 */
 function judge({ path, from, to }: Difference): Verdict {
   const [top, field] = path;
+  if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
   if (top === 'metadata') return none('diff-metadata', 'labels and annotations of a claim change no volume');
   if (field === 'volumeAttributesClassName') return inPlace('diff-claim-attributes', 'the driver changes the volume');
   if (path.slice(1, 4).join('.') !== 'resources.requests.storage') {
     return rejected(
       'diff-claim',
-      'the API server refuses the claim: spec: Forbidden: spec is immutable after creation except resources.requests…',
+      `${REFUSED}: spec: Forbidden: spec is immutable after creation except resources.requests…`,
     );
   }
   return Number(amountOf(to)) >= Number(amountOf(from))
     ? inPlace('diff-claim-size', 'the volume grows, where its class allows that')
     : rejected(
         'diff-claim-size',
-        'the API server refuses the claim: spec.resources.requests.storage: Forbidden: field can not be less than …',
+        `${REFUSED}: spec.resources.requests.storage: Forbidden: field can not be less than …`,
       );
 }

@@ -1,6 +1,8 @@
+import { judgeGrownClaim } from './grown-claim';
 import type { Json } from '../../rules/rule';
 import { map } from '../../rules/values/json';
 import { hazard, inPlace, ofWholeObject } from '../change';
+import { isSame } from '../differences';
 import { nameOf } from '../object-names';
 import type { Renderings } from '../renderings';
 import type { Results } from '../results';
@@ -16,21 +18,27 @@ export function reportAdded(
   renderings: Renderings,
   results: Results,
 ): void {
+  const ofGrownClaim = judgeGrownClaim(object, renderings);
   if (restoresIntoExistingClaim(object, renderings)) {
     const message =
       'a pod of the old set has this claim already, and the API server refuses to give it a source; restore into a set with another name, ' +
       'or accept this once the set and that claim are deleted';
     results.add(object, ofWholeObject(hazard('diff-claim-exists', message)));
+  } else if (ofGrownClaim !== undefined) {
+    results.addAll(object, ofGrownClaim);
   } else if (object.kind !== 'Deployment' && !unfetchedKinds.has(object.kind)) {
     const message = object.kind === 'StatefulSet' ? 'this set is new' : 'this object is new';
     results.add(object, ofWholeObject(inPlace('diff-added', message)));
   }
 }
 
-/** Whether the object is a PVC with a data source, and the StatefulSet controller has already created a PVC with its name. */
+/** Whether the object is a PVC with a data source, and the StatefulSet controller has already created a PVC with its name and another source. */
 function restoresIntoExistingClaim(object: Json, { before, after }: Renderings): boolean {
   const { dataSource, dataSourceRef } = map(object.spec);
   if (object.kind !== 'PersistentVolumeClaim' || !(dataSource || dataSourceRef)) return false;
   const set = after.of(object);
-  return set !== undefined && before.hasClaim(after.viewOf(set).namespace, nameOf(object));
+  const template = set && before.templateOf(after.viewOf(set).namespace, nameOf(object));
+  if (template === undefined) return false;
+  const created = map(template.spec);
+  return !isSame(dataSource ?? dataSourceRef, created.dataSource ?? created.dataSourceRef);
 }

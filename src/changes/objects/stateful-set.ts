@@ -51,6 +51,8 @@ export function transitionOf(update: Omit<Update, 'hasDroppedFields'>, rendering
     old: oldStored,
     next: newStored,
     declared: next,
+    oldClaimSize: (claim) => renderings.before.claimSize(old, claim),
+    newClaimSize: (claim) => renderings.after.claimSize(next, claim),
     minor: renderings.minor,
   };
 }

@@ -65,7 +65,7 @@ function isDerivedDefault({ before, path, from, to }: FieldChange, { old, next }
 }
 
 /** Shows a value as the manifest spells it, such as `1024Mi`, and not as the API server stores it. */
-function withWrittenValues(fieldChange: FieldChange, { old, next }: Update): FieldChange {
+export function withWrittenValues(fieldChange: FieldChange, { old, next }: Update): FieldChange {
   const [from, to] = [valueAt(old, fieldChange.before), valueAt(next, fieldChange.path)];
   return {
     ...fieldChange,

@@ -4,25 +4,35 @@ import type { Transition, SetCommands } from './transition';
 import { claimName } from '../../identity/names';
 import type { Json } from '../../rules/rule';
 import { list } from '../../rules/values/json';
-import { amountOf, written } from '../quantity';
+import { isLarger, written } from '../quantity';
 
 /** What the larger claims of a new set need: the API server lets a claim grow by itself, and no claim template. */
 export interface Growth {
+  /** Names the way without a procedure, so it comes first. */
+  readonly alternative: readonly Condition[];
   readonly before: readonly Condition[];
   readonly steps: readonly Step[];
 }
 
+const GROW_TO: Condition = {
+  what: 'you do not want growTo instead: for a StatefulWorkload or a server class, it grows the volumes with a merge alone and leaves storage as it is; see docs/guides/growing-a-volume.md',
+};
+
 const storageOf = (claim: Json) => claim?.spec?.resources?.requests?.storage;
 
-export function grownClaims({ name, old, declared }: Transition, target: SetCommands): Growth {
+export function grownClaims({ name, old, declared, oldClaimSize }: Transition, target: SetCommands): Growth {
   const larger = list(declared.spec.volumeClaimTemplates).flatMap((claim) => {
     const previous = list(old.spec.volumeClaimTemplates).find(({ metadata }) => metadata.name === claim.metadata.name);
-    const claims = target.ordinals.map((ordinal) => claimName(claim.metadata.name, name, ordinal));
-    return Number(amountOf(storageOf(claim))) > Number(amountOf(storageOf(previous)))
+    // A PVC that has grown already must not be asked to shrink.
+    const claims = target.ordinals
+      .map((ordinal) => claimName(claim.metadata.name, name, ordinal))
+      .filter((each) => isLarger(storageOf(claim), oldClaimSize(each)));
+    return claims.length > 0 && isLarger(storageOf(claim), storageOf(previous))
       ? [{ claims, storage: String(written(storageOf(claim))) }]
       : [];
   });
   return {
+    alternative: larger.length > 0 ? [GROW_TO] : [],
     before: larger.map(({ claims: [first] }) => ({
       what: `the class of ${first} lets volumes grow`,
       command: `kubectl get storageclass "$(kubectl get pvc ${first}${target.at} -o jsonpath='{.spec.storageClassName}')" -o jsonpath='{.allowVolumeExpansion}'`,

@@ -65,7 +65,7 @@ export function recreated(transition: Transition): ManualSteps | undefined {
   ];
   return {
     ruleIds: [...new Set(fieldChanges.flatMap(({ ruleId, effect }) => (effect === 'rejected' ? ruleId : [])))],
-    before: [...before(transition, target), ...growth.before],
+    before: [...growth.alternative, ...before(transition, target), ...growth.before],
     steps: [
       target.kept,
       target.noted(members),

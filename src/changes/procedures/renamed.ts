@@ -2,6 +2,7 @@ import type { Step, ManualSteps } from './procedure';
 import { notTrackedByLabel, PAUSED, Transition, SetCommands } from './transition';
 import type { Json } from '../../rules/rule';
 import { isSame } from '../differences';
+import { isLarger } from '../quantity';
 
 const POLICY = '.spec.persistentVolumeReclaimPolicy';
 const RETAIN = '-p \'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}\'';
@@ -30,6 +31,9 @@ export function renamed(
     return undefined;
   }
   const [from, to] = [new SetCommands({ ...transition, ...previous }), new SetCommands(transition)];
+  // A PVC that asks for more than its reserved volume has would get a new, empty one.
+  const { oldClaimSize, newClaimSize } = transition;
+  if (to.claims.some((claim, i) => isLarger(newClaimSize(claim), oldClaimSize(from.claims[i])))) return undefined;
   const volumes = new Volumes(from);
   return {
     ruleIds: [previous.namespace === transition.namespace ? 'diff-sts-rename' : 'diff-namespace'],

@@ -23,6 +23,9 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
   readonly next: Json;
   /** As it is declared, without what an apply leaves of the old one. */
   readonly declared: Json;
+  /** The size of a member's PVC, by its name. With `growTo`, it differs from that of the template. */
+  readonly oldClaimSize: (claim: string) => unknown;
+  readonly newClaimSize: (claim: string) => unknown;
   readonly minor: number;
 }
 
