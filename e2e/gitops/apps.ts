@@ -37,7 +37,7 @@ const COMMON = {
   workload: { deletionProtection: true },
 };
 const DATA = { storage: STORAGE, credentials: Credentials.fromSecretName('password'), tls: Tls.fromIssuer('ca') };
-const METRICS = { metrics: Metrics.podMonitor() };
+const METRICS = { metrics: Metrics.podMonitor({ alerts: true }) };
 const BACKUPS = {
   backup: { ...HELPER_POD, schedule: LEAP_DAY, storage: STORAGE, upload: { image: 'example.com/upload:${TAG}' } },
   restoreFrom: RestoreSource.fromContainer({ image: 'example.com/download:${TAG}' }),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { parse } from 'yaml';
-import { App, Controller, LIMIT } from './controller';
+import { App, ApplyOptions, Controller, LIMIT } from './controller';
 import { Repository } from './repository';
 import { define, environment, listens, namespace, place } from './set-up';
 import { isGone } from '../control-plane/api-error';
@@ -170,6 +170,8 @@ export class ArgoCd implements Controller {
 class Application implements App {
   private readonly path: string;
   private revision = '';
+  /** If set, each commit is synced with these settings, as `argocd app sync` in a pipeline does it. */
+  private manualSync?: object;
 
   public constructor(
     private readonly plane: ControlPlane,
@@ -182,6 +184,16 @@ class Application implements App {
 
   public async commit(objects: readonly KubernetesObject[]): Promise<void> {
     this.revision = this.repository.commit(objects);
+    if (this.manualSync === undefined) return;
+    await this.plane.client.patch(this.path, { operation: { sync: { ...this.manualSync, revision: this.revision } } });
+  }
+
+  /** Force is an option of a single sync. Argo CD 3.2 ignores `Force=true` among the sync options of an Application. */
+  public applyWith({ force, replace }: ApplyOptions): Promise<unknown> {
+    const syncOptions = ['Validate=false', ...(replace ? ['Replace=true'] : [])];
+    if (force) this.manualSync = { prune: true, syncOptions, syncStrategy: { hook: { force } } };
+    const syncPolicy = { syncOptions, ...(force && { automated: null }) };
+    return this.plane.client.patch(this.path, { spec: { syncPolicy } });
   }
 
   /** Argo CD takes the annotation away when it has compared. */

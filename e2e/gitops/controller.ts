@@ -14,10 +14,20 @@ export interface FluxOptions {
   readonly variables: Readonly<Record<string, string>>;
 }
 
+/** Ways to apply that can delete an object. */
+export interface ApplyOptions {
+  /** `force` of a Kustomization, or a sync of Argo CD with Force: what the API server refuses is deleted and created again. */
+  readonly force?: boolean;
+  /** The sync option `Replace=true` of Argo CD. */
+  readonly replace?: boolean;
+}
+
 /** An Application of Argo CD or a Kustomization of Flux, with its repository. */
 export interface App {
   /** Commits these objects in place of those that were there. */
   commit(objects: readonly KubernetesObject[]): Promise<void>;
+  /** From now on, later commits are applied in this way. */
+  applyWith(options: ApplyOptions): Promise<unknown>;
   /** Has the controller look at repository and cluster now, as it does every few minutes. */
   refresh(): Promise<unknown>;
   /** Waits until the last commit is applied, even if something is left that must not be pruned. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { parse } from 'yaml';
-import { App, Controller, FluxOptions, LIMIT } from './controller';
+import { App, ApplyOptions, Controller, FluxOptions, LIMIT } from './controller';
 import { FluxSources } from './flux-sources';
 import { Repository } from './repository';
 import { define, environment, listens, namespace } from './set-up';
@@ -95,6 +95,10 @@ class Kustomization implements App {
 
   public async commit(objects: readonly KubernetesObject[]): Promise<void> {
     this.revision = await this.sources.publish(this.name, this.repository, this.repository.commit(objects));
+  }
+
+  public applyWith({ force }: ApplyOptions): Promise<unknown> {
+    return this.plane.client.patch(this.path, { spec: { force } });
   }
 
   /** As `flux reconcile` does. */

@@ -18,7 +18,10 @@ export const LATER_APPLIES: Named = {
 export async function prepareForApps(plane: ControlPlane): Promise<void> {
   const certificates = schemaless('cert-manager.io', 'Certificate', 'certificates', { status: {} });
   await define(plane, 'cert-manager.io/v1', [certificates]);
-  await define(plane, 'monitoring.coreos.com/v1', [schemaless('monitoring.coreos.com', 'PodMonitor', 'podmonitors')]);
+  await define(plane, 'monitoring.coreos.com/v1', [
+    schemaless('monitoring.coreos.com', 'PodMonitor', 'podmonitors'),
+    schemaless('monitoring.coreos.com', 'PrometheusRule', 'prometheusrules'),
+  ]);
   await plane.apply([
     { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: PRIORITY_CLASS }, value: 1 },
   ]);

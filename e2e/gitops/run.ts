@@ -3,6 +3,7 @@ import { APPS, HealthyApp, WAITING_CLASS } from './apps';
 import { ClaimCase, claimCases } from './claim-cases';
 import { CLUSTER_DNS, keepsClusterDns } from './cluster-dns';
 import { Example, examples, staysSynced } from './examples';
+import { GROWTH_CASES, GrowthRun, growthRuns, runGrowth } from './growth';
 import { becomesHealthy, LATER_APPLIES, prepareForApps, survivesLaterApplies } from './health';
 import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
 import { procedureNamed, runProcedure } from './procedures';
@@ -72,13 +73,20 @@ interface Chosen {
   readonly procedures: readonly Case[];
   readonly apps: readonly HealthyApp[];
   readonly laterApplies: boolean;
+  readonly growth: readonly GrowthRun[];
 }
 
 function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
   const [claims, manifests, procedures] = [claimCases(tool.tracksByLabel), examples(), casesOn(version)];
-  const names = [...claims, CLUSTER_DNS, ...manifests, ...procedures.map(procedureNamed), ...APPS, LATER_APPLIES].map(
-    ({ name }) => name,
-  );
+  const names = [
+    ...claims,
+    CLUSTER_DNS,
+    ...manifests,
+    ...procedures.map(procedureNamed),
+    ...APPS,
+    LATER_APPLIES,
+    ...GROWTH_CASES,
+  ].map(({ name }) => name);
   const unknown = only.find((text) => !names.some((name) => name.includes(text)));
   if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
   const wanted = ({ name }: Named) => only.some((text) => name.includes(text));
@@ -89,6 +97,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     procedures: procedures.filter((each) => wanted(procedureNamed(each))),
     apps: APPS.filter(wanted),
     laterApplies: wanted(LATER_APPLIES),
+    growth: growthRuns(tool).filter(wanted),
   };
 }
 
@@ -102,7 +111,7 @@ function told(result: Result): Result {
 async function runUnder(
   tool: Tool,
   version: KubernetesVersion,
-  { claims, manifests, clusterDns, procedures, apps, laterApplies }: Chosen,
+  { claims, manifests, clusterDns, procedures, apps, laterApplies, growth }: Chosen,
 ): Promise<ToolRun> {
   const start = performance.now();
   const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
@@ -130,6 +139,7 @@ async function runUnder(
         ...(laterApplies ? [survivesLaterApplies(plane, controller).then(told)] : []),
       ])),
     );
+    results.push(...(await Promise.all(growth.map((each) => runGrowth(plane, controller, each).then(told)))));
     waitingVolumes.stop();
     volumes.stop();
     await kubelet.stop();

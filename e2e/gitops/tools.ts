@@ -5,10 +5,13 @@ import { GoProgram } from '../build/go-binary';
 import { argoCd, KUSTOMIZE_CONTROLLER } from '../build/programs';
 import { ControlPlane } from '../control-plane/control-plane';
 
+export type Family = 'Argo CD' | 'Flux';
+
 /** A GitOps tool, with its default settings. */
 export interface Tool {
   /** For `--tools`. */
   readonly id: string;
+  readonly family: Family;
   readonly title: string;
   /** Its column in the guide. */
   readonly column: string;
@@ -26,6 +29,7 @@ export interface Tool {
 }
 
 const ARGO_CD = {
+  family: 'Argo CD' as const,
   title: 'Argo CD',
   substitutes: false,
   start: ArgoCd.start,
@@ -54,6 +58,7 @@ export const TOOLS: readonly Tool[] = [
   },
   {
     id: 'flux',
+    family: 'Flux',
     column: 'Flux',
     title: 'Flux kustomize-controller',
     program: KUSTOMIZE_CONTROLLER,

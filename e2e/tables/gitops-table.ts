@@ -1,9 +1,10 @@
-// Writes what the cases of `npm run test:all -- gitops` assert into docs/guides/gitops.md.
+// Writes what the cases of `npm run test:all -- gitops` assert into docs/guides/gitops.md and docs/guides/growing-a-volume.md.
 import { Guide, guideWith, markdownTable } from './guide-section';
 import { bringFiles } from '../../scripts/owned-files';
 import { KUBERNETES_VERSIONS } from '../build/programs';
 import { APPS } from '../gitops/apps';
 import { claimCases, HAPPENINGS, Promised } from '../gitops/claim-cases';
+import { Delivery, GROWTH_CASES } from '../gitops/growth';
 import { TOOLS } from '../gitops/tools';
 import { Case, casesOn } from '../procedures/cases';
 
@@ -68,6 +69,23 @@ export function gitOpsGuide(): Guide {
   return guideWith('gitops.md', 'generated', tables.join('\n'));
 }
 
+const OUTCOMES = {
+  grown: 'PVCs grow',
+  kept: 'PVCs kept',
+  refused: 'sync fails, PVCs kept',
+  deleted: '**PVCs deleted**',
+};
+
+/** What each tool does to the PVCs that `growTo` renders. */
+export function growthGuide(): Guide {
+  const deliveries: Delivery[] = ['Argo CD', 'Flux', 'kubectl'];
+  const rows = GROWTH_CASES.map(({ what, under, outcome }) => [
+    what,
+    ...deliveries.map((delivery) => (under.includes(delivery) ? OUTCOMES[outcome] : '')),
+  ]);
+  return guideWith('growing-a-volume.md', 'generated', markdownTable(['What happens', ...deliveries], rows));
+}
+
 if (require.main === module) {
-  process.exitCode = bringFiles([gitOpsGuide()], COMMAND, process.argv.includes('--check'));
+  process.exitCode = bringFiles([gitOpsGuide(), growthGuide()], COMMAND, process.argv.includes('--check'));
 }

@@ -3,7 +3,7 @@ import { join } from 'path';
 import { TOOLS } from '../../e2e/gitops/tools';
 import { CASES } from '../../e2e/procedures/cases';
 import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/tables/dns-table';
-import { claimsTable, gitOpsGuide, proceduresTable } from '../../e2e/tables/gitops-table';
+import { claimsTable, gitOpsGuide, growthGuide, proceduresTable } from '../../e2e/tables/gitops-table';
 import { Guide, withSection } from '../../e2e/tables/guide-section';
 import { coreList, scenarioGuides, systemsList } from '../../e2e/tables/scenario-lists';
 
@@ -146,6 +146,7 @@ describe('dns table', () => {
 describe('gitops table', () => {
   test('the guide has what the cases assert: run e2e/tables/gitops-table.ts', () => {
     expectCommitted(gitOpsGuide());
+    expectCommitted(growthGuide());
   });
 
   test('lost claims stand out, and pods are named only where a case asserts their fate', () => {
