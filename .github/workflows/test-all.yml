@@ -68,6 +68,7 @@ jobs:
           - corefile
           - dns
           - cert-manager
+          - alerts
           - oracle
           - upgrades
           - startup

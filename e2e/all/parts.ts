@@ -99,8 +99,14 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'cert-manager',
-    about: 'our Certificates and PodMonitors against their CRDs',
+    about: 'our Certificates, PodMonitors and PrometheusRules against their CRDs',
     commands: [script('e2e/cert-manager/run.ts')],
+  },
+  {
+    name: 'alerts',
+    about: 'the alerts with promtool, also on the metrics of real replicas that fall behind',
+    commands: [script('e2e/alerts/run.ts')],
+    needs: ['root'],
   },
   {
     name: 'oracle',

@@ -1,11 +1,11 @@
 // Lets a real API server validate, against the CRDs of cert-manager and the Prometheus Operator, what addCertificate() of docs/guides/tls.md gives
-// a workload, and the Certificate and the PodMonitor of a server class. Neither controller runs.
+// a workload, and the Certificate, the PodMonitor and the PrometheusRule of a server class. Neither controller runs.
 import '../build/own-sources';
 import { deepStrictEqual, ok, rejects } from 'assert';
 import { readFileSync } from 'fs';
 import { join, resolve } from 'path';
 import { compileFunction } from 'vm';
-import { App, Chart, Duration, Size } from 'cdk8s';
+import { App, Chart, Cron, Duration, Size } from 'cdk8s';
 import { transformSync } from 'esbuild';
 import { parse, parseAllDocuments } from 'yaml';
 import { Credentials, Metrics, Redis, StatefulWorkload, Tls } from '../../src';
@@ -62,11 +62,12 @@ async function validateClass(plane: ControlPlane, tls: Tls, metrics: Metrics): P
     storage: Size.gibibytes(1),
     credentials: Credentials.fromSecretName('redis'),
     sentinel: {},
+    backup: { schedule: Cron.daily(), storage: Size.gibibytes(5) },
     tls,
     metrics,
   });
   await plane.apply([namespace('prod')]);
-  for (const object of [objectOf(chart, 'Certificate'), objectOf(chart, 'PodMonitor')]) {
+  for (const object of ['Certificate', 'PodMonitor', 'PrometheusRule'].map((kind) => objectOf(chart, kind))) {
     const create = (changes: object) =>
       plane.client.create({ ...object, spec: { ...object.spec, ...changes } }, { strict: true, dryRun: true });
     await create({});
@@ -80,19 +81,21 @@ async function main(): Promise<void> {
     'github.com/cert-manager/cert-manager',
     'deploy/crds/cert-manager.io_certificates.yaml',
   );
-  const podMonitors = definition(
-    'e2e/go/prometheus-config-reloader',
-    'github.com/prometheus-operator/prometheus-operator',
-    'example/prometheus-operator-crd/monitoring.coreos.com_podmonitors.yaml',
+  const ofPrometheus = ['podmonitors', 'prometheusrules'].map((plural) =>
+    definition(
+      'e2e/go/prometheus-config-reloader',
+      'github.com/prometheus-operator/prometheus-operator',
+      `example/prometheus-operator-crd/monitoring.coreos.com_${plural}.yaml`,
+    ),
   );
   const plane = await ControlPlane.start({ version: '1.34' });
   try {
     await define(plane, 'cert-manager.io/v1', [certificates]);
-    await define(plane, 'monitoring.coreos.com/v1', [podMonitors]);
+    await define(plane, 'monitoring.coreos.com/v1', ofPrometheus);
     console.log('the Certificate of the guide');
     await validateGuide(plane);
-    console.log('the Certificate and the PodMonitor of a class, without options and with all');
-    await validateClass(plane, Tls.fromIssuer('ca'), Metrics.podMonitor());
+    console.log('the Certificate, the PodMonitor and the PrometheusRule of a class, without options and with all');
+    await validateClass(plane, Tls.fromIssuer('ca'), Metrics.podMonitor({ alerts: true }));
     await validateClass(
       plane,
       Tls.fromIssuer('ca', {
@@ -101,7 +104,7 @@ async function main(): Promise<void> {
         dnsNames: ['redis.example.com'],
         duration: Duration.days(30),
       }),
-      Metrics.podMonitor({ labels: { release: 'main' }, interval: Duration.minutes(1) }),
+      Metrics.podMonitor({ labels: { release: 'main' }, interval: Duration.minutes(1), alerts: true }),
     );
   } finally {
     await plane.stop();

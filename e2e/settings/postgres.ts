@@ -18,7 +18,7 @@ const UNLISTED_WORDS = 'on off true false yes no 1 0 debug info fatal panic arch
 /** conda-forge builds for an old C library, so its build lacks words that a build on Debian has. */
 const WORDS_OF_OTHER_BUILDS: Readonly<Record<string, readonly string[]>> = { file_copy_method: ['clone'] };
 /** Postgres does not run as root. In a user namespace it has another id, and can still read root's cache. */
-const NOT_ROOT = process.getuid!() === 0 ? ['unshare', '--map-user=1', '--map-group=1'] : [];
+export const NOT_ROOT = process.getuid!() === 0 ? ['unshare', '--map-user=1', '--map-group=1'] : [];
 
 interface Row {
   readonly name: string;
@@ -95,7 +95,7 @@ export class PostgresProgram implements Program {
 }
 
 /** The programs look for their files where they were installed, before the folder got its name. */
-function linkFirstPlace(installed: string): void {
+export function linkFirstPlace(installed: string): void {
   const place = dirname(runTool(join(installed, 'bin', 'pg_config'), '--sharedir').trim());
   if (lstatSync(place, { throwIfNoEntry: false })) return;
   symlinkSync(installed, place);

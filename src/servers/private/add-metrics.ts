@@ -1,6 +1,7 @@
-import { type Cron, Duration, Lazy } from 'cdk8s';
+import { type Cron, Lazy } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
 import { type WatchedCronJob, type WatchedServer, alertRules } from './alerts';
+import { DEFAULT_TIMEOUT } from './backup-pod';
 import { requests } from './containers';
 import { blockedScrape } from './policy-warnings';
 import type { ServerSet } from './server-set';
@@ -66,8 +67,8 @@ function watched({ name, workload, definition, props: { backup } }: ServerSet): 
   };
 }
 
-function cronJobsOf(server: string, backup: BackupOptions & { readonly verify?: Cron }): WatchedCronJob[] {
-  const { schedule, verify, timeout = Duration.hours(6) } = backup;
+function cronJobsOf(server: string, backup: BackupOptions): WatchedCronJob[] {
+  const { schedule, verify, timeout = DEFAULT_TIMEOUT } = backup;
   const timeoutMinutes = Math.ceil(timeout.toMinutes({ integral: false }));
   const watch = (task: WatchedCronJob['task'], cron: Cron | undefined) =>
     cron?.expressionString

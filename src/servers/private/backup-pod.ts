@@ -5,6 +5,9 @@ import type { ServerSet } from './server-set';
 import { quantity } from '../../manifests/claim-template';
 import type { BackupOptions } from '../backup';
 
+/** Of a backup and of a trial restore. */
+export const DEFAULT_TIMEOUT = Duration.hours(6);
+
 /** The volume with the files that a pod needs only while it runs. */
 const SCRATCH = 'scratch';
 
@@ -13,7 +16,7 @@ export function addCronJob(
   set: ServerSet,
   id: string,
   job: { name: string; schedule: string; backoffLimit: number; template: object },
-  { timeZone, timeout = Duration.hours(6), scratchStorage }: BackupOptions,
+  { timeZone, timeout = DEFAULT_TIMEOUT, scratchStorage }: BackupOptions,
 ) {
   const { name, schedule, backoffLimit, template } = job;
   // The PVC of a pod lasts as long as the pod, also after that has ended.
