@@ -1,4 +1,5 @@
 import { BACKUPS } from './backups/scenarios';
+import { COPYING } from './copying';
 import { elasticsearchCluster } from './elasticsearch/cluster';
 import { etcdDiskLost } from './etcd/disk-lost';
 import { etcdDrain } from './etcd/drain';
@@ -57,6 +58,7 @@ export const SYSTEMS: readonly Scenario[] = [
   webOrder,
   webUpdatePolicies,
   webDeployment,
+  ...COPYING,
   ...NAMED,
   redisCache,
   ...REDIS_7,

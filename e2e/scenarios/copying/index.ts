@@ -1,0 +1,8 @@
+import { copyMySql } from './mysql';
+import { copyPostgres, postgresDumps } from './postgres';
+import { POSTGRES_MAJORS } from './postgres-majors';
+import { copyRedis } from './redis';
+import { Scenario } from '../scenario';
+
+/** Copies of running servers, restores of foreign dumps, and the major versions of Postgres. */
+export const COPYING: readonly Scenario[] = [copyPostgres, postgresDumps, ...POSTGRES_MAJORS, copyRedis, copyMySql];

@@ -1,0 +1,103 @@
+import { strictEqual } from 'assert';
+import { Chart } from 'cdk8s';
+import { psql } from './old-postgres';
+import { SMALL_SERVER, Site, credentials, transferImage } from './site';
+import { Postgres, PostgresProps, RestoreSource, Tls } from '../../../src';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../postgres/images';
+import { Scenario } from '../scenario';
+import { usualProps } from '../servers/usual-props';
+
+const MEMBERS = ['db-0', 'db-1', 'db-2'];
+const IN_SHOP = 'PGDATABASE=shop';
+const SHOP = {
+  ...SMALL_SERVER,
+  database: { name: 'shop', credentials },
+  initScripts: { 'orders.sql': 'CREATE TABLE orders AS SELECT generate_series(1, 100) AS id' },
+};
+
+async function expectOrders(site: Site, pods: readonly string[], count: number): Promise<void> {
+  for (const pod of pods) {
+    await site.until(
+      `${pod} to have ${count} orders`,
+      async () => (await psql(site, pod, 'SELECT count(*) FROM orders', IN_SHOP)) === `${count}`,
+    );
+  }
+}
+
+/** Adds an order when all members are ready, and waits until each has it. */
+async function order(site: Site, id: number): Promise<void> {
+  await site.whenReady('db');
+  await psql(site, 'db-0', `INSERT INTO orders VALUES (${id})`, IN_SHOP);
+  await expectOrders(site, MEMBERS, id);
+}
+
+async function backUp({ context: { kubectl, namespace } }: Site): Promise<void> {
+  await kubectl.run([`--namespace=${namespace}`, 'create', 'job', 'now', '--from=cronjob/db-backup']);
+  await kubectl.run([`--namespace=${namespace}`, 'wait', 'job/now', '--for=condition=complete', '--timeout=5m'], 320);
+}
+
+function ofMajor(major: string, version: string): Scenario {
+  return {
+    name: `postgres-${major}`,
+    law: `Postgres ${major} with two standbys keeps its rows when the primary restarts and when it loses its disk while restoreFrom is set, and returns from a backup only when it is told to`,
+    system: 'Postgres',
+    images: () => [serverImage(version), transferImage()],
+    packages: POSTGRES_PACKAGES,
+    slow: true,
+    run: async (context) => {
+      const site = await Site.open(context);
+      const { backup } = usualProps({ name: 'db', hasBackups: true });
+      const merge = (what: string, props: Partial<PostgresProps> = {}) =>
+        site.merge(what, (chart) => new Postgres(chart, 'db', { ...SHOP, version, replicas: 3, backup, ...props }));
+      await merge('three members');
+      await order(site, 101);
+      context.runs('postgres', await psql(site, 'db-0', 'SHOW server_version'));
+      await backUp(site);
+
+      const restoreFrom = RestoreSource.fromClaim('db-backup');
+      await merge('restoreFrom on the running server, which restarts it', { restoreFrom });
+      await order(site, 102);
+      await site.loseDisks('db-0');
+      await order(site, 103);
+
+      await site.loseDisks(...MEMBERS);
+      await site.whenWaiting('db-0', 'postgres', /already had data[^]*restoreAttempt: 2, and then delete the pod db-0/);
+      await merge('a second attempt', { restoreFrom, restoreAttempt: 2 });
+      await site.deletePod('db-0');
+      await site.whenReady('db');
+      await expectOrders(site, MEMBERS, 101);
+    },
+  };
+}
+
+const [OLD_VERSION, NEW_VERSION] = [MAJOR_VERSIONS[16], MAJOR_VERSIONS[18]];
+
+const upgrade: Scenario = {
+  name: 'postgres-upgrade',
+  law: 'Postgres 18 with a standby copies the class at version 16 over verified TLS, whose own standby and probes do not hold the copy up',
+  system: 'Postgres',
+  images: () => [serverImage(OLD_VERSION), serverImage(NEW_VERSION), transferImage()],
+  packages: POSTGRES_PACKAGES,
+  slow: true,
+  run: async (context) => {
+    const site = await Site.open(context);
+    const old = (chart: Chart) =>
+      new Postgres(chart, 'old', { ...SHOP, version: OLD_VERSION, replicas: 2, tls: Tls.fromSecretName('old-tls') });
+    await site.certify(old);
+    await site.merge('the old server', old);
+    await site.whenReady('old');
+    await psql(site, 'old-0', 'INSERT INTO orders VALUES (101)', IN_SHOP);
+    await site.merge('the new server', (chart) => {
+      const source = { host: old(chart).endpoint.hostname, credentials, caSecretName: 'old-tls' };
+      new Postgres(chart, 'db', { ...SHOP, version: NEW_VERSION, replicas: 2, restoreFrom: RestoreSource.fromServer(source) });
+    });
+    await site.whenReady('db');
+    await expectOrders(site, ['db-0', 'db-1'], 101);
+    strictEqual(await psql(site, 'db-0', ['SHOW server_version', "SELECT tableowner FROM pg_tables WHERE tablename = 'orders'"], IN_SHOP), `${NEW_VERSION}\nshop`);
+  },
+};
+
+export const POSTGRES_MAJORS: readonly Scenario[] = [
+  ...Object.entries(MAJOR_VERSIONS).map(([major, version]) => ofMajor(major, version)),
+  upgrade,
+];

@@ -1,0 +1,159 @@
+import { match, strictEqual } from 'assert';
+import * as kplus from 'cdk8s-plus-28';
+import { AS_APPLICATION, OLD_VERSION, READ_SHOP, SHOP, psql, startOldPostgres } from './old-postgres';
+import { SMALL_SERVER, Site, credentials, transferImage } from './site';
+import { Credentials, Postgres, PostgresProps, RestoreSource, SourceServerOptions } from '../../../src';
+import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../postgres/images';
+import { Scenario } from '../scenario';
+import { createSecret } from '../secrets';
+
+const VERSION = MAJOR_VERSIONS[17];
+const SUPERUSERS = "SELECT string_agg(rolname, ',') FROM pg_roles WHERE rolsuper";
+/** It grows with every transaction that writes. */
+const NEXT_TRANSACTION = 'SELECT pg_snapshot_xmax(pg_current_snapshot())';
+const MIGRATION = [
+  "INSERT INTO orders (note) VALUES ('new')",
+  'ALTER TABLE stock.items ADD weight int',
+  "ALTER TYPE stock.state ADD VALUE 'sent'",
+  'CREATE TABLE invoices ()',
+];
+const COMMON = {
+  system: 'Postgres',
+  images: () => [serverImage(OLD_VERSION), serverImage(VERSION), transferImage()],
+  packages: POSTGRES_PACKAGES,
+  slow: true,
+};
+
+function mergeServer(site: Site, what: string, props: Partial<PostgresProps>): Promise<void> {
+  const database = { name: 'shop', user: 'app', credentials };
+  return site.merge(what, (chart) => new Postgres(chart, 'db', { ...SMALL_SERVER, version: VERSION, database, ...props }));
+}
+
+/** Asserts that the application has its data, can change rows and schema, and is no superuser. */
+async function expectShop(site: Site): Promise<void> {
+  await site.whenReady('db');
+  strictEqual(await psql(site, 'db-0', [READ_SHOP, SUPERUSERS, ...MIGRATION], AS_APPLICATION), `${SHOP}\npostgres`);
+}
+
+function fromOld(options: Partial<SourceServerOptions> = {}): RestoreSource {
+  return RestoreSource.fromServer({ host: 'old', user: 'app', credentials, ...options });
+}
+
+export const copyPostgres: Scenario = {
+  ...COMMON,
+  name: 'copy-postgres',
+  law: 'Postgres 17 copies a hand-written Postgres 15 once its clients are gone, begins again after an interruption or a write, leaves the source unchanged, and loads it into no second disk unless it is told to',
+  run: async (context) => {
+    const site = await Site.open(context);
+    await startOldPostgres(site);
+    await waitForClients(site);
+    await interruptAndWrite(site);
+    await expectShop(site);
+    strictEqual(await psql(site, 'db-0', 'SELECT count(*) FROM late', AS_APPLICATION), '2');
+    strictEqual(await psql(site, 'db-0', 'SELECT current_user', 'PGHOST=127.0.0.1 PGUSER=clerk PGPASSWORD=clerk PGDATABASE=shop'), 'clerk');
+    await loseTheDisk(site);
+  },
+};
+
+async function waitForClients(site: Site): Promise<void> {
+  // One client could write. The other only reads, and stays for the whole scenario.
+  const idle = 'psql -c "SELECT pg_sleep(3600)" > /dev/null 2>&1 &';
+  await site.shell('old-0', `PGAPPNAME=shop ${idle} PGUSER=clerk PGPASSWORD=clerk ${idle}`);
+  await mergeServer(site, 'the new server', { restoreFrom: fromOld() });
+  await site.whenWaiting('db-0', 'fetch-backup', /could write.*\nuser app in the database shop, from \S+, application shop\n/);
+
+  await mergeServer(site, 'restoreFrom is removed too early', {});
+  await site.whenWaiting('db-0', 'postgres', /its restore has not finished/);
+  await site.until('the receipt to be pruned', async () => (await site.get('persistentvolumeclaims')).items.length === 1);
+}
+
+/** A prepared transaction has no session, and its lock holds the dump in the middle. */
+async function interruptAndWrite(site: Site): Promise<void> {
+  await psql(site, 'old-0', [
+    'CREATE TABLE late AS SELECT 1 AS n',
+    "BEGIN; LOCK orders; PREPARE TRANSACTION 'lock'",
+    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'shop'",
+  ]);
+  await mergeServer(site, 'restoreFrom is back', { restoreFrom: fromOld() });
+  const blocked = "FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
+  const whenDumping = (count: string) =>
+    site.until('the dump to wait for the lock', async () => (await psql(site, 'old-0', `SELECT count(*) ${blocked}`)) === count);
+  await whenDumping('1');
+  await site.deletePod(await site.restorePod());
+  // The session of the first dump notices the end of its client only when it has the lock.
+  await whenDumping('2');
+  await psql(site, 'old-0', ['INSERT INTO late VALUES (2)', "ROLLBACK PREPARED 'lock'"]);
+  const before = await psql(site, 'old-0', NEXT_TRANSACTION);
+  await site.whenReady('db');
+  match(await site.log(await site.restorePod(), 'copy'), /Copying old[^]*a moment ago[^]*Copying old/);
+  strictEqual(await psql(site, 'old-0', NEXT_TRANSACTION), before, 'the copy has written to the source');
+}
+
+/** The second copy is made by a user that may only read, and over a client that could write. */
+async function loseTheDisk(site: Site): Promise<void> {
+  await site.deletePod(await site.restorePod());
+  await site.loseDisks('db-0');
+  await site.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
+
+  await psql(site, 'old-0', [
+    'REVOKE pg_read_all_data FROM copier',
+    'GRANT USAGE ON SCHEMA stock TO copier',
+    'GRANT SELECT ON ALL TABLES IN SCHEMA public, stock TO copier',
+    'GRANT SELECT ON ALL SEQUENCES IN SCHEMA public, stock TO copier',
+  ]);
+  await site.shell('old-0', 'psql -c "SELECT pg_sleep(3600)" > /dev/null 2>&1 &');
+  await createSecret(site.context, 'copier', { password: 'copier' });
+  const login = { user: 'copier', credentials: Credentials.fromSecretName('copier') };
+  const restoreFrom = fromOld({ ...login, databases: ['shop'], allowWriters: true });
+  await mergeServer(site, 'a second attempt', { restoreFrom, restoreAttempt: 2 });
+  await expectShop(site);
+  match(await site.log('db-0', 'postgres'), /no password that this server accepts.*clerk/);
+
+  await mergeServer(site, 'restoreFrom is removed', {});
+  await site.whenReady('db');
+  strictEqual(await psql(site, 'db-0', 'SELECT count(*) FROM orders', AS_APPLICATION), '501');
+}
+
+/** Commands that write a dump to their standard output, and the user of `database` that then gets it. */
+const DUMPS = [
+  // The options of Bitnami's backup job.
+  ['pg_dumpall --clean --if-exists --load-via-partition-root --quote-all-identifiers', 'app'],
+  ['pg_dump --clean | gzip', 'other'],
+  ['pg_dump --format=custom', 'app'],
+  ['pg_dump --no-owner --no-privileges', 'app'],
+];
+
+function dumpOfOld(command: string): RestoreSource {
+  const { fromValue } = kplus.EnvValue;
+  return RestoreSource.fromContainer({
+    image: `postgres:${OLD_VERSION}`,
+    command: ['sh', '-c', `${command} > "$BACKUP_FILE"`],
+    envVariables: {
+      PGHOST: fromValue('old'),
+      PGUSER: fromValue('app'),
+      PGDATABASE: fromValue('shop'),
+      PGPASSWORD: credentials.password!,
+    },
+  });
+}
+
+export const postgresDumps: Scenario = {
+  ...COMMON,
+  name: 'postgres-dumps',
+  law: 'Postgres refuses a dump that is cut off, loads those of pg_dumpall and pg_dump in their usual forms, and gives the data to an application that is no superuser',
+  run: async (context) => {
+    const site = await Site.open(context);
+    await startOldPostgres(site);
+    await mergeServer(site, 'a dump that is cut off', { restoreFrom: dumpOfOld('pg_dump | head -n 400') });
+    await site.whenWaiting('db-0', 'postgres', /The dump is cut off/);
+    for (const [index, [command, user]] of DUMPS.entries()) {
+      if (index > 0) {
+        await site.loseDisks('db-0');
+        await site.whenWaiting('db-0', 'fetch-backup', new RegExp(`set restoreAttempt: ${index + 1}`));
+      }
+      const database = { name: 'shop', user, credentials };
+      await mergeServer(site, command, { database, restoreFrom: dumpOfOld(command), restoreAttempt: index + 1 });
+      await expectShop(site);
+    }
+  },
+};

@@ -1,0 +1,82 @@
+import { match, strictEqual } from 'assert';
+import { Chart } from 'cdk8s';
+import { SMALL_SERVER, Site, credentials, transferImage } from './site';
+import { Credentials, Redis, RedisProps, RestoreSource, Tls } from '../../../src';
+import { VERSIONS, serverImage } from '../redis/images';
+import { Scenario } from '../scenario';
+import { createSecret } from '../secrets';
+
+const SERVER = { ...SMALL_SERVER, version: VERSIONS.redis };
+const CLI = 'redis-cli -s /run/redis/redis.sock';
+/** Keys and values with any bytes, several types, an expiry, a second database and a function. */
+const FILL = String.raw`eval "for n = 1, 2000 do redis.call('set', 'key:' .. n, n) end" 0
+set "odd \"key\"\t\r\n\x00\xff" "\x00\xfe\\ \"\n"
+set "" empty
+hset cart item 7
+set session yes ex 86400
+function load "#!lua name=shop\nredis.register_function('answer', function() return 42 end)"
+select 3
+rpush queue a b
+`;
+const READ = String.raw`dbsize
+get "odd \"key\"\t\r\n\x00\xff"
+get ""
+hget cart item
+eval "return {redis.call('ttl', 'session') > 80000, redis.call('ttl', 'cart')}" 0
+fcall answer 0
+select 3
+lrange queue 0 -1
+`;
+const DATA = String.raw`2004
+"\x00\xfe\\ \"\n"
+"empty"
+"7"
+1,-1
+42
+"OK"
+"a","b"`;
+
+const old = (chart: Chart) => new Redis(chart, 'old', { ...SERVER, replicas: 2, tls: Tls.fromSecretName('old-tls') });
+
+async function expectData(site: Site): Promise<void> {
+  await site.whenReady('db');
+  strictEqual(await site.shell('db-0', `${CLI} --csv`, [], READ), DATA);
+}
+
+export const copyRedis: Scenario = {
+  name: 'copy-redis',
+  law: 'Redis copies a running Redis over verified TLS once its clients are gone, by a snapshot or, for a user that may only read, key by key, and loads it into no second disk unless it is told to',
+  system: 'Redis replication',
+  images: () => [serverImage('redis'), transferImage()],
+  slow: true,
+  run: async (context) => {
+    const site = await Site.open(context);
+    const merge = (what: string, props: Partial<RedisProps>) =>
+      site.merge(what, (chart) => [old(chart), new Redis(chart, 'db', { ...SERVER, ...props })]);
+    await site.certify(old);
+    await site.merge('the old server', old);
+    await site.whenReady('old');
+    await site.shell('old-0', CLI, [], FILL);
+    await site.shell('old-1', 'redis-cli --tls --insecure -h old-primary --name shop blpop jobs 0 > /dev/null 2>&1 &');
+
+    const source = { host: 'old-primary', credentials, caSecretName: 'old-tls' };
+    await merge('the new server', { restoreFrom: RestoreSource.fromServer(source) });
+    await site.whenWaiting('db-0', 'fetch-backup', /could write.*\na client from \S+\n/);
+    const id = /^id=(\d+) .* name=shop /m.exec(await site.shell('old-0', `${CLI} client list`))![1];
+    await site.shell('old-0', `${CLI} client unblock ${id}`);
+    await expectData(site);
+
+    await site.loseDisks('db-0');
+    await site.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
+    await merge('restoreFrom is removed', {});
+    await site.whenWaiting('db-0', 'redis', /already had data/);
+    await site.until('the receipt to be pruned', async () => (await site.get('persistentvolumeclaims')).items.length === 3);
+
+    await site.shell('old-0', `${CLI} acl setuser reader on '>reader' '~*' +@read +info +select +client\\|list +function\\|dump`);
+    await createSecret(context, 'reader', { password: 'reader' });
+    const login = { user: 'reader', credentials: Credentials.fromSecretName('reader') };
+    await merge('a user that may only read', { restoreFrom: RestoreSource.fromServer({ ...source, ...login }) });
+    await expectData(site);
+    match(await site.log(await site.restorePod(), 'copy'), /copied one by one/);
+  },
+};

@@ -1,0 +1,122 @@
+import { match, strictEqual } from 'assert';
+import { text } from 'stream/consumers';
+import { Chart, Size } from 'cdk8s';
+import { Corrections, Credentials, StatefulServer } from '../../../src';
+import { BUSYBOX } from '../../../src/servers/private/containers';
+import { KubernetesObject } from '../../control-plane/resource-paths';
+import { Image } from '../../images/image';
+import { busybox } from '../../images/library';
+import { PrivateFolder } from '../../process/private-folder';
+import { Context } from '../context';
+import { podOf } from '../pod';
+import { AWKWARD_PASSWORD, createSecret } from '../secrets';
+import { Authority } from '../servers/authority';
+import { PATIENCE } from '../servers/trial';
+
+/** The password in the Secret `password`, of every server and user here. */
+export const PASSWORD = AWKWARD_PASSWORD.trim();
+export const credentials = Credentials.fromSecretName('password');
+export const SMALL_SERVER = { corrections: Corrections.V1, replicas: 1, storage: Size.gibibytes(1), credentials };
+
+export function transferImage(): Image {
+  return { ...busybox(), name: BUSYBOX };
+}
+
+/** A namespace that is changed as a GitOps tool does it: by applying all manifests, and pruning the rest. */
+export class Site {
+  public static async open(context: Context): Promise<Site> {
+    await createSecret(context, 'password', { password: PASSWORD });
+    return new Site(context);
+  }
+
+  private objects: readonly KubernetesObject[] = [];
+
+  private constructor(public readonly context: Context) {}
+
+  public async merge(what: string, declare: (chart: Chart) => unknown): Promise<void> {
+    const { client } = this.context;
+    this.context.step(`merge: ${what}`);
+    const { objects } = this.context.synth(declare);
+    await client.apply(objects);
+    const isKept = (old: KubernetesObject) =>
+      objects.some(({ kind, metadata }) => kind === old.kind && metadata.name === old.metadata.name);
+    for (const object of this.objects.filter((old) => !isKept(old))) {
+      await client.delete(await client.pathOf(object), { propagationPolicy: 'Background' });
+    }
+    this.objects = objects;
+  }
+
+  /** Creates the Secret `old-tls` with a certificate for this server. */
+  public async certify(declare: (chart: Chart) => StatefulServer): Promise<void> {
+    const folder = new PrivateFolder();
+    this.context.atEnd(async () => folder.remove());
+    const names = this.context.synth(declare).declared.tlsNames();
+    await createSecret(this.context, 'old-tls', new Authority(folder).issue(names));
+  }
+
+  /** Waits until all pods of a StatefulSet are ready and have its current template. */
+  public async whenReady(name: string): Promise<void> {
+    await this.until(`${name} to be ready`, async () => {
+      const { metadata, spec, status } = await this.get(`apps/v1/statefulsets/${name}`);
+      const pods = (await this.get('pods')).items
+        .filter((pod: KubernetesObject) => pod.metadata.ownerReferences?.[0]?.name === name)
+        .map(podOf)
+        .filter(({ ready, ending, revision }: any) => ready && !ending && revision === status.updateRevision);
+      return status.observedGeneration === metadata.generation && pods.length === spec.replicas;
+    });
+  }
+
+  /** Waits until a container logs something, and asserts that its pod takes no client. */
+  public async whenWaiting(pod: string, container: string, reason: RegExp): Promise<void> {
+    await this.until(`${pod} to log ${reason}`, async () => match(await this.log(pod, container), reason) ?? true);
+    strictEqual(podOf(await this.get(`pods/${pod}`)).ready, false);
+  }
+
+  /** Empty until the container has started. */
+  public log(pod: string, container: string): Promise<string> {
+    const path = `${this.context.path(`pods/${pod}/log`)}?container=${container}`;
+    return this.context.client.open(path).then(text, () => '');
+  }
+
+  /** Deletes the PVCs and the pods of these members, and waits until they have new pods. */
+  public async loseDisks(...pods: string[]): Promise<void> {
+    this.context.step(`the disks of ${pods.join(', ')} are lost`);
+    const old = await Promise.all(pods.map((pod) => this.get(`persistentvolumeclaims/data-${pod}`)));
+    for (const pod of pods) await this.context.client.delete(this.context.path(`persistentvolumeclaims/data-${pod}`));
+    await Promise.all(pods.map((pod) => this.deletePod(pod)));
+    for (const { metadata } of old) {
+      await this.until(`a new PVC ${metadata.name}`, async () => {
+        const { metadata: now } = await this.get(`persistentvolumeclaims/${metadata.name}`);
+        return now.uid !== metadata.uid;
+      });
+    }
+  }
+
+  /** Returns when that pod is gone. */
+  public async deletePod(name: string): Promise<void> {
+    const { uid } = (await this.get(`pods/${name}`)).metadata;
+    await this.context.client.delete(this.context.path(`pods/${name}`), { gracePeriodSeconds: 1 });
+    await this.until(`${name} to be gone`, async () =>
+      (await this.get('pods')).items.every(({ metadata }: KubernetesObject) => metadata.uid !== uid),
+    );
+  }
+
+  public async restorePod(): Promise<string> {
+    const { items } = await this.get('pods?labelSelector=app.kubernetes.io%2Fcomponent%3Drestore');
+    return items[0].metadata.name;
+  }
+
+  /** Runs a line of shell in the first container of a pod. Its arguments are `$1` and so on. */
+  public async shell(pod: string, line: string, args: readonly string[] = [], input?: string): Promise<string> {
+    return (await this.context.exec(pod, ['sh', '-c', line, 'sh', ...args], 120, input)).trim();
+  }
+
+  public until<T>(what: string, probe: () => Promise<T | undefined | false>): Promise<T> {
+    this.context.step(`waiting for ${what}`);
+    return this.context.until(what, PATIENCE, probe, 1000);
+  }
+
+  public get(resource: string): Promise<any> {
+    return this.context.client.get(this.context.path(resource));
+  }
+}
