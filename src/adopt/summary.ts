@@ -2,11 +2,13 @@ import type { Adoption } from './adopt';
 import { costOfCure } from './cures';
 import { essentials } from './essentials';
 import { HELM_HOOK, hasForeignReplicas, isStatefulSet, titleOf } from './selection';
+import { classThatCopiesSet } from '../changes/copy-advice';
 import { isLive } from '../changes/kept';
 import type { Finding } from '../rules/finding';
 import { push } from '../rules/objects/selector-index';
 import { Json, formatPath } from '../rules/values/json';
 import { secretsIn } from '../secrets';
+import { COPYING_PAGE } from '../software/copying';
 import { logged, oneLine } from '../text/printable';
 
 const MANAGED_BY = 'app.kubernetes.io/managed-by';
@@ -80,6 +82,10 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
       titles(sets.filter(({ spec }) => spec.template.metadata?.annotations?.[RESTARTED_AT])),
       `warning: the code keeps the annotation ${RESTARTED_AT} of these sets.`,
       'After another kubectl rollout restart, an apply would restart the pods again: change the value in the code instead.',
+    ),
+    section(
+      titles(sets.filter((set) => classThatCopiesSet(set) !== undefined)),
+      `A server class could run these instead, with backups and metrics. To copy their data into one, see ${COPYING_PAGE}:`,
     ),
     section(titles(hooks), 'Left out, since Helm runs them only for a test, rollback or uninstall:'),
     section(countsByKind(generated), 'Left out, since the cluster or a controller makes them:'),

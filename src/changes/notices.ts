@@ -1,3 +1,4 @@
+import { replacedByClass } from './copy-advice';
 import { isSame } from './differences';
 import { filledIn } from './filled-in';
 import { isLive } from './kept';
@@ -7,6 +8,7 @@ import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../identity/labels';
 import { namespaceOf } from '../rules/objects/object-set';
 import type { Json } from '../rules/rule';
 import { isMap } from '../rules/values/json';
+import { COPYING_PAGE } from '../software/copying';
 
 export interface Notices {
   readonly lines: readonly string[];
@@ -44,6 +46,12 @@ export function notices(
   if (repeatedBefore.length > 0) {
     lines.push(
       `the old rendering holds ${[...new Set(repeatedBefore.map(nameOf))].sort().join(', ')} twice: the last one was applied last, and is compared`,
+    );
+  }
+  const replaced = replacedByClass(pairs, live).map(nameOf).sort();
+  if (replaced.length > 0) {
+    lines.push(
+      `a server class takes the place of ${replaced.join(', ')}: to bring the data along, keep the old server running and copy it by the steps in ${COPYING_PAGE}`,
     );
   }
   const differing = others.filter((pair) => differs(pair, live) && !bindsBackup(pair.next ?? pair.old));

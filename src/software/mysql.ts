@@ -134,6 +134,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
     name: 'MySql',
     container: 'mysql',
     repository: IMAGE,
+    copies: true,
     versions: { lines: ['8.4'], example: '8.4.11' },
     unannotated: [{ variables: ['PRIMARY_HOST'], line: '8.4' }],
   },

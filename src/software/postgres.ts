@@ -153,6 +153,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     name: 'Postgres',
     container: 'postgres',
     repository: IMAGE,
+    copies: true,
     versions: { lines: ['15', '16', '17', '18'], example: '17.11' },
     unannotated: [
       { variables: ['FIRST_POD', 'PGDATA=/var/lib/postgresql/data/pgdata'], line: '17' },
@@ -189,7 +190,7 @@ function upgrades(): Upgrades {
         step: (from, to) => otherMajor(from, to) || (from[0] < 10 && otherMinor(from, to)),
         unless: UPGRADES_ITSELF,
         outcome:
-          'it does not open the data of another major version; keep the version, or move the data with pg_upgrade or a dump',
+          'it does not open the data of another major version; keep the version, run pg_upgrade, or copy the data into a new server by the steps in docs/guides/copying.md',
         source: UPGRADE_TEST,
       },
     ],
@@ -197,13 +198,13 @@ function upgrades(): Upgrades {
       {
         image: /bitnami/,
         outcome:
-          "Bitnami's image keeps postgresql.conf outside the data directory, and the official one inside; move the data with a dump",
+          "Bitnami's image keeps postgresql.conf outside the data directory, and the official one inside; copy the data into a new server by the steps in docs/guides/copying.md",
         source: 'cloudfoundry/cf-for-k8s issue 212',
       },
       {
         image: /alpine|timescaledb:/,
         outcome:
-          'Alpine and Debian sort text differently, so indexes on text no longer fit; keep the variant, or move the data with a dump',
+          'Alpine and Debian sort text differently, so indexes on text no longer fit; keep the variant, or copy the data into a new server by the steps in docs/guides/copying.md',
         source: 'docker-library/postgres issues 327 and 1288',
       },
       ...[/buster|debian-10/, /bullseye|debian-11/, /bookworm|debian-12/, /trixie|debian-13/].map(

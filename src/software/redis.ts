@@ -122,6 +122,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
     name: 'Redis',
     container: 'redis',
     repository: IMAGE,
+    copies: true,
     versions: { lines: ['7.2', '7.4', '8'], example: '8.8.2' },
     selectedBy: 'ENGINE=redis',
     unannotated: [{ variables: ['FIRST_HOST'] }],

@@ -155,6 +155,8 @@ export interface ServerClass {
   readonly variant?: string;
   /** The release lines that the class can run (`8`, `7.4`), and a whole version. A user's version needs as many numbers as that one. */
   readonly versions: { readonly lines: readonly string[]; readonly example: string };
+  /** Set if it can copy a running server. */
+  readonly copies?: boolean;
   /** Set if its props require no `credentials`. */
   readonly credentialsOptional?: boolean;
   /** For a class that runs several servers: the variable, as `NAME=value`, that selects this one. */

@@ -49,6 +49,7 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
     name: 'Redis',
     container: 'redis',
     repository: IMAGE,
+    copies: true,
     versions: { lines: ['8', '9'], example: '9.1.0' },
     selectedBy: 'ENGINE=valkey',
     unannotated: [{ variables: ['FIRST_HOST'] }],

@@ -22,6 +22,12 @@ describe('grown claims', () => {
     });
   });
 
+  test('the steps for a new storage class say first that they move no data, and where the steps for that are', () => {
+    const { metadata, spec } = claim('1Gi');
+    const way = wayOf(set(), set({ volumeClaimTemplates: [{ metadata, spec: { ...spec, storageClassName: 'fast' } }] }));
+    expect(way?.before[0].what).toMatch(/these steps move no data.*docs\/guides\/copying.md$/);
+  });
+
   test('a smaller template leaves the claims as they are', () => {
     const way = wayOf(set(), set({ volumeClaimTemplates: [claim('512Mi')] }));
     expect(way?.steps).toHaveLength(4);

@@ -13,6 +13,8 @@ import {
   RestoreSource,
   SourceServerOptions,
 } from '../../src';
+import { adopt } from '../../src/adopt/adopt';
+import { summaryOf } from '../../src/adopt/summary';
 
 const DATA = {
   corrections: Corrections.V1,
@@ -100,6 +102,45 @@ describe('the copy of a running server', () => {
     expect(() => rendered((chart) => new Etcd(chart, 'db', { version: '3.6.16', ...props }))).toThrow(
       'etcd cannot copy a running server',
     );
+  });
+});
+
+describe('the advice to copy', () => {
+  const byHand = (name: string, image: string) => ({
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: { name, namespace: 'prod' },
+    spec: {
+      serviceName: name,
+      selector: { matchLabels: { app: name } },
+      template: { metadata: { labels: { app: name } }, spec: { containers: [{ name: 'server', image }] } },
+    },
+  });
+  const advice = (before: object[], after: object[]) =>
+    new ManifestDiff().compareObjects(before, after).notices.filter((line) => line.includes('copying.md'));
+
+  test.each([
+    ['db', 'postgres:15'],
+    ['old', 'bitnamilegacy/postgresql:16.4.0'],
+  ])('diff gives it when Postgres takes the place of the StatefulSet %s with %s', (name, image) => {
+    expect(advice([byHand(name, image)], postgres().objects)).toEqual([
+      expect.stringMatching(new RegExp(`takes the place of StatefulSet prod/${name}: .* keep the old server running`)),
+    ]);
+  });
+
+  test('diff does not give it while the old server stays, after the copy, or for another kind of server', () => {
+    const [old, { objects }] = [byHand('old', 'postgres:15'), postgres()];
+    expect([
+      advice([old], [old, ...objects]),
+      advice([old, ...objects], objects),
+      advice([byHand('old', 'redis:7')], objects),
+    ]).toEqual([[], [], []]);
+  });
+
+  test('adopt gives it for Postgres, and not for another server', () => {
+    const summary = (image: string) => summaryOf(adopt([byHand('old', image)]));
+    expect(summary('postgres:15')).toContain('see docs/guides/copying.md:\n  StatefulSet prod/old\n');
+    expect(summary('mongo:8')).not.toContain('copying.md');
   });
 });
 

@@ -1,6 +1,8 @@
 import { grownClaims } from './grown-claims';
 import type { Condition, Step, ManualSteps } from './procedure';
 import { notTrackedByLabel, PAUSED, Transition, SetCommands } from './transition';
+import { COPYING_PAGE } from '../../software/copying';
+import type { FieldChange } from '../change';
 import { isSame } from '../differences';
 import { filledIn } from '../filled-in';
 import { changesOfSet } from '../set-changes';
@@ -23,6 +25,10 @@ const MAY_ACCOMPANY = new Set([
   'diff-min-ready-seconds',
   'diff-revision-history-limit',
 ]);
+
+const MOVES_NO_DATA: Condition = {
+  what: `you want the new storage class only for PVCs that are created later: these steps move no data, and the existing PVCs keep their class. To move the data of Postgres, MySQL or Redis, see ${COPYING_PAGE}`,
+};
 
 /**
  * The set is deleted without its pods and made again, for fields that the API server lets nobody change.
@@ -65,7 +71,7 @@ export function recreated(transition: Transition): ManualSteps | undefined {
   ];
   return {
     ruleIds: [...new Set(fieldChanges.flatMap(({ ruleId, effect }) => (effect === 'rejected' ? ruleId : [])))],
-    before: [...growth.alternative, ...before(transition, target), ...growth.before],
+    before: [...(fieldChanges.some(isOfStorageClass) ? [MOVES_NO_DATA] : []), ...growth.alternative, ...before(transition, target), ...growth.before],
     steps: [
       target.kept,
       target.noted(members),
@@ -78,6 +84,10 @@ export function recreated(transition: Transition): ManualSteps | undefined {
       { what: 'make the old set again', command: `kubectl create -f ${target.manifest}`, ...settled },
     ],
   };
+}
+
+function isOfStorageClass({ path }: FieldChange): boolean {
+  return path.includes('storageClassName');
 }
 
 function before({ old }: Transition, target: SetCommands): Condition[] {

@@ -1,3 +1,4 @@
+import { COPYING_PAGE, classThatCopies } from '../../software/copying';
 import { DOCKER_HUB, parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -17,6 +18,7 @@ export const imageBitnamiLegacy: Rule = {
       if (!DOCKER_HUB.includes(registry) || rest.length === 0) continue;
       const versioned = digest !== '' || (tag !== '' && tag !== 'latest');
       if (owner !== 'bitnamilegacy' && !(owner === 'bitnami' && versioned)) continue;
+      const serverClass = classThatCopies(text(container.image)!);
       report({
         object: set.object,
         path: [...path, 'image'],
@@ -32,7 +34,8 @@ export const imageBitnamiLegacy: Rule = {
               ),
         fix:
           `${owner === 'bitnami' ? `write bitnamilegacy/${rest.join('/')} until you have another one: it is the same without updates; then ` : ''}use the image of the project itself, ` +
-          'which has other variables, directories and users, or a copy in your own registry',
+          'which has other variables, directories and users, or a copy in your own registry' +
+ (serverClass ? `; to move the data to the class ${serverClass}, see ${COPYING_PAGE}` : ''),
       });
     }
   },

@@ -1,0 +1,10 @@
+import { serverOf } from '.';
+
+/** The steps by which a server class takes over the data of a running server. */
+export const COPYING_PAGE = 'docs/guides/copying.md';
+
+/** The class that can copy a running server of this image, if there is one. */
+export function classThatCopies(image: string): string | undefined {
+  const serverClass = serverOf(image)?.software.serverClass;
+  return serverClass?.copies ? serverClass.name : undefined;
+}
