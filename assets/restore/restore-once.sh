@@ -98,13 +98,14 @@ answer() {
   fi
 }
 
+# Some builds of busybox crash at the option -T of wget.
 ask() {
-  wget -q -T 30 -O - "http://$address/cgi-bin/$token?$1-$disk" 2> /dev/null || true
+  timeout 30 wget -q -O - "http://$address/cgi-bin/$token?$1-$disk" 2> /dev/null || true
 }
 
 download() {
   report "Downloading the data."
-  wget -q -T 60 -O "$file.incomplete" "http://$address/$token" && fsync_and_rename "$file.incomplete" "$file"
+  wget -q -O "$file.incomplete" "http://$address/$token" && fsync_and_rename "$file.incomplete" "$file"
 }
 
 # refuse NEXT_ATTEMPT TIME: succeeds if the member may start all the same, to look for data on the others.
