@@ -24,7 +24,10 @@ describe('grown claims', () => {
 
   test('the steps for a new storage class say first that they move no data, and where the steps for that are', () => {
     const { metadata, spec } = claim('1Gi');
-    const way = wayOf(set(), set({ volumeClaimTemplates: [{ metadata, spec: { ...spec, storageClassName: 'fast' } }] }));
+    const way = wayOf(
+      set(),
+      set({ volumeClaimTemplates: [{ metadata, spec: { ...spec, storageClassName: 'fast' } }] }),
+    );
     expect(way?.before[0].what).toMatch(/these steps move no data.*docs\/guides\/copying.md$/);
   });
 

@@ -51,6 +51,12 @@ test('a set becomes typed props, with its findings acknowledged and listed', asy
   expect(err).toContain('spread-present (warning; the cure restarts the pods)');
 });
 
+test('the summary points to the steps of a copy for a server that has a class, and for no other', async () => {
+  const { err } = await adopt(({ container }) => (container.image = 'postgres:15.18'));
+  expect(err).toContain('see docs/guides/copying.md:\n  StatefulSet prod/db\n');
+  expect((await adopt()).err).not.toContain('copying.md');
+});
+
 test('a dump gives the same program as its file', () => {
   const dump = release(({ set, container, objects: [, service] }) => {
     set.metadata.uid = service.metadata.uid = '1';

@@ -13,8 +13,6 @@ import {
   RestoreSource,
   SourceServerOptions,
 } from '../../src';
-import { adopt } from '../../src/adopt/adopt';
-import { summaryOf } from '../../src/adopt/summary';
 
 const DATA = {
   corrections: Corrections.V1,
@@ -135,12 +133,6 @@ describe('the advice to copy', () => {
       advice([old, ...objects], objects),
       advice([byHand('old', 'redis:7')], objects),
     ]).toEqual([[], [], []]);
-  });
-
-  test('adopt gives it for Postgres, and not for another server', () => {
-    const summary = (image: string) => summaryOf(adopt([byHand('old', image)]));
-    expect(summary('postgres:15')).toContain('see docs/guides/copying.md:\n  StatefulSet prod/old\n');
-    expect(summary('mongo:8')).not.toContain('copying.md');
   });
 });
 

@@ -49,7 +49,9 @@ export async function startOldPostgres(site: Site): Promise<void> {
     },
   ]);
   await site.whenReady('old');
-  await site.context.eventually('the database shop', () => site.shell('old-0', "psql -d postgres -c 'CREATE DATABASE shop'"));
+  await site.context.eventually('the database shop', () =>
+    site.shell('old-0', "psql -d postgres -c 'CREATE DATABASE shop'"),
+  );
   await site.shell('old-0', 'psql -q -v ON_ERROR_STOP=1', [], readFileSync(join(__dirname, 'shop.sql'), 'utf8'));
 }
 

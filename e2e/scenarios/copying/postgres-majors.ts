@@ -89,11 +89,24 @@ const upgrade: Scenario = {
     await psql(site, 'old-0', 'INSERT INTO orders VALUES (101)', IN_SHOP);
     await site.merge('the new server', (chart) => {
       const source = { host: old(chart).endpoint.hostname, credentials, caSecretName: 'old-tls' };
-      new Postgres(chart, 'db', { ...SHOP, version: NEW_VERSION, replicas: 2, restoreFrom: RestoreSource.fromServer(source) });
+      new Postgres(chart, 'db', {
+        ...SHOP,
+        version: NEW_VERSION,
+        replicas: 2,
+        restoreFrom: RestoreSource.fromServer(source),
+      });
     });
     await site.whenReady('db');
     await expectOrders(site, ['db-0', 'db-1'], 101);
-    strictEqual(await psql(site, 'db-0', ['SHOW server_version', "SELECT tableowner FROM pg_tables WHERE tablename = 'orders'"], IN_SHOP), `${NEW_VERSION}\nshop`);
+    strictEqual(
+      await psql(
+        site,
+        'db-0',
+        ['SHOW server_version', "SELECT tableowner FROM pg_tables WHERE tablename = 'orders'"],
+        IN_SHOP,
+      ),
+      `${NEW_VERSION}\nshop`,
+    );
   },
 };
 

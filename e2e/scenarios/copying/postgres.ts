@@ -26,7 +26,10 @@ const COMMON = {
 
 function mergeServer(site: Site, what: string, props: Partial<PostgresProps>): Promise<void> {
   const database = { name: 'shop', user: 'app', credentials };
-  return site.merge(what, (chart) => new Postgres(chart, 'db', { ...SMALL_SERVER, version: VERSION, database, ...props }));
+  return site.merge(
+    what,
+    (chart) => new Postgres(chart, 'db', { ...SMALL_SERVER, version: VERSION, database, ...props }),
+  );
 }
 
 /** Asserts that the application has its data, can change rows and schema, and is no superuser. */
@@ -50,7 +53,10 @@ export const copyPostgres: Scenario = {
     await interruptAndWrite(site);
     await expectShop(site);
     strictEqual(await psql(site, 'db-0', 'SELECT count(*) FROM late', AS_APPLICATION), '2');
-    strictEqual(await psql(site, 'db-0', 'SELECT current_user', 'PGHOST=127.0.0.1 PGUSER=clerk PGPASSWORD=clerk PGDATABASE=shop'), 'clerk');
+    strictEqual(
+      await psql(site, 'db-0', 'SELECT current_user', 'PGHOST=127.0.0.1 PGUSER=clerk PGPASSWORD=clerk PGDATABASE=shop'),
+      'clerk',
+    );
     await loseTheDisk(site);
   },
 };
@@ -60,11 +66,18 @@ async function waitForClients(site: Site): Promise<void> {
   const idle = 'psql -c "SELECT pg_sleep(3600)" > /dev/null 2>&1 &';
   await site.shell('old-0', `PGAPPNAME=shop ${idle} PGUSER=clerk PGPASSWORD=clerk ${idle}`);
   await mergeServer(site, 'the new server', { restoreFrom: fromOld() });
-  await site.whenWaiting('db-0', 'fetch-backup', /could write.*\nuser app in the database shop, from \S+, application shop\n/);
+  await site.whenWaiting(
+    'db-0',
+    'fetch-backup',
+    /could write.*\nuser app in the database shop, from \S+, application shop\n/,
+  );
 
   await mergeServer(site, 'restoreFrom is removed too early', {});
   await site.whenWaiting('db-0', 'postgres', /its restore has not finished/);
-  await site.until('the receipt to be pruned', async () => (await site.get('persistentvolumeclaims')).items.length === 1);
+  await site.until(
+    'the receipt to be pruned',
+    async () => (await site.get('persistentvolumeclaims')).items.length === 1,
+  );
 }
 
 /** A prepared transaction has no session, and its lock holds the dump in the middle. */
@@ -77,7 +90,10 @@ async function interruptAndWrite(site: Site): Promise<void> {
   await mergeServer(site, 'restoreFrom is back', { restoreFrom: fromOld() });
   const blocked = "FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
   const whenDumping = (count: string) =>
-    site.until('the dump to wait for the lock', async () => (await psql(site, 'old-0', `SELECT count(*) ${blocked}`)) === count);
+    site.until(
+      'the dump to wait for the lock',
+      async () => (await psql(site, 'old-0', `SELECT count(*) ${blocked}`)) === count,
+    );
   await whenDumping('1');
   await site.deletePod(await site.restorePod());
   // The session of the first dump notices the end of its client only when it has the lock.

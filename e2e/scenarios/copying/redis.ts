@@ -70,9 +70,15 @@ export const copyRedis: Scenario = {
     await site.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
     await merge('restoreFrom is removed', {});
     await site.whenWaiting('db-0', 'redis', /already had data/);
-    await site.until('the receipt to be pruned', async () => (await site.get('persistentvolumeclaims')).items.length === 3);
+    await site.until(
+      'the receipt to be pruned',
+      async () => (await site.get('persistentvolumeclaims')).items.length === 3,
+    );
 
-    await site.shell('old-0', `${CLI} acl setuser reader on '>reader' '~*' +@read +info +select +client\\|list +function\\|dump`);
+    await site.shell(
+      'old-0',
+      `${CLI} acl setuser reader on '>reader' '~*' +@read +info +select +client\\|list +function\\|dump`,
+    );
     await createSecret(context, 'reader', { password: 'reader' });
     const login = { user: 'reader', credentials: Credentials.fromSecretName('reader') };
     await merge('a user that may only read', { restoreFrom: RestoreSource.fromServer({ ...source, ...login }) });

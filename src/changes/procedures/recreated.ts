@@ -71,7 +71,12 @@ export function recreated(transition: Transition): ManualSteps | undefined {
   ];
   return {
     ruleIds: [...new Set(fieldChanges.flatMap(({ ruleId, effect }) => (effect === 'rejected' ? ruleId : [])))],
-    before: [...(fieldChanges.some(isOfStorageClass) ? [MOVES_NO_DATA] : []), ...growth.alternative, ...before(transition, target), ...growth.before],
+    before: [
+      ...(fieldChanges.some(isOfStorageClass) ? [MOVES_NO_DATA] : []),
+      ...growth.alternative,
+      ...before(transition, target),
+      ...growth.before,
+    ],
     steps: [
       target.kept,
       target.noted(members),

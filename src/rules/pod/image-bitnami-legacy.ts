@@ -35,7 +35,7 @@ export const imageBitnamiLegacy: Rule = {
         fix:
           `${owner === 'bitnami' ? `write bitnamilegacy/${rest.join('/')} until you have another one: it is the same without updates; then ` : ''}use the image of the project itself, ` +
           'which has other variables, directories and users, or a copy in your own registry' +
- (serverClass ? `; to move the data to the class ${serverClass}, see ${COPYING_PAGE}` : ''),
+          (serverClass ? `; to move the data to the class ${serverClass}, see ${COPYING_PAGE}` : ''),
       });
     }
   },
