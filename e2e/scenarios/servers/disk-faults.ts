@@ -10,6 +10,9 @@ const WRITES_SINCE_COPY = 8;
 /** How long a member that waits for a person is watched. */
 const SECONDS_WATCHED = 20;
 
+/** How the C library, Go and Java word ENOSPC, and MySQL in its own message. */
+const NO_SPACE = /no space left on device|disk is full/i;
+
 const waitsWithOlderDisk = ({ olderDisk }: Trial['driver']) => olderDisk !== undefined;
 
 /** A volume goes back in time, is damaged, or is full. */
@@ -165,11 +168,19 @@ export async function moveToSmallDisks(trial: Trial): Promise<SmallDisk[]> {
   return disks;
 }
 
+/** A server may exit when it cannot write, so the log of its previous container counts too. */
+async function hasMetFullDisk(trial: Trial): Promise<boolean> {
+  const pods = await trial.set.pods();
+  const logs = await Promise.all(pods.flatMap(({ name }) => [trial.log(name), trial.log(name, { previous: true })]));
+  return logs.some((log) => NO_SPACE.test(log));
+}
+
 async function fillDisks(trial: Trial): Promise<void> {
   const disks = await moveToSmallDisks(trial);
   const { ordinal } = await trial.leader();
   for (const disk of disks) await trial.context.eventually('a disk to be full', async () => disk.fill());
   await trial.driver.writeMuch!(trial).catch(() => undefined);
+  await trial.until('a member to log that its disk is full', () => hasMetFullDisk(trial));
   await trial.risking('disk-full', async () => trial.kill(...(await trial.set.pods())));
   await trial.hold(SECONDS_WATCHED);
   for (const disk of disks) disk.grow();

@@ -218,10 +218,12 @@ export class Trial {
   }
 
   /** The log of all containers of a pod, as far as they have started. */
-  public async log(pod: string): Promise<string> {
+  public async log(pod: string, { previous = false } = {}): Promise<string> {
     const { containers, initContainers } = this.server.workload;
     const read = (name: string) =>
-      this.context.client.open(`${this.context.path(`pods/${pod}/log`)}?container=${name}`).then(text, () => '');
+      this.context.client
+        .open(`${this.context.path(`pods/${pod}/log`)}?container=${name}&previous=${previous}`)
+        .then(text, () => '');
     return (await Promise.all([...initContainers, ...containers].map(({ name }) => read(name)))).join('\n');
   }
 
