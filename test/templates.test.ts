@@ -3,7 +3,7 @@ import { join } from 'path';
 import { parse } from 'yaml';
 import { Software } from '../src';
 import { appFiles, appName, AppPlan, nextSteps, serverNamed, SERVERS } from '../src/templates';
-import { chartModule, declaration } from '../src/templates/example';
+import { chartModule, createSecretCommand, declaration } from '../src/templates/example';
 
 describe('app', () => {
   const ROOT = join(__dirname, '..');
@@ -41,7 +41,7 @@ import { Corrections, Credentials, Redis } from 'cdk8s-stateful';
 import { Construct } from 'constructs';
 
 /**
- * Redis 8, with a primary and read-only replicas.
+ * Redis 8, as one pod that keeps its data on a volume.
  *
  * All settings, and how to change them: docs/software/redis.md in the repository of cdk8s-stateful
  */
@@ -51,6 +51,7 @@ export class MyChart extends Chart {
     new Redis(this, 'redis', {
       version: '8.8.2',
       corrections: Corrections.V1,
+      replicas: 1,
       storage: Size.gibibytes(10),
       credentials: Credentials.fromSecretName('redis-password'),
     });
@@ -136,6 +137,17 @@ describe('example', () => {
   test('a server is declared with what its class requires and the newest corrections, and no more', () => {
     expect(declaration(serverNamed('memcached')!)).toBe(
       "new Memcached(this, 'memcached', {\n  version: '1.6.45',\n  corrections: Corrections.V1,\n});",
+    );
+  });
+
+  test('Postgres has one member and a database, and one command creates both passwords', () => {
+    const postgres = serverNamed('postgres')!;
+    expect(declaration(postgres)).toContain('  replicas: 1,\n');
+    expect(declaration(postgres)).toContain(
+      "  database: { name: 'app', credentials: Credentials.fromSecretName('postgres-password', { key: 'app-password' }) },\n",
+    );
+    expect(createSecretCommand(postgres)).toBe(
+      'kubectl -n prod create secret generic postgres-password --from-literal=password="$(openssl rand -hex 24)" --from-literal=app-password="$(openssl rand -hex 24)"',
     );
   });
 

@@ -22,16 +22,29 @@ const TAKEN: Readonly<Record<string, string>> = {
 };
 
 /** What the examples choose. Their class, version and password follow from src/software. `about` has at most 80 characters. */
-const CHOICES: Readonly<Record<string, Pick<Server, 'about' | 'gibibytes'> & { variant?: string }>> = {
+const CHOICES: Readonly<
+  Record<string, Pick<Server, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'> & { variant?: string }>
+> = {
   etcd: { about: 'etcd 3.6, as a quorum', gibibytes: 20 },
   kafka: { about: 'Kafka 4.3 without ZooKeeper (KRaft)', gibibytes: 20 },
   memcached: { about: 'Memcached 1.6, whose pods store nothing on disk and do not know each other' },
-  mysql: { about: 'MySQL 8.4, with a primary and read-only replicas', gibibytes: 20 },
+  mysql: {
+    about: 'MySQL 8.4, as one pod with a database for your application',
+    replicas: 1,
+    hasDatabase: true,
+    gibibytes: 20,
+  },
   nats: { about: 'NATS 2.14 with JetStream, as a quorum', gibibytes: 10 },
   // A bare tag can move to another release of Debian, whose C library sorts text differently.
-  postgres: { about: 'Postgres 17, with a primary and read-only standbys', gibibytes: 20, variant: 'trixie' },
+  postgres: {
+    about: 'Postgres 17, as one pod with a database for your application',
+    replicas: 1,
+    hasDatabase: true,
+    gibibytes: 20,
+    variant: 'trixie',
+  },
   prometheus: { about: 'Prometheus 3, whose replicas each scrape all targets', gibibytes: 20 },
-  redis: { about: 'Redis 8, with a primary and read-only replicas', gibibytes: 10 },
+  redis: { about: 'Redis 8, as one pod that keeps its data on a volume', replicas: 1, gibibytes: 10 },
   zookeeper: { about: 'ZooKeeper 3.9, as a quorum', gibibytes: 10 },
 };
 
@@ -76,8 +89,9 @@ function serversText(): string {
         ...(['id', 'title', 'about', 'className', 'version', 'claims'] as const).map(
           (name) => `    ${name}: ${quoted(server[name])},`,
         ),
-        ...(server.gibibytes === undefined ? [] : [`    gibibytes: ${server.gibibytes},`]),
-        `    needsPassword: ${server.needsPassword},`,
+        ...(['replicas', 'hasDatabase', 'gibibytes', 'needsPassword'] as const)
+          .filter((name) => server[name] !== undefined)
+          .map((name) => `    ${name}: ${server[name]},`),
         `    identities: ${literal(server.identities)},`,
         '  },',
       ].join('\n'),

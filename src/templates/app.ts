@@ -1,5 +1,5 @@
 import { CDK8S_APP } from './cdk8s-app';
-import { NAMESPACE, chartModule, passwordSecret } from './example';
+import { NAMESPACE, chartModule, createSecretCommand } from './example';
 import type { Server } from './server';
 
 /** The package that an app uses, as its own manifest tells it. */
@@ -131,7 +131,7 @@ jobs:
 
 /** What is typed next, each with what it does. */
 export function nextSteps({ name, server, from }: AppPlan): string {
-  const secret = passwordSecret(server);
+  const createSecret = createSecretCommand(server);
   const steps: ReadonlyArray<readonly [command: string, does: string]> = [
     [
       'npm install',
@@ -142,14 +142,7 @@ export function nextSteps({ name, server, from }: AppPlan): string {
     ['npm test', 'compares pod names, volume claims and start order with the snapshot'],
     ['npm run synth', `checks the manifests and writes dist/${name}.k8s.yaml; commit that too`],
     [`kubectl create namespace ${NAMESPACE}`, 'if it does not exist yet'],
-    ...(secret === undefined
-      ? []
-      : [
-          [
-            `kubectl -n ${NAMESPACE} create secret generic ${secret} --from-literal=password="$(openssl rand -base64 24)"`,
-            '',
-          ] as const,
-        ]),
+    ...(createSecret === undefined ? [] : [[createSecret, ''] as const]),
     ['kubectl apply -f dist/', `starts ${server.title}`],
   ];
   const width = Math.max(...steps.filter(([, does]) => does !== '').map(([command]) => command.length));

@@ -8,15 +8,30 @@ export function passwordSecret({ id, needsPassword }: Pick<Server, 'id' | 'needs
   return needsPassword ? `${id}-password` : undefined;
 }
 
+/** The key of that Secret which has the password of the application's user. */
+const APP_PASSWORD_KEY = 'app-password';
+
+/** The one command that creates all passwords of an example. Hexadecimal digits need no escaping in a URL. */
+export function createSecretCommand(server: Server): string | undefined {
+  const secret = passwordSecret(server);
+  if (secret === undefined) return undefined;
+  const keys = server.hasDatabase ? ['password', APP_PASSWORD_KEY] : ['password'];
+  const values = keys.map((key) => `--from-literal=${key}="$(openssl rand -hex 24)"`);
+  return `kubectl -n ${NAMESPACE} create secret generic ${secret} ${values.join(' ')}`;
+}
+
 /** The whole declaration of a server, by its class. */
 export function declaration(server: Server): string {
-  const { id, className, version, gibibytes } = server;
+  const { id, className, version, replicas, gibibytes, hasDatabase } = server;
   const secret = passwordSecret(server);
+  const appCredentials = `Credentials.fromSecretName('${secret}', { key: '${APP_PASSWORD_KEY}' })`;
   const props = [
     `version: '${version}'`,
     'corrections: Corrections.V1',
+    ...(replicas === undefined ? [] : [`replicas: ${replicas}`]),
     ...(gibibytes === undefined ? [] : [`storage: Size.gibibytes(${gibibytes})`]),
     ...(secret === undefined ? [] : [`credentials: Credentials.fromSecretName('${secret}')`]),
+    ...(hasDatabase ? [`database: { name: 'app', credentials: ${appCredentials} }`] : []),
   ];
   return `new ${className}(this, '${id}', {\n${props.map((prop) => `  ${prop},\n`).join('')}});`;
 }

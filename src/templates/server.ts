@@ -8,6 +8,10 @@ export interface Server {
   /** Its class, as the package exports it. */
   readonly className: string;
   readonly version: string;
+  /** Number of members; absent if it is the default of the class. */
+  readonly replicas?: number;
+  /** Whether it has a database and a user for the application. */
+  readonly hasDatabase?: boolean;
   /** Size of each member's volume; absent if it keeps nothing. */
   readonly gibibytes?: number;
   /** Whether it starts with a Secret alone, which the author names. */

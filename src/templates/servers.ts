@@ -52,47 +52,46 @@ export const SERVERS: readonly Server[] = [
   {
     id: 'mysql',
     title: 'MySQL',
-    about: 'MySQL 8.4, with a primary and read-only replicas',
+    about: 'MySQL 8.4, as one pod with a database for your application',
     className: 'MySql',
     version: '8.4.11',
     claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
+    replicas: 1,
+    hasDatabase: true,
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/mysql
   headless Service  mysql.prod.svc.cluster.local (not-ready addresses published)
   selector          app.kubernetes.io/name=mysql, cdk8s-stateful.dev/set=mysql
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1 (IfHealthyBudget)
-  start             0 1 2, all at once
-  update            2, then 1, then 0, each when the one before is ready
-  scale down        2 1 0, all surplus ones at once
+  budget            maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
+  start             0
+  update            0
+  scale down        0
   #  pod      fqdn                                  claims
   0  mysql-0  mysql-0.mysql.prod.svc.cluster.local  data-mysql-0
-  1  mysql-1  mysql-1.mysql.prod.svc.cluster.local  data-mysql-1
-  2  mysql-2  mysql-2.mysql.prod.svc.cluster.local  data-mysql-2
 `,
   },
   {
     id: 'redis',
     title: 'Redis',
-    about: 'Redis 8, with a primary and read-only replicas',
+    about: 'Redis 8, as one pod that keeps its data on a volume',
     className: 'Redis',
     version: '8.8.2',
     claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"10Gi"}},"volumeMode":"Filesystem"}]',
+    replicas: 1,
     gibibytes: 10,
     needsPassword: true,
     identities: `StatefulSet prod/redis
   headless Service  redis.prod.svc.cluster.local (not-ready addresses published)
   selector          app.kubernetes.io/name=redis, cdk8s-stateful.dev/set=redis
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1 (IfHealthyBudget)
-  start             0 1 2, all at once
-  update            2, then 1, then 0, each when the one before is ready
-  scale down        2 1 0, all surplus ones at once
+  budget            maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
+  start             0
+  update            0
+  scale down        0
   #  pod      fqdn                                  claims
   0  redis-0  redis-0.redis.prod.svc.cluster.local  data-redis-0
-  1  redis-1  redis-1.redis.prod.svc.cluster.local  data-redis-1
-  2  redis-2  redis-2.redis.prod.svc.cluster.local  data-redis-2
 `,
   },
   {
@@ -121,24 +120,24 @@ export const SERVERS: readonly Server[] = [
   {
     id: 'postgres',
     title: 'Postgres',
-    about: 'Postgres 17, with a primary and read-only standbys',
+    about: 'Postgres 17, as one pod with a database for your application',
     className: 'Postgres',
     version: '17.11-trixie',
     claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
+    replicas: 1,
+    hasDatabase: true,
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/postgres
   headless Service  postgres.prod.svc.cluster.local (not-ready addresses published)
   selector          app.kubernetes.io/name=postgres, cdk8s-stateful.dev/set=postgres
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1 (IfHealthyBudget)
-  start             0 1 2, all at once
-  update            2, then 1, then 0, each when the one before is ready
-  scale down        2 1 0, all surplus ones at once
+  budget            maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
+  start             0
+  update            0
+  scale down        0
   #  pod         fqdn                                        claims
   0  postgres-0  postgres-0.postgres.prod.svc.cluster.local  data-postgres-0
-  1  postgres-1  postgres-1.postgres.prod.svc.cluster.local  data-postgres-1
-  2  postgres-2  postgres-2.postgres.prod.svc.cluster.local  data-postgres-2
 `,
   },
   {
