@@ -8,6 +8,8 @@ import { etcdQuorum } from './etcd/quorum';
 import { etcdQuorumLost } from './etcd/quorum-lost';
 import { etcdStart } from './etcd/start';
 import { etcdUpdateBesideEviction } from './etcd/update-beside-eviction';
+import { firstApp } from './first-app';
+import { giteaLifeCycle } from './gitea/life-cycle';
 import { glusterVolume } from './glusterfs/volume';
 import { IDLE_COST } from './idle/idle-cost';
 import { memcachedCache } from './memcached/cache';
@@ -59,6 +61,8 @@ export const SYSTEMS: readonly Scenario[] = [
   webUpdatePolicies,
   webDeployment,
   ...COPYING,
+  firstApp,
+  giteaLifeCycle,
   ...NAMED,
   redisCache,
   ...REDIS_7,
