@@ -6,6 +6,18 @@ import { exampleNames, EXAMPLES, manifestFolder } from '../../scripts/docs/examp
 import { synthExample } from '../../scripts/docs/synth-examples';
 import { IdentitySnapshot, StatefulWorkload } from 'cdk8s-stateful';
 
+const BOOTSTRAP_TOGETHER = ['parallel-update-drops-quorum: the members bootstrap together, which needs Parallel'];
+const ONE_MEMBER = 'pdb-single-replica: the server has one member, which a drain has to stop';
+const SHOP = [ONE_MEMBER, 'stateful-without-storage: a cache keeps nothing', ONE_MEMBER];
+const ACKNOWLEDGED: Record<string, string[]> = {
+  'coredns-negative-cache': BOOTSTRAP_TOGETHER,
+  'elasticsearch': BOOTSTRAP_TOGETHER,
+  'etcd': BOOTSTRAP_TOGETHER,
+  'glusterfs': BOOTSTRAP_TOGETHER,
+  'mongodb': BOOTSTRAP_TOGETHER,
+  'shop': [...SHOP, ...SHOP],
+};
+
 describe.each(exampleNames())('the example %s', (name) => {
   const text = (file: string) => readFileSync(join(EXAMPLES, name, file), 'utf8');
   let first: ReturnType<typeof synthExample> | undefined;
@@ -50,14 +62,10 @@ describe.each(exampleNames())('the example %s', (name) => {
   });
 
   test('acknowledges nothing but what its members choose', () => {
-    const acknowledged = [
-      ...[...synthesized().manifests.values()].join('').matchAll(/cdk8s-stateful\.dev\/ignore: (.*)/g),
-    ].map(([, value]) => value);
-    expect(acknowledged).toEqual(
-      ['coredns-negative-cache', 'elasticsearch', 'etcd', 'glusterfs', 'mongodb'].includes(name)
-        ? ['"parallel-update-drops-quorum: the members bootstrap together, which needs Parallel"']
-        : [],
-    );
+    const acknowledged = synthesized()
+      .charts.flatMap((chart) => chart.toJson())
+      .flatMap(({ metadata }) => metadata.annotations?.['cdk8s-stateful.dev/ignore']?.split('\n') ?? []);
+    expect(acknowledged).toEqual(ACKNOWLEDGED[name] ?? []);
   });
 
   test('keeps every name, claim, budget and order', () => {

@@ -335,11 +335,12 @@ data:
 
     # Silence cannot tell the primary that this member is empty: one with data may just be down. The image has no other program that listens.
     wait_as_empty() {
-      local folder=$PGHOST/empty
+      local folder=$PGHOST/empty options=()
       # Where the node has huge pages and the pod has none, an attempt to use them can end in a bus error.
-      init_folder --pgdata="$folder" --no-sync --wal-segsize=1 --set=huge_pages=off
+      if is_at_least 16; then options=(--set=huge_pages=off); fi
+      init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
       postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
-        --shared_buffers=1MB --fsync=off --log_min_messages=panic &
+        --shared_buffers=1MB --huge_pages=off --fsync=off --log_min_messages=panic &
       # shellcheck disable=SC2034 # lib.sh reads it.
       server=$!
       until primary_answers; do
@@ -431,10 +432,8 @@ data:
     }
 
     restore() {
-      local existing='/^CREATE ROLE postgres;$/'
       echo "Restoring the backup."
-      gzip -dc "$BACKUP" | LC_ALL=C sed "1,$existing{${existing}d;}" | private_sql > /dev/null ||
-        fail "The backup cannot be restored, for the reason above. The next start begins anew."
+      /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start begins anew."
     }
 
     run_init_scripts() {
@@ -451,12 +450,14 @@ data:
     }
 
     create() {
-      local arguments
+      local arguments no_limits=(--statement_timeout=0)
+      [ -e "$BACKUP" ] || [ ! -e "$VOLUME/restore.pending" ] || fail "$(cat "$VOLUME/restore.pending")"
       echo "No member has data. Creating the database."
       read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
       init_folder --pgdata="$NEW" --data-checksums "${arguments[@]}"
       # Limits that are meant for clients would end a long restore.
-      start_private_server "$NEW" "${settings[@]}" --statement_timeout=0 --transaction_timeout=0
+      if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
+      start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}"
       if [ -e "$BACKUP" ]; then
         restore
         set_accounts
@@ -485,9 +486,10 @@ data:
 
     # inspect POD ARGUMENT...: runs SQL on any member as the administrator, who alone may read the files of the log.
     inspect() {
-      local host=$1.$MEMBER_DOMAIN target=
+      local host=$1.$MEMBER_DOMAIN target='' only_scram=''
       [ "$1" != "$FIRST_POD" ] || host=$PRIMARY_HOST
-      [ "$1" = "$POD_NAME" ] || target="$(login "$host" postgres)${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}"
+      if is_at_least 16; then only_scram=${POSTGRES_PASSWORD:+ require_auth=scram-sha-256}; fi
+      [ "$1" = "$POD_NAME" ] || target=$(login "$host" postgres)$only_scram
       PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${@:2}"
     }
 
@@ -583,6 +585,9 @@ data:
     # Exists on a standby that has writes which its primary lacks.
     OTHER_HISTORY=$VOLUME/other-history
 
+    # In the Debian image, /usr/bin/psql is a Perl wrapper that takes 40 ms of CPU time for each probe. The program itself is in this folder.
+    [ -z "${PG_MAJOR:-}" ] || PATH=/usr/lib/postgresql/$PG_MAJOR/bin:$PATH
+
     fail() {
       echo "$*" >&2
       exit 1
@@ -592,6 +597,11 @@ data:
     report() {
       [ "$1" = "${reported:-}" ] || echo "$1"
       reported=$1
+    }
+
+    # is_at_least MAJOR_VERSION: the image sets the variable.
+    is_at_least() {
+      [ "${PG_MAJOR:-17}" -ge "$1" ]
     }
 
     is_primary() {
@@ -841,6 +851,194 @@ data:
     key_and_certificate() {
       cat /etc/tls/tls.key && echo && cat /etc/tls/tls.crt
     }
+  restore.sh: |
+    #!/bin/bash
+    # restore.sh FILE: loads a dump into the new server at $PGHOST, which has no clients. The dump is of pg_dumpall or pg_dump,
+    # as SQL or as an archive, and may be compressed with gzip. Only statements before its first object are ever rewritten.
+    set -euo pipefail
+    . /scripts/lib.sh
+    export LC_ALL=C
+
+    file=$1
+    # The lines of the dump that say what kind it is, and which roles it needs.
+    OUTLINE=$PGHOST/outline
+    # The name of a role as pg_dump writes it.
+    NAME='("([^"]|"")+"|[a-z_][a-z0-9_]*)'
+
+    unpacked() {
+      if [ "$(head -c 2 "$file" | od -An -tx1)" = ' 1f 8b' ]; then gzip -dc "$file"; else cat "$file"; fi
+    }
+
+    is_archive() {
+      [[ $(head -c 7 <(unpacked 2> /dev/null) | tr -d '\0') =~ ^(PGDMP|toc\.dat) ]]
+    }
+
+    # An archive goes into the database of the application. Without one, it keeps its own name.
+    archive_options() {
+      echo --no-tablespaces
+      [ -n "${POSTGRES_DB:-}" ] || grep -q '^; *dbname: postgres$' <(pg_restore --list < <(unpacked)) || echo --create
+    }
+
+    statements() {
+      local options
+      if is_archive; then
+        mapfile -t options < <(archive_options)
+        # gzip finds damage only at the end, which pg_restore need not read.
+        unpacked | { pg_restore --file=- "${options[@]}" && cat > /dev/null; }
+      else
+        unpacked
+      fi
+    }
+
+    write_outline() {
+      statements | sed -nE -e '1s/.*/first line\n&/p' -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
+        -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
+        > "$OUTLINE"
+    }
+
+    has() {
+      grep -qaE "$1" "$OUTLINE"
+    }
+
+    # psql cannot tell a file that ends between two statements, or between two rows, from a whole one.
+    check_ending() {
+      local marks
+      [ -s "$OUTLINE" ] || fail "The dump is empty."
+      marks=$(grep -aE '^-- PostgreSQL database (cluster )?dump( complete)?$' "$OUTLINE") || return 0
+      [ "${marks##*$'\n'}" = "${marks%%$'\n'*} complete" ] || fail "The dump is cut off: it does not end with the line \"${marks%%$'\n'*} complete\"."
+    }
+
+    # A dump of one database names roles without creating them.
+    create_named_roles() {
+      local roles
+      roles=$(sed -nE -e "s/^SET SESSION AUTHORIZATION '([a-z_][a-z0-9_]*)';\$/ TO \1/p" -e 's/^CREATE USER MAPPING FOR / TO /p' \
+        -e '/^(ALTER|GRANT|REVOKE|CREATE POLICY) /p' "$OUTLINE" |
+        grep -aoE " (TO|FROM|FOR ROLE) $NAME(, $NAME)*" | grep -aoE "$NAME" | sort -u) || return 0
+      private_sql --set roles="$roles" <<'END'
+    SELECT DISTINCT format('CREATE ROLE %I', name) FROM string_to_table(:'roles', E'\n') written, unnest(parse_ident(written)) name
+    WHERE name !~ '^(pg_|public$|none$)' AND to_regrole(written) IS NULL \gexec
+    END
+    }
+
+    # A dump that names no database goes into that of the application. Sets $PGDATABASE.
+    prepare_database() {
+      if [ -n "${POSTGRES_DB:-}" ]; then
+        private_sql --set name="$POSTGRES_DB" <<< 'CREATE DATABASE :"name"'
+        export PGDATABASE=$POSTGRES_DB
+        # An owner that the dump does not know gets the database later, together with its content.
+        private_sql --set name="$POSTGRES_DB" --set owner="$APP_USER" \
+          <<< "SELECT format('ALTER DATABASE %I OWNER TO %I', :'name', rolname) FROM pg_roles WHERE rolname = :'owner' \\gexec"
+      fi
+      if has '^CREATE SCHEMA "?public"?;$'; then private_sql --command='DROP SCHEMA public'; fi
+    }
+
+    # Prints a statement from the beginning of a dump, unless it would fail on a new server: there is nothing to drop, and
+    # postgres exists and must stay a superuser. Postgres 16 refuses most grantors of older servers, and only 17 has that timeout.
+    adapt() {
+      case $1 in
+        'CREATE ROLE postgres;' | 'CREATE ROLE "postgres";' | 'ALTER ROLE postgres WITH '* | 'ALTER ROLE "postgres" WITH '*) ;;
+        'ALTER ROLE '*) printf '%s\n' "$1" ;;
+        'DROP '* | 'ALTER '*' DROP '* | 'CREATE OR REPLACE VIEW '* | 'SELECT pg_catalog.lo_unlink('* | 'SET transaction_timeout = 0;') ;;
+        'GRANT '*' GRANTED BY '*) printf '%s;\n' "${1% GRANTED BY *}" ;;
+        *) printf '%s\n' "$1" ;;
+      esac
+    }
+
+    # Passes a dump on, with the statements adapted that come before its first object or database.
+    adapt_beginning() {
+      local line statement
+      local complete="^([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
+      local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
+      while IFS= read -r line; do
+        if [[ "$line " =~ $of_beginning ]]; then
+          statement=$line
+          while ! [[ $statement =~ $complete ]] && IFS= read -r line; do statement+=$'\n'$line; done
+          adapt "$statement"
+        else
+          printf '%s\n' "$line"
+          [[ $line =~ ^(--|\\(un)?restrict |$) && ! $line =~ ^--\ (Data\ for\ )?Name:\  ]] || exec cat
+        fi
+      done
+      printf %s "$line"
+    }
+
+    write_outline
+    check_ending
+    has '^CREATE (ROLE|USER) ([^M]|M[^A])' || create_named_roles
+    has '^\\connect ' || prepare_database
+    # SQL that somebody has written by hand stays as it is.
+    if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then filter=adapt_beginning; else filter='cat'; fi
+    statements | $filter | private_sql > /dev/null
+    rm "$OUTLINE"
+    PGDATABASE=postgres private_sql --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/restored.sql
+  restored.sql: |
+    -- Runs after a dump is loaded, and fits its roles to this server. app_user and app_database are empty without the prop database.
+    SET search_path = pg_catalog;
+    SET client_min_messages = warning;
+
+    -- Every server of the class has these two roles. On other servers, the application often logs in as a superuser.
+    SELECT to_regrole('replication') IS NULL OR to_regrole('postgres_exporter') IS NULL AS is_foreign \gset
+    SELECT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND rolsuper) AS was_superuser \gset
+    -- A user that was a superuser, or did not exist, has no rights of its own to its tables.
+    SELECT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database')
+      AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND NOT rolsuper) AS takes_over \gset
+
+    SELECT format('The dump has no database %s, so the application gets an empty one. It has: %s.', :'app_database', string_agg(datname, ', '))
+    FROM pg_database WHERE NOT datistemplate HAVING :'app_database' <> '' AND NOT bool_or(datname = :'app_database');
+
+    \if :takes_over
+      SELECT format('CREATE ROLE %I', :'app_user') WHERE NOT :'was_superuser'::boolean \gexec
+      ALTER DATABASE :"app_database" OWNER TO :"app_user";
+      \connect :app_database
+      SET search_path = pg_catalog;
+      -- REASSIGN OWNED refuses the objects of postgres, and would also move other databases. Numbers below 16384 are the system's.
+      WITH owned (class, id, owner) AS (
+        SELECT tableoid, oid, nspowner FROM pg_namespace WHERE nspname !~ '^pg_' AND nspowner <> 'pg_database_owner'::regrole
+        UNION ALL SELECT tableoid, oid, relowner FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f')
+        UNION ALL SELECT tableoid, oid, typowner FROM pg_type
+        UNION ALL SELECT tableoid, oid, proowner FROM pg_proc
+        UNION ALL SELECT tableoid, oid, oprowner FROM pg_operator
+        UNION ALL SELECT tableoid, oid, collowner FROM pg_collation
+        UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
+        UNION ALL SELECT tableoid, oid, cfgowner FROM pg_ts_config
+        UNION ALL SELECT tableoid, oid, dictowner FROM pg_ts_dict
+      ), chosen AS (
+        SELECT * FROM owned WHERE id >= 16384
+        UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner FROM pg_largeobject_metadata
+      )
+      SELECT format('ALTER %s %s OWNER TO %I', replace(type, 'statistics object', 'statistics'), identity, :'app_user')
+      FROM chosen JOIN pg_roles ON pg_roles.oid = owner, pg_identify_object(class, id, 0)
+      WHERE rolname <> :'app_user' AND (rolsuper OR NOT :'was_superuser'::boolean)
+        -- Parts of an extension stay. Parts of another object, such as the sequence of a column, follow that.
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0
+          AND (deptype IN ('e', 'i') OR (deptype = 'a' AND type = 'sequence'))) \gexec
+      SELECT format('%s now owns the database %s.', :'app_user', :'app_database');
+      \connect postgres
+      SET search_path = pg_catalog;
+    \endif
+
+    CREATE TEMPORARY TABLE limited AS
+    SELECT oid, rolname, rolsuper FROM pg_roles
+    WHERE rolname <> 'postgres' AND rolname !~ '^pg_' AND (rolname = :'app_user' OR :'is_foreign'::boolean);
+
+    SELECT format('The role %s is no longer a superuser.', rolname) FROM limited WHERE rolsuper;
+    SELECT format('ALTER ROLE %I NOSUPERUSER NOCREATEROLE NOREPLICATION NOBYPASSRLS', rolname) FROM limited WHERE rolsuper \gexec
+    -- The member of a superuser can become one, and so can a role that runs programs or reaches the files of the server.
+    SELECT format('REVOKE %s FROM %s CASCADE', roleid::regrole, member::regrole) FROM pg_auth_members
+    WHERE member IN (SELECT oid FROM limited) AND EXISTS (
+      SELECT FROM pg_roles WHERE (rolsuper OR rolname IN ('pg_execute_server_program', 'pg_read_server_files', 'pg_write_server_files'))
+        AND pg_has_role(roleid, oid, 'MEMBER')) \gexec
+    -- The scripts work in the first of these as postgres, and new databases are copies of the second.
+    SELECT format('ALTER DATABASE %I OWNER TO postgres', datname) FROM pg_database
+    WHERE datname IN ('postgres', 'template1') AND datdba IN (SELECT oid FROM limited) \gexec
+
+    -- accounts.sql leaves the attributes of existing roles alone.
+    SELECT format('ALTER ROLE %I LOGIN', rolname) FROM pg_roles WHERE rolname IN (:'app_user', 'replication', 'postgres_exporter') \gexec
+    SELECT 'ALTER ROLE replication REPLICATION' WHERE to_regrole('replication') IS NOT NULL \gexec
+
+    SELECT format('These roles have no password that this server accepts, until you declare or set one: %s.', string_agg(rolname, ', ' ORDER BY rolname))
+    FROM pg_authid WHERE rolcanlogin AND rolname NOT IN (:'app_user', 'postgres', 'replication', 'postgres_exporter')
+      AND coalesce(rolpassword, '') NOT LIKE 'SCRAM-%' HAVING count(*) > 0;
   start.sh: |
     #!/bin/bash
     # start.sh SETTING...: starts a member, and stays as process 1. In that place Postgres would take each orphan of a probe
@@ -899,7 +1097,7 @@ data:
       /scripts/fill.sh "${settings[@]}" &
       wait $!
     fi
-    rm -f "$VOLUME/restore.sql.gz"
+    rm -f "$VOLUME"/restore.*
     # The kubelet opens the volume to the group, which Postgres refuses.
     chmod 00700 "$PGDATA"
     # After a crash, these name a process of the old container, whose number may be in use again.
@@ -1282,18 +1480,42 @@ data:
       past=$(echo "$2" | tr ' ' '\n' | grep -v "^$1:" | tail -n "$TERMS_KEPT" | xargs)
     }
 
-    # The variables of this process count for more than what is stored, which FUNCTION FLUSH or FUNCTION RESTORE may have replaced.
-    add_tick() {
+    # Whether this is still the same primary, with the history that the last tick has left. This answers nearly every round with one client
+    # and no other program, which halves the cost of an idle member.
+    is_unchanged() {
+      [ -n "$current" ] && [ ! -e "$WAITING" ] || return
+      state=$(ask_own_server 2> /dev/null <<END
+    info replication
+    $LIST_LIBRARIES
+    ping
+    END
+      ) || return
+      case $state in *master_replid:"${current#?}"*) ;; *) return 1 ;; esac
+      has_line role:master "$state" && has_line "--now $current:$tick" "$state" || return
+      case $state in
+        *"--past $past"[[:cntrl:]]*) return 0 ;;
+        *--past*) return 1 ;;
+        *) [ -z "$past" ] ;;
+      esac
+    }
+
+    # Fails unless this is the primary. The variables of this process count for more than what is stored, which FUNCTION FLUSH or
+    # FUNCTION RESTORE may have replaced.
+    prepare_tick() {
       info=$(ask_own_server info replication 2> /dev/null) || return
       if ! has_line role:master "$info"; then
         current=
-        return
+        return 1
       fi
       [ ! -e "$WAITING" ] || return
       stored=$(stored_history ask_own_server) || return
       term=$(term_of "$info")
       [ "$term" = "$current" ] || begin_term "$term" "$stored"
-      [ "$stored" = "${past:+$past }$current:$tick" ] || store past "$past" || return
+      [ "$stored" = "${past:+$past }$current:$tick" ] || store past "$past"
+    }
+
+    add_tick() {
+      is_unchanged || prepare_tick || return
       store now "$current:$((tick + 1))" && tick=$((tick + 1))
     }
 
@@ -1317,6 +1539,8 @@ data:
     SECONDS_WITH_WITNESS=10
     SECONDS_WITHOUT_WITNESS=60
     SECONDS_FOR_FAILOVER=60
+    # In seconds. No member can have newer data then, and each round costs CPU time.
+    PAUSE_WHILE_ALL_FOLLOW=3
     # As min-replicas-to-write. Other scripts refuse writes with 1000, which this one must not undo.
     FENCE=999
 
@@ -1417,7 +1641,11 @@ data:
 
     # guard_primary INFO
     guard_primary() {
-      if [ -z "$usually_needed" ] && [ "$(replicas_in_contact "$1")" -ge $(($(members | wc -l) - 1)) ]; then return; fi
+      count_contacts "$1"
+      if [ -z "$usually_needed" ] && [ "$in_contact" -ge "$member_count" ]; then
+        pause=$PAUSE_WHILE_ALL_FOLLOW
+        return
+      fi
       use_current_password && find_newer_copies || return
       # After FUNCTION FLUSH, the clock stores the history again within a second.
       [ -n "$own_history" ] || return
@@ -1453,7 +1681,9 @@ data:
 
     usually_needed=
     [ ! -e "$WAITING" ] || open_port
-    while sleep 1; do
+    pause=1
+    while sleep "$pause"; do
+      pause=1
       replication=$(ask_own_server info replication 2> /dev/null) || continue
       if has_line role:master "$replication"; then
         guard_primary "$replication"
@@ -1661,9 +1891,14 @@ data:
       return 1
     }
 
-    # replicas_in_contact INFO: how many replicas a primary has heard from in the last five seconds.
-    replicas_in_contact() {
-      echo "$1" | grep -Ec '^slave[0-9]+:.*,port=6379,state=online,.*,lag=[0-5][^0-9]' || true
+    # count_contacts INFO: sets $member_count, and $in_contact to the primary plus the replicas that it has heard from in the last five seconds.
+    # It starts no process, since it runs all the time.
+    count_contacts() {
+      member_count=0 in_contact=1
+      while read -r _; do member_count=$((member_count + 1)); done < /scripts/members
+      for line in $1; do
+        case $line in slave[0-9]*:*,port=6379,state=online,*,lag=[0-5][!0-9]*) in_contact=$((in_contact + 1)) ;; esac
+      done
     }
 
     # count_keys INFO
@@ -1749,6 +1984,7 @@ data:
   ready.sh: |
     #!/bin/sh
     # Ready is the primary, a replica that follows it, and a replica with data whose primary is away.
+    # shellcheck disable=SC2154 # count_contacts sets $in_contact and $member_count.
     set -eu
     . /scripts/lib.sh
 
@@ -1761,7 +1997,8 @@ data:
 
     # The Sentinels can replace a primary that is cut off from most members, and its data then grows old.
     may_have_been_replaced() {
-      [ $(($(replicas_in_contact "$info") + 1)) -le $(($(members | wc -l) / 2)) ] || return 1
+      count_contacts "$info"
+      [ "$in_contact" -le $((member_count / 2)) ] || return 1
       ! ask_own_sentinel sentinel ckquorum "$MASTER_NAME" > /dev/null || ! is_named_by_own_sentinel
     }
 
@@ -2000,8 +2237,10 @@ data:
       start_log_with dump.rdb
     elif [ -s restore.rdb ] && [ "$primary" = "$own_host" ]; then
       start_log_with restore.rdb
+    elif [ -e restore.pending ] && [ "$primary" = "$own_host" ]; then
+      fail "$(cat restore.pending)"
     fi
-    rm -f restore.rdb replacement.rdb
+    rm -f restore.* replacement.rdb
     sync .
 
     {
