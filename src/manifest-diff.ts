@@ -1,5 +1,6 @@
 import { App } from 'cdk8s';
 import { ManifestComparison } from './changes/manifest-change';
+import type { Settings } from './checker/settings';
 import { manifestParts } from './private/inputs/manifest-parts';
 import { changes } from './private/on-demand';
 import { describeArgument } from './private/validation/describe-argument';
@@ -12,6 +13,12 @@ export interface ManifestDiffProps {
    * @default - the newest supported version
    */
   readonly kubernetesVersion?: string;
+  /**
+   * Tool that applies the manifests: `helm`, `argo-cd`, `flux` or `kubectl`. With `helm`, passwords that a chart generates count as unchanged.
+   *
+   * @default - a generated password that differs is a hazard
+   */
+  readonly appliedBy?: string;
 }
 
 /**
@@ -24,21 +31,26 @@ export interface ManifestDiffProps {
  */
 export class ManifestDiff {
   private readonly minor: number;
+  private readonly settings: Settings;
 
   /**
-   * @param props Kubernetes version
-   * @throws if the version is not 1.27 or later
+   * @param props Kubernetes version, and the tool that applies the manifests
+   * @throws if the version is not 1.27 or later, or if the tool is not known
    */
   constructor(props: ManifestDiffProps = {}) {
-    const { kubernetesVersion } = props ?? {};
-    const { parseMinor, versionsOf } = changes();
+    const { kubernetesVersion, appliedBy } = props ?? {};
+    const { APPLIED_BY_CHOICES, DEFAULT_SETTINGS, isAppliedBy, parseMinor, versionsOf } = changes();
     const minor = parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && kubernetesVersion !== null && minor === undefined) {
       throw new Error(
         `kubernetesVersion ${describeArgument(kubernetesVersion)} is not a version of Kubernetes from 1.27 on; write for example '1.31'`,
       );
     }
+    if (appliedBy !== undefined && appliedBy !== null && !isAppliedBy(appliedBy)) {
+      throw new Error(`appliedBy ${describeArgument(appliedBy)} is not a known tool; ${APPLIED_BY_CHOICES}`);
+    }
     this.minor = versionsOf(minor).minor;
+    this.settings = { ...DEFAULT_SETTINGS, appliedBy: appliedBy ?? undefined };
   }
 
   /**
@@ -84,7 +96,7 @@ export class ManifestDiff {
       forecasts,
       notices,
       notJudged,
-    } = changes().compareTexts(rendering('old', before), rendering('new', after), this.minor);
+    } = changes().compareTexts(rendering('old', before), rendering('new', after), this.minor, this.settings);
     return {
       changes: found.map(({ from, to, file: _, page: _page, procedure, accept, ...change }) => ({
         ...change,
@@ -97,7 +109,7 @@ export class ManifestDiff {
       notices: [...notices],
       ...(notJudged.length > 0 && {
         notJudged: notJudged.map(
-          ({ namespace, name, message }) => `${namespace && `${namespace}/`}${name}: ${message}`,
+          ({ namespace, name, field, message }) => `${namespace && `${namespace}/`}${name}: ${field}: ${message}`,
         ),
       }),
     };

@@ -138,6 +138,12 @@ function mysql(port: number): Server {
       },
       { what: 'the next release', old: { version: '8.0.33' }, now: { version: '8.4.2' } },
       {
+        what: 'the next release, with an option that it has removed',
+        old: { version: '8.0.33', ...options('--default-authentication-plugin=mysql_native_password') },
+        now: { version: '8.4.2' },
+        hazard: ['diff-setting-removed', /unknown variable 'default-authentication-plugin/],
+      },
+      {
         what: 'another password',
         now: { env: { MYSQL_ROOT_PASSWORD: 'second' } },
         hazard: [STORED, /Access denied/],

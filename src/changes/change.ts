@@ -38,10 +38,32 @@ export interface Accept {
   readonly setting?: string;
 }
 
-/** A change of a set whose effect on the data cannot be told from the manifests. */
+/** What a change that is to be reviewed is about. `data` means that the comparison of the data has found a question that it cannot answer. */
+export type Topic =
+  | 'data'
+  | 'version'
+  | 'credentials'
+  | 'ownership'
+  | 'command'
+  | 'privileges'
+  | 'resources'
+  | 'volumes'
+  | 'network'
+  | 'settings'
+  | 'probes'
+  | 'scheduling'
+  | 'rollout'
+  | 'metadata'
+  | 'other';
+
+/** A change that reaches a StatefulSet, and is neither a known hazard nor known to be harmless. It is to be reviewed. */
 export interface NotJudged {
   readonly namespace: string;
   readonly name: string;
+  readonly topic: Topic;
+  /** The field or key, in the StatefulSet or in an object that it uses. */
+  readonly field: string;
+  /** What could go wrong. */
   readonly message: string;
 }
 

@@ -2,12 +2,14 @@ import { hazard, none, ofWholeObject } from './change';
 import type { CompareOptions, Comparison } from './comparison';
 import { restartingTogether } from './data/members';
 import { isSame } from './differences';
-import { notices } from './notices';
+import { notices, unfetchedKindsOf } from './notices';
 import { reportAdded } from './objects/added';
+import { reportRemovedDependencies, reportRemovedVolumes } from './objects/needed-objects';
 import { reportRemoved, reportRemovedNamespaces } from './objects/removed';
 import { reportUnchanged, reportUpdated } from './objects/updated';
 import { Renderings } from './renderings';
 import { Results } from './results';
+import { reviewUsedObjects } from './review';
 import type { Json } from '../rules/rule';
 
 /**
@@ -17,7 +19,7 @@ import type { Json } from '../rules/rule';
 export function compare(before: readonly Json[], after: readonly Json[], options: CompareOptions): Comparison {
   const renderings = new Renderings(before, after, options);
   const results = new Results(renderings);
-  const { lines, unfetchedKinds } = notices(renderings.paired, renderings.live, renderings.after.configuration());
+  const unfetchedKinds = unfetchedKindsOf(renderings);
 
   reportDuplicates(renderings, results);
   for (const { old, next } of renderings.paired.pairs) {
@@ -29,8 +31,11 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportNewErrors(results);
   reportSharedQuorums(renderings, results);
   reportRemovedNamespaces(renderings, results);
+  reportRemovedVolumes(renderings, results);
+  reportRemovedDependencies(renderings, results);
+  reviewUsedObjects(renderings, results);
 
-  return results.toComparison(lines);
+  return results.toComparison(notices(renderings, (object) => results.isReported(object)));
 }
 
 function reportDuplicates({ paired }: Renderings, results: Results): void {

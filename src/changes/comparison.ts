@@ -15,6 +15,8 @@ export interface Forecast {
   readonly name: string;
   /** Ordinals in the order in which their pods restart: `2, 1, 0`, `4+3, 2+1, 0` if some restart together, or `none`. */
   readonly restarts: string;
+  /** The ordinals that a partition or OnDelete no longer holds. Their pods restart if they still run an earlier template. */
+  readonly mayRestart?: string;
 }
 
 /** The result of comparing two renderings. */

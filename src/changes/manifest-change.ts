@@ -72,6 +72,12 @@ export interface RestartForecast {
   readonly name: string;
   /** Numbers of the pods in the order of their restart, for example `2, 1, 0`. Pods that restart together are joined by `+`. `none` if no pod restarts. */
   readonly restarts: string;
+  /**
+   * Pods that a partition or `OnDelete` no longer holds, in the same form. They restart if they still run an earlier template.
+   *
+   * @default - there are none
+   */
+  readonly mayRestart?: string;
 }
 
 /** What an update does to the running sets. */
@@ -83,7 +89,7 @@ export interface ManifestComparison {
   /** Notes about the comparison itself, for example that manifests are incomplete or that some objects were not compared. */
   readonly notices: string[];
   /**
-   * Changes whose effect on the data cannot be told from the manifests, each with the name of its set.
+   * Changes to review, which are neither known hazards nor known to be harmless. Each names its set, the field or key, and what could go wrong.
    *
    * @default - there are none
    */

@@ -1,106 +1,128 @@
 import { replacedByClass } from './copy-advice';
-import { isSame } from './differences';
-import { filledIn } from './filled-in';
-import { isLive } from './kept';
-import { Pair, Pairs, kindOf } from './pairs';
+import type { ObjectChange } from './object-changes';
+import { kindOf } from './pairs';
+import type { Renderings } from './renderings';
+import { changedPaths, listed } from './review/concern';
+import { reviewMetadata } from './review/metadata';
 import { subject } from '../checker/reports/report';
 import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../identity/labels';
 import { namespaceOf } from '../rules/objects/object-set';
 import type { Json } from '../rules/rule';
-import { isMap } from '../rules/values/json';
 import { COPYING_PAGE } from '../software/copying';
 
-export interface Notices {
-  readonly lines: readonly string[];
-  /** Kinds that were not fetched from the cluster, so that their objects in the new rendering cannot be compared. */
-  readonly unfetchedKinds: ReadonlySet<string>;
-}
-
-/** Fewer that are missing may well have been removed. */
+/** Fewer missing objects than this may well have been removed. */
 const MANY = 3;
+/** How many changed fields of an object a note names. */
+const MOST_FIELDS = 3;
 
 /**
- * What is to be known before the changes are believed.
+ * Notes about the comparison itself.
  *
- * @param inUse ConfigMaps and Secrets of the new rendering that a set reads
+ * @param isReported whether an object has a hazard or has been reviewed
  */
-export function notices(
-  { pairs, others, repeatedBefore }: Pairs,
-  live: boolean,
-  inUse: ReadonlySet<Json> = new Set(),
-): Notices {
-  const [old, next] = [pairs.filter((pair) => pair.old !== undefined), pairs.filter((pair) => pair.next !== undefined)];
-  const both = old.filter((pair) => pair.next !== undefined).length;
-  const known = new Set(old.map((pair) => pair.old.kind));
-  const unfetchedKinds = new Set(
-    live ? next.map((pair): string => pair.next.kind).filter((kind) => !known.has(kind) && kind !== 'Deployment') : [],
-  );
-  const lines: string[] = [];
-  if (!live && isPart(both, old.length)) lines.push(part('new', 'old', both, old.length, 'removed'));
-  if (!live && isPart(both, next.length)) lines.push(part('old', 'new', both, next.length, 'new'));
-  if (unfetchedKinds.size > 0) {
-    lines.push(
-      `the old objects are from a cluster, and hold no ${[...unfetchedKinds].sort().join(', no ')}: those of the new rendering are not compared`,
+export function notices(renderings: Renderings, isReported: (object: Json) => boolean): string[] {
+  return [
+    ...aboutIncompleteRenderings(renderings),
+    ...aboutUnfetchedKinds(renderings),
+    ...aboutRepeatedObjects(renderings),
+    ...aboutReplacedServers(renderings),
+    ...aboutKeptKeys(renderings),
+    ...aboutOtherObjects(renderings, isReported),
+  ];
+}
+
+/** Kinds that were not fetched from the cluster, so that their objects in the new rendering cannot be compared. */
+export function unfetchedKindsOf({ live, paired: { pairs } }: Renderings): Set<string> {
+  if (!live) return new Set();
+  const fetched = new Set(pairs.map(({ old }) => old?.kind));
+  const rendered = pairs.flatMap(({ next }): string[] => (next === undefined ? [] : [next.kind]));
+  return new Set(rendered.filter((kind) => !fetched.has(kind) && kind !== 'Deployment'));
+}
+
+function aboutIncompleteRenderings({ live, paired: { pairs }, before, after }: Renderings): string[] {
+  // A side without any object is a path that was added or removed as a whole.
+  if (live || before.all.objects.length === 0 || after.all.objects.length === 0) return [];
+  const inOld = pairs.filter(({ old }) => old !== undefined).length;
+  const inNew = pairs.filter(({ next }) => next !== undefined).length;
+  const inBoth = inOld + inNew - pairs.length;
+  const note = (lacking: string, whole: string, all: number, change: string): string[] =>
+    all - inBoth >= MANY && inBoth * 2 < all
+      ? [
+          `the ${lacking} rendering holds ${inBoth} of the ${all} objects of the ${whole} one: if it is incomplete, the others only seem to be ${change}`,
+        ]
+      : [];
+  return [...note('new', 'old', inOld, 'removed'), ...note('old', 'new', inNew, 'new')];
+}
+
+function aboutUnfetchedKinds(renderings: Renderings): string[] {
+  const kinds = [...unfetchedKindsOf(renderings)].sort();
+  if (kinds.length === 0) return [];
+  return [
+    `the old objects are from a cluster, and hold no ${kinds.join(', no ')}: those of the new rendering are not compared`,
+  ];
+}
+
+function aboutRepeatedObjects({ paired: { repeatedBefore } }: Renderings): string[] {
+  if (repeatedBefore.length === 0) return [];
+  const titles = [...new Set(repeatedBefore.map(titleOf))].sort();
+  return [`the old rendering holds ${titles.join(', ')} twice: the last one was applied last, and is compared`];
+}
+
+function aboutReplacedServers({ paired: { pairs }, live }: Renderings): string[] {
+  const titles = replacedByClass(pairs, live).map(titleOf).sort();
+  if (titles.length === 0) return [];
+  return [
+    `a server class takes the place of ${titles.join(', ')}: to bring the data along, keep the old server running and copy it by the steps in ${COPYING_PAGE}`,
+  ];
+}
+
+function aboutKeptKeys({ keptKeys }: Renderings): string[] {
+  if (keptKeys.length === 0) return [];
+  return [
+    `generated values count as unchanged because Helm applies the manifests, which holds only if the chart looks them up: ${keptKeys.join(', ')}`,
+  ];
+}
+
+/** Names the changed objects that no remaining StatefulSet uses, and that the list of changes does not have. */
+function aboutOtherObjects(renderings: Renderings, isReported: (object: Json) => boolean): string[] {
+  const ofOtherKinds = new Set(renderings.paired.others.map(({ old, next }) => next ?? old));
+  const entries = renderings.objectChanges.flatMap((change) => {
+    const object = change.next ?? change.old;
+    const isRemovedDeployment = object.kind === 'Deployment' && change.next === undefined;
+    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || isReported(object) || bindsBackup(object)) return [];
+    const fields = whatChanges(change, renderings);
+    return fields.length === 0 ? [] : `${titleOf(object)} (${listed(fields, MOST_FIELDS)})`;
+  });
+  if (entries.length === 0) return [];
+  return [`not compared, though ${entries.length === 1 ? 'it differs' : 'they differ'}: ${entries.sort().join(', ')}`];
+}
+
+/** The changed fields of an object, without the labels and annotations that nothing reads. */
+function whatChanges({ old, next, oldStored, newStored }: ObjectChange, { selectedLabels }: Renderings): string[] {
+  if (old === undefined || next === undefined) return [old === undefined ? 'added' : 'removed'];
+  const [from, to] = [oldStored, newStored].map(withoutMetadata);
+  const metadata = (kind: string, prefix: string, metadataOf: (stored: Json) => Json): string[] =>
+    reviewMetadata({ kind, prefix, from: metadataOf(oldStored), to: metadataOf(newStored) }, selectedLabels).map(
+      ({ field }) => field,
     );
-  }
-  if (repeatedBefore.length > 0) {
-    lines.push(
-      `the old rendering holds ${[...new Set(repeatedBefore.map(nameOf))].sort().join(', ')} twice: the last one was applied last, and is compared`,
-    );
-  }
-  const replaced = replacedByClass(pairs, live).map(nameOf).sort();
-  if (replaced.length > 0) {
-    lines.push(
-      `a server class takes the place of ${replaced.join(', ')}: to bring the data along, keep the old server running and copy it by the steps in ${COPYING_PAGE}`,
-    );
-  }
-  const differing = others.filter((pair) => differs(pair, live) && !bindsBackup(pair.next ?? pair.old));
-  const namesOf = (isUsed: boolean) =>
-    differing
-      .filter((pair) => inUse.has(pair.next) === isUsed)
-      .map((pair) => nameOf(pair.next ?? pair.old))
-      .sort();
-  const [read, unread] = [namesOf(true), namesOf(false)];
-  if (read.length > 0) {
-    lines.push(`changed, and compared only for data directories and stored settings: ${read.join(', ')}`);
-  }
-  if (unread.length > 0) {
-    lines.push(`not compared, though ${unread.length === 1 ? 'it differs' : 'they differ'}: ${unread.join(', ')}`);
-  }
-  return { lines, unfetchedKinds };
+  return [
+    ...changedPaths(from, to),
+    ...metadata(next.kind, '', (stored) => stored.metadata),
+    ...metadata('Pod', 'pod ', (stored) => stored.spec?.template?.metadata),
+  ];
+}
+
+function withoutMetadata(stored: Json): Json {
+  const template = stored.spec?.template;
+  const spec = template?.spec?.containers ? { ...stored.spec, template: { spec: template.spec } } : stored.spec;
+  return { ...stored, metadata: undefined, spec };
 }
 
 /** The Job of a server class that gets the PVC of its backups bound. It touches no data, and another one takes its place with each new image. */
-function bindsBackup({ kind, spec }: Json): boolean {
+export function bindsBackup({ kind, spec }: Json): boolean {
   return kind === 'Job' && spec?.template?.metadata?.labels?.[APP_COMPONENT] === BIND_BACKUP_COMPONENT;
 }
 
-function isPart(both: number, all: number): boolean {
-  return all - both >= MANY && both * 2 < all;
-}
-
-function part(lacking: string, whole: string, both: number, all: number, change: string): string {
-  return `the ${lacking} rendering holds ${both} of the ${all} objects of the ${whole} one: if it is incomplete, the others only seem to be ${change}`;
-}
-
-function nameOf(object: Json): string {
-  return subject({ kind: kindOf(object), namespace: namespaceOf(object), name: String(object.metadata.name) });
-}
-
-/** Of what is in a cluster and is not rendered nothing is known: it may be anybody's. */
-function differs({ old, next }: Pair, live: boolean): boolean {
-  if (old === undefined || next === undefined) return !live;
-  if (isSame(old, next)) return false;
-  return isLive(old) ? !holds(filledIn(old), filledIn(next)) : !isSame(filledIn(old), filledIn(next));
-}
-
-/** Whether a live object has all that is declared: what it has beside that may be defaults. */
-function holds(live: Json, declared: Json): boolean {
-  if (Array.isArray(declared)) {
-    return Array.isArray(live) && live.length === declared.length && declared.every((item, i) => holds(live[i], item));
-  }
-  if (!isMap(declared)) return isSame(live, declared);
-  return isMap(live)
-    ? Object.keys(declared).every((key) => holds(live[key], declared[key]))
-    : Object.keys(declared).length === 0;
+function titleOf(object: Json): string {
+  return subject({ kind: kindOf(object), namespace: namespaceOf(object), name: String(object.metadata?.name) });
 }

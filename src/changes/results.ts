@@ -5,6 +5,7 @@ import { NewErrors } from './new-errors';
 import { nameOf } from './object-names';
 import type { Procedure } from './procedures';
 import type { Renderings } from './renderings';
+import type { Concern } from './review/concern';
 import { namespaceOf } from '../rules/objects/object-set';
 import type { SetView } from '../rules/objects/set-view';
 import type { Json } from '../rules/rule';
@@ -19,6 +20,10 @@ export class Results {
   readonly podsDownAtOnce = new Map<SetView, number>();
   private readonly changes: Change[] = [];
   private readonly notJudged: NotJudged[] = [];
+  /** What has been said about each StatefulSet: the paths of its hazards and of the concerns about its data, and its concerns as texts. */
+  private readonly covered = new Map<Json, Set<string>>();
+  /** Objects that need no further mention, because they have a hazard or have been reviewed. */
+  private readonly reported = new Set<Json>();
   private readonly places = new Map<Change, ChangePlace>();
   private readonly acceptances: Acceptances;
 
@@ -49,14 +54,34 @@ export class Results {
     };
     this.changes.push(change);
     this.places.set(change, { object, path });
+    if (effect === 'hazard' || effect === 'rejected') {
+      this.reported.add(object);
+      this.coveredIn(object).add(change.path);
+    }
   }
 
   addAll(object: Json, fieldChanges: readonly FieldChange[]): void {
     for (const fieldChange of fieldChanges) this.add(object, fieldChange);
   }
 
-  addNotJudged(set: Json, message: string): void {
-    this.notJudged.push({ namespace: namespaceOf(set), name: nameOf(set), message });
+  /** Lists changes of a StatefulSet for review, unless something more exact has been said about their fields. */
+  addConcerns(set: Json, concerns: readonly Concern[]): void {
+    for (const { topic, field, message, path } of concerns) {
+      const covered = this.coveredIn(set);
+      const isAboutData = topic === 'data';
+      if (covered.has(`${field}: ${message}`) || (path && !isAboutData && covered.has(formatPath(path)))) continue;
+      covered.add(`${field}: ${message}`);
+      if (path && isAboutData) covered.add(formatPath(path));
+      this.notJudged.push({ namespace: namespaceOf(set), name: nameOf(set), topic, field, message });
+    }
+  }
+
+  markReported(object: Json): void {
+    this.reported.add(object);
+  }
+
+  isReported(object: Json): boolean {
+    return this.reported.has(object);
   }
 
   toComparison(notices: readonly string[]): Comparison {
@@ -71,6 +96,11 @@ export class Results {
       notJudged: this.notJudged,
       procedures: this.procedures,
     };
+  }
+
+  private coveredIn(object: Json): Set<string> {
+    if (!this.covered.has(object)) this.covered.set(object, new Set());
+    return this.covered.get(object)!;
   }
 
   private setOf(object: Json): Pick<Forecast, 'namespace' | 'name'> | undefined {

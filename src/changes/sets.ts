@@ -1,4 +1,4 @@
-import { referencesOf } from './data/configuration';
+import { Producers } from './producers';
 import { joinOmitted } from '../checker/namespaces';
 import { claimKey, claimOwners } from '../rules/objects/claim-names';
 import { ObjectSet, namespaceOf } from '../rules/objects/object-set';
@@ -14,6 +14,7 @@ export class Sets {
   private readonly objects = new Map<Json, Json>();
   private readonly namespaces = new Map<Json, string>();
   private readonly views = new Map<Json, SetView>();
+  private producers?: Producers;
   private named?: Map<string, Json[]>;
 
   constructor(objects: readonly Json[]) {
@@ -31,6 +32,17 @@ export class Sets {
     return this.namespaces.has(object);
   }
 
+  /** The namespace of an object, also if its manifest leaves it out. */
+  namespaceOf(object: Json): string {
+    return this.namespaces.get(object) ?? '';
+  }
+
+  /** The object with this name, or else the one from which a controller creates it. */
+  provider(kind: string, namespace: string, name: string): Json | undefined {
+    this.producers ??= new Producers(this.all.objects);
+    return this.original(this.all.find(kind, namespace, name) ?? this.producers.of(kind, namespace, name));
+  }
+
   /** The object that one of `all` is a copy of. */
   original(copy: Json): Json {
     return this.objects.get(copy);
@@ -42,14 +54,6 @@ export class Sets {
       this.views.get(object) ??
       new SetView({ ...object, metadata: { ...object.metadata, namespace: this.namespaces.get(object) } }, this.all)
     );
-  }
-
-  /** The ConfigMaps and Secrets that sets refer to. */
-  configuration(): Set<Json> {
-    const found = this.all.sets.flatMap((set) =>
-      referencesOf(set).flatMap(({ kind, name }) => this.all.find(kind, set.namespace, name) ?? []),
-    );
-    return new Set(found.map((copy) => this.original(copy)));
   }
 
   /** The sets that have the names of their pods from a Service. */

@@ -1,4 +1,5 @@
 import { NO_REASON, NO_RULE } from './acknowledgements';
+import { APPLIED_BY_CHOICES, type AppliedBy, isAppliedBy } from './applied-by';
 import { ForeignRule, LoadModule, foreignRules } from './foreign-rules';
 import { ruleIds } from './rule-ids';
 import { DEFAULT_SETTINGS, SettingPlace, Settings, Suppression } from './settings';
@@ -24,6 +25,7 @@ const FIELDS = [
   'suppressions',
   'rules',
   'acceptedHazards',
+  'appliedBy',
 ];
 const NARROWING = ['kind', 'namespace', 'name', 'file'] as const;
 
@@ -132,7 +134,16 @@ class ConfigReader {
       severities: this.severities(config.severities),
       suppressions: this.suppressions(config.suppressions),
       acceptedHazards: this.acceptedHazards(config.acceptedHazards),
+      appliedBy: this.appliedBy(config.appliedBy),
     };
+  }
+
+  private appliedBy(setting: Json): AppliedBy | undefined {
+    if (isAppliedBy(setting)) return setting;
+    if (setting !== undefined && setting !== null) {
+      this.problem(['appliedBy'], `${JSON.stringify(setting)} is not a known tool`, APPLIED_BY_CHOICES);
+    }
+    return undefined;
   }
 
   private acceptedHazards(setting: Json): Map<string, string> | undefined {

@@ -1,3 +1,4 @@
+import type { AppliedBy } from './applied-by';
 import type { ForeignRule } from './foreign-rules';
 import type { Finding } from '../rules/finding';
 import type { Severity, Target } from '../rules/rule';
@@ -33,6 +34,8 @@ export interface Settings {
    * @default - ours alone
    */
   readonly rules?: readonly ForeignRule[];
+  /** The tool that applies the manifests, for `diff`. */
+  readonly appliedBy?: AppliedBy;
   /** Reasons by the id of a hazard of `diff`. */
   readonly acceptedHazards?: ReadonlyMap<string, string>;
   /** What is wrong about the settings themselves. */

@@ -1,6 +1,7 @@
-import { existsSync } from 'fs';
+import { existsSync, lstatSync, readdirSync } from 'fs';
 import { resolve } from 'path';
-import { gitInputs, wasFile } from './git-files';
+import { attempt } from './attempt';
+import { gitInputs, gitName, isAddedSince, wasFile } from './git-files';
 import { Input, inputs } from './inputs';
 import { UsageError } from './usage-error';
 
@@ -8,6 +9,10 @@ import { UsageError } from './usage-error';
 export interface Sides {
   readonly old: readonly Input[];
   readonly next: readonly Input[];
+  /** The files that were found in a folder or by a glob, and not named on their own. */
+  readonly found: readonly string[];
+  /** Whether one path is compared with itself at a revision. */
+  readonly isOnePath?: boolean;
   /** How the arguments were read, where they could mean something else. */
   readonly notes?: readonly string[];
 }
@@ -22,7 +27,24 @@ export function sides(paths: readonly string[], revision?: string): Sides {
   if (paths.every((path) => path === '-')) {
     throw new UsageError('stdin can be read once; give the old or the new rendering as a path');
   }
-  return { old: inputs([paths[0]]), next: inputs([paths[1]]) };
+  const [old, next] = paths.map((path) => inputs([path]));
+  return { old, next, found: [...foundBelow(paths[0], old), ...foundBelow(paths[1], next)] };
+}
+
+/** @param name what the inputs would be called if the path were a file */
+function foundBelow(name: string, all: readonly Input[]): string[] {
+  return all.map(({ file }) => file).filter((file) => file !== name);
+}
+
+/** The inputs at a path that a revision has. There are none if the path was removed, or has lost all its manifests. */
+function inputsUnlessRemoved(path: string): Input[] {
+  const all = inputs([path]);
+  const isAboutPath = all.length === 1 && all[0].file === path && all[0].problem !== undefined;
+  if (!isAboutPath) return all;
+  // A dangling link and a folder that cannot be read are still problems.
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  const isEmptyFolder = stats?.isDirectory() && attempt(() => readdirSync(path)).value !== undefined;
+  return stats === undefined || isEmptyFolder ? [] : all;
 }
 
 function gitSides(paths: readonly string[], revision: string): Sides {
@@ -32,16 +54,20 @@ function gitSides(paths: readonly string[], revision: string): Sides {
   if (paths.length > 2) throw new UsageError(`${miscounted}; ${quoteIt}`);
 
   const [from, to = from] = paths;
-  const found = { old: gitInputs(revision, from), next: inputs([to]) };
+  const isOnePath = paths.length === 1;
+  const old = isOnePath && isAddedSince(revision, from) ? [] : gitInputs(revision, from);
+  const next = isOnePath ? inputsUnlessRemoved(to) : inputs([to]);
+  const found = [...foundBelow(gitName(revision, from), old), ...foundBelow(to, next)];
+  const result = { old, next, found, isOnePath };
   const mayBeExpandedGlob = to !== '-' && resolve(from) !== resolve(to) && existsSync(from);
-  if (!mayBeExpandedGlob) return found;
+  if (!mayBeExpandedGlob) return result;
   if (wasFile(revision, from) && wasFile(revision, to)) {
     throw new UsageError(
       `two paths after --git mean that ${from} has moved to ${to}, but both files exist in ${revision} and ${from} still does; ${quoteIt}`,
     );
   }
   return {
-    ...found,
+    ...result,
     notes: [`${from} of ${revision} is compared with ${to}; to compare each with itself, ${quoteIt}`],
   };
 }

@@ -4,7 +4,8 @@ import type * as running from './run-diff';
 
 const EXAMPLES = `
 Exit code: 0 for no hazard found (pods may restart), 1 if the API server would reject a change, or if data,
-names or a majority are at risk, 2 for unusable input or arguments.
+names or a majority are at risk, 2 for unusable input or arguments. Changes that are neither hazards nor
+known to be harmless are listed for review; they give 1 only with --fail-on-review.
 
 Examples:
   cdk8s-stateful diff old/ dist/
@@ -29,6 +30,11 @@ export function addDiff(program: Command, out: (text: string) => void, ended: (e
     .option(
       '--kubernetes-version <version>',
       'version of your cluster, from 1.27 on (default: the one in the settings, or the newest known version)',
+    )
+    .option('--fail-on-review', 'exit with 1 also if a change is listed for review')
+    .option(
+      '--applied-by <tool>',
+      'what applies the manifests: helm, argo-cd, flux or kubectl (default: appliedBy in the settings)',
     )
     .option('--config <file>', 'settings file (default: .cdk8s-stateful.yaml in the working directory or above it)')
     .addHelpText('after', EXAMPLES);

@@ -20,17 +20,10 @@ export function gitInputs(revision: string, path: string): Input[] {
       '--git takes the old rendering out of a revision, where stdin is not; name a file or a folder',
     );
   }
-  if (
-    revision.startsWith('-') ||
-    git(['rev-parse', '--verify', '--quiet', `${revision}^{tree}`], revision).status !== 0
-  ) {
-    throw new UsageError(
-      `--git ${revision}: there is no such revision here; a shallow clone lacks most of them, and git fetch brings one`,
-    );
-  }
+  requireRevision(revision);
   const place = fromHere(path);
   const [object] = lookUp(revision, [place]);
-  if (object?.type === 'blob') return [{ file: `${revision}:${place}`, read: () => object.content }];
+  if (object?.type === 'blob') return [{ file: gitName(revision, path), read: () => object.content }];
 
   const refuse = (what: string): never => {
     throw new UsageError(
@@ -48,12 +41,36 @@ export function gitInputs(revision: string, path: string): Input[] {
   return matched.length > 0 ? matched : refuse('matches no file');
 }
 
+/** What reports call a file of a revision. */
+export function gitName(revision: string, path: string): string {
+  return `${revision}:${fromHere(path)}`;
+}
+
+/** Whether git tracks a path that a revision does not have. An untracked path may be rendered output, whose old content is not known. */
+export function isAddedSince(revision: string, path: string): boolean {
+  if (path === '-' || picomatch.scan(path).isGlob) return false;
+  requireRevision(revision);
+  const place = fromHere(path);
+  return lookUp(revision, [place])[0] === undefined && git(['ls-files', '--', place], revision).stdout.length > 0;
+}
+
 /** Whether a path was a file at a revision. */
 export function wasFile(revision: string, path: string): boolean {
   return (
     spawnSync('git', ['cat-file', '-t', `${revision}:./${fromHere(path)}`], { encoding: 'utf8' }).stdout?.trim() ===
     'blob'
   );
+}
+
+function requireRevision(revision: string): void {
+  if (
+    revision.startsWith('-') ||
+    git(['rev-parse', '--verify', '--quiet', `${revision}^{tree}`], revision).status !== 0
+  ) {
+    throw new UsageError(
+      `--git ${revision}: there is no such revision here; a shallow clone lacks most of them, and git fetch brings one`,
+    );
+  }
 }
 
 function fromHere(path: string): string {

@@ -1,13 +1,21 @@
 import { findConfig } from './config-file';
-import { sides } from './diff-sides';
+import { type Sides, sides } from './diff-sides';
+import { ManifestsOnly } from './foreign-files';
 import { Exit } from './output';
 import { Progress } from './progress';
 import { read } from './read-input';
 import { screenOf } from './screen';
 import { fromFile, minorOf } from './settings-file';
 import { UsageError } from './usage-error';
-import { CHANGE_REPORTS, compareTexts, needsManualSteps, problemsOf } from '../changes';
-import { DEFAULT_SETTINGS, Texts } from '../checker';
+import {
+  APPLIED_BY_CHOICES,
+  CHANGE_REPORTS,
+  compareTexts,
+  isAppliedBy,
+  needsManualSteps,
+  problemsOf,
+} from '../changes';
+import { DEFAULT_SETTINGS, type Settings, Texts } from '../checker';
 
 export interface DiffArguments {
   readonly paths: readonly string[];
@@ -15,6 +23,8 @@ export interface DiffArguments {
   readonly format: string;
   readonly kubernetesVersion?: string;
   readonly config?: string;
+  readonly appliedBy?: string;
+  readonly failOnReview?: boolean;
 }
 
 /** Compares what the arguments name and writes the report. */
@@ -23,29 +33,80 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   if (CHANGE_REPORTS[format] === undefined) {
     throw new UsageError(`--format ${format} is none of ${Object.keys(CHANGE_REPORTS).join(', ')}`);
   }
-  const { old, next, notes = [] } = sides(args.paths, args.git);
-  const config = args.config ?? findConfig(process.cwd());
-  const settings = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
+  const inputs = sides(args.paths, args.git);
+  const settings = settingsOf(args);
   const minor = minorOf(kubernetesVersion) ?? settings.target.minor;
+
   const progress = new Progress(process.stderr);
-  const [before, after] = [new Texts(), new Texts()];
-  await read(
-    [
-      { inputs: old, into: before },
-      { inputs: next, into: after },
-    ],
-    progress,
-  );
-  before.settle();
-  after.settle();
-  const [oldProblems, newProblems] = [problemsOf('old', before, 'diff - NEW'), problemsOf('new', after, 'diff OLD -')];
-  const problems = [...oldProblems.unusable, ...newProblems.unusable];
+  const { before, after, problems, notes } = await readRenderings(inputs, progress);
   progress.show('comparing');
   const compared = problems.length === 0 ? compareTexts(before, after, minor, settings) : undefined;
   progress.clear();
   if (compared === undefined) throw new UsageError(problems.join('\n'));
+
   const isChosen = kubernetesVersion !== undefined || settings.target.older === undefined;
-  const notices = [...notes, ...oldProblems.notes, ...newProblems.notes, ...compared.notices];
+  const notices = [...notes, ...compared.notices];
   out(CHANGE_REPORTS[format]({ ...compared, notices, minor, isChosen, ...screenOf(process.stdout, process.env) }));
-  return compared.changes.some(needsManualSteps) ? Exit.REFUSED : Exit.DONE;
+  const needsReview = args.failOnReview === true && compared.notJudged.length > 0;
+  return needsReview || compared.changes.some(needsManualSteps) ? Exit.REFUSED : Exit.DONE;
+}
+
+function settingsOf({ config = findConfig(process.cwd()), appliedBy }: DiffArguments): Settings {
+  const settings = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
+  if (appliedBy === undefined) return settings;
+  if (!isAppliedBy(appliedBy)) {
+    throw new UsageError(`--applied-by ${appliedBy} is not a known tool; ${APPLIED_BY_CHOICES}`);
+  }
+  return { ...settings, appliedBy };
+}
+
+interface ReadRenderings {
+  readonly before: Texts;
+  readonly after: Texts;
+  /** Why they cannot be compared. */
+  readonly problems: readonly string[];
+  readonly notes: readonly string[];
+}
+
+async function readRenderings(inputs: Sides, progress: Progress): Promise<ReadRenderings> {
+  const [before, after] = [new Texts(), new Texts()];
+  const [oldFilter, newFilter] = [
+    new ManifestsOnly(before, inputs.found),
+    new ManifestsOnly(after, inputs.found, before),
+  ];
+  await read(
+    [
+      { inputs: inputs.old, into: oldFilter },
+      { inputs: inputs.next, into: newFilter },
+    ],
+    progress,
+  );
+  // In git, one side may be empty: the path was added or removed. Elsewhere, an empty side is most likely a failed command or a wrong path.
+  const [hadObjects, hasObjects] = [before.loaded.length > 0, after.loaded.length > 0];
+  const mayBeEmpty = inputs.isOnePath === true && (hadObjects || hasObjects);
+  const found = [
+    problemsIn('old', before, mayBeEmpty, 'diff - NEW'),
+    problemsIn('new', after, mayBeEmpty, 'diff OLD -'),
+  ];
+  const notes = [
+    ...(inputs.notes ?? []),
+    ...(hadObjects ? [] : ['the path had no Kubernetes object in that revision, so everything in it is new']),
+    ...(hasObjects
+      ? []
+      : [
+          'the path has no Kubernetes object any more, so everything that it had is removed; if it has moved, give the old and the new path',
+        ]),
+    ...(newFilter.notes().length > 0 ? newFilter : oldFilter).notes(),
+    ...found.flatMap((each) => each.notes),
+  ];
+  return { before, after, problems: found.flatMap(({ unusable }) => unusable), notes };
+}
+
+function problemsIn(which: string, texts: Texts, mayBeEmpty: boolean, command: string): ReturnType<typeof problemsOf> {
+  texts.settle(mayBeEmpty);
+  const { unusable, notes } = problemsOf(which, texts, command);
+  if (texts.unusable || texts.loaded.length > 0) return { unusable, notes };
+  if (mayBeEmpty) return { unusable: [], notes };
+  const withoutObjects = `the ${which} rendering: no file holds an object of Kubernetes, with apiVersion and kind: there is nothing to compare; name the manifests that are applied, or render them first`;
+  return { unusable: unusable.length > 0 ? unusable : [withoutObjects], notes };
 }

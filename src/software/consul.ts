@@ -121,6 +121,7 @@ function upgrades(): Upgrades {
         source: 'Consul documentation, Upgrade instructions',
       },
     ],
+    disposable: [{ unless: /-server\b|server\W+true/ }],
     layout: { keys: ['data_dir'], bitnami: '/bitnami/consul' },
     dropsRoot: true,
     stored: [

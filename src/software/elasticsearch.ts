@@ -207,6 +207,23 @@ function upgrades(): Upgrades {
       })),
       NO_NODE_DOWNGRADE,
     ],
+    removed: [
+      {
+        since: '8',
+        names: [
+          'discovery.zen.minimum_master_nodes',
+          'discovery.zen.ping.unicast.hosts',
+          'discovery.zen.hosts_provider',
+          'node.master',
+          'node.data',
+          'node.ingest',
+          'transport.tcp.port',
+          'transport.tcp.compress',
+        ].map((key) => dotted(key)),
+        source: 'elastic/elasticsearch pull requests 56865 and 95814; elastic/helm-charts issue 99',
+      },
+    ],
+    copiedElsewhere: [{ unless: /single-node/ }],
     stored: [
       CLUSTER_NAME,
       DATA_ROLE,

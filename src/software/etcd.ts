@@ -1,6 +1,6 @@
 import { OWN_HOST } from './helpers';
 import type { SoftwareWithClass } from './software';
-import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, firstPassword, peerTls } from './upgrades/common';
+import { OUR_CLASS, SWITCHED_ON, UPGRADE_TEST, bitnamiReadme, firstPassword, peerTls } from './upgrades/common';
 import type { Joiner, MemberSteps, Upgrades } from './upgrades/upgrades';
 import { moreMinorsThan, olderMinor, otherMajor } from './upgrades/version';
 
@@ -209,6 +209,34 @@ function upgrades(): Upgrades {
         step: (from, to) => otherMajor(from, to) || moreMinorsThan(1)(from, to),
         outcome: 'this skips a minor version; upgrade to each in turn',
         source: UPGRADE_TEST,
+      },
+    ],
+    removed: [
+      {
+        since: '3.6',
+        names: [
+          'enable-v2',
+          'experimental-enable-v2v3',
+          'proxy',
+          'proxy-failure-wait',
+          'proxy-refresh-interval',
+          'proxy-dial-timeout',
+          'proxy-write-timeout',
+          'proxy-read-timeout',
+        ].map((name) => ({ settings: [`--${name}`] })),
+        source: 'runs of etcd 3.6.16: "flag provided but not defined"',
+      },
+    ],
+    destructive: [
+      {
+        id: 'force-new-cluster',
+        what: '--force-new-cluster is switched on',
+        names: option('force-new-cluster'),
+        value: SWITCHED_ON,
+        withoutVolume: true,
+        outcome:
+          'at every start, each member removes all others and goes on alone, so their data drifts apart; use it once, on one member, to recover',
+        source: 'etcd --help of 3.6.16',
       },
     ],
     layout: { bitnami: '/bitnami/etcd/data', parts: [option('wal-dir')] },

@@ -34,6 +34,8 @@ function upgrades(): Upgrades {
   return {
     names: ['grafana-oss', 'grafana-enterprise'],
     versions: [],
+    // Dashboards and data sources are often provisioned from files, or kept in a database of their own.
+    copiedElsewhere: [{ matches: /provisioning|GF_DATABASE_|\[database\]/i }],
     layout: { keys: ['data'] },
     stored: [
       {

@@ -1,6 +1,7 @@
 import { OWN_HOST } from './helpers';
 import type { OwnSetting, SoftwareWithClass } from './software';
 import { OUR_CLASS, SPLIT, bitnamiReadme, losesEntry, peerTls, sharesEntry } from './upgrades/common';
+import { durationOf, retention, sizeOf } from './upgrades/retention';
 import type { MemberSteps, Names, Upgrades, VersionLimit } from './upgrades/upgrades';
 import { needs, olderMinor, upAcross } from './upgrades/version';
 
@@ -213,6 +214,13 @@ export function kafkaVersions(kraftOnly: string, least: string): VersionLimit[] 
   ];
 }
 
+const RETENTION = 'apache/kafka config/server.properties (Log Retention Policy)';
+
+function retentionSetting(unit: string): Names {
+  const [key, variable] = [`log.retention.${unit}`, `LOG_RETENTION_${unit.toUpperCase()}`];
+  return { settings: [`--${key}`, `KAFKA_${variable}`, `KAFKA_CFG_${variable}`], keys: [key] };
+}
+
 function upgrades(): Upgrades {
   return {
     names: ['kafka-native'],
@@ -221,6 +229,20 @@ function upgrades(): Upgrades {
     opens: { 'cp-kafka': { source: KAFKA_UPGRADE } },
     layout: { ...anyOfProperties('log.dirs', 'log.dir'), parts: [anyOfProperties('metadata.log.dir')] },
     stored: [
+      retention(
+        'log.retention.hours',
+        durationOf,
+        { ...retentionSetting('hours'), otherwise: '168', unless: /log[._]retention[._](ms|minutes)/i },
+        RETENTION,
+      ),
+      retention(
+        'log.retention.minutes',
+        durationOf,
+        { ...retentionSetting('minutes'), unless: /log[._]retention[._]ms/i },
+        RETENTION,
+      ),
+      retention('log.retention.ms', durationOf, retentionSetting('ms'), RETENTION),
+      retention('log.retention.bytes', sizeOf, { ...retentionSetting('bytes'), otherwise: '-1' }, RETENTION),
       {
         what: 'the cluster id',
         settings: ['--cluster-id', 'CLUSTER_ID', 'KAFKA_CLUSTER_ID', 'KAFKA_KRAFT_CLUSTER_ID'],

@@ -1,5 +1,6 @@
 import type { Software } from './software';
 import { losesEntry } from './upgrades/common';
+import { durationOf, retention } from './upgrades/retention';
 import type { Upgrades } from './upgrades/upgrades';
 
 export const loki: Software = {
@@ -50,19 +51,45 @@ export const loki: Software = {
 function upgrades(): Upgrades {
   return {
     versions: [],
+    removed: [
+      {
+        since: '3',
+        names: [
+          'shared_store',
+          'enforce_metric_name',
+          'max_transfer_retries',
+          'chunk_store_config.max_look_back_period',
+        ].map((key) => ({ keys: [key] })),
+        source: 'grafana/loki issue 12506; bluemaex/home-assistant-addons issue 398',
+      },
+    ],
+    copiedElsewhere: [{ matches: /object_store\W+(?!filesystem)\w/ }],
     layout: { keys: ['path_prefix'] },
-    stored: Object.entries({
-      schema: 'v\\d+',
-      from: '\\d{4}-\\d\\d-\\d\\d',
-      store: 'tsdb|boltdb[\\w-]*',
-      object_store: '\\w+',
-    }).map(([key, value]) => ({
-      what: `"${key}" of a period in schema_config`,
-      pattern: new RegExp(`\\b${key}"?: *["']?(${value})`),
-      matches: /schema_config/,
-      hurts: losesEntry,
-      outcome: 'logs of that period can no longer be read; keep it, and add a period that begins in the future',
-      source: 'Loki documentation, Storage schema',
-    })),
+    stored: [
+      retention(
+        'the retention period',
+        durationOf,
+        {
+          keys: ['retention_period'],
+          otherwise: '0',
+          // Nothing is deleted unless retention is switched on.
+          unless: /^(?![^]*retention(_deletes)?_enabled\W+true)/,
+        },
+        'grafana/loki issues 8625 and 12529',
+      ),
+      ...Object.entries({
+        schema: 'v\\d+',
+        from: '\\d{4}-\\d\\d-\\d\\d',
+        store: 'tsdb|boltdb[\\w-]*',
+        object_store: '\\w+',
+      }).map(([key, value]) => ({
+        what: `"${key}" of a period in schema_config`,
+        pattern: new RegExp(`\\b${key}"?: *["']?(${value})`),
+        matches: /schema_config/,
+        hurts: losesEntry,
+        outcome: 'logs of that period can no longer be read; keep it, and add a period that begins in the future',
+        source: 'Loki documentation, Storage schema',
+      })),
+    ],
   };
 }

@@ -155,6 +155,20 @@ function upgrades(): Upgrades {
         source: MONGO_UPGRADE,
       },
     ],
+    removed: [
+      {
+        since: '4.2',
+        names: [{ settings: ['--smallfiles'] }],
+        source: 'dwmkerr/mongo-monitor pull request 33; Uberspace/lab pull request 462',
+      },
+      {
+        since: '6.1',
+        names: [{ settings: ['--journal', '--nojournal'], keys: ['storage.journal.enabled'] }],
+        source: 'docker-library/mongo issue 643',
+      },
+    ],
+    disposable: [{ matches: /REPLICA_SET_MODE=arbiter/ }],
+    copiedElsewhere: [{ matches: /replSet|REPLICA_SET/ }],
     layout: { bitnami: '/bitnami/mongodb/data/db' },
     dropsRoot: true,
     stored: [

@@ -3,6 +3,7 @@ import {
   OUR_CLASS,
   SPLIT,
   UPGRADE_TEST,
+  anyOption,
   bitnamiReadme,
   firstName,
   firstPassword,
@@ -210,6 +211,32 @@ function upgrades(): Upgrades {
         MYSQL_PATHS,
         (from, to) => olderMinor(from, to) || (to[0] === 8 && isBefore(to, '8.0.35') && olderPatch(from, to)),
       ),
+    ],
+    removed: [
+      {
+        since: '8.0',
+        names: [
+          anyOption(
+            'query-cache-size query-cache-type query-cache-limit innodb-file-format innodb-large-prefix innodb-support-xa log-warnings secure-auth',
+          ),
+        ],
+        source: 'mysqld --verbose --help of 8.0.33 has none of them',
+      },
+      {
+        since: '8.4',
+        names: [
+          anyOption(`admin-ssl avoid-temporal-upgrade binlog-transaction-dependency-tracking character-set-client-handshake
+            skip-character-set-client-handshake default-authentication-plugin expire-logs-days log-bin-use-v1-row-events master-info-file
+            master-info-repository no-dd-upgrade old-style-user-limits relay-log-info-file relay-log-info-repository show-old-temporals
+            skip-host-cache slave-rows-search-algorithms transaction-write-set-extraction`),
+        ],
+        source: `mysqld --verbose --help of 8.0.33 and 8.4.2; ${UPGRADE_TEST}`,
+      },
+      {
+        since: '9.0',
+        names: [anyOption('mysql-native-password mysql-native-password-proxy-users')],
+        source: 'mysqld --verbose --help of 8.4.2 and 9.0.1',
+      },
     ],
     layout: { bitnami: '/bitnami/mysql/data' },
     dropsRoot: true,

@@ -125,6 +125,18 @@ function upgrades(): Upgrades {
         (from, to) => !isBefore(from, '2.10') && isBefore(to, '2.9.22'),
       ),
     ],
+    destructive: [
+      {
+        id: 'jetstream',
+        what: 'JetStream is switched off',
+        matches: new RegExp(`^(?![^]*(?:${JETSTREAM.source}))`, 'i'),
+        // The file that switches it on may be one that is included.
+        unless: /store_dir *[:=]/,
+        outcome: 'the streams on its volume are no longer served, and new messages are not stored; keep it on',
+        source: 'nats-server --help (JetStream Options)',
+      },
+    ],
+    disposable: [{ unless: JETSTREAM }],
     stored: [
       { what: 'the server name', settings: ['--name', '--server_name', '-n'], keys: ['server_name'], ...NATS_NAME },
       {

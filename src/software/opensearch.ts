@@ -137,6 +137,7 @@ function upgrades(): Upgrades {
         source: 'opensearch-project/OpenSearch issue 806',
       },
     },
+    copiedElsewhere: elasticsearch.upgrades().copiedElsewhere,
     stored: [
       CLUSTER_NAME,
       DATA_ROLE,

@@ -2,6 +2,7 @@ import type { SoftwareWithClass } from './software';
 import {
   OUR_CLASS,
   UPGRADE_TEST,
+  anyOption,
   bitnamiReadme,
   firstName,
   firstPassword,
@@ -218,6 +219,29 @@ function upgrades(): Upgrades {
           }) as const,
       ),
     ],
+    removed: [
+      {
+        since: '16',
+        names: [anyOption('promote_trigger_file vacuum_defer_cleanup_age')],
+        source: 'postgres --describe-config of 15.18 and 16.14',
+      },
+      {
+        since: '17',
+        names: [anyOption('db_user_namespace old_snapshot_threshold')],
+        source: 'postgres --describe-config of 16.14 and 17.10',
+      },
+    ],
+    destructive: [
+      {
+        id: 'fsync',
+        what: 'fsync is switched off',
+        names: { settings: ['--fsync', 'POSTGRESQL_FSYNC'], keys: ['fsync'] },
+        value: /^(off|false|no|0)$/i,
+        outcome: 'a crash of the node can then corrupt the database; keep it on',
+        source: 'postgres/postgres src/backend/utils/misc/postgresql.conf.sample (fsync), as installed with 17.10',
+      },
+    ],
+    copiedElsewhere: [{ matches: /REPLICATION_MODE=(slave|replica)|primary_conninfo|pg_basebackup/ }],
     layout: {
       settings: ['-D'],
       keys: ['data_directory'],

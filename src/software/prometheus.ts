@@ -1,4 +1,5 @@
 import type { SoftwareWithClass } from './software';
+import { durationOf, retention, sizeOf } from './upgrades/retention';
 import type { Upgrades } from './upgrades/upgrades';
 import { isBefore, olderMajor, upAcross } from './upgrades/version';
 
@@ -77,6 +78,8 @@ export const prometheus: SoftwareWithClass<keyof typeof PORTS> = {
 
 const MIGRATION = 'prometheus/prometheus docs/migration.md';
 
+const RETENTION = 'prometheus --help of 3.13.2 (storage.tsdb.retention)';
+
 function upgrades(): Upgrades {
   return {
     versions: [
@@ -87,5 +90,36 @@ function upgrades(): Upgrades {
       },
       { step: upAcross('2'), outcome: 'it does not read the data of version 1', source: MIGRATION },
     ],
+    removed: [
+      {
+        since: '3',
+        names: ['--storage.tsdb.retention', '--storage.tsdb.allow-overlapping-blocks', '--alertmanager.timeout'].map(
+          (name) => ({ settings: [name] }),
+        ),
+        source: 'runs of prometheus 3.13.2: "unknown long flag"',
+      },
+    ],
+    stored: [
+      retention(
+        'the retention time',
+        durationOf,
+        {
+          settings: ['--storage.tsdb.retention.time', '--storage.tsdb.retention'],
+          keys: ['storage.tsdb.retention.time'],
+          otherwise: '15d',
+          // With a size and no time, the time has no limit.
+          unless: /^(?![^]*retention(\.time|=|\W+time))[^]*retention\W+size/,
+        },
+        RETENTION,
+      ),
+      retention(
+        'the retention size',
+        sizeOf,
+        { settings: ['--storage.tsdb.retention.size'], keys: ['storage.tsdb.retention.size'] },
+        RETENTION,
+      ),
+    ],
+    disposable: [{ matches: /--agent|feature=agent/ }],
+    copiedElsewhere: [{ matches: /remote_write|--storage.tsdb.max-block-duration/ }],
   };
 }

@@ -156,6 +156,19 @@ function upgrades(): Upgrades {
         source: RABBIT_UPGRADE,
       },
     ],
+    removed: [
+      {
+        since: '3.9',
+        officialOnly: true,
+        names: [
+          {
+            pattern:
+              /^(RABBITMQ_(?:VM_MEMORY_HIGH_WATERMARK|DEFAULT_(?:USER|PASS)_FILE|(?:MANAGEMENT_)?SSL_(?:CACERTFILE|CERTFILE|KEYFILE|DEPTH|VERIFY|FAIL_IF_NO_PEER_CERT)))=./,
+          },
+        ],
+        source: 'docker-library/rabbitmq pull request 467, docker-entrypoint.sh (deprecatedEnvVars)',
+      },
+    ],
     layout: {
       settings: ['RABBITMQ_MNESIA_DIR'],
       bitnami: '/bitnami/rabbitmq/mnesia',

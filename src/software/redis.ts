@@ -145,6 +145,8 @@ const OTHER_FILE = { outcome: 'it looks for its data under the new name, and sta
 const IN_REDIS_CLASS = { matches: OUR_CLASS, source: 'assets/redis' };
 const REDIS_PASSWORD = { matches: OUR_CLASS, section: 'redis.md#change-the-password' };
 const LOG_ON = /appendonly\W+yes/;
+const NO_SNAPSHOTS = /\bsave +(""|'')|RDB_POLICY_DISABLED=yes/;
+const SAVES = /appendonly\W+yes|AOF_ENABLED=yes|\bsave +["']?\d/;
 
 function upgrades(): Upgrades {
   return {
@@ -168,6 +170,23 @@ function upgrades(): Upgrades {
         source: 'valkey-io/valkey pull request 665',
       },
     },
+    destructive: [
+      {
+        id: 'save',
+        what: 'snapshots are switched off, and there is no append-only file',
+        matches: NO_SNAPSHOTS,
+        unless: SAVES,
+        outcome:
+          'it no longer saves anything, so each restart loses what was written since; keep one of the two, or accept this for a cache',
+        source: 'run of redis-server 8.8.0',
+      },
+    ],
+    disposable: [
+      { matches: NO_SNAPSHOTS, unless: SAVES },
+      { matches: /maxmemory-policy\W+allkeys|--sentinel|redis-sentinel/ },
+    ],
+    // Without a setting for persistence, it is usually a cache.
+    copiedElsewhere: [{ matches: /(replicaof|slaveof) |REPLICATION_MODE=(slave|replica)/ }, { unless: SAVES }],
     layout: { keys: ['dir'], workingDir: true },
     dropsRoot: true,
     stored: [

@@ -116,6 +116,7 @@ function upgrades(): Upgrades {
   return {
     names: ['vault-enterprise'],
     versions: [noDowngrade('Vault documentation, Upgrading Vault')],
+    copiedElsewhere: [{ unless: /storage\W+(file|raft)/ }],
     dropsRoot: true,
     stored: [
       {

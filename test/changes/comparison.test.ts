@@ -1,7 +1,6 @@
 import { compare } from '../../src/changes/compare';
 import { compareTexts } from '../../src/changes/compare-texts';
 import { differences, isSame } from '../../src/changes/differences';
-import { notices } from '../../src/changes/notices';
 import { paired } from '../../src/changes/pairs';
 import { Sets } from '../../src/changes/sets';
 import { problemsOf } from '../../src/changes/text-problems';
@@ -321,7 +320,7 @@ describe('notices', () => {
     Array.from({ length: count }, (_, i) =>
       object('StatefulSet', `db${i}`, { spec: { selector: { matchLabels: { app: `db${i}` } } } }),
     );
-  const lines = (before: object[], after: object[], live = false) => notices(paired(before, after), live).lines;
+  const lines = (before: object[], after: object[]) => compare(before, after, { minor: 37 }).notices;
 
   test('half a rendering is told, a few objects that are gone are not', () => {
     expect(lines(sets(8), sets(2))).toEqual([
@@ -340,7 +339,7 @@ describe('notices', () => {
     });
     expect(lines([kafka(1)], [kafka(1, { ready: true })])).toEqual([]);
     expect(lines([kafka(1), object('ConfigMap', 'a')], [kafka(2)])).toEqual([
-      'not compared, though they differ: ConfigMap prod/a, Kafka prod/k',
+      'not compared, though they differ: ConfigMap prod/a (removed), Kafka prod/k (spec.replicas)',
     ]);
   });
 
@@ -355,7 +354,6 @@ describe('notices', () => {
           object('Secret', 'b'),
         ],
         [...sets(1), map({}), object('Service', 'db0')],
-        true,
       ),
     ).toEqual(['the old objects are from a cluster, and hold no Service: those of the new rendering are not compared']);
   });
@@ -366,7 +364,7 @@ describe('notices', () => {
       apiVersion: 'apps.kruise.io/v1beta1',
     });
     expect(lines([kruise(1)], [kruise(2)])).toEqual([
-      'not compared, though it differs: StatefulSet.apps.kruise.io prod/db',
+      'not compared, though it differs: StatefulSet.apps.kruise.io prod/db (spec.replicas)',
     ]);
   });
 

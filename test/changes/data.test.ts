@@ -1,90 +1,11 @@
 import * as fc from 'fast-check';
+import { type Short, rendering } from './short-set';
 import { ManifestAssertions, ManifestDiff } from '../../src';
 import { needsManualSteps } from '../../src/changes/change';
 import { compare } from '../../src/changes/compare';
 import { readConfig } from '../../src/checker/config';
 import { SOFTWARE } from '../../src/software';
 import { UPGRADES } from '../../src/software/upgrades';
-
-/** A set with one claim, in short. */
-interface Short {
-  readonly image?: string;
-  readonly name?: string;
-  readonly replicas?: number;
-  readonly at?: string;
-  readonly mount?: object;
-  readonly env?: Record<string, string | object>;
-  readonly args?: string[];
-  /** Mounted from a ConfigMap as /etc/server/server.conf. */
-  readonly file?: string;
-  /** The Secret `auth`, mounted at /secrets. */
-  readonly secret?: Record<string, string>;
-  readonly container?: object;
-  readonly pod?: object;
-  readonly spec?: object;
-  readonly metadata?: object;
-}
-
-function rendering({
-  image = 'example.org/db:1.0.0',
-  name = 'db',
-  replicas = 3,
-  at = '/data',
-  env = {},
-  args,
-  file,
-  secret,
-  ...more
-}: Short): any[] {
-  const object = (kind: string, called: string, fields: object) => ({
-    apiVersion: 'v1',
-    kind,
-    metadata: { name: called, namespace: 'prod' },
-    ...fields,
-  });
-  const container = {
-    name: 'server',
-    image,
-    args,
-    env: Object.entries({ POD: { fieldRef: { fieldPath: 'metadata.name' } }, ...env }).map(([key, value]) =>
-      typeof value === 'string' ? { name: key, value } : { name: key, valueFrom: value },
-    ),
-    volumeMounts: [
-      { name: 'data', mountPath: at, ...more.mount },
-      { name: 'config', mountPath: '/etc/server' },
-      { name: 'auth', mountPath: '/secrets' },
-    ],
-    ...more.container,
-  };
-  const volumes = [
-    { name: 'config', configMap: { name } },
-    { name: 'auth', secret: { secretName: 'auth' } },
-  ];
-  const spec = {
-    replicas,
-    serviceName: name,
-    podManagementPolicy: 'Parallel',
-    selector: { matchLabels: { app: name } },
-    template: { metadata: { labels: { app: name } }, spec: { containers: [container], volumes, ...more.pod } },
-    volumeClaimTemplates: [
-      {
-        metadata: { name: 'data' },
-        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-      },
-    ],
-    ...more.spec,
-  };
-  const data = Object.fromEntries(
-    Object.entries(secret ?? {}).map(([key, value]) => [key, Buffer.from(value).toString('base64')]),
-  );
-  return JSON.parse(
-    JSON.stringify([
-      { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name, namespace: 'prod', ...more.metadata }, spec },
-      object('ConfigMap', name, { data: { 'server.conf': file ?? '' } }),
-      ...(secret ? [object('Secret', 'auth', { data })] : []),
-    ]),
-  );
-}
 
 const compared = (old: Short, now: Short, settings = '') =>
   compare(rendering(old), rendering({ ...old, ...now }), {
@@ -96,14 +17,17 @@ const stoppers = (old: any[], now: any[]) =>
     .changes.filter(needsManualSteps)
     .map(({ effect, ruleId }) => `${effect} ${ruleId}`);
 
-/** The ids of the hazards, without errors of `check`, which such short manifests have plenty of. */
+/**
+ * The ids of the hazards, without errors of `check`, which such short manifests have plenty of. `harmless` means that the comparison of the
+ * data finds nothing; review.test.ts has what is listed for other reasons.
+ */
 function verdict(old: Short, now: Short): string {
   const { changes, notJudged } = compared(old, now);
   const ids = changes
     .filter(needsManualSteps)
     .map(({ ruleId }) => ruleId.replace(/^diff-(data-)?/, ''))
     .filter((id) => id !== 'new-error');
-  return [...new Set(ids)].join(' ') || (notJudged.length > 0 ? 'not judged' : 'harmless');
+  return [...new Set(ids)].join(' ') || (notJudged.some(({ topic }) => topic === 'data') ? 'not judged' : 'harmless');
 }
 
 const table = (rows: Array<[what: string, expected: string, old: Short, now: Short]>) =>
@@ -654,10 +578,9 @@ describe('stored settings', () => {
     ['one is added', 'harmless', loki('v12'), loki('v12', 'v13')],
   ]);
 
-  test('a ConfigMap that a set reads is not said to be left out', () => {
-    expect(compared({ file: 'a' }, { file: 'b' }).notices).toEqual([
-      'changed, and compared only for data directories and stored settings: ConfigMap prod/db',
-    ]);
+  test('a ConfigMap that a set reads is listed for review, and not said to be left out', () => {
+    const { notices, notJudged } = compared({ file: 'a' }, { file: 'b' });
+    expect([notices, notJudged.map(({ field }) => field)]).toEqual([[], ['ConfigMap db, key server.conf']]);
   });
 
   test('a ConfigMap that was not fetched from the cluster is not taken for a change', () => {
@@ -945,6 +868,6 @@ describe('accepting a hazard', () => {
     expect(update(annotated(ID, 'migrated'))).not.toThrow();
     expect(
       new ManifestDiff().compareObjects(rendering({}), rendering({ image: 'example.org/db:2' })).notJudged,
-    ).toEqual([expect.stringMatching(/^prod\/db: whether/)]);
+    ).toEqual([expect.stringMatching(/^prod\/db: container server, image: whether/)]);
   });
 });

@@ -55,6 +55,11 @@ describe('markdown', () => {
   - to accept it, add to the annotations of the StatefulSet: \`accept.cdk8s-stateful.dev/diff-replicas-down-9d2ae564: "<reason>"\`
   - or to acceptedHazards in .cdk8s-stateful.yaml: \`diff-replicas-down-9d2ae564: "<reason>"\`
 
+**Not judged, to be reviewed**
+
+- StatefulSet \`prod/db\`
+  - \`Service db, spec.ports\`: port 5432 changes or is removed; clients and peers that use its old number or name no longer reach the pods
+
 **Rolling restarts**
 
 - StatefulSet \`prod/db\`: pods restart in this order: db-1, db-0 (\`diff-template\`)
@@ -180,7 +185,9 @@ describe('report', () => {
     ]);
     expect(rowsOf(point, 'x', report)[0].field).toBe('Service db spec.ports[sql].port');
     const whole = { ...point.changes[0], kind: 'StatefulSet', path: '', from: null, to: null, file: undefined };
-    expect(textChanges({ ...report, changes: [whole], setOf: () => undefined })).toMatch(/\n {4}StatefulSet\n$/);
+    expect(textChanges({ ...report, changes: [whole], notJudged: [], setOf: () => undefined })).toMatch(
+      /\n {4}StatefulSet\n$/,
+    );
     expect(valuesOf({ from: null, to: 4 })).toBe('new: 4');
     expect(valuesOf({ from: ['-a', '-b', '-c'], to: ['-a', '-d', '-c'] })).toBe('["-b"] → ["-d"]');
     expect(valuesOf({ from: ['-a', '-b'], to: ['-b', '-a'] })).toBe('["-a","-b"] → ["-b","-a"]');
@@ -327,11 +334,11 @@ describe('for a reviewer', () => {
       const text = format({
         ...report,
         changes: [{ ...hazard, accepted: 'restored' }],
-        notJudged: [{ namespace: 'prod', name: 'db', message: 'no version' }],
+        notJudged: [{ namespace: 'prod', name: 'db', topic: 'version', field: 'image', message: 'no version' }],
       });
       expect(text).toContain('no hazard found beyond 1 accepted, but 1 change not judged');
       expect(text).toContain('reason: restored');
-      expect(text).toMatch(/prod\/db`?: no version/);
+      expect(text).toMatch(/prod\/db`?\n[ -]+`?image`?: no version/);
     });
   });
 });

@@ -341,7 +341,7 @@ suppressions:
     expect(() => readConfig(FILE, config)).toThrow(
       new ConfigError(
         [
-          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, acceptedHazards`,
+          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, acceptedHazards, appliedBy`,
           `${FILE}:1:20 kubernetesVersion: 1.3 is not a version of Kubernetes from 1.27 on; write it in quotes, for example '1.31'`,
           `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
           `${FILE}:4:10 disable: this is not a list of rule ids; write one id per line, each after a dash`,

@@ -226,6 +226,104 @@ describe('run diff', () => {
     await expect(run()).rejects.toThrow('cdk8s-stateful diff OLD -');
   });
 
+  test('a change that is to be reviewed gives exit code 0, and 1 with --fail-on-review', async () => {
+    write(manifest(), manifest({ 'db:1.2.3': 'db:2.0.0' }));
+    expect(await run()).toMatchObject({ code: 0, notJudged: [{ topic: 'version', field: 'container db, image' }] });
+    expect(await run({ failOnReview: true })).toMatchObject({ code: 1 });
+    write(manifest(), manifest({ 'db:1.2.3': 'db:1.2.4' }));
+    expect(await run({ failOnReview: true })).toMatchObject({ code: 0 });
+  });
+
+  test('an unknown tool is refused as an option and as a setting', async () => {
+    write(manifest(), manifest());
+    await expect(run({ appliedBy: 'argo' })).rejects.toThrow(
+      '--applied-by argo is not a known tool; write one of helm, argo-cd, flux, kubectl',
+    );
+    writeFileSync('.cdk8s-stateful.yaml', 'appliedBy: argo\n');
+    await expect(run()).rejects.toThrow('appliedBy: "argo" is not a known tool');
+  });
+
+  describe('a file that is no manifest', () => {
+    const compareFolders = (name: string, text: string) => {
+      for (const side of ['old', 'new']) {
+        mkdirSync(side);
+        writeFileSync(`${side}/db.yaml`, manifest());
+      }
+      writeFileSync(`new/${name}`, text);
+      return run({ paths: ['old', 'new'] });
+    };
+
+    test.each(['--- []\n', 'token: !secret token\n', 'name: {{ name }}\n', 'just words\n'])(
+      'is skipped with a note: %j',
+      async (text) => {
+        expect(await compareFolders('app.yaml', text)).toMatchObject({
+          code: 0,
+          notices: ['skipped, because it holds no Kubernetes object: new/app.yaml'],
+        });
+      },
+    );
+
+    test.each([
+      ['it is a broken manifest', 'app.yaml', 'kind: Service\na: b: c\n'],
+      ['it had objects before', 'db.yaml', 'Error: the chart: is missing\n'],
+    ])('ends the run if %s', async (_, name, text) => {
+      await expect(compareFolders(name, text)).rejects.toThrow(`the new rendering, new/${name}:`);
+    });
+
+    test('ends the run if the folder has nothing else', async () => {
+      write(manifest(), '');
+      mkdirSync('new');
+      writeFileSync('new/app.yaml', 'a: b\n');
+      await expect(run({ paths: ['old.yaml', 'new'] })).rejects.toThrow('there is nothing to compare');
+    });
+  });
+
+  describe('with --git', () => {
+    const git = (...args: string[]) =>
+      execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args]);
+    const againstHead = (...paths: string[]) => run({ paths, git: 'HEAD' });
+
+    beforeEach(() => {
+      git('init', '--quiet');
+      mkdirSync('app');
+      writeFileSync(
+        'app/db.yaml',
+        `${manifest()}---\napiVersion: v1\nkind: ConfigMap\nmetadata: { name: db, namespace: prod }\n`,
+      );
+      git('add', '.');
+      git('commit', '--quiet', '-m', 'first');
+    });
+
+    test.each([
+      ['folder', () => rmSync('app', { recursive: true })],
+      ['last file', () => rmSync('app/db.yaml')],
+      ['content', () => writeFileSync('app/db.yaml', '')],
+    ])('a removed %s is a removal, with the list of what goes', async (_, remove) => {
+      remove();
+      const { code, changes, notices } = await againstHead('app');
+      expect([code, changes.map(({ ruleId }: any) => ruleId)]).toEqual([1, ['diff-removed', 'diff-sts-removed']]);
+      expect(notices).toEqual([
+        expect.stringContaining('everything that it had is removed'),
+        'not compared, though it differs: ConfigMap prod/db (removed)',
+      ]);
+    });
+
+    test('a folder that git has begun to track is new, and one that it does not track is refused', async () => {
+      mkdirSync('other');
+      writeFileSync('other/db.yaml', manifest());
+      await expect(againstHead('other')).rejects.toThrow('other is not there in HEAD');
+      git('add', 'other');
+      expect(await againstHead('other')).toMatchObject({
+        code: 0,
+        changes: [{ ruleId: 'diff-added' }, { ruleId: 'diff-added' }],
+      });
+    });
+
+    test('a misspelt second path is no removal', async () => {
+      await expect(againstHead('app', 'ap')).rejects.toThrow('there is no such file or folder');
+    });
+  });
+
   test('sources of Kustomize are told, since what is applied may be something else', async () => {
     mkdirSync('k');
     writeFileSync('k/a.yaml', manifest());

@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from 'fs';
 import { corpusPath } from './corpus';
 import { ManifestDiff } from '../../src';
+import { type DiffArguments, runDiff } from '../../src/cli/run-diff';
 
 const REASONS: Record<string, RegExp> = {
   'claim-to-emptydir': /diff-data-moved .* is now on an emptyDir/,
@@ -13,6 +14,7 @@ const REASONS: Record<string, RegExp> = {
   'loki-scaled-to-zero': /whenScaled deletes their claims/,
   'mariadb-user-changed': /diff-data-owner .* runs as user 1000/,
   'mount-removed': /diff-data-moved .* is now on no volume/,
+  'mysql-removed-option': /diff-setting-removed MySQL 8.4 has removed default-authentication-plugin/,
   'named-etcd-grows': /diff-replicas-up .* member add/,
   'named-etcd-shrinks': /diff-replicas-down .* keep their votes/,
   'named-kafka-renamed': /diff-stored-setting Kafka: the cluster id/,
@@ -21,8 +23,10 @@ const REASONS: Record<string, RegExp> = {
   'postgres-mount-moved': /diff-data-moved .* the image's own volume/,
   'postgres-password-regenerated': /diff-stored-setting Postgres: the password/,
   'postgres-pgdata-set': /diff-data-moved .* \/18\/docker/,
+  'prometheus-retention-changed': /diff-data-ephemeral .* Prometheus, because \/prometheus is an emptyDir/,
   'rabbitmq-node-name': /diff-stored-setting RabbitMQ: the node name/,
   'redis-downgrade': /diff-data-format .* downgrade/,
+  'teleport-secret-dropped': /diff-object-removed .* StatefulSet agent still needs it/,
   'zone': /diff-data-zone/,
 };
 
@@ -64,3 +68,36 @@ test.each(['consul-ten-to-five', 'named-kafka-renamed'])(
     expect(stoppers(`${name}.new.yaml`).flatMap(({ procedure }) => procedure)).toEqual([]);
   },
 );
+
+test.each([
+  ['stolon-fsgroup-added', /^prod\/keeper: securityContext\.fsGroup: is set to 1000; /m],
+  ['postgres-tiny-limit-added', /: container postgresql, resources\.limits\.memory: is set to "192Mi"; /],
+])('%s is listed for review with its field', (name, entry) => {
+  const { notJudged = [] } = new ManifestDiff().compareYaml(read(`${name}.old.yaml`), read(`${name}.new.yaml`));
+  expect(notJudged.join('\n')).toMatch(entry);
+});
+
+describe('the command', () => {
+  async function run(name: string, ending: string, args: Partial<DiffArguments> = {}): Promise<[number, string]> {
+    const paths = ['old', 'new'].map((side) => corpusPath('misjudged', `${name}.${side}${ending}`));
+    let report = '';
+    const code = await runDiff({ paths, format: 'text', ...args }, (text) => (report += text));
+    return [code, report];
+  }
+
+  test('stops a generated password with its cause, unless Helm applies the manifests', async () => {
+    expect(await run('helm-generated-password', '.yaml')).toEqual([1, expect.stringContaining('set appliedBy: helm')]);
+    expect(await run('helm-generated-password', '.yaml', { appliedBy: 'helm', failOnReview: true })).toEqual([
+      0,
+      expect.any(String),
+    ]);
+  });
+
+  test('names no object in which only a label differs', async () => {
+    expect(await run('label-only-notes', '.yaml')).toEqual([0, expect.not.stringMatching(/note|prod\/db|label/)]);
+  });
+
+  test('skips the settings of an application with a note', async () => {
+    expect(await run('foreign-yaml', '')).toEqual([0, expect.stringMatching(/note: skipped, .*config\/rules\.yaml/)]);
+  });
+});

@@ -29,7 +29,7 @@ function compared(old: any[], now: any[]) {
     hazards,
     // What is before the first colon: "Postgres 18.6 meets the data of 17.10".
     subjects: hazards.map(({ message }) => message.split(': ')[0]),
-    notes: notJudged.map((note) => note.replace(/^.*?: /, '')),
+    notes: notJudged.map((note) => note.replace(/^.*?: .*?: /, '')),
   };
 }
 

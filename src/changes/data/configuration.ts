@@ -1,6 +1,7 @@
 import { type Reference, referencesIn } from '../../rules/objects/config-sources';
 import type { SetView } from '../../rules/objects/set-view';
-import { list } from '../../rules/values/json';
+import { type Json, list } from '../../rules/values/json';
+import { isSame } from '../differences';
 
 export function referencesOf(set: SetView): Reference[] {
   const ofContainers = set.containers.flatMap(({ container }) => [
@@ -8,6 +9,31 @@ export function referencesOf(set: SetView): Reference[] {
     ...list(container.env).map((entry) => entry?.valueFrom),
   ]);
   return [...set.volumes, ...ofContainers].flatMap(referencesIn);
+}
+
+/** A ConfigMap or Secret that the old and the new pods refer to, as each rendering has it. */
+interface SharedConfiguration {
+  readonly title: string;
+  readonly from?: Json;
+  readonly to?: Json;
+}
+
+export function sharedConfiguration(old: SetView, next: SetView): SharedConfiguration[] {
+  const used = new Set(referencesOf(old).map(({ kind, name }) => `${kind} ${name}`));
+  return referencesOf(next)
+    .filter(({ kind, name }) => used.delete(`${kind} ${name}`))
+    .map(({ kind, name }) => {
+      const [from, to] = [old, next].map((set) => set.all.find(kind, set.namespace, name));
+      return { title: `${kind} ${name}`, from, to };
+    });
+}
+
+/** Whether the content of a ConfigMap or Secret changes that the pods keep using. */
+export function hasOtherConfiguration(old: SetView, next: SetView): boolean {
+  return sharedConfiguration(old, next).some(
+    ({ from, to }) =>
+      from && to && ['data', 'stringData', 'binaryData'].some((field) => !isSame(from[field], to[field])),
+  );
 }
 
 /** A scalar as text; empty for anything else. */

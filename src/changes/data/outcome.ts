@@ -1,10 +1,16 @@
 import type { FieldPath } from '../../rules/rule';
 import { type FieldChange, hazard } from '../change';
+import type { Concern } from '../review/concern';
 
 /** Collects what a change does to the data of one set. */
 export class Outcome {
   readonly hazards: FieldChange[] = [];
-  readonly notJudged = new Set<string>();
+  readonly concerns: Concern[] = [];
+
+  /** Records a change whose effect on the data the manifests do not show. See `Concern` for the parameters. */
+  review(field: string, message: string, path?: FieldPath): void {
+    this.concerns.push({ topic: 'data', field, message, path });
+  }
 
   /** @param identity see `FieldChange` */
   hazard(ruleId: string, path: FieldPath, message: string, identity: FieldChange['identity'], page?: string): void {

@@ -19,8 +19,10 @@ export function compareOwners(old: ComparedContainer, next: ComparedContainer, o
   if (owner === undefined || user === undefined) {
     const isMirror = runAsUser(old) === runAsUser(next) && shortName(old.image) === shortName(next.image);
     if (!isMirror) {
-      outcome.notJudged.add(
+      outcome.review(
+        `container ${next.name}, ${userField(next).at(-1)}`,
         `whether container ${next.name} may still write its files: the user of ${owner === undefined ? old.image : next.image} is not known`,
+        userField(next),
       );
     }
     return;

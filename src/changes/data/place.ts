@@ -33,6 +33,12 @@ export function comparePlaces(old: ComparedContainer, next: ComparedContainer, o
   new Places(old, next, outcome).compare();
 }
 
+/** The directories in which a known server keeps its data, as far as the manifests show them. */
+export function dataDirectoriesOf(container: ComparedContainer): string[] {
+  const directories = directoriesOf(container, container.release!).flat();
+  return [...new Set(directories.filter(({ unknown }) => !unknown).map(({ value }) => value))];
+}
+
 class Places {
   /** Old mounts that hold a directory of a known server. */
   private readonly judged = new Set<Mount | undefined>();
@@ -73,8 +79,10 @@ class Places {
       ) {
         continue;
       }
-      this.outcome.notJudged.add(
+      this.outcome.review(
+        `container ${next.name}, mount ${mount.at}`,
         `whether container ${next.name} has data in ${mount.at}: ${mount.volume} now hides that folder of ${outer.volume}`,
+        mount.path,
       );
     }
   }
@@ -98,7 +106,8 @@ class Places {
       (before[0]?.name && after[0].name === '' && next.unreadSource(old));
     if (isHidden || [...before, ...after].some(({ unknown }) => unknown)) {
       if (before[0]?.value !== after[0].value) {
-        this.outcome.notJudged.add(
+        this.outcome.review(
+          `container ${next.name}, ${after[0].name || before[0]?.name || 'volumeMounts'}`,
           `the data directory of container ${next.name} may change; the manifests do not show its value`,
         );
       }
@@ -144,8 +153,10 @@ class Places {
     if (settings.some(follows)) return;
     const elsewhere = mounts(next).find((each) => isSameLocation(each, mount));
     if (elsewhere && [...paths.values()].some(({ value }) => mountOf(next, value) === elsewhere)) {
-      this.outcome.notJudged.add(
+      this.outcome.review(
+        `container ${next.name}, mount ${elsewhere.at}`,
         `${mount.volume} moves from ${mount.at} to ${elsewhere.at}, which a new setting names; whether the data was in that folder is not known`,
+        elsewhere.path,
       );
       return;
     }
@@ -178,7 +189,8 @@ class Places {
         !old.initContainers.some(({ name }) => name === init.name),
     );
     if (mover && proposed.keptBy) {
-      outcome.notJudged.add(
+      outcome.review(
+        `container ${next.name}, ${directory.name || 'volumeMounts'}`,
         `container ${next.name} looks for its data in another place; whether init container ${mover.name} moves it there is not known`,
       );
       return;

@@ -1,4 +1,5 @@
 import type { ComparedContainer } from './compared-container';
+import { STEP_RISKS, imageStep } from './image-step';
 import type { Outcome } from './outcome';
 import { pageFor } from './page';
 import { VERSION_ANNOTATION } from '../../identity/labels';
@@ -16,15 +17,17 @@ interface Objection {
 /** Whether the new image can open what the old one has written. */
 export function comparePrograms(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
   if (next.release?.overruled !== undefined) {
-    outcome.notJudged.add(
+    outcome.review(
+      `container ${next.name}, image`,
       `whether ${next.image} works in pods that are set up for version ${next.release.overruled}; the data is judged by the tag`,
+      [...next.holder.path, 'image'],
     );
   }
   if (isSameBuild(old, next)) return;
   const objection = objectionTo(old, next);
   if (objection === undefined) return;
   if (objection.uncertain) {
-    outcome.notJudged.add(objection.message);
+    outcome.review(`container ${next.name}, image`, objection.message, [...next.holder.path, 'image']);
   } else {
     const path =
       old.image === next.image ? ['metadata', 'annotations', VERSION_ANNOTATION] : [...next.holder.path, 'image'];
@@ -83,11 +86,9 @@ function isLaterPatch(old: ComparedContainer, next: ComparedContainer): boolean 
 }
 
 function ofUnknown(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
-  if (isLaterPatch(old, next)) return undefined;
-  return {
-    uncertain: true,
-    message: `whether ${next.image} opens the data of ${old.image}: nothing is known about this software`,
-  };
+  const step = imageStep(old, next);
+  if (step === 'patch') return undefined;
+  return { uncertain: true, message: `whether ${next.image} opens the data of ${old.image}: ${STEP_RISKS[step]}` };
 }
 
 function titled({ software, version }: Release): string {

@@ -2,20 +2,27 @@ import type { ComparedContainer } from './compared-container';
 import type { Outcome } from './outcome';
 import { pageFor } from './page';
 import { dataMounts } from './volumes';
+import type { AppliedBy } from '../../checker/applied-by';
 import type { Value } from '../../rules/objects/container-inputs';
 import { shown } from '../../rules/values/json';
 import type { StoredSetting } from '../../software/upgrades/upgrades';
+import { generatedValueHint } from '../generated-secrets';
 
 const RULE = 'diff-stored-setting';
 /** Variables that software of any kind tends to store at its first start. */
 const OFTEN_STORED = /PASSWORD|COOKIE|(ENCRYPTION|SECRET|MASTER)_?KEY|(CLUSTER|NODE)_?(ID|NAME)/i;
 
 /** Whether a setting changes that the server has stored, or that its members must agree on. */
-export function compareStored(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+export function compareStored(
+  old: ComparedContainer,
+  next: ComparedContainer,
+  outcome: Outcome,
+  appliedBy?: AppliedBy,
+): void {
   const hasData = dataMounts(old).length > 0;
   const facts = next.release?.upgrades.stored ?? [];
   for (const fact of facts) {
-    if (fact.betweenMembers ? hasPeers(old) : hasData) compareSetting(fact, old, next, outcome);
+    if (fact.betweenMembers ? hasPeers(old) : hasData) compareSetting(fact, old, next, outcome, appliedBy);
   }
   // A variable that only carries a value into a known setting has been judged there.
   if (!hasData || outcome.hazards.some(({ ruleId }) => ruleId === RULE)) return;
@@ -27,9 +34,11 @@ export function compareStored(old: ComparedContainer, next: ComparedContainer, o
       !known.has(name) &&
       (old.variables.get(name)?.value ?? value) !== value,
   );
-  if (changed.length > 0) {
-    outcome.notJudged.add(
-      `whether ${next.image} has stored the old value of ${changed.map(({ name }) => name).join(', ')}`,
+  for (const variable of changed) {
+    outcome.review(
+      `container ${next.name}, variable ${variable.name}`,
+      `whether ${next.image} has stored the old value of ${variable.name}`,
+      variable.origin,
     );
   }
 }
@@ -44,26 +53,35 @@ function hasPeers(container: ComparedContainer): boolean {
   );
 }
 
-function compareSetting(fact: StoredSetting, old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+function compareSetting(
+  fact: StoredSetting,
+  old: ComparedContainer,
+  next: ComparedContainer,
+  outcome: Outcome,
+  appliedBy?: AppliedBy,
+): void {
   const [previous, proposed] = [valueOf(fact, old, next), valueOf(fact, next, old)];
   if (previous?.value === proposed?.value) return;
   if (!old.meets({ matches: fact.matches }) || !next.meets({ unless: fact.unless })) return;
   const setting = proposed?.name || previous?.name || '';
   const subject = `${next.release!.software.title}: ${fact.what}${setting === '' || setting.endsWith(fact.what) ? '' : ` (${setting})`}`;
+  const field = `container ${next.name}, ${setting || fact.what}`;
   if (!proposed) {
     if (fact.betweenMembers) {
-      outcome.notJudged.add(`${subject} is no longer set; the manifests do not show what the members will use instead`);
+      outcome.review(field, `${subject} is no longer set; the manifests do not show what the members will use instead`);
     }
     return;
   }
   if (!previous) {
-    outcome.notJudged.add(
+    outcome.review(
+      field,
       `${subject} is set for the first time; the manifests do not show what the server has used so far`,
+      proposed.origin,
     );
     return;
   }
   if (previous.unknown || proposed.unknown) {
-    outcome.notJudged.add(`${subject} may change; the manifests do not show both values`);
+    outcome.review(field, `${subject} may change; the manifests do not show both values`, proposed.origin);
     return;
   }
   if (fact.hurts && !fact.hurts(previous.value, proposed.value)) return;
@@ -74,8 +92,9 @@ function compareSetting(fact: StoredSetting, old: ComparedContainer, next: Compa
     what: fact.settings?.[0] ?? fact.what,
     values: isSecret ? undefined : [previous.value, proposed.value],
   };
-  if (fact.uncertain) outcome.notJudged.add(message);
-  else outcome.hazard(RULE, proposed.origin, message, identity, pageFor(fact.page, old, next));
+  if (fact.uncertain) return outcome.review(field, message, proposed.origin);
+  const hint = isSecret ? generatedValueHint(old.set, next.set, proposed.value, appliedBy) : '';
+  outcome.hazard(RULE, proposed.origin, message + hint, identity, pageFor(fact.page, old, next));
 }
 
 function valueOf(fact: StoredSetting, container: ComparedContainer, other: ComparedContainer): Value | undefined {

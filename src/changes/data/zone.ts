@@ -20,8 +20,10 @@ export function compareZones(old: SetView, next: SetView, outcome: Outcome): voi
     if (lost?.length === 0) continue;
     const isNarrowed = lost !== undefined || (namedIn(after)?.length === 1 && isSpread(old, label));
     if (!isNarrowed || (what === 'node' && !hasLocalVolumes(old))) {
-      outcome.notJudged.add(
+      outcome.review(
+        field,
         `the pods are sent to certain ${what}s; the manifests do not show whether their volumes can be used there`,
+        next.podPath(field),
       );
       continue;
     }

@@ -13,7 +13,7 @@ import type { Transition } from '../procedures';
 import type { Renderings } from '../renderings';
 import { orderOf } from '../restarts';
 import type { Results } from '../results';
-import { type Scaling, type SetChange, changesOfSet, restartsOf } from '../set-changes';
+import { type Scaling, type SetChange, changesOfSet, releasedPods, restartsOf } from '../set-changes';
 
 /** Returns the effect of each changed field of a StatefulSet, and records which of its pods restart. */
 export function judgeSet(update: Update, renderings: Renderings, results: Results): FieldChange[] {
@@ -32,7 +32,13 @@ export function judgeSet(update: Update, renderings: Renderings, results: Result
   const restarts = isRefused ? [] : restartsOf(change);
   if (restarts.length > 0) results.podsDownAtOnce.set(renderings.after.viewOf(next), restarts[0].length);
   if (fieldChanges.length > 0) {
-    results.forecasts.push({ namespace: namespaceOf(next), name: change.name, restarts: orderOf(restarts) });
+    const released = isRefused ? [] : releasedPods(change);
+    results.forecasts.push({
+      namespace: namespaceOf(next),
+      name: change.name,
+      restarts: orderOf(restarts),
+      ...(released.length > 0 && { mayRestart: released.join(', ') }),
+    });
   }
   return [
     ...(isRefused ? fieldChanges.map(asBlockedByRefusal) : fieldChanges),

@@ -1,4 +1,4 @@
-import { judgeData } from './data-hazards';
+import { judgeData, reportDataLostInRestart } from './data-hazards';
 import { judgeNeighbour } from './neighbour';
 import { isRenamed, reportRenamed } from './renamed';
 import { judgeSet, transitionOf } from './stateful-set';
@@ -9,6 +9,7 @@ import { isSame } from '../differences';
 import { procedureOf } from '../procedures';
 import type { Renderings } from '../renderings';
 import type { Results } from '../results';
+import { reviewStatefulSet } from '../review';
 
 /** Rules of `check` whose errors say the same as the hazard `diff-data-moved`. */
 const EXPLAINED_BY_MOVED_DATA = new Set([
@@ -21,6 +22,7 @@ const EXPLAINED_BY_MOVED_DATA = new Set([
 /** Reports an object that is the same in both renderings. The ConfigMaps and Secrets of a StatefulSet may still have changed. */
 export function reportUnchanged(old: Json, next: Json, renderings: Renderings, results: Results): void {
   results.addAll(next, judgeData(old, next, renderings, results));
+  if (next.kind === 'StatefulSet') reviewStatefulSet(old, next, undefined, renderings, results);
 }
 
 /** Reports an object that differs between the renderings. */
@@ -28,11 +30,16 @@ export function reportUpdated(old: Json, next: Json, renderings: Renderings, res
   const dataHazards = judgeData(old, next, renderings, results);
   // Every procedure ends with the new pods on the old data, so none is offered if that does not work.
   const allowsProcedure = next.kind === 'StatefulSet' && dataHazards.length === 0;
-  if (isRenamed(old, next)) reportRenamed(old, next, allowsProcedure, renderings, results);
-  else reportFields(updateOf(old, next, renderings.minor), allowsProcedure, renderings, results);
+  const update = isRenamed(old, next) ? undefined : updateOf(old, next, renderings.minor);
+  if (update === undefined) reportRenamed(old, next, allowsProcedure, renderings, results);
+  else reportFields(update, allowsProcedure, renderings, results);
   results.addAll(next, dataHazards);
   if (dataHazards.some(({ ruleId }) => ruleId === 'diff-data-moved')) {
     results.newErrors.drop(next, ({ identity }) => EXPLAINED_BY_MOVED_DATA.has(identity!.what));
+  }
+  if (update !== undefined && next.kind === 'StatefulSet') {
+    reportDataLostInRestart(old, next, renderings, results);
+    reviewStatefulSet(old, next, update, renderings, results);
   }
 }
 

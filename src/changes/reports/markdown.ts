@@ -1,5 +1,6 @@
-import { Part, Entry, partsOf, titleOfSet } from './parts';
-import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf } from './report';
+import { Part, Entry, partsOf } from './parts';
+import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf, withoutRelabelledObjects } from './report';
+import { type Review, reviewsOf } from './reviews';
 import { Row, rowsOf } from './rows';
 import { TRIED, scriptOf } from './script';
 import { counted } from '../../checker/reports/report';
@@ -18,19 +19,21 @@ const REST = 300;
 const PLACES = 10;
 
 /** One comment of a pull request: what needs manual steps first, and what has no effect on pods folded. */
-export function markdownChanges(report: ChangesReport): string {
+export function markdownChanges(fullReport: ChangesReport): string {
+  const report = withoutRelabelledObjects(fullReport);
   const parts = partsOf(report);
-  const items = (wanted: (entry: Entry) => boolean) =>
-    parts.flatMap((part) => part.entries.filter(wanted).map((entry) => item(part, entry, report)));
+  const items = (wanted: (entry: Entry, part: Part) => boolean) =>
+    parts.flatMap((part) =>
+      part.entries.filter((entry) => wanted(entry, part)).map((entry) => item(part, entry, report)),
+    );
   const hasImage = ({ changes }: Entry) => changes.some((change) => report.fieldOf(change).isImage);
-  const isQuiet = ({ effect }: Entry) => effect === 'in-place' || effect === 'none';
+  const mayRestart = ({ ruleId }: Entry, part: Part) =>
+    ruleId === 'diff-update-strategy' && part.mayRestart !== undefined;
+  const isQuiet = (entry: Entry, part: Part) => ['in-place', 'none'].includes(entry.effect) && !mayRestart(entry, part);
   const page = new Page();
   page.add(headOf(report, parts));
   page.section('Before it is applied', items(needsManualSteps));
-  page.section(
-    'Not judged',
-    report.notJudged.map((remark) => `- ${named(titleOfSet(remark))}: ${plain(remark.message)}`),
-  );
+  page.section('Not judged, to be reviewed', reviewsOf(report.notJudged).map(reviewItem));
   page.section(
     'Accepted hazards',
     items(({ accepted }) => accepted !== undefined),
@@ -39,15 +42,16 @@ export function markdownChanges(report: ChangesReport): string {
     'Rolling restarts',
     items(({ effect }) => effect === 'rolling-restart'),
   );
+  page.section('Possible restarts', items(mayRestart));
   page.section(
     'New images without a restart',
-    items((entry) => isQuiet(entry) && hasImage(entry)),
+    items((entry, part) => isQuiet(entry, part) && hasImage(entry)),
   );
   // Behind all that is shown unfolded: a procedure is as long as ten changes.
   for (const { procedure } of parts) if (procedure !== undefined) page.add(script(procedure), 'more procedure');
   page.foldedSection(
     'Without a restart',
-    items((entry) => isQuiet(entry) && !hasImage(entry)),
+    items((entry, part) => isQuiet(entry, part) && !hasImage(entry)),
   );
   return page.text();
 }
@@ -108,6 +112,11 @@ function item({ title, name, sameChanges }: Part, entry: Entry, report: ChangesR
     ...acceptLines(entry).map(({ where, line }) => `${plain(where)}: ${code(line)}`),
   ];
   return [`- ${named(title)}${also}: ${plain(messageOf(entry))} (${code(entry.ruleId)})`, ...details].join('\n  - ');
+}
+
+function reviewItem({ titles, lines }: Review): string {
+  const details = lines.map(({ fields, message }) => `${code(cut(fields))}: ${plain(message)}`);
+  return [`- ${few(titles.map(named), PLACES).join(', ')}`, ...details].join('\n  - ');
 }
 
 /** The kind as text, and the name as code. */

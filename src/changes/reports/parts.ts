@@ -19,6 +19,8 @@ export interface Part {
   readonly name: string;
   /** Ordinals in the order in which their pods restart, or `none`; undefined where the set itself stays as it is. */
   readonly restarts?: string;
+  /** The ordinals whose pods restart if they still run an earlier template. */
+  readonly mayRestart?: string;
   /** What needs manual steps comes first. */
   readonly entries: readonly Entry[];
   /** The manual steps, if tested ones exist. */
@@ -37,7 +39,7 @@ const METADATA = 'metadata of the objects themselves reaches no pod';
 
 /** Groups what is printed together, the worst first. */
 export function partsOf(compared: Compared): Part[] {
-  const orders = new Map(compared.forecasts.map((forecast) => [titleOfSet(forecast), forecast.restarts]));
+  const forecasts = new Map(compared.forecasts.map((forecast) => [titleOfSet(forecast), forecast]));
   const procedures = new Map(compared.procedures.map((procedure) => [titleOfSet(procedure), procedure]));
   const order = worstFirst(compared);
   const parts = new Map<string, Part & { readonly sameChanges: string[] }>();
@@ -45,7 +47,8 @@ export function partsOf(compared: Compared): Part[] {
     const part = {
       title,
       name,
-      restarts: orders.get(title),
+      restarts: forecasts.get(title)?.restarts,
+      mayRestart: forecasts.get(title)?.mayRestart,
       entries: entriesOf(changes).sort(order),
       procedure: procedures.get(title),
       sameChanges: [],

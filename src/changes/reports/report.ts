@@ -1,6 +1,7 @@
 import type { Part, Entry } from './parts';
+import { shortenDigests } from './values';
 import { counted } from '../../checker/reports/report';
-import { needsManualSteps } from '../change';
+import { type Change, needsManualSteps } from '../change';
 import type { ComparedTexts } from '../compare-texts';
 
 /** What is written, and where to. */
@@ -23,21 +24,31 @@ export interface Totals {
   readonly seen: string;
 }
 
+/** Leaves out the objects in which only labels change. If something reads such a label, it is listed for review. */
+export function withoutRelabelledObjects(report: ChangesReport): ChangesReport {
+  const objectOf = ({ kind, namespace, name }: Change): string => `${kind}/${namespace}/${name}`;
+  const isLabel = ({ ruleId, path }: Change): boolean =>
+    ruleId === 'diff-metadata' && path.startsWith('metadata.labels');
+  const withOtherChanges = new Set(report.changes.filter((change) => !isLabel(change)).map(objectOf));
+  return { ...report, changes: report.changes.filter((change) => withOtherChanges.has(objectOf(change))) };
+}
+
 export function totalsOf({ changes, forecasts, sets }: ChangesReport, parts: readonly Part[]): Totals {
   const count = (effect: string) => countEntries(parts, (entry) => entry.effect === effect && needsManualSteps(entry));
   const restarting = forecasts.filter(({ restarts }) => restarts !== 'none').length;
+  const possible = forecasts.filter(({ mayRestart }) => mayRestart !== undefined).length;
   const changing = new Set(
     changes.filter(({ kind }) => kind === 'StatefulSet').map(({ namespace, name }) => `${namespace}/${name}`),
   ).size;
   return {
-    counts: `${counted(count('rejected'), 'refusal')}, ${counted(count('hazard'), 'hazard')}, ${counted(restarting, 'rolling restart')}`,
+    counts: `${counted(count('rejected'), 'refusal')}, ${counted(count('hazard'), 'hazard')}, ${counted(restarting, 'rolling restart')}${possible === 0 ? '' : ` and ${possible} possible`}`,
     seen: `${changing} of ${counted(sets, 'StatefulSet')} ${changing === 1 ? 'changes' : 'change'}`,
   };
 }
 
 /** The message of an entry. */
 export function messageOf({ message, lacksProcedure }: Entry): string {
-  return lacksProcedure ? `${message}; no procedure was tried` : message;
+  return shortenDigests(lacksProcedure ? `${message}; no procedure was tried` : message);
 }
 
 /** What exit code 0 means here; undefined if something needs manual steps. It is never "safe": manifests do not show everything. */

@@ -1,5 +1,6 @@
 import { Part, Entry, partsOf, titleOfSet } from './parts';
-import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf } from './report';
+import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf, withoutRelabelledObjects } from './report';
+import { reviewsOf } from './reviews';
 import { Row, rowsOf } from './rows';
 import { TRIED, scriptOf } from './script';
 import { wrapped } from '../../checker/reports/columns';
@@ -24,7 +25,8 @@ const INDENT = '  ';
 const PLACES = 8;
 
 /** Totals, then each set with the worst first, then what was not judged. Procedures are long, and come last. */
-export function textChanges(report: ChangesReport): string {
+export function textChanges(fullReport: ChangesReport): string {
+  const report = withoutRelabelledObjects(fullReport);
   const parts = partsOf(report);
   const { counts, seen } = totalsOf(report, parts);
   const page = new Page(report);
@@ -47,7 +49,8 @@ export function textChanges(report: ChangesReport): string {
     .join('\n');
 }
 
-function forecastOf({ name, restarts }: Part): string {
+function forecastOf({ name, restarts, mayRestart }: Part): string {
+  if (mayRestart !== undefined) return `, may restart ${oneLine(byPodName(name, mayRestart))}`;
   if (restarts === undefined) return '';
   return restarts === 'none' ? ', no pod restarts' : `, restarts ${oneLine(byPodName(name, restarts))}`;
 }
@@ -73,10 +76,11 @@ class Page {
   }
 
   notJudged(): string[] {
-    const lines = this.few(this.report.notJudged.map((remark) => `${titleOfSet(remark)}: ${remark.message}`));
-    return lines.length === 0
-      ? []
-      : [this.paint('warning', 'not judged'), ...lines.flatMap((line) => this.prose(line, 1))];
+    const lines = reviewsOf(this.report.notJudged).flatMap((review) => [
+      ...this.prose(this.few(review.titles).join(', '), 1),
+      ...review.lines.flatMap(({ fields, message }) => this.prose(`${fields}: ${message}`, 2)),
+    ]);
+    return lines.length === 0 ? [] : [this.paint('warning', 'not judged, to be reviewed'), ...lines];
   }
 
   procedure(procedure: Procedure): string[] {

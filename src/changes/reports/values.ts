@@ -1,10 +1,12 @@
 import { nameOfItem } from './field-name';
-import { Json, shown } from '../../rules/values/json';
+import { FieldPath, Json, formatPath, shown } from '../../rules/values/json';
 import { HIDDEN } from '../../secrets';
 import type { Change } from '../change';
 
 /** A longer value is cut. */
 const LONGEST = 80;
+/** How many fields of a long mapping are shown. */
+const MOST_FIELDS = 8;
 /** How many equal characters are shown on each side of a difference. */
 const CONTEXT = 20;
 
@@ -17,7 +19,7 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
   if (from === null && to === null) return '';
   if (from === null) return `new: ${summary(to)}`;
   if (to === null) return `gone: ${summary(from)}`;
-  const [old, next] = withoutCommonItems(from, to).map((value) => JSON.stringify(value));
+  const [old, next] = withShortDigests(withoutCommonItems(from, to).map((value) => JSON.stringify(value)));
   if (old === next && old.includes(HIDDEN)) {
     const marker = old.indexOf(HIDDEN);
     return from === HIDDEN
@@ -31,7 +33,35 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
 /** Of a variable its value, of a container its image, and of a list of these their names. */
 function summary(value: Json): string {
   if (Array.isArray(value) && value.length > 1 && value.every(nameOfItem)) return value.map(nameOfItem).join(', ');
-  return shown(nameOfItem(value) === undefined ? value : (value.value ?? value.valueFrom ?? value.image ?? value));
+  const essence = nameOfItem(value) === undefined ? value : (value.value ?? value.valueFrom ?? value.image ?? value);
+  if (typeof essence === 'string') return shown(shortenDigests(essence));
+  if (typeof essence !== 'object' || JSON.stringify(essence).length <= LONGEST) return shown(essence);
+  // Cutting the JSON would hide the last fields, and any of them may be the one that matters.
+  const fields = leavesOf(essence, []);
+  const more = fields.length > MOST_FIELDS ? `, and ${fields.length - MOST_FIELDS} more` : '';
+  return fields.slice(0, MOST_FIELDS).join(', ') + more;
+}
+
+function leavesOf(value: Json, path: FieldPath): string[] {
+  const isListOfValues = Array.isArray(value) && value.every((item) => typeof item !== 'object');
+  if (value === null || typeof value !== 'object' || isListOfValues || Object.keys(value).length === 0) {
+    const shownValue = shown(typeof value === 'string' ? shortenDigests(value) : value);
+    return [path.length === 0 ? shownValue : `${formatPath(path)}: ${shownValue}`];
+  }
+  return Object.entries(value).flatMap(([key, item]) =>
+    leavesOf(item, [...path, Array.isArray(value) ? Number(key) : key]),
+  );
+}
+
+/** Cuts SHA-256 digests and checksums to the twelve digits that container tools show. */
+export function shortenDigests(text: string): string {
+  return text.replace(/\b([0-9a-f]{12})[0-9a-f]{52}\b/g, '$1…');
+}
+
+/** Digests stay whole if only their ends tell two values apart. */
+function withShortDigests([old, next]: string[]): string[] {
+  const short = [old, next].map(shortenDigests);
+  return short[0] === short[1] && old !== next ? [old, next] : short;
 }
 
 /** Of two lists what only one of them has: a command has more arguments than a line can show. */

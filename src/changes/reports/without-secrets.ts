@@ -29,7 +29,10 @@ export function changesSecret({ from, to }: Change, field: Field): boolean {
 
 export function remarksWithoutSecrets({ notJudged, procedures }: Remarks, secrets: Secrets): Remarks {
   return {
-    notJudged: notJudged.map((remark) => secrets.hideInFinding(remark)),
+    notJudged: notJudged.map((remark) => ({
+      ...secrets.hideInFinding(remark),
+      field: secrets.hideInMessage(remark.field),
+    })),
     procedures: procedures.map((procedure) => procedureWithoutSecrets(procedure, secrets)),
   };
 }

@@ -32,18 +32,16 @@ export function judgeTemplate(change: SetChange): Verdict {
 }
 
 /** The manifests do not show whether a partition or OnDelete still holds pods on an earlier template. */
-export function judgeUpdateStrategy({ name, old, next, minor }: SetChange, { path }: Difference): Verdict {
+export function judgeUpdateStrategy(change: SetChange, { path }: Difference): Verdict {
+  const { name, minor } = change;
   if (path.length === 4 && path[3] === 'maxUnavailable' && minor < UNAVAILABLE_COUNTS) {
     return none(
       'diff-update-strategy',
       `the API server drops maxUnavailable before Kubernetes 1.${UNAVAILABLE_COUNTS}`,
     );
   }
-  const neverHeld = new Set(replacedPods(old.spec, old.spec, minor).flat());
-  const released = replacedPods(old.spec, next.spec, minor)
-    .flat()
-    .filter((ordinal) => !neverHeld.has(ordinal));
-  if (released.length === 0 || !isSame(old.spec.template, next.spec.template)) {
+  const released = releasedPods(change);
+  if (released.length === 0) {
     return inPlace(
       'diff-update-strategy',
       'applies to the next new template, and for one that still waits at a partition',
@@ -54,6 +52,17 @@ export function judgeUpdateStrategy({ name, old, next, minor }: SetChange, { pat
     `these pods are no longer held, and restart if they still run an earlier template: ${byPodName(name, released.join(', '))}`,
     'warning',
   );
+}
+
+/** The ordinals that the old update strategy held and the new one does not, if no new template restarts them anyway. */
+export function releasedPods({ old, next, minor }: SetChange): number[] {
+  if (isSame(old.spec.updateStrategy, next.spec.updateStrategy) || !isSame(old.spec.template, next.spec.template)) {
+    return [];
+  }
+  const neverHeld = new Set(replacedPods(old.spec, old.spec, minor).flat());
+  return replacedPods(old.spec, next.spec, minor)
+    .flat()
+    .filter((ordinal) => !neverHeld.has(ordinal));
 }
 
 function judgeWithoutRestart({ next }: SetChange, heldPods: number): Verdict {

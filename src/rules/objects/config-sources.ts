@@ -40,7 +40,7 @@ export function entriesAt(set: SetView, { kind, name }: Reference): ReadonlyMap<
 const decoded = new WeakMap<Json, ReadonlyMap<string, Entry>>();
 
 /** Decoded once, since many sets may share the object. */
-function entriesOf(object: Json): ReadonlyMap<string, Entry> {
+export function entriesOf(object: Json): ReadonlyMap<string, Entry> {
   const known = decoded.get(object);
   if (known) return known;
   const secret = object.kind === 'Secret';

@@ -1,4 +1,4 @@
-import type { Page, Sign, StoredSetting, VersionLimit } from './upgrades';
+import type { Names, Page, Sign, StoredSetting, VersionLimit } from './upgrades';
 import { type VersionTest, olderMinor } from './version';
 
 /** The source of what e2e/upgrades shows with the real program. */
@@ -53,6 +53,15 @@ export function peerLogin(names: Partial<StoredSetting>, page: Page, source: str
     source,
   };
 }
+
+/** Options that may also stand at the start of a line of a file, with dashes or underscores. The pattern captures the name. */
+export function anyOption(names: string): Names {
+  const alternatives = names.trim().split(/\s+/).join('|').replace(/[-_]/g, '[-_]');
+  return { pattern: new RegExp(`(?:^[ \\t]*|--|-c )(${alternatives})(?![\\w.-])`, 'm') };
+}
+
+/** The values of an option that is switched on. A flag without a value is on. */
+export const SWITCHED_ON = /^(|true|yes|on|1)$/i;
 
 export function bitnamiReadme(chart: string): string {
   return `bitnami/charts bitnami/${chart}/README.md@5165628`;

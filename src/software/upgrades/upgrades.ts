@@ -58,6 +58,31 @@ export interface StoredSetting extends Sourced, Names, Configured {
   readonly uncertain?: true;
 }
 
+/** Settings with which a server no longer starts from some version on. */
+export interface RemovedSettings extends Sourced {
+  readonly since: string;
+  /** One entry for each setting. A `pattern` captures the name of the setting. */
+  readonly names: readonly Names[];
+  /** Set if it is the entry point of the official image that refuses them. */
+  readonly officialOnly?: true;
+}
+
+/** A setting that makes a server drop data or stop saving it. Switching it on is a hazard. `unless` is tested on the new container. */
+export interface DestructiveSetting extends Sourced, Configured {
+  /** It goes into the ids of accepted hazards, so it must not change. */
+  readonly id: string;
+  /** What a message says about the change. */
+  readonly what: string;
+  /** What happens, and what to do instead. */
+  readonly outcome: string;
+  /** The setting. Without it, `matches` shows whether it is on. */
+  readonly names?: Names;
+  /** The values with which it is on, if not all. */
+  readonly value?: RegExp;
+  /** Set if it also hurts where the pods have no persistent volume. */
+  readonly withoutVolume?: true;
+}
+
 /** The pod that joins or leaves. */
 export interface Joiner {
   readonly pod: string;
@@ -146,6 +171,12 @@ export interface Upgrades {
   /** Set if it must own its directory, so that `fsGroup` is not enough. */
   readonly mustOwn?: Sourced;
   readonly stored?: readonly StoredSetting[];
+  readonly removed?: readonly RemovedSettings[];
+  readonly destructive?: readonly DestructiveSetting[];
+  /** Any of these shows that its data directory holds nothing worth keeping, as for a cache. */
+  readonly disposable?: readonly Configured[];
+  /** Any of these shows that its data directory may not hold the only copy, even with a single pod. */
+  readonly copiedElsewhere?: readonly Configured[];
   /** The first that fits applies. */
   readonly membership?: readonly Membership[];
 }

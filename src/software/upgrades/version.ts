@@ -23,6 +23,11 @@ export function isBefore(version: Version, limit: string): boolean {
   return order(version, limit.split('.').map(Number)) < 0;
 }
 
+/** Whether a tag shows that its version is this one or a later one. The tag `7` does not show that for 7.2. */
+export function isAtLeast(version: Version, limit: string): boolean {
+  return !isBefore([...version, 0, 0], limit);
+}
+
 export const otherMajor: VersionTest = (from, to) => from[0] !== to[0];
 export const otherMinor: VersionTest = (from, to) => order(from, to, 2) !== 0;
 export const olderMajor: VersionTest = (from, to) => to[0] < from[0];
@@ -36,7 +41,7 @@ export function upAcross(...limits: string[]): VersionTest {
 
 /** A downgrade from one of these versions or a later one to before it. */
 export function downAcross(...limits: string[]): VersionTest {
-  return (from, to) => upAcross(...limits)(to, from);
+  return (from, to) => limits.some((limit) => isAtLeast(from, limit) && isBefore(to, limit));
 }
 
 /** An upgrade that leaves out one of these releases. */

@@ -1,0 +1,57 @@
+import type { ComparedContainer } from './compared-container';
+import { parseImage } from '../../software/image';
+import { shortName } from '../../software/upgrades';
+import { type Version, olderPatch, otherMajor, otherMinor, versionOf } from '../../software/upgrades/version';
+
+/** How far apart two images are. `patch` includes a new build of the same version. */
+export type ImageStep = 'patch' | 'minor' | 'major' | 'older' | 'variant' | 'unversioned' | 'other';
+
+/** Parts of a tag that count builds or name a commit, and patch levels of a base image. */
+const BUILD_NUMBERS = /[-_.+](?:(?:r|ls|rev|build|b|v)?[\d.]+|g?[0-9a-f]{7,})(?=$|[-_.+])|(?<=alpine)[\d.]+/g;
+const LEADING_NUMBERS = /^v?[\d.]*\d/;
+
+/** What could go wrong in each step, for software about which nothing else is known. */
+export const STEP_RISKS: Readonly<Record<Exclude<ImageStep, 'patch'>, string>> = {
+  major:
+    'this is a new major version, which may convert the data for good or refuse the old settings; read its release notes and make a backup first',
+  minor: 'this is a minor version, which usually keeps the data format, but may change defaults',
+  older: 'this is an older version, which may not read what the newer one has written',
+  variant: 'this is another variant of the image, which may have another user, other paths or other libraries',
+  unversioned: 'a tag names no version, so the step may be of any size',
+  other: 'this is another image, which may have another user, other paths and other settings',
+};
+
+export function imageStep(old: ComparedContainer, next: ComparedContainer): ImageStep {
+  if (shortName(old.image) !== shortName(next.image)) return 'other';
+  const [oldImage, newImage] = [parseImage(old.image), parseImage(next.image)];
+  if (oldImage.digest !== '' && oldImage.digest === newImage.digest) return 'patch';
+
+  const isDeclared = old.release?.declared !== undefined && next.release?.declared !== undefined;
+  const [from, to] = [old, next].map((container) => versionIn(container, isDeclared));
+  if (from === undefined || to === undefined) {
+    const isPinnedNow = oldImage.tag === newImage.tag && oldImage.digest === '';
+    return isPinnedNow ? 'patch' : 'unversioned';
+  }
+  if (olderPatch(from, to)) return 'older';
+  if (otherMajor(from, to)) return 'major';
+  if (otherMinor(from, to) && !secondNumberIsPatch(next, to)) return 'minor';
+  return isDeclared || variantOf(oldImage.tag) === variantOf(newImage.tag) ? 'patch' : 'variant';
+}
+
+/** The tag comes first, because an image that is built on a server has versions of its own. */
+function versionIn({ image, release }: ComparedContainer, isDeclared: boolean): Version | undefined {
+  return isDeclared ? release?.version : (versionOf(parseImage(image).tag) ?? release?.version);
+}
+
+function secondNumberIsPatch({ release }: ComparedContainer, version: Version): boolean {
+  return release?.upgrades.noMinors === true && release.version?.[0] === version[0];
+}
+
+/** What a tag says besides its version, such as `-alpine` or `-pg16`. */
+function variantOf(tag: string): string {
+  if (versionOf(tag) === undefined) return tag.replace(/\d+/g, '');
+  return tag
+    .replace(LEADING_NUMBERS, '')
+    .replace(/(debian|ubuntu|ubi)-(?=\d)/, '$1')
+    .replace(BUILD_NUMBERS, '');
+}

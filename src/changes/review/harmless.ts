@@ -1,0 +1,62 @@
+import type { Concern } from './concern';
+
+/**
+ * The changes that are known to be harmless, each with its reason. Every other change that reaches a StatefulSet is a hazard or is listed for
+ * review. Add an entry only if its reason holds for any software, and never to make a report shorter. docs/guides/reviews.md has the same table.
+ */
+export const HARMLESS = {
+  sameResult: {
+    change: 'The same value comes from another place, or only comments, blank lines or names of volumes change',
+    reason: 'The container gets what it got before',
+  },
+  unused: {
+    change: 'A key, a volume or an object changes that no container reads',
+    reason: 'It does not reach the pods',
+  },
+  description: {
+    change: 'A label changes that nothing selects by, or an annotation that only describes, such as a checksum',
+    reason: 'Neither Kubernetes nor the server acts on it',
+  },
+  patchRelease: {
+    change: 'An image gets a later patch release, or a new build of the same version',
+    reason: 'Patch releases keep the data format and the settings',
+  },
+  helperRelease: {
+    change: 'A sidecar or init container without a persistent volume gets a later minor version, from 1.0 on',
+    reason: 'It cannot change the data, so a rollback undoes it',
+  },
+  moreResources: {
+    change: 'A request or a limit is raised, a request is added, a limit is removed, or a PVC grows',
+    reason: 'The pod loses nothing. If no node has room, it stays Pending with its data untouched',
+  },
+  moreTime: {
+    change: 'A probe, a shutdown or a rollout gets more time, or a liveness probe is removed',
+    reason: 'Nothing is stopped earlier than before',
+  },
+  moreAccess: {
+    change: 'A port, a toleration, a pull secret, a permission, a network rule or write access is added',
+    reason: 'Everything that worked before is still allowed',
+  },
+  preference: {
+    change: 'A preferred affinity or a spread with `ScheduleAnyway` changes',
+    reason: 'The scheduler still places the pod if it cannot be met',
+  },
+  diagnostics: {
+    change: 'A log level or format, a termination message, `stdin` or `tty` changes',
+    reason: 'It only changes what you can see',
+  },
+  housekeeping: {
+    change:
+      '`revisionHistoryLimit`, `resizePolicy` or the pull policy of a fixed version changes, or PVCs are now retained',
+    reason: 'The same program runs on the same data',
+  },
+  scaling: {
+    change: 'A StatefulSet without data is scaled, or pods are added that are known to join',
+    reason: 'No data is removed or split',
+  },
+} as const;
+
+/** No concern. The argument is there so that each silent case in the code names its entry of the list. */
+export function harmless(_entry: keyof typeof HARMLESS): Concern[] {
+  return [];
+}

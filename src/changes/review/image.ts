@@ -1,0 +1,47 @@
+import type { Concern } from './concern';
+import { harmless } from './harmless';
+import type { ContainerSide } from './set-update';
+import { DOCKER_HUB, parseImage } from '../../software/image';
+import { versionOf } from '../../software/upgrades/version';
+import { STEP_RISKS, imageStep } from '../data/image-step';
+import { dataMounts } from '../data/volumes';
+
+/** Reviews another image. Where the comparison of the data has something to say about it, that takes the place of this concern. */
+export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] {
+  const [from, to] = [old.config.image, next.config.image];
+  const concern = (risk: string): Concern[] => [
+    {
+      topic: 'version',
+      field: `${next.title}, image`,
+      path: [...next.path, 'image'],
+      message: `changes from ${from} to ${to}; ${risk}`,
+    },
+  ];
+  const step = imageStep(old.config, next.config);
+  const isCompatible = step === 'patch' || (step === 'minor' && isStableHelper(next));
+  if (!isCompatible) return concern(step === 'minor' && isOneWay(old, next) ? ONE_WAY : STEP_RISKS[step]);
+  if (repositoryOf(from) !== repositoryOf(to)) {
+    return concern('it comes from another repository; the nodes must be able to pull it, and it may be another build');
+  }
+  return harmless(step === 'patch' ? 'patchRelease' : 'helperRelease');
+}
+
+const ONE_WAY =
+  'this is a minor version that may change defaults, and there is no way back on the same data; make a backup first';
+
+/** Before 1.0, a minor version may break anything. */
+function isStableHelper({ isMain, config }: ContainerSide): boolean {
+  return !isMain && dataMounts(config).length === 0 && (versionOf(parseImage(config.image).tag)?.[0] ?? 0) > 0;
+}
+
+/** Whether the opposite change would be a hazard. */
+function isOneWay(old: ContainerSide, next: ContainerSide): boolean {
+  const [from, to] = [old.config.release?.version, next.config.release?.version];
+  if (from === undefined || to === undefined || dataMounts(next.config).length === 0) return false;
+  return next.config.release!.upgrades.versions.some(({ step, uncertain }) => !uncertain && step(to, from));
+}
+
+function repositoryOf(image: string): string {
+  const { registry, repository } = parseImage(image);
+  return DOCKER_HUB.includes(registry) ? repository.replace(/^library\//, '') : `${registry}/${repository}`;
+}

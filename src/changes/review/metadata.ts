@@ -1,0 +1,71 @@
+import { type Concern, changedKeys, describeChange } from './concern';
+import { harmless } from './harmless';
+import type { SelectedLabels } from './selected-labels';
+import type { Json } from '../../rules/rule';
+import { map } from '../../rules/values/json';
+import { nameOf } from '../object-names';
+
+/** Labels that admission, sidecar injection or another controller reads, without a selector in the manifests. */
+const CONTROLLING_LABEL = new RegExp(
+  [
+    'inject',
+    '^(pod-security\\.kubernetes\\.io|admission\\.[^/]+|policy\\.[^/]+|rbac\\.authorization\\.k8s\\.io)/',
+    '(^|\\.)(istio\\.io|linkerd\\.io|kuma\\.io|openshift\\.io|velero\\.io|longhorn\\.io|fluxcd\\.io|k8s\\.aws)/',
+    '^azure\\.workload\\.identity/|^service\\.kubernetes\\.io/|^kueue\\.x-k8s\\.io/',
+  ].join('|'),
+);
+
+/** Annotations that describe an object, or that are only there to restart pods. */
+const DESCRIBING_ANNOTATION = new RegExp(
+  [
+    'checksum|(^|[-/._])(hash|sha\\d*|description|owner|version|commit|revision|documentation)$',
+    '(^|\\.)cdk8s-stateful\\.dev/',
+    '^(prometheus\\.io|meta\\.helm\\.sh|kubectl\\.kubernetes\\.io|app\\.kubernetes\\.io|(config|internal\\.config)\\.kubernetes\\.io)/',
+    '^(kubernetes\\.io/change-cause|argocd\\.argoproj\\.io/tracking-id|helm\\.sh/chart|rollme)$',
+  ].join('|'),
+  'i',
+);
+
+/** Annotations that tell Helm, Argo CD or Flux how to apply and delete an object. */
+const APPLYING_ANNOTATION = /^(helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\.fluxcd\.io)\//;
+
+/** The metadata of an object or a pod template before and after a change. */
+export interface MetadataChange {
+  /** `Pod` for a pod template. */
+  readonly kind: string;
+  /** What stands before the name of a label, such as `Service db, `. */
+  readonly prefix: string;
+  readonly from: Json;
+  readonly to: Json;
+}
+
+/** Reviews labels and annotations. The values of annotations are not shown, because they may be whole configurations. */
+export function reviewMetadata(change: MetadataChange, selected: SelectedLabels): Concern[] {
+  const { from, to } = change;
+  return [
+    ...changedKeys(from?.labels, to?.labels).flatMap((key) => reviewLabel(key, change, selected)),
+    ...changedKeys(from?.annotations, to?.annotations).flatMap((key) => reviewAnnotation(key, change)),
+  ];
+}
+
+function reviewLabel(key: string, { kind, prefix, from, to }: MetadataChange, selected: SelectedLabels): Concern[] {
+  const values = [map(from?.labels)[key], map(to?.labels)[key]];
+  const selector = selected.selectorOf(kind, key, values);
+  if (selector === undefined && !CONTROLLING_LABEL.test(key)) return harmless('description');
+  const risk =
+    selector === undefined
+      ? 'admission, sidecar injection or another controller reads it, and may refuse or change the pods'
+      : `${selector.kind} ${nameOf(selector)} selects by it, and may then match other objects, or none`;
+  const message = `${describeChange(values[0], values[1])}; ${risk}`;
+  return [{ topic: 'metadata', field: `${prefix}label ${key}`, message }];
+}
+
+function reviewAnnotation(key: string, { prefix, from, to }: MetadataChange): Concern[] {
+  if (DESCRIBING_ANNOTATION.test(key) && !/inject|sidecar/.test(key)) return harmless('description');
+  const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];
+  const what = old === undefined ? 'is added' : next === undefined ? 'is removed' : 'changes';
+  const risk = APPLYING_ANNOTATION.test(key)
+    ? 'it decides when the object is applied, replaced or deleted'
+    : 'a controller may read it, for example to inject a sidecar, grant an identity, make backups or set up a load balancer';
+  return [{ topic: 'metadata', field: `${prefix}annotation ${key}`, message: `${what}; ${risk}` }];
+}

@@ -1,0 +1,96 @@
+import { type Concern, changedKeys, describeChange } from './concern';
+import { harmless } from './harmless';
+import type { ContainerSide } from './set-update';
+import { entriesAt, referencesIn } from '../../rules/objects/config-sources';
+import { normalPath } from '../../rules/objects/mounts';
+import type { FieldPath, Json } from '../../rules/rule';
+import { list, map } from '../../rules/values/json';
+import { differences, isSame } from '../differences';
+
+/** A mount together with its volume. */
+interface MountedVolume {
+  readonly name: string;
+  readonly path: FieldPath;
+  /** The fields of the mount, without the name and the mount path. */
+  readonly options: Json;
+  /** The fields of the volume, without the name. */
+  readonly source: Json;
+}
+
+const SOURCE_RISKS: Readonly<Record<string, string>> = {
+  sizeLimit: 'the pod is evicted, or its writes fail, if it needs more',
+  medium: 'files in memory count towards the memory limit, and files on disk are slower',
+  defaultMode: 'the server may not be able to read or run the files, or may refuse a key that others can read',
+};
+
+/** Reviews what a container finds at each mount path, whatever the volumes are called. */
+export function reviewMounts(old: ContainerSide, next: ContainerSide): Concern[] {
+  const [before, after] = [mountedVolumes(old), mountedVolumes(next)];
+  return [...new Set([...after.keys(), ...before.keys()])].flatMap((at) => {
+    const [from, to] = [before.get(at), after.get(at)];
+    const field = `${next.title}, mount ${at}`;
+    const concern = (message: string): Concern => ({ topic: 'volumes', field, path: to?.path, message });
+    if (from === undefined) {
+      return concern(`is added from volume ${to!.name}; it hides what was there, and may bring other settings`);
+    }
+    if (to === undefined) {
+      return concern(
+        `is removed; the container loses the files of volume ${from.name}, and may not be able to write there`,
+      );
+    }
+    return [...reviewOptions(from, to, field), ...reviewSource(from, to, field)];
+  });
+}
+
+function reviewOptions(from: MountedVolume, to: MountedVolume, field: string): Concern[] {
+  return changedKeys(from.options, to.options).flatMap((key): Concern[] => {
+    if (key === 'readOnly' && to.options.readOnly !== true) return harmless('moreAccess');
+    // The kubelet always mounts these read-only.
+    if (key === 'readOnly' && referencesIn(to.source).length > 0) return harmless('sameResult');
+    const risk = key === 'readOnly' ? 'the container can no longer write there' : 'the container may see other files';
+    const message = `${key} ${describeChange(from.options[key], to.options[key])}; ${risk}`;
+    return [{ topic: 'volumes', field, path: to.path, message }];
+  });
+}
+
+function reviewSource(from: MountedVolume, to: MountedVolume, field: string): Concern[] {
+  const [oldType, newType] = [from, to].map(({ source }) => Object.keys(source).join());
+  if (oldType !== newType) {
+    const message = `the volume changes from ${oldType} to ${newType}; the container finds other files, or none`;
+    return [{ topic: 'volumes', field, path: to.path, message }];
+  }
+  if (isSame(from.source, to.source)) return harmless('sameResult');
+  return differences(from.source, to.source).map((difference): Concern => {
+    const key = String(difference.path.at(-1));
+    const risk = Object.hasOwn(SOURCE_RISKS, key) ? SOURCE_RISKS[key] : 'the container may find other files, or none';
+    // The options of a storage driver may hold credentials.
+    const what = ['csi', 'flexVolume'].includes(newType) ? 'changes' : describeChange(difference.from, difference.to);
+    const message = `${difference.path.join('.')} of volume ${to.name} ${what}; ${risk}`;
+    return { topic: 'volumes', field, path: to.path, message };
+  });
+}
+
+function mountedVolumes(side: ContainerSide): Map<string, MountedVolume> {
+  const mounted = new Map<string, MountedVolume>();
+  for (const field of ['volumeMounts', 'volumeDevices']) {
+    list(side.container[field]).forEach((mount, i) => {
+      const { name, mountPath, devicePath, ...options } = map(mount);
+      const path = [...side.path, field, i];
+      mounted.set(normalPath(String(mountPath ?? devicePath)), { name, path, options, source: sourceOf(name, side) });
+    });
+  }
+  return mounted;
+}
+
+function sourceOf(volumeName: string, { pod, config }: ContainerSide): Json {
+  if (config.set.claims.some((claim) => claim.metadata?.name === volumeName)) {
+    return { volumeClaimTemplate: { name: volumeName } };
+  }
+  const { name: _name, ...source } = map(list(pod.volumes).find((volume) => volume?.name === volumeName));
+  // The files of a ConfigMap or Secret in the manifests are compared by content, so its name may change, as it does with a hash.
+  const [reference] = source.projected ? [] : referencesIn(source);
+  if (reference === undefined || entriesAt(config.set, reference) === undefined) return source;
+  const { name: _configMap, secretName: _secret, items, ...options } = reference.fields;
+  const modes = list(items).flatMap((item) => item?.mode ?? []);
+  return { [reference.kind === 'Secret' ? 'secret' : 'configMap']: { ...options, modes } };
+}

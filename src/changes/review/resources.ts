@@ -1,0 +1,60 @@
+import { type ChangedValue, type Classifier, type Concern, changedKeys, classifyFields, review } from './concern';
+import { harmless } from './harmless';
+import { map } from '../../rules/values/json';
+import { amountOf } from '../quantity';
+
+const LIMIT_RISKS: Readonly<Record<string, string>> = {
+  'memory': 'the container is killed if it needs more, also while it recovers its data',
+  'cpu': 'the container is throttled, so it may start too slowly for its probes',
+  'ephemeral-storage': 'the pod is evicted if it writes more',
+};
+
+/** Classifies the `resources` of a container or a pod. */
+export const classifyResources: Classifier = ({ field, from, to }) =>
+  classifyFields(
+    {
+      limits: (change) => amountsOf(change).flatMap(classifyLimit),
+      requests: (change) => amountsOf(change).flatMap(classifyRequest),
+      claims: review('resources', 'the pod may lose a device, or wait for one'),
+    },
+    from,
+    to,
+    `${field}.`,
+  );
+
+interface ChangedAmount extends ChangedValue {
+  readonly resource: string;
+}
+
+function amountsOf({ field, from, to }: ChangedValue): ChangedAmount[] {
+  return changedKeys(from, to).map((resource) => ({
+    resource,
+    field: `${field}.${resource}`,
+    from: map(from)[resource],
+    to: map(to)[resource],
+  }));
+}
+
+function classifyLimit(change: ChangedAmount): Concern[] {
+  const { resource, from, to } = change;
+  if (!Object.hasOwn(LIMIT_RISKS, resource)) {
+    return review('resources', 'the pod may lose this resource, or find no node that has it')(change);
+  }
+  if (to === undefined || (from !== undefined && isAtLeast(to, from))) return harmless('moreResources');
+  return review('resources', LIMIT_RISKS[resource])(change);
+}
+
+function classifyRequest(change: ChangedAmount): Concern[] {
+  const { from, to } = change;
+  if (from === undefined || (to !== undefined && isAtLeast(to, from))) return harmless('moreResources');
+  return review('resources', 'less is reserved, so the pod is slowed down or evicted sooner on a busy node')(change);
+}
+
+function isAtLeast(quantity: unknown, other: unknown): boolean {
+  return numberOf(quantity) >= numberOf(other);
+}
+
+function numberOf(quantity: unknown): number {
+  const amount = String(amountOf(quantity));
+  return amount.endsWith('m') ? Number(amount.slice(0, -1)) / 1000 : Number(amount);
+}

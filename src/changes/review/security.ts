@@ -1,0 +1,113 @@
+import { type Classes, type Concern, classifyFields, review } from './concern';
+import { harmless } from './harmless';
+import type { FieldPath, Json } from '../../rules/rule';
+import { isMap, map } from '../../rules/values/json';
+
+const confinement = review('privileges', 'the container may be denied system calls or files that it uses');
+
+/** Fields that a container takes from the pod unless it sets them itself. */
+const INHERITED_FIELDS: Classes = {
+  runAsUser: review(
+    'ownership',
+    'the existing files belong to the old user, and the new one may not read or write them',
+  ),
+  runAsGroup: review('ownership', 'the existing files belong to the old group, and new ones get another'),
+  runAsNonRoot: review(
+    'privileges',
+    'the kubelet does not start an image that runs as root, or admission refuses the pod',
+  ),
+  appArmorProfile: confinement,
+  seLinuxOptions: confinement,
+  seccompProfile: confinement,
+  windowsOptions: confinement,
+};
+
+export const CONTAINER_SECURITY_FIELDS: Classes = {
+  ...INHERITED_FIELDS,
+  allowPrivilegeEscalation: review('privileges', 'programs such as sudo may fail, or admission may refuse the pod'),
+  capabilities: review(
+    'privileges',
+    'an entry point that changes owners, switches users or locks memory may fail, or admission may refuse the pod',
+  ),
+  privileged: review('privileges', 'the container may lose access to devices and sysctls, or admission may refuse it'),
+  procMount: confinement,
+  readOnlyRootFilesystem: (change) =>
+    change.to === true
+      ? review('privileges', 'the container fails if it writes anywhere outside its volumes')(change)
+      : harmless('moreAccess'),
+};
+
+const groups = review('ownership', 'the containers may lose access to files that belong to a group');
+
+export const POD_SECURITY_FIELDS: Classes = {
+  ...INHERITED_FIELDS,
+  fsGroup: review(
+    'ownership',
+    'the kubelet changes the group and the mode of all files on the volumes, or stops doing so; some servers then refuse their files, and a large volume takes long',
+  ),
+  fsGroupChangePolicy: review(
+    'ownership',
+    'files may keep a wrong group, or each start may take long on a large volume',
+  ),
+  seLinuxChangePolicy: review(
+    'ownership',
+    'the volumes get their SELinux labels in another way, and may not be readable',
+  ),
+  supplementalGroups: groups,
+  supplementalGroupsPolicy: groups,
+  sysctls: review('privileges', 'the server may lose a kernel setting that it needs, or the node may refuse the pod'),
+};
+
+/** Values that mean the same as leaving the field out. */
+const DEFAULTS: Readonly<Record<string, unknown>> = {
+  allowPrivilegeEscalation: true,
+  fsGroupChangePolicy: 'Always',
+  privileged: false,
+  procMount: 'Default',
+  readOnlyRootFilesystem: false,
+  runAsNonRoot: false,
+};
+
+/** A container with the pod that it is in. */
+export interface ContainerInPod {
+  readonly pod: Json;
+  readonly container: Json;
+}
+
+const POD_CONTEXT: FieldPath = ['spec', 'template', 'spec', 'securityContext'];
+
+/** Reviews the fields that only the pod has. The others are reviewed for each container that they apply to. */
+export function reviewPodSecurity(from: Json, to: Json): Concern[] {
+  const [old, next] = [from, to].map((context) => withoutDefaults(pick(context, (key) => !(key in INHERITED_FIELDS))));
+  return classifyFields(POD_SECURITY_FIELDS, old, next, 'securityContext.', POD_CONTEXT);
+}
+
+/** Compares the values that are in effect, so a field may move between the pod and the container. */
+export function reviewContainerSecurity(
+  old: ContainerInPod,
+  next: ContainerInPod,
+  prefix: string,
+  path: FieldPath,
+): Concern[] {
+  const isOwn = (key: string): boolean =>
+    [old, next].some(({ container }) => map(container.securityContext)[key] !== undefined);
+  const compare = (isWanted: (key: string) => boolean, fieldPrefix: string, contextPath: FieldPath): Concern[] => {
+    const [from, to] = [old, next].map((side) => pick(effectiveContext(side), isWanted));
+    return classifyFields(CONTAINER_SECURITY_FIELDS, from, to, `${fieldPrefix}securityContext.`, contextPath);
+  };
+  return [...compare(isOwn, prefix, [...path, 'securityContext']), ...compare((key) => !isOwn(key), '', POD_CONTEXT)];
+}
+
+function effectiveContext({ pod, container }: ContainerInPod): Json {
+  const inherited = pick(pod.securityContext, (key) => key in INHERITED_FIELDS);
+  return withoutDefaults({ ...inherited, ...map(container.securityContext) });
+}
+
+function withoutDefaults(context: Record<string, Json>): Json {
+  const isEmpty = (value: Json): boolean => isMap(value) && Object.keys(value).length === 0;
+  return pick(context, (key) => context[key] !== DEFAULTS[key] && !isEmpty(context[key]));
+}
+
+function pick(mapping: Json, isWanted: (key: string) => boolean): Record<string, Json> {
+  return Object.fromEntries(Object.entries(map(mapping)).filter(([key]) => isWanted(key)));
+}

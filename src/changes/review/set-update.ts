@@ -1,0 +1,80 @@
+import { PodView } from '../../rules/objects/pod-view';
+import type { SetView } from '../../rules/objects/set-view';
+import type { FieldPath, Json } from '../../rules/rule';
+import { list, map } from '../../rules/values/json';
+import { ComparedContainer } from '../data/compared-container';
+
+/** A StatefulSet in one of the two renderings. */
+export interface SetSide {
+  readonly view: SetView;
+  /** The object with its defaults, as the API server stores it. */
+  readonly stored: Json;
+}
+
+/** A StatefulSet that is in both renderings. */
+export interface SetUpdate {
+  readonly old: SetSide;
+  readonly next: SetSide;
+  /** Whether the content of a ConfigMap or Secret changes that its pods read. */
+  readonly isReconfigured: boolean;
+  /** Whether the update restarts any of its pods. */
+  readonly restarts: boolean;
+}
+
+/** A container in one of the two renderings. */
+export class ContainerSide {
+  /** For example `init container prepare`. */
+  readonly title: string;
+  readonly isInit: boolean;
+  private knownConfig?: ComparedContainer;
+
+  /**
+   * @param pod the pod spec with its defaults
+   * @param container the container with its defaults
+   */
+  constructor(
+    readonly pod: Json,
+    readonly container: Json,
+    readonly path: FieldPath,
+    private readonly podView: () => PodView,
+  ) {
+    this.isInit = path.at(-2) === 'initContainers';
+    this.title = `${this.isInit ? 'init container' : 'container'} ${String(container.name)}`;
+  }
+
+  /** Whether it is the first container, which by convention is the server. */
+  get isMain(): boolean {
+    return !this.isInit && this.path.at(-1) === 0;
+  }
+
+  /** Its variables and files as the container gets them. */
+  get config(): ComparedContainer {
+    if (this.knownConfig === undefined) {
+      const pod = this.podView();
+      const holder = pod.containers.find(({ path }) => path.join() === this.path.join());
+      const fallback = { container: this.container, path: this.path, init: this.isInit, sidecar: false };
+      this.knownConfig = new ComparedContainer(pod, holder ?? fallback);
+    }
+    return this.knownConfig;
+  }
+}
+
+export function podSpecOf({ stored }: SetSide): Json {
+  return map(map(map(stored.spec).template).spec);
+}
+
+/** The old containers and the new ones, each with their init containers. */
+export function containersOf({ old, next }: SetUpdate): [ContainerSide[], ContainerSide[]] {
+  return [containersIn(old, next), containersIn(next, old)];
+}
+
+function containersIn(side: SetSide, other: SetSide): ContainerSide[] {
+  const pod = podSpecOf(side);
+  let view: PodView | undefined;
+  const podView = (): PodView => (view ??= new PodView(side.view, other.view));
+  return ['initContainers', 'containers'].flatMap((field) =>
+    list(pod[field]).map(
+      (container, i) => new ContainerSide(pod, map(container), side.view.podPath(field, i), podView),
+    ),
+  );
+}

@@ -1,0 +1,151 @@
+import {
+  type Classes,
+  type Concern,
+  changedPaths,
+  classifyFields,
+  comparedElsewhere,
+  listed,
+  ports,
+  review,
+} from './concern';
+import { harmless } from './harmless';
+import { reviewMetadata } from './metadata';
+import type { SelectedLabels } from './selected-labels';
+import { AUTOSCALER, RUNS_PODS, TRAFFIC_POLICY, podSpecIn } from './users';
+import { CREDENTIAL_RISK } from './variables';
+import type { Json } from '../../rules/rule';
+import { list, map } from '../../rules/values/json';
+import type { Topic } from '../change';
+import { isSame } from '../differences';
+import type { ObjectChange } from '../object-changes';
+import { nameOf } from '../object-names';
+
+const exposure = review('network', 'clients may lose their way to the pods, or others may get one');
+
+const SERVICE_FIELDS: Classes = {
+  // The API server refuses another address.
+  clusterIP: comparedElsewhere,
+  clusterIPs: comparedElsewhere,
+  ports: ports('clients and peers that use its old number or name no longer reach the pods'),
+  publishNotReadyAddresses: review(
+    'network',
+    'members that are not ready may not find each other, or clients may be sent to them',
+  ),
+  selector: review('network', 'the Service may send clients to other pods, or to none'),
+};
+
+interface Risk {
+  readonly topic: Topic;
+  readonly risk: string;
+}
+
+const RISKS: Readonly<Record<string, Risk>> = {
+  ConfigMap: { topic: 'settings', risk: 'the API server refuses changes of an immutable ConfigMap' },
+  Secret: { topic: 'credentials', risk: 'the API server refuses another type, and changes of an immutable Secret' },
+  LimitRange: { topic: 'resources', risk: 'new pods may get other limits, or be refused' },
+  ResourceQuota: { topic: 'resources', risk: 'a pod that is deleted may not be created again' },
+  PersistentVolume: { topic: 'volumes', risk: 'the volume may point to other data, or be deleted with its PVC' },
+  PersistentVolumeClaim: { topic: 'volumes', risk: 'the volume may become slower or unavailable while it is changed' },
+  StorageClass: {
+    topic: 'volumes',
+    risk: 'the API server refuses most changes of a StorageClass, and new PVCs may get other volumes, or none',
+  },
+  PodDisruptionBudget: { topic: 'rollout', risk: 'a drain may evict more pods at once, or be blocked' },
+  PriorityClass: { topic: 'scheduling', risk: 'the pods may be preempted sooner' },
+  RuntimeClass: { topic: 'scheduling', risk: 'the pods may get another runtime or other nodes' },
+  ServiceAccount: { topic: 'privileges', risk: 'the pods may lose their token or their pull secrets' },
+  Namespace: { topic: 'other', risk: 'it applies to all pods in the namespace' },
+};
+
+/** Kinds that take nothing from running pods when they are added. The content of a ConfigMap or Secret is compared with the data. */
+const HARMLESS_IF_ADDED = new Set([
+  'ConfigMap',
+  'Secret',
+  'Service',
+  'ServiceAccount',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'PodDisruptionBudget',
+  'PriorityClass',
+  'RuntimeClass',
+  'StorageClass',
+]);
+
+/** Reviews an object that a StatefulSet uses. The keys of ConfigMaps and Secrets are reviewed with the containers that read them. */
+export function reviewUsedObject(change: ObjectChange, selected: SelectedLabels): Concern[] {
+  const { old, next, oldStored, newStored } = change;
+  const { kind } = next ?? old;
+  const title = `${kind} ${nameOf(next ?? old)}`;
+  if (next === undefined) return reviewRemoval(kind, title);
+  if (RUNS_PODS.has(kind)) return reviewOtherWorkload(change, title);
+  if (old === undefined && HARMLESS_IF_ADDED.has(kind)) return harmless('moreAccess');
+
+  const prefix = `${title}, `;
+  const metadata = reviewMetadata({ kind, prefix, from: oldStored?.metadata, to: newStored.metadata }, selected);
+  if (old === undefined) return kind === 'Namespace' ? metadata : [concernOf(kind, title, 'is added')];
+  if (kind === 'Service') return [...reviewService(oldStored.spec, newStored.spec, prefix), ...metadata];
+
+  const paths = changedPaths(contentOf(oldStored, old), contentOf(newStored, old));
+  return paths.length === 0 ? metadata : [concernOf(kind, prefix + listed(paths), 'changes'), ...metadata];
+}
+
+function reviewRemoval(kind: string, title: string): Concern[] {
+  if (RUNS_PODS.has(kind)) {
+    return [
+      { topic: 'command', field: title, message: 'is removed; what it did with the data, such as backups, stops' },
+    ];
+  }
+  const message = 'is removed; the pods, their clients or their operation may still depend on it';
+  return [{ topic: riskOf(kind).topic, field: title, message }];
+}
+
+function reviewService(from: Json, to: Json, prefix: string): Concern[] {
+  const otherFields = Object.fromEntries(Object.keys({ ...from, ...to }).map((field) => [field, exposure]));
+  return classifyFields({ ...otherFields, ...SERVICE_FIELDS }, from, to, `${prefix}spec.`);
+}
+
+/** Another workload that mounts a PVC of the StatefulSet. */
+function reviewOtherWorkload({ old, next }: ObjectChange, title: string): Concern[] {
+  const commandsOf = (workload: Json): Json[] => {
+    const { containers, initContainers, volumes, securityContext } = podSpecIn(workload);
+    const commands = [...list(initContainers), ...list(containers)]
+      .map(map)
+      .map(({ command, args, env, volumeMounts }) => [command, args, env, volumeMounts]);
+    return [commands, volumes, securityContext];
+  };
+  if (old !== undefined && isSame(commandsOf(old), commandsOf(next))) return harmless('unused');
+  const message = `${old === undefined ? 'is added' : 'changes'}; it mounts a PVC of these pods, and runs a new command on their data`;
+  return [{ topic: 'command', field: title, message }];
+}
+
+/** The fields of an object that no other step compares. */
+function contentOf(stored: Json, old: Json): Json {
+  const { apiVersion: _apiVersion, metadata: _metadata, ...content } = stored;
+  if (old.kind === 'PersistentVolumeClaim') {
+    // A PVC may grow, and the API server refuses all other changes but this one.
+    return { spec: { volumeAttributesClassName: content.spec?.volumeAttributesClassName } };
+  }
+  if (old.kind !== 'ConfigMap' && old.kind !== 'Secret') return content;
+  const { data, binaryData, stringData, type = 'Opaque', immutable = false } = content;
+  const isPullSecret = String(type).includes('docker');
+  return { type, immutable, ...((old.immutable === true || isPullSecret) && { data, binaryData, stringData }) };
+}
+
+function concernOf(kind: string, field: string, what: string): Concern {
+  const { topic, risk } = riskOf(kind);
+  return { topic, field, message: `${what}; ${risk}` };
+}
+
+function riskOf(kind: string): Risk {
+  if (Object.hasOwn(RISKS, kind)) return RISKS[kind];
+  if (kind === 'Service' || TRAFFIC_POLICY.test(kind)) {
+    return { topic: 'network', risk: 'clients or peers may no longer reach the pods' };
+  }
+  if (AUTOSCALER.test(kind)) {
+    return { topic: 'rollout', risk: 'the autoscaler may remove, add or restart pods without regard to their data' };
+  }
+  return {
+    topic: 'credentials',
+    risk: `the Secret or ConfigMap that is created from it may get other values; ${CREDENTIAL_RISK}`,
+  };
+}

@@ -1,0 +1,120 @@
+import { CLUSTER_SCOPED, namespaceOf } from '../../rules/objects/object-set';
+import { accountOf } from '../../rules/objects/permissions';
+import { referencesOf as requiredObjectsOf } from '../../rules/objects/references';
+import { push } from '../../rules/objects/selector-index';
+import type { SetView } from '../../rules/objects/set-view';
+import type { Json } from '../../rules/rule';
+import { list, map } from '../../rules/values/json';
+import { referencesOf } from '../data/configuration';
+import { nameOf } from '../object-names';
+import { productsOf } from '../producers';
+import type { Sets } from '../sets';
+
+/** Custom kinds that restrict the traffic of pods, such as those of Cilium and Istio. */
+export const TRAFFIC_POLICY = /.NetworkPolicy$|^(AuthorizationPolicy|PeerAuthentication)$/;
+export const AUTOSCALER = /PodAutoscaler$|^ScaledObject$/;
+export const RUNS_PODS = new Set(['Job', 'CronJob', 'Pod', 'Deployment', 'DaemonSet']);
+
+/** Finds the StatefulSets of the new rendering that an object affects. */
+export class Users {
+  private byReference?: Map<string, SetView[]>;
+
+  constructor(private readonly rendering: Sets) {}
+
+  /** @param namespace that of the object, also if its manifest leaves it out */
+  of(object: Json, namespace: string): readonly SetView[] {
+    const { all } = this.rendering;
+    const { kind } = object;
+    const spec = map(object.spec);
+    if (kind === 'Service') {
+      return [...all.setsServedBy(namespace, spec.selector), ...this.named(kind, namespace, nameOf(object))];
+    }
+    if (kind === 'PodDisruptionBudget') return all.setsSelectedBy(namespace, spec.selector);
+    if (kind === 'PersistentVolumeClaim') return this.ofClaim(namespace, nameOf(object));
+    if (kind === 'PersistentVolume') return this.ofVolume(object);
+    if (kind === 'LimitRange' || kind === 'ResourceQuota') return this.named('Namespace', '', namespace);
+    if (TRAFFIC_POLICY.test(kind)) return all.setsSelectedBy(namespace, map(spec.endpointSelector ?? spec.selector));
+    if (AUTOSCALER.test(kind)) {
+      const target = map(spec.scaleTargetRef ?? spec.targetRef);
+      return this.named(target.kind, namespace, target.name);
+    }
+    if (RUNS_PODS.has(kind)) {
+      return list(podSpecIn(object).volumes)
+        .flatMap((volume) => volume?.persistentVolumeClaim?.claimName ?? [])
+        .flatMap((claim) => this.ofClaim(namespace, String(claim)));
+    }
+    return [{ kind, name: nameOf(object) }, ...productsOf(object)].flatMap((each) =>
+      this.named(each.kind, namespace, each.name),
+    );
+  }
+
+  private ofClaim(namespace: string, name: string): readonly SetView[] {
+    return [
+      ...this.named('PersistentVolumeClaim', namespace, name),
+      ...this.named('claim template', namespace, name.replace(/-\d+$/, '')),
+    ];
+  }
+
+  private ofVolume(volume: Json): readonly SetView[] {
+    const { claimRef, storageClassName } = map(volume.spec);
+    if (claimRef) return this.ofClaim(String(claimRef.namespace), String(claimRef.name));
+    const bound = this.named('PersistentVolume', '', nameOf(volume));
+    return bound.length > 0 ? bound : this.named('StorageClass', '', storageClassName);
+  }
+
+  private named(kind: string, namespace: string, name: string): readonly SetView[] {
+    if (this.byReference === undefined) {
+      this.byReference = new Map();
+      for (const set of this.rendering.all.sets) {
+        const keys = new Set(objectsNamedBy(set).map((each) => keyOf(each.kind, set.namespace, each.name)));
+        for (const key of keys) push(this.byReference, key, set);
+      }
+    }
+    return this.byReference.get(keyOf(kind, namespace, name)) ?? [];
+  }
+}
+
+export function podSpecIn({ kind, spec }: Json): Json {
+  return map(kind === 'Pod' ? spec : (spec?.jobTemplate?.spec ?? spec)?.template?.spec);
+}
+
+function keyOf(kind: string, namespace: string, name: string): string {
+  return `${kind}/${CLUSTER_SCOPED.has(kind) ? '' : namespace}/${name}`;
+}
+
+function objectsNamedBy(set: SetView): Array<{ readonly kind: string; readonly name: string }> {
+  const named = (kind: string, names: readonly unknown[]) =>
+    names.filter((name) => name !== undefined).map((name) => ({ kind, name: String(name) }));
+  const claims = set.volumes.flatMap(
+    (volume) =>
+      set.all.find('PersistentVolumeClaim', namespaceOf(set.object), volume.persistentVolumeClaim?.claimName) ?? [],
+  );
+  return [
+    ...requiredObjectsOf(set),
+    ...referencesOf(set),
+    ...named('StatefulSet', [set.name]),
+    ...named('Namespace', [set.namespace]),
+    ...named('Service', [set.serviceName]),
+    ...named('ServiceAccount', [accountOf(set)]),
+    ...named(
+      'Secret',
+      list(set.pod.imagePullSecrets).map((secret) => secret?.name),
+    ),
+    ...named(
+      'SecretProviderClass',
+      set.volumes.map((volume) => volume.csi?.volumeAttributes?.secretProviderClass),
+    ),
+    ...named(
+      'claim template',
+      set.claims.map((_, i) => `${set.claimNameAt(i)}-${set.name}`),
+    ),
+    ...named(
+      'PersistentVolume',
+      claims.map((claim) => claim.spec?.volumeName),
+    ),
+    ...named(
+      'StorageClass',
+      claims.map((claim) => claim.spec?.storageClassName),
+    ),
+  ];
+}

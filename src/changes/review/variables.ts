@@ -1,0 +1,79 @@
+import { type Concern, listed } from './concern';
+import { harmless } from './harmless';
+import type { ContainerSide, SetUpdate } from './set-update';
+import type { Value } from '../../rules/objects/container-inputs';
+import { list } from '../../rules/values/json';
+import { isSecretName } from '../../secrets';
+import { isSame } from '../differences';
+
+export const CREDENTIAL_RISK =
+  'if it is a key or password, the server may have stored the old one or encrypted its data with it, and clients and peers may still use it';
+
+/** Whether a variable, option or key only sets what is logged, or how. */
+export function isLogSetting(name: string): boolean {
+  return /(^|[^a-z])log(ging)?[-_.]?(level|format)$/i.test(name);
+}
+
+/** The end of a message about a ConfigMap or Secret that changes without a restart. */
+export function delayOf({ restarts }: SetUpdate): string {
+  return restarts ? '' : '; no pod restarts now, so a mistake may show only at the next restart';
+}
+
+/** Reviews the variables that a container gets from `env` and `envFrom`, by their values. It names variables, and never their values. */
+export function reviewVariables(old: ContainerSide, next: ContainerSide, update: SetUpdate): Concern[] {
+  const [before, after] = [old.config.variables, next.config.variables];
+  const concerns = [...new Set([...after.keys(), ...before.keys()])].flatMap((name) =>
+    reviewVariable(next.title, before.get(name), after.get(name), update),
+  );
+  return [...concerns, ...reviewUnreadSources(old, next)];
+}
+
+function reviewVariable(
+  container: string,
+  from: Value | undefined,
+  to: Value | undefined,
+  update: SetUpdate,
+): Concern[] {
+  const { name, reference, object } = (to ?? from)!;
+  if (from?.value === to?.value) return harmless('sameResult');
+  if (isLogSetting(name)) return harmless('diagnostics');
+
+  const isImported = object.kind !== 'StatefulSet';
+  const source = isImported
+    ? `${object.kind} ${object.metadata?.name}`
+    : reference && `${reference.kind} ${reference.name}`;
+  const isCredential = isSecretName(name) || from?.secret || to?.secret;
+  const risk = isCredential
+    ? CREDENTIAL_RISK
+    : 'the program may refuse it, or treat its data or its clients differently';
+  return [
+    {
+      topic: isCredential ? 'credentials' : 'settings',
+      field: `${container}, variable ${name}${source ? ` (from ${source})` : ''}`,
+      // All variables of one `envFrom` have the same origin, so it does not tell them apart.
+      path: isImported ? undefined : to?.origin,
+      message: `${whatHappens(from, to)}; ${risk}${delayOf(update)}`,
+    },
+  ];
+}
+
+function whatHappens(from: Value | undefined, to: Value | undefined): string {
+  if (from === undefined) return 'is added';
+  if (to === undefined) return 'is removed';
+  return from.unknown || to.unknown ? 'comes from another source, whose value the manifests do not show' : 'changes';
+}
+
+/** A ConfigMap or Secret that is not in the manifests may set any variable. */
+function reviewUnreadSources(old: ContainerSide, next: ContainerSide): Concern[] {
+  const [from, to] = [old, next].map(({ container, config }) =>
+    list(container.envFrom).flatMap((source): string[] => {
+      const name = source?.secretRef ? `Secret ${source.secretRef.name}` : `ConfigMap ${source?.configMapRef?.name}`;
+      return config.unread.includes(name) ? [source.prefix ? `${name} with prefix ${source.prefix}` : name] : [];
+    }),
+  );
+  if (isSame(from, to)) return [];
+  const changed = [...from, ...to].filter((name) => from.includes(name) !== to.includes(name));
+  const what = changed.length === 0 ? 'changes its order' : `gains or loses ${listed(changed)}`;
+  const message = `${what}; the manifests do not show its variables, so any setting or password may change`;
+  return [{ topic: 'settings', field: `${next.title}, envFrom`, message }];
+}

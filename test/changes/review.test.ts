@@ -1,0 +1,439 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { compared as comparedTexts } from './reports/compared';
+import { type Short, rendering } from './short-set';
+import { needsManualSteps } from '../../src/changes/change';
+import { compare } from '../../src/changes/compare';
+import { compareTexts } from '../../src/changes/compare-texts';
+import { markdownChanges } from '../../src/changes/reports/markdown';
+import { textChanges } from '../../src/changes/reports/text';
+import { valuesOf } from '../../src/changes/reports/values';
+import { CONTAINER_FIELDS } from '../../src/changes/review/containers';
+import { HARMLESS } from '../../src/changes/review/harmless';
+import { POD_FIELDS } from '../../src/changes/review/pod-fields';
+import { probeFields } from '../../src/changes/review/probes';
+import { CONTAINER_SECURITY_FIELDS, POD_SECURITY_FIELDS } from '../../src/changes/review/security';
+import { SET_FIELDS } from '../../src/changes/review/stateful-set';
+import { fieldsOf } from '../../src/rules/fields/known-fields';
+
+const object = (kind: string, name: string, fields: object = {}, metadata: object = {}, apiVersion = 'v1') => ({
+  apiVersion,
+  kind,
+  metadata: { name, namespace: 'prod', ...metadata },
+  ...fields,
+});
+
+/** The fields that are listed for review. */
+const fieldsIn = (old: object[], next: object[]) =>
+  compare(old, next, { minor: 37 }).notJudged.map(({ field }) => field);
+const listed = (old: Short, next: Short) => fieldsIn(rendering(old), rendering({ ...old, ...next }));
+const listedBeside = (old: object[], next: object[], set: Short = {}) =>
+  fieldsIn([...rendering(set), ...old], [...rendering(set), ...next]);
+const messageOf = (old: Short, next: Short) =>
+  compare(rendering(old), rendering({ ...old, ...next }), { minor: 37 })
+    .notJudged.map(({ message }) => message)
+    .join('\n');
+
+const container = (fields: object): Short => ({ container: fields });
+const pod = (fields: object): Short => ({ pod: fields });
+
+describe('every field of the API has a class', () => {
+  test.each([
+    ['StatefulSetSpec', SET_FIELDS],
+    ['PodSpec', POD_FIELDS],
+    ['Container', CONTAINER_FIELDS],
+    ['PodSecurityContext', POD_SECURITY_FIELDS],
+    ['SecurityContext', CONTAINER_SECURITY_FIELDS],
+    ['Probe', probeFields('')],
+  ])('%s', (type, classes) => {
+    expect(Object.keys(classes).sort()).toEqual([...fieldsOf(type)!.keys()].sort());
+  });
+
+  /** For each field below a type, its path and a value of that type in which only this field is set. */
+  function* examplesOf(type: string, value: unknown): Generator<[path: string, example: object]> {
+    for (const [name, field] of fieldsOf(type)!) {
+      const inner: Iterable<[string, unknown]> =
+        field.type === undefined ? [['', value]] : examplesOf(field.type, value);
+      for (const [path, example] of inner) {
+        yield [path ? `${name}.${path}` : name, { [name]: field.list ? [example] : example }];
+      }
+    }
+  }
+
+  /** Lowering a number is the dangerous direction for most fields, so each goes from 2 to 1. */
+  function silentFields(type: string, wrap: (example: any) => Short, skipped: readonly string[]): string[] {
+    const lower = new Map(examplesOf(type, 1));
+    const silent = [...examplesOf(type, 2)]
+      .filter(([path]) => !skipped.includes(path.split('.')[0]))
+      .filter(([path, higher]) => {
+        const { changes, notJudged } = compare(rendering(wrap(higher)), rendering(wrap(lower.get(path))), {
+          minor: 37,
+        });
+        // The values have the wrong types, so errors of `check` say nothing here.
+        const own = changes.filter(({ ruleId }) => ruleId !== 'diff-new-error');
+        const reachesPods = own.some(({ ruleId }) => ruleId === 'diff-template');
+        return reachesPods && notJudged.length === 0 && !own.some(needsManualSteps);
+      });
+    return [...new Set(silent.map(([path]) => path.replace(/(preferred)During.*/, '$1')))];
+  }
+
+  test('a change of a field of the pod spec is silent only if it is on the harmless list', () => {
+    expect(silentFields('PodSpec', pod, ['containers', 'initContainers', 'ephemeralContainers', 'volumes'])).toEqual([
+      'affinity.nodeAffinity.preferred',
+      'affinity.podAffinity.preferred',
+      'affinity.podAntiAffinity.preferred',
+    ]);
+  });
+});
+
+test('the guide has the harmless list with its reasons', () => {
+  const guide = readFileSync(join(__dirname, '../../docs/guides/reviews.md'), 'utf8');
+  const rows = guide
+    .split('## What is known to be harmless')[1]
+    .split('\n## ')[0]
+    .match(/^\| [A-Z`].*/gm);
+  expect(rows).toEqual(Object.values(HARMLESS).map(({ change, reason }) => `| ${change} | ${reason} |`));
+});
+
+describe('a field of the StatefulSet', () => {
+  const memory = (limit: string) => container({ resources: { limits: { memory: limit } } });
+  const probe = (fields: object) => container({ livenessProbe: { tcpSocket: { port: 1 }, ...fields } });
+  const script = (text: string) => container({ command: ['sh', '-c', text] });
+  const sidecar = (image: string) => pod({ initContainers: [{ name: 'helper', image }] });
+  const template = (metadata: object): Short => {
+    const [{ spec }] = rendering({});
+    return { spec: { template: { ...spec.template, metadata: { ...spec.template.metadata, ...metadata } } } };
+  };
+  const scratch = (emptyDir: object): Short => ({
+    container: { volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }] },
+    pod: { volumes: [{ name: 'tmp', emptyDir }] },
+  });
+
+  test.each<[string, string, Short, Short]>([
+    ['a first memory limit', 'container server, resources.limits.memory', {}, memory('192Mi')],
+    ['a lower one', 'container server, resources.limits.memory', memory('1Gi'), memory('1000Mi')],
+    [
+      'a lower CPU request',
+      'container server, resources.requests.cpu',
+      container({ resources: { requests: { cpu: 1 } } }),
+      container({ resources: { requests: { cpu: '900m' } } }),
+    ],
+    [
+      'a read-only root',
+      'container server, securityContext.readOnlyRootFilesystem',
+      {},
+      container({ securityContext: { readOnlyRootFilesystem: true } }),
+    ],
+    [
+      'dropped capabilities',
+      'container server, securityContext.capabilities',
+      {},
+      container({ securityContext: { capabilities: { drop: ['ALL'] } } }),
+    ],
+    ['a new fsGroup', 'securityContext.fsGroup', {}, pod({ securityContext: { fsGroup: 1000 } })],
+    ['another group', 'securityContext.runAsGroup', {}, pod({ securityContext: { runAsGroup: 5 } })],
+    ['another account', 'serviceAccountName', {}, pod({ serviceAccountName: 'other' })],
+    ['no token', 'automountServiceAccountToken', {}, pod({ automountServiceAccountToken: false })],
+    ['a shorter grace period', 'terminationGracePeriodSeconds', {}, pod({ terminationGracePeriodSeconds: 5 })],
+    ['a lost toleration', 'tolerations', pod({ tolerations: [{ key: 'db' }] }), pod({})],
+    ['a first liveness probe', 'container server, livenessProbe', {}, probe({})],
+    ['a stricter one', 'container server, livenessProbe.failureThreshold', probe({}), probe({ failureThreshold: 1 })],
+    ['an option', 'container server, args', { args: ['--cache=1'] }, { args: ['--cache=2'] }],
+    ['a script', 'container server, command', script('serve'), script('rm -f /data/lock; serve')],
+    [
+      'a hook',
+      'container server, lifecycle',
+      {},
+      container({ lifecycle: { postStart: { exec: { command: ['a'] } } } }),
+    ],
+    ['a new init container', 'init container helper', {}, sidecar('busybox:1.36')],
+    ['a removed one', 'init container helper', sidecar('busybox:1.36'), pod({})],
+    ['a major version of it', 'init container helper, image', sidecar('busybox:1.36'), sidecar('busybox:2.0')],
+    ['a minor version before 1.0', 'init container helper, image', sidecar('tool:0.1.0'), sidecar('tool:0.2.0')],
+    ['another variant', 'container server, image', { image: 'stolon:v0.13.0-pg10' }, { image: 'stolon:v0.13.0-pg12' }],
+    ['another registry', 'container server, image', {}, { image: 'example.com/db:1.0.0' }],
+    [
+      'a minor version of a known server',
+      'container server, image',
+      { image: 'redis:7.2.1' },
+      { image: 'redis:7.4.1' },
+    ],
+    ['a variable', 'container server, variable MODE', {}, { env: { MODE: 'a' } }],
+    ['a key in a file', 'ConfigMap db, key server.conf', { file: 'a: 1' }, { file: 'a: 2' }],
+    ['a mounted key', 'Secret auth, key master', { secret: { master: 'a' } }, { secret: { master: 'b' } }],
+    [
+      'a Secret that cannot be read',
+      'container server, envFrom',
+      {},
+      container({ envFrom: [{ secretRef: { name: 'other' } }] }),
+    ],
+    ['a size limit', 'container server, mount /tmp', scratch({}), scratch({ sizeLimit: '1Mi' })],
+    [
+      'sidecar injection',
+      'pod label sidecar.istio.io/inject',
+      {},
+      template({ labels: { 'app': 'db', 'sidecar.istio.io/inject': 'true' } }),
+    ],
+    [
+      'an unknown annotation',
+      'pod annotation example.org/role',
+      {},
+      template({ annotations: { 'example.org/role': 'a' } }),
+    ],
+    ['OnDelete', 'spec.updateStrategy', {}, { spec: { updateStrategy: { type: 'OnDelete' } } }],
+    ['more pods of unknown software', 'spec.replicas', { replicas: 1 }, { replicas: 2 }],
+  ])('%s is listed as %s', (_, field, old, next) => {
+    expect(listed(old, next)).toEqual([field]);
+  });
+
+  test.each<[string, Short, Short]>([
+    ['a higher limit', memory('1000Mi'), memory('1Gi')],
+    ['a first request', {}, container({ resources: { requests: { memory: '1Gi' } } })],
+    ['a patch release', {}, { image: 'example.org/db:1.0.1' }],
+    ['a new build', { image: 'bitnami/redis:7.4.1-debian-12-r1' }, { image: 'bitnami/redis:7.4.1-debian-12-r9' }],
+    ['a patch release of Postgres', { image: 'postgres:17.1-alpine3.20' }, { image: 'postgres:17.2-alpine3.21' }],
+    ['a minor version of a helper', sidecar('busybox:1.36'), sidecar('busybox:1.37')],
+    ['a more patient probe', probe({}), probe({ failureThreshold: 9, initialDelaySeconds: 5 })],
+    ['a comment in a script', script('serve'), script('# Start it.\nserve')],
+    ['a comment in a file', { file: 'a: 1' }, { file: '# one\na: 1\n\n' }],
+    [
+      'a log level',
+      { args: ['--log-level', 'info'], env: { LOG_LEVEL: 'a' }, file: 'loglevel a' },
+      { args: ['--log-level', 'debug'], env: { LOG_LEVEL: 'b' }, file: 'loglevel b' },
+    ],
+    [
+      'a value that moves into a Secret',
+      { env: { MODE: 'a' }, secret: { mode: 'a' } },
+      { env: { MODE: { secretKeyRef: { name: 'auth', key: 'mode' } } } },
+    ],
+    [
+      'a user that moves to the container',
+      pod({ securityContext: { runAsUser: 5 } }),
+      { pod: {}, container: { securityContext: { runAsUser: 5, privileged: false } } },
+    ],
+    [
+      'a version label and a checksum',
+      {},
+      template({ labels: { app: 'db', version: '2' }, annotations: { 'checksum/config': 'a' } }),
+    ],
+    ['a new port', {}, container({ ports: [{ containerPort: 1 }] })],
+  ])('%s is not listed', (_, old, next) => {
+    expect(listed(old, next)).toEqual([]);
+  });
+
+  test('a ConfigMap with a hash in its name is compared by its content', () => {
+    const withHash = (hash: string, file: string) => {
+      const [set, configMap] = rendering({ file });
+      set.spec.template.spec.volumes[0].configMap.name = configMap.metadata.name = `db-${hash}`;
+      return [set, configMap];
+    };
+    expect(fieldsIn(withHash('a', 'a: 1'), withHash('b', 'a: 1'))).toEqual([]);
+    expect(fieldsIn(withHash('a', 'a: 1'), withHash('b', 'a: 2'))).toEqual(['ConfigMap db-b, key server.conf']);
+  });
+
+  test('a message has the value that matters, and the names of the options and keys that change', () => {
+    expect(messageOf({}, memory('192Mi'))).toMatch(/^is set to "192Mi"; the container is killed/);
+    expect(
+      messageOf({ args: ['-c', 'a=1', '--b', '1', '--c=1'] }, { args: ['-c', 'a=2', '--b', '2', '--c=1'] }),
+    ).toMatch(/^changes in a, --b; /);
+    expect(messageOf({ file: 'a: 1\nb:\n  c: 1' }, { file: 'a: 1\nb:\n  c: 2' })).toMatch(
+      /^changes in b\.c; .*no pod restarts now/,
+    );
+  });
+
+  test('a major version of an unknown image is told apart from a minor one', () => {
+    expect(messageOf({}, { image: 'example.org/db:2.0.0' })).toContain('this is a new major version');
+    expect(messageOf({}, { image: 'example.org/db:1.1.0' })).toContain('this is a minor version');
+  });
+
+  test('a field that has a hazard is not listed as well', () => {
+    expect(listed({ image: 'postgres:16.4', at: '/var/lib/postgresql/data' }, { image: 'postgres:17.1' })).toEqual([]);
+  });
+
+  test('no entry shows a password, wherever it stands', () => {
+    const withPassword = (password: string) => ({
+      bare: rendering({
+        args: [`-p${password}`, '--auth', password],
+        env: { URL: `db://me:${password}@db` },
+        file: `${password}\npassword: ${password}`,
+        secret: { conf: `${password} a` },
+      }),
+      loaded: [],
+    });
+    const { notJudged } = compareTexts(withPassword('FAKEfirst'), withPassword('FAKEsecond'), 37);
+    expect([notJudged.length, JSON.stringify(notJudged)]).toEqual([4, expect.not.stringContaining('FAKE')]);
+  });
+});
+
+describe('an object that the StatefulSet uses', () => {
+  const policy = (...ports: number[]) =>
+    object(
+      'NetworkPolicy',
+      'db',
+      { spec: { podSelector: {}, ingress: [{ ports: ports.map((port) => ({ port })) }] } },
+      {},
+      'networking.k8s.io/v1',
+    );
+  const RBAC = 'rbac.authorization.k8s.io/v1';
+  const rights = (...verbs: string[]) => [
+    object('Role', 'peers', { rules: [{ apiGroups: [''], resources: ['endpoints'], verbs }] }, {}, RBAC),
+    object(
+      'RoleBinding',
+      'db',
+      { roleRef: { kind: 'Role', name: 'peers' }, subjects: [{ kind: 'ServiceAccount', name: 'default' }] },
+      {},
+      RBAC,
+    ),
+  ];
+  const service = (spec: object = {}, metadata = {}) =>
+    object('Service', 'db', { spec: { selector: { app: 'db' }, ports: [{ name: 'a', port: 1 }], ...spec } }, metadata);
+  const monitor = object(
+    'ServiceMonitor',
+    'db',
+    { spec: { selector: { matchLabels: { team: 'a' } } } },
+    {},
+    'monitoring.coreos.com/v1',
+  );
+  const namespace = (labels: object) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'prod', labels } });
+  const external = (key: string) =>
+    object(
+      'ExternalSecret',
+      'any',
+      { spec: { target: { name: 'auth' }, dataFrom: [{ extract: { key } }] } },
+      {},
+      'external-secrets.io/v1',
+    );
+  const account = (annotations: object) => object('ServiceAccount', 'default', {}, { annotations });
+  const job = object(
+    'Job',
+    'repair',
+    { spec: { template: { spec: { volumes: [{ name: 'a', persistentVolumeClaim: { claimName: 'data-db-0' } }] } } } },
+    {},
+    'batch/v1',
+  );
+  const volume = (path: string) =>
+    object('PersistentVolume', 'one', {
+      spec: { claimRef: { namespace: 'prod', name: 'data-db-0' }, local: { path } },
+    });
+
+  test.each<[string, string, object[], object[]]>([
+    ['a first NetworkPolicy', 'NetworkPolicy db, spec.ingress', [], [policy(1)]],
+    ['a closed port', 'NetworkPolicy db, spec.ingress', [policy(1, 2)], [policy(1)]],
+    ['a lost verb', 'Role peers (RoleBinding db)', rights('get', 'list'), rights('get')],
+    ['a removed binding', 'Role peers (RoleBinding db)', rights('get'), [rights('get')[0]]],
+    [
+      'another target port',
+      'Service db, spec.ports',
+      [service()],
+      [service({ ports: [{ name: 'a', port: 1, targetPort: 2 }] })],
+    ],
+    [
+      'a label that a selector reads',
+      'Service db, label team',
+      [service({}, { labels: { team: 'a' } }), monitor],
+      [service(), monitor],
+    ],
+    [
+      'a label that admission reads',
+      'Namespace prod, label pod-security.kubernetes.io/enforce',
+      [namespace({})],
+      [namespace({ 'pod-security.kubernetes.io/enforce': 'restricted' })],
+    ],
+    ['another source of a Secret', 'ExternalSecret any, spec.dataFrom', [external('a')], [external('b')]],
+    [
+      'a lost cloud identity',
+      'ServiceAccount default, annotation eks.amazonaws.com/role-arn',
+      [account({ 'eks.amazonaws.com/role-arn': 'a' })],
+      [account({})],
+    ],
+    ['a Job on its PVC', 'Job repair', [], [job]],
+    ['another path of its volume', 'PersistentVolume one, spec.local.path', [volume('/a')], [volume('/b')]],
+    ['a LimitRange', 'LimitRange small', [], [object('LimitRange', 'small')]],
+  ])('%s is listed as %s', (_, field, old, next) => {
+    expect(listedBeside(old, next)).toEqual([field]);
+  });
+
+  test.each<[string, object[], object[]]>([
+    ['an opened port', [policy(1)], [policy(1, 2)]],
+    ['a policy that allows everything', [], [policy()]],
+    ['more rights', rights('get'), rights('*')],
+    [
+      'a new port of the Service',
+      [service()],
+      [
+        service({
+          ports: [
+            { name: 'a', port: 1 },
+            { name: 'b', port: 2 },
+          ],
+        }),
+      ],
+    ],
+    ['a label that nothing reads', [service(), monitor], [service({}, { labels: { chart: '2' } }), monitor]],
+  ])('%s is not mentioned', (_, old, next) => {
+    const { notJudged, notices } = compare([...rendering({}), ...old], [...rendering({}), ...next], { minor: 37 });
+    expect([notJudged, notices]).toEqual([[], []]);
+  });
+
+  test('an object that it does not use is named in a note with its changed keys, unless only labels differ', () => {
+    const other = (name: string, data: object, version: string) =>
+      object('ConfigMap', name, { data }, { labels: { version } });
+    const [old, next] = [1, 2].map((n) => [
+      ...rendering({}),
+      other('a', { same: '', size: `${n}` }, `${n}`),
+      other('b', {}, `${n}`),
+    ]);
+    expect(compare(old, next, { minor: 37 }).notices).toEqual([
+      'not compared, though it differs: ConfigMap prod/a (data.size)',
+    ]);
+  });
+});
+
+describe('the report', () => {
+  const reportOf = (old: object[], next: object[]) => ({
+    ...compareTexts({ loaded: [], bare: old }, { loaded: [], bare: next }, 37),
+    minor: 37,
+    isChosen: true,
+    colours: false,
+  });
+
+  test('says each sentence once, for all fields and all StatefulSets', () => {
+    const sets = (env: Record<string, string>) => ['a', 'b'].flatMap((name) => rendering({ name, env }));
+    expect(textChanges(reportOf(sets({}), sets({ ONE: '1', TWO: '2' })))).toContain(`not judged, to be reviewed
+  StatefulSet prod/a, StatefulSet prod/b
+    container server, variable ONE, variable TWO: is added; the program may refuse it`);
+  });
+
+  test('does not mention a StatefulSet in which only labels differ', () => {
+    const report = reportOf(rendering({}), rendering({ metadata: { labels: { chart: '2' } } }));
+    expect([report.changes.length, textChanges(report) + markdownChanges(report)]).toEqual([
+      1,
+      expect.not.stringContaining('prod/db'),
+    ]);
+  });
+
+  test('does not say that no pod restarts when OnDelete is left', () => {
+    const report = reportOf(rendering({ spec: { updateStrategy: { type: 'OnDelete' } } }), rendering({}));
+    expect(textChanges(report)).toMatch(
+      /^0 refusals, 0 hazards, 0 rolling restarts and 1 possible[^]*\nStatefulSet prod\/db, may restart db-2, db-1, db-0\n/,
+    );
+    expect(markdownChanges(report)).toMatch(/\*\*Possible restarts\*\*(?![^]*Without a restart)/);
+  });
+
+  test('keeps the last value of a long mapping, and shortens digests', () => {
+    const requests = { 'cpu': '100m', 'ephemeral-storage': '50Mi', 'memory': '128Mi' };
+    expect(valuesOf({ from: null, to: { requests, limits: { memory: '192Mi' } } })).toMatch(
+      /, limits\.memory: "192Mi"$/,
+    );
+    const text = textChanges(comparedTexts({ 'db:1.2.3': `db:2.0.0@sha256:${'0123456789abcdef'.repeat(4)}` }));
+    expect(text.match(/sha256:\w+…?/g)).toEqual(['sha256:0123456789ab…', 'sha256:0123456789ab…']);
+  });
+
+  test('names the key that a Secret has lost', () => {
+    const env = { DB_PASSWORD: { secretKeyRef: { name: 'auth', key: 'postgres-password' } } };
+    const [old, next] = ['postgres-password', 'password'].map((key) =>
+      rendering({ env, secret: { [key]: 'FAKE-one' } }),
+    );
+    expect(textChanges(reportOf(old, next))).toContain('has no key "postgres-password"');
+  });
+});
