@@ -121,6 +121,12 @@ export const PARTS: readonly Part[] = [
     needs: ['the corpus'],
   },
   {
+    name: 'history',
+    about: 'diff on 250 real changes, from clones in ../shared/history or CDK8S_STATEFUL_HISTORY',
+    commands: [script('e2e/history/run.ts')],
+    needs: ['the corpus'],
+  },
+  {
     name: 'upgrades',
     about: 'the hazards of diff against real Postgres, Redis, MySQL and etcd',
     commands: [script('e2e/upgrades/run.ts')],

@@ -1,0 +1,31 @@
+/** Whether it was right to stop a change, and why. */
+export interface Label {
+  readonly isRight: boolean;
+  readonly reason: string;
+}
+
+const REMOVAL: Label = {
+  isRight: true,
+  reason: 'an application with data is removed; it was meant, and somebody has to say so',
+};
+const SERVICE_NAME: Label = { isRight: true, reason: 'spec.serviceName changes, which the API server refuses' };
+const STORAGE_CLASS: Label = {
+  isRight: true,
+  reason: 'the class of a volume claim template changes, which the API server refuses',
+};
+
+/** The changes that `diff` stops. The labels are model-labelled, from reading each commit; no server ran. */
+export const STOPS: Readonly<Record<string, Label>> = {
+  'claytono/infra 9b390f46af kubernetes/n8n': REMOVAL,
+  'thaum-xyz/ankhmorpork 5af36b3167 apps/paperless': SERVICE_NAME,
+  'thaum-xyz/ankhmorpork cdd5b41478 apps/paperless': SERVICE_NAME,
+  'thaum-xyz/ankhmorpork eb261110e5 apps/paperless': SERVICE_NAME,
+  'thaum-xyz/ankhmorpork 6353bd77f3 apps/homeassistant': REMOVAL,
+  'thaum-xyz/ankhmorpork 2e27e80c85 apps/tandoor': REMOVAL,
+  'thaum-xyz/ankhmorpork d7c9f8fc96 apps/multimedia': REMOVAL,
+  'Yolean/kubernetes-kafka e201ea3eeb kafka': SERVICE_NAME,
+  'Yolean/kubernetes-kafka 9fc1f6281c kafka': STORAGE_CLASS,
+  'Yolean/kubernetes-kafka 9fc1f6281c zookeeper': STORAGE_CLASS,
+  'Yolean/kubernetes-kafka 85b61f429e kafka': STORAGE_CLASS,
+  'Yolean/kubernetes-kafka 85b61f429e zookeeper': STORAGE_CLASS,
+};
