@@ -16,6 +16,8 @@ start() {
     listen_config 6379
   } > redis.conf
   on_renewal ask_own_server config set tls-cert-file "${TLS_DIR:-}/tls.crt"
+  # The allocator otherwise keeps freed pages for ten seconds, and a burst of writes reaches the memory limit sooner than that.
+  export JE_MALLOC_CONF="${JE_MALLOC_CONF:-dirty_decay_ms:0}"
   # The entry point of the image loads the modules of Redis 8.
   exec docker-entrypoint.sh "$ENGINE-server" /run/redis/redis.conf "$@"
 }

@@ -132,6 +132,8 @@ export class RedisCache extends StatefulServer {
 
 function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDefinition {
   const limit = Math.max(memory ? mebibytes(memory) : 0, SMALLEST_MEMORY);
+  // When the size of the values changes, a few old keys keep most pages of the old size in use, so the process grows to twice this.
+  const forKeys = Math.floor((limit - BESIDES_KEYS) / 2);
   return {
     software: ENGINES[engine],
     workload: {
@@ -143,11 +145,14 @@ function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDef
     scripts: ['redis/lib.sh', 'redis/cache.sh', 'common/renewal.sh'],
     defaultSettings: {
       'save': '',
-      // When the size of the values changes, a few old keys keep most pages of the old size in use, so the process grows to twice this.
-      'maxmemory': `${Math.floor((limit - BESIDES_KEYS) / 2)}mb`,
+      'maxmemory': `${forKeys}mb`,
       'maxmemory-policy': 'allkeys-lru',
+      // Redis 8 refuses a write if its samples find no key, which happens after larger values have replaced many small ones.
+      'maxmemory-samples': '32',
       // No eviction frees the answers that clients do not read. Above this share, the server disconnects those clients.
       'maxmemory-clients': '25%',
+      // The server checks that share only between commands, and this limit also while it builds one answer.
+      'client-output-buffer-limit': `normal ${Math.floor(forKeys / 4)}mb 0 0`,
     },
     refusedSettings: REFUSED_SETTINGS,
   };

@@ -36,7 +36,7 @@ test('a cache is one pod without a PVC, which evicts well below its memory limit
     requests: { cpu: '20m', memory: '256Mi' },
   });
   expect(pod.containers[0].args.join(' ')).toBe(
-    '--save  --maxmemory 112mb --maxmemory-policy allkeys-lru --maxmemory-clients 25%',
+    '--save  --maxmemory 112mb --maxmemory-policy allkeys-lru --maxmemory-samples 32 --maxmemory-clients 25% --client-output-buffer-limit normal 28mb 0 0',
   );
 });
 

@@ -18,12 +18,15 @@ import { Writer } from '../servers/writer';
 const MIB = 2 ** 20;
 const LIMIT_IN_MIB = 256;
 const SECONDS = 240;
-/** Each size takes other pages of the allocator. The values of one round alone are more than the cache holds. */
+/**
+ * Each size takes other pages of the allocator. The values of one round alone are more than the cache holds.
+ * Once few keys are left in a large hash table, Redis 8 refuses a share of the writes, as the page says.
+ */
 const ROUNDS = [
-  { bytes: 100, count: 1_000_000 },
-  { bytes: 1000, count: 200_000 },
-  { bytes: 10_000, count: 20_000 },
-  { bytes: 500_000, count: 600 },
+  { bytes: 100, count: 1_000_000, mayRefuse: 0 },
+  { bytes: 1000, count: 200_000, mayRefuse: 0 },
+  { bytes: 10_000, count: 20_000, mayRefuse: 0.1 },
+  { bytes: 500_000, count: 600, mayRefuse: 0.1 },
 ];
 
 /** For the client, which has the variables of each cache with another prefix. */
@@ -102,35 +105,41 @@ function declare(chart: Chart, writer: Writer) {
   };
 }
 
-/** A line of shell that stores values of one size, and fails if the server refuses one. */
+/** A line of shell that stores values of one size, and prints how many the server has refused. */
 function fill(prefix: string, { bytes, count }: (typeof ROUNDS)[number]): string {
   const program = `BEGIN {
     for (value = "x"; length(value) < ${bytes}; ) value = value value
     value = substr(value, 1, ${bytes})
     for (n = 0; n < ${count}; n++) printf "*3\\r\\n$3\\r\\nSET\\r\\n$14\\r\\n%06d:%07d\\r\\n$${bytes}\\r\\n%s\\r\\n", ${bytes}, n, value
   }`;
-  return `awk '${program}' | ${cli(prefix)} --pipe`;
+  return `awk '${program}' | ${cli(prefix)} --pipe 2> /dev/null || true`;
 }
 
 async function overfill(context: Context, cache: LiveSet, client: Client): Promise<void> {
   const inCache = (...command: string[]) => context.exec('cache-0', command);
   strictEqual(Number(await inCache('cat', '/sys/fs/cgroup/memory/memory.limit_in_bytes')), LIMIT_IN_MIB * MIB);
-  for (const round of ROUNDS) await client(fill('REDIS_', round));
-  strictEqual(await client(`${CLI} strlen 500000:0000599`), '500000\n');
+  for (const round of ROUNDS) {
+    const [, refused, replies] = /errors: (\d+), replies: (\d+)/.exec(await client(fill('REDIS_', round))) ?? [];
+    context.step(`values of ${round.bytes} bytes: ${refused} of ${replies} refused`);
+    strictEqual(Number(replies), round.count);
+    ok(Number(refused) <= round.mayRefuse * round.count, 'the cache has refused too many writes');
+  }
+  await context.eventually('a large value to be stored', () => client(`${CLI} setrange large 500000 x`));
   // One answer of 500 MB.
-  await client(`${CLI} mget $(yes 500000:0000599 | head -n 1000) > /dev/null 2>&1 || true`);
+  await client(`${CLI} mget $(yes large | head -n 1000) > /dev/null 2>&1 || true`);
 
   const stats = parseInfo(await client(`${CLI} info stats`));
   const peak = Number(/^VmHWM:\s*(\d+) kB/m.exec(await inCache('cat', '/proc/1/status'))![1]) / 1024;
   context.step(`${stats.evicted_keys} keys evicted; the server has used at most ${Math.ceil(peak)} MiB`);
   strictEqual((await cache.pod(0)).restarts, 0);
   ok(Number(stats.evicted_keys) > 1_000_000, 'the cache was not full');
+  strictEqual(stats.client_output_buffer_limit_disconnections, '1');
   ok(peak < LIMIT_IN_MIB, `the server has used ${peak} MiB`);
 }
 
 /** Shows that the limit is enforced, and that the load exceeds it. */
 async function overfillControl(context: Context, control: LiveSet, client: Client): Promise<void> {
-  await client(`${fill('CONTROL_', ROUNDS.at(-1)!)} || true`);
+  await client(fill('CONTROL_', ROUNDS.at(-1)!));
   await context.until(
     'the cache without maxmemory to be killed',
     SECONDS,
