@@ -343,6 +343,11 @@ export const REDIS_DRIVERS: readonly Driver[] = [
   withOwnFaults,
   withSentinel(RedisEngine.REDIS, 'Redis with Sentinel'),
   replicated(RedisEngine.VALKEY, 'Valkey'),
-  withOneMember(withOwnFaults),
+  withOneMember({
+    ...withOwnFaults,
+    skip: {
+      'first-start': 'the first start takes less than a second, which is too short for the test to interrupt it',
+    },
+  }),
   softwareRedis,
 ];
