@@ -1,0 +1,45 @@
+/**
+ * The Job of `addDatabase()` against real servers, as plain processes on loopback. The scenario `clients` runs it in pods.
+ *
+ * Arguments choose among the servers: `mysql`, or versions of Postgres.
+ */
+import { LocalMySql, MYSQL_CASES } from './mysql';
+import { LocalPostgres, POSTGRES_CASES } from './postgres';
+import { Run } from '../process/run';
+
+/** The rights of roles have changed in 16. */
+const SERVERS = ['15.18', '16.14', '17.10', '18.6', 'mysql'];
+
+/** @returns how many have failed */
+async function runCases<T>(title: string, server: T, cases: Readonly<Record<string, (server: T) => Promise<void>>>) {
+  let failed = 0;
+  for (const [name, run] of Object.entries(cases)) {
+    try {
+      await run(server);
+      console.log(`ok      ${title}: ${name}`);
+    } catch (error) {
+      failed++;
+      console.log(`FAILED  ${title}: ${name}\n${(error as Error).message}`);
+    }
+  }
+  return failed;
+}
+
+async function main(servers: readonly string[]): Promise<number> {
+  let failed = 0;
+  for (const server of servers) {
+    const run = new Run();
+    try {
+      failed +=
+        server === 'mysql'
+          ? await runCases('MySQL', await LocalMySql.start(run), MYSQL_CASES)
+          : await runCases(`Postgres ${server}`, await LocalPostgres.start(run, server), POSTGRES_CASES);
+    } finally {
+      await run.stop();
+    }
+  }
+  console.log(failed === 0 ? 'all passed' : `${failed} failed`);
+  return failed === 0 ? 0 : 1;
+}
+
+void main(process.argv.length > 2 ? process.argv.slice(2) : SERVERS).then((code) => (process.exitCode = code));
