@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { afterChange, findings, parse, sound } from './harness';
 import { manifestsOf, startupCases } from '../../e2e/startup/cases';
+import { ManifestChecker } from '../../src';
 import { RULES } from '../../src/rules';
 import { STARTUP_RULES } from '../../src/rules/startup';
 import { configEntries } from '../../src/rules/values/config-entries';
@@ -21,6 +22,35 @@ test.each(startupCases())('$rule warns of $title, and not of its fix', ({ rule: 
 
 test('no startup rule can fail a synth', () => {
   expect(STARTUP_RULES.filter(({ severity }) => severity !== 'warning')).toEqual([]);
+});
+
+describe('env-reference-defined in other workloads', () => {
+  const env = [
+    { name: 'URL', value: 'postgres://$(PGUSER)@db' },
+    { name: 'PGUSER', value: 'shop' },
+  ];
+  const template = { spec: { containers: [{ name: 'app', image: 'app:1', env }] } };
+  const pathsOf = (apiVersion: string, kind: string, body: object, metadata = {}) =>
+    new ManifestChecker()
+      .checkObjects([{ apiVersion, kind, metadata: { name: 'app', ...metadata }, ...body }])
+      .filter(({ ruleId }) => ruleId === 'env-reference-defined')
+      .map(({ path }) => path);
+
+  test.each([
+    ['Deployment', 'apps/v1', { spec: { template } }, 'spec.template.spec'],
+    ['DaemonSet', 'apps/v1', { spec: { template } }, 'spec.template.spec'],
+    ['Job', 'batch/v1', { spec: { template } }, 'spec.template.spec'],
+    ['CronJob', 'batch/v1', { spec: { jobTemplate: { spec: { template } } } }, 'spec.jobTemplate.spec.template.spec'],
+    ['Pod', 'v1', template, 'spec'],
+  ])('a %s gets the warning without a StatefulSet beside it', (kind, apiVersion, body, pod) => {
+    expect(pathsOf(apiVersion, kind, body)).toEqual([`${pod}.containers[0].env[0].value`]);
+  });
+
+  test('an acknowledgement silences it, and a pod does not repeat the warning of its owner', () => {
+    const annotations = { 'cdk8s-stateful.dev/ignore': 'env-reference-defined: the program replaces it' };
+    expect(pathsOf('v1', 'Pod', template, { annotations })).toEqual([]);
+    expect(pathsOf('v1', 'Pod', template, { ownerReferences: [{ kind: 'ReplicaSet', name: 'app' }] })).toEqual([]);
+  });
 });
 
 const SECRET_ENV = 'envFrom: [{ secretRef: { name: other } }]';

@@ -20,7 +20,7 @@ interface Related {
   readonly autoscaler: Json | undefined;
 }
 
-const POD: FieldPath = ['spec', 'template', 'spec'];
+const TEMPLATE: FieldPath = ['spec', 'template'];
 
 /** A StatefulSet as rules read it: never throws, whatever the manifest holds. */
 export class SetView {
@@ -42,12 +42,14 @@ export class SetView {
   readonly start: number;
   private found?: Related;
 
+  /** @param templatePath for a rule that reads only the pod template, and so also applies to other kinds */
   constructor(
     readonly object: Json,
     readonly all: ObjectSet,
+    private readonly templatePath: FieldPath = TEMPLATE,
   ) {
     this.spec = map(object.spec);
-    const template = map(this.spec.template);
+    const template = map(templatePath.reduce<Json>((value, key) => value?.[key], object));
     this.pod = map(template.spec);
     this.name = text(object.metadata?.name) ?? '';
     this.namespace = text(object.metadata?.namespace) ?? '';
@@ -56,13 +58,13 @@ export class SetView {
     this.templateLabels = map(template.metadata?.labels);
     const init = list(this.pod.initContainers).map((container, i) => ({
       container: map(container),
-      path: [...POD, 'initContainers', i],
+      path: this.podPath('initContainers', i),
       init: true,
       sidecar: container?.restartPolicy === 'Always',
     }));
     const main = list(this.pod.containers).map((container, i) => ({
       container: map(container),
-      path: [...POD, 'containers', i],
+      path: this.podPath('containers', i),
       init: false,
       sidecar: false,
     }));
@@ -153,7 +155,7 @@ export class SetView {
 
   /** Path of a field of the pod spec. */
   podPath(...rest: Array<string | number>): FieldPath {
-    return [...POD, ...rest];
+    return [...this.templatePath, 'spec', ...rest];
   }
 
   /** Name of a claim template as written; empty when missing. */

@@ -1,7 +1,7 @@
-import { type ObjectSet, namespaceOf } from './object-set';
+import type { ObjectSet } from './object-set';
 import { LabelIndex } from './selector-index';
-import type { SetView } from './set-view';
-import { type Json, list, map } from '../values/json';
+import { SetView } from './set-view';
+import { type FieldPath, type Json, list, map } from '../values/json';
 import { selects } from '../values/selector';
 
 /** Something with pods that a selector can match. */
@@ -15,7 +15,17 @@ export interface Workload {
   readonly bare: boolean;
 }
 
-const TEMPLATED = ['Deployment', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job'];
+const TEMPLATE = ['spec', 'template'];
+/** Where the other kinds with pods have their pod template. A Pod is its own. */
+const TEMPLATES: Readonly<Record<string, FieldPath>> = {
+  Deployment: TEMPLATE,
+  DaemonSet: TEMPLATE,
+  ReplicaSet: TEMPLATE,
+  ReplicationController: TEMPLATE,
+  Job: TEMPLATE,
+  CronJob: ['spec', 'jobTemplate', ...TEMPLATE],
+  Pod: [],
+};
 const ANYWHERE = '*';
 const indices = new WeakMap<ObjectSet, Workloads>();
 
@@ -55,19 +65,17 @@ function* everyWorkload(all: ObjectSet): Iterable<Workload> {
   for (const set of all.sets) {
     yield { object: set.object, namespace: set.namespace, labels: set.templateLabels, set, bare: false };
   }
-  for (const kind of TEMPLATED) {
-    for (const object of all.ofKind(kind)) yield workloadOf(object, map(map(object.spec).template), false);
-  }
-  for (const object of all.ofKind('CronJob')) {
-    yield workloadOf(object, map(map(map(map(object.spec).jobTemplate).spec).template), false);
-  }
-  for (const object of all.ofKind('Pod')) {
-    yield workloadOf(object, object, list(map(object.metadata).ownerReferences).length === 0);
+  for (const { object, namespace, templateLabels } of otherPodTemplates(all)) {
+    const bare = object.kind === 'Pod' && list(map(object.metadata).ownerReferences).length === 0;
+    yield { object, namespace, labels: templateLabels, bare };
   }
 }
 
-function workloadOf(object: Json, template: Json, bare: boolean): Workload {
-  return { object, namespace: namespaceOf(object), labels: map(map(template.metadata).labels), bare };
+/** The workloads that are no StatefulSets. Only what their views say of the pod template is meaningful. */
+export function otherPodTemplates(all: ObjectSet): SetView[] {
+  return Object.entries(TEMPLATES).flatMap(([kind, path]) =>
+    all.ofKind(kind).map((object) => new SetView(object, all, path)),
+  );
 }
 
 interface CleanSelector {

@@ -2,6 +2,7 @@ import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import { commandLine, hasUnknownVariables, variablesOf } from '../objects/container-inputs';
 import type { ContainerView, SetView } from '../objects/set-view';
+import { otherPodTemplates } from '../objects/workloads';
 import type { Report, Rule } from '../rule';
 import { list, text } from '../values/json';
 
@@ -17,15 +18,23 @@ export const envReferenceDefined: Rule = {
   title: 'a variable refers with $(NAME) only to variables that are defined above it',
   source: 'kubernetes pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables); hashicorp/vault-helm#582',
   dependsOn: [SETTINGS],
-  set: (set, report) => {
-    for (const holder of set.containers) {
-      if (list(holder.container.env).some((variable) => text(variable?.value)?.includes('$('))) {
-        checkContainer(set, holder, report);
-      }
-      checkArguments(set, holder, report);
+  set: checkPod,
+  all: (all, report) => {
+    for (const workload of otherPodTemplates(all)) {
+      // A pod or a ReplicaSet from a cluster would repeat the finding of its owner.
+      if (list(workload.object.metadata?.ownerReferences).length === 0) checkPod(workload, report);
     }
   },
 };
+
+function checkPod(set: SetView, report: Report): void {
+  for (const holder of set.containers) {
+    if (list(holder.container.env).some((variable) => text(variable?.value)?.includes('$('))) {
+      checkContainer(set, holder, report);
+    }
+    checkArguments(set, holder, report);
+  }
+}
 
 function checkContainer(set: SetView, holder: ContainerView, report: Report): void {
   const variables = variablesOf(set, holder);
