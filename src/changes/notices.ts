@@ -5,6 +5,7 @@ import type { Renderings } from './renderings';
 import { changedPaths, listed } from './review/concern';
 import { reviewMetadata } from './review/metadata';
 import { subject } from '../checker/reports/report';
+import { DATABASES_COMPONENT } from '../identity/added-databases';
 import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../identity/labels';
 import { namespaceOf } from '../rules/objects/object-set';
 import type { Json } from '../rules/rule';
@@ -89,7 +90,7 @@ function aboutOtherObjects(renderings: Renderings, isReported: (object: Json) =>
   const entries = renderings.objectChanges.flatMap((change) => {
     const object = change.next ?? change.old;
     const isRemovedDeployment = object.kind === 'Deployment' && change.next === undefined;
-    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || isReported(object) || bindsBackup(object)) return [];
+    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || isReported(object) || isHashedJob(object)) return [];
     const fields = whatChanges(change, renderings);
     return fields.length === 0 ? [] : `${titleOf(object)} (${listed(fields, MOST_FIELDS)})`;
   });
@@ -118,9 +119,10 @@ function withoutMetadata(stored: Json): Json {
   return { ...stored, metadata: undefined, spec };
 }
 
-/** The Job of a server class that gets the PVC of its backups bound. It touches no data, and another one takes its place with each new image. */
-export function bindsBackup({ kind, spec }: Json): boolean {
-  return kind === 'Job' && spec?.template?.metadata?.labels?.[APP_COMPONENT] === BIND_BACKUP_COMPONENT;
+/** The Job of a server class that is made from one of its CronJobs. Another one takes its place with each change, which the CronJob shows too. */
+export function isHashedJob({ kind, spec }: Json): boolean {
+  const component = spec?.template?.metadata?.labels?.[APP_COMPONENT];
+  return kind === 'Job' && [BIND_BACKUP_COMPONENT, DATABASES_COMPONENT].includes(component);
 }
 
 function titleOf(object: Json): string {

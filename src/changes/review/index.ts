@@ -8,7 +8,7 @@ import type { Json } from '../../rules/rule';
 import { hasOtherConfiguration } from '../data/configuration';
 import { isSame } from '../differences';
 import { filledIn } from '../filled-in';
-import { bindsBackup } from '../notices';
+import { isHashedJob } from '../notices';
 import { nameOf } from '../object-names';
 import type { Update } from '../objects/update';
 import { productsOf } from '../producers';
@@ -52,7 +52,7 @@ export function reviewUsedObjects(renderings: Renderings, results: Results): voi
     if (change.next === undefined && isProvidedInAnotherWay(object, namespace, renderings)) {
       results.markReported(object);
     }
-    if (results.isReported(object) || bindsBackup(object)) continue;
+    if (results.isReported(object) || isHashedJob(object)) continue;
     const versions = [change.next ?? [], change.old ?? []].flat();
     const sets = [...new Set(versions.flatMap((version) => users.of(version, namespace)))]
       .map((view) => after.original(view.object))

@@ -1,0 +1,77 @@
+import { type Grant, databasesName, parseGrant } from '../../identity/added-databases';
+import { CLASS_ANNOTATION } from '../../identity/labels';
+import type { SetView } from '../../rules/objects/set-view';
+import { list, map, text } from '../../rules/values/json';
+import { abridged } from '../../rules/values/up-to-three';
+import { type Verdict, inPlace, none, ofWholeObject } from '../change';
+import type { Renderings } from '../renderings';
+import type { Results } from '../results';
+
+const SQL_CLASSES: readonly unknown[] = ['Postgres', 'MySql'];
+const PAGE = 'docs/guides/databases-and-users.md';
+
+/** Reports what changes of `addDatabase()` and `initScripts` do to a running server. They are not in its StatefulSet, which may be unchanged. */
+export function reportSqlServers(renderings: Renderings, results: Results): void {
+  for (const { old, next } of renderings.paired.pairs) {
+    if (old?.kind !== 'StatefulSet' || next === undefined) continue;
+    const [before, after] = [renderings.before.viewOf(old), renderings.after.viewOf(next)];
+    // A server with another name starts empty.
+    if (!SQL_CLASSES.includes(after.annotations[CLASS_ANNOTATION]) || before.name !== after.name) continue;
+    const verdicts = [...grantVerdicts(before, after, renderings.live), ...initScriptVerdicts(before, after)];
+    results.addAll(next, verdicts.map(ofWholeObject));
+  }
+}
+
+function* grantVerdicts(before: SetView, after: SetView, live: boolean): Iterable<Verdict> {
+  const [old, next] = [declaredBy(before), declaredBy(after)];
+  const removed = [...old].filter((each) => !next.has(each));
+  if (removed.length > 0) {
+    const message = `no longer declared: ${removed.join(', ')}; nothing is dropped, and the users can still log in`;
+    yield {
+      ...none('diff-database-removed', message),
+      severity: 'warning',
+      page: `${PAGE}#remove-a-database-or-a-user`,
+    };
+  }
+  const added = [...next].filter((each) => !old.has(each));
+  // The CronJob may not have been fetched from the cluster.
+  if (added.length > 0 && !(live && old.size === 0)) {
+    yield inPlace('diff-database-added', `a Job sets up ${added.join(', ')}, without a restart of the members`);
+  }
+}
+
+/** All that the calls of `addDatabase()` declare, each in words. */
+function declaredBy({ all, namespace, name }: SetView): Set<string> {
+  const cronJob = all.find('CronJob', namespace, databasesName(name));
+  const [container] = list(cronJob?.spec?.jobTemplate?.spec?.template?.spec?.containers);
+  const grants = list(container?.args).flatMap((argument) => parseGrant(text(argument) ?? '') ?? []);
+  return new Set(grants.flatMap(partsOf));
+}
+
+function partsOf({ access, database, user, extensions }: Grant): string[] {
+  if (access === 'reader') return [`the read-only user ${user} of ${database}`];
+  return [
+    `the database ${database}`,
+    `the owner ${user} of ${database}`,
+    ...extensions.map((extension) => `the extension ${extension} in ${database}`),
+  ];
+}
+
+function* initScriptVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
+  const [old, next] = [initScriptsOf(before), initScriptsOf(after)];
+  if (old === undefined || next === undefined) return;
+  const changed = Object.keys(next).filter((file) => old[file] !== next[file]);
+  if (changed.length === 0) return;
+  const message =
+    `initScripts run only at the first start, so this server will not run the new text of ${abridged(changed)}; ` +
+    'use addDatabase() for databases, users and extensions, and the migrations of your application for tables';
+  yield { ...none('diff-init-scripts', message), severity: 'warning' };
+}
+
+/** The texts by file name; undefined if the set has scripts that are not in the manifests. */
+function initScriptsOf({ all, namespace, volumes }: SetView): Record<string, unknown> | undefined {
+  const name = text(volumes.find((volume) => volume.name === 'init-scripts')?.configMap?.name);
+  if (name === undefined) return {};
+  const configMap = all.find('ConfigMap', namespace, name);
+  return configMap && map(configMap.data);
+}

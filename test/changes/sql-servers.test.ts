@@ -1,0 +1,67 @@
+import { Size } from 'cdk8s';
+import { Corrections, Credentials, ManifestDiff, MySql, Postgres, PostgresProps } from '../../src';
+import { rendered } from '../servers/support';
+
+const credentials = Credentials.fromSecretName('password');
+const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), credentials };
+
+const postgres = (add: (db: Postgres) => unknown, props: Partial<PostgresProps> = {}) =>
+  rendered((chart) => add(new Postgres(chart, 'db', { version: '17.10', ...BASE, ...props }))).objects;
+const withScripts = (initScripts?: Record<string, string>) => postgres(() => undefined, { initScripts });
+const changesOf = (old: any[], next: any[]) =>
+  new ManifestDiff()
+    .compareObjects(old, next)
+    .changes.map(({ ruleId, severity, effect, message }) => `${severity} ${effect} ${ruleId}: ${message}`);
+
+const NOTHING = withScripts();
+const SHOP = postgres((db) => db.addDatabase('shop', { credentials }));
+
+test('an added database restarts no pod', () => {
+  expect(changesOf(NOTHING, SHOP)).toEqual([
+    'info in-place diff-database-added: a Job sets up the database shop, the owner shop of shop, without a restart of the members',
+  ]);
+});
+
+test('removing the last call drops nothing, and diff says so', () => {
+  expect(changesOf(SHOP, NOTHING)).toEqual([
+    'warning none diff-database-removed: no longer declared: the database shop, the owner shop of shop; nothing is dropped, and the users can still log in; ' +
+      'the steps are in docs/guides/databases-and-users.md#remove-a-database-or-a-user',
+  ]);
+});
+
+test('a removed reader and a removed extension are named', () => {
+  const more = postgres((db) =>
+    db.addDatabase('shop', { credentials, extensions: ['citext'] }).addReadOnlyUser('bi', { credentials }),
+  );
+  expect(changesOf(more, SHOP)).toEqual([
+    expect.stringContaining('no longer declared: the extension citext in shop, the read-only user bi of shop;'),
+  ]);
+});
+
+test('an edited or added init script gets a warning that it will not run, and a removed one does not', () => {
+  const old = withScripts({ 'a.sql': 'SELECT 1', 'b.sql': 'SELECT 2', 'c.sql': 'SELECT 3' });
+  expect(changesOf(old, withScripts({ 'a.sql': 'SELECT 1', 'b.sql': 'SELECT 4', 'd.sh': 'true' }))).toEqual([
+    expect.stringMatching(/^warning none diff-init-scripts: .* will not run the new text of b\.sql, d\.sh;/),
+  ]);
+  expect(changesOf(old, withScripts({ 'a.sql': 'SELECT 1' }))).toEqual([]);
+});
+
+test('the first init script of a running MySQL gets the warning, and that of a new server does not', () => {
+  const mySql = (initScripts?: Record<string, string>) =>
+    rendered((chart) => new MySql(chart, 'db', { version: '8.4.10', ...BASE, initScripts })).objects;
+  const next = mySql({ 'a.sql': 'DO 1' });
+  expect(changesOf(mySql(), next).join()).toContain('diff-init-scripts');
+  expect(changesOf([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'prod' } }], next).join()).not.toContain(
+    'diff-init-scripts',
+  );
+});
+
+test('old manifests without the ConfigMap give no warning, since its scripts are unknown', () => {
+  const next = withScripts({ 'a.sql': 'SELECT 1' });
+  expect(
+    changesOf(
+      next.filter(({ kind }) => kind !== 'ConfigMap'),
+      next,
+    ),
+  ).toEqual([]);
+});
