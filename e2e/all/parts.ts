@@ -75,6 +75,16 @@ export const PARTS: readonly Part[] = [
     commands: [script('e2e/packages/plus-next.ts')],
   },
   {
+    name: 'plus-lines',
+    about: 'apps on other lines of cdk8s-plus compile and render the same, also with the alias',
+    commands: [script('e2e/packages/plus-lines/run.ts')],
+  },
+  {
+    name: 'databases',
+    about: 'the Job of addDatabase() against real servers',
+    commands: [script('e2e/databases/run.ts')],
+  },
+  {
     name: 'python',
     about: 'the Python package renders what TypeScript renders',
     commands: [script('e2e/packages/python.ts')],

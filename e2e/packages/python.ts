@@ -129,6 +129,19 @@ async function refuseWrongTypes(app: string, python: string): Promise<void> {
   }
 }
 
+async function connectOtherLines(app: string, python: string): Promise<void> {
+  await succeed(app, [python, '-m', 'pip', 'install', '--quiet', 'cdk8s-plus-33'], 5 * MINUTE);
+  for (const line of ['cdk8s_plus_28', 'cdk8s_plus_33']) {
+    const output = await succeed(app, [python, path.join(__dirname, 'plus-lines/servers.py'), line], 3 * MINUTE);
+    for (const url of [
+      'postgresql://shop:$(PGPASSWORD)@db-primary',
+      'postgresql://reports:$(BI_PASSWORD)@db-primary',
+    ]) {
+      expect(output.includes(url), `a Deployment of ${line} does not get ${url}`, output);
+    }
+  }
+}
+
 async function synthesize(work: string, program: string[]): Promise<Synthesized> {
   const outdir = fs.mkdtempSync(path.join(work, 'charts-'));
   const output = await succeed(ROOT, ['env', `CDK8S_OUTDIR=${outdir}`, ...program], 5 * MINUTE);
@@ -186,6 +199,8 @@ async function main(keep: boolean): Promise<void> {
     await runDocumentation(app, python);
     console.log('an argument of a wrong type is named');
     await refuseWrongTypes(app, python);
+    console.log('a server connects the Deployments of two lines of cdk8s-plus');
+    await connectOtherLines(app, python);
     console.log('100 charts are written and judged as in TypeScript');
     await compareHundredCharts(work, python);
     console.log('all passed');

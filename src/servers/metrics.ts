@@ -19,11 +19,11 @@ export interface MetricsOptions {
 
   /**
    * Who may read the metrics if the server has a network policy, for example the namespace of Prometheus:
-   * `kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })`.
+   * `kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })`. Each is an `INetworkPolicyPeer` of any line of cdk8s-plus.
    *
    * @default - only the `clients` of the policy; the synth warns if it has none for this port
    */
-  readonly scrapers?: kplus.INetworkPolicyPeer[];
+  readonly scrapers?: any[];
 }
 
 /** Options of `Metrics.podMonitor`. */

@@ -1,0 +1,96 @@
+/**
+ * The packed package in the app of `cdk8s init`, on several lines of cdk8s-plus. The server classes compile under `strict` with the app's own line
+ * alone, and `StatefulWorkload` does with the alias of docs/guides/installing.md. Each line renders what line 28 renders.
+ */
+import { deepStrictEqual } from 'node:assert';
+import * as fs from 'node:fs';
+import * as os from 'node:os';
+import * as path from 'node:path';
+import { Yaml } from 'cdk8s';
+import { filledIn, pageBlock } from '../../scenarios/servers/page-commands';
+import { MINUTE, createApp, expect, install, killRunning, pack, run, succeed } from '../user-start';
+import { current } from '../user-start/apps';
+
+const OURS = 'cdk8s-plus-28';
+const OTHER_LINES = { 'cdk8s-plus-31': '2.6.43', 'cdk8s-plus-33': '2.5.57', 'cdk8s-plus-34': '2.0.54' };
+/** Without `--skipLibCheck`, as in the app of `cdk8s init`. */
+const COMPILE = ['npx', 'tsc'];
+
+/** Makes these programs the only ones of the app. */
+function writePrograms(app: string, line: string, programs: readonly string[]): void {
+  for (const file of fs.readdirSync(app).filter((name) => name.endsWith('.ts'))) fs.rmSync(path.join(app, file));
+  for (const program of programs) {
+    const source = fs.readFileSync(path.join(__dirname, `${program}.ts`), 'utf8');
+    fs.writeFileSync(path.join(app, `${program}.ts`), source.replace(`'${OURS}'`, `'${line}'`));
+  }
+}
+
+/** Compiles and runs the programs, and returns their objects. */
+async function synthesize(app: string, line: string, ...programs: string[]): Promise<object[]> {
+  writePrograms(app, line, programs);
+  await succeed(app, COMPILE, 10 * MINUTE);
+  const dist = path.join(app, 'dist');
+  fs.rmSync(dist, { recursive: true, force: true });
+  for (const program of programs) await succeed(app, ['node', `${program}.js`], 3 * MINUTE);
+  const files = fs.readdirSync(dist).sort();
+  return files.flatMap((file) => Yaml.load(path.join(dist, file))).map(comparable);
+}
+
+/** The lines have different defaults for the pods of the clients. What `connect()` adds to them must be the same. */
+function comparable(object: any): object {
+  const { kind, metadata, spec } = object;
+  if (!/^shop-(web|nightly)-/.test(metadata.name)) return object;
+  const { initContainers, containers, volumes } = (spec.jobTemplate?.spec ?? spec).template.spec;
+  return { kind, initContainers, containers, volumes };
+}
+
+async function installLine(app: string, tarball: string, versions: Readonly<Record<string, string>>): Promise<void> {
+  const { cdk8s, constructs } = current(OURS);
+  createApp(app, tarball, 'cdk8s-stateful', { cdk8s, constructs, ...versions });
+  // They take most of the time of an install, and are not used here.
+  const unused = ['cdk8s-cli', 'jest', 'ts-jest', '@types/jest', 'ts-node'].map((name) => `devDependencies.${name}`);
+  await succeed(app, ['npm', 'pkg', 'delete', ...unused], MINUTE);
+  await install(app);
+}
+
+async function main(work: string): Promise<void> {
+  const tarball = await pack(work);
+  const usual = path.join(work, OURS);
+  await installLine(usual, tarball, current(OURS));
+  const expected = await synthesize(usual, OURS, 'servers', 'workload');
+  const ofServers = expected.filter(({ metadata }: any) => metadata?.name !== 'queue');
+
+  for (const [line, version] of Object.entries(OTHER_LINES)) {
+    const app = path.join(work, line);
+    await installLine(app, tarball, { [line]: version });
+    deepStrictEqual(await synthesize(app, line, 'servers'), ofServers);
+    console.log(`${line} ${version}: the server classes compile, and render ${ofServers.length} objects alike`);
+
+    if (line === 'cdk8s-plus-33') {
+      writePrograms(app, line, ['workload']);
+      const { output } = await run(app, COMPILE, 10 * MINUTE);
+      expect(output.includes('error TS2322'), 'StatefulWorkload no longer needs the alias: correct the guide', output);
+    }
+    const alias = filledIn(pageBlock('../guides/installing.md', 'alias'), '', { LINE: line });
+    await succeed(app, ['sh', '-e', '-c', alias], 10 * MINUTE);
+    deepStrictEqual(await synthesize(app, line, 'servers', 'workload'), expected);
+    console.log(`${line} ${version}: with the alias, so does StatefulWorkload`);
+  }
+  console.log('all passed');
+}
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'plus-lines-'));
+const cleanUp = () => fs.rmSync(folder, { recursive: true, force: true });
+for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+  process.once(signal, () => {
+    killRunning();
+    cleanUp();
+    process.exit(1);
+  });
+}
+main(folder)
+  .catch((error) => {
+    console.error((error as Error).message);
+    process.exitCode = 1;
+  })
+  .finally(cleanUp);
