@@ -50,6 +50,15 @@ const SQL = {
 
 type ServerClass = new (chart: Chart, id: string, props: any) => library.StatefulServer;
 
+/** The client gets both kinds of URL, with the scripts that check their passwords. */
+function addDatabases(db: library.Postgres | library.MySql, client: kplus.Deployment): void {
+  const { credentials } = SQL.database;
+  const crm = db.addDatabase('crm', { credentials });
+  crm.connect(client, { prefix: 'CRM_', url: 'CRM_URL' });
+  const encodedPassword = Credentials.fromSecretName('shop', { key: 'encoded' });
+  crm.addReadOnlyUser('bi', { credentials }).connect(client, { prefix: 'BI_', url: 'BI_URL', encodedPassword });
+}
+
 function server(Server: ServerClass, props: object, variable: 'DOMAIN' | 'COUNT'): HealthyApp {
   return {
     name: `app-${Server.name.toLowerCase()}`,
@@ -60,7 +69,9 @@ function server(Server: ServerClass, props: object, variable: 'DOMAIN' | 'COUNT'
       const declared = new Server(chart, 'db', { ...COMMON, ...props });
       declared.workload.addNetworkPolicy();
       const client = { metadata: { name: 'shop' }, replicas: 1, containers: [{ image: 'example.com/shop:1.0' }] };
-      declared.connect(new kplus.Deployment(chart, 'shop', client));
+      const deployment = new kplus.Deployment(chart, 'shop', client);
+      declared.connect(deployment);
+      if (declared instanceof library.Postgres || declared instanceof library.MySql) addDatabases(declared, deployment);
     },
   };
 }
@@ -186,6 +197,16 @@ export function withBackups(version: string): HealthyApp['declare'] {
   const backup = { schedule: LEAP_DAY, storage };
   return (chart) =>
     new library.Redis(chart, 'db', { corrections: Corrections.V1, version, storage, credentials, backup });
+}
+
+/** A server with these added databases, whose CronJob does not run during the test. */
+export function withDatabases(...names: string[]): HealthyApp['declare'] {
+  const { storage, credentials } = DATA;
+  return (chart) => {
+    const props = { corrections: Corrections.V1, version: '17.10', replicas: 1, storage, credentials };
+    const db = new library.Postgres(chart, 'db', { ...props, databaseJobs: { schedule: LEAP_DAY } });
+    for (const name of names) db.addDatabase(name, { credentials });
+  };
 }
 
 /** Unlike a synth, this does not print the warnings of the deprecated declarations. */

@@ -1,4 +1,4 @@
-import { HealthyApp, objectsOf, PRIORITY_CLASS, VARIABLES, withBackups } from './apps';
+import { HealthyApp, objectsOf, PRIORITY_CLASS, VARIABLES, withBackups, withDatabases } from './apps';
 import { changedTexts, liveObjects, substituted } from './arrival';
 import { Controller, LIMIT } from './controller';
 import { failed, Named, Result, result } from './result';
@@ -12,6 +12,12 @@ export const LATER_APPLIES: Named = {
   name: 'app-later-applies',
   subject: 'the Job that binds the PVC of backups',
   what: 'compared again, a new version, an overlay',
+};
+
+export const ADDED_DATABASES: Named = {
+  name: 'app-added-databases',
+  subject: 'the Job of `addDatabase()`',
+  what: 'a database is added, and one is removed',
 };
 
 /** What the apps need in a cluster. Neither cert-manager nor the Prometheus Operator runs. */
@@ -103,5 +109,38 @@ export async function survivesLaterApplies({ client }: ControlPlane, controller:
     return result(LATER_APPLIES, 'healthy each time, one Job', wrong);
   } catch (error) {
     return failed(LATER_APPLIES, error as Error);
+  }
+}
+
+/** Each change of the calls replaces the Job, and leaves the member alone. */
+export async function addsDatabases({ client }: ControlPlane, controller: Controller): Promise<Result> {
+  const { name } = ADDED_DATABASES;
+  const memberUid = async () => (await client.get(`/api/v1/namespaces/${name}/pods/db-0`)).metadata.uid;
+  const onlyJob = (databases: readonly string[]) =>
+    waitFor(
+      `one completed Job for ${databases.join(' and ')}`,
+      LIMIT,
+      async () => {
+        const { items } = await client.get(`/apis/batch/v1/namespaces/${name}/jobs`);
+        const grants = items[0].spec.template.spec.containers[0].args.join();
+        const expected = databases.map((each) => `owner ${each} ${each}`).join();
+        return items.length === 1 && items[0].status.succeeded && grants === expected;
+      },
+      1000,
+    );
+  try {
+    const app = await controller.create(name, objectsOf(name, withDatabases('shop')), { variables: VARIABLES });
+    await app.whenHealthy();
+    await onlyJob(['shop']);
+    const member = await memberUid();
+    for (const databases of [['shop', 'crm'], ['crm']]) {
+      await app.commit(objectsOf(name, withDatabases(...databases)));
+      await app.whenHealthy();
+      await onlyJob(databases);
+    }
+    const restarted = (await memberUid()) === member ? [] : ['the member was replaced'];
+    return result(ADDED_DATABASES, 'healthy each time, one Job, no restart', [...restarted, ...(await app.drift())]);
+  } catch (error) {
+    return failed(ADDED_DATABASES, error as Error);
   }
 }

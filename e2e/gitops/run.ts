@@ -4,7 +4,14 @@ import { ClaimCase, claimCases } from './claim-cases';
 import { CLUSTER_DNS, keepsClusterDns } from './cluster-dns';
 import { Example, examples, staysSynced } from './examples';
 import { GROWTH_CASES, GrowthRun, growthRuns, runGrowth } from './growth';
-import { becomesHealthy, LATER_APPLIES, prepareForApps, survivesLaterApplies } from './health';
+import {
+  ADDED_DATABASES,
+  addsDatabases,
+  becomesHealthy,
+  LATER_APPLIES,
+  prepareForApps,
+  survivesLaterApplies,
+} from './health';
 import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
 import { procedureNamed, runProcedure } from './procedures';
 import { Named, Result, summary, table, ToolRun } from './result';
@@ -74,6 +81,7 @@ interface Chosen {
   readonly apps: readonly HealthyApp[];
   readonly laterApplies: boolean;
   readonly growth: readonly GrowthRun[];
+  readonly addedDatabases: boolean;
 }
 
 function choose(tool: Tool, version: KubernetesVersion, only: readonly string[]): Chosen {
@@ -86,6 +94,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     ...APPS,
     LATER_APPLIES,
     ...GROWTH_CASES,
+    ADDED_DATABASES,
   ].map(({ name }) => name);
   const unknown = only.find((text) => !names.some((name) => name.includes(text)));
   if (unknown !== undefined) throw new Error(`no case holds "${unknown}" in its name: ${names.join(', ')}`);
@@ -98,6 +107,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     apps: APPS.filter(wanted),
     laterApplies: wanted(LATER_APPLIES),
     growth: growthRuns(tool).filter(wanted),
+    addedDatabases: wanted(ADDED_DATABASES),
   };
 }
 
@@ -111,7 +121,7 @@ function told(result: Result): Result {
 async function runUnder(
   tool: Tool,
   version: KubernetesVersion,
-  { claims, manifests, clusterDns, procedures, apps, laterApplies, growth }: Chosen,
+  { claims, manifests, clusterDns, procedures, apps, laterApplies, growth, addedDatabases }: Chosen,
 ): Promise<ToolRun> {
   const start = performance.now();
   const [binary, sources] = [goBinary(tool.program), goSources(tool.program, tool.sources)];
@@ -137,6 +147,7 @@ async function runUnder(
       ...(await Promise.all([
         ...apps.map((each) => becomesHealthy(plane, tool, controller, each).then(told)),
         ...(laterApplies ? [survivesLaterApplies(plane, controller).then(told)] : []),
+        ...(addedDatabases ? [addsDatabases(plane, controller).then(told)] : []),
       ])),
     );
     results.push(...(await Promise.all(growth.map((each) => runGrowth(plane, controller, each).then(told)))));

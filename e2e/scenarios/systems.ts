@@ -1,4 +1,7 @@
 import { BACKUPS } from './backups/scenarios';
+import { clientsCopied } from './clients/copied';
+import { clientsMySql } from './clients/mysql';
+import { clientsPostgres } from './clients/postgres';
 import { COPYING } from './copying';
 import { elasticsearchCluster } from './elasticsearch/cluster';
 import { etcdDiskLost } from './etcd/disk-lost';
@@ -57,6 +60,9 @@ export const SYSTEMS: readonly Scenario[] = [
   natsStreams,
   prometheusUpkeep,
   memcachedCache,
+  clientsPostgres,
+  clientsCopied,
+  clientsMySql,
   webOrder,
   webUpdatePolicies,
   webDeployment,

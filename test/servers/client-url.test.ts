@@ -38,7 +38,13 @@ const redis =
   (props: object = {}): Declare =>
   (chart) =>
     new Redis(chart, 'cache', { version: '8.8.0', ...BASE, ...props });
-const cache: Declare = (chart) => Redis.cache(chart, 'cache', { version: '8.8.0', memory: Size.mebibytes(256), corrections: Corrections.V1, credentials: BASE.credentials });
+const cache: Declare = (chart) =>
+  Redis.cache(chart, 'cache', {
+    version: '8.8.0',
+    memory: Size.mebibytes(256),
+    corrections: Corrections.V1,
+    credentials: BASE.credentials,
+  });
 const etcd: Declare = (chart) => new Etcd(chart, 'etcd', { version: '3.6.5', ...BASE });
 const names = (items: any[]) => items.map(({ name }) => name);
 const values = (variables: Record<string, string>) =>
@@ -148,7 +154,9 @@ describe('the option url', () => {
   });
 
   test('a client that is no workload is refused', () => {
-    expect(() => rendered((chart) => postgres()(chart).connect(new kplus.ConfigMap(chart, 'shop')))).toThrow('the client is not a workload of cdk8s-plus');
+    expect(() => rendered((chart) => postgres()(chart).connect(new kplus.ConfigMap(chart, 'shop')))).toThrow(
+      'the client is not a workload of cdk8s-plus',
+    );
   });
 
   test('a variable of that name is not overwritten', () => {
