@@ -1303,7 +1303,8 @@ data:
     FROM pg_database WHERE datname = :'database' \gset
 
     \if :needs_handover
-      -- REASSIGN OWNED would refuse the administrator, and would also give away other databases. Objects of ordinary roles stay theirs.
+      -- REASSIGN OWNED would refuse the administrator, and would also give away other databases. Ordinary roles keep their own schemas.
+      -- After a restore, the administrator of the old server may look like an ordinary role, so the schema public is taken from everybody.
       -- Each statement is its own transaction, since one for all tables could run out of locks.
       WITH objects (catalog, id, owner, kind) AS (
         SELECT tableoid, oid, nspowner, 'SCHEMA' FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)'
@@ -1327,7 +1328,7 @@ data:
       )
       SELECT format('ALTER %s %s OWNER TO %I', coalesce(kind, named.type), named.identity, :'user')
       FROM objects JOIN pg_roles ON pg_roles.oid = owner, pg_identify_object(catalog, id, 0) named
-      WHERE rolname <> :'user' AND (rolsuper OR rolcreaterole OR rolcreatedb OR owner = :former_owner)
+      WHERE rolname <> :'user' AND (rolsuper OR rolcreaterole OR rolcreatedb OR owner = :former_owner OR named.schema = 'public')
         -- initdb makes the objects with lower numbers.
         AND (id >= 16384 OR kind = 'SCHEMA' OR catalog = 'pg_largeobject'::regclass)
         AND coalesce(named.schema, '') !~ '^pg_(temp|toast)'
@@ -1335,7 +1336,7 @@ data:
         AND NOT EXISTS (
           SELECT FROM pg_depend WHERE classid = catalog AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i')) \gexec
 
-      SELECT format('%s tables stay with the role %s, which is no administrator.', count(*), relowner::regrole) FROM pg_class
+      SELECT format('The role %s keeps %s of the tables, in schemas other than public.', relowner::regrole, count(*)) FROM pg_class
       WHERE relkind IN ('r', 'p') AND relowner IN (SELECT oid FROM pg_roles WHERE rolname <> :'user' AND NOT rolsuper) GROUP BY relowner;
 
       BEGIN;
