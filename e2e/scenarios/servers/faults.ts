@@ -3,6 +3,7 @@ import { readdirSync, writeFileSync } from 'fs';
 import { Cron } from 'cdk8s';
 import { DISK_FAULTS } from './disk-faults';
 import { ISOLATION_FAULTS, spreadOverNodes } from './isolation-faults';
+import { checkLagMetrics } from './lag-metrics';
 import { newAuthority, renewal } from './renewal';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from './trial';
 import { UPDATE_FAULTS } from './update-faults';
@@ -110,6 +111,7 @@ async function checkAccess(trial: Trial): Promise<void> {
     Number(spec.template.metadata.annotations['prometheus.io/port']),
     ...trial.driver.metrics,
   );
+  await checkLagMetrics(trial);
 }
 
 export async function crash(trial: Trial, fault: string, pods: readonly Pod[]): Promise<void> {
