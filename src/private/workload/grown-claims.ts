@@ -50,6 +50,6 @@ function pendingClaims(field: string, most: number): Problem {
     message:
       `PVCs are rendered for all ${most} pods that the autoscaler may start. With most storage classes, a PVC is Pending until its pod ` +
       'has run: Flux and Argo CD wait for it, and the API server refuses to resize it again',
-    fix: `raise storage instead, and follow the procedure that diff prints; or acknowledge('${GROWTH_AUTOSCALED}', '<why>')`,
+    fix: `leave growTo out, and resize the existing PVCs in the cluster; or, if all pods have run or the class binds at once, acknowledge('${GROWTH_AUTOSCALED}', '<why>')`,
   };
 }
