@@ -7,7 +7,7 @@ import { Follow } from './follow';
 import { NodeHeartbeat } from './node-heartbeat';
 import { runningStatus, succeededStatus } from './pod-status';
 import { KubernetesObject } from './resource-paths';
-import { selectNode } from './volume-binding';
+import { DEFAULT_NODE, selectNode } from './volume-binding';
 import { Ended } from '../process/wait';
 
 interface Started {
@@ -24,7 +24,7 @@ interface Started {
  */
 export class ScriptedKubelet {
   /** @param node one of those that the control plane was started with */
-  public static async start(plane: ControlPlane, node: string = 'node-0'): Promise<ScriptedKubelet> {
+  public static async start(plane: ControlPlane, node: string = DEFAULT_NODE): Promise<ScriptedKubelet> {
     const scripted = new ScriptedKubelet(plane, node);
     await scripted.heartbeat.start();
     // As the scheduler, who may see every pod: since 1.32 a kubelet may list those of its node alone.

@@ -2,6 +2,8 @@ import { ApiClient } from './api-client';
 import { isGone } from './api-error';
 import { KubernetesObject } from './resource-paths';
 
+export const DEFAULT_NODE = 'node-0';
+
 /**
  * What the scheduler does for the PVCs in a pod's `volumes` whose class waits for the first consumer: it names the node, and only then does
  * the volume controller ask for a volume.
@@ -20,4 +22,15 @@ export async function selectNode(scheduler: ApiClient, pod: KubernetesObject, no
     if (storageClass?.volumeBindingMode !== 'WaitForFirstConsumer') continue;
     await scheduler.patch(path, { metadata: { annotations: { 'volume.kubernetes.io/selected-node': node } } });
   }
+}
+
+/**
+ * The same for a PVC that is created after its pod, as Flux does it for a Deployment. A real scheduler keeps such a pod waiting, while the
+ * scripted one has bound it already.
+ */
+export async function selectNodeLate(client: ApiClient, { metadata }: KubernetesObject): Promise<void> {
+  const { items: pods } = await client.get(`/api/v1/namespaces/${metadata.namespace}/pods`);
+  const usesIt = ({ persistentVolumeClaim }: any) => persistentVolumeClaim?.claimName === metadata.name;
+  const pod = pods.find(({ spec }: KubernetesObject) => spec.volumes?.some(usesIt));
+  if (pod) await selectNode(client, pod, pod.spec.nodeName ?? DEFAULT_NODE);
 }

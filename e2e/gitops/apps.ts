@@ -3,9 +3,10 @@ import '../build/own-sources';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { compileFunction } from 'vm';
-import { ApiObject, App, Chart, Cron, Duration, Size } from 'cdk8s';
+import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { transformSync } from 'esbuild';
+import { DATABASE_APPS, LEAP_DAY } from './database-apps';
 import { Named } from './result';
 import * as library from '../../src';
 import { KubernetesObject } from '../control-plane/resource-paths';
@@ -25,8 +26,6 @@ export interface HealthyApp extends Named {
 }
 
 const STORAGE = Size.gibibytes(10);
-/** A backup would get the PVC bound too, so none must start while the test runs. */
-const LEAP_DAY = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
 const HELPER_POD = { podMetadata: { labels: { team: 'shop' } }, priorityClassName: PRIORITY_CLASS };
 
 const COMMON = {
@@ -189,6 +188,7 @@ export const APPS: readonly HealthyApp[] = [
   },
   { name: 'app-software', subject: 'each value of `software`', what: 'installed', uses: [], declare: recipes },
   ...SERVERS,
+  ...DATABASE_APPS,
 ];
 
 /** A server with backups and nothing else. */

@@ -2,6 +2,7 @@ import { ApiClient } from '../control-plane/api-client';
 import { isGone } from '../control-plane/api-error';
 import { Follow } from '../control-plane/follow';
 import { KubernetesObject } from '../control-plane/resource-paths';
+import { selectNodeLate } from '../control-plane/volume-binding';
 
 const DRIVER = 'example.org/none';
 
@@ -20,7 +21,8 @@ export class Volumes {
     const volumes = new Volumes(client, storageClassName);
     volumes.follow = await Follow.start(client, '/api/v1/persistentvolumeclaims', (claim, change) => {
       if (change !== 'DELETED' && claim.spec.storageClassName === storageClassName) {
-        void volumes.serve(claim).catch((error: Error) => {
+        const late = waits && change === 'ADDED' ? selectNodeLate(client, claim) : undefined;
+        void Promise.all([late, volumes.serve(claim)]).catch((error: Error) => {
           volumes.failure ??= error;
         });
       }
