@@ -19,6 +19,7 @@ export * from './named-software';
 export * from './peers';
 export * from './pod-defaults';
 export * from './pod-disruption-budget';
+export * from './projected-volume';
 export * from './rules/finding';
 export * from './rules/manifest-rule';
 export * from './servers/backup';

@@ -47,6 +47,8 @@ test('the public names are these', () => {
     'PodDisruptionBudget',
     'PodIdentity',
     'Postgres',
+    'ProjectedSource',
+    'ProjectedVolume',
     'Prometheus',
     'Redis',
     'RedisCache',
