@@ -10,6 +10,11 @@ export interface FoundSecret {
   readonly value: string;
 }
 
+interface LocatedSecret extends FoundSecret {
+  readonly text: string;
+  readonly start: number;
+}
+
 /** A field of a manifest. */
 export interface Field {
   readonly object: Json;
@@ -39,9 +44,14 @@ const MANIFEST = /\b(?:value|kind)"?:/;
 
 /** The secrets of a manifest; or of a value, as if it stood in a field of one. Paths start at the value. */
 export function secretsIn(value: Json, field?: Field): FoundSecret[] {
-  const found: FoundSecret[] = [];
+  return locatedSecretsIn(value, field).map((found) => ({ path: found.path, value: found.value }));
+}
+
+/** The same, each with the whole text of its field and its place in that text. */
+export function locatedSecretsIn(value: Json, field?: Field): LocatedSecret[] {
+  const found: LocatedSecret[] = [];
   visit(value, contextAt(field), [], (text, spans, path) => {
-    for (const { start, end } of spans) found.push({ path: [...path], value: text.slice(start, end) });
+    for (const { start, end } of spans) found.push({ path: [...path], value: text.slice(start, end), text, start });
   });
   return found;
 }

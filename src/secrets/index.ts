@@ -2,6 +2,7 @@ export { wholeWords } from './fragments';
 export { masked, maskedPatch, secretsIn, type Field, type FoundSecret } from './in-objects';
 export { hideInText } from './in-text';
 export { spansInYaml } from './in-yaml';
-export { isSecretName, isSecretSetting } from './names';
+export { literalPasswordsIn } from './literal-passwords';
+export { isChecksum, isSecretName, isSecretSetting } from './names';
 export { Secrets, secretsAt } from './secrets';
 export { HIDDEN } from './spans';

@@ -12,6 +12,10 @@ const CUT_WITHIN = 80;
 const REFERENCE = /\$(?:\(\w+\)|\{\w+\}|\w+)/g;
 /** Example passwords and values that are words of every manifest. */
 const COMMON = ['password', 'secret', 'default', 'localhost', 'cluster', 'cluster.local'];
+/** Words of the well-known labels, which fixes name even if the manifests do not. */
+const OF_LABELS = ['kubernetes', 'instance', 'component', 'version', 'hostname', 'topology'];
+/** A value that may be an ordinary word. */
+const WORD = /^[A-Za-z][a-z]{0,15}$/;
 
 /** How a message or a line of YAML may spell a value. */
 export function spellings(value: string): string[] {
@@ -24,7 +28,8 @@ export function spellings(value: string): string[] {
 
 /**
  * The secrets of some manifests, to find them where they are repeated. Left out are values that also name an object, a container or an image:
- * `image: [hidden]:17` would tell everybody that the password is "postgres".
+ * `image: [hidden]:17` would tell everybody that the password is "postgres". The same goes for a plain word that is part of a key, a selector, or the
+ * name of a port or volume.
  */
 export class KnownValues {
   /** By their first characters, so that a search costs the same for any number of them. */
@@ -37,8 +42,10 @@ export class KnownValues {
     ]);
     if (values.size === 0) return;
     const names = new Set([...COMMON, ...objects.flatMap(publicNames)]);
+    const words = [...values].some((value) => WORD.test(value)) ? structuralWords(objects) : new Set();
     for (const value of values) {
-      if (!names.has(value.trim()) && isLiteral(value)) spellings(value).forEach((each) => this.add(each));
+      if (names.has(value.trim()) || (WORD.test(value) && words.has(value))) continue;
+      if (isLiteral(value)) spellings(value).forEach((each) => this.add(each));
     }
   }
 
@@ -48,7 +55,7 @@ export class KnownValues {
     if (this.byStart.size === 0) return spans;
     for (let start = 0; start + SHORTEST <= text.length; start++) {
       const length = this.lengthAt(text, start);
-      if (length === 0) continue;
+      if (length === 0 || isPartOfWord(text, { start, end: start + length })) continue;
       spans.push({ start, end: start + length });
       start += length - 1;
     }
@@ -76,6 +83,31 @@ export class KnownValues {
     known.values.add(value);
     this.byStart.set(start, known);
   }
+}
+
+/** `replica` in `replicas` is not the value of a Secret. `-p` is how clients of MySQL take a password. */
+function isPartOfWord(text: string, { start, end }: Span): boolean {
+  if (!WORD.test(text.slice(start, end)) || text[end] === '…') return false;
+  const before = text.slice(Math.max(0, start - 3), start);
+  return /[A-Za-z]/.test(text.charAt(end)) || (/[A-Za-z]$/.test(before) && !/(-p|\\[nrt]|%\w\w)$/.test(before));
+}
+
+/** The words that give the manifests their structure. The keys of a Secret are left out: a misplaced colon makes a password one. */
+function structuralWords(objects: readonly Json[]): Set<string> {
+  const texts = new Set<string>(OF_LABELS);
+  const collect = (value: Json, parent: string): void => {
+    if (value === null || typeof value !== 'object') return;
+    if (Array.isArray(value)) return value.forEach((item) => collect(item, parent));
+    for (const [key, item] of Object.entries(value)) {
+      texts.add(key);
+      const isStructural =
+        /^(selector|matchLabels)$/.test(parent) || (key === 'name' && /^(ports|volumeMounts)$/.test(parent));
+      if (isStructural && typeof item === 'string') texts.add(item);
+      collect(item, key);
+    }
+  };
+  for (const object of objects) if (object?.kind !== 'Secret') collect(object, '');
+  return new Set([...texts].flatMap((text) => text.split(/[./-]/)));
 }
 
 function secretValues(object: Json): string[] {

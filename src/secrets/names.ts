@@ -53,9 +53,9 @@ const ABOUT_A_SECRET = new Set([
   'ms',
   'version',
 ]);
-/** Keys of maps and tables, public keys, nginx's proxy_pass, and etcd's cluster token, which only tells clusters apart. */
+/** Keys of maps and tables, public keys, nginx's proxy_pass, etcd's cluster token, which only tells clusters apart, and its choice of a token type. */
 const LOOKS_SECRET =
-  /^keys?$|(?:topology|label|public|partition|routing|sort|cache|time|level|name|caller|message|stacktrace) keys?$|(?:proxy|fastcgi) pass$|initial cluster token$|pull secrets?$|allow empty|random root/;
+  /^keys?$|(?:topology|label|tag|group|index|field|primary|foreign|public|partition|routing|sort|cache|time|level|name|caller|message|stacktrace) keys?$|(?:proxy|fastcgi) pass$|initial cluster token$|etcd auth token$|pull secrets?$|allow empty|random root/;
 /** A quick test that most names fail. */
 const MAY_BE_SECRET = /pass|pw|secret|token|cookie|cred|key|auth|psk|salt|pepper|pin|encrypt|jwt|license/i;
 
@@ -92,6 +92,11 @@ export function isValueKey(key: string): boolean {
 /** Whether a value is written out: it is no switch, no reference such as `$(PASSWORD)`, and no path of a file. */
 export function isLiteral(value: string): boolean {
   return !NO_SECRET.some((pattern) => pattern.test(value.trim()));
+}
+
+/** Whether an annotation holds a digest, such as the `checksum/config` by which a chart restarts its pods. */
+export function isChecksum(name: string, value: unknown): boolean {
+  return /checksum|sha256|[-./]hash$/i.test(name) && /^(?:sha256:)?[\da-f]{32,128}$/.test(String(value));
 }
 
 /** Whether the whole value of a variable or key is a secret. */

@@ -1,4 +1,13 @@
-import { Secrets, hideInText, isSecretName, isSecretSetting, masked, secretsIn, spansInYaml } from '../../src/secrets';
+import {
+  Secrets,
+  hideInText,
+  isSecretName,
+  isSecretSetting,
+  literalPasswordsIn,
+  masked,
+  secretsIn,
+  spansInYaml,
+} from '../../src/secrets';
 import { hideSpans } from '../../src/secrets/spans';
 
 const planted = (text: string) => text.replace(/§/g, 'Zq7-x9Kw');
@@ -30,6 +39,7 @@ test.each([
   'POSTGRES_HOST_AUTH_METHOD',
   'secretName',
   'topologyKey',
+  'tagKeys',
   'key',
   'num_tokens',
   'ETCD_INITIAL_CLUSTER_TOKEN',
@@ -135,4 +145,61 @@ test('a message loses the values of Secrets, decoded or cut too, and keeps names
   expect(secrets.hideInMessage('the primary of "orders" has Zq7-x9Kw, "primary" and "Zq7-x9…')).toBe(
     'the primary of "orders" has [hidden], "[hidden]" and "[hidden]…',
   );
+});
+
+test('a plain word stays readable where the manifests use it as a key or selector, and inside other words', () => {
+  const secrets = new Secrets([
+    { kind: 'ConfigMap', data: { 'board.json': '{"tagKeys":"instance","apiKey":"metrics"}' } },
+    { kind: 'Secret', stringData: { a: 'replica', b: 'frontend', c: 'dragon' } },
+    { kind: 'Service', spec: { selector: { tier: 'frontend' }, ports: [{ name: 'metrics' }] } },
+  ]);
+  const message = 'app.kubernetes.io/instance, "replicas", "frontend" and "metrics"';
+  expect(secrets.hideInMessage(message)).toBe(message);
+  expect(secrets.hideInMessage('"replica", "x-dragon1" and "-pdragon"')).toBe(
+    '"[hidden]", "x-[hidden]1" and "-p[hidden]"',
+  );
+});
+
+const passwordsIn = (script: string) => literalPasswordsIn({ data: { 'start.sh': script } }).length;
+
+test.each([
+  '[[ -f $F ]] && export DB_PASSWORD="$(< "${DB_PASSWORD_FILE}")"',
+  'export REDISCLI_AUTH=`cat $FILE`',
+  'password_aux="${ROOT_PASSWORD:-}"\nexport REDISCLI_AUTH=$password_aux',
+  'REDISCLI_AUTH="${SENTINEL_PASSWORD:-$REDIS_PASSWORD}" redis-cli ping',
+  'echo "REDISCLI_AUTH="\\$REDIS_PASSWORD" redis-cli"',
+  'requirepass replace-default-auth',
+  'required password="controller-password-placeholder";',
+  'wsrep_sst_auth="root:"',
+  '# masterauth <master-password>\n#\n# More.',
+  '# requirepass foobared',
+  '# Without masterauth, SLAVEOF fails.',
+])('%j holds no literal password', (script) => {
+  expect(passwordsIn(script)).toBe(0);
+});
+
+test.each([
+  'export DB_PASSWORD=§',
+  'export DB_PASSWORD="${DB_PASSWORD:-§}"',
+  'export DB_PASSWORD="$(echo § | base64 -d)"',
+  'export DB_PASSWORD="$PREFIX-§"',
+  'export A_PASSWORD="$(< "$FILE")" B_PASSWORD=§',
+  'export DB_PASSWORD=$ecret',
+  '# requirepass §',
+  '# requirepass dragon',
+  '# The old password: § until May',
+  '# AUTH <password> is sent first.\nrequirepass §',
+  '# <password>§</password>',
+  'requirepass foobared',
+])('%j holds a literal password', (script) => {
+  expect(passwordsIn(planted(script))).toBeGreaterThan(0);
+});
+
+test('a variable holds a literal password unless it names a Secret, and a digest is one unless its name says checksum', () => {
+  const digest = 'ab12'.repeat(16);
+  const env = Object.entries({ WEBHOOK_SECRET: 'cert', CLIENT_SECRET: digest, PASSWORD: 'cert' }).map(
+    ([name, value]) => ({ name, value }),
+  );
+  const found = literalPasswordsIn({ env, annotations: { 'checksum/secret': digest } }, new Set(['cert']));
+  expect(found.map(({ path }) => path.join('.'))).toEqual(['env.1.value', 'env.2.value']);
 });
