@@ -8,13 +8,14 @@ import type { Patch } from './patches';
 import { Packages, Program } from './program';
 import { disproofs, missingFrom } from './proof';
 import { Selection, isStatefulSet, keyOf, select, titleOf } from './selection';
+import { withSeverityOfCheck } from './severities';
 import { load } from '../checker/load';
 import { DEFAULT_CLUSTER_DOMAIN } from '../identity/names';
 import { IdentitySnapshot } from '../identity-snapshot';
 import { judgeCharts } from '../private/validation/verdict';
 import type { Finding } from '../rules/finding';
 import { push } from '../rules/objects/selector-index';
-import type { Json, Target } from '../rules/rule';
+import type { Json, Severity, Target } from '../rules/rule';
 import { StatefulWorkload } from '../stateful-workload';
 
 export interface AdoptOptions {
@@ -22,6 +23,8 @@ export interface AdoptOptions {
   readonly packages: Packages;
   /** Id of the chart, and so the name of the file that it writes. */
   readonly chartName: string;
+  /** The severities that the settings give to rules. */
+  readonly severities?: ReadonlyMap<string, Severity>;
 }
 
 /** A program that is proved to render its input. */
@@ -30,7 +33,7 @@ export interface Adoption {
   readonly selection: Selection;
   /** Each set, with the patches of all its objects. */
   readonly sets: ReadonlyArray<{ readonly set: Json; readonly patches: readonly Patch[] }>;
-  /** What the program acknowledges. */
+  /** What the program acknowledges, with the severities of `check`. */
   readonly findings: readonly Finding[];
   /** What it renders. */
   readonly manifests: readonly Json[];
@@ -51,7 +54,7 @@ export class Refusal extends Error {
  *
  * @throws Refusal
  */
-export function adopt(input: readonly Json[], { target, packages, chartName }: AdoptOptions): Adoption {
+export function adopt(input: readonly Json[], { target, packages, chartName, severities }: AdoptOptions): Adoption {
   const selection = select(input);
   refuseFor([...selection.refusals, ...rejections(selection.kept, target)]);
   const objects = selection.kept.map(essentials);
@@ -88,7 +91,7 @@ export function adopt(input: readonly Json[], { target, packages, chartName }: A
       set: family.set,
       patches: objectsOf(family).flatMap((object) => patches.get(object)!),
     })),
-    findings: [...findings.values()].flat(),
+    findings: withSeverityOfCheck([...findings.values()].flat(), input, target, severities),
     manifests,
     identities: IdentitySnapshot.of(chart).text,
   };

@@ -2,12 +2,14 @@ import type { Adoption } from './adopt';
 import { costOfCure } from './cures';
 import { essentials } from './essentials';
 import { HELM_HOOK, hasForeignReplicas, isStatefulSet, titleOf } from './selection';
+import { ONLY_AT_SYNTH } from './severities';
 import { classThatCopiesSet } from '../changes/copy-advice';
 import { isLive } from '../changes/kept';
 import type { Finding } from '../rules/finding';
 import { push } from '../rules/objects/selector-index';
-import { Json, formatPath } from '../rules/values/json';
-import { secretsIn } from '../secrets';
+import { SEVERITIES } from '../rules/rule';
+import { Json, formatPath, list, map } from '../rules/values/json';
+import { isChecksum, literalPasswordsIn } from '../secrets';
 import { COPYING_PAGE } from '../software/copying';
 import { logged, oneLine } from '../text/printable';
 
@@ -45,8 +47,9 @@ function verdict({ sets, selection: { kept } }: Adoption): string[] {
 
 function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption): string[][] {
   const sets = kept.filter(isStatefulSet);
+  const secretNames = new Set([...secrets.map(({ metadata }) => metadata.name), ...sets.flatMap(mountedSecrets)]);
   const passwords = kept.flatMap((object) =>
-    secretsIn(essentials(object)).map(({ path }) => `${titleOf(object)} ${formatPath(path)}`),
+    literalPasswordsIn(essentials(object), secretNames).map(({ path }) => `${titleOf(object)} ${formatPath(path)}`),
   );
   const titles = (objects: readonly Json[]) => objects.map(titleOf);
   return [
@@ -84,6 +87,11 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
       'After another kubectl rollout restart, an apply would restart the pods again: change the value in the code instead.',
     ),
     section(
+      titles(sets.filter(hasChecksum)),
+      'warning: a checksum annotation of these pods is a constant now, so a new ConfigMap or Secret no longer restarts them.',
+      'Change the annotation together with the configuration.',
+    ),
+    section(
       titles(sets.filter((set) => classThatCopiesSet(set) !== undefined)),
       `A server class could run these instead, with backups and metrics. To copy their data into one, see ${COPYING_PAGE}:`,
     ),
@@ -95,7 +103,9 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
 function nextSteps(findings: readonly Finding[]): string[][] {
   if (findings.length === 0) return [];
   const alike = new Map<string, Finding[]>();
-  const errorsFirst = [...findings].sort((a, b) => a.severity.localeCompare(b.severity));
+  const errorsFirst = [...SEVERITIES, ONLY_AT_SYNTH].flatMap((severity) =>
+    findings.filter((finding) => finding.severity === severity),
+  );
   for (const finding of errorsFirst) {
     push(alike, `${finding.ruleId} (${finding.severity}; ${costOfCure(finding)})`, finding);
   }
@@ -113,6 +123,14 @@ function nextSteps(findings: readonly Finding[]): string[][] {
       ...steps.flat(),
     ],
   ];
+}
+
+function mountedSecrets({ spec }: Json): string[] {
+  return list(spec.template.spec?.volumes).flatMap((volume) => volume.secret?.secretName ?? []);
+}
+
+function hasChecksum({ spec }: Json): boolean {
+  return Object.entries(map(spec.template.metadata?.annotations)).some(([name, value]) => isChecksum(name, value));
 }
 
 function isOfHelm({ metadata: { labels, annotations } }: Json): boolean {

@@ -13,7 +13,7 @@ const ELSEWHERE = /^(?!(workspace|link|portal|catalog|patch):).*[:/]/;
 const read = (file: string) => attempt(() => JSON.parse(readFileSync(file, 'utf8'))).value;
 
 /** The folder of the package that runs. */
-const ROOT = join(__dirname, '..', '..');
+export const ROOT = join(__dirname, '..', '..');
 
 /** What the package says of itself. */
 export function library(): Library {

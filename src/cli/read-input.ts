@@ -1,6 +1,6 @@
 import { Attempt, attempt } from './attempt';
 import { Input, stdinText } from './inputs';
-import { requireMemory } from './memory';
+import { type MemoryCost, heapLimit, requireMemory } from './memory';
 import type { Progress } from './progress';
 import { Check, decode } from '../checker';
 import type { InputProblem } from '../yaml/input-problem';
@@ -12,12 +12,16 @@ interface Reading {
 }
 
 /** Hands on the text of each input, and what cannot be read as a problem. Nothing is parsed unless all of it fits into memory. */
-export async function read(readings: readonly Reading[], progress?: Progress): Promise<void> {
+export async function read(readings: readonly Reading[], progress?: Progress, cost?: MemoryCost): Promise<void> {
   const all = [];
   for (const { inputs, into } of readings) {
     for (const input of inputs) all.push({ file: input.file, text: await textOf(input), into });
   }
-  requireMemory(all.map(({ text }) => text).filter((text) => typeof text === 'string'));
+  requireMemory(
+    all.map(({ text }) => text).filter((text) => typeof text === 'string'),
+    heapLimit(),
+    cost,
+  );
   for (const [i, { file, text, into }] of all.entries()) {
     progress?.show(`reading ${i + 1} of ${all.length}: ${file}`);
     if (typeof text === 'string') into.add({ file, text });

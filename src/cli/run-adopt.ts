@@ -2,17 +2,19 @@ import { basename, resolve } from 'path';
 import { findConfig } from './config-file';
 import { inputs } from './inputs';
 import { installedFrom, library } from './installed-from';
+import { ADOPTING } from './memory';
 import { present, writeNew } from './new-files';
 import { Exit, Terminal, report } from './output';
 import { read } from './read-input';
 import { fromFile, minorOf } from './settings-file';
+import { provideTarball, tarballName } from './tarball';
 import { UsageError } from './usage-error';
 import type * as adopting from '../adopt';
-import { DEFAULT_SETTINGS, Texts } from '../checker';
+import { DEFAULT_SETTINGS, Settings, Texts } from '../checker';
 import { isUnusable } from '../checker/input-rules';
 import { Places } from '../checker/place';
 import type { Finding } from '../rules/finding';
-import type { Json, Target } from '../rules/rule';
+import type { Json } from '../rules/rule';
 import { Secrets } from '../secrets';
 import { Library, appName } from '../templates';
 import { STEPS_AFTER_ADOPTING, adoptedAppFiles } from '../templates/adopted-app';
@@ -30,7 +32,7 @@ const NOT_WHAT_RUNS = ['input-kustomization', 'input-kind', 'input-without-objec
 
 /** Writes the program for what the arguments name, or a whole app around it. */
 export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal, 'out' | 'err'>): Promise<number> {
-  const target = targetOf(args);
+  const { target, severities } = settingsOf(args);
   const ours = library();
   const objects = await objectsIn(args.paths, err);
   const { Refusal, adopt, isStatefulSet, summaryOf } = loadAdopt(ours);
@@ -45,7 +47,7 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
   const plus = Object.keys(ours.peerDependencies).find((peer) => peer.startsWith('cdk8s-plus'))!;
   let adoption: adopting.Adoption;
   try {
-    adoption = adopt(objects, { target, chartName: name, packages: { library: ours.name, plus } });
+    adoption = adopt(objects, { target, severities, chartName: name, packages: { library: ours.name, plus } });
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     err(`${report('refused', error.reasons)}Nothing was written.\n`);
@@ -65,7 +67,9 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
 
 /** Returns what to type next. */
 function writeApp(folder: string, name: string, ours: Library, adoption: adopting.Adoption): string {
-  const from = installedFrom(ours, resolve(folder));
+  const source = installedFrom(ours, resolve(folder));
+  // A path that leads out of the app exists only on this machine.
+  const from = source.startsWith('file:') ? `file:${tarballName(ours)}` : source;
   const files = adoptedAppFiles({ name, library: ours, from }, adoption);
   const fileNames = files.map(({ fileName }) => fileName);
   const there = present(folder, fileNames);
@@ -75,13 +79,14 @@ function writeApp(folder: string, name: string, ours: Library, adoption: adoptin
     );
   }
   writeNew(resolve(folder), files);
-  return `Created a cdk8s app: ${fileNames.join(', ')}\nIt installs ${ours.name} from ${from}\n\nIn ${folder}, run:\n\n${STEPS_AFTER_ADOPTING}`;
+  const note = source.startsWith('file:') ? provideTarball(ours, source, resolve(folder)) : '';
+  return `Created a cdk8s app: ${fileNames.join(', ')}\nIt installs ${ours.name} from ${from}${note}\n\nIn ${folder}, run:\n\n${STEPS_AFTER_ADOPTING}`;
 }
 
-function targetOf({ kubernetesVersion, config = findConfig(process.cwd()) }: AdoptArguments): Target {
-  const { target } = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
+function settingsOf({ kubernetesVersion, config = findConfig(process.cwd()) }: AdoptArguments): Settings {
+  const settings = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
   const minor = minorOf(kubernetesVersion);
-  return minor === undefined ? target : { ...target, minor, older: undefined };
+  return minor === undefined ? settings : { ...settings, target: { ...settings.target, minor, older: undefined } };
 }
 
 /** The name of the only set, or the namespace of several. */
@@ -92,7 +97,7 @@ function nameAfter(sets: readonly Json[]): string {
 
 async function objectsIn(paths: readonly string[], err: Terminal['err']): Promise<Json[]> {
   const texts = new Texts();
-  await read([{ inputs: inputs(paths), into: texts }]);
+  await read([{ inputs: inputs(paths), into: texts }], undefined, ADOPTING);
   texts.settle();
   const objects = texts.loaded.map(({ object }) => object);
   const secrets = new Secrets(objects);

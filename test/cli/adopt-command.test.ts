@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import * as cdk8s from 'cdk8s';
@@ -10,6 +10,7 @@ import { adopted, objectsIn } from '../../e2e/adopt/adopted';
 import { RELEASE } from '../../e2e/adopt/release';
 import * as library from '../../src';
 import { disproofs } from '../../src/adopt/proof';
+import { provideTarball } from '../../src/cli/tarball';
 import { renderedToday } from '../servers/released';
 
 const folder = mkdtempSync(join(tmpdir(), 'adopt-'));
@@ -231,6 +232,54 @@ test('Secrets stay out of the code, and a literal password stays in it with a wa
   expect(err).toMatch(/prunes.*\n {2}Secret prod\/db\n/);
   expect(err).toContain('StatefulSet prod/db spec.template.spec.containers[0].env[0].value');
 });
+
+test('a projected volume becomes typed props, and keeps the order of its items', async () => {
+  const projected = {
+    defaultMode: 0o440,
+    sources: [
+      { secret: { name: 'keys', items: ['b', 'a'].map((key) => ({ key, path: key, mode: 0o400 })) } },
+      { configMap: { name: 'trust', optional: true } },
+      { serviceAccountToken: { path: 'token', audience: 'vault', expirationSeconds: 7200 } },
+      { downwardAPI: { items: [{ path: 'labels', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.labels' } }] } },
+    ],
+  };
+  const { out, err } = await adopt(({ set, container }) => {
+    (set.spec.template.spec.volumes ??= []).push({ name: 'all', projected });
+    container.volumeMounts.push({ name: 'all', mountPath: '/all' });
+  });
+  expect(err).toContain('no pod restarts, 0 JSON patches');
+  expect(out).toContain('ProjectedSource.fromServiceAccountToken({');
+  const { volumes } = rendered(out).find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
+  expect(volumes.at(-1).projected.sources.slice(0, 3)).toEqual(projected.sources.slice(0, 3));
+});
+
+test('a checksum of a chart gets a comment and a warning, and is no password', async () => {
+  const { out, err } = await adopt(
+    ({ set }) => (set.spec.template.metadata.annotations = { 'checksum/secret': 'ab12'.repeat(16) }),
+  );
+  expect(out).toMatch(/\/\/ A chart computed this checksum[^']*'checksum\/secret'/);
+  expect(err).toContain('a checksum annotation of these pods is a constant now');
+  expect(err).not.toContain('literal password');
+});
+
+test('the app gets a copy of the tarball that the library was installed from, or else a new one', () => {
+  const ours = { name: 'tiny', version: '0.0.0', peerDependencies: {} };
+  const [copied, packed, unbuilt, root] = ['copied', 'packed', 'unbuilt', 'root'].map((name) =>
+    mkdtempSync(join(folder, name)),
+  );
+  writeFileSync(join(folder, 'elsewhere.tgz'), 'packed before');
+  expect(provideTarball(ours, 'file:../elsewhere.tgz', copied, root)).toBe('; commit that file with the app');
+  expect(readFileSync(join(copied, 'tiny-0.0.0.tgz'), 'utf8')).toBe('packed before');
+
+  expect(provideTarball(ours, 'file:tiny-0.0.0.tgz', unbuilt, root)).toContain('Put that file there first');
+
+  // An installed package has the script in its package.json, and not the file that it runs.
+  writeFileSync(join(root, 'package.json'), JSON.stringify({ ...ours, scripts: { prepare: 'node missing.js' } }));
+  mkdirSync(join(root, 'lib'));
+  writeFileSync(join(root, 'lib', 'index.js'), '');
+  expect(provideTarball(ours, 'file:tiny-0.0.0.tgz', packed, root)).toBe('; commit that file with the app');
+  expect(readdirSync(packed)).toEqual(['tiny-0.0.0.tgz']);
+}, 120_000);
 
 test.each<[string, Change]>([
   [

@@ -3,7 +3,7 @@ import { tmpdir } from 'os';
 import { join, relative } from 'path';
 import { CorefileOptions, readInput, situation } from '../../src/cli/input';
 import { inputs } from '../../src/cli/inputs';
-import { requireMemory } from '../../src/cli/memory';
+import { ADOPTING, requireMemory } from '../../src/cli/memory';
 import { Terminal } from '../../src/cli/output';
 import { read } from '../../src/cli/read-input';
 import { kubeadm } from '../corefile/corefiles';
@@ -218,17 +218,21 @@ describe('read input', () => {
 
 describe('memory', () => {
   const HEAP = 8 * 1024 * 1024;
-  const text = 'kind: A\n---\n'.repeat(30_000);
+  const text = 'kind: A\n---\n'.repeat(20_000);
 
   test('texts that fit one by one and not together are refused, with the setting that makes room', () => {
     expect(() => requireMemory([text], HEAP)).not.toThrow();
     expect(() => requireMemory([text, text], HEAP)).toThrow(
-      'need about 11 MiB of memory, and Node may use 8 MiB; pass fewer at a time, or set NODE_OPTIONS=--max-old-space-size=16',
+      'need about 13 MiB of memory, and Node may use 8 MiB; pass fewer at a time, or set NODE_OPTIONS=--max-old-space-size=19',
     );
   });
 
+  test('a text that can be checked may be too large to adopt', () => {
+    expect(() => requireMemory([text], HEAP, ADOPTING)).toThrow('need about 33 MiB of memory');
+  });
+
   test('one large document needs more than many small ones, and a long value only its length', () => {
-    expect(() => requireMemory(['kind: A\n'.repeat(30_000)], HEAP)).toThrow('MiB of memory');
-    expect(() => requireMemory([`data: ${'x'.repeat(HEAP / 2)}`], HEAP)).not.toThrow();
+    expect(() => requireMemory(['kind: A\n'.repeat(20_000)], HEAP)).toThrow('MiB of memory');
+    expect(() => requireMemory([`data: ${'x'.repeat(HEAP / 3)}`], HEAP)).not.toThrow();
   });
 });

@@ -67,10 +67,19 @@ export function comment(text: string): Code {
   return new Code(lines.map((line) => `// ${line.replace(/(@ts|dprint)-/g, '$1 ')}`).join('\n'));
 }
 
+/** The value of a property, with a comment above its key. */
+export class Commented {
+  constructor(
+    readonly remark: string,
+    readonly value: unknown,
+  ) {}
+}
+
 function properties(object: object): Code[] {
   return Object.entries(object)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => {
+      if (value instanceof Commented) return code`${comment(value.remark)}\n${propertyName(key)}: ${value.value}`;
       const isShorthand = value instanceof Code && value.text === key && value.uses.has(key);
       return isShorthand ? value : code`${propertyName(key)}: ${value}`;
     });

@@ -1,4 +1,5 @@
 import type { SetContext } from './context';
+import { projectedVolume } from './projected';
 import { binarySize, each, fileMode, labelExpression, plusEnum, size } from './values';
 import { isSame } from '../../changes/differences';
 import { compact } from '../../manifests/json';
@@ -110,7 +111,7 @@ function claimOptions({ metadata, spec = {} }: Json, context: SetContext): objec
 }
 
 function volumeOf(
-  { name, configMap, secret, emptyDir, hostPath, persistentVolumeClaim, nfs, csi }: Json,
+  { name, configMap, secret, emptyDir, hostPath, persistentVolumeClaim, nfs, csi, projected }: Json,
   id: string,
   context: SetContext,
 ): Code | undefined {
@@ -143,6 +144,7 @@ function volumeOf(
       readOnly: persistentVolumeClaim.readOnly,
     });
   }
+  if (projected) return projectedVolume(name, projected, id, context);
   if (nfs) return from(code`fromNfs`, name, { server: nfs.server, path: nfs.path, readOnly: nfs.readOnly });
   if (csi) {
     return from(code`fromCsi`, csi.driver, {

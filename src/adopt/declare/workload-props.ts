@@ -5,12 +5,15 @@ import { duration, each, ownEnum, plusEnum, seccompProfile } from './values';
 import { isSame } from '../../changes/differences';
 import { compact } from '../../manifests/json';
 import { Json, list, map } from '../../rules/values/json';
-import { Code, call, code } from '../code/code';
+import { isChecksum } from '../../secrets';
+import { Code, Commented, call, code } from '../code/code';
 import { kebabCase } from '../code/names';
 import { Family, objectsOf } from '../families';
 
 /** cdk8s-plus refuses more, although Kubernetes takes 32. */
 const MOST_SEARCH_DOMAINS = 6;
+const FROZEN_CHECKSUM =
+  'A chart computed this checksum to restart the pods when their configuration changes. Here it is a constant: change it together with the configuration. Removing it restarts the pods.';
 
 /** The labels that all objects of a family have. */
 export function commonLabelsOf(family: Family): Labels {
@@ -59,12 +62,20 @@ export function workloadProps(family: Family, id: string, context: SetContext): 
     podTemplateName: podMetadata.name,
     podMetadata: compact({
       labels: podsShareLabels ? context.labels(podMetadata.labels) : podLabels,
-      annotations: podMetadata.annotations,
+      annotations: podMetadata.annotations && podAnnotations(podMetadata.annotations),
     }),
     ...podProps(spec.template.spec, context),
     kubernetesVersion: shared.kubernetesVersion,
     clusterDomain: shared.clusterDomain,
   };
+}
+
+/** The annotations of the pods, with a comment on the first checksum. */
+function podAnnotations(annotations: Json): object {
+  const first = Object.keys(annotations).find((key) => isChecksum(key, annotations[key]));
+  return first === undefined
+    ? annotations
+    : { ...annotations, [first]: new Commented(FROZEN_CHECKSUM, annotations[first]) };
 }
 
 function scale({

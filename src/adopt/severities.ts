@@ -1,0 +1,45 @@
+import { joinOmitted } from '../checker/namespaces';
+import { RULES, judge } from '../rules/engine';
+import type { Finding } from '../rules/finding';
+import type { Json, Severity, Target } from '../rules/rule';
+
+/** Stands in for the severity of a finding about the program, which `check` does not report for the manifests. */
+export const ONLY_AT_SYNTH = 'only at synth';
+
+/**
+ * Gives findings the severity that `check` reports for the same input. A synth is stricter about some rules, since a declaration
+ * chooses what a chart only leaves behind.
+ *
+ * @param configured the severities of the settings file, by rule
+ */
+export function withSeverityOfCheck(
+  findings: readonly Finding[],
+  input: readonly Json[],
+  target: Target,
+  configured: ReadonlyMap<string, Severity> = new Map(),
+): Finding[] {
+  if (findings.length === 0) return [];
+  const copies = input.map((object) => ({ ...object }));
+  joinOmitted(copies);
+  const severities = new Map<string, string>();
+  for (const { finding } of judge(copies, RULES, target)) {
+    for (const key of keysOf(finding)) if (!severities.has(key)) severities.set(key, finding.severity);
+  }
+  return findings.map((finding) => {
+    const ofCheck = keysOf(finding)
+      .map((key) => severities.get(key))
+      .find(Boolean);
+    const own = finding.constructPath === undefined ? finding.severity : ONLY_AT_SYNTH;
+    return { ...finding, severity: configured.get(finding.ruleId) ?? ofCheck ?? own };
+  });
+}
+
+/** From the most exact to the least: a declaration reports a prop, where `check` reports a field that may be in another object. */
+function keysOf({ ruleId, kind, namespace, name, path }: Finding): string[] {
+  return [
+    `${ruleId} ${kind} ${namespace}/${name} ${path}`,
+    `${ruleId} ${kind} ${name} ${path}`,
+    `${ruleId} ${name}`,
+    ruleId,
+  ];
+}
