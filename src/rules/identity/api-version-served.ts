@@ -1,6 +1,6 @@
 import { explained } from '../../text/message';
 import { ALWAYS, type Json, type Problem, type Rule } from '../rule';
-import { shown, text } from '../values/json';
+import { list, map, shown, text } from '../values/json';
 
 interface Served {
   /** What is served, the one to write first. */
@@ -102,6 +102,7 @@ function wrong(object: Json): Problem | undefined {
     return undefined;
   }
   const minor = Object.hasOwn(gone, apiVersion) ? gone[apiVersion] : undefined;
+  const furtherChanges = changesBeside(object);
   return {
     object,
     path: ['apiVersion'],
@@ -111,9 +112,23 @@ function wrong(object: Json): Problem | undefined {
       `apiVersion is ${shown(apiVersion)}`,
       `${minor === undefined ? `the API has no ${kind} there` : `it is not served from Kubernetes 1.${minor} on`}, and nothing is created`,
     ),
-    fix: isBeta(object)
-      ? `write apiVersion: ${now}, spec.selector, and updateStrategy type: OnDelete where v1beta1 left it out and it is meant`
-      : `write apiVersion: ${now}`,
-    correction: isBeta(object) ? undefined : { set: { apiVersion: now } },
+    fix: [`write apiVersion: ${now}`, ...furtherChanges].join(', '),
+    correction: furtherChanges.length > 0 ? undefined : { set: { apiVersion: now } },
   };
+}
+
+/** What else has to change with the version, so that the object is accepted. */
+function changesBeside(object: Json): string[] {
+  if (isBeta(object)) {
+    return ['spec.selector', 'and updateStrategy type: OnDelete where v1beta1 left it out and it is meant'];
+  }
+  if (object.kind !== 'HorizontalPodAutoscaler') return [];
+  const { metrics, scaleTargetRef } = map(object.spec);
+  const hasOldMetrics = object.apiVersion === 'autoscaling/v2beta1' && list(metrics).length > 0;
+  const lacksGroup =
+    /^(Deployment|StatefulSet|ReplicaSet)$/.test(map(scaleTargetRef).kind) && !scaleTargetRef.apiVersion;
+  return [
+    ...(hasOldMetrics ? ['and the value of each metric under target, with its type'] : []),
+    ...(lacksGroup ? ['and apiVersion: apps/v1 in scaleTargetRef'] : []),
+  ];
 }

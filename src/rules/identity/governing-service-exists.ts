@@ -2,6 +2,7 @@ import { misplaced } from './governing-service-namespace';
 import { explained } from '../../text/message';
 import { isDeclared } from '../objects/declared';
 import { mayNeedNames, namesNeeded } from '../objects/names-used';
+import { isShared } from '../objects/shared-service';
 import type { Rule } from '../rule';
 import { DNS_LABEL } from '../values/dns-names';
 import { map, shown, text } from '../values/json';
@@ -27,6 +28,8 @@ export const governingServiceExists: Rule = {
     }
     const [misnamed] = set.services.filter(({ spec }) => map(spec).clusterIP === 'None');
     const other = misnamed && text(map(misnamed.metadata).name);
+    // A Service that selects other workloads too would give their addresses to the members.
+    const replacement = misnamed && !isShared(set, misnamed) ? other : undefined;
     const outside = !misnamed && !isDeclared(set);
     // Operators and controllers name a Service because the field was required, and never make it.
     const isUnused =
@@ -47,10 +50,10 @@ export const governingServiceExists: Rule = {
               'without it the pods run, and no per-pod DNS name resolves',
             ),
       fix:
-        other !== undefined
-          ? `write serviceName: ${other} before the first apply, or call the Service ${serviceName}`
+        replacement !== undefined
+          ? `write serviceName: ${replacement} before the first apply, or call the Service ${serviceName}`
           : `render a headless Service ${shown(serviceName)} beside the set, or acknowledge with the place where it is rendered`,
-      correction: other === undefined ? undefined : { set: { serviceName: other } },
+      correction: replacement === undefined ? undefined : { set: { serviceName: replacement } },
       subjects: { intendedService: other },
     });
   },

@@ -133,7 +133,7 @@ describe('api-version-served', () => {
     expect(autoscaler('autoscaling/v2beta2', 'StatefulSet')).toMatchObject([
       {
         message: expect.stringContaining('it is not served from Kubernetes 1.26 on'),
-        fix: 'write apiVersion: autoscaling/v2',
+        fix: 'write apiVersion: autoscaling/v2, and apiVersion: apps/v1 in scaleTargetRef',
       },
     ]);
     expect(autoscaler('autoscaling/v1', 'StatefulSet')).toEqual([]);

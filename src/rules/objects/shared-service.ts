@@ -1,0 +1,11 @@
+import { isIndependent } from './other-workloads';
+import type { SetView } from './set-view';
+import { workloadsOf } from './workloads';
+import { type Json, map } from '../values/json';
+
+/** Whether a Service of a set selects the pods of another workload too. */
+export function isShared(set: SetView, service: Json): boolean {
+  return workloadsOf(set.all)
+    .selectedBy(set.namespace, { matchLabels: map(service.spec).selector })
+    .some((workload) => workload.object !== set.object && isIndependent(workload));
+}
