@@ -20,6 +20,8 @@ export interface Sketch {
   /** The mount of a Secret with `tls.crt`, `tls.key` and `key`. */
   readonly secret?: { readonly mountPath: string; readonly subPath?: string; readonly defaultMode?: number };
   readonly emptyDirs?: readonly string[];
+  /** Where the claim template `data` is mounted. */
+  readonly claim?: string;
   /** The script of an init container with the same mounts. */
   readonly init?: string;
   readonly pod?: Readonly<Record<string, any>>;
@@ -65,6 +67,7 @@ export function manifestsOf(sketch: Sketch, name = 'db'): any[] {
     files = {},
     secret,
     emptyDirs = [],
+    claim,
     init,
     pod,
     objects = [],
@@ -78,6 +81,7 @@ export function manifestsOf(sketch: Sketch, name = 'db'): any[] {
   volumeMounts.push(
     ...Object.keys(files).map((mountPath) => ({ name: 'config', mountPath, subPath: basename(mountPath) })),
   );
+  if (claim) volumeMounts.push({ name: 'data', mountPath: claim });
   if (secret) {
     volumes.push({ name: 'keys', secret: { secretName: 'keys', defaultMode: secret.defaultMode } });
     volumeMounts.push({ name: 'keys', mountPath: secret.mountPath, subPath: secret.subPath });
@@ -98,13 +102,14 @@ export function manifestsOf(sketch: Sketch, name = 'db'): any[] {
     ? [{ name: 'init', image: 'busybox:1.37', command: ['sh', '-c', init], securityContext, volumeMounts }]
     : undefined;
   const template = { metadata: { labels }, spec: { initContainers, containers: [container], volumes, ...pod } };
+  const volumeClaimTemplates = claim ? [{ metadata: { name: 'data' } }] : undefined;
   return JSON.parse(
     JSON.stringify([
       {
         apiVersion: 'apps/v1',
         kind: 'StatefulSet',
         metadata,
-        spec: { replicas, serviceName: name, selector: { matchLabels: labels }, template },
+        spec: { replicas, serviceName: name, selector: { matchLabels: labels }, template, volumeClaimTemplates },
       },
       {
         apiVersion: 'v1',

@@ -750,3 +750,232 @@ expected-members-exist:
     broken: { image: 'bitnami/postgresql:16', port: 5432, env: { POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS: '1' } }
     fix: { replicas: 2 }
     says: 'needs 2 members'
+
+required-setting-present:
+  Postgres without a password:
+    broken: { image: 'postgres:17', env: { POSTGRES_USER: app, POSTGRES_PASSWORD: '' }, claim: /var/lib/postgresql/data, init: chown -R 999 /var/lib/postgresql/data }
+    fix: { env: { POSTGRES_PASSWORD: &secret { secretKeyRef: { name: login, key: password } } } }
+    says: 'has no superuser password; the image exits instead of creating the database'
+  PostGIS with another method than trust:
+    broken: { image: 'postgis/postgis:17-3.5', env: { POSTGRES_HOST_AUTH_METHOD: md5 } }
+    fix: { env: { POSTGRES_HOST_AUTH_METHOD: trust } }
+    says: 'has no superuser password'
+  Bitnami's Postgres:
+    broken: { image: 'bitnamilegacy/postgresql:16', env: { ALLOW_EMPTY_PASSWORD: 'no' } }
+    fix: { env: { POSTGRES_PASSWORD_FILE: /run/secrets/password } }
+    says: 'has no password'
+  MySQL with only the password of a user:
+    broken: { image: 'mysql:8.4', emptyDirs: [/certs], init: cp /a /certs, env: { MYSQL_USER: app, MYSQL_PASSWORD: *secret } }
+    fix: { env: { MYSQL_RANDOM_ROOT_PASSWORD: '1' } }
+    says: 'has no root password'
+  Bitnami's MySQL:
+    broken: { image: 'bitnamilegacy/mysql:8.4' }
+    fix: { env: { MYSQL_REPLICATION_MODE: slave } }
+    says: 'has no password'
+  MariaDB with a Secret that has other keys:
+    broken: { image: 'mariadb:11', envFrom: [{ secretRef: { name: db } }], objects: [{ apiVersion: v1, kind: Secret, stringData: { ROOT_PASSWORD: a } }] }
+    fix: { objects: [{ apiVersion: v1, kind: Secret, stringData: { MYSQL_ROOT_PASSWORD: a } }] }
+    says: 'has no root password'
+  MariaDB with a replication user:
+    broken: { image: 'mariadb:11', env: { MARIADB_ROOT_PASSWORD: *secret, MARIADB_REPLICATION_USER: copy } }
+    fix: { env: { MARIADB_ROOT_PASSWORD: *secret, MARIADB_REPLICATION_USER: copy, MARIADB_REPLICATION_PASSWORD: *secret } }
+    says: 'has no replication password'
+  Bitnami's Redis:
+    broken: { image: 'bitnamilegacy/redis:7.4' }
+    fix: { env: { ALLOW_EMPTY_PASSWORD: 'yes' } }
+    says: 'has no password'
+  Bitnami's Valkey:
+    broken: { image: 'bitnamilegacy/valkey:8.1', env: { REDIS_PASSWORD: *secret } }
+    fix: { env: { VALKEY_PASSWORD: *secret } }
+    says: 'has no password'
+  a replica of Redis with a password:
+    broken: { image: 'redis:8', args: [--replicaof, main, '6379', --requirepass, $(WORD)] }
+    fix: { args: [--replicaof, main, '6379', --requirepass, $(WORD), --masterauth, $(WORD)] }
+    says: 'has no password for its primary'
+  a TLS port of Valkey:
+    broken: { image: 'valkey/valkey:9', args: [/c/v.conf], files: { /c/v.conf: tls-port 6379 } }
+    fix: { files: { /c/v.conf: "tls-port 6379\ntls-cert-file /k/tls.crt" } }
+    says: 'has no certificate for its TLS port'
+  a replica of Redis with TLS:
+    broken: { image: 'redis:8', args: [/c/r.conf], files: { /c/r.conf: "port 0\ntls-port 6379\ntls-cert-file /k/c\nreplicaof main 6379" } }
+    fix: { args: [/c/r.conf, --tls-replication, 'yes'] }
+    says: 'has no TLS for replication'
+  MongoDB with a user:
+    broken: { image: 'mongo:8', env: { MONGO_INITDB_ROOT_USERNAME: root } }
+    fix: { env: { MONGO_INITDB_ROOT_USERNAME: root, MONGO_INITDB_ROOT_PASSWORD: *secret } }
+    says: 'has no MONGO_INITDB_ROOT_PASSWORD'
+  a replica set with a root user:
+    broken: { image: 'mongo:8', args: [--replSet, rs0], env: { MONGO_INITDB_ROOT_USERNAME: *secret, MONGO_INITDB_ROOT_PASSWORD: *secret } }
+    fix: { args: [--replSet, rs0, --keyFile, /k/key] }
+    says: 'has no key file'
+  a replica set with authorization in its file:
+    broken: { image: 'mongo:8', command: [mongod, -f, /c/m.conf], files: { /c/m.conf: "replication:\n  replSetName: rs0\nsecurity:\n  authorization: enabled" } }
+    fix: { command: [mongod, -f, /c/m.conf, --clusterAuthMode, x509] }
+    says: 'has no key file'
+  Bitnami's replica set:
+    broken: { image: 'bitnamilegacy/mongodb:8.0', env: { MONGODB_REPLICA_SET_MODE: primary, MONGODB_ROOT_PASSWORD: *secret } }
+    fix: { env: { MONGODB_REPLICA_SET_MODE: primary, MONGODB_ROOT_PASSWORD: *secret, MONGODB_REPLICA_SET_KEY: *secret } }
+    says: 'has no key for the members'
+  Cassandra without seeds:
+    broken: { image: 'cassandra:5', replicas: 3 }
+    fix: { replicas: 1 }
+    says: 'has no seeds'
+  RabbitMQ without a cookie:
+    broken: { image: 'rabbitmq:4.1', replicas: 3, claim: /var/lib/rabbitmq, files: { /etc/rabbitmq/rabbitmq.conf: cluster_formation.peer_discovery_backend = k8s } }
+    fix: { secret: { mountPath: /var/lib/rabbitmq/.erlang.cookie, subPath: key } }
+    says: 'has no shared Erlang cookie'
+  ZooKeeper without its members:
+    broken: { image: 'zookeeper:3.9', replicas: 3 }
+    fix: { files: { /conf/zoo.cfg: 'server.1=db-0.db:2888:3888' } }
+    says: 'each pod runs a server of its own'
+  Bitnami's ZooKeeper:
+    broken: { image: 'bitnamilegacy/zookeeper:3.9' }
+    fix: { env: { ALLOW_ANONYMOUS_LOGIN: 'yes' } }
+    says: 'requires or waives authentication'
+  Confluent's ZooKeeper:
+    broken: { image: 'confluentinc/cp-zookeeper:7.9.0', env: { ZOOKEEPER_CLIENT_PORT: '2181', ZOOKEEPER_SERVERS: 'db-0.db:2888:3888' } }
+    fix: { command: [sh, -c, 'export ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)); exec /etc/confluent/docker/run'] }
+    says: 'has no id'
+  Kafka without voters:
+    broken: { image: 'apache/kafka:4.1.0', env: { KAFKA_PROCESS_ROLES: controller, KAFKA_NODE_ID: '0', KAFKA_CONTROLLER_LISTENER_NAMES: C } }
+    fix: { files: { /mnt/shared/config/server.properties: 'controller.quorum.bootstrap.servers=db-0.db:9093' } }
+    says: 'has no list of controllers'
+  Kafka with one variable:
+    broken: { image: 'apache/kafka:4.1.0', env: { KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://db:9092' } }
+    fix: { env: {} }
+    says: 'has no process.roles'
+  Confluent's Kafka without a cluster id:
+    broken:
+      image: 'confluentinc/cp-kafka:8.0.0'
+      env: { KAFKA_PROCESS_ROLES: controller, KAFKA_NODE_ID: '0', KAFKA_CONTROLLER_LISTENER_NAMES: C, KAFKA_CONTROLLER_QUORUM_VOTERS: '0@db-0.db:9093' }
+    fix: { envFrom: [{ configMapRef: { name: elsewhere } }] }
+    says: 'has no cluster id'
+  etcd that advertises nothing:
+    broken: { image: 'quay.io/coreos/etcd:v3.6.5', command: [etcd, '--listen-client-urls=http://0.0.0.0:2379'] }
+    fix: { env: { ETCD_ADVERTISE_CLIENT_URLS: 'http://db-0.db:2379' } }
+    says: 'has no client URLs to advertise'
+  etcd without its members:
+    broken: { image: 'quay.io/coreos/etcd:v3.6.5', replicas: 3, command: [etcd] }
+    fix: { command: [etcd, --discovery-srv=db.shop.svc.cluster.local] }
+    says: 'has no list of members'
+  Bitnami's etcd:
+    broken: { image: 'bitnamilegacy/etcd:3.5' }
+    fix: { env: { ALLOW_NONE_AUTHENTICATION: 'yes' } }
+    says: 'has no password'
+  Consul that expects no servers:
+    broken: { image: 'hashicorp/consul:1.20', replicas: 3, args: [agent, -server, -retry-join=db] }
+    fix: { args: [agent, -server, -retry-join=db, -bootstrap-expect=3] }
+    says: 'has no number of servers to expect'
+  Consul that joins nobody:
+    broken: { image: 'hashicorp/consul:1.20', replicas: 3, args: [agent, -server, -bootstrap-expect=3] }
+    fix: { objects: [{ apiVersion: batch/v1, kind: Job, spec: { template: { spec: { containers: [{ image: 'hashicorp/consul:1.20' }] } } } }] }
+    says: 'has no address to join'
+  Vault with Raft:
+    broken: { image: 'hashicorp/vault:1.18', args: [server], files: { /vault/config/v.hcl: 'storage "raft" { path = "/vault/file" }' } }
+    fix: { env: { VAULT_CLUSTER_ADDR: 'https://db-0.db:8201' } }
+    says: 'has no cluster address'
+  a cluster of JetStream:
+    broken: { image: 'nats:2.11', args: [-c, /c/n.conf], files: { /c/n.conf: "jetstream { store_dir: /data }\ncluster { name: a, port: 6222, routes: [nats://db:6222] }" } }
+    fix: { args: [-c, /c/n.conf, --name, $(POD_NAME)] }
+    says: 'has no server name'
+  MinIO with a user:
+    broken: { image: 'minio/minio', args: [server, /data], env: { MINIO_ROOT_USER: admin } }
+    fix: { env: { MINIO_ROOT_USER: admin, MINIO_ROOT_PASSWORD: *secret } }
+    says: 'has no MINIO_ROOT_PASSWORD'
+  CockroachDB that joins nobody:
+    broken: { image: 'cockroachdb/cockroach:v25.2.0', args: [start, --insecure] }
+    fix: { args: [start-single-node, --insecure] }
+    says: 'has no address to join'
+  the enterprise edition of Neo4j:
+    broken: { image: 'neo4j:5.26-enterprise' }
+    fix: { image: 'neo4j:5.26' }
+    says: 'has no accepted license agreement'
+  the setup of InfluxDB:
+    broken: { image: 'influxdb:2.7', env: { DOCKER_INFLUXDB_INIT_MODE: setup, DOCKER_INFLUXDB_INIT_USERNAME: a, DOCKER_INFLUXDB_INIT_ORG: a, DOCKER_INFLUXDB_INIT_BUCKET: a } }
+    fix: { env: {} }
+    says: 'has no DOCKER_INFLUXDB_INIT_PASSWORD'
+  a cluster of Qdrant:
+    broken: { image: 'qdrant/qdrant:v1.15.0', env: { QDRANT__CLUSTER__ENABLED: 'true' } }
+    fix: { command: [./qdrant, --uri, 'http://db-0.db:6335'] }
+    says: 'has no address of its own'
+  Elasticsearch without discovery:
+    broken: { image: 'elasticsearch:7.17.28' }
+    fix: { env: { transport.host: 127.0.0.1 } }
+    says: 'has no discovery setting'
+  Elasticsearch without its first voters:
+    broken: { image: 'elasticsearch:7.17.28', replicas: 3, env: { discovery.seed_hosts: db } }
+    fix: { env: { discovery.seed_hosts: masters } }
+    says: 'has no cluster.initial_master_nodes'
+  Elasticsearch 8 without TLS:
+    broken: { image: 'elasticsearch:8.19.0', replicas: 3, env: { discovery.seed_hosts: db, cluster.initial_master_nodes: 'db-0,db-1,db-2' } }
+    fix: { files: { /usr/share/elasticsearch/config/elasticsearch.yml: "network.host: 0.0.0.0\nxpack.security:\n  transport.ssl.enabled: true" } }
+    says: 'has no TLS between its members'
+  Elasticsearch 7 with security:
+    broken: { image: 'elasticsearch:7.17.28', env: { discovery.seed_hosts: masters, xpack.security.enabled: 'true' } }
+    fix: { env: { discovery.type: single-node, xpack.security.enabled: 'true' } }
+    says: 'once it has stored its license'
+  OpenSearch without a password:
+    broken: { image: 'opensearchproject/opensearch:2.12.0', env: { discovery.type: single-node, plugins.security.disabled: 'true' } }
+    fix: { image: 'opensearchproject/opensearch:2.11.1' }
+    says: 'has no admin password'
+  OpenSearch without certificates:
+    broken: { image: 'opensearchproject/opensearch:3.6.0', env: { discovery.type: single-node, DISABLE_INSTALL_DEMO_CONFIG: 'true' } }
+    fix: { env: { discovery.type: single-node, DISABLE_INSTALL_DEMO_CONFIG: 'true', DISABLE_SECURITY_PLUGIN: 'true' } }
+    says: 'has no certificate for TLS between its members'
+  OpenSearch without its first voters:
+    broken: { image: 'opensearchproject/opensearch:3.6.0', env: { discovery.seed_hosts: db, DISABLE_SECURITY_PLUGIN: 'true' } }
+    fix: { env: { discovery.seed_hosts: db, DISABLE_SECURITY_PLUGIN: 'true', cluster.initial_master_nodes: db-0 } }
+    says: 'has no cluster.initial_cluster_manager_nodes'
+
+member-list-usable:
+  the voters of Kafka:
+    broken: { image: 'apache/kafka:4.1.0', replicas: 3, env: { KAFKA_CONTROLLER_QUORUM_VOTERS: '1@localhost:9093' } }
+    fix: { env: { KAFKA_CONTROLLER_QUORUM_VOTERS: '0@db-0.db:9093' } }
+    says: 'at localhost, which in a pod is the pod itself'
+  the members of ZooKeeper:
+    broken: { image: 'zookeeper:3.9', replicas: 2, env: { ZOO_SERVERS: 'server.1=127.0.0.1:2888:3888;2181 server.2=127.0.0.1:2889:3889;2182' } }
+    fix: { env: { ZOO_SERVERS: 'server.1=0.0.0.0:2888:3888;2181 server.2=db-1.db:2888:3888;2181' } }
+    says: 'at 127.0.0.1,'
+  the members of etcd:
+    broken: { image: 'quay.io/coreos/etcd:v3.6.5', replicas: 3, command: [etcd, '--initial-cluster=a=http://[::1]:2380'] }
+    fix: { replicas: 1 }
+    says: 'at localhost,'
+  the routes of NATS:
+    broken: { image: 'nats:2.11', replicas: 3, args: [--routes, 'nats://route:word@127.0.0.1:6222'] }
+    fix: { args: [--routes, 'nats://route:word@db:6222'] }
+    says: '--routes lists the members of NATS at 127.0.0.1,'
+  the nodes of RabbitMQ:
+    broken: { image: 'rabbitmq:4.1', replicas: 3, files: { /etc/rabbitmq/rabbitmq.conf: cluster_formation.classic_config.nodes.1 = rabbit@localhost } }
+    fix: { files: { /etc/rabbitmq/rabbitmq.conf: cluster_formation.classic_config.nodes.1 = rabbit@db-0.db } }
+    says: 'at localhost,'
+  a cluster of Galera:
+    broken: { image: 'mariadb:11', replicas: 3, args: ['--wsrep-cluster-address=gcomm://127.0.0.1'] }
+    fix: { args: ['--wsrep-cluster-address=gcomm://'] }
+    says: 'at 127.0.0.1,'
+  Consul that joins its first pod:
+    broken: { image: 'hashicorp/consul:1.20', replicas: 3, args: [agent, -retry-join=db-0.db] }
+    fix: { args: [agent, -retry-join=db-0.db, -retry-join=db-1.db] }
+    says: 'names only "db-0.db" of the 3 pods; when that pod restarts'
+  Elasticsearch with one seed:
+    broken: { image: 'elasticsearch:8.19.0', replicas: 3, files: { /usr/share/elasticsearch/config/elasticsearch.yml: "discovery.seed_hosts:\n  - db-0.db:9300" } }
+    fix: { env: { discovery.seed_hosts: db } }
+    says: 'names only "db-0.db"'
+
+member-address-stable:
+  a cluster of Redis:
+    broken: { image: 'redis:8', replicas: 3, claim: /data, args: [--cluster-enabled, 'yes'] }
+    fix: { lifecycle: { postStart: { exec: { command: [sh, -c, 'redis-cli cluster meet $(getent hosts db | cut -d" " -f1 | head -1) 6379'] } } } }
+    says: 'stores the IP addresses of the pods in nodes.conf, on claim "data"'
+  a cluster of Valkey that announces the address of its pod:
+    broken: { image: 'valkey/valkey:9', replicas: 3, claim: /data, args: [--cluster-enabled, 'yes', --cluster-announce-ip, $(IP)], env: { IP: { fieldRef: { fieldPath: status.podIP } } } }
+    fix: { env: { IP: *secret } }
+    says: 'nodes.conf'
+  etcd that advertises the address of its pod:
+    broken:
+      image: 'quay.io/coreos/etcd:v3.6.5'
+      replicas: 3
+      claim: /var/lib/etcd
+      command: [etcd, '--initial-advertise-peer-urls=http://$(ADDRESS):2380']
+      env: { ADDRESS: { fieldRef: { fieldPath: status.podIP } } }
+    fix: { env: { ADDRESS: { fieldRef: { fieldPath: metadata.name } } } }
+    says: 'in its list of members'

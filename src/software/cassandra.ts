@@ -1,3 +1,4 @@
+import { LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE, SEPARATE_SERVERS } from './requirements';
 import type { Software } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -93,6 +94,19 @@ export const cassandra: Software = {
       writes: ['/opt/bitnami/cassandra/conf'],
       source: 'bitnami/charts bitnami/cassandra/templates@5165628',
     },
+    requires: [
+      {
+        what: 'seeds',
+        by: 'entry point',
+        several: true,
+        anyOf: [{ settings: ['CASSANDRA_SEEDS', 'CASSANDRA_NAME'] }],
+        mentioned: /(?<!Simple)SeedProvider/,
+        outcome: `the image makes each pod its own seed, so ${SEPARATE_SERVERS}`,
+        fix: 'set the variable CASSANDRA_SEEDS to the DNS names of the first two pods',
+        source: 'docker-library/cassandra docker-entrypoint.sh@7b9da8f',
+      },
+    ],
+    memberList: { settings: ['CASSANDRA_SEEDS'], onlyOne: NO_JOIN_MEANWHILE, source: LOOPBACK_IS_THE_POD },
   },
   upgrades,
 };

@@ -1,4 +1,5 @@
 import { clickhouse } from './clickhouse';
+import { LOOPBACK_IS_THE_POD } from './requirements';
 import type { Software } from './software';
 import { peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -55,6 +56,7 @@ export const clickhouseKeeper: Software = {
         source: 'ClickHouse/ClickHouse programs/keeper/Keeper.cpp',
       },
     ],
+    memberList: { keys: ['hostname'], source: LOOPBACK_IS_THE_POD },
   },
   upgrades,
 };

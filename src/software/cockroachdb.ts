@@ -1,4 +1,5 @@
 import { OWN_HOST } from './helpers';
+import { EXITS, LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE } from './requirements';
 import type { Software } from './software';
 import { SPLIT, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -82,6 +83,18 @@ export const cockroachdb: Software = {
         source: 'cockroachdb/cockroach pkg/security/permission_check.go@3a41666',
       },
     ],
+    requires: [
+      {
+        what: 'address to join',
+        tag: /^(?!v(1|2|19|20)\.)/,
+        commandLine: /(^| )start( |$)/,
+        anyOf: [{ settings: ['--join', '-j'] }],
+        outcome: EXITS,
+        fix: 'pass --join with the DNS names of the first three pods, or use start-single-node for one pod',
+        source: 'cockroachdb/cockroach pkg/cli/start.go: "no --join flags provided"',
+      },
+    ],
+    memberList: { settings: ['--join'], onlyOne: NO_JOIN_MEANWHILE, source: LOOPBACK_IS_THE_POD },
   },
   upgrades,
 };

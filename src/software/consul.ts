@@ -6,6 +6,18 @@ import { moreMinorsThan } from './upgrades/version';
 const SERVERS = { matches: /bootstrap[-_]expect\W+([2-9]|\d\d)/i };
 const ENTRY_POINT = 'hashicorp/consul .release/docker/docker-entrypoint.sh@2964f4c';
 const FLAGS = 'hashicorp/consul agent/config/flags.go';
+const BOOTSTRAP_EXPECT = { settings: ['-bootstrap-expect'], keys: ['bootstrap_expect'] };
+const MEMBER_LIST = {
+  settings: ['-retry-join', '-join', 'CONSUL_RETRY_JOIN', 'CONSUL_RETRY_JOIN_ADDRESS'],
+  keys: ['retry_join', 'start_join'],
+};
+const OF_SERVERS = {
+  given: [{ settings: ['-server'], keys: ['server'], value: /^(?!false)/ }],
+  atFirstStart: true,
+  alone: true,
+  outcome: 'a new cluster never elects a leader',
+  source: 'Consul documentation, Bootstrap a Consul datacenter',
+};
 
 export const consul: Software = {
   id: 'consul',
@@ -105,6 +117,28 @@ export const consul: Software = {
     bitnami: {
       writes: ['/opt/bitnami/consul/conf'],
       source: 'bitnami/charts bitnami/consul/templates@5165628',
+    },
+    requires: [
+      {
+        ...OF_SERVERS,
+        what: 'number of servers to expect',
+        anyOf: [BOOTSTRAP_EXPECT, { settings: ['-bootstrap', '-dev'], keys: ['bootstrap'] }],
+        fix: 'add the argument -bootstrap-expect with the number of replicas',
+      },
+      {
+        ...OF_SERVERS,
+        what: 'address to join',
+        given: [{ ...BOOTSTRAP_EXPECT, value: /^([2-9]|\d\d)$/ }],
+        several: true,
+        anyOf: [MEMBER_LIST],
+        mentioned: /consul join|agent\/join/,
+        fix: 'add the argument -retry-join with the name of the headless Service',
+      },
+    ],
+    memberList: {
+      ...MEMBER_LIST,
+      onlyOne: { outcome: 'when that pod restarts, it has nobody to join and stays outside the cluster' },
+      source: 'bitnami/charts issue 3626',
     },
   },
   upgrades,

@@ -1,8 +1,14 @@
-import { KAFKA_UPGRADE, kafka, kafkaVersions } from './kafka';
+import { KAFKA_UPGRADE, KRAFT_REQUIRES, kafka, kafkaVersions } from './kafka';
+import { EXITS } from './requirements';
 import type { Software } from './software';
 import type { Upgrades } from './upgrades/upgrades';
 
 const [OFFSETS, ...OTHER_COUNTS] = kafka.startup!.memberCounts!;
+const BY_IMAGE = {
+  by: 'entry point',
+  outcome: EXITS,
+  source: 'confluentinc/kafka-images kafka/include/etc/confluent/docker/configure@f8e3015 and v7.9.0',
+} as const;
 
 export const cpKafka: Software = {
   id: 'cp-kafka',
@@ -50,6 +56,32 @@ export const cpKafka: Software = {
         content: 'its configuration',
         byEntryPoint: true,
         source: 'confluentinc/kafka-images issue 127',
+      },
+    ],
+    requires: [
+      ...KRAFT_REQUIRES,
+      {
+        ...BY_IMAGE,
+        what: 'process.roles and no ZooKeeper',
+        anyOf: [{ settings: ['KAFKA_PROCESS_ROLES', 'KAFKA_ZOOKEEPER_CONNECT'] }],
+        fix: 'set the variable KAFKA_PROCESS_ROLES; before version 8, KAFKA_ZOOKEEPER_CONNECT works too',
+      },
+      {
+        ...BY_IMAGE,
+        what: 'cluster id',
+        tag: /^(?![3-6]\b|7\.[0-3]\b)/,
+        given: [{ settings: ['KAFKA_PROCESS_ROLES'] }],
+        anyOf: [{ settings: ['CLUSTER_ID'] }],
+        fix: 'set the variable CLUSTER_ID to the output of kafka-storage random-uuid, and never change it',
+      },
+      {
+        ...BY_IMAGE,
+        what: 'advertised listeners',
+        anyOf: [
+          { settings: ['KAFKA_ADVERTISED_LISTENERS'] },
+          { settings: ['KAFKA_PROCESS_ROLES'], value: /^controller$/ },
+        ],
+        fix: 'set the variable KAFKA_ADVERTISED_LISTENERS to the address of each pod below the governing Service',
       },
     ],
   },

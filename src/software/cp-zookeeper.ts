@@ -1,8 +1,12 @@
+import { EXITS, LOOPBACK_IS_THE_POD } from './requirements';
 import type { Software } from './software';
 import type { Upgrades } from './upgrades/upgrades';
 import { RECONFIGURATION, needsSnapshot, zookeeper } from './zookeeper';
 
 const IMAGE = 'confluentinc/kafka-images zookeeper/Dockerfile.ubi8@01863fa';
+const CONFIGURE = 'confluentinc/kafka-images zookeeper/include/etc/confluent/docker/configure@8b85247';
+const OWN_ID =
+  "set it before the start, as in command: [sh, -c, 'ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)) exec /etc/confluent/docker/run']";
 
 export const cpZookeeper: Software = {
   id: 'cp-zookeeper',
@@ -23,8 +27,8 @@ export const cpZookeeper: Software = {
       settings: ['ZOOKEEPER_SERVER_ID'],
       listed: true,
       shared: 'all of them take the same place in the list, and no majority forms',
-      cure: "set it before the start, as in command: [sh, -c, 'ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)) exec /etc/confluent/docker/run']",
-      source: 'confluentinc/kafka-images zookeeper/include/etc/confluent/docker/configure@8b85247',
+      cure: OWN_ID,
+      source: CONFIGURE,
     },
   ],
   memoryIntensive: true,
@@ -34,9 +38,29 @@ export const cpZookeeper: Software = {
         path: '/etc/kafka',
         content: 'its configuration',
         byEntryPoint: true,
-        source: 'confluentinc/kafka-images zookeeper/include/etc/confluent/docker/configure@8b85247',
+        source: CONFIGURE,
       },
     ],
+    requires: [
+      {
+        what: 'client port',
+        by: 'entry point',
+        anyOf: [{ settings: ['ZOOKEEPER_CLIENT_PORT', 'ZOOKEEPER_SECURE_CLIENT_PORT'] }],
+        outcome: EXITS,
+        fix: 'set the variable ZOOKEEPER_CLIENT_PORT to "2181"',
+        source: CONFIGURE,
+      },
+      {
+        what: 'id, although it has a list of members',
+        by: 'entry point',
+        given: [{ settings: ['ZOOKEEPER_SERVERS'] }],
+        anyOf: [{ settings: ['ZOOKEEPER_SERVER_ID'] }],
+        outcome: EXITS,
+        fix: OWN_ID,
+        source: CONFIGURE,
+      },
+    ],
+    memberList: { settings: ['ZOOKEEPER_SERVERS'], source: LOOPBACK_IS_THE_POD },
   },
   upgrades,
 };

@@ -1,4 +1,5 @@
 import { dotted } from './helpers';
+import { DISCOVERY, FAILS_CHECK, IN_PRODUCTION, SEED_LIST, SINGLE_NODE, firstVoters } from './requirements/search';
 import type { Software } from './software';
 import { SPLIT, bitnamiReadme, firstPassword, noDowngrade, peerTls } from './upgrades/common';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
@@ -14,6 +15,20 @@ const NETWORK_HOST = {
   ...dotted('network.host'),
   loopback: { withoutFile: `${CONFIG}/elasticsearch.yml`, fix: 'add network.host: 0.0.0.0 to your elasticsearch.yml' },
   source: 'elastic/elasticsearch distribution/docker/src/docker/config/elasticsearch.yml@39c2372',
+};
+const FROM_8 = /^([89]|\d\d)/;
+const SECURITY = dotted('xpack.security.enabled');
+const TRANSPORT_TLS = {
+  ...IN_PRODUCTION,
+  what: 'TLS between its members, although security is enabled',
+  anyOf: [
+    { ...dotted('xpack.security.transport.ssl.enabled'), value: /^true$/i },
+    { ...SECURITY, value: /^false$/i },
+    SINGLE_NODE,
+  ],
+  // A trial license waives it before version 8.
+  mentioned: /self_generated\W+type\W+(value\W+)?trial/,
+  fix: 'set xpack.security.transport.ssl.enabled to true, with a certificate that all members trust',
 };
 
 export const elasticsearch: Software = {
@@ -154,6 +169,28 @@ export const elasticsearch: Software = {
       writes: ['/opt/bitnami/elasticsearch/config'],
       source: 'bitnami/charts bitnami/elasticsearch/templates@5165628, issue 30705',
     },
+    sameEntryPoint: ['elasticsearch/elasticsearch-oss'],
+    requires: [
+      { ...DISCOVERY, tag: /^7/ },
+      // Otherwise it configures itself as a cluster of one node.
+      { ...DISCOVERY, tag: FROM_8, given: [SECURITY] },
+      { ...firstVoters('cluster.initial_master_nodes'), tag: /^([7-9]|\d\d)/ },
+      {
+        ...TRANSPORT_TLS,
+        tag: FROM_8,
+        given: [dotted('discovery.seed_hosts', 'discovery.seed_providers')],
+        outcome: FAILS_CHECK,
+        source: 'elastic/elasticsearch TransportTLSBootstrapCheck.java, AutoConfigureNode.java (isInitialClusterNode)',
+      },
+      {
+        ...TRANSPORT_TLS,
+        tag: /^7\.(?!0\b)/,
+        given: [{ ...SECURITY, value: /^true$/i }],
+        outcome: `once it has stored its license, ${FAILS_CHECK} at every restart`,
+        source: 'elastic/elasticsearch TLSLicenseBootstrapCheck.java; bitnami/charts issue 10870',
+      },
+    ],
+    memberList: SEED_LIST,
   },
   upgrades,
 };

@@ -1,4 +1,5 @@
 import { OWN_HOST } from './helpers';
+import { EXITS, LOOPBACK_IS_THE_POD, SEPARATE_SERVERS, bitnamiPassword } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, SWITCHED_ON, UPGRADE_TEST, bitnamiReadme, firstPassword, peerTls } from './upgrades/common';
 import type { Joiner, MemberSteps, Upgrades } from './upgrades/upgrades';
@@ -10,6 +11,13 @@ function urls(kind: string) {
   const key = `listen-${kind}-urls`;
   return { settings: [`--${key}`, `ETCD_LISTEN_${kind.toUpperCase()}_URLS`], keys: [key], source: 'run of etcd 3.6' };
 }
+
+const option = (name: string) => ({
+  settings: [`--${name}`, `ETCD_${name.toUpperCase().replaceAll('-', '_')}`],
+  keys: [name],
+});
+/** Other programs of the image, and a file, which replaces all options and variables. */
+const NOT_A_MEMBER = /grpc-proxy|gateway|config[-_]file/i;
 
 const IMAGE = 'gcr.io/etcd-development/etcd';
 const PORTS = { client: 2379, peer: 2380, metrics: 2381 };
@@ -114,6 +122,41 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
         source: 'kubernetes/kubernetes test/e2e/testing-manifests/statefulset/etcd/statefulset.yaml',
       },
     ],
+    requires: [
+      {
+        what: 'client URLs to advertise, although it has some to listen on',
+        unless: NOT_A_MEMBER,
+        given: [{ settings: urls('client').settings }],
+        anyOf: [option('advertise-client-urls')],
+        outcome: EXITS,
+        fix: `set --advertise-client-urls: ${OWN_HOST}`,
+        source:
+          'etcd-io/etcd server/etcdmain/config.go, server/embed/config.go@c34dc7e (ErrUnsetAdvertiseClientURLsFlag)',
+      },
+      {
+        what: 'list of members',
+        unless: NOT_A_MEMBER,
+        several: true,
+        atFirstStart: true,
+        anyOf: ['initial-cluster', 'discovery', 'discovery-srv', 'discovery-endpoints'].map(option),
+        outcome: SEPARATE_SERVERS,
+        fix: 'set --initial-cluster to an entry NAME=PEER_URL for each pod',
+        source: 'etcd-io/etcd server/embed/config.go@c34dc7e (InitialClusterFromName)',
+      },
+      bitnamiPassword(
+        ['ETCD_ROOT_PASSWORD'],
+        'bitnami/bitnami-docker-etcd libetcd.sh@d51e82a',
+        'ALLOW_NONE_AUTHENTICATION',
+      ),
+    ],
+    memberList: { ...option('initial-cluster'), source: LOOPBACK_IS_THE_POD },
+    storedAddresses: {
+      setting: option('initial-advertise-peer-urls'),
+      unless: /member (update|add)/,
+      file: 'its list of members',
+      fix: `in --initial-advertise-peer-urls, ${OWN_HOST}`,
+      source: UPGRADE_TEST,
+    },
   },
   serverClass: {
     name: 'Etcd',
@@ -126,10 +169,6 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
   upgrades,
 };
 
-const option = (name: string) => ({
-  settings: [`--${name}`, `ETCD_${name.toUpperCase().replaceAll('-', '_')}`],
-  keys: [name],
-});
 const PEER_URL = option('initial-advertise-peer-urls');
 const ADVERTISES_TLS = 'advertise.peer.urls\\W+https';
 const MEMBERS = option('initial-cluster');

@@ -18,6 +18,9 @@ export interface SettingNames {
   readonly argument?: RegExp;
 }
 
+/** A setting. Its `keys` are whole dotted paths, such as `net.bindIp`; in XML, the name of the element. A last part `*` is any name. */
+export type Setting = Omit<SettingNames, 'argument'>;
+
 /** When a fact applies: patterns over the variables, commands and ConfigMaps of a set. Variables are matched as `NAME=value`. */
 export interface Condition {
   readonly matches?: RegExp;

@@ -2,7 +2,8 @@
 export const NO_SERVER =
   /exporter|pmm-client|haproxy|proxysql|pgbouncer|pgpool|router|mongos|fluent|filebeat|promtail|telegraf|envoy/i;
 /** The same as the programs that a container starts. */
-export const NO_SERVER_PROGRAM = /^(exec\s+)?([\w./-]*\/)?(mongos|mysqlrouter|haproxy|proxysql|pgbouncer|pgpool)(\s|$)/;
+export const NO_SERVER_PROGRAM =
+  /^(exec\s+)?([\w./-]*\/)?(mongos|garbd|mysqlrouter|haproxy|proxysql|pgbouncer|pgpool)(\s|$)/;
 /** Images that may hold what they need for themselves only. */
 export const TOOL = /backup|client|cli\b|tool|init|sidecar|agent|operator|proxy|rest\b|connect|express|\bui\b|admin/i;
 /** Programs that the image of a server has beside it. */

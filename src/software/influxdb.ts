@@ -1,3 +1,4 @@
+import { EXITS_WHILE_EMPTY, variableOrFile } from './requirements';
 import type { Software } from './software';
 import { firstPassword, imageDocs } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -69,6 +70,17 @@ export const influxdb: Software = {
         source: 'influxdata/helm-charts issue 764',
       },
     ],
+    requires: ['USERNAME', 'PASSWORD', 'ORG', 'BUCKET'].map((part) => ({
+      what: `DOCKER_INFLUXDB_INIT_${part}, although DOCKER_INFLUXDB_INIT_MODE is set`,
+      tag: /^2/,
+      by: 'entry point',
+      atFirstStart: true,
+      given: [{ settings: ['DOCKER_INFLUXDB_INIT_MODE'] }],
+      anyOf: [variableOrFile(`DOCKER_INFLUXDB_INIT_${part}`)],
+      outcome: EXITS_WHILE_EMPTY,
+      fix: `set the variable DOCKER_INFLUXDB_INIT_${part}`,
+      source: 'influxdata/influxdata-docker influxdb/2.9/entrypoint.sh@d457cb9 (ensure_init_vars_set)',
+    })),
   },
   upgrades,
 };

@@ -1,4 +1,5 @@
 import { OWN_HOST } from './helpers';
+import { EXITS, type Requirement } from './requirements';
 import type { OwnSetting, SoftwareWithClass } from './software';
 import { OUR_CLASS, SPLIT, bitnamiReadme, losesEntry, peerTls, sharesEntry } from './upgrades/common';
 import { durationOf, retention, sizeOf } from './upgrades/retention';
@@ -33,6 +34,35 @@ function property(name: string) {
   const variable = name.toUpperCase().replaceAll('.', '_');
   return { settings: [`KAFKA_${variable}`, `KAFKA_CFG_${variable}`, `--${name}`], keys: [name] };
 }
+
+const VOTER_LIST = property('controller.quorum.voters');
+const BOOTSTRAP_LIST = property('controller.quorum.bootstrap.servers');
+const IN_KRAFT = {
+  given: [property('process.roles')],
+  outcome: EXITS,
+  source: 'apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala@1eb7644 (validateValues)',
+};
+/** What the server itself demands, in the images of Apache and of Confluent. */
+export const KRAFT_REQUIRES: readonly Requirement[] = [
+  {
+    ...IN_KRAFT,
+    what: 'list of controllers',
+    anyOf: [VOTER_LIST, BOOTSTRAP_LIST],
+    fix: 'set controller.quorum.voters (KAFKA_CONTROLLER_QUORUM_VOTERS) to an entry ID@HOST:PORT for each controller',
+  },
+  {
+    ...IN_KRAFT,
+    what: 'name for the listener of the controllers',
+    anyOf: [property('controller.listener.names')],
+    fix: 'set controller.listener.names (KAFKA_CONTROLLER_LISTENER_NAMES), usually to CONTROLLER',
+  },
+  {
+    ...IN_KRAFT,
+    what: 'node id',
+    anyOf: [property('node.id'), property('broker.id')],
+    fix: "set KAFKA_NODE_ID with valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
+  },
+];
 
 const IMAGE = 'apache/kafka';
 const PORTS = { broker: 9092, controller: 9093 };
@@ -142,6 +172,23 @@ export const kafka: SoftwareWithClass<keyof typeof PORTS> = {
     bitnami: {
       reads: { configPaths: ['/opt/bitnami/kafka/config/server.properties'] },
       source: 'bitnami/charts bitnami/kafka/templates@5165628',
+    },
+    requires: [
+      ...KRAFT_REQUIRES,
+      {
+        what: 'process.roles',
+        by: 'entry point',
+        given: [{ settings: ['KAFKA_NODE_ID', 'KAFKA_LISTENERS', 'KAFKA_ADVERTISED_LISTENERS'] }],
+        anyOf: [property('process.roles'), property('zookeeper.connect')],
+        outcome: `one setting in a variable replaces the whole default configuration of the image, so ${EXITS}`,
+        fix: 'set the variable KAFKA_PROCESS_ROLES to broker,controller, and the other settings of a KRaft server',
+        source: 'apache/kafka core/src/main/scala/kafka/docker/KafkaDockerWrapper.scala@1eb7644 (prepareServerConfigs)',
+      },
+    ],
+    memberList: {
+      settings: [...VOTER_LIST.settings, ...BOOTSTRAP_LIST.settings],
+      keys: [...VOTER_LIST.keys, ...BOOTSTRAP_LIST.keys],
+      source: 'bitnami/charts issue 14100',
     },
   },
   serverClass: {

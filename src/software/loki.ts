@@ -1,3 +1,4 @@
+import { LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE } from './requirements';
 import type { Software } from './software';
 import { losesEntry } from './upgrades/common';
 import { durationOf, retention } from './upgrades/retention';
@@ -44,6 +45,7 @@ export const loki: Software = {
       },
     ],
     joins: { keys: ['memberlist.join_members'] },
+    memberList: { keys: ['memberlist.join_members'], onlyOne: NO_JOIN_MEANWHILE, source: LOOPBACK_IS_THE_POD },
   },
   upgrades,
 };

@@ -1,8 +1,18 @@
 import { GALERA, MYSQL_STORED, mysql } from './mysql';
+import {
+  EXITS_WHILE_EMPTY,
+  LOOPBACK_IS_THE_POD,
+  NO_JOIN_MEANWHILE,
+  bitnamiPassword,
+  fromSecret,
+  variableOrFile,
+} from './requirements';
 import type { Software } from './software';
 import { noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { isBefore } from './upgrades/version';
+
+const ENTRY_POINT = 'MariaDB/mariadb-docker docker-entrypoint.sh@1b6429b (docker_verify_minimum_env)';
 
 export const mariadb: Software = {
   id: 'mariadb',
@@ -63,6 +73,45 @@ export const mariadb: Software = {
       reads: { configPaths: ['/opt/bitnami/mariadb/conf/my.cnf'], optionVariables: ['MARIADB_EXTRA_FLAGS'] },
       writes: ['/opt/bitnami/mariadb/conf', '/opt/bitnami/mariadb/tmp'],
       source: 'bitnami/charts bitnami/mariadb/templates@5165628',
+    },
+    requires: [
+      {
+        what: 'root password',
+        by: 'entry point',
+        atFirstStart: true,
+        anyOf: [
+          variableOrFile('MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD_HASH'),
+          { settings: ['MARIADB_ALLOW_EMPTY_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD'] },
+          { settings: ['MARIADB_RANDOM_ROOT_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD'] },
+        ],
+        outcome: EXITS_WHILE_EMPTY,
+        fix: fromSecret('MARIADB_ROOT_PASSWORD'),
+        source: ENTRY_POINT,
+      },
+      {
+        what: 'replication password',
+        by: 'entry point',
+        atFirstStart: true,
+        given: [variableOrFile('MARIADB_REPLICATION_USER', 'MARIADB_MASTER_HOST')],
+        anyOf: [variableOrFile('MARIADB_REPLICATION_PASSWORD', 'MARIADB_REPLICATION_PASSWORD_HASH')],
+        outcome: EXITS_WHILE_EMPTY,
+        fix: fromSecret('MARIADB_REPLICATION_PASSWORD'),
+        source: ENTRY_POINT,
+      },
+      {
+        ...bitnamiPassword(
+          ['MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD'],
+          'bitnami/bitnami-docker-mariadb libmariadb.sh@dd63007',
+        ),
+        // Only the member that founds a Galera cluster needs it.
+        unless: /REPLICATION_MODE=(?!master)|GALERA_CLUSTER_ADDRESS=gcomm:\/\/./,
+      },
+    ],
+    memberList: {
+      settings: ['--wsrep-cluster-address', '--wsrep_cluster_address', 'MARIADB_GALERA_CLUSTER_ADDRESS'],
+      keys: ['mysqld', 'mariadb', 'galera'].map((section) => `${section}.wsrep_cluster_address`),
+      onlyOne: NO_JOIN_MEANWHILE,
+      source: LOOPBACK_IS_THE_POD,
     },
   },
   upgrades,

@@ -1,3 +1,4 @@
+import { pair } from './requirements';
 import type { Software } from './software';
 import { SPLIT, losesEntry, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -52,6 +53,12 @@ export const minio: Software = {
       },
       { settings: ['--console-address', 'MINIO_CONSOLE_ADDRESS'], source: 'minio/minio cmd/server-main.go' },
     ],
+    requires: pair(
+      'MINIO_ROOT_USER',
+      'MINIO_ROOT_PASSWORD',
+      { source: 'minio/minio cmd/common-main.go@7aac2a2' },
+      { settings: ['MINIO_CONFIG_ENV_FILE'] },
+    ),
   },
   upgrades,
 };

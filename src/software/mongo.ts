@@ -1,7 +1,26 @@
+import { EXITS, type Requirement, bitnamiPassword, fromSecret, pair, variableOrFile } from './requirements';
 import type { Software } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, peerTls, sharesEntry } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { olderMinor, otherMinor, skips } from './upgrades/version';
+
+const ENTRY_POINT = 'docker-library/mongo docker-entrypoint.sh@2c69a57';
+const BITNAMI = 'bitnami/bitnami-docker-mongodb libmongodb.sh@9932037';
+const REPLICA_SET_OPTION = { settings: ['--replSet'], keys: ['replication.replSetName', 'replication.replSet'] };
+const replicaSetMode = (value: RegExp) => ({ settings: ['MONGODB_REPLICA_SET_MODE'], value });
+const KEY_FILE: Requirement = {
+  what: 'key file, which a replica set with authentication needs',
+  tag: /^(?![2-4]\b)/,
+  anyOf: [
+    {
+      settings: ['--keyFile', '--clusterAuthMode', '--noauth'],
+      keys: ['security.keyFile', 'security.clusterAuthMode'],
+    },
+  ],
+  outcome: EXITS,
+  fix: 'give all members the same key from a Secret, in a file that only their user can read, and pass it with --keyFile',
+  source: `docker-library/mongo issues 504 and 512; ${ENTRY_POINT}`,
+};
 
 export const mongo: Software = {
   id: 'mongo',
@@ -47,6 +66,10 @@ export const mongo: Software = {
   decides: 'majority',
   // No `together`: in a run of mongod 8.3.7 one of three came back alone as a secondary, which the usual probe accepts.
   voters: { when: [{ matches: /replSet|REPLICA_SET_NAME/ }], optional: true },
+  roles: {
+    diskless: [{ MONGODB_REPLICA_SET_MODE: /^arbiter$/ }, { MONGODB_SHARDING_MODE: /^mongos$/ }],
+    named: /arbiter/,
+  },
   // `rs.initiate({ members: [{ _id: 0, host: "db-0.db" }] })`, with a line for each member
   lists: /\b_id\W+\d+\W+host\b/,
   memoryIntensive: true,
@@ -111,6 +134,25 @@ export const mongo: Software = {
       writes: ['/opt/bitnami/mongodb/conf', '/opt/bitnami/mongodb/tmp'],
       source: 'bitnami/charts bitnami/mongodb/templates@5165628, issue 5908',
     },
+    requires: [
+      ...pair('MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD', { by: 'entry point', source: ENTRY_POINT }),
+      {
+        ...KEY_FILE,
+        given: [REPLICA_SET_OPTION, { settings: ['--auth'], keys: ['security.authorization'], value: /^(?!disabled)/ }],
+      },
+      // The entry point adds --auth.
+      { ...KEY_FILE, by: 'entry point', given: [REPLICA_SET_OPTION, variableOrFile('MONGO_INITDB_ROOT_USERNAME')] },
+      { ...bitnamiPassword(['MONGODB_ROOT_PASSWORD'], BITNAMI), given: [replicaSetMode(/^primary$/)] },
+      {
+        what: 'key for the members of its replica set',
+        by: 'bitnami',
+        given: [replicaSetMode(/./), variableOrFile('MONGODB_ROOT_PASSWORD', 'MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD')],
+        anyOf: [variableOrFile('MONGODB_REPLICA_SET_KEY')],
+        outcome: EXITS,
+        fix: `${fromSecret('MONGODB_REPLICA_SET_KEY')}, to the same value for all members`,
+        source: BITNAMI,
+      },
+    ],
   },
   upgrades,
 };

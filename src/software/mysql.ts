@@ -1,3 +1,11 @@
+import {
+  EXITS_WHILE_EMPTY,
+  LOOPBACK_IS_THE_POD,
+  NO_JOIN_MEANWHILE,
+  bitnamiPassword,
+  fromSecret,
+  variableOrFile,
+} from './requirements';
 import type { SoftwareWithClass } from './software';
 import {
   OUR_CLASS,
@@ -130,6 +138,25 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
       writes: ['/opt/bitnami/mysql/conf', '/opt/bitnami/mysql/tmp'],
       source: 'bitnami/charts bitnami/mysql/templates@5165628',
     },
+    requires: [
+      {
+        what: 'root password',
+        by: 'entry point',
+        atFirstStart: true,
+        anyOf: [
+          variableOrFile('MYSQL_ROOT_PASSWORD'),
+          { settings: ['MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD'] },
+        ],
+        outcome: EXITS_WHILE_EMPTY,
+        fix: fromSecret('MYSQL_ROOT_PASSWORD'),
+        source: 'docker-library/mysql docker-entrypoint.sh@7f30fdb (docker_verify_minimum_env)',
+      },
+      {
+        ...bitnamiPassword(['MYSQL_ROOT_PASSWORD'], 'bitnami/bitnami-docker-mysql libmysql.sh@bfb61fa'),
+        unless: /REPLICATION_MODE=(?!master)/,
+      },
+    ],
+    memberList: { ...option('group-replication-group-seeds'), onlyOne: NO_JOIN_MEANWHILE, source: LOOPBACK_IS_THE_POD },
   },
   serverClass: {
     name: 'MySql',

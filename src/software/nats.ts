@@ -1,3 +1,4 @@
+import { EXITS, LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE, type Present, type Requirement } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, noDowngrade, peerLogin, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -5,6 +6,22 @@ import { isBefore } from './upgrades/version';
 
 const JETSTREAM = /jetstream(?!\W+(disabled?|false|off))|(^|[\s=])--?js\b/i;
 const RUN = 'run of nats-server 2.9.10';
+
+const ROUTES = { settings: ['-routes'], keys: ['cluster.routes'] };
+
+function inJetStreamCluster(what: string, setting: Present, fix: string): Requirement {
+  return {
+    what: `${what}, which JetStream needs in a cluster`,
+    given: [
+      { settings: ['-js', '-jetstream'], keys: ['jetstream', 'jetstream.*'], value: /^(?!disable|false|off)/ },
+      { settings: ['-cluster'], keys: ['cluster.port', 'cluster.listen'] },
+    ],
+    anyOf: [setting, { keys: ['jetstream.enabled', 'jetstream.enable'], value: /^false/ }],
+    outcome: EXITS,
+    fix,
+    source: 'nats-io/nats-server server/jetstream.go, server/jetstream_cluster.go@1787eee',
+  };
+}
 
 const IMAGE = 'nats';
 const PORTS = { nats: 4222, cluster: 6222, monitor: 8222 };
@@ -95,6 +112,23 @@ export const nats: SoftwareWithClass<keyof typeof PORTS> = {
       },
     ],
     writes: [{ settings: ['-P', '--pid'], keys: ['pid_file'], content: 'its process id', source: RUN }],
+    requires: [
+      inJetStreamCluster(
+        'server name',
+        { settings: ['-n', '-name', '-server_name'], keys: ['server_name'] },
+        'pass --name=$(POD_NAME), with POD_NAME from the field metadata.name',
+      ),
+      inJetStreamCluster(
+        'cluster name',
+        { settings: ['-cluster_name'], keys: ['cluster.name'] },
+        'set name in the cluster block, or pass --cluster_name',
+      ),
+      {
+        ...inJetStreamCluster('routes', ROUTES, 'list the DNS name of each pod under routes in the cluster block'),
+        mentioned: /leaf/i,
+      },
+    ],
+    memberList: { ...ROUTES, onlyOne: NO_JOIN_MEANWHILE, source: LOOPBACK_IS_THE_POD },
   },
   serverClass: {
     name: 'Nats',

@@ -1,4 +1,5 @@
 import { OWN_HOST } from './helpers';
+import { EXITS, LOOPBACK_IS_THE_POD } from './requirements';
 import type { Software } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -11,6 +12,13 @@ const CLUSTERING = 'neo4j/docs-operations modules/ROOT/pages/clustering/setup/de
 function setting(...keys: string[]) {
   return { keys, settings: keys.map((key) => `NEO4J_${key.replaceAll('_', '__').replaceAll('.', '_')}`) };
 }
+
+const MEMBER_LIST = setting(
+  'dbms.cluster.endpoints',
+  'dbms.cluster.discovery.endpoints',
+  'dbms.cluster.discovery.v2.endpoints',
+  'causal_clustering.initial_discovery_members',
+);
 
 function listener(connector: string, port: number) {
   return {
@@ -142,18 +150,25 @@ export const neo4j: Software = {
         source: CLUSTERING,
       },
     ],
-    joins: setting(
-      'dbms.cluster.endpoints',
-      'dbms.cluster.discovery.endpoints',
-      'dbms.cluster.discovery.v2.endpoints',
-      'causal_clustering.initial_discovery_members',
-    ),
+    joins: MEMBER_LIST,
     entryPointVariables: /^NEO4J_[a-z]/,
     bitnami: {
       reads: { configPaths: ['/bitnami/neo4j/conf'] },
       writes: ['/opt/bitnami/neo4j/conf'],
       source: 'bitnami/charts bitnami/neo4j/templates@5165628',
     },
+    requires: [
+      {
+        what: 'accepted license agreement, which the enterprise edition needs',
+        tag: /enterprise/,
+        by: 'entry point',
+        anyOf: [{ settings: ['NEO4J_ACCEPT_LICENSE_AGREEMENT'], value: /^(yes|eval)$/ }],
+        outcome: EXITS,
+        fix: 'if you accept the agreement, set the variable NEO4J_ACCEPT_LICENSE_AGREEMENT to "yes"; otherwise use the community edition',
+        source: 'neo4j/docker-neo4j docker-image-src/5/coredb/docker-entrypoint.sh@9df98ef',
+      },
+    ],
+    memberList: { ...MEMBER_LIST, source: LOOPBACK_IS_THE_POD },
   },
   upgrades,
 };

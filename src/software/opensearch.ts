@@ -1,5 +1,7 @@
 import { CLUSTER_NAME, DATA_ROLE, MASTER_ROLE, NO_NODE_DOWNGRADE, elasticsearch } from './elasticsearch';
 import { dotted } from './helpers';
+import { EXITS, fromSecret } from './requirements';
+import { DISCOVERY, SEED_LIST, firstVoters } from './requirements/search';
 import type { Software } from './software';
 import { bitnamiReadme, firstPassword, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -11,6 +13,8 @@ const NETWORK_HOST = {
   loopback: { withoutFile: `${CONFIG}/opensearch.yml`, fix: 'add network.host: 0.0.0.0 to your opensearch.yml' },
   source: 'opensearch-project/helm-charts charts/opensearch/values.yaml (network.host)',
 };
+const NO_DEMO = { settings: ['DISABLE_INSTALL_DEMO_CONFIG'], value: /^true$/ };
+const NO_SECURITY = { settings: ['DISABLE_SECURITY_PLUGIN'], value: /^true$/ };
 
 export const opensearch: Software = {
   id: 'opensearch',
@@ -117,6 +121,38 @@ export const opensearch: Software = {
       writes: ['/opt/bitnami/opensearch/config'],
       source: 'bitnami/charts bitnami/opensearch/templates@5165628',
     },
+    requires: [
+      {
+        what: 'admin password',
+        tag: /^(?!1\b|2\.(\d|1[01])\b)/,
+        by: 'entry point',
+        anyOf: [
+          { settings: ['OPENSEARCH_INITIAL_ADMIN_PASSWORD'], keys: ['plugins.security.disabled'] },
+          NO_DEMO,
+          NO_SECURITY,
+        ],
+        // The demo configuration is not installed over one of your own.
+        unless: /^[\w.-]+\.ya?ml=[^]*\bplugins\W+security/,
+        outcome: EXITS,
+        fix: `${fromSecret('OPENSEARCH_INITIAL_ADMIN_PASSWORD')}, to a strong password`,
+        source:
+          'opensearch-project/opensearch-build docker/release/config/opensearch/opensearch-docker-entrypoint-2.x.sh@4372bf7',
+      },
+      {
+        what: 'certificate for TLS between its members, although the demo certificates are turned off',
+        by: 'entry point',
+        given: [NO_DEMO],
+        anyOf: [NO_SECURITY, dotted('plugins.security.disabled')],
+        mentioned: /pemcert_filepath|keystore_filepath/,
+        outcome: EXITS,
+        fix: 'set plugins.security.ssl.transport.pemcert_filepath, pemkey_filepath and pemtrustedcas_filepath to files of a Secret',
+        source: 'opensearch-project/security@bb55e64: "Wrong Transport SSL configuration"',
+      },
+      DISCOVERY,
+      { ...firstVoters('cluster.initial_master_nodes'), tag: /^1\b/ },
+      { ...firstVoters('cluster.initial_cluster_manager_nodes'), tag: /^(?!1\b)/ },
+    ],
+    memberList: SEED_LIST,
   },
   upgrades,
 };

@@ -1,3 +1,4 @@
+import { EXITS_WHILE_EMPTY, bitnamiPassword, fromSecret, variableOrFile } from './requirements';
 import type { SoftwareWithClass } from './software';
 import {
   OUR_CLASS,
@@ -149,6 +150,27 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       writes: ['/opt/bitnami/postgresql/conf', '/opt/bitnami/postgresql/tmp'],
       source: 'bitnami/charts bitnami/postgresql/templates@5165628, issue 14578',
     },
+    sameEntryPoint: ['postgis/postgis', 'pgvector/pgvector', 'timescale/timescaledb'],
+    requires: [
+      {
+        what: 'superuser password',
+        // Images from before 2020 start without one.
+        tag: /^(?!9\b|1[01]\.|12\.[0-2]\b)/,
+        by: 'entry point',
+        atFirstStart: true,
+        anyOf: [variableOrFile('POSTGRES_PASSWORD'), { settings: ['POSTGRES_HOST_AUTH_METHOD'], value: /^trust$/ }],
+        outcome: EXITS_WHILE_EMPTY,
+        fix: fromSecret('POSTGRES_PASSWORD'),
+        source: 'docker-library/postgres docker-entrypoint.sh@6edb0a8 (docker_verify_minimum_env)',
+      },
+      {
+        ...bitnamiPassword(
+          ['POSTGRESQL_PASSWORD', 'POSTGRES_PASSWORD'],
+          'bitnami/bitnami-docker-postgresql libpostgresql.sh@9feb666',
+        ),
+        unless: /REPLICATION_MODE=(?!master)/,
+      },
+    ],
   },
   serverClass: {
     name: 'Postgres',

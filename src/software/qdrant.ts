@@ -56,6 +56,17 @@ export const qdrant: Software = {
         source: CONFIG,
       },
     ],
+    requires: [
+      {
+        what: 'address of its own, which a cluster needs',
+        atFirstStart: true,
+        given: [{ settings: ['QDRANT__CLUSTER__ENABLED'], keys: ['cluster.enabled'], value: /^true$/i }],
+        anyOf: [{ settings: ['--uri', '--bootstrap', 'QDRANT_URI', 'QDRANT_BOOTSTRAP'] }],
+        outcome: 'it exits instead of founding the cluster',
+        fix: 'pass --uri with the address of each pod, and --bootstrap with that of the first pod to all others',
+        source: 'qdrant/qdrant src/consensus.rs@74f3e85: "First peer should specify its uri"',
+      },
+    ],
   },
   upgrades,
 };

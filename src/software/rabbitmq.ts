@@ -1,3 +1,4 @@
+import { LOOPBACK_IS_THE_POD, fromSecret } from './requirements';
 import type { Software } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, noDowngrade, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -129,6 +130,20 @@ export const rabbitmq: Software = {
       writes: ['/opt/bitnami/rabbitmq/etc/rabbitmq'],
       source: 'bitnami/charts bitnami/rabbitmq/templates@5165628, issue 8379',
     },
+    requires: [
+      {
+        what: 'shared Erlang cookie',
+        matches: /cluster_formation/,
+        several: true,
+        atFirstStart: true,
+        anyOf: [{ settings: ['RABBITMQ_ERLANG_COOKIE'] }],
+        mentioned: /cookie/i,
+        outcome: 'each pod generates its own, so the members refuse each other and form no cluster',
+        fix: fromSecret('RABBITMQ_ERLANG_COOKIE'),
+        source: 'rabbitmq/rabbitmq-website docs/clustering.md@0acf2a4 (Cookie File Locations)',
+      },
+    ],
+    memberList: { keys: ['cluster_formation.classic_config.nodes.*'], source: LOOPBACK_IS_THE_POD },
   },
   upgrades,
 };

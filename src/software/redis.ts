@@ -1,3 +1,4 @@
+import { BITNAMI_REDIS_PASSWORD, CLUSTER_ADDRESSES, REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, UPGRADE_TEST, bitnamiReadme, peerLogin, peerTls } from './upgrades/common';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
@@ -117,6 +118,8 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
       writes: ['/opt/bitnami/redis/etc'],
       source: 'bitnami/charts bitnami/redis/templates@5165628; bitnami/containers redis-env.sh, run.sh',
     },
+    requires: [...REDIS_REQUIRES, BITNAMI_REDIS_PASSWORD],
+    storedAddresses: CLUSTER_ADDRESSES,
   },
   serverClass: {
     name: 'Redis',

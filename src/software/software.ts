@@ -74,7 +74,9 @@ export interface Voters {
 /** Roles, of which some keep nothing on disk. */
 export interface Roles {
   /** Mount paths of the file that may set them. */
-  readonly file: RegExp;
+  readonly file?: RegExp;
+  /** The names of sets and containers without data, where no setting shows the role. */
+  readonly named?: RegExp;
   /** Alternatives: variables and their values that together leave a member without data. */
   readonly diskless: ReadonlyArray<Readonly<Record<string, RegExp>>>;
 }

@@ -1,7 +1,7 @@
-import type { Condition, SettingNames, Sourced, Tagged } from './fact';
+import type { Condition, Setting, Sourced, Tagged } from './fact';
+import type { MemberList, Requirement, StoredAddresses } from './requirements';
 
-/** A setting. Its `keys` are whole dotted paths, such as `net.bindIp`; in XML, the name of the element. A last part `*` is any name. */
-export type Setting = Omit<SettingNames, 'argument'>;
+export type { Setting };
 
 /** A part of the server's memory. All parts together must fit the container's limit. */
 export interface MemorySetting extends Setting, Condition, Sourced {
@@ -153,4 +153,9 @@ export interface Startup {
   readonly joins?: Setting;
   /** What it appends to the name of a pod to get its host. */
   readonly hostSuffix?: Setting;
+  readonly requires?: readonly Requirement[];
+  readonly memberList?: MemberList;
+  readonly storedAddresses?: StoredAddresses;
+  /** Other images of the project, without their registry, that have the entry point and defaults of the usual one. */
+  readonly sameEntryPoint?: readonly string[];
 }

@@ -1,4 +1,6 @@
 import { OLDER_FORMAT, redis } from './redis';
+import { bitnamiPassword } from './requirements';
+import { REDIS_REQUIRES } from './requirements/redis';
 import type { SoftwareWithClass } from './software';
 import type { Upgrades } from './upgrades/upgrades';
 import { downAcross, isBefore } from './upgrades/version';
@@ -44,6 +46,10 @@ export const valkey: SoftwareWithClass<keyof typeof PORTS> = {
       writes: ['/opt/bitnami/valkey/etc'],
       source: 'bitnami/charts bitnami/valkey/templates@5165628',
     },
+    requires: [
+      ...REDIS_REQUIRES,
+      bitnamiPassword(['VALKEY_PASSWORD'], 'bitnami/containers libvalkey.sh (valkey_validate)'),
+    ],
   },
   serverClass: {
     name: 'Redis',

@@ -1,3 +1,4 @@
+import { EXITS, LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE } from './requirements';
 import type { Software } from './software';
 import { noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
@@ -103,6 +104,25 @@ export const vault: Software = {
       { ...REGISTRATION, verb: 'get', source: 'hashicorp/vault issue 10331' },
       { ...REGISTRATION, verb: 'patch', source: 'hashicorp/vault pull request 12374' },
     ],
+    requires: [
+      {
+        what: 'cluster address, which Raft storage needs',
+        // An image without arguments starts in development mode.
+        commandLine: /^(?!.* -dev\b).*\bserver\b/,
+        given: [{ keys: ['storage.path', 'storage.raft.path'] }],
+        matches: RAFT,
+        anyOf: [{ settings: ['VAULT_CLUSTER_ADDR', 'VAULT_CLUSTER_INTERFACE'], keys: ['cluster_addr'] }],
+        mentioned: /cluster_addr\b/,
+        outcome: EXITS,
+        fix: 'set VAULT_CLUSTER_ADDR to https://$(POD_NAME).<governing Service>:8201, with POD_NAME from the field metadata.name',
+        source: 'hashicorp/vault command/server.go: "Cluster address must be set when using raft storage"',
+      },
+    ],
+    memberList: {
+      keys: ['storage.retry_join.leader_api_addr', 'storage.raft.retry_join.leader_api_addr'],
+      onlyOne: NO_JOIN_MEANWHILE,
+      source: LOOPBACK_IS_THE_POD,
+    },
   },
   upgrades,
 };

@@ -1,9 +1,12 @@
+import { EXITS, LOOPBACK_IS_THE_POD, SEPARATE_SERVERS, YES } from './requirements';
 import type { SoftwareWithClass } from './software';
 import { OUR_CLASS, imageDocs, peerLogin, peerTls } from './upgrades/common';
 import type { Joiner, MemberSteps, ServerStep, Upgrades, VersionLimit } from './upgrades/upgrades';
 import { upAcross } from './upgrades/version';
 
 const TUTORIAL = 'kubernetes/website content/en/examples/application/zookeeper/zookeeper.yaml';
+
+const MEMBER_LIST = { settings: ['ZOO_SERVERS'], keys: ['server.*'] };
 
 const IMAGE = 'zookeeper';
 const PORTS = { client: 2181, follower: 2888, election: 3888, admin: 8080, metrics: 7000 };
@@ -125,6 +128,27 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
       writes: ['/opt/bitnami/zookeeper/conf'],
       source: 'bitnami/charts bitnami/zookeeper/templates@5165628, issue 14855',
     },
+    requires: [
+      {
+        what: 'list of members',
+        by: 'entry point',
+        several: true,
+        anyOf: [MEMBER_LIST, { keys: ['dynamicConfigFile'] }],
+        mentioned: /server\.(\d|\$)/,
+        outcome: SEPARATE_SERVERS,
+        fix: 'set the variable ZOO_SERVERS to an entry server.ID=HOST:2888:3888;2181 for each pod',
+        source: '31z4/zookeeper-docker docker-entrypoint.sh: the default is one server at localhost',
+      },
+      {
+        what: 'setting that requires or waives authentication',
+        by: 'bitnami',
+        anyOf: ['ZOO_ENABLE_AUTH', 'ALLOW_ANONYMOUS_LOGIN'].map((name) => ({ settings: [name], value: YES })),
+        outcome: EXITS,
+        fix: 'set the variable ZOO_ENABLE_AUTH to "yes" with users and passwords, or ALLOW_ANONYMOUS_LOGIN to "yes"',
+        source: 'bitnami/bitnami-docker-zookeeper libzookeeper.sh@4d742c2',
+      },
+    ],
+    memberList: { ...MEMBER_LIST, source: LOOPBACK_IS_THE_POD },
   },
   serverClass: {
     name: 'ZooKeeper',

@@ -46,11 +46,17 @@ test('the startup rules warn of the published manifests that the document lists,
     'altinity-zookeeper-1-probes.yaml memory-fits-limit',
     'altinity-zookeeper-3-emptydir.yaml memory-fits-limit',
     'altinity-zookeeper-3.yaml memory-fits-limit',
+    'gke-hello-redis.yaml member-address-stable',
+    'jaeger-cassandra.yaml member-list-usable',
+    'k8s-e2e-cassandra.yaml member-list-usable',
+    'k8s-examples-cassandra.yaml member-list-usable',
     'mongo-sidecar.yaml discovery-permitted',
     'observatorium-base.yaml memory-fits-limit',
     'observatorium-base.yaml memory-fits-limit',
     'observatorium-local.yaml memory-fits-limit',
     'observatorium-local.yaml memory-fits-limit',
+    'redis-cluster-sanderploegsma.yaml member-address-stable',
+    'thingsboard-aws-cassandra.yaml member-list-usable',
     'thingsboard-aws-valkey.yaml memory-fits-limit',
     'thingsboard-gcp-thirdparty.yaml memory-fits-limit',
     'thingsboard-minikube.yaml memory-fits-limit',
@@ -94,6 +100,36 @@ test.each([
   ['redpanda-job-in-service', 'workload-selector-overlap'],
 ])('the report %s gets %s alone, and its cured file no error or warning', (report, rule) => {
   expect([seriousIn(report), seriousIn(`${report}.fixed`)]).toEqual([[rule], []]);
+});
+
+test.each([
+  ['kafka-voters-on-loopback', 'member-list-usable'],
+  ['pulsar-probe-on-service-port', 'probe-port-exists'],
+  ['elastic-no-initial-masters', 'required-setting-present'],
+  ['valkey-cluster-remembers-ips', 'member-address-stable'],
+  ['zookeeper-on-emptydir', 'data-path-ephemeral'],
+])('the report %s differs from its cured file by a warning of %s', (report, rule) => {
+  const cured = seriousIn(`${report}.fixed`);
+  expect(seriousIn(report).filter((id) => !cured.includes(id))).toEqual([rule]);
+});
+
+test.each([
+  ['false-arbiter', []],
+  ['spare-budget', ['warning pdb-selector-matches']],
+  ['spare-budget.advice-followed', ['error pdb-overlap']],
+  ['percent-majority', []],
+  ['false-shell-variable-in-name', []],
+  ['false-password', []],
+  ['single-replica-info-or-error', []],
+  ['postgres-no-password', ['warning required-setting-present']],
+  ['opensearch-no-admin-password', ['warning required-setting-present']],
+  ['zookeeper-data-on-emptydir', ['warning data-path-ephemeral']],
+  ['zookeeper-emptydir-mounted-twice', ['warning data-path-ephemeral']],
+])('the misjudged input %s gets %j', (name, expected) => {
+  const { findings } = check(`../misjudged/${name}.yaml`);
+  // These small inputs leave out how their pods are spread.
+  const serious = findings.filter(({ severity, ruleId }) => severity !== 'info' && ruleId !== 'spread-present');
+  expect(serious.map(({ severity, ruleId }) => `${severity} ${ruleId}`)).toEqual(expected);
 });
 
 test('a liveness probe that waits five minutes for Postgres gets no warning', () => {

@@ -129,6 +129,63 @@ test.each([
     'members outside the manifests',
     'image: hashicorp/consul, args: [agent, -bootstrap-expect=3, -retry-join=vm.example.com]',
   ],
+  ['required-setting-present', 'variables from a Secret elsewhere', `image: postgres, ${SECRET_ENV}`],
+  ['required-setting-present', 'an image that may bring a password along', 'image: example.org/team/postgres'],
+  ['required-setting-present', 'another build of an extension', 'image: kartoza/postgis'],
+  ['required-setting-present', 'an image from before the password was required', 'image: "postgres:9.6.2"'],
+  ['required-setting-present', 'a command that skips the entry point', 'image: postgres, command: [postgres]'],
+  ['required-setting-present', 'a client of the image', 'image: postgres, args: [psql]'],
+  [
+    'required-setting-present',
+    'variables from a file',
+    'image: mysql, command: [sh, -c, . /vault/secrets/env; exec docker-entrypoint.sh mysqld]',
+  ],
+  [
+    'required-setting-present',
+    'data that an init container copies',
+    'image: postgres, claim: /var/lib/postgresql, init: pg_basebackup -h main -D $PGDATA',
+  ],
+  [
+    'required-setting-present',
+    'data that the script copies',
+    'image: postgres, claim: /var/lib/postgresql, command: [sh, -c, pg_basebackup -D $PGDATA; exec docker-entrypoint.sh postgres]',
+  ],
+  [
+    'required-setting-present',
+    'a claim from a snapshot',
+    'image: postgres, claim: /var/lib/postgresql, objects: [{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data-db-0, namespace: shop }, spec: { dataSource: { name: a } } }]',
+  ],
+  [
+    'required-setting-present',
+    'a configuration in a Secret',
+    'image: "elasticsearch:7.17.28", secret: { mountPath: /usr/share/elasticsearch/config/elasticsearch.yml, subPath: key }',
+  ],
+  [
+    'required-setting-present',
+    'first voters in another workload',
+    'image: "elasticsearch:7.17.28", env: { discovery.seed_hosts: db }, objects: [{ apiVersion: apps/v1, kind: Deployment, spec: { template: { metadata: { labels: { app: db } } } } }]',
+  ],
+  [
+    'required-setting-present',
+    'a security configuration of its own',
+    'image: opensearchproject/opensearch, files: { /usr/share/opensearch/config/opensearch.yml: "plugins.security.ssl.http.enabled: true" }',
+  ],
+  [
+    'member-list-usable',
+    'a list that a script completes',
+    'image: apache/kafka, replicas: 3, env: { KAFKA_CONTROLLER_QUORUM_VOTERS: "0@localhost:9093" }, command: [sh, -c, export KAFKA_CONTROLLER_QUORUM_VOTERS=$(list); exec /etc/kafka/docker/run]',
+  ],
+  [
+    'member-list-usable',
+    'one pod of another set',
+    'image: hashicorp/consul, replicas: 3, args: [agent, -retry-join=server-0.server]',
+  ],
+  ['member-address-stable', 'a cluster without a claim', 'image: redis, replicas: 3, args: [--cluster-enabled, "yes"]'],
+  [
+    'member-address-stable',
+    'a script of the image',
+    'image: redis, replicas: 3, claim: /data, command: [/start, --cluster-enabled, "yes"]',
+  ],
   ['env-reference-defined', 'a command in a script', 'image: a, command: [sh, -c, echo $(HOSTNAME)]'],
   [
     'memory-fits-limit',
@@ -433,4 +490,18 @@ describe('the reader of configuration files', () => {
       { seed: 1 },
     );
   });
+});
+
+test('one pod to join is only a hint for a server that remembers the other members', () => {
+  const objects = sketch('image: cassandra, replicas: 3, env: { CASSANDRA_SEEDS: db-0.db.shop.svc }');
+  expect(findings(rule('member-list-usable'), objects)).toMatchObject([
+    { severity: 'info', fix: 'add further pods, such as db-1.db.shop.svc' },
+  ]);
+});
+
+test('every setting that is missing gets its own finding', () => {
+  expect(messages('required-setting-present', sketch('image: confluentinc/cp-kafka'))).toEqual([
+    'Kafka in container "server" has no process.roles and no ZooKeeper; it exits at every start',
+    'Kafka in container "server" has no advertised listeners; it exits at every start',
+  ]);
 });

@@ -8,6 +8,7 @@ const all = readdirSync(join(__dirname, '../../src/software'))
     (name) =>
       ![
         'fact.ts',
+        'requirements',
         'settings',
         'startup.ts',
         'helpers.ts',

@@ -13,6 +13,7 @@ export const pdbPercentRounding: Rule = {
     for (const budget of budgetViews(all)) {
       const verdict = verdictOn(budget);
       if (verdict?.outcome !== 'fits' || typeof verdict.value !== 'string') continue;
+      if (isMajority(budget.spec.minAvailable)) continue;
       const { pods, desired, allowed } = verdict;
       report({
         object: budget.object,
@@ -21,10 +22,16 @@ export const pdbPercentRounding: Rule = {
           `${verdict.written}: percentages round up, so of ${pods} pods ${desired} must stay and ${allowed} may be evicted`,
           'another number of replicas rounds another way',
         ),
-        fix: `write minAvailable: ${desired} or maxUnavailable: ${allowed}`,
-        correction: { set: { minAvailable: desired, maxUnavailable: allowed } },
+        // A fixed minAvailable would allow more evictions with every replica that is added.
+        fix: `write maxUnavailable: ${allowed} instead`,
+        correction: { set: { maxUnavailable: allowed }, instead: true },
         set: verdict.set,
       });
     }
   },
 };
+
+/** More than half of the pods is a majority at any size, which no fixed number is. */
+function isMajority(minAvailable: unknown): boolean {
+  return typeof minAvailable === 'string' && parseInt(minAvailable, 10) > 50;
+}

@@ -4,8 +4,11 @@ import { budgetViews, setsByNamespace } from '../objects/budget-view';
 import type { SetView } from '../objects/set-view';
 import { cleaned } from '../objects/workloads';
 import type { Json, Rule } from '../rule';
-import { shown } from '../values/json';
+import { map, shown } from '../values/json';
 import { selectorFaults } from '../values/selector-faults';
+
+/** How many sets are compared with one selector. */
+const COMPARED = 20;
 
 export const pdbSelectorMatches: Rule = {
   id: 'pdb-selector-matches',
@@ -31,22 +34,27 @@ export const pdbSelectorMatches: Rule = {
       ) {
         continue;
       }
-      const like = meant ?? known[0];
       // What is copied from a set whose own template lacks it is no second mistake.
       copied ??= new Set(all.sets.map((set) => selectorKey(set.namespace, set.selector)));
       if (copied.has(selectorKey(namespace, selector))) continue;
+      const closest = meant ?? closestSet(selector, known);
       const likely = meant !== undefined && (meant.name === name || resembles(selector, meant));
+      const [covering] = closest.budgets;
+      // Charts often render a budget for a component that is turned off.
+      const isSpare = likely && covering !== undefined;
       report({
         object,
         path: ['spec', 'selector'],
-        severity: 'error',
+        severity: isSpare ? 'warning' : 'error',
         // Unless it looks like a set's, it may be for a workload that is applied from elsewhere.
         outside: !likely,
         message: causing(
-          `the selector ${shown(selector)} matches no pod template of this namespace`,
+          mismatch(selector, closest),
           `the budget counts 0 pods and protects nothing${likely || closedWorld === true ? '' : ', unless its workload is in the cluster already'}`,
         ),
-        fix: `copy the selector of the set, for StatefulSet ${shown(like.name)} ${shown(like.selector)}`,
+        fix: covering
+          ? `remove this budget, or select the workload that it is meant for; StatefulSet ${shown(closest.name)} has the budget ${shown(map(covering.metadata).name)} already`
+          : `copy the selector of the set, for StatefulSet ${shown(closest.name)} ${shown(closest.selector)}`,
         set: meant,
       });
     }
@@ -61,4 +69,25 @@ function selectorKey(namespace: string, selector: Json): string {
 function resembles(selector: Json, { templateLabels }: SetView): boolean {
   const { matchLabels, matchExpressions } = cleaned(selector);
   return [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)].some((key) => key in templateLabels);
+}
+
+/** The labels of a selector that the pods of a set lack, or have with another value. */
+function differingLabels(selector: Json, { templateLabels }: SetView): Array<[string, unknown]> {
+  return Object.entries(cleaned(selector).matchLabels).filter(([key, value]) => templateLabels[key] !== value);
+}
+
+function closestSet(selector: Json, sets: readonly SetView[]): SetView {
+  const distance = (set: SetView) => differingLabels(selector, set).length;
+  return sets.slice(0, COMPARED).reduce((best, set) => (distance(set) < distance(best) ? set : best));
+}
+
+/** Names the labels that differ if others match: a whole selector is cut off before the difference shows. */
+function mismatch(selector: Json, set: SetView): string {
+  const differing = differingLabels(selector, set);
+  if (differing.length === 0 || differing.length === Object.keys(cleaned(selector).matchLabels).length) {
+    return `the selector ${shown(selector)} matches no pod template of this namespace`;
+  }
+  const [[key, value]] = differing;
+  const carried = key in set.templateLabels ? shown(set.templateLabels[key]) : 'no such label';
+  return `the selector matches no pod template of this namespace; it asks for ${key}: ${shown(value)}, where the pods of StatefulSet ${shown(set.name)} have ${carried}`;
 }

@@ -4,6 +4,7 @@ import { commandLine, filesOf } from './container-inputs';
 import { claimNames, isWithin, mountsOf, normalPath } from './mounts';
 import { oncePerContainer } from './per-container';
 import { meets } from './server-conditions';
+import { serverConfigs } from './server-config';
 import type { ContainerView, SetView } from './set-view';
 import { serverOf } from '../../software';
 import { TOOL_PROGRAM } from '../../software/helpers';
@@ -16,6 +17,8 @@ const NO_SETTINGS =
 /** Arguments that name a file of settings. */
 const SETTINGS = /\.(conf|cnf|cfg|ya?ml|json|xml|properties|toml|ini)\b|^--?(config|defaults)[\w.-]*=/;
 const SETTINGS_OPTION = /^--?(config(?!svr)|defaults)[\w.-]*$/;
+/** A setting in a file that may name a data directory. */
+const DATA_SETTING = /dir|path/i;
 
 /** Where the server of a container keeps its data, with what is known of the place. */
 export interface DataPlace extends Omit<DataDirectory, 'directory'> {
@@ -85,6 +88,21 @@ export function mayBeMoved(set: SetView, holder: ContainerView, place: DataPlace
         (SETTINGS.test(word) || SETTINGS_OPTION.test(words[i - 1] ?? '')) &&
         !readable.has(word.slice(word.indexOf('=') + 1)),
     );
+}
+
+/**
+ * Whether the settings that reach the server leave its data in this place. This trusts the list of files that the server reads, where
+ * `mayBeMoved()` suspects every mount, so it is only a reason for a warning.
+ */
+export function seemsToStay(set: SetView, holder: ContainerView, place: DataPlace): boolean {
+  if (!mayBeMoved(set, holder, place)) return true;
+  const config = serverConfigs(set).find((each) => each.holder === holder);
+  if (!config?.isFullyKnown || place.set || holder.container.workingDir) return false;
+  const changesPlace = config.commands.some(({ words }) => /^(cd|ln|mount)$/.test(words[0]?.word ?? ''));
+  const namesOtherPlace = config.files.some(
+    ({ value = '' }) => DATA_SETTING.test(value) && !value.split(/[\s=:"']+/).includes(place.directory),
+  );
+  return !changesPlace && !namesOtherPlace && config.valuesOf(place)?.length === 0;
 }
 
 /** Names of the claim templates, and of the volumes that name a claim. */

@@ -1,4 +1,4 @@
-import { type Literal, type PeerName, literalsOf } from './peer-names';
+import { type Literal, type PeerName, isIncomplete, literalsOf } from './peer-names';
 import type { SetView } from './set-view';
 import { type Json, list, map, text } from '../values/json';
 
@@ -42,7 +42,8 @@ function namesIn({ object, namespace }: SetView, containing: SetView['containers
   const values = valuesOf(containing.container);
   return literals.flatMap(({ literal, path }) => {
     const { expanded, spelling } = expand(literal, values);
-    return [...expanded.matchAll(OWN)].map(({ 0: whole, 1: service, 2: after, index }) => {
+    const complete = [...expanded.matchAll(OWN)].filter((match) => !isIncomplete(match));
+    return complete.map(({ 0: whole, 1: service, 2: after, index }) => {
       const rest = after.split('.').filter(Boolean);
       const end = expanded.slice(index + whole.length);
       return {

@@ -31,6 +31,11 @@ export interface PeerServiceName extends Omit<PeerName, 'ordinal'> {
 /** A name at the start of a word: set, ordinal, Service, what follows. */
 export const NAME = /(?<![\w.-])([a-z0-9-]+)-(0|[1-9]\d*)\.([a-z0-9-]+)((?:\.[a-z0-9-]+)*)(?![\w-])/g;
 
+/** Whether a match is only the start of a name, which a variable or a template completes: `web-0.web-` in `web-0.web-${ROLE}`. */
+export function isIncomplete({ 0: name, index = 0, input = '' }: RegExpMatchArray): boolean {
+  return name.endsWith('-') || /^(\$[({\w]|\{\{)/.test(input.slice(index + name.length, index + name.length + 2));
+}
+
 /** A name of the shape `<set>-<n>.<service>`, of whichever set. */
 export interface PodName extends PeerName {
   readonly owner: string;
@@ -83,7 +88,8 @@ const MANY = 100;
 function namesIn({ literal, object, path, called = '' }: Literal): PodName[] {
   if (!literal.includes('.')) return [];
   const before = lines(literal);
-  const single = [...literal.matchAll(NAME)].map(({ 0: name, 1: owner, 2: ordinal, 3: service, 4: rest, index }) => ({
+  const complete = [...literal.matchAll(NAME)].filter((match) => !isIncomplete(match));
+  const single = complete.map(({ 0: name, 1: owner, 2: ordinal, 3: service, 4: rest, index }) => ({
     object,
     path,
     name,
@@ -104,8 +110,9 @@ function namesIn({ literal, object, path, called = '' }: Literal): PodName[] {
 
 function rangesIn(literal: string, place: Pick<PeerName, 'object' | 'path'>, called: string): PodName[] {
   const before = lines(literal);
-  return [...literal.matchAll(RANGE)].flatMap(
-    ({ 0: name, 1: owner, 2: first, 3: last, 4: service, 5: rest, index }) => {
+  return [...literal.matchAll(RANGE)]
+    .filter((match) => !isIncomplete(match))
+    .flatMap(({ 0: name, 1: owner, 2: first, 3: last, 4: service, 5: rest, index }) => {
       const context = `${called} ${before(index)}`;
       return Array.from(
         { length: Math.min(MANY, Math.max(0, Number(last) - Number(first) + 1)) },
@@ -120,8 +127,7 @@ function rangesIn(literal: string, place: Pick<PeerName, 'object' | 'path'>, cal
         rest: parts(rest),
         context,
       }));
-    },
-  );
+    });
 }
 
 /** Where a pattern last fits; -1 for nowhere. */

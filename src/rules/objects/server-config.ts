@@ -132,6 +132,18 @@ export class ServerConfig extends ContainerConfig {
     return this.hasUnreadableFile || (entries.length === 0 && this.mayHaveOtherKeys) ? undefined : entries;
   }
 
+  /** Whether one of the variables of a setting comes from a Secret that must exist. Its value is not known, but it is set. */
+  takesFromSecret({ settings = [] }: Setting): boolean {
+    return this.serverVariables.some(
+      ({ name, reference }) => settings.includes(name) && reference?.kind === 'Secret' && !reference.fields.optional,
+    );
+  }
+
+  /** Whether the manifests show how the server is started and every configuration file that it reads. */
+  get isFullyKnown(): boolean {
+    return !this.hasUnknownOptions && !this.hasUnreadableFile && !this.mayHaveOtherKeys;
+  }
+
   /** The values of a setting among the arguments of a mounted start script that reads them all, such as that of a server class. */
   givenToScript({ settings = [] }: Setting): readonly Value[] {
     const [program, ...words] = commandLine(this.holder);

@@ -1,7 +1,7 @@
-import { dataPlaces, mayBeMoved } from './data-place';
-import { MountView, claimNames, mountHolding, mountsOf } from './mounts';
-import type { SetView } from './set-view';
-import { SOFTWARE } from '../../software';
+import { type DataPlace, dataPlaces, seemsToStay } from './data-place';
+import { MountView, claimNames, isWithin, mountHolding, mountsOf } from './mounts';
+import type { ContainerView, SetView } from './set-view';
+import { SOFTWARE, startupOf } from '../../software';
 import { NO_SERVER, NO_SERVER_PROGRAM, OTHER_DATABASES, TOOL, TOOL_PROGRAM } from '../../software/helpers';
 import { parseImage } from '../../software/image';
 import { type Json, list, map, text } from '../values/json';
@@ -35,31 +35,33 @@ export function volatileData(set: SetView): VolatileData[] {
   const sources = new Map(
     set.volumes.filter(({ name }) => !claims.has(name)).map((volume) => [volume.name, sourceOf(volume)]),
   );
+  return set.containers
+    .filter((holder) => (!holder.init || holder.sidecar) && mountsOf(holder).some(({ name }) => sources.get(name)))
+    .filter((holder) => !keepsNothing(set, holder.container))
+    .flatMap((holder) => volatileMounts(set, holder, sources))
+    .filter(({ source }) => source !== 'hostPath' || !isPinned(set));
+}
+
+function volatileMounts(
+  set: SetView,
+  holder: ContainerView,
+  sources: ReadonlyMap<string, VolatileData['source'] | undefined>,
+): VolatileData[] {
+  const mounts = mountsOf(holder);
+  const claimed = mounts.filter(({ name }) => claimNames(set).has(name)).map(({ at }) => `${at ?? ''}/`);
+  const mayHaveRoles = mounts.some(({ at = '' }) => ROLES.some(({ file }) => file?.test(at)));
   const found: VolatileData[] = [];
-  for (const holder of set.containers.filter(({ init, sidecar }) => !init || sidecar)) {
-    const mounts = mountsOf(holder);
-    const kept = mounts.filter(({ name }) => claims.has(name)).map(({ at }) => `${at ?? ''}/`);
-    for (const mount of mounts) {
-      const directory = (mount.at ?? '').replace(/\/+$/, '');
-      const source = sources.get(mount.name);
-      const server = serverOf(directory);
-      // What a container may only read is the data of another one.
-      if (
-        !source ||
-        !(server || holdsData(set, mount)) ||
-        mount.mount.readOnly === true ||
-        kept.some((path) => path.startsWith(`${directory}/`))
-      ) {
-        continue;
-      }
-      if ((source === 'hostPath' && isPinned(set)) || keepsNothing(holder.container)) continue;
-      const roles = mounts.some(({ at = '' }) => ROLES.some(({ file }) => file.test(at)));
-      found.push({
-        mount,
-        directory,
-        source,
-        certain: server !== undefined && isServer(holder.container, server, directory) && !roles,
-      });
+  for (const mount of mounts) {
+    const source = sources.get(mount.name);
+    // What a container may only read is the data of another one.
+    if (!source || mount.mount.readOnly === true) continue;
+    const directory = (mount.at ?? '').replace(/\/+$/, '');
+    const claimsBelow = claimed.filter((path) => path.startsWith(`${directory}/`));
+    const server = claimsBelow.length > 0 ? undefined : serverOf(directory);
+    if (server) {
+      found.push({ mount, directory, source, certain: isServer(holder.container, server, directory) && !mayHaveRoles });
+    } else if (holdsData(set, mount, claimsBelow) && !found.some((other) => other.mount.name === mount.name)) {
+      found.push({ mount, directory, source, certain: false });
     }
   }
   return found;
@@ -94,12 +96,19 @@ function isServer(container: Json, server: RegExp, directory: string): boolean {
   );
 }
 
-function keepsNothing(container: Json): boolean {
+function keepsNothing(set: SetView, container: Json): boolean {
   return (
     NO_SERVER.test(last(parseImage(text(container.image) ?? '').repository)) ||
     wordsOf(container).some((word) => NO_SERVER_PROGRAM.test(word)) ||
-    coordinates(container)
+    coordinates(container) ||
+    isNamedWithoutData(set, container)
   );
+}
+
+/** Whether the set or the container is named after a role without data, such as the arbiter of MongoDB. */
+function isNamedWithoutData(set: SetView, container: Json): boolean {
+  const named = startupOf(text(container.image) ?? '')?.software.roles?.named;
+  return [set.name, text(container.name) ?? ''].some((name) => named?.test(name));
 }
 
 /** Whether a member is given roles without data: one that only passes requests on. */
@@ -115,13 +124,13 @@ function coordinates(container: Json): boolean {
 }
 
 /** Whether a recognised server keeps its data on a mount. Caches, monitoring and agents beside another program often do without a claim on purpose. */
-function holdsData(set: SetView, { holder, at }: MountView): boolean {
+function holdsData(set: SetView, { holder, at }: MountView, claimsBelow: readonly string[]): boolean {
+  const isOnMount = (place: DataPlace) =>
+    mountHolding(holder, place.directory)?.at === at && !claimsBelow.some((claim) => isWithin(claim, place.directory));
+  const mustLast = ({ software }: DataPlace) => software.voters !== undefined || software.directories !== undefined;
   return (
     holder === set.containers[0] &&
-    dataPlaces(set, holder).some(
-      (place) =>
-        place.software.voters && mountHolding(holder, place.directory)?.at === at && !mayBeMoved(set, holder, place),
-    )
+    dataPlaces(set, holder).some((place) => mustLast(place) && isOnMount(place) && seemsToStay(set, holder, place))
   );
 }
 

@@ -1,8 +1,9 @@
+import { closedPort } from './closed-port';
 import { causing, explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import { probesOf } from '../objects/probes';
-import type { ContainerView } from '../objects/set-view';
-import type { FieldPath, Json, Rule, Severity } from '../rule';
+import type { ContainerView, SetView } from '../objects/set-view';
+import type { FieldPath, Json, Problem, Rule, Severity } from '../rule';
 import { list, map, shown, text } from '../values/json';
 import { isPortName, isPortNumber, portNames } from '../values/ports';
 
@@ -11,6 +12,7 @@ interface Asking {
   readonly kind: string;
   readonly port: unknown;
   readonly path: FieldPath;
+  readonly toOtherHost: boolean;
 }
 
 /** What comes of a port that is not there. Without an answer a container stays what it was: not ready, not started, or alive. */
@@ -44,61 +46,87 @@ export const probePortExists: Rule = {
       ),
     );
     for (const holder of holders) {
-      const { container } = holder;
-      const names = portNames(container);
-      const numbers = list(container.ports)
-        .map((port) => map(port).containerPort)
-        .filter(isPortNumber);
       const reported = new Set<unknown>();
-      for (const { kind, port, path } of askingOf(holder)) {
-        const name = text(port) ?? '';
-        // Without a letter it is a number in quotes, not a name.
-        if (isPortName(name) && !names.includes(name)) {
-          const [severity, outcome] = OUTCOME[kind];
-          report({
-            object: set.object,
-            path,
-            severity,
-            message: explained(
-              `${kind} of container ${shown(container.name)} uses port ${shown(port)}, which this container does not have`,
-              outcome,
-            ),
-            fix:
-              names.length > 0
-                ? `name one of ${names.join(', ')}, or add a port named ${name}`
-                : `add a port named ${name} to this container`,
-          });
-        }
-        // A server may listen where no port is declared, and often does for health alone: a hint, once a port.
-        if (!isPortNumber(port) || numbers.includes(port) || reported.has(port) || speaksOf(container, Number(port))) {
-          continue;
-        }
-        if (numbers.length === 0 && !declaring.has(port)) continue;
-        reported.add(port);
-        report({
-          object: set.object,
-          path,
-          severity: 'info',
-          ...(declaring.has(port)
-            ? {
-                message: causing(
-                  `${kind} of container ${shown(container.name)} uses port ${String(port)}, which container ${shown(declaring.get(port))} declares`,
-                  `its answer is taken for that of ${shown(container.name)}`,
-                ),
-                fix: `ask a port of ${shown(container.name)}${numbers.length > 0 ? `, which declares ${numbers.join(', ')}` : ''}; keep it if the one answers for the other`,
-              }
-            : {
-                message: explained(
-                  `${kind} of container ${shown(container.name)} uses port ${String(port)}, and the container declares ${numbers.join(', ')}: right if the server listens there too`,
-                  `otherwise ${kind === 'livenessProbe' ? LIVENESS_REFUSED : OUTCOME[kind][1]}`,
-                ),
-                fix: `compare it with the server's own settings; declare port ${String(port)} if it is one of them`,
-              }),
-        });
+      for (const asking of askingOf(holder)) {
+        const problem = isPortNumber(asking.port)
+          ? !reported.has(asking.port) && undeclaredNumber(set, holder, asking, declaring)
+          : unknownName(holder, asking);
+        if (!problem) continue;
+        reported.add(asking.port);
+        report({ object: set.object, path: asking.path, ...problem });
       }
     }
   },
 };
+
+type PortProblem = Omit<Problem, 'object' | 'path'>;
+
+function unknownName({ container }: ContainerView, { kind, port }: Asking): PortProblem | undefined {
+  const name = text(port) ?? '';
+  const names = portNames(container);
+  // Without a letter it is a number in quotes, not a name.
+  if (!isPortName(name) || names.includes(name)) return undefined;
+  const [severity, outcome] = OUTCOME[kind];
+  return {
+    severity,
+    message: explained(
+      `${kind} of container ${shown(container.name)} uses port ${shown(port)}, which this container does not have`,
+      outcome,
+    ),
+    fix:
+      names.length > 0
+        ? `name one of ${names.join(', ')}, or add a port named ${name}`
+        : `add a port named ${name} to this container`,
+  };
+}
+
+/**
+ * A server may listen where no port is declared, and often does for health checks. So this is a hint, unless something shows that the port is closed.
+ *
+ * @param declaring the names of the containers, by the ports that they declare
+ */
+function undeclaredNumber(
+  set: SetView,
+  holder: ContainerView,
+  { kind, port, toOtherHost }: Asking,
+  declaring: ReadonlyMap<unknown, unknown>,
+): PortProblem | undefined {
+  const { container } = holder;
+  const numbers = list(container.ports)
+    .map((each) => map(each).containerPort)
+    .filter(isPortNumber);
+  if (numbers.includes(port) || speaksOf(container, Number(port))) return undefined;
+  const uses = `${kind} of container ${shown(container.name)} uses port ${String(port)}`;
+  if (declaring.has(port)) {
+    return {
+      severity: 'info',
+      message: causing(
+        `${uses}, which container ${shown(declaring.get(port))} declares`,
+        `its answer is taken for that of ${shown(container.name)}`,
+      ),
+      fix: `ask a port of ${shown(container.name)}${numbers.length > 0 ? `, which declares ${numbers.join(', ')}` : ''}; keep it if the one answers for the other`,
+    };
+  }
+  const outcome = kind === 'livenessProbe' ? LIVENESS_REFUSED : OUTCOME[kind][1];
+  const closed = toOtherHost ? undefined : closedPort(set, holder, Number(port));
+  if (closed) {
+    return {
+      severity: 'warning',
+      message: explained(`${uses}, which no container declares: ${closed.reason}`, outcome),
+      fix: `write port: ${closed.intended}`,
+      correction: { value: String(closed.intended) },
+    };
+  }
+  if (numbers.length === 0) return undefined;
+  return {
+    severity: 'info',
+    message: explained(
+      `${uses}, and the container declares ${numbers.join(', ')}: right if the server listens there too`,
+      `otherwise ${outcome}`,
+    ),
+    fix: `compare it with the server's own settings; declare port ${String(port)} if it is one of them`,
+  };
+}
 
 function askingOf(holder: ContainerView): Asking[] {
   const hooks = ['postStart', 'preStop'].map((kind) => ({
@@ -116,6 +144,7 @@ function askingOf(holder: ContainerView): Asking[] {
           kind,
           port: map(handler[action]).port,
           path: [...path, action, 'port'],
+          toOtherHost: Boolean(map(handler[action]).host),
         })),
       )
       // A gRPC probe cannot name its port.

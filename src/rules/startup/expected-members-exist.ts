@@ -1,15 +1,14 @@
-import { startupOf } from '../../software';
 import type { MemberCount } from '../../software/startup';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';
+import { joinsOthers, serversIn } from '../objects/cluster-members';
 import type { Value } from '../objects/container-inputs';
 import { type ObjectSet, namespaceOf } from '../objects/object-set';
 import { integer, most } from '../objects/scale';
 import { meets } from '../objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../objects/server-config';
-import type { SetView } from '../objects/set-view';
 import type { Json, Report, Rule } from '../rule';
-import { list, map, text } from '../values/json';
+import { map } from '../values/json';
 
 export const expectedMembersExist: Rule = {
   id: 'expected-members-exist',
@@ -18,7 +17,7 @@ export const expectedMembersExist: Rule = {
   source: 'confluentinc/cp-helm-charts#236; settings: src/software, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],
   all: (all, report) => {
-    const sets = all.sets.filter((set) => serversIn(set.pod).length > 0 && most(set) > 0);
+    const sets = all.sets.filter((set) => countingServers(set.pod).length > 0 && most(set) > 0);
     if (sets.length === 0) return;
     const pods = podsByServer(all);
     for (const config of sets.flatMap(serverConfigs)) {
@@ -70,18 +69,17 @@ function numberOf(config: ServerConfig, count: MemberCount): (Omit<Value, 'origi
 }
 
 /** The titles of the servers in a pod that may count their members. */
-function serversIn(pod: Json): string[] {
-  const servers = list(map(pod).containers).flatMap(
-    (container) => startupOf(text(container?.image) ?? '')?.software ?? [],
-  );
-  return servers.filter(({ startup }) => startup?.memberCounts).map(({ title }) => title);
+function countingServers(pod: Json): string[] {
+  return serversIn(pod)
+    .filter(({ startup }) => startup?.memberCounts)
+    .map(({ title }) => title);
 }
 
 /** Several workloads of a namespace may form one cluster. */
 function podsByServer(all: ObjectSet): Map<string, number> {
   const pods = new Map<string, number>();
   const add = (object: Json, replicas: number) => {
-    for (const title of new Set(serversIn(map(map(object.spec).template).spec))) {
+    for (const title of new Set(countingServers(map(map(object.spec).template).spec))) {
       const key = `${namespaceOf(object)}/${title}`;
       pods.set(key, (pods.get(key) ?? 0) + replicas);
     }
@@ -89,17 +87,4 @@ function podsByServer(all: ObjectSet): Map<string, number> {
   for (const set of all.sets) add(set.object, most(set));
   for (const deployment of all.ofKind('Deployment')) add(deployment, integer(map(deployment.spec).replicas) ?? 1);
   return pods;
-}
-
-function joinsOthers(config: ServerConfig): boolean {
-  const hosts = (config.valuesOf(config.startup.joins) ?? []).flatMap(({ value }) =>
-    value.includes('provider=k8s') ? [] : value.split(','),
-  );
-  return hosts.some((host) => !isOwnHost(config.set, host));
-}
-
-function isOwnHost({ name, serviceName, services }: SetView, host: string): boolean {
-  const own = ['localhost', '127', name, serviceName, ...services.map((service) => map(service.metadata).name)];
-  const first = /(?:.*[@+])?\W*([\w-]*)/.exec(host)![1];
-  return first === '' || own.includes(first) || first.replace(/-\d+$/, '') === name;
 }

@@ -3,11 +3,14 @@ import { envReferenceDefined } from './env-reference-defined';
 import { expectedMembersExist } from './expected-members-exist';
 import { keyFileMode } from './key-file-mode';
 import { listenAddressReachable } from './listen-address-reachable';
+import { memberAddressStable } from './member-address-stable';
+import { memberListUsable } from './member-list-usable';
 import { memoryFitsLimit } from './memory-fits-limit';
 import { memoryUnitPlausible } from './memory-unit-plausible';
 import { networkPolicyAdmitsPeers } from './network-policy-admits-peers';
 import { peerNameLevels } from './peer-name-levels';
 import { probeSchemeMatches } from './probe-scheme-matches';
+import { requiredSettingPresent } from './required-setting-present';
 import { writtenPathWritable } from './written-path-writable';
 import type { Rule } from '../rule';
 
@@ -22,5 +25,8 @@ export const STARTUP_RULES: readonly Rule[] = [
   discoveryPermitted,
   peerNameLevels,
   expectedMembersExist,
+  requiredSettingPresent,
+  memberListUsable,
+  memberAddressStable,
   networkPolicyAdmitsPeers,
 ];

@@ -1,6 +1,6 @@
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
-import { type DataPlace, dataPlaces, lastingVolumes, mayBeMoved } from '../objects/data-place';
+import { type DataPlace, dataPlaces, lastingVolumes, mayBeMoved, seemsToStay } from '../objects/data-place';
 import { type MountView, isWithin, mountHolding, mountsOf, normalPath } from '../objects/mounts';
 import type { ContainerView, SetView } from '../objects/set-view';
 import type { Rule, Severity } from '../rule';
@@ -33,11 +33,11 @@ export const dataOffClaim: Rule = {
     for (const holder of set.containers.filter(({ init, sidecar }) => !init || sidecar)) {
       for (const place of dataPlaces(set, holder)) {
         const lost = lostOf(set, holder, place);
-        if (lost === undefined || mayBeMoved(set, holder, place)) continue;
+        if (lost === undefined || !seemsToStay(set, holder, place)) continue;
         report({
           object: set.object,
           path: [...lost.mount.path, 'mountPath'],
-          severity: place.inferred ? 'warning' : lost.severity,
+          severity: place.inferred || mayBeMoved(set, holder, place) ? 'warning' : lost.severity,
           message: explained(
             `claim ${shown(lost.mount.name)} is mounted at ${lost.mount.at}, and image ${shown(holder.container.image)} keeps its ${place.second ? 'log of changes' : 'data'} in ${place.directory}${lost.where ?? ''}`,
             lost.why,

@@ -333,7 +333,7 @@ describe('pdb-percent-rounding', () => {
       'minAvailable is "50%": percentages round up, so of 3 pods 2 must stay and 1 may be evicted; ' +
         'another number of replicas rounds another way',
     );
-    expect(finding.fix).toBe('write minAvailable: 2 or maxUnavailable: 1');
+    expect(finding.fix).toBe('write maxUnavailable: 1 instead');
   });
 
   test('fails a percentage of maxUnavailable, which rounds up too', () => {

@@ -1,0 +1,53 @@
+import { type ObjectSet, namespaceOf } from './object-set';
+import type { ServerConfig } from './server-config';
+import type { SetView } from './set-view';
+import { isShared } from './shared-service';
+import { startupOf } from '../../software';
+import type { Software } from '../../software/software';
+import { type Json, list, map, text } from '../values/json';
+
+/** The known servers among the main containers of a pod, in images of any origin. */
+export function serversIn(pod: Json): Software[] {
+  return list(map(pod).containers).flatMap((container) => startupOf(text(container?.image) ?? '')?.software ?? []);
+}
+
+/** Whether a server joins hosts that are not pods or Services of its own set. */
+export function joinsOthers(config: ServerConfig): boolean {
+  const hosts = (config.valuesOf(config.startup.joins) ?? []).flatMap(({ value }) =>
+    value.includes('provider=k8s') ? [] : value.split(','),
+  );
+  return hosts.some((host) => !isOwnHost(config.set, host));
+}
+
+/** Whether the pods of a set are the whole cluster: they join no other host, and no other workload shares their server or their Services. */
+export function isWholeCluster(config: ServerConfig): boolean {
+  const { set, software } = config;
+  const sharesService = set.services.some((service) => isShared(set, service));
+  return (
+    !sharesService && !joinsOthers(config) && workloadCounts(set.all).get(`${set.namespace}/${software.title}`) === 1
+  );
+}
+
+const counted = new WeakMap<ObjectSet, ReadonlyMap<string, number>>();
+
+/** How many workloads of each namespace run each server. A Job with its image may form the cluster. */
+function workloadCounts(all: ObjectSet): ReadonlyMap<string, number> {
+  const known = counted.get(all);
+  if (known) return known;
+  const counts = new Map<string, number>();
+  for (const object of ['StatefulSet', 'Deployment', 'Job'].flatMap((kind) => all.ofKind(kind))) {
+    const titles = serversIn(map(map(object.spec).template).spec).map(({ title }) => title);
+    for (const title of new Set(titles)) {
+      const key = `${namespaceOf(object)}/${title}`;
+      counts.set(key, (counts.get(key) ?? 0) + 1);
+    }
+  }
+  counted.set(all, counts);
+  return counts;
+}
+
+function isOwnHost({ name, serviceName, services }: SetView, host: string): boolean {
+  const own = ['localhost', '127', name, serviceName, ...services.map((service) => map(service.metadata).name)];
+  const first = /(?:.*[@+])?\W*([\w-]*)/.exec(host)![1];
+  return first === '' || own.includes(first) || first.replace(/-\d+$/, '') === name;
+}

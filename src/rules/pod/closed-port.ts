@@ -1,0 +1,51 @@
+import { unreadSources } from '../objects/container-inputs';
+import { bindingsOf, portNumber } from '../objects/listeners';
+import { meets } from '../objects/server-conditions';
+import { serverConfigs } from '../objects/server-config';
+import type { ContainerView, SetView } from '../objects/set-view';
+import { list, map, shown } from '../values/json';
+
+/** Why nothing seems to listen on a port, and where something does. */
+export interface ClosedPort {
+  readonly reason: string;
+  readonly intended: number;
+}
+
+/** For a port that no container declares: the evidence that it is closed. Undefined if the server may well listen there. */
+export function closedPort(set: SetView, holder: ContainerView, port: number): ClosedPort | undefined {
+  if (meets(set, { matches: new RegExp(`(?<![\\d.])${port}(?![\\w.])`) })) return undefined;
+  return portOfService(set, holder, port) ?? portOfNoListener(set, holder, port);
+}
+
+/** A Service that maps the port to another one shows where the container listens. */
+function portOfService({ services }: SetView, { container }: ContainerView, port: number): ClosedPort | undefined {
+  const declared = list(container.ports).map((each) => map(each).containerPort);
+  const mappings = services.flatMap(({ metadata, spec }) =>
+    list(map(spec).ports)
+      .map(map)
+      .map((each) => ({
+        service: map(metadata).name,
+        from: each.port,
+        to: portNumber(container, each.targetPort ?? each.port),
+      })),
+  );
+  if (mappings.some(({ to }) => to === port)) return undefined;
+  const mapping = mappings.find(({ from, to }) => from === port && declared.includes(to));
+  return (
+    mapping && {
+      reason: `that is the port of Service ${shown(mapping.service)}, which a probe does not go through`,
+      intended: Number(mapping.to),
+    }
+  );
+}
+
+/** The ports of a known server are known, if the manifests show all of its settings and no other container may listen. */
+function portOfNoListener(set: SetView, holder: ContainerView, port: number): ClosedPort | undefined {
+  const config = serverConfigs(set).find((each) => each.holder === holder);
+  if (!config?.official || !config.isFullyKnown) return undefined;
+  const hasNeighbour = set.containers.some((other) => other !== holder && (!other.init || other.sidecar));
+  if (hasNeighbour || unreadSources(set, holder).some(({ kind }) => kind === 'ConfigMap')) return undefined;
+  const bound = bindingsOf(config).map((binding) => binding.port);
+  if (bound.length === 0 || [...bound, ...Object.values(config.software.ports ?? {})].includes(port)) return undefined;
+  return { reason: `no setting makes ${config.software.title} listen there`, intended: bound[0] };
+}

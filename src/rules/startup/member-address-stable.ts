@@ -1,0 +1,79 @@
+import type { StoredAddresses } from '../../software/requirements';
+import { explained } from '../../text/message';
+import { SETTINGS, SPEC } from '../constraints/rows';
+import { commandLine, unreadSources, variablesOf } from '../objects/container-inputs';
+import { dataPlaces, lastingVolumes } from '../objects/data-place';
+import { mountHolding, mountsOf } from '../objects/mounts';
+import { most } from '../objects/scale';
+import { meets } from '../objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../objects/server-config';
+import type { Problem, Rule } from '../rule';
+import { list, map, shown } from '../values/json';
+
+export const memberAddressStable: Rule = {
+  id: 'member-address-stable',
+  severity: 'warning',
+  scope: 'set',
+  title: 'a server does not keep the IP addresses of pods on its claim',
+  source: 'valkey-io/valkey-operator#275; servers: src/software, each with its source',
+  dependsOn: [SETTINGS, `${SPEC}.replicas`],
+  set: (set, report) => {
+    // On the network of its node, a pod with a local volume keeps its address. An operator may repair the list.
+    if (most(set) < 2 || set.pod.hostNetwork === true || list(map(set.object.metadata).ownerReferences).length > 0) {
+      return;
+    }
+    for (const config of serverConfigs(set)) {
+      const stored = config.startup.storedAddresses;
+      if (!stored || !config.official || !meets(set, stored) || !isFullyVisible(config)) continue;
+      const place = placeOfPodAddress(config, stored);
+      const claim = place && claimWithData(config);
+      if (claim === undefined) continue;
+      report({
+        ...place!,
+        message: explained(
+          `${config.software.title} stores the IP addresses of the pods in ${stored.file}, on claim ${shown(claim)}`,
+          'pods get new addresses, so after all of them have restarted, the members do not find each other again',
+        ),
+        fix: stored.fix,
+      });
+    }
+  },
+};
+
+/** Whether the manifests show everything that the container runs. A script in the image may correct the addresses. */
+function isFullyVisible(config: ServerConfig): boolean {
+  const { set, holder, startedBy, mountedFiles } = config;
+  if (unreadSources(set, holder).some(({ kind }) => kind === 'ConfigMap')) return false;
+  return (
+    startedBy !== 'unknown' ||
+    commandLine(holder).some(({ word }) => mountedFiles.some(({ name }) => name === word && name.endsWith('.sh')))
+  );
+}
+
+/** Where the manifest makes the server store the address of its pod; undefined if it stores one that lasts. */
+function placeOfPodAddress(
+  config: ServerConfig,
+  { setting }: StoredAddresses,
+): Pick<Problem, 'object' | 'path'> | undefined {
+  const { set, holder } = config;
+  const variables = variablesOf(set, holder).filter(({ field }) => field === 'status.podIP');
+  const isPodAddress = (value: string) =>
+    /hostname -[iI]/.test(value) || variables.some(({ name }) => value.split(/\W+/).includes(name));
+  if (setting) {
+    const value = config.valuesOf(setting)?.find((each) => isPodAddress(each.value));
+    return value && { object: value.object, path: value.path };
+  }
+  const announcesOther =
+    variables.length === 0 && meets(set, { matches: /announce-ip/ }) && !meets(set, { matches: /hostname -[iI]/ });
+  return announcesOther
+    ? undefined
+    : { object: set.object, path: [...holder.path, holder.container.args ? 'args' : 'command'] };
+}
+
+/** The claim that holds the server's data directory, or its first claim if a script chooses the directory. */
+function claimWithData({ set, holder }: ServerConfig): string | undefined {
+  const claims = lastingVolumes(set);
+  const [place] = dataPlaces(set, holder);
+  const mounts = place ? [mountHolding(holder, place.directory) ?? []].flat() : mountsOf(holder);
+  return mounts.find(({ name }) => claims.has(name))?.name;
+}

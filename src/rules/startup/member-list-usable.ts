@@ -1,0 +1,87 @@
+import { explained } from '../../text/message';
+import { SETTINGS, SPEC } from '../constraints/rows';
+import { most } from '../objects/scale';
+import { type ServerConfig, serverConfigs } from '../objects/server-config';
+import type { SetView } from '../objects/set-view';
+import type { Report, Rule } from '../rule';
+import { shown, text } from '../values/json';
+
+const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0)$/;
+/** Programs beside a server that take connections on loopback and pass them on. */
+const TUNNEL = /tunnel|envoy|proxy/i;
+
+export const memberListUsable: Rule = {
+  id: 'member-list-usable',
+  severity: 'warning',
+  scope: 'set',
+  title: 'the list of members that a server joins leads to the other pods, also while one of them is down',
+  source: 'bitnami/charts#14100, #3626; settings: src/software, each with its source',
+  dependsOn: [SETTINGS, `${SPEC}.replicas`],
+  set: (set, report) => {
+    if (most(set) < 2) return;
+    // A server beside the main container often serves only its own pod.
+    const config = serverConfigs(set).find(({ holder }) => holder === set.containers[0]);
+    if (config) checkList(config, report);
+  },
+};
+
+function checkList(config: ServerConfig, report: Report): void {
+  const { set, software } = config;
+  const { memberList } = config.startup;
+  const values = (memberList && config.valuesOf(memberList)) ?? [];
+  const hosts = [...new Set(values.flatMap(({ value }) => hostsIn(value)))];
+  if (!memberList || hosts.length === 0) return;
+  const [{ object, path, name }] = values;
+  const service = set.serviceName ?? '<service>';
+  if (hosts.every((host) => LOOPBACK.test(host)) && !hasTunnel(set)) {
+    report({
+      object,
+      path,
+      message: explained(
+        `${name} lists the members of ${software.title} at ${hosts.join(', ')}, which in a pod is the pod itself`,
+        `the ${most(set)} pods never reach each other, and form no cluster`,
+      ),
+      fix: `list each pod by its DNS name, such as ${set.podName(set.start)}.${service}`,
+    });
+  } else if (memberList.onlyOne && hosts.length === 1 && isPodOf(set, hosts[0])) {
+    const { outcome, bearable } = memberList.onlyOne;
+    report({
+      object,
+      path,
+      severity: bearable ? 'info' : 'warning',
+      message: explained(`${name} names only ${shown(hosts[0])} of the ${most(set)} pods`, outcome),
+      fix: `add further pods, such as ${otherPod(set, hosts[0])}`,
+    });
+  }
+}
+
+/** The hosts in entries such as `0@host:9093`, `name=http://host:2380` and `server.1=host:2888:3888;2181`. */
+function hostsIn(list: string): string[] {
+  return list
+    .replaceAll('[::1]', 'localhost')
+    .replace(/;[\d.:]+(?![\w-]|\.[a-z])/g, '')
+    .split(/[\s,;[\]]+/)
+    .map(
+      (entry) =>
+        entry
+          .split(/:\/\/|[=@]/)
+          .at(-1)!
+          .split(/[:/?]/)[0],
+    )
+    .filter(Boolean);
+}
+
+function hasTunnel({ containers }: SetView): boolean {
+  return containers.slice(1).some(({ container }) => TUNNEL.test(text(container.image) ?? ''));
+}
+
+function isPodOf(set: SetView, host: string): boolean {
+  return /^([a-z0-9-]+)-\d+(\.|$)/.exec(host)?.[1] === set.name;
+}
+
+/** The host of another pod, written in the same way. */
+function otherPod(set: SetView, host: string): string {
+  const [pod, ...domain] = host.split('.');
+  const first = set.podName(set.start);
+  return [pod === first ? set.podName(set.start + 1) : first, ...domain].join('.');
+}

@@ -1,0 +1,89 @@
+import { parseImage } from '../../software/image';
+import type { Present, Requirement } from '../../software/requirements';
+import { explained } from '../../text/message';
+import { SETTINGS } from '../constraints/rows';
+import { isWholeCluster } from '../objects/cluster-members';
+import type { Value } from '../objects/container-inputs';
+import { bindingsOf } from '../objects/listeners';
+import { most } from '../objects/scale';
+import { meets } from '../objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../objects/server-config';
+import { startsEmpty } from '../objects/starts-empty';
+import type { Rule } from '../rule';
+import { uniqueBy } from '../values/collections';
+import { shown } from '../values/json';
+
+export const requiredSettingPresent: Rule = {
+  id: 'required-setting-present',
+  severity: 'warning',
+  title: 'a server has the settings without which it does not start, or its members form no cluster',
+  source: 'elastic/helm-charts#341; settings: src/software, each with its source',
+  dependsOn: [SETTINGS],
+  all: (all, report) => {
+    for (const config of all.sets.flatMap(serverConfigs)) {
+      const { set, holder, software, startup } = config;
+      const missing = (startup.requires ?? []).filter((requirement) => isMissing(config, requirement));
+      for (const { what, outcome, fix } of uniqueBy(missing, (requirement) => requirement.what)) {
+        report({
+          object: set.object,
+          path: [...holder.path, 'env'],
+          set,
+          message: explained(`${software.title} in container ${shown(holder.container.name)} has no ${what}`, outcome),
+          fix,
+        });
+      }
+    }
+  },
+};
+
+/** The cheap questions come first: most servers have what they need. */
+function isMissing(config: ServerConfig, requirement: Requirement): boolean {
+  return (
+    isDemandedByImage(config, requirement) &&
+    (requirement.given ?? []).every((setting) => isPresent(config, setting)) &&
+    requirement.anyOf.every((setting) => isAbsent(config, setting)) &&
+    appliesToSet(config, requirement)
+  );
+}
+
+/** Other images of a server may bring any setting along. */
+function isDemandedByImage(config: ServerConfig, { by, tag }: Requirement): boolean {
+  const { startedBy, build } = config;
+  if (startedBy === 'unknown' || (by !== undefined && startedBy !== 'entry point') || !config.hasTag(tag)) return false;
+  return by === 'bitnami' ? build === 'bitnami' : isImageOfProject(config);
+}
+
+function isImageOfProject({ holder, official, software, startup }: ServerConfig): boolean {
+  const path = parseImage(holder.container.image).repository.split('/');
+  if (startup.sameEntryPoint?.includes(path.slice(-2).join('/'))) return true;
+  return official && !software.builtOn?.includes(path.at(-1)!);
+}
+
+function isPresent(config: ServerConfig, setting: Present): boolean {
+  const values = config.valuesOf(setting);
+  if (values) return values.some((value) => counts(value, setting));
+  return setting.value === undefined && config.takesFromSecret(setting);
+}
+
+function isAbsent(config: ServerConfig, setting: Present): boolean {
+  const mayCount = (value: Value) => counts(value, setting) || value.value.includes('$');
+  // A variable that is empty hides no other way to set it.
+  const ways = [{ keys: setting.keys }, ...(setting.settings ?? []).map((name) => ({ settings: [name] }))];
+  return ways.every((way) => config.valuesOf(way)?.some(mayCount) === false);
+}
+
+function counts({ name, value }: Value, setting: Present): boolean {
+  return setting.value?.test(value) ?? (value !== '' || name.startsWith('-'));
+}
+
+function appliesToSet(config: ServerConfig, requirement: Requirement): boolean {
+  const { set, holder, words } = config;
+  const { commandLine, mentioned, several, exposed, atFirstStart, alone } = requirement;
+  if (!meets(set, requirement)) return false;
+  if (commandLine && !commandLine.test(words.map(({ word }) => word).join(' '))) return false;
+  if (mentioned && (mentioned.test(JSON.stringify(set.pod)) || meets(set, { matches: mentioned }))) return false;
+  // A server beside the main container often serves only its own pod.
+  if (several && (most(set) < 2 || holder !== set.containers[0])) return false;
+  if (exposed && bindingsOf(config).some(({ port, loopback }) => port === exposed && loopback)) return false;
+  return (!atFirstStart || startsEmpty(config)) && (!alone || isWholeCluster(config));
+}
