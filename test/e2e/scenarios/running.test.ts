@@ -68,7 +68,8 @@ describe('choice', () => {
     expect(new Set(SCENARIOS.map(({ name }) => name)).size).toBe(SCENARIOS.length);
     for (const { name, law } of SCENARIOS) {
       expect(name).toMatch(/^[a-z][a-z0-9-]{2,40}$/);
-      expect(law).toMatch(/^[^.]{20,}$/);
+      // One sentence, in which only a version may have dots.
+      expect(law).toMatch(/^([^.]|\.(?=\d)){20,}$/);
     }
   });
 });
