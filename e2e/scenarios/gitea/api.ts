@@ -42,6 +42,11 @@ export class GiteaApi {
     );
   }
 
+  /** Gitea keeps the result in its cache, under the key `Avatar:<hash>`. */
+  public async lookUpAvatar(hash: string): Promise<void> {
+    await this.wget(`avatar/${hash}`);
+  }
+
   private async request(path: string, body?: object): Promise<any> {
     const login = Buffer.from(`${ACCOUNT.name}:${ACCOUNT.password}`).toString('base64');
     const post = body ? ['--header=Content-Type: application/json', `--post-data=${JSON.stringify(body)}`] : [];

@@ -1,4 +1,4 @@
-import { deepStrictEqual, match, ok, strictEqual } from 'assert';
+import { deepStrictEqual, match, strictEqual } from 'assert';
 import { Chart, Cron, Size } from 'cdk8s';
 import { GiteaApi } from './api';
 import { GITEA_IMAGE, giteaImage } from './image';
@@ -177,8 +177,8 @@ class GiteaApp {
     deepStrictEqual(await this.api.issues(), [`#1 ${TITLES[0]}`, `#2 ${TITLES[1]}`]);
     deepStrictEqual(await this.api.health(), { 'cache:ping': 'pass', 'database:ping': 'pass' });
     strictEqual(await this.sql("SELECT rolsuper FROM pg_roles WHERE rolname = 'gitea'"), 'f');
-    const keys = await this.context.exec('cache-0', ['redis-cli', 'dbsize']);
-    ok(Number(keys) > 0, `Gitea has put nothing into the cache: ${keys}`);
+    await this.api.lookUpAvatar('abc');
+    strictEqual(await this.context.exec('cache-0', ['redis-cli', 'exists', 'Avatar:abc']), '1\n');
   }
 
   private async sql(command: string): Promise<string> {
