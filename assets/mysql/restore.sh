@@ -5,6 +5,8 @@ set -euo pipefail
 export LC_ALL=C
 
 file=$1
+# The comment of the accounts that exist only while the dump is loaded.
+STAND_IN='stands in for a definer'
 
 unpacked() {
   gzip -dcf < "$file"
@@ -32,6 +34,26 @@ demote_application_sql() {
   run_built_sql "'UPDATE mysql.user SET ', @none, ' WHERE ', $(quote "$is_administrator")"
 }
 
+# A view on another view cannot be created while the definer of that one is missing, and accounts in the dump are not active yet.
+create_stand_ins() {
+  local lines account
+  # shellcheck disable=SC2016
+  lines=$(unpacked | sed -nE -e 's/^(CREATE USER) .*/\1/p' -e 's,^/\*!50013 DEFINER=(`[^`]*`@`[^`]*`) SQL SECURITY .*,\1,p' | sort -u)
+  [[ -n $lines && $lines != 'CREATE USER'* ]] || return 0
+  while read -r account; do
+    echo "CREATE USER IF NOT EXISTS $account IDENTIFIED BY RANDOM PASSWORD ACCOUNT LOCK COMMENT '$STAND_IN';"
+  done <<< "$lines" | unlogged_client > /dev/null
+  for_stand_ins 'GRANT SELECT, EXECUTE ON *.* TO'
+}
+
+# for_stand_ins STATEMENT: runs it with each of these accounts at its end. A dump with accounts has replaced them all.
+for_stand_ins() {
+  local statements
+  statements=$(client --raw --execute="SELECT CONCAT('$1 ', QUOTE(user), '@', QUOTE(host), ';') FROM mysql.user
+    WHERE user_attributes->>'\$.metadata.comment' = '$STAND_IN'")
+  [ -z "$statements" ] || unlogged_client <<< "$statements"
+}
+
 load() {
   {
     # The server refuses to drop its own schema, as a dump with --add-drop-database asks.
@@ -44,10 +66,14 @@ load() {
 }
 
 # Views, triggers, routines and events fail if the account that has defined them is missing. Each gets a locked one, with the rights to its database.
+# The exception is another host of a user who logs in over the network: the locked account could match first, and shut that user out.
 definers_sql() {
   client --raw <<'END'
-SELECT DISTINCT CONCAT('CREATE USER IF NOT EXISTS ', account, ' IDENTIFIED BY RANDOM PASSWORD ACCOUNT LOCK; GRANT ALL ON `',
-  REPLACE(IF(@@partial_revokes, db, REPLACE(REPLACE(db, '_', '\\_'), '%', '\\%')), '`', '``'), '`.* TO ', account, ';')
+SELECT DISTINCT IF(
+  definer NOT LIKE '%@localhost' AND SUBSTRING_INDEX(definer, '@', 1) IN (SELECT user FROM mysql.user WHERE host = '%' AND account_locked = 'N'),
+  CONCAT('SELECT ', QUOTE(CONCAT('In the database ', db, ', what ', definer, ' has defined fails until you give it another DEFINER.')), ';'),
+  CONCAT('CREATE USER IF NOT EXISTS ', account, ' IDENTIFIED BY RANDOM PASSWORD ACCOUNT LOCK; GRANT ALL ON `',
+    REPLACE(IF(@@partial_revokes, db, REPLACE(REPLACE(db, '_', '\\_'), '%', '\\%')), '`', '``'), '`.* TO ', account, ';'))
 FROM (
   SELECT db, definer, CONCAT(QUOTE(LEFT(definer, CHAR_LENGTH(definer) - CHAR_LENGTH(SUBSTRING_INDEX(definer, '@', -1)) - 1)), '@',
     QUOTE(SUBSTRING_INDEX(definer, '@', -1))) AS account
@@ -66,10 +92,12 @@ create_definers() {
   local statements
   # A dump that has activated its own accounts has locked this script out, and has brought the definers too.
   client --execute='DO 0' 2> /dev/null || return 0
+  for_stand_ins 'DROP USER'
   statements=$(definers_sql)
-  [ -z "$statements" ] || unlogged_client <<< "$statements" > /dev/null
+  [ -z "$statements" ] || unlogged_client <<< "$statements" | sed -n '/^In the database /p'
 }
 
 check_ending
+create_stand_ins
 load
 create_definers

@@ -19,6 +19,11 @@ is_archive() {
   [[ $(head -c 7 <(unpacked 2> /dev/null) | tr -d '\0') =~ ^(PGDMP|toc\.dat) ]]
 }
 
+# A terminal adds them, as with kubectl exec -t. pg_dump escapes the carriage returns in rows, so those stay.
+has_windows_line_ends() {
+  [ "$(head -c 3 <(unpacked 2> /dev/null))" = $'--\r' ]
+}
+
 # An archive goes into the database of the application. Without one, it keeps its own name.
 archive_options() {
   echo --no-tablespaces
@@ -31,6 +36,8 @@ statements() {
     mapfile -t options < <(archive_options)
     # gzip finds damage only at the end, which pg_restore need not read.
     unpacked | { pg_restore --file=- "${options[@]}" && cat > /dev/null; }
+  elif has_windows_line_ends; then
+    unpacked | sed 's/\r$//'
   else
     unpacked
   fi
@@ -78,11 +85,12 @@ prepare_database() {
   if has '^CREATE SCHEMA "?public"?;$'; then private_sql --command='DROP SCHEMA public'; fi
 }
 
-# Prints a statement from the beginning of a dump, unless it would fail on a new server: there is nothing to drop, and
-# postgres exists and must stay a superuser. Postgres 16 refuses most grantors of older servers, and only 17 has that timeout.
+# Prints a statement from the beginning of a dump, unless it would fail on a new server: there is nothing to drop, the database
+# postgres exists, and the role postgres exists and must stay a superuser. Postgres 16 refuses most grantors of older servers, and only 17 has that timeout.
 adapt() {
   case $1 in
     'CREATE ROLE postgres;' | 'CREATE ROLE "postgres";' | 'ALTER ROLE postgres WITH '* | 'ALTER ROLE "postgres" WITH '*) ;;
+    'CREATE DATABASE postgres '*) ;;
     'ALTER ROLE '*) printf '%s\n' "$1" ;;
     'DROP '* | 'ALTER '*' DROP '* | 'CREATE OR REPLACE VIEW '* | 'SELECT pg_catalog.lo_unlink('* | 'SET transaction_timeout = 0;') ;;
     'GRANT '*' GRANTED BY '*) printf '%s;\n' "${1% GRANTED BY *}" ;;
@@ -94,7 +102,7 @@ adapt() {
 adapt_beginning() {
   local line statement
   local complete="^([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
-  local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
+  local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
   while IFS= read -r line; do
     if [[ "$line " =~ $of_beginning ]]; then
       statement=$line
@@ -102,6 +110,7 @@ adapt_beginning() {
       adapt "$statement"
     else
       printf '%s\n' "$line"
+      [[ $line != '-- Name: postgres; Type: DATABASE; '* ]] || continue
       [[ $line =~ ^(--|\\(un)?restrict |$) && ! $line =~ ^--\ (Data\ for\ )?Name:\  ]] || exec cat
     fi
   done
@@ -115,5 +124,7 @@ has '^\\connect ' || prepare_database
 # SQL that somebody has written by hand stays as it is.
 if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then filter=adapt_beginning; else filter='cat'; fi
 statements | $filter | private_sql > /dev/null
+if has '^(ALTER .* OWNER TO |SET SESSION AUTH)'; then names_owners=true; else names_owners=false; fi
 rm "$OUTLINE"
-PGDATABASE=postgres private_sql --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/restored.sql
+PGDATABASE=postgres private_sql --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" \
+  --set names_owners="$names_owners" --file=/scripts/restored.sql

@@ -5,15 +5,15 @@ SET client_min_messages = warning;
 -- Every server of the class has these two roles. On other servers, the application often logs in as a superuser.
 SELECT to_regrole('replication') IS NULL OR to_regrole('postgres_exporter') IS NULL AS is_foreign \gset
 SELECT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND rolsuper) AS was_superuser \gset
--- A user that was a superuser, or did not exist, has no rights of its own to its tables.
+-- A user that was a superuser, or did not exist, has no rights of its own to its tables. Nor has one whose dump names no owners.
 SELECT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database')
-  AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND NOT rolsuper) AS takes_over \gset
+  AND NOT (:'names_owners'::boolean AND EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND NOT rolsuper)) AS takes_over \gset
 
 SELECT format('The dump has no database %s, so the application gets an empty one. It has: %s.', :'app_database', string_agg(datname, ', '))
 FROM pg_database WHERE NOT datistemplate HAVING :'app_database' <> '' AND NOT bool_or(datname = :'app_database');
 
 \if :takes_over
-  SELECT format('CREATE ROLE %I', :'app_user') WHERE NOT :'was_superuser'::boolean \gexec
+  SELECT format('CREATE ROLE %I', :'app_user') WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user') \gexec
   ALTER DATABASE :"app_database" OWNER TO :"app_user";
   \connect :app_database
   SET search_path = pg_catalog;

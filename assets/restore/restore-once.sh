@@ -86,7 +86,8 @@ answer() {
     write_receipt "$2" || return
     [ -z "${ON_DEMAND:-}" ] || rm -f "$copy_folder/wanted" "$BACKUP_FILE"
     echo "done"
-  elif [ "$1" = keep ] && [ "$filled_from" = "$RESTORE_SOURCE" ]; then
+  elif [ "$1" = keep ] && [ "$filled_from" = "$RESTORE_SOURCE" ] && [ -z "${ON_DEMAND:-}" ]; then
+    # The copy of a running server is never kept for a new pod, since clients may have returned to that server in the meantime.
     echo "done"
   elif [ -s "$BACKUP_FILE" ]; then
     echo ready

@@ -7,11 +7,12 @@ import { Scenario } from '../scenario';
 
 const SERVER = { ...SMALL_SERVER, version: VERSION, database: { name: 'shop', credentials } };
 const AS_APPLICATION = 'MYSQL_PWD=$APP_PASSWORD mysql --user=shop --default-character-set=utf8mb4 -BN shop';
-/** The view and the trigger run as an account that only the old server has. */
+/** The views and the trigger run as an account that only the old server has. */
 const FILL = `CREATE USER author; GRANT ALL ON shop.* TO author;
 CREATE TABLE orders (id int PRIMARY KEY, note text, photo blob);
 INSERT INTO orders VALUES (1, 'für Zoë', 0x00FF0A);
-CREATE DEFINER = author VIEW notes AS SELECT note, HEX(photo) AS photo FROM orders;
+CREATE DEFINER = author VIEW all_orders AS SELECT * FROM orders;
+CREATE DEFINER = author VIEW notes AS SELECT note, HEX(photo) AS photo FROM all_orders;
 CREATE DEFINER = author TRIGGER stamp BEFORE INSERT ON orders FOR EACH ROW SET NEW.note = 'stamped';`;
 
 const old = (chart: Chart) =>

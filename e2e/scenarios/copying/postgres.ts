@@ -130,6 +130,8 @@ async function loseTheDisk(site: Site): Promise<void> {
   strictEqual(await psql(site, 'db-0', 'SELECT count(*) FROM orders', AS_APPLICATION), '501');
 }
 
+/** Gives the lines the ends that they have after `kubectl exec -t`. */
+const THROUGH_TERMINAL = "sed 's/$/\\r/'";
 /** Commands that write a dump to their standard output, and the user of `database` that then gets it. */
 const DUMPS = [
   // The options of Bitnami's backup job.
@@ -137,6 +139,9 @@ const DUMPS = [
   ['pg_dump --clean | gzip', 'other'],
   ['pg_dump --format=custom', 'app'],
   ['pg_dump --no-owner --no-privileges', 'app'],
+  // The dump mentions the user, who must still get the tables.
+  ["{ pg_dump --no-owner --no-privileges; echo 'GRANT ALL ON SCHEMA public TO app;'; }", 'app'],
+  [`pg_dumpall | ${THROUGH_TERMINAL}`, 'app'],
 ];
 
 function dumpOfOld(command: string): RestoreSource {
@@ -160,7 +165,9 @@ export const postgresDumps: Scenario = {
   run: async (context) => {
     const site = await Site.open(context);
     await startOldPostgres(site);
-    await mergeServer(site, 'a dump that is cut off', { restoreFrom: dumpOfOld('pg_dump | head -n 400') });
+    await mergeServer(site, 'a dump that is cut off', {
+      restoreFrom: dumpOfOld(`pg_dump | head -n 400 | ${THROUGH_TERMINAL}`),
+    });
     await site.whenWaiting('db-0', 'postgres', /The dump is cut off/);
     for (const [index, [command, user]] of DUMPS.entries()) {
       if (index > 0) {

@@ -896,6 +896,11 @@ data:
       [[ $(head -c 7 <(unpacked 2> /dev/null) | tr -d '\0') =~ ^(PGDMP|toc\.dat) ]]
     }
 
+    # A terminal adds them, as with kubectl exec -t. pg_dump escapes the carriage returns in rows, so those stay.
+    has_windows_line_ends() {
+      [ "$(head -c 3 <(unpacked 2> /dev/null))" = $'--\r' ]
+    }
+
     # An archive goes into the database of the application. Without one, it keeps its own name.
     archive_options() {
       echo --no-tablespaces
@@ -908,6 +913,8 @@ data:
         mapfile -t options < <(archive_options)
         # gzip finds damage only at the end, which pg_restore need not read.
         unpacked | { pg_restore --file=- "${options[@]}" && cat > /dev/null; }
+      elif has_windows_line_ends; then
+        unpacked | sed 's/\r$//'
       else
         unpacked
       fi
@@ -955,11 +962,12 @@ data:
       if has '^CREATE SCHEMA "?public"?;$'; then private_sql --command='DROP SCHEMA public'; fi
     }
 
-    # Prints a statement from the beginning of a dump, unless it would fail on a new server: there is nothing to drop, and
-    # postgres exists and must stay a superuser. Postgres 16 refuses most grantors of older servers, and only 17 has that timeout.
+    # Prints a statement from the beginning of a dump, unless it would fail on a new server: there is nothing to drop, the database
+    # postgres exists, and the role postgres exists and must stay a superuser. Postgres 16 refuses most grantors of older servers, and only 17 has that timeout.
     adapt() {
       case $1 in
         'CREATE ROLE postgres;' | 'CREATE ROLE "postgres";' | 'ALTER ROLE postgres WITH '* | 'ALTER ROLE "postgres" WITH '*) ;;
+        'CREATE DATABASE postgres '*) ;;
         'ALTER ROLE '*) printf '%s\n' "$1" ;;
         'DROP '* | 'ALTER '*' DROP '* | 'CREATE OR REPLACE VIEW '* | 'SELECT pg_catalog.lo_unlink('* | 'SET transaction_timeout = 0;') ;;
         'GRANT '*' GRANTED BY '*) printf '%s;\n' "${1% GRANTED BY *}" ;;
@@ -971,7 +979,7 @@ data:
     adapt_beginning() {
       local line statement
       local complete="^([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
-      local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
+      local of_beginning='^(SET|SELECT pg_catalog\.[a-z_]+\(.*|DROP|ALTER|GRANT|REVOKE|CREATE ROLE|CREATE DATABASE postgres|COMMENT ON|SECURITY LABEL|CREATE OR REPLACE VIEW) '
       while IFS= read -r line; do
         if [[ "$line " =~ $of_beginning ]]; then
           statement=$line
@@ -979,6 +987,7 @@ data:
           adapt "$statement"
         else
           printf '%s\n' "$line"
+          [[ $line != '-- Name: postgres; Type: DATABASE; '* ]] || continue
           [[ $line =~ ^(--|\\(un)?restrict |$) && ! $line =~ ^--\ (Data\ for\ )?Name:\  ]] || exec cat
         fi
       done
@@ -992,8 +1001,10 @@ data:
     # SQL that somebody has written by hand stays as it is.
     if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then filter=adapt_beginning; else filter='cat'; fi
     statements | $filter | private_sql > /dev/null
+    if has '^(ALTER .* OWNER TO |SET SESSION AUTH)'; then names_owners=true; else names_owners=false; fi
     rm "$OUTLINE"
-    PGDATABASE=postgres private_sql --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/restored.sql
+    PGDATABASE=postgres private_sql --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" \
+      --set names_owners="$names_owners" --file=/scripts/restored.sql
   restored.sql: |
     -- Runs after a dump is loaded, and fits its roles to this server. app_user and app_database are empty without the prop database.
     SET search_path = pg_catalog;
@@ -1002,15 +1013,15 @@ data:
     -- Every server of the class has these two roles. On other servers, the application often logs in as a superuser.
     SELECT to_regrole('replication') IS NULL OR to_regrole('postgres_exporter') IS NULL AS is_foreign \gset
     SELECT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND rolsuper) AS was_superuser \gset
-    -- A user that was a superuser, or did not exist, has no rights of its own to its tables.
+    -- A user that was a superuser, or did not exist, has no rights of its own to its tables. Nor has one whose dump names no owners.
     SELECT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database')
-      AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND NOT rolsuper) AS takes_over \gset
+      AND NOT (:'names_owners'::boolean AND EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user' AND NOT rolsuper)) AS takes_over \gset
 
     SELECT format('The dump has no database %s, so the application gets an empty one. It has: %s.', :'app_database', string_agg(datname, ', '))
     FROM pg_database WHERE NOT datistemplate HAVING :'app_database' <> '' AND NOT bool_or(datname = :'app_database');
 
     \if :takes_over
-      SELECT format('CREATE ROLE %I', :'app_user') WHERE NOT :'was_superuser'::boolean \gexec
+      SELECT format('CREATE ROLE %I', :'app_user') WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'app_user') \gexec
       ALTER DATABASE :"app_database" OWNER TO :"app_user";
       \connect :app_database
       SET search_path = pg_catalog;
