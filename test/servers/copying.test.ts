@@ -1,6 +1,8 @@
 import { Size } from 'cdk8s';
 import { rendered, variablesOf } from './support';
 import {
+  Bucket,
+  BucketCredentials,
   Corrections,
   Credentials,
   Etcd,
@@ -142,13 +144,15 @@ describe('the receipt of a restore', () => {
     postgres(props).object('PersistentVolumeClaim', 'db-restore-receipt') !== undefined;
 
   test('only a released kind of source without the corrections and without restoreAttempt lacks it', () => {
+    const credentials = BucketCredentials.fromSecretName('keys');
     const declarations = [
       { restoreFrom, corrections: undefined },
       { restoreFrom },
       { restoreFrom, corrections: undefined, restoreAttempt: 1 },
       { ...from(), corrections: undefined },
+      { restoreFrom: RestoreSource.fromBucket(Bucket.s3({ name: 'backups', credentials })), corrections: undefined },
     ];
-    expect(declarations.map(hasReceipt)).toEqual([false, true, true, true]);
+    expect(declarations.map(hasReceipt)).toEqual([false, true, true, true, true]);
   });
 
   test('it has the storage class of the server', () => {

@@ -1,3 +1,4 @@
+import { lostDiskBesideBucket } from './bucket';
 import { copyMySql } from './mysql';
 import { copyPostgres, postgresDumps } from './postgres';
 import { POSTGRES_MAJORS } from './postgres-majors';
@@ -5,4 +6,11 @@ import { copyRedis } from './redis';
 import { Scenario } from '../scenario';
 
 /** Copies of running servers, restores of foreign dumps, and the major versions of Postgres. */
-export const COPYING: readonly Scenario[] = [copyPostgres, postgresDumps, ...POSTGRES_MAJORS, copyRedis, copyMySql];
+export const COPYING: readonly Scenario[] = [
+  copyPostgres,
+  postgresDumps,
+  ...POSTGRES_MAJORS,
+  copyRedis,
+  copyMySql,
+  lostDiskBesideBucket,
+];

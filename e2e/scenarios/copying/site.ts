@@ -31,7 +31,7 @@ export class Site {
 
   private objects: readonly KubernetesObject[] = [];
 
-  private constructor(public readonly context: Context) {}
+  public constructor(public readonly context: Context) {}
 
   public async merge(what: string, declare: (chart: Chart) => unknown): Promise<void> {
     const { client } = this.context;
