@@ -8,6 +8,7 @@ import {
   Corrections,
   Credentials,
   Etcd,
+  ManifestChecker,
   Postgres,
   PostgresProps,
   Redis,
@@ -41,12 +42,9 @@ const stepOf = (pod: any, name: string) => stepsOf(pod).find((step) => step.name
 
 describe('backups in a bucket', () => {
   test('they need no PVC and no Job that binds one, and raise no finding', () => {
-    const { object, server } = withBackup({ bucket: s3(), verify });
-    expect([object('PersistentVolumeClaim'), object('Job'), server.workload.findings]).toEqual([
-      undefined,
-      undefined,
-      withBackup({ storage: Size.gibibytes(1) }).server.workload.findings,
-    ]);
+    const { object, objects } = withBackup({ bucket: s3(), verify });
+    expect([object('PersistentVolumeClaim'), object('Job')]).toEqual([undefined, undefined]);
+    expect(new ManifestChecker().checkObjects(objects)).toEqual([]);
     expect(namesOf(stepsOf(podOf(object('CronJob', 'db-backup'))))).toEqual([
       'origin',
       'dump',

@@ -39,7 +39,9 @@ async function peaksAfterAdding(site: Site, s3: S3Server, rows: number) {
       peaks.set(`${cronJob}/${step}`, Math.round(Number(reported) / PER_MEBIBYTE));
     }
   }
-  ok(peaks.size === 8, `only these steps were measured: ${[...peaks.keys()]}`);
+  // That step does not wait for the throwaway server, so its figure would be that of a shell.
+  peaks.delete('verify/restore');
+  ok(peaks.size === 7, `only these steps were measured: ${[...peaks.keys()]}`);
   const sizes = await s3.shell(`rclone lsf --format=s :s3:backups/${site.folder}/`);
   const bytes = Math.max(...sizes.trim().split('\n').map(Number));
   context.step(`the backup has ${Math.round(bytes / 2 ** 20)} MiB`);

@@ -212,7 +212,7 @@ export const BACKUPS: readonly Scenario[] = [
   scenario(
     'bucket-memory',
     POSTGRES,
-    'no step of a backup or a trial restore needs much more memory for a backup that is ten times as large',
+    'no step that dumps, uploads or downloads a backup needs much more memory for a backup that is ten times as large',
     flatMemory,
   ),
   roundTrip('redis', REDIS, 3),
