@@ -348,6 +348,21 @@ describe('an object that the StatefulSet uses', () => {
     ],
     ['a Job on its PVC', 'Job repair', [], [job]],
     ['another path of its volume', 'PersistentVolume one, spec.local.path', [volume('/a')], [volume('/b')]],
+    ['a load balancer', 'Service db', [], [service({ type: 'LoadBalancer' })]],
+    [
+      'a first budget',
+      'PodDisruptionBudget db',
+      [],
+      [
+        object(
+          'PodDisruptionBudget',
+          'db',
+          { spec: { selector: { matchLabels: { app: 'db' } }, maxUnavailable: 1 } },
+          {},
+          'policy/v1',
+        ),
+      ],
+    ],
     ['a LimitRange', 'LimitRange small', [], [object('LimitRange', 'small')]],
   ])('%s is listed as %s', (_, field, old, next) => {
     expect(listedBeside(old, next)).toEqual([field]);

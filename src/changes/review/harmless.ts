@@ -34,7 +34,8 @@ export const HARMLESS = {
     reason: 'Nothing is stopped earlier than before',
   },
   moreAccess: {
-    change: 'A port, a toleration, a pull secret, a permission, a network rule or write access is added',
+    change:
+      'A port, a toleration, a pull secret, a permission, a network rule, write access, an internal Service or an object that the pods name is added',
     reason: 'Everything that worked before is still allowed',
   },
   preference: {

@@ -65,7 +65,6 @@ const HARMLESS_IF_ADDED = new Set([
   'ServiceAccount',
   'PersistentVolume',
   'PersistentVolumeClaim',
-  'PodDisruptionBudget',
   'PriorityClass',
   'RuntimeClass',
   'StorageClass',
@@ -78,7 +77,7 @@ export function reviewUsedObject(change: ObjectChange, selected: SelectedLabels)
   const title = `${kind} ${nameOf(next ?? old)}`;
   if (next === undefined) return reviewRemoval(kind, title);
   if (RUNS_PODS.has(kind)) return reviewOtherWorkload(change, title);
-  if (old === undefined && HARMLESS_IF_ADDED.has(kind)) return harmless('moreAccess');
+  if (old === undefined && HARMLESS_IF_ADDED.has(kind) && !isExposed(next)) return harmless('moreAccess');
 
   const prefix = `${title}, `;
   const metadata = reviewMetadata({ kind, prefix, from: oldStored?.metadata, to: newStored.metadata }, selected);
@@ -97,6 +96,10 @@ function reviewRemoval(kind: string, title: string): Concern[] {
   }
   const message = 'is removed; the pods, their clients or their operation may still depend on it';
   return [{ topic: riskOf(kind).topic, field: title, message }];
+}
+
+function isExposed({ kind, spec }: Json): boolean {
+  return kind === 'Service' && ['NodePort', 'LoadBalancer'].includes(spec?.type);
 }
 
 function reviewService(from: Json, to: Json, prefix: string): Concern[] {
@@ -139,7 +142,7 @@ function concernOf(kind: string, field: string, what: string): Concern {
 function riskOf(kind: string): Risk {
   if (Object.hasOwn(RISKS, kind)) return RISKS[kind];
   if (kind === 'Service' || TRAFFIC_POLICY.test(kind)) {
-    return { topic: 'network', risk: 'clients or peers may no longer reach the pods' };
+    return { topic: 'network', risk: 'clients or peers may no longer reach the pods, or others may now' };
   }
   if (AUTOSCALER.test(kind)) {
     return { topic: 'rollout', risk: 'the autoscaler may remove, add or restart pods without regard to their data' };
