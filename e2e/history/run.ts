@@ -15,7 +15,8 @@ const FEWEST_CHANGES = 200;
 
 const OUTCOMES = [
   'nothing to review',
-  'to be reviewed',
+  'only an image to review',
+  'more to review',
   'stopped rightly',
   'stopped falsely',
   'stopped, no label',
@@ -44,7 +45,9 @@ async function compare({ id, prepare }: RealChange): Promise<Result> {
     return { outcome, details: stops };
   }
   const details = notJudged.map(({ name, field, message }) => `${name}: ${field}: ${message}`);
-  return { outcome: details.length > 0 ? 'to be reviewed' : 'nothing to review', details };
+  if (details.length === 0) return { outcome: 'nothing to review', details };
+  const isAboutImages = notJudged.every(({ field }) => field.endsWith(', image'));
+  return { outcome: isAboutImages ? 'only an image to review' : 'more to review', details };
 }
 
 /** Compares the changes of a repository in a clone of its own, which shares the objects and has no files yet. */

@@ -23,6 +23,10 @@ export const STOPS: Readonly<Record<string, Label>> = {
   'thaum-xyz/ankhmorpork 6353bd77f3 apps/homeassistant': REMOVAL,
   'thaum-xyz/ankhmorpork 2e27e80c85 apps/tandoor': REMOVAL,
   'thaum-xyz/ankhmorpork d7c9f8fc96 apps/multimedia': REMOVAL,
+  'thaum-xyz/ankhmorpork f9f37b509a apps/datalake-metrics': {
+    isRight: true,
+    reason: 'a StatefulSet with PVCs is pruned, and a chart that is not rendered here takes its place',
+  },
   'Yolean/kubernetes-kafka e201ea3eeb kafka': SERVICE_NAME,
   'Yolean/kubernetes-kafka 9fc1f6281c kafka': STORAGE_CLASS,
   'Yolean/kubernetes-kafka 9fc1f6281c zookeeper': STORAGE_CLASS,
