@@ -1,0 +1,57 @@
+import { spawnSync } from 'child_process';
+import { readFileSync, writeFileSync } from 'fs';
+import { resolve } from 'path';
+import { parseArgs } from 'util';
+import { manifestFile } from './manifests';
+import { requireCompiled } from './programs';
+
+const PROGRAM = resolve(__dirname, '..', '..', 'bin', 'cdk8s-stateful');
+
+/** Edits of the benchmark's manifests. Each but the first changes every StatefulSet. */
+const EDITS: Readonly<Record<string, (text: string) => string>> = {
+  'one new image': (text) => text.replace('/db:1.2.', '/db:1.2.9'),
+  'a patch release everywhere': (text) => text.replaceAll('/db:1.2.', '/db:1.2.9'),
+  'a variable to review everywhere': (text) =>
+    text.replaceAll('          env:\n', '          env:\n            - name: MODE\n              value: fast\n'),
+};
+
+/** The seconds of CPU that a command takes, in all its threads. Wall time says little on a shared machine. */
+function cpuOf(...args: string[]): number {
+  const script = '"$@" --format json > /dev/null; code=$?; times; exit $code';
+  const { status, stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, PROGRAM, ...args], {
+    encoding: 'utf8',
+    env: { ...process.env, LC_ALL: 'C' },
+  });
+  if (status !== 0) throw new Error(`${args.join(' ')} ended with ${status}: ${stderr}`);
+  return [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
+    (sum, [, min, sec]) => sum + 60 * Number(min) + Number(sec),
+    0,
+  );
+}
+
+function median(values: readonly number[]): number {
+  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
+}
+
+function main(): void {
+  const { n = '1000,3000', rounds = '3' } = parseArgs({
+    options: { n: { type: 'string' }, rounds: { type: 'string' } },
+  }).values;
+  const medianOf = (...args: string[]): number => median(Array.from({ length: Number(rounds) }, () => cpuOf(...args)));
+  requireCompiled();
+  for (const count of n.split(',').map(Number)) {
+    const old = manifestFile(count, 'varied');
+    const check = medianOf('check', old);
+    console.log(`${count} workloads, check: ${check.toFixed(2)} s`);
+    for (const [title, edit] of Object.entries(EDITS)) {
+      const edited = old.replace(/\.yaml$/, '-edited.yaml');
+      writeFileSync(edited, edit(readFileSync(old, 'utf8')));
+      const diff = medianOf('diff', old, edited);
+      console.log(
+        `${count} workloads, diff with ${title}: ${diff.toFixed(2)} s, ${(diff / check).toFixed(2)} times check`,
+      );
+    }
+  }
+}
+
+main();
