@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { BackupProps } from './backup';
+import { addMetrics } from './private/add-metrics';
 import { addBackup } from './private/backups';
 import { TLS, environment, requests, script } from './private/containers';
 import type { ServerDefinition, Variables } from './private/definition';
@@ -83,7 +84,7 @@ export class Etcd extends StatefulServer {
     this.scheme = props.tls ? 'https' : 'http';
     this.checkCompaction();
     this.addServer(this.addShell());
-    set.addMetrics(METRICS.number);
+    addMetrics(set, METRICS.number);
 
     const endpoint = set.addService('client', CLIENT);
     const url = `${this.scheme}://${endpoint.socketAddress}`;

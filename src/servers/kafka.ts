@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { Endpoint } from './endpoint';
+import { addMetrics } from './private/add-metrics';
 import { environment, mebibytes, requests, script, scriptProbe } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
@@ -294,7 +295,7 @@ export class Kafka extends StatefulServer {
       volumeMounts: [tmp, ...set.mounts.scripts],
       resources: { ...requests(50, 32), ...options.resources },
     });
-    set.addMetrics(METRICS.number);
+    addMetrics(set, METRICS.number);
   }
 }
 

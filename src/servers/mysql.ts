@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { IDatabase, AddDatabaseOptions } from './database';
+import { addMetrics } from './private/add-metrics';
 import { AddedDatabases } from './private/added-databases';
 import { type Application, type Login, addApplication } from './private/application';
 import { addBackup } from './private/backups';
@@ -137,7 +138,7 @@ export class MySql extends StatefulServer {
     const application = addApplication(set, props, NAMES);
     const socket = set.emptyDir('run', '/var/run/mysqld');
     this.addServer(application, socket);
-    set.addMetrics(9104, {
+    addMetrics(set, 9104, {
       image: 'prom/mysqld-exporter:v0.17.2',
       // It gets no password: its endpoint /probe would send that to any host that a caller names.
       args: [`--config.my-cnf=${SCRIPTS}/exporter.cnf`, `--mysqld.username=${METRICS_USER}`],

@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { IDatabase, PostgresDatabaseOptions } from './database';
+import { addMetrics } from './private/add-metrics';
 import { AddedDatabases } from './private/added-databases';
 import { type Application, type Login, addApplication } from './private/application';
 import { addBackup } from './private/backups';
@@ -84,7 +85,7 @@ export class Postgres extends StatefulServer {
 
     this.addServer(data, sockets, application);
     this.declareEmptyPorts();
-    set.addMetrics(9187, {
+    addMetrics(set, 9187, {
       image: 'quay.io/prometheuscommunity/postgres-exporter:v0.20.1',
       envVariables: environment({
         DATA_SOURCE_NAME: `host=${SOCKETS} user=postgres_exporter dbname=postgres sslmode=disable`,

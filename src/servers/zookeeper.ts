@@ -1,5 +1,6 @@
 import { Size } from 'cdk8s';
 import { Construct } from 'constructs';
+import { addMetrics } from './private/add-metrics';
 import { BUSYBOX, TLS, environment, requests, script, scriptProbe } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
@@ -150,7 +151,7 @@ export class ZooKeeper extends StatefulServer {
     const client = { name: 'client', number: props.tls ? TLS_PORT : PLAIN_PORT };
     this.checkVersion();
     this.addContainers(client);
-    set.addMetrics(METRICS.number);
+    addMetrics(set, METRICS.number);
 
     const endpoint = set.addService('client', client);
     set.publish({

@@ -6,11 +6,16 @@ import { requests } from './containers';
 import { blockedScrape } from './policy-warnings';
 import type { ServerSet } from './server-set';
 import type { BackupOptions } from '../backup';
-import type { Metrics } from '../metrics';
 
-/** Adds the exporter, admits the scrapers, and tells Prometheus where to find the members. */
-export function addMetrics(set: ServerSet, metrics: Metrics, port: number, exporter?: kplus.ContainerProps): void {
+/**
+ * Adds the exporter, admits the scrapers, and tells Prometheus where to find the members. Does nothing unless the user asks for metrics.
+ *
+ * @param exporter absent if the server's own container has a port called `metrics`
+ */
+export function addMetrics(set: ServerSet, port: number, exporter?: kplus.ContainerProps): void {
   const { workload } = set;
+  const { metrics } = set.props;
+  if (!metrics) return;
   const { image, resources, scrapers = [], labels, interval, alerts } = metrics._options;
   if (exporter) {
     workload.addContainer({

@@ -1,5 +1,6 @@
 // What `Redis` and `RedisCache` share.
 import type * as kplus from 'cdk8s-plus-28';
+import { addMetrics } from './add-metrics';
 import { TLS, environment } from './containers';
 import type { RefusedSetting, Variables } from './definition';
 import type { ServerSet } from './server-set';
@@ -51,7 +52,7 @@ function option(name: string, value: string): string[] {
 
 /** Does nothing unless the user asks for metrics. */
 export function addExporter(set: ServerSet, run: kplus.VolumeMount): void {
-  set.addMetrics(9121, {
+  addMetrics(set, 9121, {
     image: 'oliver006/redis_exporter:v1.99.0',
     envVariables: environment({
       REDIS_ADDR: `unix://${RUN}/redis.sock`,

@@ -2,7 +2,6 @@ import { basename } from 'path';
 import { ApiObject, ApiObjectMetadata, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { addMetrics } from './add-metrics';
 import { configMapWarnings } from './config-map-size';
 import { SCRIPTS, TLS, asset } from './containers';
 import type { Access, AnyServerProps, ServerDefinition } from './definition';
@@ -175,15 +174,6 @@ export class ServerSet {
       this.report(...configMapWarnings({ apiVersion, kind, metadata: object.metadata.toJson(), ...body }));
     }
     return object;
-  }
-
-  /**
-   * Does nothing unless the user asks for metrics.
-   *
-   * @param exporter absent if the server's own container has a port called `metrics`
-   */
-  public addMetrics(port: number, exporter?: kplus.ContainerProps): void {
-    if (this.props.metrics) addMetrics(this, this.props.metrics, port, exporter);
   }
 
   /** Says how clients reach the server. All its names are known by now, so the certificate is requested. */
