@@ -3,6 +3,7 @@ import { nameOf } from './object-names';
 import type { Pair } from './pairs';
 import { APPLIED_BY, type AppliedBy } from '../checker/applied-by';
 import { type Entry, entriesOf } from '../rules/objects/config-sources';
+import { ObjectSet } from '../rules/objects/object-set';
 import type { SetView } from '../rules/objects/set-view';
 import type { Json } from '../rules/rule';
 import { map } from '../rules/values/json';
@@ -13,14 +14,21 @@ const PEM = /^-----BEGIN /;
 
 /**
  * Gives the new Secrets the old values of their generated keys. `helm template` draws new ones each time, while `helm upgrade` lets a chart
- * look up those in the cluster.
+ * look up those in the cluster. A Secret that has nothing to do with a chart was changed by somebody, and stays as it is.
  *
+ * @param workloads the new StatefulSets, and other objects that are ignored
  * @returns the pairs, and the keys that were taken as unchanged
  */
-export function withGeneratedValuesKept(pairs: readonly Pair[]): { pairs: Pair[]; keptKeys: string[] } {
+export function withGeneratedValuesKept(
+  pairs: readonly Pair[],
+  workloads: readonly Json[],
+): { pairs: Pair[]; keptKeys: string[] } {
   const keptKeys: string[] = [];
+  const usedByCharts = secretsUsedBy(workloads.filter(isFromChart));
+  const isSecretOfChart = (object: Json): boolean =>
+    object?.kind === 'Secret' && (isFromChart(object) || usedByCharts.has(nameOf(object)));
   const kept = pairs.map(({ old, next }): Pair => {
-    const keys = old?.kind === 'Secret' && next !== undefined ? keysFollowingGenerated(old, next) : [];
+    const keys = old !== undefined && isSecretOfChart(next) ? keysFollowingGenerated(old, next) : [];
     if (keys.length === 0) return { old, next };
     keptKeys.push(`Secret ${nameOf(next)} (${keys.join(', ')})`);
     const secret = { ...next };
@@ -47,6 +55,12 @@ export function generatedValueHint(old: SetView, next: SetView, value: string, a
       : `${cause}, and by the setting appliedBy, ${APPLIED_BY[appliedBy]} applies the new value; give the chart a fixed value or an existing Secret`;
   }
   return '';
+}
+
+/** Some charts label their StatefulSets and not their Secrets. */
+function secretsUsedBy(workloads: readonly Json[]): Set<string> {
+  const references = new ObjectSet(workloads).sets.flatMap(referencesOf);
+  return new Set(references.filter(({ kind }) => kind === 'Secret').map(({ name }) => name));
 }
 
 function isFromChart(object: Json): boolean {

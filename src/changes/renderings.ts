@@ -42,7 +42,8 @@ export class Renderings {
     this.fileOf = options.fileOf ?? (() => undefined);
     this.paired = paired(before, after);
     if (this.settings.appliedBy === 'helm') {
-      const { pairs: others, keptKeys } = withGeneratedValuesKept(this.paired.others);
+      const workloads = this.paired.pairs.flatMap(({ next }) => next ?? []);
+      const { pairs: others, keptKeys } = withGeneratedValuesKept(this.paired.others, workloads);
       this.paired = { ...this.paired, others };
       this.keptKeys = keptKeys;
     }

@@ -291,6 +291,14 @@ describe('a password that a chart generates', () => {
     });
   });
 
+  test('is still a hazard under Helm if no chart has made the Secret or the StatefulSet', () => {
+    const [from, to] = [old, next].map(([set, ...rest]) => [
+      { ...set, metadata: { ...set.metadata, labels: {} } },
+      ...rest,
+    ]);
+    expect(idsOf(from, to, 'appliedBy: helm')).toEqual(['diff-stored-setting']);
+  });
+
   test('is told apart from one that somebody has changed', () => {
     expect(idsOf(chart('Summer2024x'), chart('Summer2025x'), 'appliedBy: helm')).toEqual(['diff-stored-setting']);
   });
