@@ -265,6 +265,110 @@ describe('a field of the StatefulSet', () => {
   });
 });
 
+describe('a command', () => {
+  const sh = (script: string) => ['sh', '-c', script];
+  const listedFor = (old: string[], next: string[]) => listed({ args: old }, { args: next });
+
+  test.each<[string, string[], string[]]>([
+    ['arguments are joined', ['--dir', '/data'], ['--dir /data']],
+    ['a script is split', sh('serve --dir /data'), ['sh', '-c', 'serve', '--dir', '/data']],
+    ['lines are folded', sh('echo starting\nexec serve\n'), sh('echo starting exec serve\n')],
+    ['a here-document loses its indentation', sh('cat <<E\na:\n  b: 1\nE\nserve'), sh('cat <<E\na:\nb: 1\nE\nserve')],
+    ['the end of a here-document is indented', sh('cat <<E\na\nE\nserve'), sh('cat <<E\na\n  E\nserve')],
+    ['a comment interrupts a continued line', sh('serve \\\n --dir /data'), sh('serve \\\n # Data.\n --dir /data')],
+    ['spaces in quotes change', sh('serve "a b"'), sh('serve "a  b"')],
+    ['Python is indented differently', ['python', '-c', 'if a:\n b\n c'], ['python', '-c', 'if a:\n b\nc']],
+    ['what only looks like a comment changes', ['--motd=a #1'], ['--motd=a #2']],
+    ['a log level changes and lines are folded', sh('a\nserve --log-level info'), sh('a serve --log-level debug')],
+    ['a log level swallows the next option', ['--log-level=info', '--sync'], ['--log-level=debug --sync']],
+  ])('is listed if %s', (_, old, next) => {
+    expect(listedFor(old, next)).toEqual(['container server, args']);
+  });
+
+  test.each<[string, string[], string[]]>([
+    ['a comment at the end of a line changes', sh('serve # a'), sh('serve # b')],
+    ['a line is continued', sh('a && serve --dir /data'), sh('a &&\n\n  serve \\\n  --dir /data\n')],
+    [
+      'a script gets a comment after options',
+      ['bash', '-eo', 'pipefail', '-c', 'a'],
+      ['bash', '-eo', 'pipefail', '-c', '# b\na'],
+    ],
+    ['a log level in a script changes', sh('serve --log-level=info\nb'), sh('serve --log-level=debug\nb')],
+  ])('is not listed if %s', (_, old, next) => {
+    expect(listedFor(old, next)).toEqual([]);
+  });
+});
+
+describe('a mounted file', () => {
+  const messagesFor = (name: string, old: string, next: string, short: Short = {}) => {
+    const [from, to] = [old, next].map((content) => {
+      const [set, configMap] = rendering(short);
+      return [set, { ...configMap, data: { [name]: content } }];
+    });
+    return compare(from, to, { minor: 37 }).notJudged.map(({ message }) => message.split(';')[0]);
+  };
+
+  test.each([
+    ['another interpreter', 'run.sh', '#!/bin/bash\nserve', '#!/bin/sh\nserve'],
+    ['a lost first line', 'run', '#!/bin/bash\nserve', 'serve'],
+    ['a blank line after a backslash', 'run.sh', 'serve \\\n  -a', 'serve \\\n\n  -a'],
+    ['a space after a backslash', 'run.sh', 'serve \\\n  -a', 'serve \\ \n  -a'],
+    ['another comment in a here-document', 'run.sh', 'cat <<E\n#!/bin/sh\nE', 'cat <<E\n#!/bin/bash\nE'],
+    ['a continued setting that is cut off', 'list', 'a=1,\\\n  2', 'a=1,\\\n\n  2'],
+  ])('with %s is listed', (_, name, old, next) => {
+    expect(messagesFor(name, old, next)).toEqual(['changes']);
+  });
+
+  test.each(['#!/bin/sh', '#!/usr/bin/env python3'])(
+    'that begins with %s may get comments and blank lines',
+    (first) => {
+      expect(messagesFor('run', `${first}\na\nb`, `${first}\n# One.\na\n\nb\n`)).toEqual([]);
+    },
+  );
+
+  test.each([
+    ['tokens.csv', 'correct-horse,admin,1', 'purple-monkey,admin,1'],
+    ['ha.cfg', 'hunter2blue admin', 'hunter3green admin'],
+    ['ha.cfg', 'correct-horse admin', 'correct-horse reader'],
+    ['users.json', '{"correct-horse":"a"}', '{"correct-horse":"b"}'],
+    ['app.json', '{"correct-horse":"a"}', '{"purple-monkey":"a"}'],
+    ['app.json', '{"Xw47leakedB9":"a"}', '{"Xw47leakedB9":"b"}'],
+  ])('%s with %s does not have a possible password named as a setting', (name, old, next) => {
+    expect(messagesFor(name, old, next)).toEqual(['changes']);
+  });
+
+  test('that a known server reads has its new settings named', () => {
+    const redis = { image: 'redis:7.4.1', args: ['redis-server', '/etc/server/redis.conf'] };
+    expect(messagesFor('redis.conf', 'hz 10', 'hz 20\nio-threads 2', redis)).toEqual(['changes in hz, io-threads']);
+  });
+});
+
+describe('a Service for one pod', () => {
+  const listedFor = (selector: object) => {
+    const [old, next] = [1, 2].map((targetPort) =>
+      object('Service', 'one', { spec: { selector, ports: [{ port: 1, targetPort }] } }),
+    );
+    return listedBeside([old], [next]);
+  };
+
+  test.each([
+    { 'statefulset.kubernetes.io/pod-name': 'db-0' },
+    { 'app': 'db', 'apps.kubernetes.io/pod-index': '0' },
+    { 'apps.kubernetes.io/pod-index': '0' },
+    { app: 'db', pod: 'db-0' },
+  ])('is reviewed if it selects %j', (selector) => {
+    expect(listedFor(selector)).toEqual(['Service one, spec.ports']);
+  });
+
+  test.each([
+    { 'statefulset.kubernetes.io/pod-name': 'other-0' },
+    { 'app': 'other', 'apps.kubernetes.io/pod-index': '0' },
+    { app: 'db', role: 'proxy' },
+  ])('is not reviewed if it selects %j', (selector) => {
+    expect(listedFor(selector)).toEqual([]);
+  });
+});
+
 describe('an object that the StatefulSet uses', () => {
   const policy = (...ports: number[]) =>
     object(

@@ -4,7 +4,7 @@ import type { ContainerSide } from './set-update';
 import { isLogSetting } from './variables';
 import type { Json } from '../../rules/rule';
 import { list } from '../../rules/values/json';
-import { normalScript } from '../../rules/values/shell-script';
+import { normalScript, significantTokens } from '../../rules/values/shell-script';
 import { dataMounts } from '../data/volumes';
 import { isSame } from '../differences';
 
@@ -12,24 +12,30 @@ import { isSame } from '../differences';
 const OPTION = /^(?:--[A-Za-z][\w.-]*(?==|$)|-[A-Za-z][\w.-]*(?==)|-[A-Za-z]$|-[a-z]+(?:[.-][a-z]+)+$)/;
 /** Options whose value is a setting of its own, as in `postgres -c work_mem=8MB`. */
 const CARRIES_SETTING = /^-[cE]$/;
+const SHELL = /(^|\/)(ba|da|a|k|z)?sh$/;
+/** The option of a shell that takes a script, alone or with others, as in `-ec`. */
+const TAKES_SCRIPT = /^-[a-z]*c[a-z]*$/;
+const ONE_WORD = /^(["']?)\w[\w.,:=*-]*\1$/;
+
+/** An element of a command line as the program gets it, or the tokens of a shell script. */
+type Part = string | readonly Part[];
 
 /** Reviews `command` and `args`. It names options, and never their values. */
 export function reviewCommand(old: ContainerSide, next: ContainerSide): Concern[] {
-  const [from, to] = [wordsOf(old.container), wordsOf(next.container)];
+  const [from, to] = [partsOf(old.container), partsOf(next.container)];
   if (isSame(from, to)) return harmless('sameResult');
+  if (isSame(withoutLogValues(from), withoutLogValues(to))) return harmless('diagnostics');
 
-  const [oldOptions, newOptions] = [optionsIn(from), optionsIn(to)];
+  const [oldOptions, newOptions] = [old, next].map(({ container }) => optionsIn(wordsOf(container)));
   const changed = [...new Set([...oldOptions.keys(), ...newOptions.keys()])].filter(
     (name) => !isSame(oldOptions.get(name), newOptions.get(name)),
   );
-  if (changed.length > 0 && changed.every((name) => isLogOption(name, oldOptions, newOptions))) {
-    return harmless('diagnostics');
-  }
 
   const fields = ['command', 'args'].filter((field) => !isSame(old.container[field], next.container[field]));
   const field = `${next.title}, ${fields.join(' and ')}`;
   const names = changed.filter((name) => name !== '');
-  const what = names.length === 0 ? 'changes' : `changes in ${listed(names)}`;
+  const where = changed.length === 0 ? 'the order, grouping or spacing of its words' : listed(names);
+  const what = where === '' ? 'changes' : `changes in ${where}`;
   const isScript = fields.some((each) => [old, next].some(({ container }) => list(container[each]).some(hasSpaces)));
   if (!changed.includes('') && !isScript) {
     const risk = 'the program may refuse an option, or treat its data or its clients differently';
@@ -42,12 +48,32 @@ export function reviewCommand(old: ContainerSide, next: ContainerSide): Concern[
   return [{ topic: 'command', field, message: `${what}; ${risk}` }];
 }
 
-/** The words of the command line, with scripts split into their words and without their comments. */
-function wordsOf(container: Json): string[] {
+function elementsOf(container: Json): string[] {
   // A command replaces the entry point of the image, and arguments do not, so it matters whether there is one.
   const start = list(container.command).length > 0 ? ['command:'] : [];
-  const words = [...list(container.command), ...list(container.args)].map(String);
-  return [...start, ...words.flatMap((word) => (hasSpaces(word) ? scriptWords(word) : word))];
+  return [...start, ...list(container.command), ...list(container.args)].map(String);
+}
+
+/** Only a shell ignores comments and spacing. Every other element reaches its program exactly as it is written. */
+function partsOf(container: Json): Part[] {
+  const elements = elementsOf(container);
+  const script = indexOfScript(elements);
+  return elements.map((element, i) => (i === script ? significantTokens(element) : element));
+}
+
+/** The position of the script in a command line such as `bash -ec SCRIPT`, or -1. */
+function indexOfScript(elements: readonly string[]): number {
+  const shell = elements.findIndex((element) => SHELL.test(element));
+  if (shell < 0) return -1;
+  const isOperand = (element: string, i: number): boolean =>
+    i > shell && !element.startsWith('-') && !/^-[a-z]*o$/.test(elements[i - 1]);
+  const operand = elements.findIndex(isOperand);
+  return elements.slice(shell, operand).some((element) => TAKES_SCRIPT.test(element)) ? operand : -1;
+}
+
+/** All words of the command line, in which to look for the names of options. */
+function wordsOf(container: Json): string[] {
+  return elementsOf(container).flatMap((element) => (hasSpaces(element) ? scriptWords(element) : element));
 }
 
 function scriptWords(script: string): string[] {
@@ -73,7 +99,18 @@ function optionsIn(words: readonly string[]): Map<string, string[]> {
   return options;
 }
 
-function isLogOption(name: string, ...sides: ReadonlyArray<ReadonlyMap<string, string[]>>): boolean {
-  // A program may not know an option that is new, so only another value is harmless.
-  return isLogSetting(name) && sides.every((options) => options.has(name));
+/** Replaces the values of log options. A program may not know an option that is new, so their names stay. */
+function withoutLogValues(parts: readonly Part[]): Part[] {
+  return parts.map((part, i) => {
+    if (typeof part !== 'string') return withoutLogValues(part);
+    const [, name, value] = /^([\w.-]+)=(.*)$/.exec(part) ?? [];
+    if (name !== undefined && isLogValue(name, value)) return `${name}=`;
+    const before = parts[i - 1];
+    const followsOption = typeof before === 'string' && OPTION.exec(before)?.[0] === before;
+    return followsOption && isLogValue(before, part) ? '' : part;
+  });
+}
+
+function isLogValue(name: string, value: string): boolean {
+  return ONE_WORD.test(value) && isLogSetting(name);
 }

@@ -1,14 +1,16 @@
 import { type Concern, listed } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide, SetUpdate } from './set-update';
+import { changedSettings } from './setting-names';
 import { CREDENTIAL_RISK, delayOf, isLogSetting } from './variables';
 import type { MountedFile } from '../../rules/objects/container-inputs';
 import { isScript } from '../../rules/objects/container-scripts';
-import { push } from '../../rules/objects/selector-index';
-import { configEntries } from '../../rules/values/config-entries';
+import { significantTokens } from '../../rules/values/shell-script';
 import { isSecretName } from '../../secrets';
 import { dataMounts, mountOf } from '../data/volumes';
 import { isSame } from '../differences';
+
+const SHELL_SHEBANG = /^#!.*\b(ba|da|a|k|z)?sh\b/;
 
 /** Reviews the files that a container gets from ConfigMaps and Secrets, by their paths. It names keys, and never their values. */
 export function reviewFiles(old: ContainerSide, next: ContainerSide, update: SetUpdate): Concern[] {
@@ -36,51 +38,37 @@ function reviewFile(from: MountedFile | undefined, to: MountedFile | undefined, 
       from === undefined ? 'the program may begin to use it as a password, a key or a setting' : CREDENTIAL_RISK;
     return [{ topic: 'credentials', field, message: `${what}; ${risk}` }];
   }
-  if (from && to && isSame(significantLines(from), significantLines(to))) return harmless('sameResult');
-  if (isScript(file)) {
+  if (from && to && isSame(significantParts(from), significantParts(to))) return harmless('sameResult');
+  if (isScript(file) || (from && isScript(from))) {
     const access = dataMounts(container.config).length > 0 ? ' with write access to the data' : '';
     return [{ topic: 'command', field, message: `${what}; other commands run${access}` }];
   }
 
-  const settings = from && to ? changedSettings(from, to) : [];
-  if (settings.length > 0 && hasOnlyLogChanges(from!, to!)) return harmless('diagnostics');
+  if (from && to && hasOnlyLogChanges(from, to)) return harmless('diagnostics');
+  const settings = from && to ? changedSettings(from, to, container.config) : [];
   const where = settings.length === 0 ? '' : ` in ${listed(settings)}`;
   const risk = 'the program may refuse the file, or treat its data or its clients differently';
   return [{ topic: 'settings', field, message: `${what}${where}; ${risk}` }];
 }
 
-function significantLines({ value }: MountedFile): string[] {
-  return value
-    .split('\n')
-    .map((line) => line.trimEnd())
-    .filter((line) => line !== '');
+/** What is left of a file without its comments and blank lines. The first line of a script looks like a comment, but chooses the interpreter. */
+function significantParts(file: MountedFile): string[] {
+  if (!isScript(file)) return significantLines(file.value);
+  const shebang = /^#![^\n]*/.exec(file.content)?.[0] ?? '';
+  if (shebang === '' || SHELL_SHEBANG.test(shebang)) return [shebang, ...significantTokens(file.content)];
+  // In other languages, `;` and `//` may begin a line of code.
+  return [shebang, ...significantLines(file.content.replace(/^[ \t]*#.*$/gm, ''))];
+}
+
+/** A backslash continues a line only if nothing follows it, and a blank line or a comment after it ends the continuation. */
+function significantLines(text: string): string[] {
+  const lines = text.split('\n').map((line) => (line.trimEnd().endsWith('\\') ? line : line.trimEnd()));
+  return lines.filter((line, i) => line !== '' || lines[i - 1]?.endsWith('\\'));
 }
 
 /** This reads lines, because the reader of settings skips what it does not understand. */
 function hasOnlyLogChanges(from: MountedFile, to: MountedFile): boolean {
   const isLogLine = (line: string): boolean => isLogSetting(/^\s*"?([\w.-]+)"?[\s:=]+"?\w+"?,?$/.exec(line)?.[1] ?? '');
-  const [old, next] = [from, to].map((file) => significantLines(file).filter((line) => !isLogLine(line)));
+  const [old, next] = [from, to].map((file) => significantLines(file.value).filter((line) => !isLogLine(line)));
   return isSame(old, next);
-}
-
-/** Many StatefulSets may share one ConfigMap, so each of its files is parsed once. */
-const parsedFiles = new WeakMap<object, Map<unknown, ReadonlyMap<string, string[]>>>();
-
-function changedSettings(from: MountedFile, to: MountedFile): string[] {
-  const [old, next] = [settingsOf(from), settingsOf(to)];
-  return [...new Set([...next.keys(), ...old.keys()])].filter((key) => !isSame(old.get(key), next.get(key)));
-}
-
-function settingsOf({ object, path, value }: MountedFile): ReadonlyMap<string, string[]> {
-  const files = parsedFiles.get(object) ?? new Map<unknown, ReadonlyMap<string, string[]>>();
-  parsedFiles.set(object, files);
-  if (!files.has(path.at(-1))) {
-    const settings = new Map<string, string[]>();
-    for (const entry of configEntries(value)) {
-      // A word that stands alone on its line may be a value.
-      if (entry.value !== '') push(settings, entry.key, entry.value);
-    }
-    files.set(path.at(-1), settings);
-  }
-  return files.get(path.at(-1))!;
 }

@@ -1,3 +1,4 @@
+import { CONTROLLER_LABELS, POD_NAME_LABEL } from '../../identity/labels';
 import { CLUSTER_SCOPED, namespaceOf } from '../../rules/objects/object-set';
 import { accountOf } from '../../rules/objects/permissions';
 import { referencesOf as requiredObjectsOf } from '../../rules/objects/references';
@@ -5,6 +6,7 @@ import { push } from '../../rules/objects/selector-index';
 import type { SetView } from '../../rules/objects/set-view';
 import type { Json } from '../../rules/rule';
 import { list, map } from '../../rules/values/json';
+import { mapSelects } from '../../rules/values/selector';
 import { referencesOf } from '../data/configuration';
 import { nameOf } from '../object-names';
 import { productsOf } from '../producers';
@@ -27,7 +29,7 @@ export class Users {
     const { kind } = object;
     const spec = map(object.spec);
     if (kind === 'Service') {
-      return [...all.setsServedBy(namespace, spec.selector), ...this.named(kind, namespace, nameOf(object))];
+      return [...this.ofSelector(namespace, map(spec.selector)), ...this.named(kind, namespace, nameOf(object))];
     }
     if (kind === 'PodDisruptionBudget') return all.setsSelectedBy(namespace, spec.selector);
     if (kind === 'PersistentVolumeClaim') return this.ofClaim(namespace, nameOf(object));
@@ -46,6 +48,26 @@ export class Users {
     return [{ kind, name: nameOf(object) }, ...productsOf(object)].flatMap((each) =>
       this.named(each.kind, namespace, each.name),
     );
+  }
+
+  /** A Service for one pod selects by a label that the template lacks: the controller adds it, or a script that labels the pod with its name. */
+  private ofSelector(namespace: string, selector: Json): readonly SetView[] {
+    const { all } = this.rendering;
+    const byTemplate = all.setsServedBy(namespace, selector);
+    if (byTemplate.length > 0) return byTemplate;
+
+    const ownersOfPod = (value: unknown): readonly SetView[] =>
+      this.named('StatefulSet', namespace, /^(.+)-\d+$/.exec(String(value))?.[1] ?? '');
+    const labels = Object.entries(selector);
+    const shared = labels.filter(([key, value]) => !CONTROLLER_LABELS.includes(key) && ownersOfPod(value).length === 0);
+    if (shared.length === labels.length) return [];
+    const owners = labels.flatMap(([, value]) => ownersOfPod(value));
+    const matchLabels = Object.fromEntries(shared);
+    if (owners.length > 0) {
+      return owners.filter((set) => shared.length === 0 || mapSelects(matchLabels, set.templateLabels));
+    }
+    // The pod that it names belongs to a StatefulSet that is not in the manifests.
+    return POD_NAME_LABEL in selector ? [] : all.setsSelectedBy(namespace, { matchLabels });
   }
 
   private ofClaim(namespace: string, name: string): readonly SetView[] {

@@ -61,6 +61,8 @@ const CLOSES = new Map<string, ReadonlyArray<Block['kind']>>([
   ['}', ['braces', 'function']],
 ]);
 const PARTS: ReadonlySet<string> = new Set(['do', 'then', 'else', 'elif']);
+/** After these operators, the end of a line means nothing. */
+const CONTINUES: ReadonlySet<string> = new Set(['\n', '&&', '||', '|']);
 const CONDITIONAL: ReadonlySet<string> = new Set(['until', 'while', 'if']);
 
 /** Whether a command may end the script, or a loop of it. */
@@ -93,6 +95,21 @@ export function normalScript(script: string): string {
     return operator ?? `${word} `;
   });
   return parts.join('');
+}
+
+/**
+ * The words, operators and here-documents of a script. Two scripts with the same tokens do the same: they differ only in comments, blank lines,
+ * indentation and continued lines.
+ */
+export function significantTokens(script: string): string[] {
+  // To a shell, a carriage return or a non-breaking space is part of a word.
+  if (/[^\S \t\n]/.test(script)) return [script];
+  const significant: string[] = [];
+  for (const { word, operator, written } of tokens(script)) {
+    const endsNothing = operator === '\n' && CONTINUES.has(significant.at(-1) ?? '\n');
+    if (!endsNothing) significant.push((word ?? operator ?? written)!);
+  }
+  return significant.at(-1) === '\n' ? significant.slice(0, -1) : significant;
 }
 
 /** A command that is run without a shell. */
@@ -277,6 +294,8 @@ interface Token {
   readonly operator?: string;
   /** The text of a here-document. */
   readonly document?: string;
+  /** A here-document with its last line, which ends it only if it is indented correctly. */
+  readonly written?: string;
 }
 
 const OPERATOR = /;;|&&|\|\||[;\n&|()]/y;
@@ -303,9 +322,8 @@ function* tokens(script: string): Generator<Token> {
       for (const end of operator === '\n' ? here.splice(0) : []) {
         const start = at;
         at = behind(script, at, end);
-        yield {
-          document: script.slice(start, at).replace(/(?<=^|\n).*$/, (last) => (last.trim() === end ? '' : last)),
-        };
+        const written = script.slice(start, at);
+        yield { written, document: written.replace(/(?<=^|\n).*$/, (last) => (last.trim() === end ? '' : last)) };
       }
       yield { operator };
     } else {
