@@ -27,6 +27,9 @@ FROM pg_database WHERE datname = :'database' \gset
     UNION ALL SELECT tableoid, oid, stxowner, 'STATISTICS' FROM pg_statistic_ext
     UNION ALL SELECT tableoid, oid, cfgowner, NULL FROM pg_ts_config
     UNION ALL SELECT tableoid, oid, dictowner, NULL FROM pg_ts_dict
+    -- Only a superuser can own a publication of all tables, or of all in a schema.
+    UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
+      WHERE NOT puballtables AND oid NOT IN (SELECT pnpubid FROM pg_publication_namespace)
     UNION ALL SELECT 'pg_largeobject'::regclass::oid, oid, lomowner, NULL FROM pg_largeobject_metadata
   )
   SELECT format('ALTER %s %s OWNER TO %I', coalesce(kind, named.type), named.identity, :'user')

@@ -17,6 +17,12 @@ FROM pg_database WHERE datname = :'database' \gset
   SELECT format('REVOKE ALL ON TABLE %s FROM %I CASCADE', oid::regclass, :'user'), format('GRANT SELECT ON TABLE %s TO %I', oid::regclass, :'user')
   FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't' AND pg_get_userbyid(relowner) = :'owner' \gexec
 
+  SELECT format('REVOKE %s FROM %I%s CASCADE', roleid::regrole, :'user',
+    CASE WHEN current_setting('server_version_num')::int >= 160000 THEN ' GRANTED BY ' || grantor::regrole END)
+  FROM pg_auth_members WHERE pg_get_userbyid(member) = :'user' AND EXISTS (
+    SELECT FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'f') AND pg_get_userbyid(relowner) = :'owner'
+      AND has_table_privilege(roleid, pg_class.oid, 'INSERT, UPDATE, DELETE, TRUNCATE')) \gexec
+
   BEGIN;
   SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, :'user') FROM pg_namespace WHERE pg_get_userbyid(nspowner) IN (:'owner', 'pg_database_owner') \gexec
   ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" GRANT USAGE ON SCHEMAS TO :"user";

@@ -3,6 +3,9 @@ SELECT format('CREATE ROLE %I', :'user') WHERE NOT EXISTS (SELECT FROM pg_roles 
 
 SELECT format('ALTER ROLE %I NOSUPERUSER NOCREATEROLE NOREPLICATION NOBYPASSRLS', rolname) FROM pg_roles WHERE rolname = :'user' AND rolsuper \gexec
 
+-- A replication connection can copy the files of all databases.
+SELECT format('ALTER ROLE %I NOREPLICATION', rolname) FROM pg_roles WHERE rolname = :'user' AND rolreplication \gexec
+
 -- Before Postgres 16, a role with CREATEROLE can make itself a member of almost any other.
 SELECT format('ALTER ROLE %I NOCREATEROLE', rolname) FROM pg_roles
 WHERE rolname = :'user' AND rolcreaterole AND current_setting('server_version_num')::int < 160000 \gexec

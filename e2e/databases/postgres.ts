@@ -161,11 +161,13 @@ export const POSTGRES_CASES: Readonly<Record<string, (server: LocalPostgres) => 
     await server.asAdministrator(
       'postgres',
       `CREATE ROLE old SUPERUSER CREATEROLE PASSWORD 'old' VALID UNTIL '2020-01-01'; CREATE ROLE admin; CREATE ROLE auth;
-       GRANT postgres, pg_read_all_data, shop TO old; CREATE DATABASE old; CREATE ROLE writer LOGIN`,
+       GRANT postgres, pg_read_all_data, shop TO old; CREATE DATABASE old; CREATE ROLE writer LOGIN REPLICATION;
+       CREATE ROLE editors ROLE writer`,
     );
     await server.asAdministrator(
       'old',
-      `${OLD_SCHEMA} CREATE TABLE of_admin (); ALTER TABLE of_admin OWNER TO admin; GRANT ALL ON "Old Orders" TO writer;
+      `${OLD_SCHEMA} CREATE TABLE of_admin (); ALTER TABLE of_admin OWNER TO admin; GRANT ALL ON "Old Orders" TO writer, editors;
+       CREATE PUBLICATION some_tables; CREATE PUBLICATION all_tables FOR ALL TABLES;
        CREATE SCHEMA AUTHORIZATION auth CREATE TABLE users ()`,
     );
     const add = (db: Postgres) => db.addDatabase('old', secret('old')).addReadOnlyUser('writer', secret('bi'));
@@ -177,6 +179,11 @@ export const POSTGRES_CASES: Readonly<Record<string, (server: LocalPostgres) => 
     match((await server.as('old', 'new', 'shop', 'SELECT 1')).output, /permission denied for database "shop"/);
     strictEqual(succeeded(await server.as('writer', 'bi', 'old', 'SELECT count(*) FROM "Old Orders"')), '2');
     match((await server.as('writer', 'bi', 'old', 'DELETE FROM "Old Orders"')).output, /permission denied/);
+    strictEqual(
+      await server.asAdministrator('old', "SELECT rolreplication FROM pg_roles WHERE rolname = 'writer'"),
+      'f',
+    );
+    succeeded(await server.as('old', 'new', 'old', 'ALTER PUBLICATION some_tables ADD TABLE "Old Orders"'));
   },
 
   'a database that was there keeps its default rights, which show no table to other users': async (server) => {

@@ -1,7 +1,16 @@
 import { Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
-import { Corrections, Credentials, ManifestChecker, MySql, Postgres, PostgresProps, Tls } from '../../src';
+import {
+  Corrections,
+  Credentials,
+  ManifestChecker,
+  MySql,
+  Postgres,
+  PostgresProps,
+  RestoreSource,
+  Tls,
+} from '../../src';
 
 const secret = (name: string) => ({ credentials: Credentials.fromSecretName(name) });
 const BASE = { corrections: Corrections.V1, storage: Size.gibibytes(5), ...secret('admin') };
@@ -140,4 +149,11 @@ test.each<[string, (db: Postgres) => unknown, Partial<PostgresProps>?, string?]>
   ['give the server a shorter name', addShop, {}, 'a'.repeat(43)],
 ])('the synth says: %s', (message, ...args) => {
   expect(() => postgres(...args)).toThrow(message);
+});
+
+test('beside restoreFrom, a refused name comes with the warning that another one gives an empty database', () => {
+  const restoreFrom = RestoreSource.fromServer({ host: 'old', ...secret('old') });
+  expect(() => postgres((db) => db.addDatabase('my-app', secret('shop')), { restoreFrom })).toThrow(
+    'if the old database has this name, another name gives an empty database, so bring the data with a dump',
+  );
 });

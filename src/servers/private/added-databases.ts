@@ -39,7 +39,7 @@ export class AddedDatabases {
     const { credentials, user = database, extensions = [] } = options ?? {};
     const field = `addDatabase(${JSON.stringify(database)})`;
     const grant: Grant = { access: 'owner', database, user, extensions };
-    const ofName = nameProblem(field, database, this.server.limits.name);
+    const ofName = this.withRestoreAdvice(nameProblem(field, database, this.server.limits.name));
     const ofUser =
       ofName && user === database ? undefined : nameProblem(`${field}.user`, user, this.server.limits.user);
     this.add(field, grant, credentials, [
@@ -61,6 +61,14 @@ export class AddedDatabases {
       repeated,
     ]);
     return new DatabaseUser(this, database, user, credentials);
+  }
+
+  /** A copied database keeps its name, so another name would give the application an empty one. */
+  private withRestoreAdvice(problem: Problem | undefined): Problem | undefined {
+    if (!problem || !this.props.restoreFrom) return problem;
+    const advice =
+      'another name gives an empty database, so bring the data with a dump: see docs/guides/databases-and-users.md';
+    return { ...problem, fix: `${problem.fix}; if the old database has this name, ${advice}` };
   }
 
   private add(
