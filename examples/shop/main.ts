@@ -66,7 +66,12 @@ export class ShopChart extends Chart {
       secretStoreKey: 'shop/production',
       storage: Size.gibibytes(20),
       cacheMemory: Size.mebibytes(256),
-      backup: { schedule: Cron.daily(), keep: 14, bucket, verify: Cron.weekly() },
+      backup: {
+        schedule: Cron.daily(),
+        keep: 14,
+        bucket,
+        verify: Cron.schedule({ minute: '0', hour: '4', weekDay: '0' }),
+      },
       metrics: Metrics.podMonitor({ alerts: true }),
     });
   }

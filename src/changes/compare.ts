@@ -6,6 +6,7 @@ import { notices, unfetchedKindsOf } from './notices';
 import { reportAdded } from './objects/added';
 import { reportRemovedDependencies, reportRemovedVolumes } from './objects/needed-objects';
 import { reportRemoved, reportRemovedNamespaces } from './objects/removed';
+import { reportServerBackups } from './objects/server-backups';
 import { reportSqlServers } from './objects/sql-servers';
 import { reportUnchanged, reportUpdated } from './objects/updated';
 import { Renderings } from './renderings';
@@ -32,6 +33,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportNewErrors(results);
   reportSharedQuorums(renderings, results);
   reportSqlServers(renderings, results);
+  reportServerBackups(renderings, results);
   reportRemovedNamespaces(renderings, results);
   reportRemovedVolumes(renderings, results);
   reportRemovedDependencies(renderings, results);

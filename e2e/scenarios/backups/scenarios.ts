@@ -3,13 +3,16 @@ import { Size } from 'cdk8s';
 import { flatMemory } from './memory';
 import { PAGE, Site } from './site';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
-import { RestoreSource } from '../../../src';
+import { Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
 import { isGone } from '../../control-plane/api-error';
 import { passCronJob } from '../jobs';
+import { LiveSet } from '../live-set';
 import { otherNamespace } from '../namespaces';
+import { MAJOR_VERSIONS } from '../postgres/images';
 import { S3Server, S3_KEYS, s3Images } from '../s3';
 import { Scenario } from '../scenario';
 import { filledIn, pageBlock } from '../servers/page-commands';
+import { PATIENCE } from '../servers/trial';
 
 /** A dump runs with an empty `search_path`, so `outer_word` does not find `inner_word` while the rows are loaded. */
 const BREAK_RESTORES = `${PSQL} <<'END'
@@ -88,6 +91,18 @@ const unrestorable = scenario(
   },
 );
 
+/** What the page advises once a server has started empty. */
+async function restoreBeside({ context }: Site, restoreFrom: RestoreSource): Promise<void> {
+  const credentials = Credentials.fromSecretName('password');
+  const props = { corrections: Corrections.V1, replicas: 1, storage: Size.gibibytes(1), credentials, restoreFrom };
+  const second = await LiveSet.apply(
+    context,
+    context.synth((chart) => new Postgres(chart, 'second', { version: MAJOR_VERSIONS[17], ...props }).workload),
+  );
+  await second.whenComplete(2 * PATIENCE);
+  strictEqual(await context.exec('second-0', ['psql', '-XAt', '-d', 'shop', '-c', 'TABLE words']), 'first\n');
+}
+
 const recreatedEmpty = scenario(
   'bucket-recreated-empty',
   POSTGRES,
@@ -103,6 +118,7 @@ const recreatedEmpty = scenario(
     const empty = await site.backUp();
     notStrictEqual(originOf(empty), originOf(good));
     deepStrictEqual(await site.files(), [good, empty]);
+    await restoreBeside(site, RestoreSource.fromBucket(s3.bucket(), { server: NAME, file: good }));
 
     await site.loseNamespace();
     await site.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });

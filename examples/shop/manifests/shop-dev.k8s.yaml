@@ -1335,6 +1335,9 @@ data:
         UNION ALL SELECT tableoid, oid, stxowner, 'STATISTICS' FROM pg_statistic_ext
         UNION ALL SELECT tableoid, oid, cfgowner, NULL FROM pg_ts_config
         UNION ALL SELECT tableoid, oid, dictowner, NULL FROM pg_ts_dict
+        -- Only a superuser can own a publication of all tables, or of all in a schema.
+        UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
+          WHERE NOT puballtables AND oid NOT IN (SELECT pnpubid FROM pg_publication_namespace)
         UNION ALL SELECT 'pg_largeobject'::regclass::oid, oid, lomowner, NULL FROM pg_largeobject_metadata
       )
       SELECT format('ALTER %s %s OWNER TO %I', coalesce(kind, named.type), named.identity, :'user')
@@ -1378,6 +1381,12 @@ data:
       SELECT format('REVOKE ALL ON TABLE %s FROM %I CASCADE', oid::regclass, :'user'), format('GRANT SELECT ON TABLE %s TO %I', oid::regclass, :'user')
       FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't' AND pg_get_userbyid(relowner) = :'owner' \gexec
 
+      SELECT format('REVOKE %s FROM %I%s CASCADE', roleid::regrole, :'user',
+        CASE WHEN current_setting('server_version_num')::int >= 160000 THEN ' GRANTED BY ' || grantor::regrole END)
+      FROM pg_auth_members WHERE pg_get_userbyid(member) = :'user' AND EXISTS (
+        SELECT FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'f') AND pg_get_userbyid(relowner) = :'owner'
+          AND has_table_privilege(roleid, pg_class.oid, 'INSERT, UPDATE, DELETE, TRUNCATE')) \gexec
+
       BEGIN;
       SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, :'user') FROM pg_namespace WHERE pg_get_userbyid(nspowner) IN (:'owner', 'pg_database_owner') \gexec
       ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" GRANT USAGE ON SCHEMAS TO :"user";
@@ -1388,6 +1397,9 @@ data:
     SELECT format('CREATE ROLE %I', :'user') WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'user') \gexec
 
     SELECT format('ALTER ROLE %I NOSUPERUSER NOCREATEROLE NOREPLICATION NOBYPASSRLS', rolname) FROM pg_roles WHERE rolname = :'user' AND rolsuper \gexec
+
+    -- A replication connection can copy the files of all databases.
+    SELECT format('ALTER ROLE %I NOREPLICATION', rolname) FROM pg_roles WHERE rolname = :'user' AND rolreplication \gexec
 
     -- Before Postgres 16, a role with CREATEROLE can make itself a member of almost any other.
     SELECT format('ALTER ROLE %I NOCREATEROLE', rolname) FROM pg_roles

@@ -5,6 +5,7 @@ import { DEFAULT_TIMEOUT } from './backup-pod';
 import { requests } from './containers';
 import { blockedScrape } from './policy-warnings';
 import type { ServerSet } from './server-set';
+import { backupsName } from '../../identity/backups';
 import type { BackupOptions } from '../backup';
 
 /**
@@ -67,7 +68,7 @@ function watched({ name, workload, definition, props: { backup } }: ServerSet): 
     className: definition.software.serverClass.name,
     replicas: workload.replicas,
     claims: workload.identity.claims,
-    backupClaim: backup?.storage && `${name}-backup`,
+    backupClaim: backup?.storage && backupsName(name),
     cronJobs: backup ? cronJobsOf(name, backup) : [],
   };
 }

@@ -9,6 +9,7 @@ import { BUSYBOX, TLS, script } from './containers';
 import { helperLabels, helperPeer, helperTemplate } from './helper-pod';
 import type { ServerContainer, ServerSet } from './server-set';
 import { type TrialMethod, addTrialRestore } from './trial-restore';
+import { backupsName } from '../../identity/backups';
 import { NEVER_PRUNED } from '../../identity/labels';
 import { quantity } from '../../manifests/claim-template';
 import type { BackupOptions } from '../backup';
@@ -31,7 +32,7 @@ export interface BackupMethod {
 export function addBackup(set: ServerSet, method: BackupMethod): void {
   const { backup, restoreFrom } = set.props;
   if (!backup) return;
-  const name = `${set.name}-backup`;
+  const name = backupsName(set.name);
   const problems = [...backupProblems(name, backup, method.trial !== undefined)];
   if (problems.length > 0) return set.report(...problems);
 

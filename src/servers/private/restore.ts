@@ -6,6 +6,7 @@ import { helperLabels, helperPeer, helperResources, helperTemplate } from './hel
 import { type Receipt, addReceipt } from './restore-receipt';
 import { type CopyMethod, copyContainer } from './server-copy';
 import type { ServerSet } from './server-set';
+import { FETCH_CONTAINER } from '../../identity/backups';
 import type { RestoreSource } from '../restore-source';
 
 const TRANSFER_PORT = 8080;
@@ -49,7 +50,7 @@ function addFetch(set: ServerSet, { file, unless, everyMember }: RestoreMethod, 
   const member = everyMember ? '$(POD_NAME)' : set.workload.identity.pod(set.first).name;
   set.workload.addInitContainer({
     ...transfer(set, receipt, ['fetch', address, file, unless, member], { RESTORE_SOURCE: receipt?.sourceHash }),
-    name: 'fetch-backup',
+    name: FETCH_CONTAINER,
     volumeMounts: [...set.mounts.data, ...set.mounts.scripts],
   });
 }

@@ -1,0 +1,60 @@
+import { FETCH_CONTAINER, backupsName } from '../../identity/backups';
+import { CLASS_ANNOTATION } from '../../identity/labels';
+import type { SetView } from '../../rules/objects/set-view';
+import { type Json, list, text } from '../../rules/values/json';
+import { type Verdict, none, ofWholeObject } from '../change';
+import type { Renderings } from '../renderings';
+import type { Results } from '../results';
+
+const PAGE = 'docs/guides/backups.md';
+
+/** Reports what changes of `backup` and `restoreFrom` mean for a server that is already running. */
+export function reportServerBackups(renderings: Renderings, results: Results): void {
+  for (const { old, next } of renderings.paired.pairs) {
+    if (old?.kind !== 'StatefulSet' || next === undefined) continue;
+    const [before, after] = [renderings.before.viewOf(old), renderings.after.viewOf(next)];
+    if (after.annotations[CLASS_ANNOTATION] === undefined || before.name !== after.name) continue;
+    results.addAll(next, [...backupVerdicts(before, after), ...restoreVerdicts(before, after)].map(ofWholeObject));
+  }
+}
+
+function* backupVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
+  const [old, next] = [backupPodOf(before), backupPodOf(after)];
+  if (old === undefined) return;
+  if (next === undefined) {
+    yield warning(
+      'diff-backups-removed',
+      `the server is no longer backed up, since the CronJob ${backupsName(after.name)} is removed`,
+    );
+    return;
+  }
+  const [oldFolder, newFolder] = [bucketFolderOf(old), bucketFolderOf(next)];
+  if (oldFolder === undefined || oldFolder === newFolder) return;
+  const message = `backups no longer go to ${oldFolder}; those that are there are no longer pruned, and a restore of them needs the old bucket and prefix`;
+  yield warning('diff-backups-moved', message);
+}
+
+function* restoreVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
+  if (hasRestore(before) || !hasRestore(after)) return;
+  const message = 'restoreFrom loads nothing into a server that has already started, even if its database is empty';
+  yield { ...warning('diff-restore-not-loaded', message), page: `${PAGE}#if-the-server-has-started-empty` };
+}
+
+function warning(ruleId: string, message: string): Verdict {
+  return { ...none(ruleId, message), severity: 'warning' };
+}
+
+function backupPodOf({ all, namespace, name }: SetView): Json | undefined {
+  const cronJob = all.find('CronJob', namespace, backupsName(name));
+  return cronJob?.spec?.jobTemplate?.spec?.template?.spec;
+}
+
+/** The bucket with its prefix. */
+function bucketFolderOf(pod: Json): string | undefined {
+  const variables = [...list(pod.initContainers), ...list(pod.containers)].flatMap((container) => list(container?.env));
+  return text(variables.find((variable) => variable?.name === 'BUCKET')?.value);
+}
+
+function hasRestore({ object }: SetView): boolean {
+  return list(object.spec?.template?.spec?.initContainers).some((container) => container?.name === FETCH_CONTAINER);
+}

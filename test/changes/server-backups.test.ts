@@ -1,0 +1,59 @@
+import { Cron, Size } from 'cdk8s';
+import {
+  Bucket,
+  BucketCredentials,
+  Corrections,
+  Credentials,
+  ManifestDiff,
+  Postgres,
+  PostgresProps,
+  RestoreSource,
+} from '../../src';
+import { rendered } from '../servers/support';
+
+const BASE = {
+  version: '17.10',
+  corrections: Corrections.V1,
+  replicas: 1,
+  storage: Size.gibibytes(5),
+  credentials: Credentials.fromSecretName('password'),
+};
+const bucket = (prefix: string) =>
+  Bucket.s3({ name: 'backups', prefix, credentials: BucketCredentials.fromSecretName('s3') });
+const backupIn = (prefix: string, keep = 7) => ({ backup: { schedule: Cron.daily(), keep, bucket: bucket(prefix) } });
+const RESTORE = { restoreFrom: RestoreSource.fromBucket(bucket('one')) };
+
+function warningsOf(old: Partial<PostgresProps>, next: Partial<PostgresProps>): string[] {
+  const [before, after] = [old, next].map(
+    (props) => rendered((chart) => new Postgres(chart, 'db', { ...BASE, ...props })).objects,
+  );
+  return new ManifestDiff()
+    .compareObjects(before, after)
+    .changes.filter(({ ruleId }) => /^diff-(backups|restore)-/.test(ruleId))
+    .map(({ severity, ruleId, message }) => `${severity} ${ruleId}: ${message}`);
+}
+
+test('diff warns that a server is no longer backed up', () => {
+  expect(warningsOf(backupIn('one'), {})).toEqual([
+    'warning diff-backups-removed: the server is no longer backed up, since the CronJob db-backup is removed',
+  ]);
+});
+
+test('diff names the folder that backups have left', () => {
+  expect(warningsOf(backupIn('one'), backupIn('two'))).toEqual([
+    'warning diff-backups-moved: backups no longer go to backups/one; those that are there are no longer pruned, and a restore of them needs the old bucket and prefix',
+  ]);
+});
+
+test('diff warns that restoreFrom loads nothing into a running server', () => {
+  expect(warningsOf({}, RESTORE)).toEqual([
+    'warning diff-restore-not-loaded: restoreFrom loads nothing into a server that has already started, even if its database is empty; ' +
+      'the steps are in docs/guides/backups.md#if-the-server-has-started-empty',
+  ]);
+});
+
+test('new backups, another number of backups and a finished restore get no warning', () => {
+  expect(warningsOf({}, backupIn('one'))).toEqual([]);
+  expect(warningsOf(backupIn('one'), backupIn('one', 14))).toEqual([]);
+  expect(warningsOf(RESTORE, {})).toEqual([]);
+});
