@@ -27,7 +27,8 @@ export const clickhouse: Software = {
     ],
   },
   words: /clickhouse|\b8123\b/i,
-  ports: { http: 8123, native: 9000, interserver: 9009 },
+  // clickhouse.com/docs/guides/sre/network-ports
+  ports: { http: 8123, native: 9000, mysql: 9004, postgresql: 9005, interserver: 9009 },
   users: [
     { tag: /distroless/, start: 101, source: 'ClickHouse/docker-library server/26.7.3.19/Dockerfile.distroless' },
     {

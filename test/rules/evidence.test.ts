@@ -35,6 +35,8 @@ describe('a probe on a port that nothing declares', () => {
 
   test.each([
     ['its usual port', 'image: postgres, port: 5432'],
+    ['the MySQL port of ClickHouse', 'image: clickhouse, port: 9004'],
+    ['the Postgres port of ClickHouse', 'image: clickhouse, port: 9005'],
     ['a port in its file', 'image: redis, port: 7000, args: [/c/r.conf], files: { /c/r.conf: port 7000 }'],
     ['settings in a Secret', 'image: redis, port: 7000, args: [/c/r.conf], secret: { mountPath: /c }'],
     ['a script of the image', 'image: redis, port: 7000, command: [/start]'],

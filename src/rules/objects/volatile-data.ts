@@ -1,4 +1,4 @@
-import { type DataPlace, dataPlaces, seemsToStay } from './data-place';
+import { type DataPlace, dataPlaces, lastingVolumes, seemsToStay } from './data-place';
 import { MountView, claimNames, isWithin, mountHolding, mountsOf } from './mounts';
 import type { ContainerView, SetView } from './set-view';
 import { SOFTWARE, startupOf } from '../../software';
@@ -58,6 +58,7 @@ function volatileMounts(
     const directory = (mount.at ?? '').replace(/\/+$/, '');
     const claimsBelow = claimed.filter((path) => path.startsWith(`${directory}/`));
     const server = claimsBelow.length > 0 ? undefined : serverOf(directory);
+    if (server && isMovedToClaim(set, holder, directory)) continue;
     if (server) {
       found.push({ mount, directory, source, certain: isServer(holder.container, server, directory) && !mayHaveRoles });
     } else if (holdsData(set, mount, claimsBelow) && !found.some((other) => other.mount.name === mount.name)) {
@@ -65,6 +66,14 @@ function volatileMounts(
     }
   }
   return found;
+}
+
+/** Whether a setting, such as PGDATA, takes the data out of its usual directory, and all of it is on claims. */
+function isMovedToClaim(set: SetView, holder: ContainerView, usual: string): boolean {
+  const places = dataPlaces(set, holder);
+  const isOnClaim = ({ directory }: DataPlace): boolean =>
+    !isWithin(directory, usual) && lastingVolumes(set).has(mountHolding(holder, directory)?.name ?? '');
+  return places.some((place) => place.set) && places.every(isOnClaim);
 }
 
 /** Without a source a volume is an emptyDir. */

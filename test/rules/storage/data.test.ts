@@ -122,6 +122,23 @@ describe('data-path-ephemeral', () => {
       change(s);
     });
 
+  test.each([
+    ['/claim/pg', 0],
+    ['/elsewhere', 1],
+    ['/var/lib/postgresql/data/pg', 1],
+  ])('with PGDATA at %s, an emptyDir on the usual directory gives %i findings', (value, count) => {
+    const found = afterChange(dataPathEphemeral, (s) => {
+      s.pod.volumes = [{ name: 'scratch', emptyDir: {} }];
+      s.container.image = 'postgres:16.2';
+      s.container.env = [{ name: 'PGDATA', value }];
+      s.container.volumeMounts = [
+        { name: 'data', mountPath: '/claim' },
+        { name: 'scratch', mountPath: '/var/lib/postgresql/data' },
+      ];
+    });
+    expect(found).toHaveLength(count);
+  });
+
   test('the sound set is accepted, in every version', () => {
     expect([28, 34, 36].flatMap((minor) => findings(dataPathEphemeral, sound().objects, minor))).toEqual([]);
   });
