@@ -1,20 +1,37 @@
 import { ComparedContainer } from './compared-container';
 import { dataMounts } from './volumes';
+import type { ObjectSet } from '../../rules/objects/object-set';
 import { PodView } from '../../rules/objects/pod-view';
 import type { SetView } from '../../rules/objects/set-view';
 import { NO_SERVER } from '../../software/helpers';
 import { shortName } from '../../software/upgrades';
 
+interface ReadSet {
+  readonly set: SetView;
+  readonly other: SetView;
+  readonly containers: readonly ComparedContainer[];
+}
+
+/** Several steps in a row read the same StatefulSet. Only the latest of each rendering is kept, so that memory does not grow. */
+const latest = new WeakMap<ObjectSet, ReadSet>();
+
 /**
- * The containers that run as long as the pod does.
+ * All containers of a pod, with their variables and files.
  *
  * @param other the same StatefulSet in the other rendering
  */
-export function runningContainers(set: SetView, other: SetView): ComparedContainer[] {
+export function comparedContainers(set: SetView, other: SetView): readonly ComparedContainer[] {
+  const known = latest.get(set.all);
+  if (known?.set === set && known.other === other) return known.containers;
   const pod = new PodView(set, other);
-  return pod.containers
-    .filter(({ init, sidecar }) => !init || sidecar)
-    .map((holder) => new ComparedContainer(pod, holder));
+  const containers = pod.containers.map((holder) => new ComparedContainer(pod, holder));
+  latest.set(set.all, { set, other, containers });
+  return containers;
+}
+
+/** The containers that run as long as the pod does. */
+export function runningContainers(set: SetView, other: SetView): ComparedContainer[] {
+  return comparedContainers(set, other).filter(({ holder }) => !holder.init || holder.sidecar);
 }
 
 /** The first container of each server and of each data volume. Exporters and backups only look at the data of another one. */

@@ -3,6 +3,7 @@ import type { SetView } from '../../rules/objects/set-view';
 import type { FieldPath, Json } from '../../rules/rule';
 import { list, map } from '../../rules/values/json';
 import { ComparedContainer } from '../data/compared-container';
+import { comparedContainers } from '../data/servers';
 
 /** A StatefulSet in one of the two renderings. */
 export interface SetSide {
@@ -36,7 +37,8 @@ export class ContainerSide {
     readonly pod: Json,
     readonly container: Json,
     readonly path: FieldPath,
-    private readonly podView: () => PodView,
+    private readonly set: SetView,
+    private readonly otherSet: SetView,
   ) {
     this.isInit = path.at(-2) === 'initContainers';
     this.title = `${this.isInit ? 'init container' : 'container'} ${String(container.name)}`;
@@ -49,13 +51,10 @@ export class ContainerSide {
 
   /** Its variables and files as the container gets them. */
   get config(): ComparedContainer {
-    if (this.knownConfig === undefined) {
-      const pod = this.podView();
-      const holder = pod.containers.find(({ path }) => path.join() === this.path.join());
-      const fallback = { container: this.container, path: this.path, init: this.isInit, sidecar: false };
-      this.knownConfig = new ComparedContainer(pod, holder ?? fallback);
-    }
-    return this.knownConfig;
+    const { set, otherSet, container, path } = this;
+    return (this.knownConfig ??=
+      comparedContainers(set, otherSet).find(({ holder }) => holder.path.join() === path.join()) ??
+      new ComparedContainer(new PodView(set, otherSet), { container, path, init: this.isInit, sidecar: false }));
   }
 }
 
@@ -70,11 +69,9 @@ export function containersOf({ old, next }: SetUpdate): [ContainerSide[], Contai
 
 function containersIn(side: SetSide, other: SetSide): ContainerSide[] {
   const pod = podSpecOf(side);
-  let view: PodView | undefined;
-  const podView = (): PodView => (view ??= new PodView(side.view, other.view));
   return ['initContainers', 'containers'].flatMap((field) =>
     list(pod[field]).map(
-      (container, i) => new ContainerSide(pod, map(container), side.view.podPath(field, i), podView),
+      (container, i) => new ContainerSide(pod, map(container), side.view.podPath(field, i), side.view, other.view),
     ),
   );
 }
