@@ -3,6 +3,7 @@ import { compare } from './compare';
 import type { Comparison } from './comparison';
 import { FieldName, fieldName } from './reports/field-name';
 import { changeWithoutSecrets, changesSecret, remarksWithoutSecrets } from './reports/without-secrets';
+import { reviewKustomizations } from './review/kustomize';
 import { Loaded } from '../checker/load';
 import { Places } from '../checker/place';
 import type { Settings } from '../checker/settings';
@@ -28,7 +29,7 @@ export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | '
   readonly fieldOf: (change: PlacedChange) => ChangedField;
 }
 
-export interface Rendering extends Pick<Texts, 'loaded'> {
+export interface Rendering extends Pick<Texts, 'loaded'>, Partial<Pick<Texts, 'sources'>> {
   /** Objects without a source text; undefined if all were read from files. */
   readonly bare?: readonly Json[];
 }
@@ -56,9 +57,10 @@ export function compareTexts(before: Rendering, after: Rendering, minor: number,
     fields.set(found, { ...fieldName(field, found), secretChanges: changesSecret(change, field) });
     return found;
   });
+  const ofKustomize = reviewKustomizations(before.sources ?? [], after.sources ?? [], after.loaded);
   return {
     ...rest,
-    ...remarksWithoutSecrets(rest, secrets),
+    ...remarksWithoutSecrets({ ...rest, notJudged: [...rest.notJudged, ...ofKustomize] }, secrets),
     changes: placed,
     setOf: (change) => setOf(changed.get(change)!),
     fieldOf: (change) => fields.get(change) ?? { name: change.path, isImage: false, secretChanges: false },

@@ -1,4 +1,5 @@
 import { isUnusable, CHECK_STDIN } from '../checker/input-rules';
+import { kustomized } from '../checker/kustomization';
 import { Places } from '../checker/place';
 import { Redactor } from '../checker/redactor';
 import type { Texts } from '../checker/texts';
@@ -14,7 +15,7 @@ export interface Problems {
 }
 
 /** Texts that hold other objects than it seems; everything else is for `check` to say. */
-const NOTED = new Set(['input-kustomization', 'input-kind', 'yaml-document-end']);
+const NOTED = new Set(['input-kustomization', 'yaml-document-end']);
 
 /**
  * What is wrong with the texts of a rendering.
@@ -22,8 +23,8 @@ const NOTED = new Set(['input-kustomization', 'input-kind', 'yaml-document-end']
  * @param which the old or the new one
  * @param command how it is given through a pipe
  */
-export function problemsOf(which: string, all: Texts, command: string): Problems {
-  const isEmpty = all.loaded.length === 0;
+export function problemsOf(which: string, all: Texts, command: string, mayBeEmpty = false): Problems {
+  const isEmpty = all.loaded.length === 0 && !mayBeEmpty;
   const redactor = new Redactor(
     all.sources,
     all.loaded.map(({ object }) => object),
@@ -36,8 +37,21 @@ export function problemsOf(which: string, all: Texts, command: string): Problems
       ruleId === 'input-without-objects' ? `${partsOf(messageOf(finding)).what}: there is nothing to compare` : message;
     return `the ${which} rendering, ${place}: ${problem}; ${fix}`.replace(CHECK_STDIN, `cdk8s-stateful ${command}`);
   };
+  // An object without a kind cannot be applied, and would be reported as removed.
+  const broken = withoutPatches(
+    found.filter(({ ruleId }) => ruleId === 'input-kind'),
+    all,
+  );
+  const reasons = all.unusable ? found.filter(isUnusable) : isEmpty ? found : broken;
   return {
-    unusable: all.unusable || isEmpty ? found.filter((finding) => !all.unusable || isUnusable(finding)).map(line) : [],
+    unusable: reasons.map(line),
     notes: found.filter(({ ruleId }) => NOTED.has(ruleId)).map(line),
   };
+}
+
+/** A patch of Kustomize is only a part of an object. */
+function withoutPatches(findings: readonly Finding[], { sources }: Texts): readonly Finding[] {
+  if (findings.length === 0) return findings;
+  const patches = new Set<string | undefined>([...kustomized(sources).patches].map(({ file }) => file));
+  return findings.filter(({ file }) => !patches.has(file));
 }

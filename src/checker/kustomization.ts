@@ -22,7 +22,7 @@ export interface Kustomized {
   readonly notice?: { readonly source: Source; readonly problem: InputProblem };
 }
 
-interface Kustomization {
+export interface Kustomization {
   readonly source: Source;
   readonly folder: string;
   readonly value: Json;
@@ -34,10 +34,10 @@ interface Kustomization {
  * @see sigs.k8s.io/kustomize api/konfig/general.go (RecognizedKustomizationFileNames), api/types/kustomization.go (Kustomization)
  */
 export function kustomized(sources: readonly Source[]): Kustomized {
-  const found = sources.flatMap((source) => kustomizationOf(source) ?? []);
+  const found = kustomizationsIn(sources);
   if (found.length === 0) return { patches: new Set(), labels: new Map() };
-  const applied = new Set(found.flatMap(({ folder, value }) => paths(folder, resourcesOf(value))));
-  const patching = new Set(found.flatMap(({ folder, value }) => paths(folder, patchesOf(value))));
+  const applied = new Set(found.flatMap(resourcePathsOf));
+  const patching = new Set(found.flatMap(patchFilesOf));
   const patches = new Set(sources.filter(({ file }) => patching.has(normal(file)) && !applied.has(normal(file))));
   // What another one builds upon is a base.
   const top = found.find(({ folder }) => !applied.has(folder)) ?? found[0];
@@ -76,7 +76,7 @@ function labelled(
   const visit = (each: Kustomization, outer: readonly AddedLabels[]) => {
     if (seen.size === seen.add(each).size) return;
     const added = [...labelsOf(each.value), ...outer];
-    for (const path of paths(each.folder, resourcesOf(each.value))) {
+    for (const path of resourcePathsOf(each)) {
       const [file, folder] = [files.get(path), byFolder.get(path)];
       if (file && !labels.has(file)) labels.set(file, added);
       if (folder) visit(folder, added);
@@ -86,8 +86,13 @@ function labelled(
   return labels;
 }
 
+export function kustomizationsIn(sources: readonly Source[]): Kustomization[] {
+  return sources.flatMap((source) => kustomizationOf(source) ?? []);
+}
+
 function kustomizationOf(source: Source): Kustomization | undefined {
-  const at = source.file.replace(/\\/g, '/').lastIndexOf('/') + 1;
+  // A file at the top of a git revision is called `main:kustomization.yaml`.
+  const at = source.file.replace(/[\\:]/g, '/').lastIndexOf('/') + 1;
   if (!NAME.test(source.file.slice(at))) return undefined;
   const value = valueOf(source.text);
   // Flux has a kind of that name too; Kustomize itself needs neither field.
@@ -107,21 +112,23 @@ function valueOf(written: string): Json {
   }
 }
 
-function resourcesOf({ resources, bases, components }: Json): unknown[] {
-  return [resources, bases, components].flatMap(list);
+export function resourcePathsOf({ folder, value }: Kustomization): string[] {
+  return paths(folder, [value.resources, value.bases, value.components].flatMap(list));
 }
 
 /** The patch files. A value with line breaks is an inline patch. */
-function patchesOf({ patches, patchesJson6902, patchesStrategicMerge }: Json): unknown[] {
-  return [...[patches, patchesJson6902].flatMap(list).map((patch) => map(patch).path), ...list(patchesStrategicMerge)];
+export function patchFilesOf({ folder, value }: Kustomization): string[] {
+  const named = [value.patches, value.patchesJson6902].flatMap(list).map((patch) => map(patch).path);
+  return paths(folder, [...named, ...list(value.patchesStrategicMerge)]);
 }
 
 function paths(folder: string, named: readonly unknown[]): string[] {
-  return named.flatMap((path) => (text(path) === undefined ? [] : normal(`${folder}/${path}`)));
+  const joined = (path: string): string => (folder.endsWith(':') ? folder + normal(path) : normal(`${folder}/${path}`));
+  return named.flatMap((path) => text(path) ?? []).map(joined);
 }
 
 /** A path without `.`, and without `..` where a folder precedes it. */
-function normal(path: string): string {
+export function normal(path: string): string {
   const parts: string[] = [];
   for (const part of path.replace(/\\/g, '/').split('/')) {
     if (part === '..' && !['..', '', undefined].includes(parts.at(-1))) parts.pop();

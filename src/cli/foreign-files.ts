@@ -8,6 +8,8 @@ const TOP_LEVEL_KEY = /^\uFEFF?["']?(apiVersion|kind|metadata|spec)["']?[ \t]*:/
 /** In JSON, in a list and in an indented text, the keys stand anywhere. */
 const TYPE_KEYS = [/\bapiVersion["']?\s*:/, /\bkind["']?\s*:/];
 const KUSTOMIZATION = /^(kustomization\.ya?ml|Kustomization)$/;
+/** A kustomization may name such a file. */
+const JSON_PATCH = /\bop["']?\s*:\s*["']?(add|remove|replace|move|copy)\b/;
 const HAS_CONTENT = /^[ \t]*(?!---[ \t]*$)[^\s#]/m;
 
 /** Passes the texts of a rendering on, without the files of its folders that are no manifests, such as the settings of an application. */
@@ -46,7 +48,9 @@ export class ManifestsOnly {
 
   private mayBeManifest({ file, text }: Source): boolean {
     if (TOP_LEVEL_KEY.test(text) || TYPE_KEYS.every((key) => key.test(text))) return true;
-    if (KUSTOMIZATION.test(basename(file)) || !HAS_CONTENT.test(text)) return true;
+    if (KUSTOMIZATION.test(basename(file.replace(/^.*:/, ''))) || JSON_PATCH.test(text) || !HAS_CONTENT.test(text)) {
+      return true;
+    }
     return this.namesWithObjects().has(basename(file));
   }
 

@@ -46,12 +46,13 @@ export function gitName(revision: string, path: string): string {
   return `${revision}:${fromHere(path)}`;
 }
 
-/** Whether git tracks a path that a revision does not have. An untracked path may be rendered output, whose old content is not known. */
+/** Whether a path is new since a revision. A path that git ignores is likely rendered output, whose old content is not known. */
 export function isAddedSince(revision: string, path: string): boolean {
   if (path === '-' || picomatch.scan(path).isGlob) return false;
   requireRevision(revision);
   const place = fromHere(path);
-  return lookUp(revision, [place])[0] === undefined && git(['ls-files', '--', place], revision).stdout.length > 0;
+  if (lookUp(revision, [place])[0] !== undefined) return false;
+  return git(['ls-files', '--cached', '--others', '--exclude-standard', '--', place], revision).stdout.length > 0;
 }
 
 /** Whether a path was a file at a revision. */

@@ -90,7 +90,11 @@ async function readRenderings(inputs: Sides, progress: Progress): Promise<ReadRe
   ];
   const notes = [
     ...(inputs.notes ?? []),
-    ...(hadObjects ? [] : ['the path had no Kubernetes object in that revision, so everything in it is new']),
+    ...(hadObjects
+      ? []
+      : [
+          'the path had no Kubernetes object in that revision, so everything in it is new; if it is rendered and not committed, render that revision too and write diff OLD NEW',
+        ]),
     ...(hasObjects
       ? []
       : [
@@ -104,9 +108,8 @@ async function readRenderings(inputs: Sides, progress: Progress): Promise<ReadRe
 
 function problemsIn(which: string, texts: Texts, mayBeEmpty: boolean, command: string): ReturnType<typeof problemsOf> {
   texts.settle(mayBeEmpty);
-  const { unusable, notes } = problemsOf(which, texts, command);
-  if (texts.unusable || texts.loaded.length > 0) return { unusable, notes };
-  if (mayBeEmpty) return { unusable: [], notes };
+  const { unusable, notes } = problemsOf(which, texts, command, mayBeEmpty);
+  if (texts.unusable || texts.loaded.length > 0 || mayBeEmpty) return { unusable, notes };
   const withoutObjects = `the ${which} rendering: no file holds an object of Kubernetes, with apiVersion and kind: there is nothing to compare; name the manifests that are applied, or render them first`;
   return { unusable: unusable.length > 0 ? unusable : [withoutObjects], notes };
 }

@@ -265,6 +265,7 @@ describe('run diff', () => {
 
     test.each([
       ['it is a broken manifest', 'app.yaml', 'kind: Service\na: b: c\n'],
+      ['it has no kind', 'app.yaml', 'apiVersion: v1\nknd: Service\nmetadata: { name: a }\n'],
       ['it had objects before', 'db.yaml', 'Error: the chart: is missing\n'],
     ])('ends the run if %s', async (_, name, text) => {
       await expect(compareFolders(name, text)).rejects.toThrow(`the new rendering, new/${name}:`);
@@ -308,14 +309,61 @@ describe('run diff', () => {
       ]);
     });
 
-    test('a folder that git has begun to track is new, and one that it does not track is refused', async () => {
+    test('a folder that the revision lacks is new, unless git ignores it', async () => {
       mkdirSync('other');
       writeFileSync('other/db.yaml', manifest());
+      writeFileSync('.gitignore', 'other\n');
       await expect(againstHead('other')).rejects.toThrow('other is not there in HEAD');
-      git('add', 'other');
+      rmSync('.gitignore');
       expect(await againstHead('other')).toMatchObject({
         code: 0,
         changes: [{ ruleId: 'diff-added' }, { ruleId: 'diff-added' }],
+      });
+    });
+
+    describe.each(['app', '.'])('and sources of Kustomize in %s', (path) => {
+      const KUSTOMIZATION = 'resources: [db.yaml]\npatches: [{ path: patch.yaml }, { path: ops.yaml }]\n';
+      const patch = (replicas: number) =>
+        `apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: db }\nspec: { replicas: ${replicas} }\n`;
+      const ops = (replicas: number) => `- { op: replace, path: /spec/replicas, value: ${replicas} }\n`;
+      const writeAll = (files: Record<string, string>) =>
+        Object.entries(files).forEach(([name, text]) => writeFileSync(`${folder}/app/${name}`, text));
+
+      test.each<[string, Record<string, string>, string[]]>([
+        [
+          'a new namespace',
+          { 'kustomization.yaml': `${KUSTOMIZATION}namespace: b\n` },
+          ['kustomization.yaml: changes in namespace'],
+        ],
+        [
+          'a dropped resource',
+          { 'kustomization.yaml': KUSTOMIZATION.replace('db.yaml', '') },
+          ['kustomization.yaml: changes in resources'],
+        ],
+        ['a patch', { 'patch.yaml': patch(1) }, ['patch.yaml: this patch changes']],
+        ['a JSON patch', { 'ops.yaml': ops(1) }, ['ops.yaml: this patch changes']],
+        ['comments', { 'kustomization.yaml': `# A.\n${KUSTOMIZATION}`, 'patch.yaml': `# A.\n${patch(2)}` }, []],
+        [
+          'a new file with its entry',
+          {
+            'kustomization.yaml': KUSTOMIZATION.replace('db.yaml', 'a.yaml, db.yaml'),
+            'a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n',
+          },
+          [],
+        ],
+      ])('the review names the changed files after %s', async (_, files, expected) => {
+        writeAll({ 'kustomization.yaml': KUSTOMIZATION, 'patch.yaml': patch(2), 'ops.yaml': ops(2) });
+        if (path === '.') {
+          process.chdir('app');
+          git('init', '--quiet');
+        }
+        git('add', '.');
+        git('commit', '--quiet', '-m', 'second');
+        writeAll(files);
+        const { notJudged } = await againstHead(path);
+        expect(
+          notJudged.map(({ field, message }: any) => `${field.replace('app/', '')}: ${message.split(';')[0]}`),
+        ).toEqual(expected);
       });
     });
 
