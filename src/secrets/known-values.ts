@@ -102,7 +102,10 @@ function structuralWords(objects: readonly Json[]): Set<string> {
       texts.add(key);
       const isStructural =
         /^(selector|matchLabels)$/.test(parent) || (key === 'name' && /^(ports|volumeMounts)$/.test(parent));
-      if (isStructural && typeof item === 'string') texts.add(item);
+      // A key such as `postgres-password` that the pods ask for. A single word there may be a misplaced password.
+      const isWantedKey =
+        key === 'key' && /^(secretKeyRef|configMapKeyRef|items)$/.test(parent) && /[.-]/.test(String(item));
+      if ((isStructural || isWantedKey) && typeof item === 'string') texts.add(item);
       collect(item, key);
     }
   };

@@ -190,6 +190,8 @@ describe('report', () => {
     );
     expect(valuesOf({ from: null, to: 4 })).toBe('new: 4');
     expect(valuesOf({ from: ['-a', '-b', '-c'], to: ['-a', '-d', '-c'] })).toBe('["-b"] → ["-d"]');
+    expect(valuesOf({ from: ['-a'], to: ['-a', '-b'] })).toBe('gains ["-b"]');
+    expect(valuesOf({ from: ['-a', '-b'], to: ['-a'] })).toBe('loses ["-b"]');
     expect(valuesOf({ from: ['-a', '-b'], to: ['-b', '-a'] })).toBe('["-a","-b"] → ["-b","-a"]');
   });
 });

@@ -99,6 +99,7 @@ describe('a field of the StatefulSet', () => {
   const memory = (limit: string) => container({ resources: { limits: { memory: limit } } });
   const probe = (fields: object) => container({ livenessProbe: { tcpSocket: { port: 1 }, ...fields } });
   const script = (text: string) => container({ command: ['sh', '-c', text] });
+  const pinned = (image: string, digit: string): Short => ({ image: `${image}@sha256:${digit.repeat(64)}` });
   const sidecar = (image: string) => pod({ initContainers: [{ name: 'helper', image }] });
   const template = (metadata: object): Short => {
     const [{ spec }] = rendering({});
@@ -138,6 +139,32 @@ describe('a field of the StatefulSet', () => {
     ['a lost toleration', 'tolerations', pod({ tolerations: [{ key: 'db' }] }), pod({})],
     ['a first liveness probe', 'container server, livenessProbe', {}, probe({})],
     ['a stricter one', 'container server, livenessProbe.failureThreshold', probe({}), probe({ failureThreshold: 1 })],
+    [
+      'a first request below the limit',
+      'container server, resources.requests.memory',
+      memory('4Gi'),
+      container({ resources: { limits: { memory: '4Gi' }, requests: { memory: '64Mi' } } }),
+    ],
+    [
+      'another version of an extension',
+      'container server, image',
+      { image: 'postgis/postgis:15-3.4' },
+      { image: 'postgis/postgis:15-3.5' },
+    ],
+    ['another digest of a major version', 'container server, image', pinned('db:1', 'a'), pinned('db:1', 'b')],
+    [
+      'the format of a commit log',
+      'container server, variable COMMIT_LOG_FORMAT',
+      {},
+      { env: { COMMIT_LOG_FORMAT: 'json' } },
+    ],
+    ['an unknown log format', 'container server, args', { args: ['--log-format=v1'] }, { args: ['--log-format=v2'] }],
+    [
+      'the version of an injected proxy',
+      'pod annotation config.linkerd.io/proxy-version',
+      {},
+      template({ annotations: { 'config.linkerd.io/proxy-version': 'a' } }),
+    ],
     ['an option', 'container server, args', { args: ['--cache=1'] }, { args: ['--cache=2'] }],
     ['a script', 'container server, command', script('serve'), script('rm -f /data/lock; serve')],
     [
@@ -189,6 +216,16 @@ describe('a field of the StatefulSet', () => {
   test.each<[string, Short, Short]>([
     ['a higher limit', memory('1000Mi'), memory('1Gi')],
     ['a first request', {}, container({ resources: { requests: { memory: '1Gi' } } })],
+    [
+      'a request that gives way to the limit',
+      container({ resources: { limits: { memory: '1Gi' }, requests: { memory: '64Mi' } } }),
+      memory('1Gi'),
+    ],
+    ['a patch release of an extension', { image: 'db:15-3.4.1' }, { image: 'db:15-3.4.2' }],
+    ['another digest of a minor version', pinned('db:1.2', 'a'), pinned('db:1.2', 'b')],
+    ['another digest of a major version of Postgres', pinned('postgres:17', 'a'), pinned('postgres:17', 'b')],
+    ['a log format', { env: { LOG_FORMAT: 'text' } }, { env: { LOG_FORMAT: 'json' } }],
+    ['an annotation with the version', {}, template({ annotations: { 'example.org/app-version': '2' } })],
     ['a patch release', {}, { image: 'example.org/db:1.0.1' }],
     ['a new build', { image: 'bitnami/redis:7.4.1-debian-12-r1' }, { image: 'bitnami/redis:7.4.1-debian-12-r9' }],
     ['a patch release of Postgres', { image: 'postgres:17.1-alpine3.20' }, { image: 'postgres:17.2-alpine3.21' }],
@@ -494,6 +531,46 @@ describe('an object that the StatefulSet uses', () => {
     expect([notJudged, notices]).toEqual([[], []]);
   });
 
+  test.each<[string, object, object, string[]]>([
+    ['its claim template names', { volumeName: 'one' }, {}, ['PersistentVolume one, spec.nfs.path']],
+    ['has no class, like its claims', {}, {}, ['PersistentVolume one, spec.nfs.path']],
+    ['has another class', {}, { storageClassName: 'slow' }, []],
+    ['its claim template does not name', { volumeName: 'two' }, {}, []],
+  ])('a changed PersistentVolume that %s', (_, claim, spec, expected) => {
+    const [old, next] = ['/a', '/b'].map((path) => [
+      object('PersistentVolume', 'one', { spec: { ...spec, nfs: { path } } }),
+    ]);
+    const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: claim }];
+    expect(listedBeside(old, next, { spec: { volumeClaimTemplates } })).toEqual(expected);
+  });
+
+  describe('a Service of another workload', () => {
+    const zk = (...ports: number[]) =>
+      object('Service', 'zk', {
+        spec: { selector: { app: 'zk' }, ports: ports.map((port) => ({ name: `p${port}`, port })) },
+      });
+
+    test.each<Short>([
+      { env: { ZK: 'zk:2181' } },
+      { env: { ZK_HOST: 'zk' } },
+      { args: ['--join=zk-0.zk.prod.svc.cluster.local'] },
+      { file: 'url: http://zk.prod/a' },
+    ])('is listed if it goes or loses a port, and the pods have %j', (set) => {
+      expect([[], [zk(1)], [zk(1, 2181)]].map((next) => listedBeside([zk(2181)], next, set))).toEqual([
+        ['Service zk'],
+        ['Service zk'],
+        [],
+      ]);
+    });
+
+    test.each<Short>([{ env: { MODE: 'zk' } }, { env: { ZK: 'zk.other.svc:2181' } }])(
+      'may go if the pods have %j',
+      (set) => {
+        expect(listedBeside([zk(2181)], [], set)).toEqual([]);
+      },
+    );
+  });
+
   test('an object that it does not use is named in a note with its changed keys, unless only labels differ', () => {
     const other = (name: string, data: object, version: string) =>
       object('ConfigMap', name, { data }, { labels: { version } });
@@ -548,11 +625,9 @@ describe('the report', () => {
     expect(text.match(/sha256:\w+…?/g)).toEqual(['sha256:0123456789ab…', 'sha256:0123456789ab…']);
   });
 
-  test('names the key that a Secret has lost', () => {
+  test.each(['FAKE-one', 'postgres'])('names the key that a Secret has lost, if the password is %s', (password) => {
     const env = { DB_PASSWORD: { secretKeyRef: { name: 'auth', key: 'postgres-password' } } };
-    const [old, next] = ['postgres-password', 'password'].map((key) =>
-      rendering({ env, secret: { [key]: 'FAKE-one' } }),
-    );
+    const [old, next] = ['postgres-password', 'password'].map((key) => rendering({ env, secret: { [key]: password } }));
     expect(textChanges(reportOf(old, next))).toContain('has no key "postgres-password"');
   });
 });

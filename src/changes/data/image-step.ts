@@ -4,10 +4,12 @@ import { shortName } from '../../software/upgrades';
 import { type Version, olderPatch, otherMajor, otherMinor, versionOf } from '../../software/upgrades/version';
 
 /** How far apart two images are. `patch` includes a new build of the same version. */
-export type ImageStep = 'patch' | 'minor' | 'major' | 'older' | 'variant' | 'unversioned' | 'other';
+export type ImageStep = 'patch' | 'minor' | 'floating' | 'major' | 'older' | 'variant' | 'unversioned' | 'other';
 
 /** Parts of a tag that count builds or name a commit, and patch levels of a base image. */
 const BUILD_NUMBERS = /[-_.+](?:(?:r|ls|rev|build|b|v)?[\d.]+|g?[0-9a-f]{7,})(?=$|[-_.+])|(?<=alpine)[\d.]+/g;
+/** The version of a second program in the image, such as PostGIS in `15-3.4`. Only its patch level counts builds. */
+const SECOND_VERSION = /(?<!alpine)[-_]v?(\d{1,3})\.(\d{1,3})(?!\d)/g;
 const LEADING_NUMBERS = /^v?[\d.]*\d/;
 
 /** What could go wrong in each step, for software about which nothing else is known. */
@@ -15,6 +17,7 @@ export const STEP_RISKS: Readonly<Record<Exclude<ImageStep, 'patch'>, string>> =
   major:
     'this is a new major version, which may convert the data for good or refuse the old settings; read its release notes and make a backup first',
   minor: 'this is a minor version, which usually keeps the data format, but may change defaults',
+  floating: 'a tag names only the major version, so this may be another minor version, which may change defaults',
   older: 'this is an older version, which may not read what the newer one has written',
   variant: 'this is another variant of the image, which may have another user, other paths or other libraries',
   unversioned: 'a tag names no version, so the step may be of any size',
@@ -35,7 +38,11 @@ export function imageStep(old: ComparedContainer, next: ComparedContainer): Imag
   if (olderPatch(from, to)) return 'older';
   if (otherMajor(from, to)) return 'major';
   if (otherMinor(from, to) && !secondNumberIsPatch(next, to)) return 'minor';
-  return isDeclared || variantOf(oldImage.tag) === variantOf(newImage.tag) ? 'patch' : 'variant';
+  if (isDeclared) return 'patch';
+  if (variantOf(oldImage.tag) !== variantOf(newImage.tag)) return 'variant';
+  const hasMoved = from.length !== to.length || (oldImage.digest !== '' && oldImage.tag === newImage.tag);
+  const hidesMinor = Math.min(from.length, to.length) === 1 && !secondNumberIsPatch(next, to);
+  return hasMoved && hidesMinor ? 'floating' : 'patch';
 }
 
 /** The tag comes first, because an image that is built on a server has versions of its own. */
@@ -53,5 +60,6 @@ function variantOf(tag: string): string {
   return tag
     .replace(LEADING_NUMBERS, '')
     .replace(/(debian|ubuntu|ubi)-(?=\d)/, '$1')
+    .replace(SECOND_VERSION, '-with$1x$2')
     .replace(BUILD_NUMBERS, '');
 }

@@ -26,7 +26,14 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
       ? `${HIDDEN} (changed)`
       : `${around(old, marker, marker + HIDDEN.length)} (a hidden part changed)`;
   }
-  const both = aroundDifference(old, next).join(' → ');
+  const [before, after] = aroundDifference(old, next);
+  // An empty list would say that there was nothing before, or that nothing is left.
+  const both =
+    old === '[]' && from.length > 0
+      ? `gains ${after}`
+      : next === '[]' && to.length > 0
+        ? `loses ${before}`
+        : `${before} → ${after}`;
   return secretChanges ? `${both} (a hidden part changed too)` : both;
 }
 

@@ -112,5 +112,5 @@ function withoutLogValues(parts: readonly Part[]): Part[] {
 }
 
 function isLogValue(name: string, value: string): boolean {
-  return ONE_WORD.test(value) && isLogSetting(name);
+  return ONE_WORD.test(value) && isLogSetting(name, value);
 }

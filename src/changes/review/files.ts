@@ -68,7 +68,10 @@ function significantLines(text: string): string[] {
 
 /** This reads lines, because the reader of settings skips what it does not understand. */
 function hasOnlyLogChanges(from: MountedFile, to: MountedFile): boolean {
-  const isLogLine = (line: string): boolean => isLogSetting(/^\s*"?([\w.-]+)"?[\s:=]+"?\w+"?,?$/.exec(line)?.[1] ?? '');
+  const isLogLine = (line: string): boolean => {
+    const [, name = '', value] = /^\s*"?([\w.-]+)"?[\s:=]+"?(\w+)"?,?$/.exec(line) ?? [];
+    return isLogSetting(name, value);
+  };
   const [old, next] = [from, to].map((file) => significantLines(file.value).filter((line) => !isLogLine(line)));
   return isSame(old, next);
 }

@@ -18,7 +18,7 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
     },
   ];
   const step = imageStep(old.config, next.config);
-  const isCompatible = step === 'patch' || (step === 'minor' && isStableHelper(next));
+  const isCompatible = step === 'patch' || ((step === 'minor' || step === 'floating') && isStableHelper(next));
   if (!isCompatible) return concern(step === 'minor' && isOneWay(old, next) ? ONE_WAY : STEP_RISKS[step]);
   if (repositoryOf(from) !== repositoryOf(to)) {
     return concern('it comes from another repository; the nodes must be able to pull it, and it may be another build');

@@ -1,3 +1,4 @@
+import { Callers, reviewCalledService } from './called-services';
 import { policiesOf, reviewNetworkAccess } from './network';
 import { rbacObjectsOf, reviewPermissions } from './permissions';
 import { reviewSet } from './stateful-set';
@@ -62,7 +63,24 @@ export function reviewUsedObjects(renderings: Renderings, results: Results): voi
     const concerns = reviewUsedObject(change, selectedLabels);
     for (const set of sets) results.addConcerns(set, concerns);
   }
+  reviewCalledServices(users, renderings, results);
   reviewAccess(renderings, results);
+}
+
+/** Reviews the Services of other workloads that the pods connect to. */
+function reviewCalledServices(users: Users, renderings: Renderings, results: Results): void {
+  const { before, after } = renderings;
+  const callers = new Callers(after.all.sets);
+  for (const change of renderings.objectChanges.filter(({ old }) => old?.kind === 'Service')) {
+    const concerns = reviewCalledService(change);
+    if (concerns.length === 0) continue;
+    const namespace = before.namespaceOf(change.old);
+    const served = new Set(users.of(change.old, namespace));
+    for (const view of callers.of(namespace, nameOf(change.old))) {
+      const set = after.original(view.object);
+      if (!served.has(view) && renderings.predecessorOf(set) !== undefined) results.addConcerns(set, concerns);
+    }
+  }
 }
 
 /** For example, a Secret that an ExternalSecret now creates. The object that takes its place is reviewed instead. */

@@ -18,7 +18,9 @@ const CONTROLLING_LABEL = new RegExp(
 /** Annotations that describe an object, or that are only there to restart pods. */
 const DESCRIBING_ANNOTATION = new RegExp(
   [
-    'checksum|(^|[-/._])(hash|sha\\d*|description|owner|version|commit|revision|documentation)$',
+    'checksum|(^|[-/._])(hash|sha\\d*|description|owner|commit|revision|documentation)$',
+    // With the prefix of a controller, a name such as `proxy-version` chooses what runs.
+    '^([^/]*[-._])?version$|/((app|chart|config|build|release)[-._])?version$',
     '(^|\\.)cdk8s-stateful\\.dev/',
     '^(prometheus\\.io|meta\\.helm\\.sh|kubectl\\.kubernetes\\.io|app\\.kubernetes\\.io|(config|internal\\.config)\\.kubernetes\\.io)/',
     '^(kubernetes\\.io/change-cause|argocd\\.argoproj\\.io/tracking-id|helm\\.sh/chart|rollme)$',
@@ -61,7 +63,8 @@ function reviewLabel(key: string, { kind, prefix, from, to }: MetadataChange, se
 }
 
 function reviewAnnotation(key: string, { prefix, from, to }: MetadataChange): Concern[] {
-  if (DESCRIBING_ANNOTATION.test(key) && !/inject|sidecar/.test(key)) return harmless('description');
+  const isOfController = /sidecar/.test(key) || (CONTROLLING_LABEL.test(key) && !/checksum/.test(key));
+  if (DESCRIBING_ANNOTATION.test(key) && !isOfController) return harmless('description');
   const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];
   const what = old === undefined ? 'is added' : next === undefined ? 'is removed' : 'changes';
   const risk = APPLYING_ANNOTATION.test(key)

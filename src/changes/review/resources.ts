@@ -1,6 +1,6 @@
 import { type ChangedValue, type Classifier, type Concern, changedKeys, classifyFields, review } from './concern';
 import { harmless } from './harmless';
-import { map } from '../../rules/values/json';
+import { type Json, map } from '../../rules/values/json';
 import { amountOf } from '../quantity';
 
 const LIMIT_RISKS: Readonly<Record<string, string>> = {
@@ -10,17 +10,29 @@ const LIMIT_RISKS: Readonly<Record<string, string>> = {
 };
 
 /** Classifies the `resources` of a container or a pod. */
-export const classifyResources: Classifier = ({ field, from, to }) =>
-  classifyFields(
+export const classifyResources: Classifier = ({ field, from, to }) => {
+  // A limit that only changes is reported once, and not again as the request that follows it.
+  const followsLimit = (resource: string): boolean =>
+    to?.limits?.[resource] !== undefined && [from, to].every((side) => side?.requests?.[resource] === undefined);
+  return classifyFields(
     {
       limits: (change) => amountsOf(change).flatMap(classifyLimit),
-      requests: (change) => amountsOf(change).flatMap(classifyRequest),
+      requests: (change) =>
+        amountsOf(change)
+          .filter(({ resource }) => !followsLimit(resource))
+          .flatMap(classifyRequest),
       claims: review('resources', 'the pod may lose a device, or wait for one'),
     },
-    from,
-    to,
+    withDefaultRequests(from),
+    withDefaultRequests(to),
     `${field}.`,
   );
+};
+
+/** A pod that has a limit and no request gets the limit as its request. */
+function withDefaultRequests(resources: Json): Json {
+  return { ...resources, requests: { ...map(resources?.limits), ...map(resources?.requests) } };
+}
 
 interface ChangedAmount extends ChangedValue {
   readonly resource: string;

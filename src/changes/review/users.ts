@@ -16,10 +16,13 @@ import type { Sets } from '../sets';
 export const TRAFFIC_POLICY = /.NetworkPolicy$|^(AuthorizationPolicy|PeerAuthentication)$/;
 export const AUTOSCALER = /PodAutoscaler$|^ScaledObject$/;
 export const RUNS_PODS = new Set(['Job', 'CronJob', 'Pod', 'Deployment', 'DaemonSet']);
+/** Stands for a kind in the index. Its name is the storage class of a PVC that names no volume. */
+const UNBOUND_CLAIM = 'unbound claim';
 
 /** Finds the StatefulSets of the new rendering that an object affects. */
 export class Users {
   private byReference?: Map<string, SetView[]>;
+  private boundVolumes?: ReadonlySet<string>;
 
   constructor(private readonly rendering: Sets) {}
 
@@ -81,7 +84,12 @@ export class Users {
     const { claimRef, storageClassName } = map(volume.spec);
     if (claimRef) return this.ofClaim(String(claimRef.namespace), String(claimRef.name));
     const bound = this.named('PersistentVolume', '', nameOf(volume));
-    return bound.length > 0 ? bound : this.named('StorageClass', '', storageClassName);
+    if (bound.length > 0) return bound;
+    this.boundVolumes ??= new Set(
+      this.rendering.all.ofKind('PersistentVolumeClaim').map(({ spec }) => spec?.volumeName),
+    );
+    // A volume that no PVC asks for by name may be bound to any PVC of its class. Having no class is a class too.
+    return this.boundVolumes.has(nameOf(volume)) ? [] : this.named(UNBOUND_CLAIM, '', storageClassName ?? '');
   }
 
   private named(kind: string, namespace: string, name: string): readonly SetView[] {
@@ -101,7 +109,7 @@ export function podSpecIn({ kind, spec }: Json): Json {
 }
 
 function keyOf(kind: string, namespace: string, name: string): string {
-  return `${kind}/${CLUSTER_SCOPED.has(kind) ? '' : namespace}/${name}`;
+  return `${kind}/${CLUSTER_SCOPED.has(kind) || kind === UNBOUND_CLAIM ? '' : namespace}/${name}`;
 }
 
 function objectsNamedBy(set: SetView): Array<{ readonly kind: string; readonly name: string }> {
@@ -111,6 +119,7 @@ function objectsNamedBy(set: SetView): Array<{ readonly kind: string; readonly n
     (volume) =>
       set.all.find('PersistentVolumeClaim', namespaceOf(set.object), volume.persistentVolumeClaim?.claimName) ?? [],
   );
+  const specs = [...claims, ...set.claims].map((claim) => map(claim?.spec));
   return [
     ...requiredObjectsOf(set),
     ...referencesOf(set),
@@ -132,7 +141,11 @@ function objectsNamedBy(set: SetView): Array<{ readonly kind: string; readonly n
     ),
     ...named(
       'PersistentVolume',
-      claims.map((claim) => claim.spec?.volumeName),
+      specs.map(({ volumeName }) => volumeName),
+    ),
+    ...named(
+      UNBOUND_CLAIM,
+      specs.filter(({ volumeName }) => !volumeName).map(({ storageClassName }) => storageClassName ?? ''),
     ),
     ...named(
       'StorageClass',

@@ -9,9 +9,18 @@ import { isSame } from '../differences';
 export const CREDENTIAL_RISK =
   'if it is a key or password, the server may have stored the old one or encrypted its data with it, and clients and peers may still use it';
 
-/** Whether a variable, option or key only sets what is logged, or how. */
-export function isLogSetting(name: string): boolean {
-  return /(^|[^a-z])log(ging)?[-_.]?(level|format)$/i.test(name);
+const LOG_LEVEL = /(^|[^a-z])log(ging)?[-_.]?level$/i;
+const LOG_FORMAT = /(^|[^a-z])log(ging)?[-_.]?format$/i;
+/** Logs in which a server keeps its data. */
+const LOG_OF_DATA =
+  /(^|[^a-z])(commit|transaction|txn?|wal|ahead|redo|undo|bin|binary|relay|raft|op|change|replication)[-_.]log/i;
+/** The usual formats of messages, and patterns with placeholders. */
+const FORMAT_OF_MESSAGES =
+  /^["']?(json|te?xt|plain|plaintext|logfmt|console|pretty|structured|ecs|default|)["']?$|[%{]/i;
+
+/** Whether a variable, option or key with this value only sets which messages are logged, or how. */
+export function isLogSetting(name: string, value = ''): boolean {
+  return LOG_LEVEL.test(name) || (LOG_FORMAT.test(name) && !LOG_OF_DATA.test(name) && FORMAT_OF_MESSAGES.test(value));
 }
 
 /** The end of a message about a ConfigMap or Secret that changes without a restart. */
@@ -36,7 +45,7 @@ function reviewVariable(
 ): Concern[] {
   const { name, reference, object } = (to ?? from)!;
   if (from?.value === to?.value) return harmless('sameResult');
-  if (isLogSetting(name)) return harmless('diagnostics');
+  if (isLogSetting(name, from?.value) && isLogSetting(name, to?.value)) return harmless('diagnostics');
 
   const isImported = object.kind !== 'StatefulSet';
   const source = isImported
