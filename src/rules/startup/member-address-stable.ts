@@ -1,6 +1,6 @@
 import type { StoredAddresses } from '../../software/requirements';
 import { explained } from '../../text/message';
-import { SETTINGS, SPEC } from '../constraints/rows';
+import { CONTAINER, SETTINGS, SPEC } from '../constraints/rows';
 import { commandLine, unreadSources, variablesOf } from '../objects/container-inputs';
 import { dataPlaces, lastingVolumes } from '../objects/data-place';
 import { mountHolding, mountsOf } from '../objects/mounts';
@@ -16,7 +16,7 @@ export const memberAddressStable: Rule = {
   scope: 'set',
   title: 'a server does not keep the IP addresses of pods on its claim',
   source: 'valkey-io/valkey-operator#275; servers: src/software, each with its source',
-  dependsOn: [SETTINGS, `${SPEC}.replicas`],
+  dependsOn: [SETTINGS, `${CONTAINER}.lifecycle`, `${SPEC}.replicas`],
   set: (set, report) => {
     // On the network of its node, a pod with a local volume keeps its address. An operator may repair the list.
     if (most(set) < 2 || set.pod.hostNetwork === true || list(map(set.object.metadata).ownerReferences).length > 0) {
