@@ -200,7 +200,9 @@ describe('a set of a release that wrote no annotations', () => {
       delete spec.template.spec.containers[0].command;
       return objects;
     };
-    expect(compared(foreign('17.10'), foreign('18.6')).hazards[0].message).toMatch(/with pg_upgrade or a dump$/);
+    expect(compared(foreign('17.10'), foreign('18.6')).hazards[0].message).toMatch(
+      /run pg_upgrade, or copy the data into a new server by the steps in docs\/guides\/copying.md$/,
+    );
   });
 });
 
