@@ -44,6 +44,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
+          - part: alerts
+            root: true
           - part: upgrades
             root: true
           - part: startup
@@ -62,6 +64,8 @@ jobs:
           - validation
           - pipes
           - plus-next
+          - plus-lines
+          - databases
           - python
           - benchmarks
           - yaml
@@ -73,5 +77,6 @@ jobs:
           - upgrades
           - startup
           - settings
+          - appendfsync
           - gitops
           - old-versions
