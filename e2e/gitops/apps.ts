@@ -7,7 +7,7 @@ import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { transformSync } from 'esbuild';
 import { DATABASE_APPS, LEAP_DAY } from './database-apps';
-import { Named } from './result';
+import type { HealthyApp } from './healthy-app';
 import * as library from '../../src';
 import { KubernetesObject } from '../control-plane/resource-paths';
 
@@ -16,15 +16,6 @@ const { Corrections, Credentials, Metrics, RestoreSource, Software, StatefulWork
 /** The default storage class, which waits for the first consumer. */
 export const WAITING_CLASS = 'waits';
 export const PRIORITY_CLASS = 'backups';
-/** The user's variables of Flux. */
-export const VARIABLES = { TAG: '2026.2', DOMAIN: 'shop.example.com', COUNT: '200' };
-
-export interface HealthyApp extends Named {
-  /** Names of the variables that it uses. */
-  readonly uses: readonly (keyof typeof VARIABLES)[];
-  readonly declare: (chart: Chart) => unknown;
-}
-
 const STORAGE = Size.gibibytes(10);
 const HELPER_POD = { podMetadata: { labels: { team: 'shop' } }, priorityClassName: PRIORITY_CLASS };
 

@@ -1,7 +1,7 @@
 // The database and the cache of one application, with the options that render Jobs, CronJobs and Deployments of their own.
 import { Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import type { HealthyApp } from './apps';
+import type { HealthyApp } from './healthy-app';
 import {
   Bucket,
   BucketCredentials,

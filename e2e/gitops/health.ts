@@ -1,6 +1,7 @@
-import { HealthyApp, objectsOf, PRIORITY_CLASS, VARIABLES, withBackups, withDatabases } from './apps';
+import { objectsOf, PRIORITY_CLASS, withBackups, withDatabases } from './apps';
 import { changedTexts, liveObjects, substituted } from './arrival';
 import { Controller, LIMIT } from './controller';
+import { HealthyApp, VARIABLES } from './healthy-app';
 import { failed, Named, Result, result } from './result';
 import { define, schemaless } from './set-up';
 import { Tool } from './tools';

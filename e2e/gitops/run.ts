@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { APPS, HealthyApp, WAITING_CLASS } from './apps';
+import { APPS, WAITING_CLASS } from './apps';
 import { ClaimCase, claimCases } from './claim-cases';
 import { CLUSTER_DNS, keepsClusterDns } from './cluster-dns';
 import { Example, examples, staysSynced } from './examples';
@@ -12,6 +12,7 @@ import {
   prepareForApps,
   survivesLaterApplies,
 } from './health';
+import { HealthyApp } from './healthy-app';
 import { assertLoopbackAlone, CUT_OFF, withLoopbackAlone } from './loopback-alone';
 import { procedureNamed, runProcedure } from './procedures';
 import { Named, Result, summary, table, ToolRun } from './result';

@@ -1,5 +1,3 @@
-import type { Concern } from './concern';
-
 /**
  * The changes that are known to be harmless, each with its reason. Every other change that reaches a StatefulSet is a hazard or is listed for
  * review. Add an entry only if its reason holds for any software, and never to make a report shorter. docs/guides/reviews.md has the same table.
@@ -58,6 +56,6 @@ export const HARMLESS = {
 } as const;
 
 /** No concern. The argument is there so that each silent case in the code names its entry of the list. */
-export function harmless(_entry: keyof typeof HARMLESS): Concern[] {
+export function harmless(_entry: keyof typeof HARMLESS): never[] {
   return [];
 }
