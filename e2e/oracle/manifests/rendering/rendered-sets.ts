@@ -5,6 +5,9 @@ import { fullWorkload } from './full-workload';
 import { exampleManifests } from '../../../../scripts/docs/example-folders';
 import { generatedSets } from '../fields/bases';
 
+/** This control plane has no definitions of these kinds. `test:all -- cert-manager` validates those that the library renders. */
+const OF_OPERATORS: ReadonlySet<string> = new Set(['ExternalSecret', 'PodMonitor', 'PrometheusRule']);
+
 /** Manifests of this library, all objects of a chart. */
 export interface RenderedSet {
   readonly name: string;
@@ -17,7 +20,7 @@ export function renderedSets(generated: number, seed: number): RenderedSet[] {
     name: basename(file),
     objects: parseAllDocuments(readFileSync(file, 'utf8'))
       .map((document) => document.toJS())
-      .filter((object) => object !== null),
+      .filter((object) => object !== null && !OF_OPERATORS.has(object.kind)),
   }));
   return [
     ...examples,
