@@ -79,6 +79,14 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       minor < 36 && /(is invalid: |^)\S+\.volumeDevices: Forbidden: when `hostUsers` is false$/.test(said),
   },
   {
+    name: 'restartPolicyRules of a wrong type, in 1.34',
+    reason:
+      'that version parses the field and then drops it; released versions let such a synth pass for 1.34, so no rule reads the field there',
+    proof: 'the same value is an error from 1.35 on',
+    covers: (field, said, minor) =>
+      minor === 34 && /\.restartPolicyRules\b/.test(field) && /cannot unmarshal .*\.restartPolicyRules\b/.test(said),
+  },
+  {
     name: 'the class of a pod that names none',
     reason:
       'a PriorityClass of the cluster may be the default, and hold the priority and the policy that the pod says; where none is rendered, a rule warns',
