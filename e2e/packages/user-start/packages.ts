@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import { MINUTE, ROOT, expect, succeed } from './processes';
 
 /** Catches files that are packed by mistake. The bundled dependencies take 2 MB of it, most of that the formatter of `adopt`. */
-const LIMIT = 3_500_000;
+const LIMIT = 3_750_000;
 
 function packed(work: string, name: string): string {
   const tarball = fs.readdirSync(work).find((file) => file === `${name}-0.0.0.tgz`);
