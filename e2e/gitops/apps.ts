@@ -6,10 +6,11 @@ import { compileFunction } from 'vm';
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { transformSync } from 'esbuild';
-import { DATABASE_APPS, LEAP_DAY } from './database-apps';
+import { DATABASE_APPS } from './database-apps';
 import type { HealthyApp } from './healthy-app';
 import * as library from '../../src';
 import { KubernetesObject } from '../control-plane/resource-paths';
+import { LEAP_DAY } from '../scenarios/leap-day';
 
 const { Corrections, Credentials, Metrics, RestoreSource, Software, StatefulWorkload, Tls } = library;
 

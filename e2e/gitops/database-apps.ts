@@ -1,5 +1,5 @@
 // The database and the cache of one application, with the options that render Jobs, CronJobs and Deployments of their own.
-import { Chart, Cron, Size } from 'cdk8s';
+import { Chart, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { HealthyApp } from './healthy-app';
 import {
@@ -13,9 +13,7 @@ import {
   Redis,
   RestoreSource,
 } from '../../src';
-
-/** A backup would get the PVC bound too, so none must start while the test runs. */
-export const LEAP_DAY = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
+import { LEAP_DAY } from '../scenarios/leap-day';
 
 const BUCKET = Bucket.s3({
   name: 'backups',

@@ -1,11 +1,12 @@
 import { deepStrictEqual } from 'assert';
 import { tmpdir } from 'os';
-import { Cron, Size } from 'cdk8s';
+import { Size } from 'cdk8s';
 import { NAME, Subject, SubjectProps } from './subjects';
 import { BackupOptions, Corrections, Credentials, Tls } from '../../../src';
 import { PrivateFolder } from '../../process/private-folder';
 import { Context } from '../context';
 import { JobResult, logOf, passCronJob, runCronJob } from '../jobs';
+import { LEAP_DAY } from '../leap-day';
 import { wordsIn } from '../ledger';
 import { recreateNamespace } from '../namespaces';
 import { S3Server } from '../s3';
@@ -13,8 +14,6 @@ import { Authority } from '../servers/authority';
 import { filledIn, pageBlock } from '../servers/page-commands';
 import { HARD_PASSWORD, PATIENCE } from '../servers/trial';
 
-/** A schedule that does not come while a test runs. */
-export const NEVER = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
 export const PAGE = '../guides/backups.md';
 
 type Props = Partial<Omit<SubjectProps, 'backup'>> & { readonly backup?: Partial<BackupOptions> };
@@ -41,7 +40,7 @@ export class Site {
   public async apply(change: Props = {}): Promise<void> {
     const { context, subject, s3 } = this;
     this.props = { ...this.props, ...change };
-    const verify = subject.trialSays && NEVER;
+    const verify = subject.trialSays && LEAP_DAY;
     const rendered = context.synth((chart) =>
       subject.declare(chart, {
         corrections: Corrections.V1,
@@ -50,7 +49,7 @@ export class Site {
         credentials: Credentials.fromSecretName('password'),
         tls: Tls.fromSecretName('tls'),
         ...this.props,
-        backup: { schedule: NEVER, keep: 1, bucket: s3.bucket(), verify, ...this.props.backup },
+        backup: { schedule: LEAP_DAY, keep: 1, bucket: s3.bucket(), verify, ...this.props.backup },
       }),
     );
     if (!this.hasSecrets) await this.createSecrets(rendered.declared.tlsNames());

@@ -1,10 +1,11 @@
 import { match, strictEqual } from 'assert';
-import { Chart, Cron } from 'cdk8s';
+import { Chart } from 'cdk8s';
 import { SERVER_PROPS, Site, URL_PASSWORD, client, secret } from './site';
 import { Postgres, RestoreSource } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
 import { busybox } from '../../images/library';
 import { Context } from '../context';
+import { LEAP_DAY } from '../leap-day';
 import { LiveSet } from '../live-set';
 import { POSTGRES_PACKAGES, serverImage } from '../postgres/images';
 import { Scenario } from '../scenario';
@@ -19,8 +20,6 @@ INSERT INTO orders DEFAULT VALUES;
 `;
 const MIGRATION = `ALTER TABLE orders ADD note text; INSERT INTO orders DEFAULT VALUES;
   SELECT max(id), current_setting('is_superuser') FROM orders`;
-/** The CronJob does not run, so the Job alone has to do the work. */
-const LEAP_DAY = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
 
 function declareOld(chart: Chart): Postgres {
   const props = { ...SERVER_PROPS, tls: undefined, version: VERSION, initScripts: { 'shop.sql': OLD_SERVER } };

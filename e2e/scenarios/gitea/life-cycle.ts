@@ -6,6 +6,7 @@ import { OLD_PASSWORD_SECRET, OLD_SERVER, OLD_VERSION, addGitea, addOldServer, c
 import { Bucket, Corrections, Credentials, Postgres, PostgresProps, Redis, RestoreSource } from '../../../src';
 import { isReady } from '../../control-plane/pod-status';
 import { Context } from '../context';
+import { LEAP_DAY } from '../leap-day';
 import { Merges } from '../merges';
 import { otherNamespace, recreateNamespace } from '../namespaces';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../postgres/images';
@@ -16,7 +17,6 @@ import { createSecret } from '../secrets';
 
 /** Seconds for a step that starts several pods, on a busy machine. */
 const PATIENCE = 420;
-const NEVER = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
 const PASSWORDS = {
   admin: 'admin\'s "password"',
   gitea: 'gitea@/% #',
@@ -141,16 +141,16 @@ class GiteaApp {
 
   public async addDatabaseAndBackups(): Promise<void> {
     const before = await this.whenReady('db-0');
-    await this.mergeWithBackups('add a second database', NEVER, NEVER);
+    await this.mergeWithBackups('add a second database', LEAP_DAY, LEAP_DAY);
     await this.context.eventually('the second database', () => this.asReports('CREATE TABLE totals AS SELECT 42 AS n'));
-    await this.mergeWithBackups('back up to S3', Cron.everyMinute(), NEVER);
+    await this.mergeWithBackups('back up to S3', Cron.everyMinute(), LEAP_DAY);
     await this.whenScheduledJobSucceeds('db-backup');
     const after = await this.whenReady('db-0');
     deepStrictEqual(after, before, 'the server has restarted');
   }
 
   public async passTrialRestore(): Promise<void> {
-    await this.mergeWithBackups('try a restore', NEVER, Cron.everyMinute());
+    await this.mergeWithBackups('try a restore', LEAP_DAY, Cron.everyMinute());
     await this.whenScheduledJobSucceeds('db-verify');
   }
 
@@ -158,7 +158,7 @@ class GiteaApp {
     const { bucket } = this;
     const stage = {
       hasReports: true,
-      backup: { schedule: NEVER, bucket },
+      backup: { schedule: LEAP_DAY, bucket },
       restoreFrom: RestoreSource.fromBucket(bucket),
     };
     this.merges = new Merges(this.context);

@@ -1,9 +1,7 @@
-import { Cron, Size } from 'cdk8s';
+import { Size } from 'cdk8s';
 import type { DriverOf, TrialProps } from './driver';
 import { Corrections, Credentials, Metrics, Tls } from '../../../src';
-
-/** A schedule that does not come while a test runs. */
-const LEAP_DAY = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
+import { LEAP_DAY } from '../leap-day';
 
 /** The props with which a server runs, unless a fault changes them. */
 export function usualProps({
