@@ -8,7 +8,7 @@ export interface Scenario {
   /** What is true when it passes, as one sentence. */
   readonly law: string;
   /**
-   * The real system that it runs, as docs/guides/systems.md lists it.
+   * The real system that it runs, as docs/contributing/testing.md lists it.
    *
    * @default - none: small pods of busybox
    */

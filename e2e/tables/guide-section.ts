@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 
-/** A file of docs/guides, with the text that it should have. */
+/** A page of the manual, with the text that it should have. */
 export type Guide = readonly [path: string, text: string];
 
 /** The text with new content between `<!-- mark -->` and `<!-- /mark -->`. */
@@ -14,7 +14,7 @@ export function withSection(text: string, mark: string, content: string): string
   return `${text.slice(0, start)}${open}\n${content}${text.slice(end)}`;
 }
 
-/** Reads a guide and replaces its marked section. Writes nothing. */
+/** Reads a page, given relative to docs/guides, and replaces its marked section. Writes nothing. */
 export function guideWith(name: string, mark: string, content: string): Guide {
   const path = resolve(__dirname, '../../docs/guides', name);
   return [path, withSection(readFileSync(path, 'utf8'), mark, content)];

@@ -1,6 +1,6 @@
-// Writes the lists of scenarios into docs/guides/real-cluster.md and docs/guides/systems.md.
+// Writes the lists of scenarios into docs/contributing/testing.md.
 import '../build/own-sources';
-import { Guide, guideWith, markdownTable } from './guide-section';
+import { Guide, guideWith, markdownTable, withSection } from './guide-section';
 import { bringFiles } from '../../scripts/owned-files';
 import { SCENARIOS } from '../scenarios/cases';
 import { Scenario } from '../scenarios/scenario';
@@ -13,7 +13,7 @@ type Listed = Pick<Scenario, 'name' | 'law' | 'system'>;
 export function coreList(scenarios: readonly Listed[]): string {
   const core = scenarios.filter(({ system }) => system === undefined);
   return markdownTable(
-    ['scenario', 'what it asserts'],
+    ['Scenario', 'What it asserts'],
     core.map(({ name, law }) => [`\`${name}\``, law]),
   );
 }
@@ -23,16 +23,14 @@ export function systemsList(scenarios: readonly Listed[]): string {
   const systems = [...new Set(scenarios.flatMap(({ system }) => system ?? []))];
   const rowsOf = (system: string) =>
     scenarios.filter((scenario) => scenario.system === system).map(({ name, law }) => [system, `\`${name}\``, law]);
-  return markdownTable(['system', 'scenario', 'what it asserts'], systems.flatMap(rowsOf));
+  return markdownTable(['System', 'Scenario', 'What it asserts'], systems.flatMap(rowsOf));
 }
 
-export function scenarioGuides(): Guide[] {
-  return [
-    guideWith('real-cluster.md', 'generated', coreList(SCENARIOS)),
-    guideWith('systems.md', 'generated', systemsList(SCENARIOS)),
-  ];
+export function testingPage(): Guide {
+  const [path, text] = guideWith('../contributing/testing.md', 'generated core', coreList(SCENARIOS));
+  return [path, withSection(text, 'generated servers', systemsList(SCENARIOS))];
 }
 
 if (require.main === module) {
-  process.exitCode = bringFiles(scenarioGuides(), COMMAND, process.argv.includes('--check'));
+  process.exitCode = bringFiles([testingPage()], COMMAND, process.argv.includes('--check'));
 }

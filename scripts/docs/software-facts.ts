@@ -178,8 +178,8 @@ export function factsPage(server: Software, command: string, example?: string): 
     '',
     ...starter(server),
     example === undefined
-      ? 'This image has not run in the [tests with a real cluster](../guides/systems.md).'
-      : `[An example](../../examples/${example}) declares it. What of it has run is in [Systems that were run](../guides/systems.md).`,
+      ? 'This image has not been [tested on a real cluster](../contributing/testing.md).'
+      : `[An example](../../examples/${example}) declares it. See [how it is tested](../contributing/testing.md).`,
     '',
   ].join('\n');
 }

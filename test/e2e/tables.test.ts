@@ -5,7 +5,7 @@ import { CASES } from '../../e2e/procedures/cases';
 import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/tables/dns-table';
 import { claimsTable, gitOpsGuide, growthGuide, proceduresTable } from '../../e2e/tables/gitops-table';
 import { Guide, withSection } from '../../e2e/tables/guide-section';
-import { coreList, scenarioGuides, systemsList } from '../../e2e/tables/scenario-lists';
+import { coreList, systemsList, testingPage } from '../../e2e/tables/scenario-lists';
 
 const read = (file: string) => readFileSync(join(__dirname, '../..', file), 'utf8');
 
@@ -37,12 +37,12 @@ describe('lists of scenarios', () => {
     { name: 'named-etcd', law: 'etcd keeps its keys', system: 'etcd' },
   ];
 
-  test('the guides list the scenarios that exist: run e2e/tables/scenario-lists.ts', () => {
-    scenarioGuides().forEach(expectCommitted);
+  test('the page about testing lists the scenarios that exist: run e2e/tables/scenario-lists.ts', () => {
+    expectCommitted(testingPage());
   });
 
   test('the core list has the scenarios without a system', () => {
-    expect(coreList(SCENARIOS)).toBe('| scenario | what it asserts |\n|---|---|\n| `start` | pods start in order |\n');
+    expect(coreList(SCENARIOS)).toBe('| Scenario | What it asserts |\n|---|---|\n| `start` | pods start in order |\n');
   });
 
   test('the list of systems keeps the scenarios of one system together', () => {
