@@ -141,8 +141,21 @@ project.package.addPackageResolutions('unrs-resolver@1.12.2');
 // The npm package needs Node alone; the other languages are packaged where their tools are (`npx projen package-all`).
 project.packageTask.reset();
 project.packageTask.spawn(project.tasks.tryFind('package:js')!);
-// What runs, what compilers and jsii read, and the pages that check --explain prints.
-project.package.addField('files', ['.jsii', 'assets/', 'bin/', 'docs/rules/', 'lib/']);
+// What runs, what compilers and jsii read, and the manual, which messages refer to and check --explain prints from.
+project.package.addField('files', [
+  '.jsii',
+  'assets/',
+  'bin/',
+  'docs/README.md',
+  'docs/published-manifests.md',
+  'docs/rules.md',
+  'docs/software.md',
+  'docs/guides/',
+  'docs/images/',
+  'docs/rules/',
+  'docs/software/',
+  'lib/',
+]);
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '/.cache/');
 // Its environments are applied from there.
 project.gitignore.include('/examples/platform-template/dist/');
@@ -333,7 +346,7 @@ project.eslint?.addRules({
           ['cluster-dns', 'corefile', 'identity'],
           'cluster-dns/ advises on text and imports corefile/ and identity/ only',
         ),
-        law('software', ['software'], 'software/ lists what is known of servers and imports nothing'),
+        law('software', ['software', 'text'], 'software/ lists what is known of servers and imports text/ only'),
         law(
           'rules',
           ['rules', 'identity', 'manifests', 'corefile', 'software', 'text'],
@@ -387,7 +400,7 @@ project.eslint?.addRules({
           ['changes', 'secrets', 'checker', 'yaml', 'rules', 'software', 'identity', 'text'],
           'changes/ compares plain JSON and imports no construct',
         ),
-        law('templates', ['templates'], 'templates/ holds the files of an app as texts and imports nothing'),
+        law('templates', ['templates', 'text'], 'templates/ holds the files of an app as texts and imports text/ only'),
         law(
           'cli',
           [

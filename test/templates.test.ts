@@ -43,7 +43,7 @@ import { Construct } from 'constructs';
 /**
  * Redis 8, as one pod that keeps its data on a volume.
  *
- * All settings, and how to change them: docs/software/redis.md in the repository of cdk8s-stateful
+ * All settings, and how to change them: node_modules/cdk8s-stateful/docs/software/redis.md
  */
 export class MyChart extends Chart {
   constructor(scope: Construct, id: string) {

@@ -65,11 +65,14 @@ function writeSources(): void {
   )) {
     const file = join(WORK, 'src', name);
     const text = readFileSync(file, 'utf8');
-    if (text.includes(PUBLISHED)) writeFileSync(file, text.replaceAll(PUBLISHED, NEXT));
+    writeFileSync(
+      file,
+      text.replaceAll(PUBLISHED, NEXT).replace(`node_modules/${PACKAGE}/`, `node_modules/${PACKAGE}-33/`),
+    );
   }
   const props = join(WORK, 'src/stateful-workload-props.ts');
   writeFileSync(props, readFileSync(props, 'utf8').replace(INHERITED, ''));
-  for (const file of ['tsconfig.json', 'LICENSE', 'assets', 'bin', 'docs/rules']) {
+  for (const file of ['tsconfig.json', 'LICENSE', 'assets', 'bin', 'docs']) {
     cpSync(join(ROOT, file), join(WORK, file), { recursive: true });
   }
   // Links lead from the root of the repository, as in every README of a package.

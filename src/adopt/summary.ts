@@ -11,6 +11,7 @@ import { SEVERITIES } from '../rules/rule';
 import { Json, formatPath, list, map } from '../rules/values/json';
 import { isChecksum, literalPasswordsIn } from '../secrets';
 import { COPYING_PAGE } from '../software/copying';
+import { manualPage } from '../text/manual';
 import { logged, oneLine } from '../text/printable';
 
 const MANAGED_BY = 'app.kubernetes.io/managed-by';
@@ -66,7 +67,7 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
     section(
       titles(sets.filter(isOfHelm)),
       'warning: Helm manages these sets, and helm uninstall would delete them.',
-      'See "Leave Helm" in docs/guides/adopting.md.',
+      `See "Leave Helm" in ${manualPage('guides/adopting.md')}.`,
     ),
     section(
       titles(sets.filter(({ metadata }) => /operator/i.test(metadata.labels?.[MANAGED_BY] ?? ''))),

@@ -10,6 +10,7 @@ import {
   SOFTWARE_SETUP,
   SOFTWARE_STALE_REPLICA,
 } from '../rules/rule';
+import { manualPage } from '../text/manual';
 
 /** Something that a recipe gets wrong, and has to go on rendering. */
 interface Fault extends Pick<Problem, 'ruleId' | 'message' | 'fix'> {
@@ -20,7 +21,8 @@ interface Fault extends Pick<Problem, 'ruleId' | 'message' | 'fix'> {
 const hasArgument = ({ args = [] }: ServerOptions, pattern: RegExp) => pattern.test(args.join(' '));
 const hasVariable = ({ envVariables = {} }: ServerOptions, pattern: RegExp) =>
   Object.values(envVariables).some(({ value }) => pattern.test(value ?? ''));
-const moveTo = (name: string, page: string) => `move to the class ${name} by the steps in docs/software/${page}.md`;
+const moveTo = (name: string, page: string) =>
+  `move to the class ${name} by the steps in ${manualPage(`software/${page}.md`)}`;
 
 /** Whether Memcached has been given more than its 64 MiB, and its container more than its 128, or neither. */
 function cacheFitsMemory({ args = [], resources }: ServerOptions): boolean {

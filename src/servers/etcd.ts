@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { BackupProps } from './backup';
+import { manualPage } from '../text/manual';
 import { addMetrics } from './private/add-metrics';
 import { addBackup } from './private/backups';
 import { TLS, environment, requests, script } from './private/containers';
@@ -44,7 +45,7 @@ const DEFINITION: ServerDefinition = {
     {
       names: /^force-new-cluster$/,
       because: 'every member would become a cluster of its own',
-      fix: 'see "A lost majority" in docs/software/etcd.md',
+      fix: `see "A lost majority" in ${manualPage('software/etcd.md')}`,
     },
     { names: /^(listen-.*|advertise-client-urls)$/, because: 'probes and Services would not reach the server' },
     {

@@ -1,7 +1,8 @@
 import { serverOf } from '.';
+import { manualPage } from '../text/manual';
 
 /** The steps by which a server class takes over the data of a running server. */
-export const COPYING_PAGE = 'docs/guides/copying.md';
+export const COPYING_PAGE = manualPage('guides/copying.md');
 
 /** The class that can copy a running server of this image, if there is one. */
 export function classThatCopies(image: string): string | undefined {

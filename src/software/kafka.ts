@@ -1,6 +1,7 @@
 import { OWN_HOST } from './helpers';
 import { EXITS, type Requirement } from './requirements';
 import type { OwnSetting, SoftwareWithClass } from './software';
+import { manualPage } from '../text/manual';
 import { OUR_CLASS, SPLIT, bitnamiReadme, losesEntry, peerTls, sharesEntry } from './upgrades/common';
 import { durationOf, retention, sizeOf } from './upgrades/retention';
 import type { MemberSteps, Names, Upgrades, VersionLimit } from './upgrades/upgrades';
@@ -351,8 +352,7 @@ function upgrades(): Upgrades {
         what: 'min.insync.replicas',
         settings: ['--min.insync.replicas'],
         matches: OUR_CLASS,
-        outcome:
-          'the cluster has stored the value of its first start, and goes on confirming writes by that one; see docs/software/kafka.md',
+        outcome: `the cluster has stored the value of its first start, and goes on confirming writes by that one; see ${manualPage('software/kafka.md')}`,
         source: 'Kafka documentation, Eligible Leader Replicas',
       },
       peerTls(

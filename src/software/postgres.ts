@@ -1,5 +1,6 @@
 import { EXITS_WHILE_EMPTY, bitnamiPassword, fromSecret, variableOrFile } from './requirements';
 import type { SoftwareWithClass } from './software';
+import { manualPage } from '../text/manual';
 import {
   OUR_CLASS,
   UPGRADE_TEST,
@@ -212,22 +213,19 @@ function upgrades(): Upgrades {
         // Before 10 a major version had two numbers.
         step: (from, to) => otherMajor(from, to) || (from[0] < 10 && otherMinor(from, to)),
         unless: UPGRADES_ITSELF,
-        outcome:
-          'it does not open the data of another major version; keep the version, run pg_upgrade, or copy the data into a new server by the steps in docs/guides/copying.md',
+        outcome: `it does not open the data of another major version; keep the version, run pg_upgrade, or copy the data into a new server by the steps in ${manualPage('guides/copying.md')}`,
         source: UPGRADE_TEST,
       },
     ],
     builds: [
       {
         image: /bitnami/,
-        outcome:
-          "Bitnami's image keeps postgresql.conf outside the data directory, and the official one inside; copy the data into a new server by the steps in docs/guides/copying.md",
+        outcome: `Bitnami's image keeps postgresql.conf outside the data directory, and the official one inside; copy the data into a new server by the steps in ${manualPage('guides/copying.md')}`,
         source: 'cloudfoundry/cf-for-k8s issue 212',
       },
       {
         image: /alpine|timescaledb:/,
-        outcome:
-          'Alpine and Debian sort text differently, so indexes on text no longer fit; keep the variant, or copy the data into a new server by the steps in docs/guides/copying.md',
+        outcome: `Alpine and Debian sort text differently, so indexes on text no longer fit; keep the variant, or copy the data into a new server by the steps in ${manualPage('guides/copying.md')}`,
         source: 'docker-library/postgres issues 327 and 1288',
       },
       ...[/buster|debian-10/, /bullseye|debian-11/, /bookworm|debian-12/, /trixie|debian-13/].map(

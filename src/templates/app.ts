@@ -1,6 +1,7 @@
 import { CDK8S_APP } from './cdk8s-app';
 import { NAMESPACE, chartModule, createSecretCommand } from './example';
 import type { Server } from './server';
+import { manualPage } from '../text/manual';
 
 /** The package that an app uses, as its own manifest tells it. */
 export interface Library {
@@ -56,7 +57,7 @@ export function appFiles(plan: AppPlan): AppFile[] {
 }
 
 function main({ name, server, library }: AppPlan): string {
-  const page = `docs/software/${server.id}.md in the repository of cdk8s-stateful`;
+  const page = manualPage(`software/${server.id}.md`);
   const comment = `/**\n * ${server.about}.\n *\n * All settings, and how to change them: ${page}\n */\n`;
   const module = chartModule(server, { packageName: library.name, cdk8s: 'App, Chart', comment });
   return `${module}\n// Nothing but manifests in dist/, which is applied as a whole.\nconst app = new App({ recordConstructMetadata: false });\nnew MyChart(app, '${name}');\napp.synth();\n`;

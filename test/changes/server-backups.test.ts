@@ -48,7 +48,7 @@ test('diff names the folder that backups have left', () => {
 test('diff warns that restoreFrom loads nothing into a running server', () => {
   expect(warningsOf({}, RESTORE)).toEqual([
     'warning diff-restore-not-loaded: restoreFrom loads nothing into a server that has already started, even if its database is empty; ' +
-      'the steps are in docs/guides/backups.md#if-the-server-has-started-empty',
+      'the steps are in node_modules/cdk8s-stateful/docs/guides/backups.md#if-the-server-has-started-empty',
   ]);
 });
 

@@ -25,7 +25,7 @@ test('an added database restarts no pod', () => {
 test('removing the last call drops nothing, and diff says so', () => {
   expect(changesOf(SHOP, NOTHING)).toEqual([
     'warning none diff-database-removed: no longer declared: the database shop, the owner shop of shop; nothing is dropped, and the users can still log in; ' +
-      'the steps are in docs/guides/databases-and-users.md#remove-a-database-or-a-user',
+      'the steps are in node_modules/cdk8s-stateful/docs/guides/databases-and-users.md#remove-a-database-or-a-user',
   ]);
 });
 

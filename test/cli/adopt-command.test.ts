@@ -54,7 +54,7 @@ test('a set becomes typed props, with its findings acknowledged and listed', asy
 
 test('the summary points to the steps of a copy for a server that has a class, and for no other', async () => {
   const { err } = await adopt(({ container }) => (container.image = 'postgres:15.18'));
-  expect(err).toContain('see docs/guides/copying.md:\n  StatefulSet prod/db\n');
+  expect(err).toContain('see node_modules/cdk8s-stateful/docs/guides/copying.md:\n  StatefulSet prod/db\n');
   expect((await adopt()).err).not.toContain('copying.md');
 });
 

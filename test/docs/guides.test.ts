@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'child_process';
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { delimiter, join } from 'path';
 import * as cdk8s from 'cdk8s';
@@ -302,22 +302,6 @@ describe('ci guide', () => {
       'pod-templates/set.yaml',
     ]);
   });
-
-  test('the npm package carries the page of every rule, and nothing else of the documentation', () => {
-    const [{ files }] = JSON.parse(
-      execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
-        cwd: ROOT,
-        encoding: 'utf8',
-        stdio: ['ignore', 'pipe', 'ignore'],
-      }),
-    );
-    const docs = files
-      .map(({ path }: { path: string }) => path)
-      .filter((path: string) => path.startsWith('docs/'))
-      .sort();
-    expect(docs).toEqual(RULES.map(({ id }) => `docs/rules/${id}.md`).sort());
-    expect(docs.every((path: string) => existsSync(join(ROOT, path)))).toBe(true);
-  }, 60_000);
 });
 
 describe('common claims', () => {

@@ -79,7 +79,9 @@ describe('a class with an image that shows neither its server nor its version', 
   test('the hazard of Postgres 18 points to the version, and to the steps of the class', () => {
     const [{ ruleId, path, message }] = compared(postgres('17.10'), postgres('18.6')).hazards;
     expect([ruleId, path]).toEqual(['diff-data-format', 'metadata.annotations["cdk8s-stateful.dev/version"]']);
-    expect(message).toMatch(/the steps are in docs\/software\/postgres.md#scale-and-update$/);
+    expect(message).toMatch(
+      /the steps are in node_modules\/cdk8s-stateful\/docs\/software\/postgres.md#scale-and-update$/,
+    );
   });
 
   test('accepting one step between versions does not accept another one under the same image', () => {
@@ -201,7 +203,7 @@ describe('a set of a release that wrote no annotations', () => {
       return objects;
     };
     expect(compared(foreign('17.10'), foreign('18.6')).hazards[0].message).toMatch(
-      /run pg_upgrade, or copy the data into a new server by the steps in docs\/guides\/copying.md$/,
+      /run pg_upgrade, or copy the data into a new server by the steps in node_modules\/cdk8s-stateful\/docs\/guides\/copying.md$/,
     );
   });
 });

@@ -74,7 +74,7 @@ test.each<[string, string, string, Declare, Declare]>([
   ['fewer members', 'nats.md', 'scale-and-update', nats({ replicas: 5 }), nats()],
 ])('the hazard of %s ends with a section of %s that exists', (_, page, section, old, now) => {
   expect(hazardLines(old, now).map((line) => line.split('; ').at(-1))).toEqual([
-    `the steps are in docs/software/${page}#${section}`,
+    `the steps are in node_modules/cdk8s-stateful/docs/software/${page}#${section}`,
   ]);
   const headings = readFileSync(join(__dirname, '../../docs/software', page), 'utf8').match(/(?<=^#+ ).*/gm)!;
   expect(headings.map((heading) => heading.toLowerCase().replaceAll(' ', '-'))).toContain(section);

@@ -1,5 +1,6 @@
 import type { ComparedContainer } from './compared-container';
 import type { Page } from '../../software/upgrades/upgrades';
+import { manualPage } from '../../text/manual';
 
 /** Where the steps for a change are, if both containers are of the server class that they were written for. */
 export function pageFor(
@@ -7,5 +8,5 @@ export function pageFor(
   old: ComparedContainer,
   next: ComparedContainer | undefined,
 ): string | undefined {
-  return page && old.meets(page) && next?.meets(page) ? `docs/software/${page.section}` : undefined;
+  return page && old.meets(page) && next?.meets(page) ? manualPage(`software/${page.section}`) : undefined;
 }

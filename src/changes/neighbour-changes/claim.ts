@@ -2,6 +2,7 @@ import type { NeighbourChange } from './neighbour-change';
 import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../identity/labels';
 import type { Json } from '../../rules/rule';
 import { map } from '../../rules/values/json';
+import { manualPage } from '../../text/manual';
 import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../change';
 import { type Difference, differences } from '../differences';
 import { LAST_APPLIED } from '../filled-in';
@@ -12,7 +13,7 @@ const REFUSED = 'the API server refuses the claim, and a forced sync of Flux or 
 
 const ENTERS_MANIFESTS =
   "the PVC is in the manifests from now on, where kubectl apply --prune, Flux's force, and Argo CD's Replace and Force can delete it or fail " +
-  'the sync; if you use one of these, read docs/guides/growing-a-volume.md first';
+  `the sync; if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
 
 /** Whether the object is a PVC that `growTo` renders. */
 export function isGrown(object: Json): boolean {

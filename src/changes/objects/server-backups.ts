@@ -2,11 +2,12 @@ import { FETCH_CONTAINER, backupsName } from '../../identity/backups';
 import { CLASS_ANNOTATION } from '../../identity/labels';
 import type { SetView } from '../../rules/objects/set-view';
 import { type Json, list, text } from '../../rules/values/json';
+import { manualPage } from '../../text/manual';
 import { type Verdict, none, ofWholeObject } from '../change';
 import type { Renderings } from '../renderings';
 import type { Results } from '../results';
 
-const PAGE = 'docs/guides/backups.md';
+const PAGE = manualPage('guides/backups.md');
 
 /** Reports what changes of `backup` and `restoreFrom` mean for a server that is already running. */
 export function reportServerBackups(renderings: Renderings, results: Results): void {

@@ -3,12 +3,13 @@ import { CLASS_ANNOTATION } from '../../identity/labels';
 import type { SetView } from '../../rules/objects/set-view';
 import { list, map, text } from '../../rules/values/json';
 import { abridged } from '../../rules/values/up-to-three';
+import { manualPage } from '../../text/manual';
 import { type Verdict, inPlace, none, ofWholeObject } from '../change';
 import type { Renderings } from '../renderings';
 import type { Results } from '../results';
 
 const SQL_CLASSES: readonly unknown[] = ['Postgres', 'MySql'];
-const PAGE = 'docs/guides/databases-and-users.md';
+const PAGE = manualPage('guides/databases-and-users.md');
 
 /** Reports what changes of `addDatabase()` and `initScripts` do to a running server. They are not in its StatefulSet, which may be unchanged. */
 export function reportSqlServers(renderings: Renderings, results: Results): void {

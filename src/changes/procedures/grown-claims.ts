@@ -4,6 +4,7 @@ import type { Transition, SetCommands } from './transition';
 import { claimName } from '../../identity/names';
 import type { Json } from '../../rules/rule';
 import { list } from '../../rules/values/json';
+import { manualPage } from '../../text/manual';
 import { isLarger, written } from '../quantity';
 
 /** What the larger claims of a new set need: the API server lets a claim grow by itself, and no claim template. */
@@ -15,7 +16,7 @@ export interface Growth {
 }
 
 const GROW_TO: Condition = {
-  what: 'you do not want growTo instead: for a StatefulWorkload or a server class, it grows the volumes with a merge alone and leaves storage as it is; see docs/guides/growing-a-volume.md',
+  what: `you do not want growTo instead: for a StatefulWorkload or a server class, it grows the volumes with a merge alone and leaves storage as it is; see ${manualPage('guides/growing-a-volume.md')}`,
 };
 
 const storageOf = (claim: Json) => claim?.spec?.resources?.requests?.storage;

@@ -7,6 +7,7 @@ import type { Access } from './definition';
 import type { ServerSet } from './server-set';
 import type { Grant } from '../../identity/added-databases';
 import type { Problem } from '../../private/validation/problem';
+import { manualPage } from '../../text/manual';
 import type { Credentials } from '../credentials';
 import type { IDatabase, IDatabaseUser, PostgresDatabaseOptions, ReadOnlyUserOptions } from '../database';
 import type { Endpoint } from '../endpoint';
@@ -66,8 +67,7 @@ export class AddedDatabases {
   /** A copied database keeps its name, so another name would give the application an empty one. */
   private withRestoreAdvice(problem: Problem | undefined): Problem | undefined {
     if (!problem || !this.props.restoreFrom) return problem;
-    const advice =
-      'another name gives an empty database, so bring the data with a dump: see docs/guides/databases-and-users.md';
+    const advice = `another name gives an empty database, so bring the data with a dump: see ${manualPage('guides/databases-and-users.md')}`;
     return { ...problem, fix: `${problem.fix}; if the old database has this name, ${advice}` };
   }
 

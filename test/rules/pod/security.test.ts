@@ -43,7 +43,7 @@ describe('image-bitnami-legacy', () => {
   test('the image of the project is no drop-in, so the archived copy is named for the time until then', () => {
     const project =
       'use the image of the project itself, which has other variables, directories and users, or a copy in your own registry; ' +
-      'to move the data to the class Redis, see docs/guides/copying.md';
+      'to move the data to the class Redis, see node_modules/cdk8s-stateful/docs/guides/copying.md';
     expect([image('bitnami/redis:7.2'), image('bitnamilegacy/redis:7.2')].flat().map(({ fix }) => fix)).toEqual([
       `write bitnamilegacy/redis until you have another one: it is the same without updates; then ${project}`,
       project,
