@@ -2,22 +2,22 @@ import { deepStrictEqual, ok } from 'assert';
 import { loseDisk } from './faults';
 import { Fault, PATIENCE, Trial } from './trial';
 
-/** Follows the steps with which the page of a `software:` makes a dump and loads it, with a loss of all data between them. */
+/** Follows the steps with which the page of `software:` makes a dump and loads it, with a loss of all data between them. */
 export async function loadDump(trial: Trial, erase: (primary: string) => Promise<unknown>): Promise<void> {
   await trial.verify();
   const saved = Date.now();
   await trial.verify();
-  await trial.runPage('software-backup');
+  await trial.runSoftwarePage('backup');
   await erase(trial.podName());
-  await trial.runPage('software-restore');
+  await trial.runSoftwarePage('restore');
   await trial.writer.whenWriting(PATIENCE);
   trial.writer.forgetSince(saved);
   ok(trial.expected().length > 0, 'no write is older than the dump');
 }
 
 /**
- * @param newCopy the steps of the page that give a replica an empty disk
- * @param position what the steps `software-newest` print after the name of a replica
+ * @param newCopy the steps of the server's own page that give a replica an empty disk
+ * @param position what the steps `newest` print after the name of a replica
  */
 export function rescue(newCopy: string, position: RegExp): Fault {
   return {
@@ -29,13 +29,13 @@ export function rescue(newCopy: string, position: RegExp): Fault {
       // The page stops the writers meanwhile. Ours goes on, and what the empty primary confirms is replaced.
       await trial.risking('empty-first', async () => {
         await loseDisk(trial, 'empty-first', primary);
-        const lines = (await trial.runPage('software-newest')).trim().split('\n');
+        const lines = (await trial.runSoftwarePage('newest')).trim().split('\n');
         deepStrictEqual(
           lines.map((line) => line.replace(position, 'POSITION')),
           replicas.map(({ name }) => `${name} POSITION`),
         );
-        await trial.runPage('software-backup', { POD: replicas[0].name });
-        await trial.runPage('software-restore');
+        await trial.runSoftwarePage('backup', { POD: replicas[0].name });
+        await trial.runSoftwarePage('restore');
       });
       ok(trial.expected().length > 0, 'no write is older than the loss');
       await trial.whenHolding(primary.name, trial.expected());

@@ -39,7 +39,7 @@ async function migrate(trial: Trial, move: Move): Promise<void> {
 
   trial.driver = driver;
   trial.writeDist();
-  await trial.runPage('migrate');
+  await trial.runSoftwarePage('migrate');
   await trial.apply();
   const kept = await trial.set.volumes();
   for (const claim of claims) strictEqual(kept[claim], old[claim], `${claim} has another volume`);

@@ -1,8 +1,16 @@
 import { readFileSync } from 'fs';
-import { resolve } from 'path';
+import { basename, resolve } from 'path';
 
 const PAGES = resolve(__dirname, '..', '..', '..', 'docs', 'software');
 const MARKED_BLOCK = /<!-- run: ([\w-]+) -->\s*\n( *)```sh\n([\s\S]*?)\n *```/g;
+
+/** The page of the deprecated `software:`, as a path from docs/software. */
+export const SOFTWARE_PAGE = '../guides/software-prop.md';
+
+/** All servers share that page, so `migrate` of `redis.md` has the name `redis-migrate` there. */
+export function softwareBlockName(serverPage: string, name: string): string {
+  return `${basename(serverPage, '.md')}-${name}`;
+}
 
 /** The shell blocks of a text that follow a mark `<!-- run: NAME -->`, by name. */
 export function markedBlocks(markdown: string): Map<string, string> {

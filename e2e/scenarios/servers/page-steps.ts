@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { Yaml } from 'cdk8s';
-import { filledIn, pageBlock } from './page-commands';
+import { SOFTWARE_PAGE, filledIn, pageBlock, softwareBlockName } from './page-commands';
 import { PrivateFolder } from '../../process/private-folder';
 import { Context, Rendered } from '../context';
 import { LiveSet } from '../live-set';
@@ -21,17 +21,17 @@ export class PageSteps {
     context.atEnd(async () => this.folder.remove());
   }
 
-  public run(name: string, values: Readonly<Record<string, string>> = {}): Promise<string> {
-    const { context, page } = this;
+  public run(name: string, values: Readonly<Record<string, string>> = {}, page = this.page): Promise<string> {
+    const { context } = this;
     context.step(`the steps "${name}" of ${page}`);
     return context.kubectl.shell(filledIn(pageBlock(page, name), context.namespace, values), this.folder.path, LIMIT);
   }
 
-  /** Runs the steps `migrate`, and asserts that every pod is replaced and keeps its volume. */
+  /** Runs the server's steps `migrate` from the page of `software:`, and asserts that every pod is replaced and keeps its volume. */
   public async migrate(set: LiveSet, next: Rendered<unknown>): Promise<void> {
     const [pods, volumes] = [await set.pods(), await set.volumes()];
     writeFileSync(this.folder.file('dist'), Yaml.stringify(...next.objects));
-    await this.run('migrate');
+    await this.run(softwareBlockName(this.page, 'migrate'), {}, SOFTWARE_PAGE);
     await whenUpdated(this.context, set, LIMIT);
     deepStrictEqual(
       (await set.pods()).filter(({ uid }) => pods.some((before) => before.uid === uid)),

@@ -6,7 +6,7 @@ import { setTimeout } from 'timers/promises';
 import { Yaml } from 'cdk8s';
 import { Authority } from './authority';
 import type { DriverOf, FaultOf, TestedServer, TrialProps } from './driver';
-import { filledIn, pageBlock } from './page-commands';
+import { SOFTWARE_PAGE, filledIn, pageBlock, softwareBlockName } from './page-commands';
 import { usualProps } from './usual-props';
 import { Writer } from './writer';
 import * as thisCheckout from '../../../src';
@@ -235,6 +235,11 @@ export class Trial {
   ): Promise<string> {
     this.context.step(`the steps "${name}" of ${page}`);
     return this.shell(filledIn(pageBlock(page, name), this.context.namespace, values));
+  }
+
+  /** Runs the commands that the page of the deprecated `software:` has for this server. */
+  public runSoftwarePage(name: string, values: Readonly<Record<string, string>> = {}): Promise<string> {
+    return this.runPage(softwareBlockName(this.driver.page, name), values, SOFTWARE_PAGE);
   }
 
   public shell(commands: string): Promise<string> {

@@ -292,7 +292,7 @@ const appendOnlyLog: Fault = {
   name: 'append-only-log',
   title: 'the log is switched on, and the primary crashes',
   run: async (trial) => {
-    match(await trial.runPage('append-only-log'), /(OK\s+aof_enabled:1\s+aof_last_bgrewrite_status:ok\s+){3}/);
+    match(await trial.runSoftwarePage('append-only-log'), /(OK\s+aof_enabled:1\s+aof_last_bgrewrite_status:ok\s+){3}/);
     await trial.apply({ settings: { appendonly: 'yes' } });
     await trial.verify();
     await crash(trial, 'kill-leader', [await trial.leader()]);
