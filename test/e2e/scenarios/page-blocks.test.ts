@@ -1,0 +1,134 @@
+// The suites of e2e need a cluster, so a renamed or moved block would be noticed late. These tests read the names from their sources.
+import { readdirSync, readFileSync } from 'fs';
+import { basename, dirname, join, sep } from 'path';
+import { NATS_DRIVER } from '../../../e2e/scenarios/nats/driver';
+import { DRIVERS } from '../../../e2e/scenarios/servers/drivers';
+import { faultsOf, whySkipped } from '../../../e2e/scenarios/servers/faults';
+import { SOFTWARE_PAGE, pageBlock, softwareBlockName } from '../../../e2e/scenarios/servers/page-commands';
+import type { Driver } from '../../../e2e/scenarios/servers/trial';
+
+const ROOT = join(__dirname, '../../..');
+const read = (file: string) => readFileSync(join(ROOT, file), 'utf8');
+
+function filesBelow(folder: string, ending: string): string[] {
+  return readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith(ending) && !path.includes('node_modules'))
+    .map((path) => [folder, ...path.split(sep)].join('/'));
+}
+
+const SOURCES = filesBelow('e2e', '.ts');
+const SHARED_SOURCES = SOURCES.filter((file) => dirname(file) === 'e2e/scenarios/servers');
+
+/** The page is a path from docs/software. */
+type Block = readonly [page: string, name: string];
+
+const matches = (file: string, pattern: RegExp) => [...read(file).matchAll(pattern)].map((found) => found.slice(1));
+
+/** The names in calls that leave out the page, as in `trial.runPage('backup')`. */
+const namesIn = (file: string, callee: string) =>
+  matches(file, new RegExp(`\\b(?:${callee})\\(\\s*'([\\w-]+)'`, 'g')).flat();
+
+const onSoftwarePage = (page: string, name: string): Block => [SOFTWARE_PAGE, softwareBlockName(page, name)];
+
+function missing(blocks: readonly Block[]): string[] {
+  return blocks.flatMap(([page, name]) => {
+    try {
+      pageBlock(page, name);
+      return [];
+    } catch (error) {
+      return (error as Error).message;
+    }
+  });
+}
+
+describe('the faults that several servers share', () => {
+  const runs = (driver: Driver, ...names: string[]) =>
+    faultsOf(driver).some((fault) => names.includes(fault.name) && whySkipped(driver, fault) === undefined);
+  const callsInItsSource = (driver: Driver, callee: string) =>
+    SOURCES.some((file) => pageOf(file) === driver.page && read(file).includes(`${callee}(`));
+
+  type Needs = Readonly<Record<string, (driver: Driver) => unknown>>;
+  const ON_ITS_PAGE: Needs = {
+    'backup': (driver) => driver.hasBackups,
+    'change-password': () => true,
+    'continue-from-newest': (driver) => driver.olderDisk || runs(driver, 'newer-away', 'newer-frozen'),
+    'recover': (driver) => driver.asksForRecovery && !driver.afterDiskLoss,
+    'roll-back': (driver) => runs(driver, 'roll-back'),
+    'secure': (driver) => callsInItsSource(driver, 'switchSecurity'),
+  };
+  const ON_SOFTWARE_PAGE: Needs = {
+    backup: (driver) => runs(driver, 'load-dump', 'rescue'),
+    migrate: (driver) => callsInItsSource(driver, 'migration'),
+    newest: (driver) => runs(driver, 'rescue'),
+    restore: (driver) => runs(driver, 'load-dump', 'rescue'),
+  };
+
+  test.each([
+    ['runPage', ON_ITS_PAGE],
+    ['runSoftwarePage', ON_SOFTWARE_PAGE],
+  ])('this test knows every block that they pass to %s', (callee, needs) => {
+    expect(new Set(SHARED_SOURCES.flatMap((file) => namesIn(file, callee)))).toEqual(new Set(Object.keys(needs)));
+  });
+
+  test.each([...DRIVERS, NATS_DRIVER])('the pages have the blocks that they run for $id', (driver) => {
+    const needed = (needs: Needs) => Object.keys(needs).filter((name) => needs[name](driver));
+    const blocks = [
+      ...needed(ON_ITS_PAGE).map((name): Block => [driver.page, name]),
+      ...needed(ON_SOFTWARE_PAGE).map((name) => onSoftwarePage(driver.page, name)),
+    ];
+    expect(missing(blocks)).toEqual([]);
+  });
+});
+
+/** The constant `PAGE` of a source or of the site that it uses, or else the page of the server whose driver or scenario it is. */
+function pageOf(file: string): string {
+  const folder = dirname(file);
+  const [constant] = [file, `${folder}/site.ts`]
+    .filter((source) => SOURCES.includes(source))
+    .flatMap((source) => matches(source, /\bconst PAGE = '(.+\.md)'/g).flat());
+  return constant ?? `${basename(folder) === 'drivers' ? basename(file, '.ts') : basename(folder)}.md`;
+}
+
+function blocksIn(file: string): Block[] {
+  const withPage = (callee: string, folder: string) =>
+    matches(file, new RegExp(`\\b${callee}\\(\\s*(?:'(\\S+\\.md)'|PAGE),\\s*'([\\w-]+)'`, 'g')).map(
+      ([page, name]): Block => [folder + (page ?? pageOf(file)), name],
+    );
+  const ofSoftware = [...namesIn(file, 'runSoftwarePage'), ...matches(file, /\.(migrate)\(/g).flat()];
+  return [
+    ...withPage('pageBlock', ''),
+    ...withPage('runPage', '../guides/'),
+    ...namesIn(file, 'runPage|page\\.run|rescue').map((name): Block => [pageOf(file), name]),
+    ...ofSoftware.map((name) => onSoftwarePage(pageOf(file), name)),
+    ...matches(file, /\bfollowReadme\(\s*context,\s*'([\w-]+)',\s*'([\w-]+)'/g).map(([example, name]): Block => [
+      `../../examples/${example}/README.md`,
+      name,
+    ]),
+  ];
+}
+
+test('every block that a driver or a scenario names is on the page that it reads', () => {
+  const blocks = SOURCES.filter((file) => !SHARED_SOURCES.includes(file)).flatMap(blocksIn);
+  expect(blocks).toEqual(
+    expect.arrayContaining([
+      ['postgres.md', 'new-copy'],
+      ['prometheus.md', 'restore'],
+      ['zookeeper.md', 'client'],
+      ['../guides/backups.md', 'verify'],
+      ['../guides/databases-and-users.md', 'drop'],
+      [SOFTWARE_PAGE, 'redis-append-only-log'],
+      [SOFTWARE_PAGE, 'memcached-migrate'],
+    ]),
+  );
+  expect(missing(blocks)).toEqual([]);
+});
+
+test('no page has two blocks with the same name, of which only the last one would run', () => {
+  const repeated = filesBelow('docs', '.md').flatMap((file) =>
+    matches(file, /^ *<!-- run: ([\w-]+) -->/gm)
+      .flat()
+      .filter((name, index, all) => all.indexOf(name) !== index)
+      .map((name) => `${file}: ${name}`),
+  );
+  expect(repeated).toEqual([]);
+});
