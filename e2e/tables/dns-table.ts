@@ -82,6 +82,14 @@ function shown(value: number | undefined): string {
   return value === undefined ? '-' : value < 0.1 ? '< 0.1' : value.toFixed(1);
 }
 
+/** What a run has recorded about the other names, in the words of the guide. */
+function otherNames(recorded: string): string {
+  return recorded
+    .replace('kept', 'cached')
+    .replace('their denials', 'missing Services')
+    .replace('outside denials', 'missing outside names');
+}
+
 /** One row for each fix, with what was before it. */
 export function measuredTable({ date, kubernetes, results }: DnsRun): string {
   const lines = results.filter(({ text }) => !OF_EXAMPLE.test(text));
@@ -95,9 +103,9 @@ export function measuredTable({ date, kubernetes, results }: DnsRun): string {
     return old === undefined || line[of] === undefined ? shown(line[of]) : `${shown(old)} → ${shown(line[of])}`;
   };
   return [
-    `Kubernetes ${kubernetes.slice(1)}, ${date.slice(0, 10)}; seconds before → after:`,
+    `Kubernetes ${kubernetes.slice(1)}, ${date.slice(0, 10)}. Seconds before → after the change:`,
     '',
-    '| Corefile of | CoreDNS | what is done | new name | changed address | other names |',
+    '| Corefile of | CoreDNS | Change | New name | Changed address | Other names |',
     '|---|---|---|---|---|---|',
     ...rows.map(
       (line) =>
@@ -107,7 +115,7 @@ export function measuredTable({ date, kubernetes, results }: DnsRun): string {
           line.fix.replace(UNFIXED, 'nothing'),
           cell(line, 'newName'),
           cell(line, 'changedAddress'),
-          line.others || 'does not start',
+          otherNames(line.others) || 'does not start',
         ].join(' | ')} |`,
     ),
     '',

@@ -304,10 +304,10 @@ describe('ci guide', () => {
   });
 });
 
-describe('common claims', () => {
+describe('facts and myths', () => {
   const read = (file: string) => readFileSync(join(__dirname, '../..', file), 'utf8');
 
-  test('every common claim is shown by a scenario, a fault, a rule or a command that exists', () => {
+  test('every statement is shown by a scenario, a fault, a rule or a command that exists', () => {
     const known = new Set([
       ...SCENARIOS.map(({ name }) => name),
       ...DRIVERS.flatMap(faultsOf).map(({ name }) => name),
@@ -315,7 +315,7 @@ describe('common claims', () => {
       ...PARTS.map(({ name }) => `npm run test:all -- ${name}`),
       ...Object.keys(JSON.parse(read('package.json')).scripts).map((script) => `npm run ${script}`),
     ]);
-    const rows = read('docs/guides/common-claims.md').match(/^\| (?!claim \|).*/gm)!;
+    const rows = read('docs/guides/common-claims.md').match(/^\| (?!Statement \|).*/gm)!;
     expect(
       rows.filter(
         (row) =>

@@ -93,13 +93,13 @@ describe('dns table', () => {
         ),
       ),
     );
-    expect(table).toBe(`Kubernetes 1.28.15, 2026-01-02; seconds before → after:
+    expect(table).toBe(`Kubernetes 1.28.15, 2026-01-02. Seconds before → after the change:
 
-| Corefile of | CoreDNS | what is done | new name | changed address | other names |
+| Corefile of | CoreDNS | Change | New name | Changed address | Other names |
 |---|---|---|---|---|---|
-| k3s | 1.15.0 | denial 9984 1 | 5.0 → 1.0 | 5.0 → 5.0 | not kept: outside denials |
-| k3s | 1.15.0 | nothing, asked again | 6.0 | 5.0 | kept |
-| Talos | 1.15.0 | nothing | < 0.1 | < 0.1 | kept |
+| k3s | 1.15.0 | denial 9984 1 | 5.0 → 1.0 | 5.0 → 5.0 | not cached: missing outside names |
+| k3s | 1.15.0 | nothing, asked again | 6.0 | 5.0 | cached |
+| Talos | 1.15.0 | nothing | < 0.1 | < 0.1 | cached |
 | k3s | 1.8.0 | disable | - | - | does not start |
 `);
   });
