@@ -30,21 +30,21 @@ export interface ClaimCase extends Named {
 export const HAPPENINGS: readonly Happening[] = [
   {
     id: 'orphan',
-    what: 'deleted with `--cascade=orphan`, made again',
+    what: 'StatefulSet is recreated with `--cascade=orphan`',
     act: (site) => site.orphan(),
     // They go on, and the new set takes them.
     untracked: { claims: 'kept', pods: 'kept' },
   },
   {
     id: 'recreate',
-    what: 'an immutable field changed, deleted with `--cascade=orphan`',
+    what: 'StatefulSet is recreated to change an immutable field',
     act: (site) => site.recreate(),
     untracked: { claims: 'kept', pods: 'kept' },
   },
-  { id: 'out', what: 'taken out of the repository', act: (site) => site.takeOut(), untracked: { claims: 'kept' } },
+  { id: 'out', what: 'StatefulSet is removed from git', act: (site) => site.takeOut(), untracked: { claims: 'kept' } },
   {
     id: 'application',
-    what: 'its app deleted',
+    what: 'app is deleted',
     act: (site) => site.deleteApplication(),
     untracked: { claims: 'kept' },
   },

@@ -34,6 +34,9 @@ function bash(line: string): Outcome {
     PATH: `${path.join(folder, '.bin')}${path.delimiter}${process.env.PATH}`,
     NO_COLOR: '1',
     BASE: 'main',
+    // Where the jobs of GitHub and GitLab have synthesized the base branch.
+    RUNNER_TEMP: path.join(folder, 'temp'),
+    base: path.join(folder, 'temp', 'base'),
   };
   const { status, stdout, stderr } = spawnSync('bash', ['-c', line], { cwd: folder, encoding: 'utf8', env });
   return { code: status, output: stdout + stderr };
@@ -67,7 +70,7 @@ function prepare(): void {
   write('.bin/npx', '#!/bin/sh\n[ "$1" != --no-install ] || shift\nexec "$@"\n');
   for (const name of ['cdk8s-stateful', 'npx']) fs.chmodSync(path.join(folder, '.bin', name), 0o755);
   const [service, set] = manifest().split('---\n');
-  for (const base of ['deploy', 'dist', 'base']) {
+  for (const base of ['deploy', 'dist', 'base', 'temp/base/dist']) {
     write(`${base}/service.yaml`, service);
     write(`${base}/set.yaml`, set);
   }

@@ -1,18 +1,15 @@
 // Writes what the cases of `npm run test:all -- gitops` assert into docs/guides/gitops.md and docs/guides/growing-a-volume.md.
 import { Guide, guideWith, markdownTable } from './guide-section';
 import { bringFiles } from '../../scripts/owned-files';
-import { KUBERNETES_VERSIONS } from '../build/programs';
-import { APPS } from '../gitops/apps';
 import { claimCases, HAPPENINGS, Promised } from '../gitops/claim-cases';
 import { Delivery, GROWTH_CASES } from '../gitops/growth';
 import { TOOLS } from '../gitops/tools';
-import { Case, casesOn } from '../procedures/cases';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/tables/gitops-table.ts';
 
-/** What each tool does to the claims and pods of a set, with or without `untracked: true`. */
+/** What each tool does to the PVCs and pods of a StatefulSet, with or without `untracked: true`. */
 export function claimsTable(untracked: boolean): string {
-  const title = untracked ? 'a set with `untracked: true`' : 'a set with the default labels';
+  const title = untracked ? 'With `untracked: true`' : 'With the default labels';
   const rows = HAPPENINGS.map((happening) => {
     const cells = TOOLS.map(({ tracksByLabel }) => {
       const found = claimCases(tracksByLabel).find(
@@ -20,53 +17,18 @@ export function claimsTable(untracked: boolean): string {
       );
       return inWords(found!.promised);
     });
-    return [happening.what, ...cells];
+    return [`The ${happening.what}`, ...cells];
   });
   return markdownTable([title, ...TOOLS.map(({ column }) => column)], rows);
 }
 
 function inWords({ claims, pods }: Promised): string {
-  const ofClaims = claims === 'kept' ? 'claims kept' : `**claims ${claims}**`;
+  const ofClaims = claims === 'kept' ? 'PVCs kept' : `**PVCs ${claims}**`;
   return pods === undefined ? ofClaims : `${ofClaims}, pods ${pods}`;
 }
 
-/** What each procedure must keep, which is the same under all tools. */
-export function proceduresTable(cases: readonly Case[]): string {
-  return markdownTable(
-    ['a procedure of `diff`, and its way back', 'storage', 'pods'],
-    cases.map((each) => [each.what, storageAfter(each), podsAfter(each)]),
-  );
-}
-
-function setsOf({ old, now }: Case): any[] {
-  return [old, now].map((objects) => objects.find(({ kind }) => kind === 'StatefulSet'));
-}
-
-function storageAfter(procedure: Case): string {
-  const [old, now] = setsOf(procedure);
-  if (old.spec.volumeClaimTemplates === undefined) return 'none';
-  const isMoved = old.metadata.name !== now.metadata.name || old.metadata.namespace !== now.metadata.namespace;
-  return isMoved && !procedure.keepsPods ? 'volumes kept' : 'claims kept';
-}
-
-function podsAfter(procedure: Case): string {
-  const [old, now] = setsOf(procedure);
-  if (!procedure.keepsPods) return 'replaced';
-  if (now.spec.replicas === 0) return 'stopped';
-  return now.spec.replicas < old.spec.replicas ? 'remaining ones kept' : 'kept';
-}
-
-/** What each app must be after its installation, which is the same under all tools. */
-export function appsTable(): string {
-  return markdownTable(
-    ['installed with a storage class that waits', 'the tool reports', 'scripts and pod templates', 'variables of Flux'],
-    APPS.map(({ subject, uses }) => [subject, 'healthy', 'unchanged', uses.length > 0 ? 'replaced' : 'none']),
-  );
-}
-
 export function gitOpsGuide(): Guide {
-  const tables = [claimsTable(false), claimsTable(true), proceduresTable(casesOn(KUBERNETES_VERSIONS[0])), appsTable()];
-  return guideWith('gitops.md', 'generated', tables.join('\n'));
+  return guideWith('gitops.md', 'generated', [claimsTable(false), claimsTable(true)].join('\n'));
 }
 
 const OUTCOMES = {

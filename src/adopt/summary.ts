@@ -67,7 +67,7 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
     section(
       titles(sets.filter(isOfHelm)),
       'warning: Helm manages these sets, and helm uninstall would delete them.',
-      `See "Leave Helm" in ${manualPage('guides/adopting.md')}.`,
+      `See ${manualPage('guides/leaving-helm.md')}.`,
     ),
     section(
       titles(sets.filter(({ metadata }) => /operator/i.test(metadata.labels?.[MANAGED_BY] ?? ''))),

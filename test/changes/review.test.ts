@@ -1,5 +1,3 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
 import { compared as comparedTexts } from './reports/compared';
 import { type Short, rendering } from './short-set';
 import { needsManualSteps } from '../../src/changes/change';
@@ -9,7 +7,6 @@ import { markdownChanges } from '../../src/changes/reports/markdown';
 import { textChanges } from '../../src/changes/reports/text';
 import { valuesOf } from '../../src/changes/reports/values';
 import { CONTAINER_FIELDS } from '../../src/changes/review/containers';
-import { HARMLESS } from '../../src/changes/review/harmless';
 import { POD_FIELDS } from '../../src/changes/review/pod-fields';
 import { probeFields } from '../../src/changes/review/probes';
 import { CONTAINER_SECURITY_FIELDS, POD_SECURITY_FIELDS } from '../../src/changes/review/security';
@@ -84,15 +81,6 @@ describe('every field of the API has a class', () => {
       'affinity.podAntiAffinity.preferred',
     ]);
   });
-});
-
-test('the guide has the harmless list with its reasons', () => {
-  const guide = readFileSync(join(__dirname, '../../docs/guides/reviews.md'), 'utf8');
-  const rows = guide
-    .split('## What is known to be harmless')[1]
-    .split('\n## ')[0]
-    .match(/^\| [A-Z`].*/gm);
-  expect(rows).toEqual(Object.values(HARMLESS).map(({ change, reason }) => `| ${change} | ${reason} |`));
 });
 
 describe('a field of the StatefulSet', () => {

@@ -11,6 +11,7 @@ import { PARTS } from '../../e2e/all/parts';
 import { SCENARIOS } from '../../e2e/scenarios/cases';
 import { DRIVERS } from '../../e2e/scenarios/servers/drivers';
 import { faultsOf } from '../../e2e/scenarios/servers/faults';
+import { reviewsGuide } from '../../e2e/tables/harmless-table';
 import { MARKER } from '../../src/changes/reports/markdown';
 import { addCheck } from '../../src/cli/check';
 import { addDiff } from '../../src/cli/diff';
@@ -72,9 +73,18 @@ describe('adopting guide', () => {
   });
 });
 
-describe('changes guide', () => {
-  const text = readFileSync(join(__dirname, '../../docs/guides/changes.md'), 'utf8');
-  const [github, gitlab] = [...text.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, block]) => parse(block));
+test('the guide has the harmless changes with their reasons: run e2e/tables/harmless-table.ts', () => {
+  const [path, text] = reviewsGuide();
+  expect(readFileSync(path, 'utf8')).toBe(text);
+});
+
+describe('diff in the guides', () => {
+  const text = ['changes.md', 'ci.md']
+    .map((name) => readFileSync(join(__dirname, '../../docs/guides', name), 'utf8'))
+    .join('');
+  const workflows = [...text.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, block]) => parse(block));
+  const github = workflows.find(({ jobs }) => jobs?.changes);
+  const gitlab = workflows.find(({ changes }) => changes);
   const CLI = compiled("import './src/cli/main';");
 
   let folder: string;
@@ -247,7 +257,7 @@ describe('ci guide', () => {
   });
 
   test('jobs run their steps: those of GitHub are a list, that of GitLab a script and reports', () => {
-    const [app, github, scanning, gitlab] = blocks('docs/guides/ci.md', 'yaml').map((block) => parse(block));
+    const [app, , scanning, gitlab] = blocks('docs/guides/ci.md', 'yaml').map((block) => parse(block));
     expect(app.jobs.manifests.steps.map(({ uses, run }: any) => uses ?? run)).toEqual([
       'actions/checkout@v4',
       'actions/setup-node@v4',
@@ -256,11 +266,6 @@ describe('ci guide', () => {
       'npx cdk8s-stateful check dist/ --format github',
       'git add --intent-to-add dist/ && git diff --exit-code --stat dist/',
       'npx cdk8s-stateful diff --git "$BASE" dist/',
-    ]);
-    expect(github.map(({ uses, run }: any) => uses ?? run)).toEqual([
-      'actions/setup-node@v4',
-      'npm ci',
-      'npx cdk8s-stateful check deploy/ --format github',
     ]);
     expect(scanning.steps.at(-1)).toMatchObject({
       uses: 'github/codeql-action/upload-sarif@v4',

@@ -1,9 +1,8 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { TOOLS } from '../../e2e/gitops/tools';
-import { CASES } from '../../e2e/procedures/cases';
 import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/tables/dns-table';
-import { claimsTable, gitOpsGuide, growthGuide, proceduresTable } from '../../e2e/tables/gitops-table';
+import { claimsTable, gitOpsGuide, growthGuide } from '../../e2e/tables/gitops-table';
 import { Guide, withSection } from '../../e2e/tables/guide-section';
 import { coreList, systemsList, testingPage } from '../../e2e/tables/scenario-lists';
 
@@ -150,22 +149,10 @@ describe('gitops table', () => {
   });
 
   test('lost claims stand out, and pods are named only where a case asserts their fate', () => {
-    expect(claimsTable(false)).toContain('| its app deleted | **claims deleted** | claims kept | claims kept |');
+    expect(claimsTable(false)).toContain('| The app is deleted | **PVCs deleted** | PVCs kept | PVCs kept |');
     expect(claimsTable(true)).toContain(
-      'made again | claims kept, pods kept | claims kept, pods kept | claims kept, pods kept |',
+      '`--cascade=orphan` | PVCs kept, pods kept | PVCs kept, pods kept | PVCs kept, pods kept |',
     );
-  });
-
-  test.each([
-    ['larger-claims', 'claims kept | kept'],
-    ['policy-and-image', 'claims kept | replaced'],
-    ['fewer', 'claims kept | remaining ones kept'],
-    ['zero-without-claims', 'none | stopped'],
-    ['renamed', 'volumes kept | replaced'],
-    ['renamed-stopped-early', 'claims kept | kept'],
-    ['moved', 'volumes kept | replaced'],
-  ])('the row of the procedure %s ends with "%s"', (name, cells) => {
-    expect(proceduresTable(CASES.filter((each) => each.name === name))).toContain(`| ${cells} |\n`);
   });
 
   test('the guide pauses and resumes each tool with the commands that the cases run', () => {
