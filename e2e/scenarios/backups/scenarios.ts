@@ -46,7 +46,7 @@ function scenario(
 
 function roundTrip(id: string, subject: Subject, replicas = 1): Scenario {
   const trial = subject.trialSays ? ', passes a trial restore' : '';
-  const law = `${subject.title} is backed up to a bucket${trial}, comes back from it after its namespace was deleted, and goes on with the same series of backups`;
+  const law = `${subject.title} is backed up to a bucket${trial}, comes back from it after its namespace was deleted, and continues the same series of backups`;
   return scenario(`bucket-${id}`, subject, law, async (site, s3) => {
     await site.start({ replicas });
     await site.write('first');
@@ -67,7 +67,7 @@ function roundTrip(id: string, subject: Subject, replicas = 1): Scenario {
 const unrestorable = scenario(
   'bucket-unrestorable',
   POSTGRES,
-  'a dump that succeeds and cannot be restored fails the trial restore, the last backup that has passed stays, and the steps of the page mend the dump',
+  'a dump that succeeds and cannot be restored fails the trial restore, the last backup that has passed stays, and the steps in the guide repair the dump',
   async (site, s3) => {
     await site.start();
     await site.write('first');
@@ -133,7 +133,7 @@ const recreatedEmpty = scenario(
 const twoEnvironments = scenario(
   'bucket-shared',
   REDIS,
-  'two environments with the same server in one bucket leave the backups of each other alone, also if one was restored from the other',
+  'two environments with the same server in one bucket do not touch the backups of each other, even if one was restored from the other',
   async (prod, s3) => {
     await prod.start();
     await prod.write('prod');
@@ -195,7 +195,7 @@ const outage = scenario(
 const trialOnPvc: Scenario = scenario(
   'trial-on-pvc',
   POSTGRES,
-  'with a PVC, the trial restore fails without a backup and with one that does not load, and the last one that has passed outlasts the pruning',
+  'with a PVC, the trial restore fails without a backup and with one that does not load, and the last backup that has passed is not pruned',
   async (site) => {
     const { context } = site;
     const backUp = () => passCronJob(context, `${NAME}-backup`);

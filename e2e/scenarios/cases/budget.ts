@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const budget: Scenario = {
   name: 'budget',
-  law: 'one of three may be evicted, the second is refused until the first is ready again; of five that keep their majority, the third',
+  law: 'the PDB rejects a second eviction among three pods until the first is ready again, and a third among five that keep their majority',
   run: async (context) => {
     const set = await LiveSet.start(
       context,

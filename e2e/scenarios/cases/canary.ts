@@ -9,7 +9,7 @@ const START = 5;
 
 export const canary: Scenario = {
   name: 'canary',
-  law: 'fromOrdinal 6 of a set that starts at 5 updates 7 and 6; 5 keeps its template, also when it is deleted',
+  law: 'in a StatefulSet with pods 5 to 7, fromOrdinal 6 updates pods 7 and 6, and pod 5 keeps its template even if it is deleted',
   run: async (context) => {
     const declare = (version: string) =>
       context.synth((chart) =>

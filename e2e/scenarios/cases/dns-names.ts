@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const dnsNames: Scenario = {
   name: 'dns-names',
-  law: 'every name of the identity leads every pod to the right one, that of its peer Service too, and SRV records name all of them with their port',
+  law: 'every computed name, including those of peer Services, resolves correctly from every pod, and SRV records list all pods with their port',
   run: async (context) => {
     const set = await LiveSet.start(
       context,

@@ -8,7 +8,7 @@ import { Scenario } from '../scenario';
 
 export const drainCrowdedNode: Scenario = {
   name: 'drain-crowded-node',
-  law: 'a drained node that holds all members gives them away one at a time: the next one goes when the one before is ready elsewhere',
+  law: 'draining a node that runs all members evicts them one at a time, each after the previous one is ready on another node',
   disturbs: true,
   run: async (context) => {
     const [crowded, ...others] = await nodeNames(context);

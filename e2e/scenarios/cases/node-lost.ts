@@ -28,7 +28,7 @@ const TOLERATIONS = ['not-ready', 'unreachable'].map((what) => ({
 
 export const nodeLost: Scenario = {
   name: 'node-lost',
-  law: 'a member of a lost node is not replaced until somebody says that the node is out of service; a pod of a Deployment is',
+  law: 'on a lost node, a Deployment pod is replaced, but a StatefulSet pod waits until the node is marked as out of service',
   disturbs: true,
   ours: true,
   run: async (context) => {

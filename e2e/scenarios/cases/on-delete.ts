@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const onDelete: Scenario = {
   name: 'on-delete',
-  law: 'with onDelete a changed template reaches the pod that is deleted, and no other one',
+  law: 'with onDelete, only a deleted pod gets the changed template',
   run: async (context) => {
     const declare = (version: string) =>
       context.synth((chart) =>

@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const orderedStart: Scenario = {
   name: 'ordered-start',
-  law: 'pods start one after the other, 0, 1, 2, each when the one before is ready',
+  law: 'pods start in the order 0, 1, 2, and each waits until the previous one is ready',
   run: async (context) => {
     const rendered = context.synth((chart) => memberSet(chart));
     const history = await PodHistory.start(context, rendered.declared.statefulSet.name);

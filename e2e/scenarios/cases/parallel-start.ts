@@ -7,7 +7,7 @@ import { Scenario } from '../scenario';
 
 export const parallelStart: Scenario = {
   name: 'parallel-start',
-  law: 'with Parallel all pods are created before the first one is ready, and they go together too: both are asked to end before one is gone',
+  law: 'with Parallel, all pods are created before the first is ready, and a scale-down terminates the surplus pods at the same time',
   run: async (context) => {
     const rendered = context.synth((chart) =>
       memberSet(chart, { podManagementPolicy: kplus.PodManagementPolicy.PARALLEL }),

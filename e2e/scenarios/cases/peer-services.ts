@@ -57,7 +57,7 @@ function delay({ at, text }: Attempt, endpoint: number): number {
 
 export const peerServices: Scenario = {
   name: 'peer-services',
-  law: 'by its own Service every member is reached within two seconds of its start, and within three when it was replaced',
+  law: 'every member is reachable through its own Service within two seconds of its start, and within three after it is replaced',
   alone: 'cluster',
   run: async (context) => {
     const rendered = context.synth((chart) => {

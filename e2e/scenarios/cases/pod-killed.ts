@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const podKilled: Scenario = {
   name: 'pod-killed',
-  law: 'a pod that is deleted comes back with its name, its claim and its data, and its name leads to its new address',
+  law: 'a deleted pod comes back with its name, PVC and data, and its name resolves to its new address',
   run: async (context) => {
     const set = await LiveSet.start(
       context,

@@ -7,7 +7,7 @@ import { Scenario } from '../scenario';
 
 export const podSecurity: Scenario = {
   name: 'pod-security',
-  law: 'a namespace of the level restricted takes the defaults without a warning, and refuses what they protect from',
+  law: 'a namespace with the level restricted accepts the default pods without a warning, and rejects privileged pods and pods that run as root',
   run: async (context) => {
     const rendered = context.synth((chart) => memberSet(chart));
     const yaml = rendered.objects.map((object) => stringify(object)).join('---\n');

@@ -7,7 +7,7 @@ import { Scenario } from '../scenario';
 
 export const retention: Scenario = {
   name: 'claim-retention',
-  law: 'whenScaled Delete takes the claims of removed pods and no others; whenDeleted Retain keeps the rest without the set, and Delete takes it too',
+  law: 'whenScaled Delete deletes only the PVCs of removed pods, and whenDeleted decides whether the others are deleted with the StatefulSet',
   run: async (context) => {
     const declare = (claimRetention: ClaimRetentionOptions) =>
       context.synth((chart) => memberSet(chart, { claimRetention }));

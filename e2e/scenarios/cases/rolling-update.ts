@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const rollingUpdate: Scenario = {
   name: 'rolling-update',
-  law: 'an update replaces 2, then 1, then 0, each when the one before is ready; names, claims and data stay',
+  law: 'an update replaces pods 2, 1 and 0 in turn, waits for each to be ready, and keeps their names, PVCs and data',
   run: async (context) => {
     const declare = (version: string) =>
       context.synth((chart) => memberSet(chart, { podMetadata: { annotations: { version } } }));

@@ -5,7 +5,7 @@ import { Scenario } from '../scenario';
 
 export const scaleDownAndUp: Scenario = {
   name: 'scale-down-and-up',
-  law: 'the highest ordinals go first, their claims stay, and find their pods again',
+  law: 'a scale-down removes the highest ordinals first and keeps their PVCs, and a scale-up reuses them',
   run: async (context) => {
     const set = await LiveSet.start(
       context,

@@ -122,7 +122,7 @@ async function run(context: Context): Promise<void> {
 export const clientsPostgres: Scenario = {
   name: 'clients-postgres',
   system: 'Postgres',
-  law: 'clients connect by URLs, a password that would break one stops its client, and databases and users are added without a restart, follow their Secrets and return after a lost disk',
+  law: 'clients connect with URLs, a password that would break a URL stops its client, and databases and users are added without a restart, follow their Secrets and return after a lost disk',
   images: () => [serverImage(VERSION), redisImage('redis'), { ...busybox(), name: BUSYBOX }],
   packages: POSTGRES_PACKAGES,
   slow: true,

@@ -37,7 +37,7 @@ function dumpOfEverything(): RestoreSource {
 
 export const copyMySql: Scenario = {
   name: 'copy-mysql',
-  law: "MySQL copies a running MySQL over verified TLS as the application's user once its clients are gone, loads it into no second disk, and restores a dump of all accounts without leaving that user an administrator",
+  law: "MySQL copies a running MySQL over verified TLS as the application's user once its clients are gone, does not copy to a second disk, and restores a dump of all accounts without leaving that user an administrator",
   system: 'MySQL',
   images: () => [mySqlImage(), transferImage()],
   slow: true,

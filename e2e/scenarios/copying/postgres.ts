@@ -45,7 +45,7 @@ function fromOld(options: Partial<SourceServerOptions> = {}): RestoreSource {
 export const copyPostgres: Scenario = {
   ...COMMON,
   name: 'copy-postgres',
-  law: 'Postgres 17 copies a hand-written Postgres 15 once its clients are gone, begins again after an interruption or a write, leaves the source unchanged, and loads it into no second disk unless it is told to',
+  law: 'Postgres 17 copies a hand-written Postgres 15 once its clients are gone, begins again after an interruption or a write, leaves the source unchanged, and copies to a second disk only when told to',
   run: async (context) => {
     const site = await Site.open(context);
     await startOldPostgres(site);
@@ -161,7 +161,7 @@ function dumpOfOld(command: string): RestoreSource {
 export const postgresDumps: Scenario = {
   ...COMMON,
   name: 'postgres-dumps',
-  law: 'Postgres refuses a dump that is cut off, loads those of pg_dumpall and pg_dump in their usual forms, and gives the data to an application that is no superuser',
+  law: 'Postgres rejects a truncated dump, loads those of pg_dumpall and pg_dump in their usual forms, and gives the data to an application that is not a superuser',
   run: async (context) => {
     const site = await Site.open(context);
     await startOldPostgres(site);

@@ -45,7 +45,7 @@ async function expectData(site: Site): Promise<void> {
 
 export const copyRedis: Scenario = {
   name: 'copy-redis',
-  law: 'Redis copies a running Redis over verified TLS once its clients are gone, by a snapshot or, for a user that may only read, key by key, and loads it into no second disk unless it is told to',
+  law: 'Redis copies a running Redis over verified TLS once its clients are gone, from a snapshot or key by key for a read-only user, and copies to a second disk only when told to',
   system: 'Redis replication',
   images: () => [serverImage('redis'), transferImage()],
   slow: true,

@@ -17,7 +17,7 @@ const PROMISED = 25;
 
 export const etcdStart: Scenario = {
   name: 'etcd-start',
-  law: 'where CoreDNS is patched, the first start of etcd never waits for the end of a denial; where it is not, and names were asked for before, it does',
+  law: 'the first start of etcd waits for cached negative DNS answers to expire, unless CoreDNS is patched',
   ...OF_ETCD,
   disturbs: true,
   alone: 'core-dns',

@@ -12,7 +12,7 @@ import { Scenario } from '../scenario';
 /** The price of Parallel, which the rule `parallel-update-drops-quorum` tells, and how it is not paid. */
 export const etcdUpdateBesideEviction: Scenario = {
   name: 'etcd-update-beside-eviction',
-  law: 'an update of three members under Parallel that begins while one is evicted takes the majority away, and gives it back by itself; a staged one waits',
+  law: 'with Parallel, an update that begins while one of three members is evicted loses the majority for a while, but a staged update waits',
   ...OF_ETCD,
   disturbs: true,
   run: async (context) => {

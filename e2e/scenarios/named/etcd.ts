@@ -17,7 +17,7 @@ const storeOf = (context: Context): Store => ({
 
 export const namedEtcd: Scenario = {
   name: 'named-etcd',
-  law: 'etcd by name keeps every key through a deleted pod, a drain and an update, and a fourth member joins and leaves',
+  law: 'the deprecated Software declaration of etcd keeps every key through a deleted pod, a drain and an update, and a fourth member joins and leaves',
   ...OF_ETCD,
   disturbs: true,
   slow: true,

@@ -22,7 +22,7 @@ const PROPS = {
 
 export const prometheusUpkeep: Scenario = {
   name: 'prometheus-upkeep',
-  law: 'Prometheus keeps its samples when it moves from its name to the class and when all replicas are killed, and a replica with a new disk gets them from a snapshot',
+  law: 'Prometheus keeps its samples when it moves from the software prop to the class and when all replicas are killed, and a replica with a new disk gets them from a snapshot',
   system: 'Prometheus',
   images: () => [prometheusImage(`quay.io/prometheus/prometheus:v${PROPS.version}`)],
   ours: true,

@@ -9,7 +9,7 @@ import { Scenario } from '../scenario';
 
 export const redisReplication: Scenario = {
   name: 'redis-replication',
-  law: 'pod 0 is the master by its name, the others copy from it, and a replica that is replaced has its data and goes on where it was',
+  law: 'the replicas follow pod 0 by its name, and a replaced replica keeps its data and resumes where it stopped',
   system: 'Redis replication',
   images: () => [redisImage()],
   packages: REDIS_PACKAGES,

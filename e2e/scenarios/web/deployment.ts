@@ -18,7 +18,7 @@ interface Replica {
 /** How a Deployment differs from a StatefulSet. */
 export const webDeployment: Scenario = {
   name: 'web-deployment',
-  law: 'the same servers as a Deployment start and go side by side, have random names, new ones when they are replaced, and one volume for all',
+  law: 'as a Deployment, the same servers start and stop in parallel, get new random names when they are replaced, and share one volume',
   system: 'nginx',
   images: () => [nginxImage()],
   packages: NGINX_PACKAGES,

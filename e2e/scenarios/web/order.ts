@@ -12,7 +12,7 @@ import { Scenario } from '../scenario';
 
 export const webOrder: Scenario = {
   name: 'web-order',
-  law: 'web servers start, update and go in order, and each keeps its name and its pages',
+  law: 'web servers start, update and stop in order, and each keeps its name and its pages',
   system: 'nginx',
   images: () => [nginxImage()],
   packages: NGINX_PACKAGES,

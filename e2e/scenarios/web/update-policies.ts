@@ -10,7 +10,7 @@ import { Scenario } from '../scenario';
 
 export const webUpdatePolicies: Scenario = {
   name: 'web-update-policies',
-  law: 'an update reaches the canary alone, or nobody, or whoever is deleted, as the update policy says',
+  law: 'depending on the update policy, an update reaches only the canary, no pod, or only the pods that are deleted',
   system: 'nginx',
   images: () => [nginxImage()],
   packages: NGINX_PACKAGES,
