@@ -46,9 +46,9 @@ describe('software pages', () => {
   test('the page of a server without a line of its own has its facts with their sources', () => {
     const page = readFileSync(join(PAGES, 'rabbitmq.md'), 'utf8');
     expect(page).toContain(
-      '| User, tags with `alpine` | starts as `root`; write `runAs: 100` | docker-library/rabbitmq 3.13/alpine/Dockerfile |',
+      '| User, tags with `alpine` | starts as `root`, so write `runAs: 100` | docker-library/rabbitmq 3.13/alpine/Dockerfile |',
     );
-    expect(page).toContain('| Who decides about writes | a majority |  |');
+    expect(page).toContain('| Who confirms writes | a majority |  |');
   });
 
   test.each(SOFTWARE.filter((server) => starter(server).length > 0))(

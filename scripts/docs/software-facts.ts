@@ -14,8 +14,8 @@ import type {
 export const DECIDES: Readonly<Record<Decides, string>> = {
   majority: 'a majority',
   primary: 'the primary',
-  shards: 'the member with the key',
-  nobody: 'each member alone',
+  shards: 'the member that owns the key',
+  nobody: 'each member independently',
 };
 
 type Row = readonly [what: string, value: string, source: string];
@@ -31,8 +31,8 @@ function tagsOf({ tag }: Tagged): string {
   if (word !== undefined) return start ? `, tags that begin with ${code(word)}` : `, tags with ${code(word)}`;
   const [, others] = /^\^\(\?!\[(\d+)\]\\b\)$/.exec(tag.source) ?? [];
   return others === undefined
-    ? `, tags that fit ${code(tag.source.replace(/\|/g, '\\|'))}`
-    : `, all tags but those that begin with ${many([...others])}`;
+    ? `, tags that match ${code(tag.source.replace(/\|/g, '\\|'))}`
+    : `, all tags except those that begin with ${many([...others])}`;
 }
 
 function userRow(user: TaggedUser): Row {
@@ -41,7 +41,7 @@ function userRow(user: TaggedUser): Row {
   const said =
     start === number
       ? `runs as ${start}`
-      : `starts as ${typeof start === 'number' ? start : code(start)}; ${number === undefined ? 'no other user is known to work' : `write ${code(`runAs: ${number}`)}`}`;
+      : `starts as ${typeof start === 'number' ? start : code(start)}, ${number === undefined ? 'and no other user is known to work' : `so write ${code(`runAs: ${number}`)}`}`;
   return [
     `user${tagsOf(user)}`,
     `${said}${variables.length > 0 ? `, and set ${many(variables)} to ${code('true')}` : ''}`,
@@ -54,14 +54,14 @@ function dataRow(data: DataDirectory): Row {
   const settings = [...new Set([...(data.settings ?? []), ...(data.keys?.slice(0, 1) ?? [])])];
   const moved =
     settings.length > 0
-      ? `${directory === undefined ? 'set by' : '; moved by'} ${many(settings)}`
+      ? `${directory === undefined ? 'set with' : ', unless you set'} ${many(settings)}`
       : data.argument
         ? 'an argument of the server'
         : '';
   const root = refuses
-    ? `. The volume must not be mounted there itself, since ${refuses.says}: use a folder such as ${code(refuses.below)}`
+    ? `. Use a subdirectory of the volume, such as ${code(refuses.below)}. The root of a volume contains ${code('lost+found')}, and ${refuses.says}`
     : '';
-  const old = former ? `. Older versions had it at ${code(former)}` : '';
+  const old = former ? `. Older versions used ${code(former)}` : '';
   return [
     `data directory${tagsOf(data)}${data.special ? `, ${data.special}` : ''}`,
     `${directory === undefined ? '' : directory.split('/')[1] === 'tmp' ? 'a temporary directory' : code(directory)}${moved}${root}${old}`,
@@ -70,13 +70,17 @@ function dataRow(data: DataDirectory): Row {
 }
 
 function ownRow({ keys = [], settings = keys, shared, cure, source }: OwnSetting): Row {
-  return [`${many(settings)} of each member`, `must differ: ${shared}. Instead, ${cure.replace(/`/g, '')}`, source];
+  return [
+    many(settings),
+    `must be different in each pod. Do not share one value: ${shared}. Instead, ${cure.replace(/`/g, '')}`,
+    source,
+  ];
 }
 
 function misreadRow(misread: Misread): Row {
   return [
-    `variables of Services${tagsOf(misread)}`,
-    `write ${code('enableServiceLinks: false')}. Otherwise, beside a Service that makes ${code(misread.variables.source.replace('^', '').replace('$', '').replace(/_$/, '_…'))}, ${misread.outcome}`,
+    `environment variables of Services${tagsOf(misread)}`,
+    `write ${code('enableServiceLinks: false')}. Otherwise, if a Service in the namespace causes Kubernetes to set ${code(misread.variables.source.replace('^', '').replace('$', '').replace(/_$/, '_…'))}, ${misread.outcome}`,
     misread.source,
   ];
 }
@@ -89,12 +93,12 @@ function rowsOf(server: Software): Row[] {
   const { images, bitnami, users, data = [], changes = [], peerPorts = [], own = [], misreads = [] } = server;
   const { ports, decides, together, founders, recovery, stop, atOnce } = server;
   return [
-    ['images', `${many(images)}${bitnami ? ', and that of Bitnami' : ''}`, ''],
+    ['images', `${many(images)}${bitnami ? ", and Bitnami's image" : ''}`, ''],
     ...users.map(userRow),
     ...(bitnami ? [ofBitnami(userRow(BITNAMI_USER))] : []),
     ...data.map(dataRow),
     ...(bitnami?.data ?? []).map(dataRow).map(ofBitnami),
-    ...changes.map((each): Row => [`directory of its log${tagsOf(each)}`, dataRow(each)[1], each.source]),
+    ...changes.map((each): Row => [`log directory${tagsOf(each)}`, dataRow(each)[1], each.source]),
     ...(ports
       ? [
           [
@@ -107,24 +111,18 @@ function rowsOf(server: Software): Row[] {
         ]
       : []),
     ...(peerPorts.length > 0 ? [['ports between members', peerPorts.join(', '), ''] as const] : []),
-    ...(decides ? [['who decides about writes', DECIDES[decides], ''] as const] : []),
+    ...(decides ? [['who confirms writes', DECIDES[decides], ''] as const] : []),
     ...(together
       ? [
           [
             together.when.every(({ restartOnly }) => restartOnly) ? 'restart of all members' : 'first start',
-            `no member serves alone: start all at once with ${code('Members.quorum({ bootstrapTogether: true })')}`,
+            `a member cannot become ready alone, so start all pods at once with ${code('Members.quorum({ bootstrapTogether: true })')}`,
             together.source,
           ] as const,
         ]
       : []),
     ...(founders
-      ? [
-          [
-            'members that found the cluster',
-            'they are listed for the first start; after that, remove the list',
-            founders.source,
-          ] as const,
-        ]
+      ? [['list of initial members', 'set it for the first start, and remove it afterwards', founders.source] as const]
       : []),
     ...own.map(ownRow),
     ...(bitnami?.own ?? []).map(ownRow).map(ofBitnami),
@@ -132,15 +130,15 @@ function rowsOf(server: Software): Row[] {
     ...(recovery
       ? [
           [
-            'time until it answers',
-            `up to ${recovery.seconds} s after a crash or an update: give it a startup probe`,
+            'startup time',
+            `up to ${recovery.seconds} s after a crash or an update, so add a startup probe`,
             recovery.source,
           ] as const,
         ]
       : []),
-    ...(atOnce ? [['readiness', 'it answers as soon as it runs', atOnce.source] as const] : []),
+    ...(atOnce ? [['readiness', 'it is ready as soon as it starts', atOnce.source] as const] : []),
     ...(stop
-      ? [['time to shut down', `${stop.seconds} s: ${code('terminationGracePeriod')}`, stop.source] as const]
+      ? [['shutdown time', `set ${code('terminationGracePeriod')} to ${stop.seconds} s`, stop.source] as const]
       : []),
   ];
 }
@@ -151,7 +149,7 @@ const COMMIT = /@[0-9a-f]{7,}\b/g;
 /** The facts of a server as the lines of a table. */
 export function factsTable(server: Software): string[] {
   return [
-    '| what | value | source |',
+    '| Fact | Value | Source |',
     '|---|---|---|',
     ...rowsOf(server).map(
       ([what, value, source]) =>
@@ -171,15 +169,17 @@ export function factsPage(server: Software, command: string, example?: string): 
     '',
     `# ${title}`,
     '',
-    `You declare the containers of ${title} yourself, as in the [README](../../README.md). The [rules](../rules.md) recognize it by its image and use these facts, in`,
-    'your code and in `check`:',
+    server.id === 'valkey'
+      ? 'The class [`Redis`](redis.md) also runs Valkey. This page is for containers that you write yourself.'
+      : 'There is no server class for this image, so declare it with a `StatefulWorkload`.',
+    `The [rules](../rules.md) recognize ${title} by its image, and check your cdk8s code and your manifests against these facts:`,
     '',
     ...factsTable(server),
     '',
     ...starter(server),
     example === undefined
-      ? 'This image has not been [tested on a real cluster](../contributing/testing.md).'
-      : `[An example](../../examples/${example}) declares it. See [how it is tested](../contributing/testing.md).`,
+      ? 'This image has not been tested in a cluster.'
+      : `See the [full example](../../examples/${example}), and [how it is tested](../contributing/testing.md).`,
     '',
   ].join('\n');
 }

@@ -19,8 +19,8 @@ interface Choices {
 }
 
 const SET_UP_ONCE = [
-  'The image sets the password only on an empty disk. If that first start is killed half-way, the next one skips the setup and is ready without the',
-  'account: delete the claim and the pod. The full example has neither limit.',
+  'The image sets the password only on an empty disk. If the first start is interrupted, the next one skips the setup, and the pod becomes ready without the',
+  'account. In that case, delete the PVC and the pod. The full example avoids both problems.',
 ];
 
 const CHOICES: Readonly<Record<string, Choices>> = {
@@ -110,14 +110,14 @@ export function starter({ id, images, users, ports = {}, data, changes, stop }: 
   return [
     '## Example',
     '',
-    'One pod to start from, without TLS. It is tested to synthesize without an error or a warning; the image has not been run with it.',
+    'This declares one pod without TLS, as a starting point. It passes all rules, but has not been run in a cluster.',
     '',
     '```ts',
     `const workload = new StatefulWorkload(chart, '${id}', {`,
     '  replicas: 1,',
     user
       ? `  runAs: ${user.runAs ?? user.start},`
-      : '  runAs: 1000, // compare it with the output of `id` in the image',
+      : '  runAs: 1000, // check this against the output of `id` in the image',
     '  untracked: true,',
     "  disruption: Disruption.allowOutage('there is only one pod'),",
     ...(stop ? [`  terminationGracePeriod: Duration.seconds(${stop.seconds}),`] : []),
@@ -131,7 +131,7 @@ export function starter({ id, images, users, ports = {}, data, changes, stop }: 
     '  resources: { memory: { request: Size.gibibytes(2) } },',
     '});',
     ...(secret.length > 0
-      ? [`const secret = kplus.Secret.fromSecretName(chart, 'secret', '${id}'); // create it before the pod`]
+      ? [`const secret = kplus.Secret.fromSecretName(chart, 'secret', '${id}'); // create this Secret first`]
       : []),
     ...env.map((each) => `server.env.addVariable(${each});`),
     ...(file
