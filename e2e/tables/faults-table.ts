@@ -11,6 +11,29 @@ const PAGE = resolve(__dirname, '..', '..', 'docs', 'guides', 'server-faults.md'
 
 const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
 
+/** The records keep the short notes that their runs wrote. These are the words for readers. */
+const WORDING: ReadonlyArray<readonly [RegExp, string]> = [
+  [/^by the steps of the page$/, "this needs the manual steps on the server's page"],
+  [/^by the steps of the page, which give up/, "this needs the manual steps on the server's page, which discard"],
+  [/^by the steps of `diff`$/, 'this needs the manual steps that `diff` prints'],
+  [/^not ready until the steps of the page$/, "the replica is not ready until you run the steps on the server's page"],
+  [/^may lose the last (\d+) s$/, 'up to $1 s of confirmed writes may be lost'],
+  [/^may lose the writes since the copy$/, 'writes that are newer than that disk may be lost'],
+  [/^loses the writes that the old primary takes, for (.+)$/, 'the old primary accepts writes for $1, which are lost'],
+  [/^from (\d)/, 'the update starts from version $1'],
+  [/^into (\d)/, 'the backup is restored into version $1'],
+  [/^refused before the disk is touched$/, 'the pod rejects this password before it writes to its disk'],
+  [/^as another user, with node ports$/, 'this run also uses another user ID and node ports'],
+];
+
+/** A note has parts with semicolons between them. Each becomes a sentence. */
+export function noteInSentences(note: string): string {
+  return [...new Set(note.split('; '))]
+    .map((part) => WORDING.reduce((text, [short, plain]) => text.replace(short, plain), part))
+    .map((part) => `${part.charAt(0).toUpperCase()}${part.slice(1)}.`)
+    .join(' ');
+}
+
 function isCurrent(driver: Driver, result: FaultRecord): boolean {
   return result.hash === serverHash(driver);
 }
@@ -46,13 +69,13 @@ export function faultsTable(drivers: readonly Driver[], records: (id: string) =>
     row([`\`${fault.name}\`: ${fault.title}`, ...drivers.map((driver) => cell(driver, fault))]),
   );
   return [
-    row(['fault', ...drivers.map(({ title, page }) => `[${title}](../software/${page})`)]),
+    row(['Fault', ...drivers.map(({ title, page }) => `[${title}](../software/${page})`)]),
     `|${'---|'.repeat(drivers.length + 1)}`,
-    row(['version', ...versions('version')]),
+    row(['Version', ...versions('version')]),
     row(['Kubernetes', ...versions('kubernetes')]),
     ...rows,
     '',
-    ...notes.map((note, index) => `${index + 1}. ${note}`),
+    ...notes.map((note, index) => `${index + 1}. ${noteInSentences(note)}`),
   ].join('\n');
 }
 
@@ -83,20 +106,32 @@ export function faultsPage(): string {
 
 # What the servers survive
 
-Each [server class](servers.md) runs as real pods with a password and TLS, while a client writes all the time. ✓ means that after the fault
-all members became ready, new writes were confirmed, and every member had every confirmed write. – means that the fault does not apply.
-Commands for a person are read from the page of the server.
+This page shows how the [server classes](servers.md) for Postgres, Redis, MySQL, etcd, Kafka and ZooKeeper behave when something fails, and how long writes pause.
+To repair a server, see [Recover a lost disk](lost-disk.md).
 
-The seconds say when writes resumed: they are the longest wait for a confirmed write in that run. Where the test keeps a fault in place, such as a full disk,
-and no write succeeds meanwhile, they count from its end. They come from one run on a busy machine with two cores, and include the client's timeout,
-the kubelet's delay before a restart, and any steps of the page. The client writes once a second, so 1 s or 2 s means that it noticed nothing.
+## What to expect
 
-Each [result](../measured/servers) carries a hash of the scripts and the pod templates that it ran with, including those of backups and restores.
-"Out of date" means that the last run passed, but its hash is missing or differs from today's.
+- **A crash** loses no confirmed write with the default settings, unless Sentinel promotes a replica. Kafka's clients need \`acks=all\` for that. Writes fail while the primary is down or no majority is running.
+- **An invalid setting** stops the rolling update at the first pod that gets it. Read that pod's log, and apply the previous settings again.
+- **A full disk** stops writes. [Grow the volume](growing-a-volume.md), and the pods recover by themselves. Never delete files such as those in \`pg_wal\`.
+- **A replica** of Postgres, Redis or MySQL that cannot replicate from a running primary becomes not ready within 60 seconds. One that only lags, or cannot reach the primary
+  at all, stays ready and serves old data. After the primary has moved, [DNS caching](cluster-dns.md) can delay the reconnection.
+- **A primary** that is cut off from its replicas keeps accepting writes, unless it has Sentinel.
+- **A member** of etcd, Kafka or ZooKeeper that cannot reach a majority becomes not ready within 60 seconds, and so does a Kafka broker that is out of sync. It is not restarted.
+- **The first start** of Postgres, Redis, MySQL, etcd and ZooKeeper waits until all pods are running.
+
+## How to read the tables
+
+Each server runs in real pods with a password and TLS, while a client writes once a second.
+
+- **✓** means that all members became ready again, accepted new writes, and had every confirmed write. **–** means that the fault does not apply. Numbers in parentheses refer to the notes below the table.
+- **The seconds** are the longest wait for a confirmed write, so 1 s or 2 s means that the client noticed nothing. They come from one run on a machine with two cores, and include the
+  client's timeout, the kubelet's restart delay and any manual steps. If a lasting fault such as a full disk blocks all writes, they count from its end.
+- **Out of date** means that the scripts or the pod templates have changed since the [recorded run](../measured/servers).
 
 ## One member
 
-These servers have \`replicas: 1\`, so the only member is the primary. Writes fail whenever it is away.
+These servers have \`replicas: 1\`, so writes fail whenever the pod is down.
 
 ${tableOf(({ replicas }) => replicas === 1)}
 
@@ -106,9 +141,9 @@ ${tableOf(({ replicas }) => replicas !== 1)}
 
 ## Deprecated declarations
 
-The same tests with the deprecated \`software:\`, and the steps that the pages give those who stay with it:
+These results are for the deprecated [\`software:\` prop](software-prop.md) and its manual steps.
 
-| declaration | fault | result |
+| Declaration | Fault | Result |
 |---|---|---|
 ${DRIVERS.filter(({ control }) => control)
   .flatMap((driver) => controlRows(driver, records.of(driver.id)))
@@ -116,13 +151,11 @@ ${DRIVERS.filter(({ control }) => control)
 
 ## Limits
 
-- The images are built from packages of the servers, under the published names. The published images themselves did not run.
-- SIGKILL is not a power cut: \`zeros\` only imitates what one can leave. The client's load is light.
-- The test cluster enforces no network policy, and has no load balancers, CSI snapshots, cert-manager or Prometheus Operator. A real API server validates
-  the \`Certificate\` and the \`PodMonitor\` against the CRDs of cert-manager 1.19.6 and Prometheus Operator 0.93.0 (\`npm run test:all -- cert-manager\`).
+- The tests use images that are built from packages of the servers, not the published images.
+- Processes are killed with SIGKILL, under a light load. Real power cuts have not been tested, and \`zeros\` only imitates what one can leave behind.
+- The test cluster does not enforce NetworkPolicies, and has no load balancers, CSI snapshots, cert-manager or Prometheus Operator.
 
-To run one cell: \`npm run test:e2e -- --servers redis --faults kill-all\`. Add \`--record\` to store the result and rewrite this page.
-See [Scenarios](../../e2e/scenarios/README.md).
+To repeat one test, run \`npm run test:e2e -- --servers redis --faults kill-all\`. See [How the project is tested](../contributing/testing.md).
 `;
 }
 

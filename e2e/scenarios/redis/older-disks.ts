@@ -52,7 +52,7 @@ async function returnTogether(trial: Trial, pods: readonly Pod[], copies: readon
 
 export const newerReturns: Fault = {
   name: 'newer-returns',
-  title: 'two members return with older disks and take writes, and then the third, which has kept running, wakes up',
+  title: 'two members accept writes on older disks while the third is frozen, and it wakes up',
   run: async (trial) => {
     const [primary, newest] = [await trial.leader(), await trial.follower()];
     const other = (await trial.set.pods()).find(({ name }) => name !== primary.name && name !== newest.name)!;
@@ -92,7 +92,7 @@ export const newerReturns: Fault = {
 
 export const olderThanFlush: Fault = {
   name: 'older-than-flush',
-  title: 'all keys and functions are flushed: a crash heals by itself, and a disk from before is noticed',
+  title: 'after all keys and functions are flushed, a crash needs no manual steps and an older disk is still detected',
   run: async (trial) => {
     const primary = await trial.leader();
     await ask(trial, primary.name, 'set', 'flushed', '1');

@@ -29,13 +29,13 @@ const frozen: Absence = async (trial, member) => {
 export const ABSENT_COPY_FAULTS: readonly Fault[] = [
   {
     name: 'newer-away',
-    title: 'the primary takes writes on an older disk while the only newer replica is down, and that replica returns',
+    title: 'the primary accepts writes on an older disk while the only newer replica is down, and that replica returns',
     run: (trial) => returnWithNewerCopy(trial, stopped),
   },
   {
     name: 'newer-frozen',
     title:
-      'the primary takes writes on an older disk while the only newer replica is frozen, and that replica wakes up',
+      'the primary accepts writes on an older disk while the only newer replica is frozen, and that replica wakes up',
     run: (trial) => returnWithNewerCopy(trial, frozen),
   },
 ];

@@ -4,7 +4,7 @@ import { cordon, uncordon } from '../nodes';
 /** `broken-replica` for a quorum: a member follows whichever leader there is, so it only stops when the others are away. */
 export const cutOff: Fault = {
   name: 'broken-replica',
-  title: 'a replica that cannot follow is not ready within 60 s',
+  title: 'a replica that cannot replicate becomes not ready within 60 s',
   run: async (trial) => {
     const [alone, ...others] = await trial.set.pods();
     for (const { node } of others) await cordon(trial.context, node);

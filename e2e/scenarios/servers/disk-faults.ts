@@ -19,12 +19,12 @@ const waitsWithOlderDisk = ({ olderDisk }: Trial['driver']) => olderDisk !== und
 export const DISK_FAULTS: readonly Fault[] = [
   {
     name: 'older-disk',
-    title: 'the primary or leader returns with a copy of its disk that was taken while it ran',
+    title: 'the primary or leader returns with an older copy of its disk, taken while it was running',
     run: returnWithCopyOfRunningServer,
   },
   {
     name: 'older-disk-cold',
-    title: 'all stop, and the primary or leader returns with a copy of its disk that was taken while it was stopped',
+    title: 'all members stop, and the primary or leader returns with an older copy of its disk',
     run: returnWithCopyOfStoppedServer,
   },
   {
@@ -35,7 +35,7 @@ export const DISK_FAULTS: readonly Fault[] = [
   },
   {
     name: 'cold-without-replica',
-    title: 'all stop, and start again while one replica stays away',
+    title: 'all members restart while one replica stays down',
     run: startWithoutReplica,
   },
   {
@@ -46,7 +46,7 @@ export const DISK_FAULTS: readonly Fault[] = [
   },
   {
     name: 'disk-full',
-    title: 'the disks of all members are full, the members crash, and then the disks get room',
+    title: 'all disks fill up, the members crash, and the disks are then enlarged',
     appliesTo: ({ writeMuch }) => writeMuch !== undefined,
     run: fillDisks,
   },

@@ -22,7 +22,7 @@ export async function loadDump(trial: Trial, erase: (primary: string) => Promise
 export function rescue(newCopy: string, position: RegExp): Fault {
   return {
     name: 'rescue',
-    title: 'the primary returns with an empty disk, and gets the dump of a replica',
+    title: 'the primary returns with an empty disk, and is restored from a dump of a replica',
     run: async (trial) => {
       const [primary, ...replicas] = await trial.set.pods();
       await trial.verify();

@@ -19,8 +19,12 @@ const NOT_READY_WITHIN = 60;
 
 /** The faults of every server, in the order in which they run. */
 export const FAULTS: readonly Fault[] = [
-  { name: 'first-start', title: 'SIGKILL during the first start', fresh: true, run: interruptFirstStart },
-  { name: 'access', title: 'clients without password or TLS are refused; metrics are served', run: checkAccess },
+  { name: 'first-start', title: 'a pod is killed during the first start', fresh: true, run: interruptFirstStart },
+  {
+    name: 'access',
+    title: 'clients without the password or TLS are rejected, and metrics are served',
+    run: checkAccess,
+  },
   renewal,
   {
     name: 'empty-first',
@@ -29,7 +33,7 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: 'kill-leader',
-    title: 'SIGKILL of the primary or leader',
+    title: 'the primary or leader is killed',
     run: async (trial) => crash(trial, 'kill-leader', [await trial.leader()]),
   },
   {
@@ -39,18 +43,18 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: 'empty-cold',
-    title: 'all stop, and the primary or leader returns with an empty disk',
+    title: 'all members stop, and the primary or leader returns with an empty disk',
     run: loseDiskWhileStopped,
   },
   {
     name: 'kill-all',
-    title: 'SIGKILL of all members',
+    title: 'all members are killed',
     run: async (trial) => crash(trial, 'kill-all', await trial.set.pods()),
   },
-  { name: 'log-gone', title: 'a replica is away until its log is gone', run: outlastLog },
+  { name: 'log-gone', title: 'a replica is down until the log that it needs has been deleted', run: outlastLog },
   {
     name: 'broken-replica',
-    title: `a replica that cannot follow is not ready within ${NOT_READY_WITHIN} s`,
+    title: `a replica that cannot replicate becomes not ready within ${NOT_READY_WITHIN} s`,
     run: breakReplication,
   },
   { name: 'drain', title: 'the node of the primary or leader is drained', run: drainLeader },
@@ -62,7 +66,7 @@ export const FAULTS: readonly Fault[] = [
   ...DISK_FAULTS,
   {
     name: 'restore',
-    title: 'set and claims are deleted, and the scheduled backup is restored',
+    title: 'the StatefulSet and its PVCs are deleted, and the scheduled backup is restored',
     replacesServer: true,
     run: restoreBackup,
   },
@@ -89,7 +93,7 @@ export function faultsOf(driver: Driver): Fault[] {
 
 /** Why a fault does not apply to a server; undefined if it does. */
 export function whySkipped(driver: Driver, { name }: Fault): string | undefined {
-  return name === 'restore' && !driver.hasBackups ? 'no backups' : driver.skip?.[name];
+  return name === 'restore' && !driver.hasBackups ? 'the class makes no backups' : driver.skip?.[name];
 }
 
 async function interruptFirstStart(trial: Trial): Promise<void> {

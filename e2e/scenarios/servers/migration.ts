@@ -19,7 +19,7 @@ export interface Move {
 export function migration(move: Move): Fault {
   return {
     name: 'migration',
-    title: 'a set of `software:` moves to the class with its data',
+    title: 'a workload with `software:` moves to the class with its data',
     fresh: true,
     run: (trial) => migrate(trial, move),
   };

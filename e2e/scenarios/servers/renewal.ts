@@ -5,7 +5,7 @@ import { Pod } from '../pod';
 
 export const renewal: Fault = {
   name: 'renewal',
-  title: 'a renewed certificate is served at all ports, and the server does not restart',
+  title: 'a renewed certificate is served on all ports without a restart',
   run: (trial) => renew(trial, trial.driver.tls.ports),
 };
 

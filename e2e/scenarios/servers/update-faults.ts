@@ -12,7 +12,7 @@ const RELEASE = '94690f5';
 export const UPDATE_FAULTS: readonly Fault[] = [
   {
     name: 'refused-setting',
-    title: 'an update brings a setting that the server refuses, and is rolled back',
+    title: 'an update with an invalid setting is rolled back',
     appliesTo: ({ refusedSettings }) => refusedSettings !== undefined,
     run: rollBackSetting,
   },
@@ -26,7 +26,7 @@ export const UPDATE_FAULTS: readonly Fault[] = [
   },
   {
     name: 'from-release',
-    title: `a server of release ${RELEASE} gets today's scripts and then the corrections, and its backup is restored`,
+    title: `a server of release ${RELEASE} gets the current scripts and then \`corrections\`, and its backup is restored`,
     fresh: true,
     replacesServer: true,
     run: updateFromRelease,

@@ -9,7 +9,7 @@ import { FaultRecord, FaultRecords } from '../../../e2e/scenarios/servers/record
 import { serverHash } from '../../../e2e/scenarios/servers/server-hash';
 import { Driver } from '../../../e2e/scenarios/servers/trial';
 import { usualProps } from '../../../e2e/scenarios/servers/usual-props';
-import { controlRows, faultsPage, faultsTable } from '../../../e2e/tables/faults-table';
+import { controlRows, faultsPage, faultsTable, noteInSentences } from '../../../e2e/tables/faults-table';
 import * as containers from '../../../src/servers/private/containers';
 
 const ROOT = join(__dirname, '../../..');
@@ -137,6 +137,17 @@ describe('the page of the faults', () => {
   ])('a result that %s gets its own mark', (_, change, mark) => {
     const table = faultsTable([redis], () => ({ update: { ...RESULT, ...change } }));
     expect(table).toContain(`| \`update\`: rolling update | ${mark} |`);
+  });
+
+  test.each([
+    ['from 8.6.2', 'The update starts from version 8.6.2.'],
+    ['there is no other member', 'There is no other member.'],
+    [
+      'may lose the last 2 s; by the steps of the page; by the steps of the page',
+      "Up to 2 s of confirmed writes may be lost. This needs the manual steps on the server's page.",
+    ],
+  ])('the note "%s" is printed as sentences, each of them once', (note, printed) => {
+    expect(noteInSentences(note)).toBe(printed);
   });
 
   test('a result of a deprecated declaration is marked when it is out of date', () => {

@@ -161,7 +161,7 @@ const etcd: Driver = {
 
 const emptyMajority: Fault = {
   name: 'empty-majority',
-  title: 'two members return with empty disks while the third is away',
+  title: 'two members return with empty disks while the third is down',
   run: async (trial) => {
     const { context, set } = trial;
     const survivor = await trial.leader();

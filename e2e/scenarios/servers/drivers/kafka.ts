@@ -285,7 +285,7 @@ const outside: Fault = {
 /** Once all have crashed, Kafka elects the broker that it has fenced last, whatever its disk holds. */
 const crashAndLoseDisk: Fault = {
   name: 'empty-crash',
-  title: 'SIGKILL of all members, and the last one returns with an empty disk',
+  title: 'all members are killed, and the last one returns with an empty disk',
   run: async (trial) => {
     await assertVoters(trial);
     const { context, set } = trial;
@@ -302,7 +302,7 @@ const crashAndLoseDisk: Fault = {
 
 const crashWithOlderDisk: Fault = {
   name: 'older-crash',
-  title: 'SIGKILL of all members, and the last one returns with an older disk',
+  title: 'all members are killed, and the last one returns with an older disk',
   run: async (trial) => {
     const copy = await copyOfRunning(trial, await trial.set.pod(Math.max(...trial.ordinals)));
     await whenCopyIsOld(trial);
@@ -316,7 +316,7 @@ const crashWithOlderDisk: Fault = {
 
 const olderMajority: Fault = {
   name: 'older-majority',
-  title: 'two members return with older disks, and one of these is accepted',
+  title: 'two members return with older disks, and one is told to start anyway',
   run: async (trial) => {
     await trial.verify();
     const copied = Date.now();

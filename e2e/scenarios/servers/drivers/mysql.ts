@@ -112,7 +112,7 @@ const mysql: Driver = {
 
 const sameIds: Fault = {
   name: 'same-ids',
-  title: "a replica's pod is replaced: it keeps its ids, and has no transactions of its own",
+  title: 'a replaced replica keeps its IDs, and has no transactions of its own',
   run: async (trial) => {
     const ofAll = (statement: string) =>
       Promise.all(trial.ordinals.map((ordinal) => ask(trial, trial.podName(ordinal), statement)));

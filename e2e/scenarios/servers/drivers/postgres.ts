@@ -178,7 +178,7 @@ const endlessDisk: Fault = {
 
 const furthestAhead: Fault = {
   name: 'furthest-ahead',
-  title: 'the primary returns with an empty disk while a replica is away and behind',
+  title: 'the primary returns with an empty disk while a lagging replica is down',
   run: async (trial) => {
     const behind = await trial.set.pod(trial.ordinals[1]);
     await cordon(trial.context, behind.node);
@@ -200,7 +200,7 @@ const furthestAhead: Fault = {
 
 const longRead: Fault = {
   name: 'long-read',
-  title: 'a replica is read for long while the primary vacuums',
+  title: 'a long query runs on a replica while the primary vacuums',
   run: async (trial) => {
     const [primary, { name }] = [trial.podName(), await trial.follower()];
     const count = 'SELECT count(*) FROM stock';
@@ -329,7 +329,7 @@ const softwarePostgres: Driver = {
 
 const single = withOneMember({
   ...postgres,
-  skip: { ...postgres.skip, zeros: 'the zeros replace a confirmed write, of which there is no other copy' },
+  skip: { ...postgres.skip, zeros: 'the zeros overwrite the only copy of a confirmed write' },
 });
 
 export const POSTGRES_DRIVERS: readonly Driver[] = [postgres, single, softwarePostgres];

@@ -124,7 +124,7 @@ export function replicated(engine: RedisEngine, title: string, version = VERSION
 
 const failover: Fault = {
   name: 'failover',
-  title: 'the primary crashes and stays away: a replica takes over, and it returns as a replica',
+  title: 'the primary stays down until a replica takes over, and then returns as a replica',
   run: async (trial) => {
     const { context } = trial;
     const old = await trial.leader();
@@ -146,7 +146,7 @@ const failover: Fault = {
 
 const foreignDisk: Fault = {
   name: 'foreign-disk',
-  title: "all members start with the Sentinel's file of another server, as after a restore of its snapshots",
+  title: 'all members start with the Sentinel configuration of another server, as after a restore from its snapshots',
   // In a new server the first member is the primary, as after such a restore.
   fresh: true,
   run: async (trial) => {
@@ -165,7 +165,7 @@ const foreignDisk: Fault = {
 
 const addPassword: Fault = {
   name: 'add-password',
-  title: 'a server without a password gets one, and gives it up again',
+  title: 'a password is added, and removed again',
   fresh: true,
   run: async (trial) => {
     await trial.create({ credentials: Credentials.none('until now') });
@@ -178,7 +178,7 @@ const addPassword: Fault = {
 
 const backupOfReplica: Fault = {
   name: 'backup-of-replica',
-  title: 'a backup that reaches the primary reads from a replica, so the Sentinels do not take it for a member',
+  title: 'a backup reads from a replica, so that the Sentinels do not mistake it for a member',
   run: async (trial) => {
     const [primary, replica] = [await trial.leader(), await trial.follower()];
     const downloads = async () => parseInfo(await ask(trial, primary.name, 'info', 'stats')).sync_full;
@@ -265,7 +265,7 @@ const redis = replicated(RedisEngine.REDIS, 'Redis');
 
 const emptiedBackup: Fault = {
   name: 'emptied-backup',
-  title: 'all keys are flushed and backups go on: the last good one stays, and is restored',
+  title: 'all keys are flushed while backups continue, and the last good backup is kept and restored',
   fresh: true,
   run: async (trial) => {
     await trial.create();
@@ -290,7 +290,7 @@ const emptiedBackup: Fault = {
 
 const appendOnlyLog: Fault = {
   name: 'append-only-log',
-  title: 'the log is switched on, and the primary crashes',
+  title: 'the append-only log is turned on, and the primary crashes',
   run: async (trial) => {
     match(await trial.runSoftwarePage('append-only-log'), /(OK\s+aof_enabled:1\s+aof_last_bgrewrite_status:ok\s+){3}/);
     await trial.apply({ settings: { appendonly: 'yes' } });

@@ -3,7 +3,7 @@ import { faultsOf } from '../faults';
 import type { Driver } from '../trial';
 
 const NO_OTHER_MEMBER = 'there is no other member';
-const ONLY_COPY = 'no other member has the data that the disk has lost; only a backup brings it back (`restore`)';
+const ONLY_COPY = 'no other member has the data, so only a backup can bring it back (see `restore`)';
 
 /** The faults that need a second member, common ones and those of single servers. */
 const SKIPPED: Readonly<Record<string, string>> = Object.fromEntries([

@@ -155,7 +155,7 @@ const zooKeeper: Driver = {
 
 const emptyMajority: Fault = {
   name: 'empty-majority',
-  title: 'two members return with empty disks while the third is away',
+  title: 'two members return with empty disks while the third is down',
   run: async (trial) => {
     const { context, set } = trial;
     const survivor = await trial.leader();
@@ -184,7 +184,7 @@ const emptyMajority: Fault = {
 
 const purge: Fault = {
   name: 'purge',
-  title: 'old snapshots fill the disk of a member, which crashes and gets no more room',
+  title: 'old snapshots fill the disk of a member, and the disk is not enlarged',
   run: async (trial) => {
     const disks = await moveToSmallDisks(trial);
     const member = await trial.follower();
