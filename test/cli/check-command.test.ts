@@ -346,7 +346,7 @@ describe('run check', () => {
   test('a rule is explained with severity, verdict of the API server, invariant, its page, source and address', () => {
     expect(explain('mount-volume-exists', '1.34', out)).toBe(0);
     const parts = [
-      'mount-volume-exists (error; the API server of 1.34 rejects a violation)\n\nevery volume mount and volume device names a pod volume or a claim template\n\n## Why\n\n',
+      'mount-volume-exists (error; the API server of 1.34 rejects a violation)\n\nevery volume mount and volume device names a pod volume or a volume claim template\n\n## Why\n\n',
       '\n## Incorrect\n\n```yaml\n',
       '\n## Correct\n\n```yaml\n',
       '\n## When to turn it off\n',

@@ -89,7 +89,7 @@ describe('the master of redis-replication', () => {
       JsonPatch.remove('/spec/template/spec/containers/0/volumeMounts'),
     );
     expect(() => app.synth()).toThrow(
-      /stateful-without-storage.*replicas copy everything from test-redis-pod-0\.test-redis-service\.default\.svc\.cluster\.local/s,
+      /stateful-without-storage.*replicas copy all their data from test-redis-pod-0\.test-redis-service\.default\.svc\.cluster\.local/s,
     );
   });
 

@@ -123,9 +123,9 @@ describe('budgets', () => {
       {
         severity: 'warning',
         message: expect.stringContaining(
-          'it asks for role: "witness", where the pods of StatefulSet "db" have no such label',
+          'it asks for role: "witness", but the pods of StatefulSet "db" have no such label',
         ),
-        fix: 'remove this budget, or select the workload that it is meant for; StatefulSet "db" has the budget "db" already',
+        fix: 'remove this PodDisruptionBudget, or select the workload that it is meant for; StatefulSet "db" already has the PodDisruptionBudget "db"',
       },
     ]);
   });

@@ -178,11 +178,11 @@ describe('in tree volumes', () => {
     [{ azureDisk: {} }, 'azureDisk.diskName: diskName', 'azureDisk.diskURI: diskURI'],
     [
       { azureDisk: { diskName: 'a', diskURI: '/subscriptions/a' } },
-      'azureDisk.diskURI: an address that begins with https://, as the kind is Shared by default',
+      'azureDisk.diskURI: an address that begins with https://, because the kind is Shared by default',
     ],
     [
       { azureDisk: { diskName: 'a', diskURI: 'https://a', kind: 'Managed' } },
-      'azureDisk.diskURI: an address that begins with /subscriptions/, as the kind is Managed',
+      'azureDisk.diskURI: an address that begins with /subscriptions/, because the kind is Managed',
     ],
     [
       { azureDisk: { diskName: 'a', diskURI: 'https://a', kind: '', cachingMode: '' } },
@@ -223,7 +223,7 @@ describe('in tree volumes', () => {
     ],
     [
       { iscsi: { targetPortal: 'a', iqn: 'iqn.2001-04.org.example:db', chapAuthDiscovery: true } },
-      'iscsi.secretRef: secretRef, which CHAP reads',
+      'iscsi.secretRef: secretRef, which CHAP authentication needs',
     ],
     [
       { iscsi: { targetPortal: 'a', iqn: 'nqn.2001-04.org.example:db', initiatorName: '' } },
@@ -238,12 +238,15 @@ describe('in tree volumes', () => {
           initiatorName: 'iqn.2001-04.org.example:node',
         },
       },
-      'name: a shorter name: with ":" and the targetPortal it has 65 characters of at most 64, as initiatorName is there',
+      'name: a shorter name; with initiatorName set, the name, ":" and the targetPortal can have at most 64 characters, and they have 65',
     ],
     [{ photonPersistentDisk: {} }, 'photonPersistentDisk.pdID: pdID'],
     [{ portworxVolume: {} }, 'portworxVolume.volumeID: volumeID'],
     [{ quobyte: {} }, 'quobyte.registry: registry', 'quobyte.volume: volume'],
-    [{ quobyte: { registry: '::1:1', volume: 'a' } }, 'quobyte.registry: host:port, more of them after commas'],
+    [
+      { quobyte: { registry: '::1:1', volume: 'a' } },
+      'quobyte.registry: host:port, or several of them separated by commas',
+    ],
     [
       { quobyte: { registry: 'a:1', volume: 'a', tenant: 'a'.repeat(65) } },
       'quobyte.tenant: a UUID of at most 64 characters',
@@ -377,7 +380,7 @@ describe('projected', () => {
       'clusterTrustBundle.signerName: either name or signerName',
     ]);
     expect(bundle({ name: 'roots', labelSelector: {} })).toEqual([
-      'clusterTrustBundle.labelSelector: no labelSelector beside name',
+      'clusterTrustBundle.labelSelector: either name or labelSelector',
     ]);
     expect(bundle({ signerName: 'ca' })).toEqual(['clusterTrustBundle.signerName: a signer, such as example.org/ca']);
   });
@@ -401,7 +404,7 @@ describe('projected', () => {
       'podCertificate: credentialBundlePath, keyPath or certificateChainPath',
     ]);
     expect(certificate({ userAnnotations: { team: 'db' } })).toEqual([
-      'podCertificate.userAnnotations: keys with a domain in front, such as example.org/name',
+      'podCertificate.userAnnotations: keys with a domain prefix, such as example.org/name',
     ]);
   });
 
@@ -421,10 +424,10 @@ describe('typed', () => {
     expect(
       found({ name: 1, ports: [{ containerPort: '80' }], tty: 'yes', resources: { limits: { cpu: 'x' } } }),
     ).toEqual([
-      'name: text, in quotes where it looks like something else',
+      'name: a string, in quotes if it looks like a number or a boolean',
       'ports.0.containerPort: a whole number without quotes',
       'tty: true or false without quotes',
-      'resources.limits: resources with quantities',
+      'resources.limits: a mapping of resource names to quantities',
     ]);
   });
 
@@ -432,7 +435,7 @@ describe('typed', () => {
     const template = (hostnameOverride: unknown) => ({ hostnameOverride });
     expect([found(template(1), typed('PodSpec'), 33), found(template(1), typed('PodSpec'), 34)]).toEqual([
       [],
-      ['hostnameOverride: text, in quotes where it looks like something else'],
+      ['hostnameOverride: a string, in quotes if it looks like a number or a boolean'],
     ]);
   });
 

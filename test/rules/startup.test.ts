@@ -451,7 +451,7 @@ describe('related rules', () => {
       afterChange(rule('mount-volume-exists'), ({ container }) => {
         container.volumeMounts[0].name = 'dtaa';
       }),
-    ).toMatchObject([{ fix: 'write name: data, or add a claim template or a volume named dtaa' }]);
+    ).toMatchObject([{ fix: 'write name: data, or add a volume claim template or a volume named dtaa' }]);
   });
 });
 

@@ -155,8 +155,8 @@ describe('dns names', () => {
   test('a fault is told by its most likely reason', () => {
     expect(['web', 'a'.repeat(64), 'a.b', 'A', ''].map(labelFault)).toEqual([
       undefined,
-      'has 64 characters, a DNS label is limited to 63',
-      'has dots, a DNS label has none',
+      'has 64 characters, but a DNS label can have at most 63',
+      'contains dots, which a DNS label cannot',
       'is not a DNS label (lower-case letters, digits and inner hyphens)',
       'is not a DNS label (lower-case letters, digits and inner hyphens)',
     ]);
@@ -288,8 +288,8 @@ describe('label syntax', () => {
   test('labels that the API server refuses are told one by one', () => {
     expect(badLabels({ 'good': 'x', 'bad key': 'x', 'value': 'x y', 'number': 5, 'none': null })).toEqual([
       { key: 'bad key', problem: 'label key "bad key" is not a qualified name' },
-      { key: 'value', problem: 'label value has the value "x y", which is not a label value' },
-      { key: 'number', problem: 'label number has the value 5, which is not text' },
+      { key: 'value', problem: 'label value has the value "x y", which is not a valid label value' },
+      { key: 'number', problem: 'label number has the value 5, which is not a string' },
     ]);
   });
 
@@ -486,7 +486,7 @@ describe('resource pairs', () => {
 
   test('fails hugepages without CPU and memory, wherever these stand', () => {
     expect(faults({ limits: { 'hugepages-2Mi': '2Mi' } })).toEqual([
-      'resources: it asks for hugepages, and for neither cpu nor memory',
+      'resources: it asks for hugepages, but for neither cpu nor memory',
     ]);
     expect(faults({ limits: { 'hugepages-2Mi': '2Mi' }, requests: { memory: '1Gi' } })).toEqual([]);
   });
@@ -517,19 +517,16 @@ describe('selector faults', () => {
   });
 
   test.each([
-    [
-      { key: 'a', operator: 'in', values: ['x'] },
-      'operator: operator "in" is none of In, NotIn, Exists and DoesNotExist',
-    ],
+    [{ key: 'a', operator: 'in', values: ['x'] }, 'operator: operator "in" is not In, NotIn, Exists or DoesNotExist'],
     [
       { key: 'a', operator: 'Equals', values: ['x'] },
-      'operator: operator "Equals" is none of In, NotIn, Exists and DoesNotExist',
+      'operator: operator "Equals" is not In, NotIn, Exists or DoesNotExist',
     ],
     [{ key: 'a', operator: 'In' }, 'values: operator In has no values'],
     [{ key: 'a', operator: 'NotIn', values: null }, 'values: operator NotIn has no values'],
     [{ key: 'a', operator: 'Exists', values: ['x'] }, 'values: operator Exists has the values ["x"]'],
-    [{ key: 'a', operator: 'In', values: ['not a value'] }, 'values.0: "not a value" is not a label value'],
-    [{ operator: 'Exists' }, 'key: key nothing is not a label key'],
+    [{ key: 'a', operator: 'In', values: ['not a value'] }, 'values.0: "not a value" is not a valid label value'],
+    [{ operator: 'Exists' }, 'key: key nothing is not a valid label key'],
   ])('fails %j', (given, message) => {
     expect(expression(given)).toEqual([message]);
   });

@@ -292,7 +292,7 @@ test('the fix for data off the claim changes what is wrong', () => {
   ).toEqual([
     'pass --store_dir /data',
     'write mountPath: /pg, with subPath: pgdata',
-    'mount a claim at /var/lib/zookeeper/log as well',
+    'mount a PVC at /var/lib/zookeeper/log as well',
   ]);
 });
 

@@ -14,7 +14,8 @@ export const pdbApiVersion = constraintRule({
   title: 'a PodDisruptionBudget uses policy/v1',
   source: 'kubernetes v0.36.3 api/policy/v1 types.go; policy/v1beta1 is gone since 1.25',
   rejected: ALWAYS,
-  effect: 'no API server from 1.25 on knows that kind there, and an empty selector meant no pods in v1beta1',
+  effect:
+    'Kubernetes 1.25 and later serve PodDisruptionBudgets only as policy/v1. An empty selector selects all pods in v1, but selected none in v1beta1',
   rows: [
     {
       field: 'PodDisruptionBudget.apiVersion',
@@ -31,14 +32,14 @@ export const pdbOneField = constraintRule({
   title: 'a PodDisruptionBudget has minAvailable or maxUnavailable, not both',
   source: 'kubernetes v1.28.15 pkg/apis/policy/validation/validation.go L69',
   rejected: ALWAYS,
-  effect: 'the API server refuses a budget with both',
+  effect: 'the API server rejects a PodDisruptionBudget with both',
   rows: [
     {
       field: BUDGET,
       accepts: (spec) => !isSet(spec.minAvailable) || !isSet(spec.maxUnavailable),
       message: (spec) =>
         `minAvailable is ${shown(spec.minAvailable)} and maxUnavailable is ${shown(spec.maxUnavailable)}`,
-      fix: 'keep one of them, for most sets maxUnavailable: 1',
+      fix: 'keep one of them; maxUnavailable: 1 suits most StatefulSets',
     },
   ],
 });
@@ -48,14 +49,14 @@ export const pdbValueFormat = constraintRule({
   title: 'minAvailable and maxUnavailable are non-negative integers or percentages from 0% to 100%',
   source: 'kubernetes v1.28.15 pkg/apis/policy/validation/validation.go',
   rejected: ALWAYS,
-  effect: 'the API server refuses it',
+  effect: 'the API server rejects it',
   rows: [
     {
       field: `${BUDGET}.{minAvailable,maxUnavailable}`,
       anyType: true,
       accepts: isBudgetValue,
       message: (value, { key }) =>
-        `${key} is ${shown(value)}, neither a non-negative integer nor a percentage from 0% to 100%`,
+        `${key} is ${shown(value)}, which is neither a non-negative integer nor a percentage from 0% to 100%`,
       fix: (_, { key }) => `write an integer without quotes, for example ${key}: 1`,
     },
   ],
@@ -66,7 +67,7 @@ export const pdbUnhealthyPolicyValue = constraintRule({
   title: 'unhealthyPodEvictionPolicy is IfHealthyBudget or AlwaysAllow',
   source: 'kubernetes v1.28.15 pkg/apis/policy/validation/validation.go L86',
   rejected: ALWAYS,
-  effect: 'the API server refuses every value but IfHealthyBudget and AlwaysAllow',
+  effect: 'the API server accepts only IfHealthyBudget and AlwaysAllow',
   rows: [
     {
       field: `${BUDGET}.unhealthyPodEvictionPolicy`,

@@ -8,40 +8,42 @@ import { isDnsLabel, isDnsSubdomain } from '../values/label-syntax';
 import { parseQuantity } from '../values/quantity';
 
 const MODES = `${CLAIM}.spec.accessModes`;
-const NO_CLAIMS = 'its claims are refused and no pod starts';
+const NO_CLAIMS = 'its PVCs are rejected and no pod starts';
 
 export const vctNameLabel = constraintRule({
   id: 'vct-name-label',
-  title: 'a claim template name is a DNS label of at most 63 characters',
+  title: 'the name of a volume claim template is a DNS label of at most 63 characters',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L120',
   rejected: since(34),
-  effect: 'it becomes the name of a volume in every pod, and neither claim nor pod can be created with it',
+  effect: 'it is also the name of a volume in every pod, so neither the PVC nor the pod can be created',
   rows: [
     {
       field: `${CLAIM}.metadata.name`,
       required: 'always',
       accepts: isDnsLabel,
       message: (name) =>
-        name === undefined ? 'a claim template has no name' : `claim template name ${shown(name)} is not a DNS label`,
-      fix: 'use lower-case letters, digits and "-", at most 63, before the first apply: it cannot be renamed later',
+        name === undefined
+          ? 'a volume claim template has no name'
+          : `volume claim template name ${shown(name)} is not a DNS label`,
+      fix: 'use at most 63 lower-case letters, digits and "-", and do so before the first apply, because it cannot be renamed later',
     },
   ],
 });
 
 export const vctAccessModes = constraintRule({
   id: 'vct-access-modes',
-  title: 'a claim template lists at least one access mode',
+  title: 'a volume claim template lists at least one access mode',
   source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L117; kubernetes#132211',
   rejected: since(34),
-  effect: 'its claims are refused, no pod starts, and a claim template cannot be repaired by an update',
+  effect: 'its PVCs are rejected, no pod starts, and an update cannot repair a volume claim template',
   rows: [
     {
       field: MODES,
       required: 'always',
       accepts: isFilled,
       message: (modes, at) =>
-        `claim template ${claimAt(at)} has ${modes === undefined ? 'no' : `${shown(modes)} for`} access modes`,
-      fix: 'accessModes: [ReadWriteOnce]',
+        `volume claim template ${claimAt(at)} has ${modes === undefined ? 'no' : `${shown(modes)} for`} access modes`,
+      fix: 'write accessModes: [ReadWriteOnce]',
       correction: { set: { accessModes: '[ReadWriteOnce]' } },
     },
   ],
@@ -49,7 +51,7 @@ export const vctAccessModes = constraintRule({
 
 export const vctAccessModeValue = constraintRule({
   id: 'vct-access-mode-value',
-  title: `access modes of a claim template are ${ACCESS_MODES.join(', ')}`,
+  title: `the access modes of a volume claim template are among ${ACCESS_MODES.join(', ')}`,
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L2479, run on 1.28.15 and 1.36.3',
   rejected: since(34),
   rows: [
@@ -59,7 +61,7 @@ export const vctAccessModeValue = constraintRule({
       message: (mode, at) =>
         explained(
           `${shown(mode)} is not an access mode`,
-          `the claims of template ${claimAt(at)} are refused and no pod starts`,
+          `the PVCs of template ${claimAt(at)} are rejected and no pod starts`,
         ),
       fix: (mode) =>
         `write ${Object.hasOwn(SHORT_MODES, mode) ? SHORT_MODES[mode] : `one of ${ACCESS_MODES.join(', ')}`}`,
@@ -73,15 +75,15 @@ export const vctRwopExclusive = constraintRule({
   title: 'ReadWriteOncePod is not combined with other access modes',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L2479',
   rejected: since(34),
-  effect: `ReadWriteOncePod cannot be combined with other modes, ${NO_CLAIMS}`,
+  effect: `ReadWriteOncePod cannot be combined with other modes, so ${NO_CLAIMS}`,
   rows: [
     {
       field: MODES,
       accepts: (modes: string[]) =>
         !modes.includes('ReadWriteOncePod') ||
         !modes.some((mode) => mode !== 'ReadWriteOncePod' && ACCESS_MODES.includes(mode)),
-      message: (modes, at) => `claim template ${claimAt(at)} has access modes ${shown(modes)}`,
-      fix: 'accessModes: [ReadWriteOncePod], or leave ReadWriteOncePod out',
+      message: (modes, at) => `volume claim template ${claimAt(at)} has access modes ${shown(modes)}`,
+      fix: 'write accessModes: [ReadWriteOncePod], or leave ReadWriteOncePod out',
       correction: { set: { accessModes: '[ReadWriteOncePod]' } },
     },
   ],
@@ -89,7 +91,7 @@ export const vctRwopExclusive = constraintRule({
 
 export const vctVolumeMode = constraintRule({
   id: 'vct-volume-mode',
-  title: 'volumeMode of a claim template is Filesystem or Block',
+  title: 'the volumeMode of a volume claim template is Filesystem or Block',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec: supportedVolumeModes)',
   rejected: since(34),
@@ -98,7 +100,7 @@ export const vctVolumeMode = constraintRule({
     {
       field: `${CLAIM}.spec.volumeMode`,
       ...among('Filesystem', 'Block'),
-      message: (mode, at) => `volumeMode of claim template ${claimAt(at)} is ${shown(mode)}`,
+      message: (mode, at) => `volumeMode of volume claim template ${claimAt(at)} is ${shown(mode)}`,
       fix: 'write Filesystem or Block, or leave it out, which means Filesystem',
     },
   ],
@@ -114,16 +116,18 @@ function hasStaticVolumes({ parent, set }: Place): boolean {
 
 export const vctStorageClassName = constraintRule({
   id: 'vct-storage-class-name',
-  title: 'storageClassName of a claim template is a DNS subdomain; "" only where volumes are made by hand',
+  title:
+    'the storageClassName of a volume claim template is a DNS subdomain, and is "" only if you create the volumes yourself',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec)',
   rejected: since(34),
   rows: [
     {
       field: `${CLAIM}.spec.storageClassName`,
       accepts: (name) => name === '' || isDnsSubdomain(name),
-      message: (name) => `storageClassName ${shown(name)} is not a DNS subdomain, so no class can have this name`,
-      effect: 'the claims are refused and no pod starts',
-      fix: 'name a class as kubectl get storageclass prints it: lower-case letters, digits, "-" and "."',
+      message: (name) =>
+        `storageClassName ${shown(name)} is not a DNS subdomain, so no StorageClass can have this name`,
+      effect: 'the PVCs are rejected and no pod starts',
+      fix: 'write a name that kubectl get storageclass prints, which has only lower-case letters, digits, "-" and "."',
     },
     {
       field: `${CLAIM}.spec.storageClassName`,
@@ -132,10 +136,10 @@ export const vctStorageClassName = constraintRule({
       rejected: false,
       message: (_, at) =>
         causing(
-          `claim template ${claimAt(at)} has storageClassName "", which turns dynamic provisioning off`,
-          'its claims stay Pending until somebody makes a volume for each',
+          `volume claim template ${claimAt(at)} has storageClassName "", which turns dynamic provisioning off`,
+          'its PVCs stay Pending until you create a PersistentVolume for each',
         ),
-      fix: 'leave storageClassName out for the default class, or name a class',
+      fix: 'leave storageClassName out to use the default StorageClass, or name a StorageClass',
     },
   ],
 });
@@ -151,10 +155,12 @@ function storageFaults(requests: unknown, at: Place): Fault[] {
   const amount = parseQuantity(storage);
   if (amount !== undefined && amount >= PLAUSIBLE) return [];
   const path = ['storage'];
-  const message = `claim template ${claimAt(at)} requests ${isSet(storage) ? shown(storage) : 'no storage'}`;
+  const message = `volume claim template ${claimAt(at)} requests ${isSet(storage) ? shown(storage) : 'no storage'}`;
   if (amount === undefined || amount <= 0) {
     const effect =
-      isSet(storage) && amount === undefined ? 'that is not a quantity, so the set cannot be applied' : NO_CLAIMS;
+      isSet(storage) && amount === undefined
+        ? 'that is not a quantity, so the StatefulSet cannot be applied'
+        : NO_CLAIMS;
     return [{ path, message, effect, fix: 'give a quantity with a binary suffix, for example storage: 10Gi' }];
   }
   const size = amount < KIBI ? `${Math.ceil(amount)} byte${amount > 1 ? 's' : ''}` : `${Math.floor(amount / KIBI)} KiB`;
@@ -165,16 +171,16 @@ function storageFaults(requests: unknown, at: Place): Fault[] {
       rejected: false,
       message: causing(
         `${message}, which is ${size}`,
-        amount < SMALLEST ? 'no file system fits in there' : 'next to nothing fits in there',
+        amount < SMALLEST ? 'that is too small for a file system' : 'that leaves almost no room for data',
       ),
-      fix: 'write the unit that was meant: Mi and Gi are mebibytes and gibibytes, Ki is a thousandth of Mi, m a thousandth of a byte',
+      fix: 'check the unit: Mi is mebibytes, Gi is gibibytes, Ki is about a thousandth of Mi, and m is a thousandth of a byte',
     },
   ];
 }
 
 export const vctStorageRequest = constraintRule({
   id: 'vct-storage-request',
-  title: 'a claim template requests more than zero storage, and enough to hold a file system',
+  title: 'a volume claim template requests enough storage to hold a file system',
   source:
     'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L2483; apimachinery pkg/api/resource/quantity.go (decoding); ' +
     'run of mkfs.ext4 1.47.0: none of 96 KiB or less',
@@ -190,7 +196,7 @@ function dataSourceFaults(source: Json, at: Place): Fault[] {
   const group = text(source.apiGroup) ?? '';
   const known = (kind === PVC && group === '') || (kind === 'VolumeSnapshot' && group === SNAPSHOTS);
   if (known && name) return [];
-  const subject = `claim template ${claimAt(at)} has the dataSource ${shown(source)}`;
+  const subject = `volume claim template ${claimAt(at)} has the dataSource ${shown(source)}`;
   const rejected = (!name || !kind || (group === '' ? kind !== PVC : !isDnsSubdomain(group))) && since(34);
   if (known) {
     return [
@@ -198,7 +204,7 @@ function dataSourceFaults(source: Json, at: Place): Fault[] {
         path: ['name'],
         rejected,
         message: `${subject} without a name`,
-        effect: 'no claim can be created',
+        effect: 'no PVC can be created',
         fix: 'name the object to copy',
       },
     ];
@@ -206,8 +212,8 @@ function dataSourceFaults(source: Json, at: Place): Fault[] {
   return [
     {
       rejected,
-      message: `${subject}, which is neither a claim nor a VolumeSnapshot`,
-      effect: 'it is dropped without warning, and the member starts on an empty volume',
+      message: `${subject}, which is neither a PersistentVolumeClaim nor a VolumeSnapshot`,
+      effect: 'it is silently dropped, and the pod starts with an empty volume',
       fix:
         kind === 'VolumeSnapshot'
           ? `write apiGroup: ${SNAPSHOTS}`
@@ -220,7 +226,7 @@ function dataSourceFaults(source: Json, at: Place): Fault[] {
 export const vctDataSource = constraintRule({
   id: 'vct-data-source',
   title:
-    'the dataSource of a claim template is a named claim or VolumeSnapshot; anything else belongs in dataSourceRef',
+    'the dataSource of a volume claim template names a PVC or a VolumeSnapshot, and other sources use dataSourceRef',
   source:
     'kubernetes v1.28.15 pkg/api/persistentvolumeclaim/util.go L72 (EnforceDataSourceBackwardsCompatibility), ' +
     'pkg/apis/core/validation/validation.go L2088 (validateDataSource); run of v1.28.15: accepted and dropped',

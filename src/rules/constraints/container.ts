@@ -15,14 +15,14 @@ function repeatedNames({ containers, initContainers }: Json): Fault[] {
     .filter((i) => isDnsLabel(names[i]))
     .map((i) => ({
       path: i < main ? ['containers', i, 'name'] : ['initContainers', i - main, 'name'],
-      message: `${shown(names[i])} names two containers`,
-      fix: 'rename one of them; containers and initContainers share one list of names',
+      message: `two containers are named ${shown(names[i])}`,
+      fix: 'rename one of them; names must be unique across containers and initContainers',
     }));
 }
 
 export const containerNameValid = constraintRule({
   id: 'container-name-valid',
-  title: 'container names are DNS labels, unique over containers and initContainers',
+  title: 'container names are DNS labels and are unique across containers and initContainers',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (validateContainers, validateInitContainers)',
   rejected: since(34),
   effect: NO_POD,
@@ -33,7 +33,7 @@ export const containerNameValid = constraintRule({
       accepts: isDnsLabel,
       message: (name) =>
         name === undefined ? 'a container has no name' : `container name ${shown(name)} is not a DNS label`,
-      fix: 'use lower-case letters, digits and "-", at most 63',
+      fix: 'use at most 63 lower-case letters, digits and "-"',
     },
     { field: POD, faults: repeatedNames },
   ],
@@ -60,7 +60,7 @@ export const containerImagePresent = constraintRule({
       // Blanks around the name are checked in pods only, not in templates.
       rejected: false,
       message: (image, at) => `${containerAt(at)} has the image ${shown(image)}`,
-      fix: (image) => (image.trim() === '' ? 'write the image with its tag' : `image: ${image.trim()}`),
+      fix: (image) => (image.trim() === '' ? 'write the image with its tag' : `write image: ${image.trim()}`),
       correction: (image) => (image.trim() === '' ? undefined : { set: { image: image.trim() } }),
     },
   ],
@@ -97,20 +97,20 @@ export const containerPortValid = constraintRule({
       when: (at) => podOf(at).hostNetwork === true,
       accepts: (port, { parent }) => port === 0 || port === parent.containerPort,
       message: (port, at) =>
-        `hostPort ${port} is not containerPort ${shown(at.parent.containerPort)} on the host network in ${containerAt(at)}`,
+        `hostPort ${port} differs from containerPort ${shown(at.parent.containerPort)} in ${containerAt(at)}, and the pod uses the host network`,
       fix: 'write the same number, or leave it out',
     },
     {
       field: `${PORT}.protocol`,
       ...among('', ...PROTOCOLS),
       message: (protocol, at) => `protocol ${shown(protocol)} is unknown in ${containerAt(at)}`,
-      fix: `write ${PROTOCOLS.join(', ')} or nothing, which means TCP`,
+      fix: `write ${PROTOCOLS.join(', ')} or leave it out, which means TCP`,
     },
     {
       field: `${PORT}.name`,
       accepts: (name) => name === '' || isPortName(name),
-      message: (name, at) => `port name ${shown(name)} is not a port name in ${containerAt(at)}`,
-      fix: 'use at most 15 lower-case letters, digits and single "-", with a letter among them',
+      message: (name, at) => `port name ${shown(name)} is not valid in ${containerAt(at)}`,
+      fix: 'use at most 15 lower-case letters, digits and single "-", with at least one letter',
     },
     {
       field: `${CONTAINER}.ports`,
@@ -119,7 +119,7 @@ export const containerPortValid = constraintRule({
           .filter((i) => isPortName(ports[i].name))
           .map((i) => ({
             path: [i, 'name'],
-            message: `${shown(ports[i].name)} names two ports in ${containerAt(at)}`,
+            message: `two ports are named ${shown(ports[i].name)} in ${containerAt(at)}`,
             fix: 'give each port a unique name',
           })),
     },
@@ -139,8 +139,8 @@ function quantityFaults(amounts: Json, at: Place): Fault[] {
     if (amount === undefined) {
       return fault(
         `${shown(value)} is not a quantity`,
-        'the set cannot be applied',
-        'write for example 500m, 2 or 512Mi',
+        'the StatefulSet cannot be applied',
+        'write a quantity such as 500m, 2 or 512Mi',
       );
     }
     if (amount < 0) return fault(`${shown(value)} is negative`, NO_POD, 'write zero or more');
@@ -157,7 +157,7 @@ function quantityFaults(amounts: Json, at: Place): Fault[] {
 
 export const quantityValid = constraintRule({
   id: 'quantity-valid',
-  title: 'requests and limits are quantities, not negative, and no request is above its limit',
+  title: 'requests and limits are non-negative quantities, and no request is above its limit',
   source:
     'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (ValidateContainerResourceRequirements); apimachinery pkg/api/resource/quantity.go',
   rejected: since(34),
@@ -174,11 +174,11 @@ const policyAt = (policy: string, at: Place) => `restartPolicy ${shown(policy)} 
 const dropped =
   (effect: string): OfValue<string> =>
   (policy, at, minor) =>
-    `${policyAt(policy, at)}; Kubernetes 1.${minor} drops the field without warning, ${effect}`;
+    `${policyAt(policy, at)}; Kubernetes 1.${minor} silently drops the field, ${effect}`;
 
 export const sidecarMinVersion = constraintRule({
   id: 'sidecar-min-version',
-  title: `an init container has a restartPolicy that the version keeps: Always from Kubernetes 1.${SIDECARS} on, others from 1.${EVERY_MINOR} on`,
+  title: `the restartPolicy of an init container is supported by your version: Always from Kubernetes 1.${SIDECARS} on, others from 1.${EVERY_MINOR} on`,
   source:
     'kubernetes v1.28.15 and v1.34.12 pkg/features/kube_features.go (SidecarContainers, ContainerRestartRules), pkg/api/pod/util.go (dropDisabledFields, dropContainerRestartRules); ' +
     'v1.31.14 pkg/apis/core/validation/validation.go L3122 (validateInitContainerRestartPolicy); run of v1.28.15 and v1.36.3',
@@ -186,7 +186,7 @@ export const sidecarMinVersion = constraintRule({
     {
       field: INIT_POLICY,
       accepts: (policy, _, minor) => policy !== 'Always' || minor >= SIDECARS,
-      message: dropped('so the pod waits for this container to end and never gets past it'),
+      message: dropped('so the pod waits forever for this container to exit'),
       fix: `move the container to containers, or target Kubernetes 1.${SIDECARS} or later`,
     },
     {
@@ -194,7 +194,7 @@ export const sidecarMinVersion = constraintRule({
       when: (_, minor) => minor < SIDECARS || minor === RULES_MINOR,
       ...among('Always'),
       severity: 'warning',
-      message: dropped('and the container is an init container like others'),
+      message: dropped('so this is an ordinary init container'),
       fix: `remove it, or target Kubernetes 1.${EVERY_MINOR} or later`,
     },
     {
@@ -202,7 +202,7 @@ export const sidecarMinVersion = constraintRule({
       when: (_, minor) => minor >= SIDECARS && minor < RULES_MINOR,
       ...among('Always'),
       message: policyAt,
-      effect: `an init container takes Always only before 1.${RULES_MINOR}, and ${NO_POD}`,
+      effect: `before 1.${RULES_MINOR} an init container accepts only Always, so ${NO_POD}`,
       fix: 'write restartPolicy: Always for a sidecar, or remove it',
     },
   ],

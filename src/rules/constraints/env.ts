@@ -34,7 +34,7 @@ const SOURCES = ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRe
 const FILES = 35;
 
 const sourcesIn = (minor: number) => (minor < FILES ? SOURCES : [...SOURCES, 'fileKeyRef']);
-const variableAt = (at: Place) => `variable ${shown(entryOf(at).env[at.path[6]].name)}`;
+const variableAt = (at: Place) => `environment variable ${shown(entryOf(at).env[at.path[6]].name)}`;
 const lacks = (what: string): Omit<ValueRow, 'field' | 'fix'> => ({
   required: true,
   accepts: isFilled,
@@ -52,7 +52,7 @@ export const envSourceValid = constraintRule({
     {
       field: VALUE_FROM,
       accepts: (_, { parent }) => !text(parent.value),
-      message: (_, at) => `${variableAt(at)} has a value and valueFrom`,
+      message: (_, at) => `${variableAt(at)} has both value and valueFrom`,
       fix: 'keep one of the two',
     },
     {
@@ -84,7 +84,7 @@ export const envSourceValid = constraintRule({
     {
       field: `${VALUE_FROM}.resourceFieldRef.resource`,
       ...lacks('resource'),
-      fix: 'write for example resource: limits.memory',
+      fix: 'write a resource, for example resource: limits.memory',
     },
     { field: `${VALUE_FROM}.{configMapKeyRef,secretKeyRef}.key`, ...lacks('key'), fix: 'write the key' },
     { field: `${VALUE_FROM}.{configMapKeyRef,secretKeyRef}.name`, ...lacks('object'), fix: 'write the name' },

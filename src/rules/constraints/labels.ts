@@ -14,7 +14,7 @@ const ofAnnotations = (annotations: unknown): Fault[] =>
 
 export const templateLabelsValid = constraintRule({
   id: 'template-labels-valid',
-  title: 'labels of the set and of its pod template are valid',
+  title: 'the labels of the StatefulSet and of its pod template are valid',
   // Of the template's fields every version checks labels and annotations, though it leaves the pod spec to 1.34 and later.
   source:
     'kubernetes pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForStatefulSet: ValidateLabels(template.Labels))',
@@ -26,7 +26,7 @@ export const templateLabelsValid = constraintRule({
 export const annotationKeysValid = constraintRule({
   id: 'annotation-keys-valid',
   title:
-    'annotations of the set and of its pod template have qualified names, text values and no more than 256 KiB together',
+    'the annotations of the StatefulSet and of its pod template have valid keys, string values and at most 256 KiB in total',
   // Of the template's fields every version checks labels and annotations, though it leaves the pod spec to 1.34 and later.
   source:
     'kubernetes pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForStatefulSet: ValidateAnnotations(template.Annotations)); ' +
@@ -39,12 +39,12 @@ export const annotationKeysValid = constraintRule({
 const inClaim = (faults: readonly Fault[], at: Place) =>
   faults.map((fault) => ({
     ...fault,
-    effect: `no claim of template ${claimAt(at)} can be created, so no pod starts, and a claim template cannot be repaired by an update`,
+    effect: `no PVC can be created from template ${claimAt(at)}, so no pod starts, and an update cannot repair a volume claim template`,
   }));
 
 export const vctMetadataLabelsValid = constraintRule({
   id: 'vct-metadata-labels-valid',
-  title: 'labels and annotations of a claim template are valid',
+  title: 'the labels and annotations of a volume claim template are valid',
   source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L117-124: only the claim spec is validated',
   rows: [
     { field: `${CLAIM}.metadata.labels`, anyType: true, faults: (labels, at) => inClaim(ofLabels(labels), at) },
@@ -72,6 +72,10 @@ export const selectorValid = constraintRule({
     },
     { field: `${ANTI_AFFINITY}.labelSelector`, faults: selectorFaults, rejected: since(34), effect: NO_POD },
     { field: 'Service.spec.selector', anyType: true, when: ofSet, faults: labelFaults, effect: NO_SERVICE },
-    { field: 'PodDisruptionBudget.spec.selector', faults: selectorFaults, effect: 'the API server refuses the budget' },
+    {
+      field: 'PodDisruptionBudget.spec.selector',
+      faults: selectorFaults,
+      effect: 'the API server rejects the PodDisruptionBudget',
+    },
   ],
 });

@@ -8,8 +8,8 @@ const hostProcessOf = (holder: Json): unknown => holder?.securityContext?.window
 /** @param harmless values that the API server cannot tell from an absent field */
 const notOn = (os: string, harmless?: (value: Json) => boolean): Pick<ValueRow, 'accepts' | 'message' | 'fix'> => ({
   accepts: (value, at) => podOf(at).os?.name !== os || harmless?.(value) === true,
-  message: (_, { key }) => `${key} is set in a pod of os.name ${os}`,
-  fix: (_, { key }) => `remove ${key}, or take os.name out`,
+  message: (_, { key }) => `${key} is set in a pod with os.name ${os}`,
+  fix: (_, { key }) => `remove ${key} or os.name`,
 });
 
 export const podOsValid = constraintRule({
@@ -54,7 +54,7 @@ export const podOsValid = constraintRule({
       field: `${CONTAINER}.securityContext.windowsOptions.hostProcess`,
       accepts: (value, at) => hostProcessOf(podOf(at)) !== !value,
       message: (value) => `hostProcess is ${value} for the container and ${!value} for the pod`,
-      fix: 'write it once, for the pod',
+      fix: 'set it only for the pod',
     },
     { field: POD, faults: hostProcessFaults },
   ],
@@ -68,13 +68,13 @@ function hostProcessFaults(pod: Json): Fault[] {
     faults.push({
       path: ['securityContext'],
       message: `${count} of ${containers.length} containers are HostProcess containers`,
-      fix: 'write hostProcess for the pod: all containers are, or none',
+      fix: 'set hostProcess for the whole pod, because either all of its containers are HostProcess containers or none',
     });
   }
   if (count > 0 && pod.hostNetwork !== true) {
     faults.push({
       path: ['hostNetwork'],
-      message: 'HostProcess containers need the network of the node',
+      message: 'HostProcess containers need the host network',
       fix: 'write hostNetwork: true',
       correction: { set: { hostNetwork: true } },
     });

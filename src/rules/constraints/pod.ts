@@ -13,13 +13,13 @@ export const restartPolicyAlways = constraintRule({
   title: 'restartPolicy is Always and activeDeadlineSeconds is not set',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L154, L157',
   rejected: ALWAYS,
-  effect: 'the API server refuses a StatefulSet whose members may end',
+  effect: 'the API server rejects a StatefulSet whose pods can run to completion',
   rows: [
     {
       field: `${POD}.restartPolicy`,
       anyType: true,
       ...among('', 'Always'),
-      fix: 'restartPolicy: Always, or leave it out; work that ends belongs in a Job',
+      fix: 'write restartPolicy: Always, or leave it out; use a Job for work that runs to completion',
       correction: { set: { restartPolicy: 'Always' } },
     },
     { field: `${POD}.activeDeadlineSeconds`, accepts: never, fix: 'remove activeDeadlineSeconds' },
@@ -31,7 +31,7 @@ export const containerPresent = constraintRule({
   title: 'the pod template has a container',
   source: 'kubernetes v1.36.3 pkg/apis/apps/validation/validation.go L214; kubernetes#131790',
   rejected: since(34),
-  effect: 'before 1.34 the API server accepts the set and no pod can be created',
+  effect: 'before 1.34 the API server accepts the StatefulSet, but no pod can be created',
   rows: [
     {
       field: `${POD}.containers`,
@@ -39,14 +39,14 @@ export const containerPresent = constraintRule({
       accepts: isFilled,
       message: (containers) =>
         `the pod template has ${containers === undefined ? 'no' : `${shown(containers)} for`} containers`,
-      fix: 'add a container with name and image',
+      fix: 'add a container with a name and an image',
     },
   ],
 });
 
 const ID = {
   accepts: (id: number) => Number.isInteger(id) && id >= 0 && id <= MAX_ID,
-  fix: 'write the number of a user or group, from 0 on, or leave the field out',
+  fix: 'write a user or group id of 0 or more, or leave the field out',
 };
 
 export const podSecurityIds = constraintRule({
@@ -55,7 +55,7 @@ export const podSecurityIds = constraintRule({
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L4563 (validatePodSpecSecurityContext), L6824 (ValidateSecurityContext); run of v1.28.15',
   rejected: since(34),
-  effect: `an id is 0 to ${MAX_ID}, and ${NO_POD}`,
+  effect: `an id must be from 0 to ${MAX_ID}, so ${NO_POD}`,
   rows: [
     { field: `${SECURITY_CONTEXT}.{runAsUser,runAsGroup}`, ...ID },
     { field: `${POD}.securityContext.fsGroup`, ...ID },
@@ -84,7 +84,7 @@ export const templatePodValid = constraintRule({
         badLabels(labels).map(({ key, problem }) => ({
           path: [key],
           message: `nodeSelector: ${problem}`,
-          fix: 'write the label as a node has it',
+          fix: 'write the label exactly as it is on the nodes',
         })),
     },
     {
@@ -102,7 +102,7 @@ export const templatePodValid = constraintRule({
       severity: 'warning',
       rejected: false,
       message: (name) => `schedulerName is ${shown(name)}, which is an unlikely name for a scheduler`,
-      effect: 'the pods stay pending without an event',
+      effect: 'the pods stay Pending without an event',
       fix: 'write the name of a scheduler of the cluster, or leave it out',
     },
     { field: `${POD}.dnsPolicy`, ...among('', 'ClusterFirst', 'ClusterFirstWithHostNet', 'Default', 'None') },
@@ -124,7 +124,7 @@ export const templatePodValid = constraintRule({
       field: `${POD}.ephemeralContainers`,
       accepts: ({ length }) => length === 0,
       message: 'ephemeralContainers are set in a pod template',
-      fix: 'remove them: kubectl debug adds one to a running pod',
+      fix: 'remove them, and use kubectl debug to add one to a running pod',
     },
     { field: `${CONTAINER}.imagePullPolicy`, ...among('', 'Always', 'IfNotPresent', 'Never') },
     { field: `${CONTAINER}.terminationMessagePolicy`, ...among('', 'File', 'FallbackToLogsOnError') },
@@ -142,13 +142,13 @@ export const templatePodValid = constraintRule({
       required: true,
       accepts: isFilled,
       message: 'a seccomp profile of type Localhost names no file',
-      fix: 'write localhostProfile, relative to the folder of the kubelet',
+      fix: 'write localhostProfile, relative to the seccomp directory of the kubelet',
     },
     {
       field: `${SECURITY_CONTEXT}.seccompProfile.localhostProfile`,
       when: isLocalhost,
       accepts: isBelow,
-      fix: 'write a path relative to the folder of the kubelet, without ".."',
+      fix: 'write a path relative to the seccomp directory of the kubelet, without ".."',
     },
     {
       field: `${SECURITY_CONTEXT}.seccompProfile.localhostProfile`,
@@ -168,14 +168,14 @@ export const templatePodValid = constraintRule({
       field: `${POD}.tolerations[].effect`,
       ...among('', ...EFFECTS),
       message: ofToleration,
-      fix: `write ${EFFECTS.join(', ')}, or nothing for all`,
+      fix: `write ${EFFECTS.join(', ')}, or leave it out to match all effects`,
     },
   ],
 });
 
 export const templateNodeName = constraintRule({
   id: 'template-node-name',
-  title: 'the pod template names no node',
+  title: 'the pod template does not set nodeName',
   source:
     'accepted by 1.28.15 and 1.36.3; kubernetes.io/docs/concepts/storage/storage-classes (WaitForFirstConsumer and nodeName)',
   rows: [
@@ -189,9 +189,9 @@ export const templateNodeName = constraintRule({
                 rejected: !isDnsSubdomain(name) && since(34),
                 message: causing(
                   `nodeName is ${shown(name)}`,
-                  'every member goes to this node, bypassing the scheduler, claims of a class with WaitForFirstConsumer stay Pending, and all members end with the node',
+                  'every pod bypasses the scheduler and runs on this node, so PVCs of a StorageClass with WaitForFirstConsumer stay Pending, and all pods go down if the node fails',
                 ),
-                fix: `remove nodeName; to choose nodes use nodeSelector, for example kubernetes.io/hostname: ${name}`,
+                fix: `remove nodeName; to choose nodes, use nodeSelector, for example kubernetes.io/hostname: ${name}`,
               },
             ],
     },
@@ -205,7 +205,7 @@ export const templateHostnameOverride = constraintRule({
   id: 'template-hostname-override',
   title: 'the pod template sets no hostnameOverride',
   source: 'kubernetes v1.36.3 pkg/kubelet/kubelet_pods.go L583, gate HostnameOverride',
-  effect: 'every pod sees this one host name without a domain, so none can tell its ordinal',
+  effect: 'every pod gets this same host name, without a domain, so no pod can find its ordinal in it',
   rows: [
     {
       field: `${POD}.hostnameOverride`,
@@ -215,7 +215,7 @@ export const templateHostnameOverride = constraintRule({
           rejected:
             (pod.setHostnameAsFQDN === true || pod.hostNetwork === true || name.length > 64 || !isDnsSubdomain(name)) &&
             since(OVERRIDE),
-          message: `hostnameOverride ${shown(name)}${minor >= OVERRIDE ? '' : `, which has no effect before Kubernetes 1.${OVERRIDE} and takes effect with the upgrade`}`,
+          message: `hostnameOverride is ${shown(name)}${minor >= OVERRIDE ? '' : `, which has no effect before Kubernetes 1.${OVERRIDE} but takes effect when you upgrade`}`,
           fix: 'remove hostnameOverride',
         },
       ],

@@ -43,7 +43,8 @@ const COUNT = {
 
 export const probeFieldsValid = constraintRule({
   id: 'probe-fields-valid',
-  title: 'a probe has one handler, a valid port and no negative number, and is not on a plain init container',
+  title:
+    'a probe has one handler, a valid port and no negative number, and is not on an init container other than a sidecar',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (validateProbe, validateInitContainers)',
   rejected: since(34),
   effect: NO_POD,
@@ -90,7 +91,7 @@ export const livenessSuccessThreshold = constraintRule({
       // Zero stands for the default, which is 1.
       accepts: (threshold) => threshold === 0 || threshold === 1,
       message: hasNumber,
-      fix: 'successThreshold: 1, or leave it out',
+      fix: 'write successThreshold: 1, or leave it out',
       correction: { set: { successThreshold: 1 } },
     },
   ],
@@ -113,7 +114,7 @@ function handlersOf(hook: Json, { key }: Place, minor: number): string[] {
 
 export const lifecycleValid = constraintRule({
   id: 'lifecycle-valid',
-  title: 'a hook of a container has one handler, and a plain init container has no hooks',
+  title: 'a lifecycle hook has one handler, and is not on an init container other than a sidecar',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateHandler, validateLifecycle, validateInitContainers)',
   rejected: since(34),
@@ -140,8 +141,8 @@ export const lifecycleValid = constraintRule({
       accepts: ({ sleep }, at) =>
         typeof sleep?.seconds !== 'number' || (sleep.seconds >= 0 && sleep.seconds <= gracePeriod(at)),
       message: ({ sleep }, at) =>
-        `${hookAt(at)} sleeps ${sleep.seconds} seconds, more than the ${gracePeriod(at)} that the pod has to stop`,
-      fix: 'sleep less, or raise terminationGracePeriodSeconds',
+        `${hookAt(at)} sleeps ${sleep.seconds} seconds, more than the ${gracePeriod(at)} seconds that the pod has to stop`,
+      fix: 'shorten the sleep, or raise terminationGracePeriodSeconds',
     },
   ],
 });

@@ -21,8 +21,8 @@ export const POD_TERMS = `{${REQUIRED}[],${PREFERRED}[].podAffinityTerm}`;
 
 /** Effects that many rules have. */
 export const NO_POD = 'the pod cannot be created';
-export const NO_SET = 'the API server refuses the set';
-export const NO_SERVICE = 'the API server refuses the Service';
+export const NO_SET = 'the API server rejects the StatefulSet';
+export const NO_SERVICE = 'the API server rejects the Service';
 
 interface ConstraintRule extends Pick<Rule, 'id' | 'title' | 'source' | 'rejected'> {
   /** @default 'error' */

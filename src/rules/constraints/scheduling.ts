@@ -64,7 +64,7 @@ export const affinityValid = constraintRule({
       required: 'always',
       accepts: isFilled,
       message: 'topologyKey is missing',
-      fix: 'write the label of the nodes that counts, for example kubernetes.io/hostname',
+      fix: 'write the node label that defines the topology, for example kubernetes.io/hostname',
     },
     { field: `${POD_AFFINITY}.${POD_TERMS}`, since: LABEL_KEYS, faults: (term, at) => keyFaults(term, at, false) },
     {
@@ -72,7 +72,7 @@ export const affinityValid = constraintRule({
       required: true,
       accepts: isFilled,
       message: 'nodeSelectorTerms are missing',
-      fix: 'write one term or more, each with matchExpressions',
+      fix: 'write at least one term, each with matchExpressions',
     },
     {
       field: `${NODE_EXPRESSION}.operator`,
@@ -105,7 +105,7 @@ function repeatedConstraints(entries: readonly Json[]): Fault[] {
   const terms = entries.map(map);
   return repeated(terms.map((term) => JSON.stringify([term.topologyKey, term.whenUnsatisfiable]))).map((i) => ({
     path: [i],
-    message: `a constraint with topologyKey ${shown(terms[i].topologyKey)} and whenUnsatisfiable ${shown(terms[i].whenUnsatisfiable)} is listed before`,
+    message: `a constraint with topologyKey ${shown(terms[i].topologyKey)} and whenUnsatisfiable ${shown(terms[i].whenUnsatisfiable)} is listed twice`,
     fix: 'merge the two, or remove one',
   }));
 }
@@ -124,7 +124,7 @@ export const spreadValid = constraintRule({
       required: true,
       anyType: true,
       accepts: isPositive,
-      message: notWhole('from 1 on'),
+      message: notWhole('of 1 or more'),
       fix: 'write maxSkew: 1',
       correction: { set: { maxSkew: 1 } },
     },
@@ -140,7 +140,7 @@ export const spreadValid = constraintRule({
       field: `${SPREAD}[].minDomains`,
       anyType: true,
       accepts: isPositive,
-      message: notWhole('from 1 on'),
+      message: notWhole('of 1 or more'),
       fix: 'write how many domains must exist, or leave it out',
     },
     {

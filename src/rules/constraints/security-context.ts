@@ -18,8 +18,7 @@ const hasOwnUsers = (at: Place) => podOf(at).hostUsers === false;
 
 export const securityContextValid = constraintRule({
   id: 'security-context-valid',
-  title:
-    'fields of the security contexts do not contradict each other, nor the namespaces that the pod shares with its node',
+  title: 'security context fields do not contradict each other or the host namespaces that the pod uses',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (ValidateSecurityContext, validatePodSpecSecurityContext), pkg/kubelet/sysctl/allowlist.go; v1.36.3 L3920 (validateHostUsers), L5313, L8467',
   rejected: since(34),
@@ -29,7 +28,7 @@ export const securityContextValid = constraintRule({
       field: `${POD}.shareProcessNamespace`,
       accepts: (shared, { parent }) => !shared || parent.hostPID !== true,
       message: 'shareProcessNamespace is set together with hostPID',
-      fix: 'write one of them: hostPID already shows all processes of the node',
+      fix: 'keep one of them; hostPID already shows all processes of the node',
     },
     {
       field: `${POD}.securityContext.sysctls[].name`,
@@ -46,7 +45,7 @@ export const securityContextValid = constraintRule({
       when: hasOwnUsers,
       accepts: (shared) => !shared,
       message: (_, { key }) => `${key} is true, and hostUsers is false`,
-      fix: 'remove one of them: a pod in a user namespace shares no namespace with its node',
+      fix: 'remove one of them, because a pod in a user namespace cannot use host namespaces',
     },
     {
       field: `${CONTAINER}.volumeDevices`,
@@ -55,7 +54,7 @@ export const securityContextValid = constraintRule({
       faults: (devices, at, minor) => {
         if (list(devices).length === 0) return [];
         const isError = minor >= NO_DEVICES_ERROR;
-        const message = `${containerAt(at)} has devices, and hostUsers is false`;
+        const message = `${containerAt(at)} has volumeDevices, and hostUsers is false`;
         const fix = 'mount a file system, or remove hostUsers';
         return [isError ? { message, fix } : { message, fix, severity: 'warning', rejected: false }];
       },
@@ -63,14 +62,14 @@ export const securityContextValid = constraintRule({
     {
       field: `${CONTAINER}.securityContext`,
       accepts: ({ allowPrivilegeEscalation, privileged }) => allowPrivilegeEscalation !== false || privileged !== true,
-      message: 'allowPrivilegeEscalation is false together with privileged: true',
-      fix: 'remove one of them: a privileged process already has every privilege',
+      message: 'allowPrivilegeEscalation is false, but privileged is true',
+      fix: 'remove one of them, because a privileged process already has every privilege',
     },
     {
       field: `${CONTAINER}.securityContext`,
       accepts: ({ allowPrivilegeEscalation, capabilities }) =>
         allowPrivilegeEscalation !== false || !list(capabilities?.add).includes('CAP_SYS_ADMIN'),
-      message: 'allowPrivilegeEscalation is false together with the capability CAP_SYS_ADMIN',
+      message: 'allowPrivilegeEscalation is false, but the capability CAP_SYS_ADMIN is added',
       fix: 'remove one of them',
     },
     { field: `${CONTAINER}.securityContext.procMount`, since: USER_NAMESPACES, ...among('Default', 'Unmasked') },

@@ -12,7 +12,7 @@ import { isReached, nodePortsOf } from '../values/service-spec';
 
 const SERVICE = 'Service.spec';
 const PORT = `${SERVICE}.ports[]`;
-const WITHOUT_NAMES = `${NO_SERVICE}, so the pods run without names`;
+const WITHOUT_NAMES = `${NO_SERVICE}, so the pods have no DNS names`;
 
 const viewAt = ({ set, object }: Place) => set && serviceView(set.all, object);
 
@@ -22,7 +22,7 @@ function nameFaults(value: unknown, at: Place, minor: number): Fault[] {
   const fault =
     labelFault(name) ??
     (minor < DIGITS_FIRST
-      ? `starts with a digit, which a Service name cannot before Kubernetes 1.${DIGITS_FIRST}`
+      ? `starts with a digit, which is not allowed in a Service name before Kubernetes 1.${DIGITS_FIRST}`
       : undefined);
   const view = viewAt(at);
   if (fault === undefined || !view) return [];
@@ -31,23 +31,23 @@ function nameFaults(value: unknown, at: Place, minor: number): Fault[] {
     return [
       {
         message,
-        effect: `${NO_SERVICE} while it accepts the StatefulSet, so the pods run without names`,
-        fix: 'use a name that starts with a letter and has only lower-case letters, digits and inner hyphens, and the same in spec.serviceName',
+        effect: `${NO_SERVICE} but accepts the StatefulSet, so the pods have no DNS names`,
+        fix: 'use a name that starts with a letter and has only lower-case letters, digits and inner hyphens, and use the same name in spec.serviceName',
       },
     ];
   }
   return [
     {
       message,
-      effect: `${NO_SERVICE} ${view.peerOf ? 'while it accepts the StatefulSet, so members that know each other by this name never meet' : 'and applies the rest'}`,
-      fix: `use a name that starts with a letter and has at most 63 lower-case letters, digits and inner hyphens${view.peerOf ? '; it comes from that of the StatefulSet' : ''}`,
+      effect: `${NO_SERVICE} ${view.peerOf ? 'but accepts the StatefulSet, so members that use this name cannot reach each other' : 'but accepts the other objects'}`,
+      fix: `use a name that starts with a letter and has at most 63 lower-case letters, digits and inner hyphens${view.peerOf ? '; this name is derived from the name of the StatefulSet' : ''}`,
     },
   ];
 }
 
 export const serviceNameDns1035 = constraintRule({
   id: 'service-name-dns1035',
-  title: 'a Service name is a DNS label, before Kubernetes 1.36 one that starts with a letter',
+  title: 'a Service name is a DNS label, and before Kubernetes 1.36 it starts with a letter',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L255; v1.36.3 L291, gate RelaxedServiceNameValidation',
   rejected: ALWAYS,
@@ -85,8 +85,8 @@ export const headlessTypeClusterip = constraintRule({
     {
       field: `${SERVICE}.type`,
       accepts: (type, at) => !isExternal(type) || at.parent.clusterIP !== 'None',
-      message: (type) => `type ${shown(type)} with clusterIP "None"`,
-      fix: (type) => `set type: ClusterIP here, and expose clients through a second Service of type ${type}`,
+      message: (type) => `type is ${shown(type)}, but clusterIP is "None"`,
+      fix: (type) => `set type: ClusterIP here, and add a second Service of type ${type} for clients`,
     },
   ],
 });
@@ -98,13 +98,13 @@ function repeatedPorts(entries: readonly Json[]): Fault[] {
   return [
     ...repeated(ports.map(({ name }) => name || undefined)).map((i) => ({
       path: [i, 'name'],
-      message: `${shown(ports[i].name)} is the name of an earlier port too`,
+      message: `two ports are named ${shown(ports[i].name)}`,
       fix: 'give every port its own name',
     })),
     ...repeated(numbers).map((i) => ({
       path: [i],
-      message: `port ${numbers[i]} is listed before`,
-      fix: 'list every number and protocol once',
+      message: `port ${numbers[i]} is listed twice`,
+      fix: 'list each combination of port and protocol once',
     })),
   ];
 }
@@ -122,7 +122,7 @@ export const serviceMultiportNames = constraintRule({
       required: true,
       accepts: isFilled,
       message: (_, { parent, object }) =>
-        `port ${shown(parent.port)} is one of ${object.spec.ports.length} and has no name`,
+        `port ${shown(parent.port)} has no name, but the Service has ${object.spec.ports.length} ports`,
       fix: 'name every port, for example by its protocol',
     },
     { field: `${SERVICE}.ports`, when: ofSet, faults: repeatedPorts },
@@ -137,7 +137,7 @@ const isNotA =
 export const servicePortNameFormat = constraintRule({
   id: 'service-port-name-format',
   title:
-    'ports of a Service are numbers of 1 to 65535 with names that are DNS labels, a named targetPort has at most 15 characters, appProtocol is a qualified name',
+    'a Service port has a number from 1 to 65535, a DNS label as its name, a valid targetPort and a qualified name as its appProtocol',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateServicePort)',
   rejected: ALWAYS,
   effect: NO_SERVICE,
@@ -171,7 +171,7 @@ export const servicePortNameFormat = constraintRule({
       field: `${PORT}.protocol`,
       ...among('', ...PROTOCOLS),
       message: isNotA('protocol'),
-      fix: `write ${PROTOCOLS.join(', ')}, or nothing, which means TCP`,
+      fix: `write ${PROTOCOLS.join(', ')}, or leave it out, which means TCP`,
     },
     {
       field: `${PORT}.name`,
@@ -207,7 +207,7 @@ function needsDualStack({ ipFamilies, ipFamilyPolicy, clusterIP, selector }: Jso
 
 export const serviceIpFamilies = constraintRule({
   id: 'service-ip-families',
-  title: 'ipFamilies of a Service are IPv4 and IPv6, each once, and two of them need a dual-stack policy',
+  title: 'the ipFamilies of a Service list IPv4 and IPv6 at most once each, and both only with a dual-stack policy',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L7302 (ValidateServiceClusterIPsRelatedFields), ' +
     'pkg/registry/core/service/storage/alloc.go L103 (initIPFamilyFields); run of v1.28.15',
@@ -226,8 +226,8 @@ export const serviceIpFamilies = constraintRule({
       field: `${SERVICE}.ipFamilies[]`,
       anyType: true,
       accepts: (family, { parent, path }) => FAMILIES.includes(family) && parent.indexOf(family) === path.at(-1),
-      message: (family) => `ipFamilies holds ${shown(family)}${FAMILIES.includes(family) ? ' twice' : ''}`,
-      fix: `write ${FAMILIES.join(' and ')}, each once at most`,
+      message: (family) => `ipFamilies contains ${shown(family)}${FAMILIES.includes(family) ? ' twice' : ''}`,
+      fix: `write ${FAMILIES.join(' and ')}, each at most once`,
     },
     {
       field: `${SERVICE}.ipFamilyPolicy`,
@@ -242,7 +242,7 @@ export const serviceIpFamilies = constraintRule({
       accepts: (policy) => policy !== 'SingleStack',
       message: (policy) =>
         `two ipFamilies are set with ${policy ? 'ipFamilyPolicy SingleStack' : 'no ipFamilyPolicy, which means SingleStack'}`,
-      fix: 'write ipFamilyPolicy: PreferDualStack or RequireDualStack, or one family',
+      fix: 'write ipFamilyPolicy: PreferDualStack or RequireDualStack, or list only one family',
       correction: { set: { ipFamilyPolicy: 'PreferDualStack' } },
     },
   ],
@@ -267,8 +267,8 @@ function nodePortFaults(spec: Json): Fault[] {
     .filter(({ port }) => port < FIRST_NODE_PORT || port > LAST_NODE_PORT)
     .map(({ path, port }) => ({
       path,
-      message: `${path.at(-1)} ${port} lies outside ${FIRST_NODE_PORT}-${LAST_NODE_PORT}, so ${NO_SERVICE} unless its --service-node-port-range differs`,
-      fix: `remove it, so that one is chosen, or write one from ${FIRST_NODE_PORT} to ${LAST_NODE_PORT}`,
+      message: `${path.at(-1)} ${port} is outside ${FIRST_NODE_PORT}-${LAST_NODE_PORT}, so ${NO_SERVICE} unless its --service-node-port-range differs`,
+      fix: `remove it so that Kubernetes chooses a port, or write a port from ${FIRST_NODE_PORT} to ${LAST_NODE_PORT}`,
     }));
 }
 
@@ -287,7 +287,7 @@ export const serviceTypeFields = constraintRule({
       required: true,
       accepts: (name) => withoutRoot(name) !== '',
       message: 'type is ExternalName and externalName is missing',
-      fix: 'write the DNS name that it stands for, or another type',
+      fix: 'write the DNS name that the Service points to, or choose another type',
     },
     {
       field: `${SERVICE}.externalName`,
@@ -302,7 +302,7 @@ export const serviceTypeFields = constraintRule({
         at.parent.clusterIP !== 'None' && TYPES.includes(typeAt(at)) && hasAddress(at) && !isPeerOfPortlessSet(at),
       required: 'always',
       accepts: isFilled,
-      message: 'there are no ports, which only a headless Service can do without',
+      message: 'the Service has no ports, which is only allowed for a headless Service',
       fix: 'list the ports that clients connect to',
     },
     { field: `${SERVICE}.sessionAffinity`, ...among('', 'None', 'ClientIP') },
@@ -343,7 +343,7 @@ const isHeadlessOfSet = (at: Place) => at.parent.clusterIP === 'None' && hasAddr
 const ineffective = (field: string, neutral: string): ValueRow => ({
   field: `${SERVICE}.${field}`,
   accepts: (value) => shown(value) === neutral,
-  message: (value) => `${field} ${shown(value)} on a headless Service`,
+  message: (value) => `${field} ${shown(value)} is set on a headless Service`,
   fix: `remove ${field} here, and set it on the Service for clients`,
 });
 
@@ -352,7 +352,7 @@ export const headlessIneffectiveFields = constraintRule({
   title: 'a headless Service sets no field that needs a virtual IP',
   source: 'kubernetes v1.36.3 pkg/api/service/warnings.go (GetWarningsForService)',
   severity: 'warning',
-  effect: 'clients connect to the pods directly, so it does nothing',
+  effect: 'clients connect to the pods directly, so it has no effect',
   when: isHeadlessOfSet,
   rows: [
     {

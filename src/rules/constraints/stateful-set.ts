@@ -21,8 +21,8 @@ export const stsNameDnsLabel = constraintRule({
       when: ({ parent }) => Boolean(parent.name) || !text(parent.generateName),
       accepts: (name) => isDnsLabel(text(name) ?? ''),
       message: (name) => (name === undefined ? 'name is not set' : `${shown(name)} ${labelFault(text(name) ?? '')}`),
-      effect: `${NO_SET}, and no pod could carry the name as its host name`,
-      fix: 'use lower-case letters, digits and inner hyphens, before the first apply: a set cannot be renamed',
+      effect: `${NO_SET}, because the name must be usable in the host names of its pods`,
+      fix: 'use lower-case letters, digits and inner hyphens before the first apply, because a StatefulSet cannot be renamed',
     },
   ],
 });
@@ -37,10 +37,10 @@ export const stsNameMax52 = constraintRule({
       accepts: ({ length }) => length <= MAX_SET_NAME || length > MAX_LABEL,
       message: (name) => `"${name}" has ${name.length} characters`,
       effect:
-        'every pod carries the label controller-revision-hash with this name and up to 11 more, ' +
-        'a label is limited to 63, so the API server accepts the set and the controller creates no pod (or stops creating them, with the next image)',
+        'every pod gets the label controller-revision-hash, which is this name plus up to 11 characters. ' +
+        'A label value can have at most 63, so the API server accepts the StatefulSet but the controller creates no pods (or stops creating them after the next image change)',
       fix: (name) =>
-        `shorten the name by ${name.length - MAX_SET_NAME} or more, before the first apply: a set cannot be renamed`,
+        `shorten the name by ${name.length - MAX_SET_NAME} or more characters before the first apply, because a StatefulSet cannot be renamed`,
     },
   ],
 });
@@ -56,11 +56,11 @@ export const serviceNameLabel = constraintRule({
       accepts: (name) => name === '' || isDnsLabel(name),
       message: (name) => `${shown(name)} ${labelFault(name)}`,
       effect:
-        'it becomes the subdomain of every pod: the API server refuses the set from Kubernetes 1.33 on, ' +
-        'and before it creates the claims of the first pod and never the pod',
+        'it becomes the subdomain of every pod, so Kubernetes 1.33 and later reject the StatefulSet, ' +
+        'and earlier versions create the PVCs of the first pod but never the pod',
       fix: (name) =>
-        `write the name of the headless Service alone, for example ${shown(name.split('.')[0].toLowerCase().slice(0, MAX_LABEL))}; ` +
-        `an applied set has to be deleted and created again, because the field is immutable; ${BEFORE_DELETING}`,
+        `write only the name of the headless Service, for example ${shown(name.split('.')[0].toLowerCase().slice(0, MAX_LABEL))}; ` +
+        `the field is immutable, so an existing StatefulSet has to be deleted and created again; ${BEFORE_DELETING}`,
     },
   ],
 });
@@ -70,7 +70,7 @@ export const ordinalsNonnegative = constraintRule({
   title: 'replicas and ordinals.start are not negative',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L133',
   rejected: ALWAYS,
-  effect: 'the API server refuses a negative number',
+  effect: 'the API server rejects a negative number',
   rows: [
     { field: `${SPEC}.replicas`, accepts: isNotNegative, fix: 'set replicas to 0 or more' },
     {
@@ -87,7 +87,7 @@ export const podManagementPolicyValid = constraintRule({
   title: 'podManagementPolicy is OrderedReady or Parallel',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L99',
   rejected: ALWAYS,
-  effect: 'the API server refuses every value but OrderedReady and Parallel',
+  effect: 'the API server accepts only OrderedReady and Parallel',
   rows: [
     {
       field: `${SPEC}.podManagementPolicy`,
@@ -104,7 +104,7 @@ export const minReadySecondsNonnegative = constraintRule({
   title: 'minReadySeconds is 0 or more',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go',
   rejected: ALWAYS,
-  effect: 'the API server refuses a negative number',
+  effect: 'the API server rejects a negative number',
   rows: [
     {
       field: `${SPEC}.minReadySeconds`,
@@ -126,8 +126,8 @@ export const revisionHistoryNonnegative = constraintRule({
         explained(
           `revisionHistoryLimit is ${limit}`,
           minor < 33
-            ? 'one such set crashes the kube-controller-manager of 1.28, and of later versions without the fix, for the whole cluster'
-            : 'every revision is kept for ever',
+            ? 'a single such StatefulSet crashes the kube-controller-manager of the whole cluster, in 1.28 and in later versions without the fix'
+            : 'every revision is kept forever',
         ),
       fix: 'write revisionHistoryLimit: 10, or leave it out',
       correction: { set: { revisionHistoryLimit: 10 } },
@@ -140,13 +140,13 @@ export const updateStrategyValid = constraintRule({
   title: 'updateStrategy is RollingUpdate or OnDelete, and only RollingUpdate has parameters',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L112, L122',
   rejected: ALWAYS,
-  effect: 'the API server refuses it',
+  effect: 'the API server rejects it',
   rows: [
     {
       field: `${SPEC}.updateStrategy.type`,
       anyType: true,
       ...among('', 'RollingUpdate', 'OnDelete'),
-      message: (type) => `type is ${shown(type)}, neither RollingUpdate nor OnDelete`,
+      message: (type) => `type is ${shown(type)}, which is neither RollingUpdate nor OnDelete`,
       fix: 'write type: RollingUpdate or type: OnDelete',
       correction: toOneOf('RollingUpdate', 'OnDelete'),
     },
@@ -160,7 +160,7 @@ export const updateStrategyValid = constraintRule({
       field: `${SPEC}.updateStrategy.rollingUpdate.partition`,
       when: ({ set }) => rolls(set!),
       accepts: isNotNegative,
-      message: (partition) => `partition is ${partition}, below 0`,
+      message: (partition) => `partition is ${partition}, which is negative`,
       fix: 'write 0, which updates every pod, or leave the field out',
     },
   ],
@@ -181,7 +181,7 @@ export const maxUnavailableValid = constraintRule({
         explained(
           `maxUnavailable is ${shown(value)}`,
           minor < MAX_UNAVAILABLE
-            ? 'an API server with the feature gate MaxUnavailableStatefulSet refuses the set, one without it drops the field'
+            ? 'the API server rejects the StatefulSet if the feature gate MaxUnavailableStatefulSet is on, and otherwise drops the field'
             : NO_SET,
         ),
       fix: 'write a positive whole number or a percentage from 1% to 100%, or leave it out; to turn off automatic updates, use type: OnDelete',
@@ -199,8 +199,8 @@ export const pvcRetentionValues = constraintRule({
       field: `${SPEC}.persistentVolumeClaimRetentionPolicy.{whenDeleted,whenScaled}`,
       anyType: true,
       ...among('', 'Retain', 'Delete'),
-      message: (value, { key }) => `${key} is ${shown(value)}, which the API server refuses`,
-      fix: (value, { key }) => `${key}: ${text(value)?.toLowerCase() === 'delete' ? 'Delete' : 'Retain'}`,
+      message: (value, { key }) => `${key} is ${shown(value)}, which the API server rejects`,
+      fix: (value, { key }) => `write ${key}: ${text(value)?.toLowerCase() === 'delete' ? 'Delete' : 'Retain'}`,
       correction: toOneOf('Retain', 'Delete'),
     },
   ],

@@ -7,7 +7,7 @@ import { type FieldPath, map, shown } from '../values/json';
 const MAX_INT32 = 2147483647;
 const SELECTOR = '{StatefulSet,PodDisruptionBudget}.spec.selector';
 
-const undecodable = ({ object }: Place) => `the API server cannot read the ${object.kind} and refuses it`;
+const undecodable = ({ object }: Place) => `the API server cannot read the ${object.kind} and rejects it`;
 
 const INT64: Omit<ValueRow, 'field'> = {
   anyType: true,
@@ -46,15 +46,15 @@ function notText(value: unknown, at: Place, path?: FieldPath): Fault {
   const ofObject =
     at.key === 'selector' && path?.[0] === 'matchLabels'
       ? `a Service has no matchLabels: write selector: ${shown(value)}`
-      : 'write text';
+      : 'write a string';
   return {
     path,
-    message: `${shown(value)} is not a string${boolean ? ' (YAML takes true, yes, on and their opposites for booleans)' : ''}`,
+    message: `${shown(value)} is not a string${boolean ? ' (YAML reads true, yes, on and their opposites as booleans)' : ''}`,
     effect: undecodable(at),
     fix:
       typeof value === 'object'
         ? ofObject
-        : `put it in quotes: ${boolean ? '"true", or "yes" where that word is meant' : JSON.stringify(String(value))}`,
+        : `put it in quotes: ${boolean ? '"true", or "yes" if you mean that word' : JSON.stringify(String(value))}`,
     correction: typeof value === 'number' ? { value: `"${value}"` } : undefined,
   };
 }
@@ -73,7 +73,7 @@ const TEXTS: typeof TEXT = {
 
 export const textFields = constraintRule({
   id: 'text-fields',
-  title: 'environment values, command arguments, selector values and ConfigMap entries are strings',
+  title: 'environment variable values, command arguments, selector values and ConfigMap entries are strings',
   source:
     'kubernetes v1.28.15 staging/src/k8s.io/api/core/v1/types.go (EnvVar.Value, Container.Args, ConfigMap.Data): the decoder refuses anything else',
   rejected: ALWAYS,
@@ -84,7 +84,7 @@ export const textFields = constraintRule({
       anyType: true,
       accepts: Array.isArray,
       message: (value, { key }) => `${key} is ${shown(value)}, not a list`,
-      effect: 'the API server cannot read the object and refuses it',
+      effect: 'the API server cannot read the object and rejects it',
       fix: (value) =>
         typeof value === 'string' ? `write a list: ${JSON.stringify(value.split(/\s+/))}` : 'write a list of strings',
     },

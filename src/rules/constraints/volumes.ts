@@ -36,7 +36,7 @@ export const mountPathAbsolute = constraintRule({
       accepts: (path, at) => path === '' || path.startsWith('/') || (DRIVE.test(path) && onWindows(at.set!)),
       message: notAbsolute,
       effect:
-        'the kubelet puts "/" in front, whatever the working directory of the server is, and its data may miss the volume',
+        'the kubelet adds a leading "/" and ignores the working directory of the server, so the data may not end up on the volume',
       fix: 'write the full path, starting with "/"',
     },
   ],
@@ -44,14 +44,14 @@ export const mountPathAbsolute = constraintRule({
 
 export const mountSubpathRelative = constraintRule({
   id: 'mount-subpath-relative',
-  title: 'a subPath is relative, has no ".." and no variable',
+  title: 'a subPath is a relative path without ".." and without variables',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3126',
   rejected: since(34),
   rows: [
     {
       field: `${MOUNT}.{subPath,subPathExpr}`,
       accepts: isBelow,
-      message: (path, { key }) => `${key} ${shown(path)} leads out of the volume`,
+      message: (path, { key }) => `${key} ${shown(path)} points outside the volume`,
       effect: NO_POD,
       fix: 'write a path below the root of the volume, without a leading "/" and without ".."',
     },
@@ -59,7 +59,7 @@ export const mountSubpathRelative = constraintRule({
       field: `${MOUNT}.subPathExpr`,
       accepts: (path, { parent }) => path === '' || !text(parent.subPath),
       message: (path, { parent }) =>
-        `subPath ${shown(parent.subPath)} and subPathExpr ${shown(path)} exclude each other`,
+        `subPath ${shown(parent.subPath)} and subPathExpr ${shown(path)} cannot both be set`,
       effect: NO_POD,
       fix: 'keep one of them',
     },
@@ -70,9 +70,9 @@ export const mountSubpathRelative = constraintRule({
       message: (path) =>
         causing(
           `subPath ${shown(path)} is taken literally`,
-          'variables are not expanded here, so every member uses a directory of that very name',
+          'variables are not expanded here, so every pod uses a directory with exactly that name',
         ),
-      fix: (path) => `subPathExpr: ${path}`,
+      fix: (path) => `write subPathExpr: ${path}`,
       correction: { key: 'subPathExpr' },
     },
   ],
@@ -131,7 +131,7 @@ export const volumeValid = constraintRule({
       required: true,
       accepts: isDnsLabel,
       message: (name) => (name === undefined ? 'a volume has no name' : `${shown(name)} is not a valid volume name`),
-      fix: 'use lower-case letters, digits and inner "-", at most 63',
+      fix: 'use at most 63 lower-case letters, digits and inner hyphens',
     },
     {
       field: POD_VOLUME,
@@ -149,9 +149,10 @@ export const volumeValid = constraintRule({
       accepts: (volume, _, minor) => sourcesOf(volume, minor).length > 0 || !text(volume.name),
       severity: 'warning',
       rejected: false,
-      message: (_, at) => `${volumeAt(at)} has no source, so it is an emptyDir, whose content ends with the pod`,
+      message: (_, at) =>
+        `${volumeAt(at)} has no source, so it is an emptyDir, whose contents are deleted with the pod`,
       effect: undefined,
-      fix: 'write the source, or emptyDir: {} where that is meant',
+      fix: 'write the source, or emptyDir: {} if that is what you want',
     },
     {
       field: `${POD_VOLUME}.{secret.secretName,configMap.name,persistentVolumeClaim.claimName,hostPath.path,nfs.server,nfs.path,csi.driver}`,
@@ -169,8 +170,8 @@ export const volumeValid = constraintRule({
       accepts: (claim, { set }) => !ephemeralOf(set!, claim),
       rejected: false,
       message: (claim, at) =>
-        `${volumeAt(at)} names the claim that is made for the ephemeral volume ${shown(ephemeralOf(at.set!, claim))}`,
-      fix: 'mount that volume',
+        `${volumeAt(at)} names the PVC that is created for the ephemeral volume ${shown(ephemeralOf(at.set!, claim))}`,
+      fix: 'mount the ephemeral volume instead',
     },
   ],
 });
@@ -191,7 +192,7 @@ export const mountOptionsValid = constraintRule({
       field: `${MOUNT}.mountPropagation`,
       accepts: (mode, at) => mode !== 'Bidirectional' || entryOf(at).securityContext?.privileged === true,
       message: (_, at) => `${containerAt(at)}: mountPropagation is Bidirectional, and the container is not privileged`,
-      fix: 'write HostToContainer, which mounts of the node need, or privileged: true',
+      fix: 'write HostToContainer if the container only needs to see mounts of the node, or set privileged: true',
     },
     {
       field: `${MOUNT}.recursiveReadOnly`,
@@ -199,7 +200,7 @@ export const mountOptionsValid = constraintRule({
       when: ({ parent }) => parent.readOnly !== true,
       accepts: isNotRecursive,
       message: (mode, at) => `${containerAt(at)}: recursiveReadOnly is ${mode}, and the mount is not read-only`,
-      fix: 'write readOnly: true beside it',
+      fix: 'add readOnly: true to the mount',
     },
     {
       field: `${MOUNT}.recursiveReadOnly`,

@@ -7,7 +7,7 @@ export const pdbCountsReady: Rule = {
   // No warning: both fields are right as they are, and what they mean together is all there is to say.
   severity: 'info',
   scope: 'set',
-  title: 'readiness, not minReadySeconds, tells a drain that a member has caught up',
+  title: 'a StatefulSet does not rely on minReadySeconds to slow down a node drain',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L900',
   all: (all, report) => {
     const protectedSets = new Set(budgetViews(all).flatMap(({ sets }) => sets));
@@ -18,10 +18,10 @@ export const pdbCountsReady: Rule = {
         object: set.object,
         path: ['spec', 'minReadySeconds'],
         message: causing(
-          `minReadySeconds is ${seconds}, but a PodDisruptionBudget counts pods that are ready`,
-          'a drain evicts the next member as soon as the last one is ready',
+          `minReadySeconds is ${seconds}, but a PodDisruptionBudget counts a pod as soon as it is ready`,
+          'a node drain evicts the next pod without waiting for that time',
         ),
-        fix: 'let the readiness probe fail until the member has caught up',
+        fix: 'make the readiness probe fail until the member has caught up',
         set,
       });
     }

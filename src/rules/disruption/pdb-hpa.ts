@@ -8,7 +8,7 @@ export const pdbHpa: Rule = {
   id: 'pdb-hpa',
   severity: 'warning',
   scope: 'set',
-  title: 'minAvailable is below the minimum of the autoscaler',
+  title: 'minAvailable is less than minReplicas of the HorizontalPodAutoscaler',
   source: 'inferred from kubernetes v1.28.15 pkg/controller/disruption/disruption.go L975',
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
@@ -18,7 +18,7 @@ export const pdbHpa: Rule = {
         object: budget.object,
         path: verdict.path,
         message: causing(
-          `${verdict.written} and HorizontalPodAutoscaler ${shown(text(verdict.set.autoscaler.metadata?.name) ?? '')} goes down to ${verdict.pods} pods`,
+          `${verdict.written} and HorizontalPodAutoscaler ${shown(text(verdict.set.autoscaler.metadata?.name) ?? '')} can scale down to ${verdict.pods} pods`,
           'at that scale no pod can be evicted and node drains hang',
         ),
         fix: 'write maxUnavailable: 1 instead, or raise minReplicas',

@@ -8,7 +8,7 @@ export const pdbNamespace: Rule = {
   id: 'pdb-namespace',
   severity: 'error',
   scope: 'set',
-  title: 'a PodDisruptionBudget is in the namespace of its set',
+  title: 'a PodDisruptionBudget is in the same namespace as its StatefulSet',
   source: 'kubernetes v1.36.3 pkg/registry/core/pod/storage/eviction.go L487',
   dependsOn: ['StatefulSet.metadata.namespace'],
   all: (all, report) => {
@@ -20,10 +20,13 @@ export const pdbNamespace: Rule = {
         // An omitted namespace is chosen by whoever applies, and may be the other one.
         severity: (namespace === '' || set.namespace === '') && !isDeclared(set) ? 'warning' : 'error',
         message: causing(
-          `the budget is in ${where(namespace)} and the pods that it selects, those of StatefulSet ${shown(set.name)}, are in ${where(set.namespace)}`,
+          `the PodDisruptionBudget is in ${where(namespace)}, but the pods of StatefulSet ${shown(set.name)}, which it is meant to select, are in ${where(set.namespace)}`,
           'it protects nothing',
         ),
-        fix: set.namespace === '' ? 'leave namespace out, as the set does' : `write namespace: ${set.namespace}`,
+        fix:
+          set.namespace === ''
+            ? 'leave the namespace out, as the StatefulSet does'
+            : `write namespace: ${set.namespace}`,
         correction: set.namespace === '' ? undefined : { set: { namespace: set.namespace } },
         set,
       });
@@ -32,5 +35,5 @@ export const pdbNamespace: Rule = {
 };
 
 function where(namespace: string): string {
-  return namespace === '' ? 'the namespace of whoever applies it' : `namespace ${shown(namespace)}`;
+  return namespace === '' ? 'the namespace that is chosen when you apply' : `namespace ${shown(namespace)}`;
 }

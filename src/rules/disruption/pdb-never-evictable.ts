@@ -8,7 +8,7 @@ export const pdbNeverEvictable: Rule = {
   id: 'pdb-never-evictable',
   severity: 'error',
   scope: 'set',
-  title: 'a PodDisruptionBudget allows one eviction when all pods are healthy',
+  title: 'a PodDisruptionBudget allows at least one eviction when all pods are healthy',
   source:
     'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L797-L816, L975; pkg/registry/core/pod/storage/eviction.go L429',
   dependsOn: [`${SPEC}.replicas`],

@@ -7,7 +7,7 @@ export const pdbNoProtection: Rule = {
   id: 'pdb-no-protection',
   severity: 'warning',
   scope: 'set',
-  title: 'a PodDisruptionBudget keeps one pod at least',
+  title: 'a PodDisruptionBudget keeps at least one pod running',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go',
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
@@ -18,7 +18,7 @@ export const pdbNoProtection: Rule = {
         path: verdict.path,
         message: causing(
           verdict.written,
-          `all ${verdict.pods} pods may be evicted at once, so the budget protects nothing`,
+          `all ${verdict.pods} pods may be evicted at once, so the PodDisruptionBudget protects nothing`,
         ),
         ...betterBudget(verdict),
         set: verdict.set,

@@ -7,7 +7,7 @@ export const pdbNotForRollouts: Rule = {
   id: 'pdb-not-for-rollouts',
   severity: 'warning',
   scope: 'set',
-  title: 'a PodDisruptionBudget selects the pods of one set',
+  title: 'a PodDisruptionBudget selects the pods of only one StatefulSet',
   source: 'kubernetes#89820, kubernetes#91808, kubernetes#58146',
   all: (all, report) => {
     for (const { object, sets, others } of budgetViews(all)) {
@@ -19,13 +19,13 @@ export const pdbNotForRollouts: Rule = {
         object,
         path: ['spec', 'selector'],
         message: causing(
-          `one budget selects the pods of StatefulSets ${sets
+          `one PodDisruptionBudget selects the pods of StatefulSets ${sets
             .slice(0, 3)
             .map(({ name }) => shown(name))
             .join(', ')}${more}`,
-          'it limits evictions only, so rolling updates of the sets run at the same time and each takes a pod down',
+          'it limits only evictions, so the StatefulSets can be updated at the same time, and each takes a pod down',
         ),
-        fix: 'give each set its own budget; if their members form one group, apply changes to one set after the other',
+        fix: 'give each StatefulSet its own PodDisruptionBudget; if their pods form one cluster, update one StatefulSet at a time',
         set: sets[0],
       });
     }

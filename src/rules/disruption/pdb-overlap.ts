@@ -31,13 +31,13 @@ export const pdbOverlap: Rule = {
         object: budgets[1].object,
         path: ['spec', 'selector'],
         message: causing(
-          `budgets ${budgets
+          `PodDisruptionBudgets ${budgets
             .slice(0, 3)
             .map(({ name }) => shown(name))
             .join(', ')}${more} all select the pods of StatefulSet ${shown(set.name)}`,
-          'the API server answers every eviction of them with an internal error, so node drains hang',
+          'the API server fails every eviction of these pods with an internal error, so node drains hang',
         ),
-        fix: `keep one budget for StatefulSet ${shown(set.name)}`,
+        fix: `keep only one PodDisruptionBudget for StatefulSet ${shown(set.name)}`,
         set,
       });
     }

@@ -7,7 +7,7 @@ export const pdbPercentRounding: Rule = {
   id: 'pdb-percent-rounding',
   severity: 'warning',
   scope: 'set',
-  title: 'a PodDisruptionBudget of a set counts members, not percent',
+  title: 'the PodDisruptionBudget of a StatefulSet uses a number of pods, not a percentage',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L797, L816',
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
@@ -19,8 +19,8 @@ export const pdbPercentRounding: Rule = {
         object: budget.object,
         path: verdict.path,
         message: explained(
-          `${verdict.written}: percentages round up, so of ${pods} pods ${desired} must stay and ${allowed} may be evicted`,
-          'another number of replicas rounds another way',
+          `${verdict.written}: percentages are rounded up, so ${desired} of ${pods} pods must stay and ${allowed} may be evicted`,
+          'the rounding changes with the number of replicas',
         ),
         // A fixed minAvailable would allow more evictions with every replica that is added.
         fix: `write maxUnavailable: ${allowed} instead`,

@@ -9,7 +9,7 @@ export const pdbPresent: Rule = {
   id: 'pdb-present',
   severity: 'warning',
   scope: 'set',
-  title: 'a set of more than one replica has a PodDisruptionBudget',
+  title: 'a StatefulSet with more than one replica has a PodDisruptionBudget',
   source:
     'kubernetes v1.28.15 pkg/registry/core/pod/storage/eviction.go; kube-score statefulset-has-poddisruptionbudget',
   all: (all, report) => {
@@ -26,9 +26,9 @@ export const pdbPresent: Rule = {
         severity: splitsWork(set) || beginsEmpty(set) || isForLocalCluster(set) ? 'info' : undefined,
         message: causing(
           `no PodDisruptionBudget selects the ${replicas} pods`,
-          'drains of several nodes may evict every member at once',
+          'draining several nodes may evict all of them at once',
         ),
-        fix: 'add a PodDisruptionBudget of this namespace with the selector of the set and maxUnavailable: 1',
+        fix: 'add a PodDisruptionBudget in this namespace with the selector of the StatefulSet and maxUnavailable: 1',
         set,
       });
     }

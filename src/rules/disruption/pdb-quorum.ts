@@ -11,7 +11,7 @@ export const pdbQuorum: Rule = {
   id: 'pdb-quorum',
   severity: 'error',
   scope: 'set',
-  title: 'a PodDisruptionBudget of a quorum keeps a majority of the members',
+  title: 'a PodDisruptionBudget keeps a majority of the members running if they need a quorum',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L797-L816; cozystack/etcd-operator#351',
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
@@ -25,8 +25,8 @@ export const pdbQuorum: Rule = {
         // What the image and its settings tell is less certain than a declaration.
         severity: set.quorum && allowed > tolerated(fewest(set)) ? 'error' : 'warning',
         message: causing(
-          `${verdict.written}: ${allowed} of ${pods} pods may be evicted at once, but the ${members} ${members < fewest(set) ? 'voters' : 'members'} of StatefulSet ${shown(set.name)} need ${majority(members)} for their majority`,
-          'a drain stops the quorum',
+          `${verdict.written}: ${allowed} of ${pods} pods may be evicted at once, but the ${members} ${members < fewest(set) ? 'voters' : 'members'} of StatefulSet ${shown(set.name)} need ${majority(members)} for a majority`,
+          'a node drain can cost them their quorum',
         ),
         ...betterBudget(verdict),
         set,

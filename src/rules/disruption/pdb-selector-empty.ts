@@ -21,9 +21,9 @@ export const pdbSelectorEmpty: Rule = {
         path: ['spec', 'selector'],
         message: causing(
           'the selector is empty, which selects every pod of the namespace',
-          'the budget counts all workloads and bare pods together, so healthy pods of one let members of another go',
+          'the PodDisruptionBudget counts all workloads and standalone pods together, so healthy pods of one workload allow the eviction of pods of another',
         ),
-        fix: `copy the selector of the set, for StatefulSet ${shown(like.name)} ${shown(like.selector)}`,
+        fix: `copy the selector of the StatefulSet, which for ${shown(like.name)} is ${shown(like.selector)}`,
         set: meant,
       });
     }

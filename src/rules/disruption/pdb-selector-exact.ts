@@ -10,7 +10,7 @@ export const pdbSelectorExact: Rule = {
   id: 'pdb-selector-exact',
   severity: 'error',
   scope: 'set',
-  title: 'a PodDisruptionBudget that selects the pods of a set selects no others',
+  title: 'a PodDisruptionBudget that selects the pods of a StatefulSet selects no other pods',
   source: 'kubernetes v1.36.3 pkg/controller/disruption/disruption.go L855',
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
@@ -28,9 +28,9 @@ export const pdbSelectorExact: Rule = {
         severity: severityOf(foreign),
         message: causing(
           `the selector ${shown(selector)} matches the pods of StatefulSet ${shown(set.name)} and of ${named(foreign)}`,
-          'the budget counts them together, so healthy pods of one let members of the other go',
+          'the PodDisruptionBudget counts them together, so healthy pods of one workload allow the eviction of pods of the other',
         ),
-        fix: 'select a label that only the pods of the set carry, and give the other workload its own budget',
+        fix: 'select a label that only the pods of the StatefulSet have, and give the other workload its own PodDisruptionBudget',
         set,
         subjects: { workloads: foreign.slice(0, 3).map(title) },
       });

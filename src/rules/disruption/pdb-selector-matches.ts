@@ -14,7 +14,7 @@ export const pdbSelectorMatches: Rule = {
   id: 'pdb-selector-matches',
   severity: 'error',
   scope: 'set',
-  title: 'a PodDisruptionBudget selects pods of its namespace',
+  title: 'a PodDisruptionBudget selects at least one pod in its namespace',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L710',
   dependsOn: ['PodDisruptionBudget.spec.selector', `${SPEC}.template.metadata.labels`],
   all: (all, report, { closedWorld }) => {
@@ -50,11 +50,11 @@ export const pdbSelectorMatches: Rule = {
         outside: !likely,
         message: causing(
           mismatch(selector, closest),
-          `the budget counts 0 pods and protects nothing${likely || closedWorld === true ? '' : ', unless its workload is in the cluster already'}`,
+          `the PodDisruptionBudget counts 0 pods and protects nothing${likely || closedWorld === true ? '' : ', unless its workload already exists in the cluster'}`,
         ),
         fix: covering
-          ? `remove this budget, or select the workload that it is meant for; StatefulSet ${shown(closest.name)} has the budget ${shown(map(covering.metadata).name)} already`
-          : `copy the selector of the set, for StatefulSet ${shown(closest.name)} ${shown(closest.selector)}`,
+          ? `remove this PodDisruptionBudget, or select the workload that it is meant for; StatefulSet ${shown(closest.name)} already has the PodDisruptionBudget ${shown(map(covering.metadata).name)}`
+          : `copy the selector of the StatefulSet, which for ${shown(closest.name)} is ${shown(closest.selector)}`,
         set: meant,
       });
     }
@@ -85,9 +85,9 @@ function closestSet(selector: Json, sets: readonly SetView[]): SetView {
 function mismatch(selector: Json, set: SetView): string {
   const differing = differingLabels(selector, set);
   if (differing.length === 0 || differing.length === Object.keys(cleaned(selector).matchLabels).length) {
-    return `the selector ${shown(selector)} matches no pod template of this namespace`;
+    return `the selector ${shown(selector)} matches no pod template in this namespace`;
   }
   const [[key, value]] = differing;
   const carried = key in set.templateLabels ? shown(set.templateLabels[key]) : 'no such label';
-  return `the selector matches no pod template of this namespace; it asks for ${key}: ${shown(value)}, where the pods of StatefulSet ${shown(set.name)} have ${carried}`;
+  return `the selector matches no pod template in this namespace; it asks for ${key}: ${shown(value)}, but the pods of StatefulSet ${shown(set.name)} have ${carried}`;
 }

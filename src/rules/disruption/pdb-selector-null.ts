@@ -18,9 +18,9 @@ export const pdbSelectorNull: Rule = {
         path: ['spec', 'selector'],
         message: causing(
           `the selector is ${spec.selector ? shown(spec.selector) : 'missing'}, which selects no pod`,
-          'the budget protects nothing',
+          'the PodDisruptionBudget protects nothing',
         ),
-        fix: meant ? fixFor(meant) : 'copy the selector of the set',
+        fix: meant ? fixFor(meant) : 'copy the selector of the StatefulSet',
         set: meant,
       });
     }
@@ -31,5 +31,5 @@ function fixFor({ name, selector }: SetView): string {
   if (Object.keys(map(selector)).length > 0) {
     return `copy the selector of StatefulSet ${shown(name)}: ${shown(selector)}`;
   }
-  return `write matchLabels with the labels of the pods of StatefulSet ${shown(name)}, also where Kustomize adds those: it adds none here`;
+  return `write matchLabels with the labels of the pods of StatefulSet ${shown(name)}, even if Kustomize adds those labels, because it does not add them to this selector`;
 }

@@ -9,7 +9,7 @@ export const pdbSingleReplica: Rule = {
   id: 'pdb-single-replica',
   severity: 'warning',
   scope: 'set',
-  title: 'a set of one replica says whether a drain may stop it',
+  title: 'a StatefulSet with one replica has no PodDisruptionBudget that allows its only pod to be evicted',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go',
   dependsOn: [`${SPEC}.replicas`],
   all: (all, report) => {
@@ -23,9 +23,9 @@ export const pdbSingleReplica: Rule = {
         severity: isDeclared(verdict.set) ? 'warning' : 'info',
         message: causing(
           `${verdict.written} for the only pod`,
-          'the budget allows the outage, so a drain stops the set as it would without a budget',
+          'the PodDisruptionBudget allows that pod to be evicted, so it does not prevent an outage during a node drain',
         ),
-        fix: 'remove the budget, or run more replicas, or acknowledge that the outage is wanted',
+        fix: 'remove the PodDisruptionBudget, run more replicas, or acknowledge that you accept the outage',
         set: verdict.set,
       });
     }

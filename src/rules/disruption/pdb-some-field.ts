@@ -17,8 +17,8 @@ export const pdbSomeField: Rule = {
         path: ['spec'],
         // What selects nothing protects nothing either: both have to be fixed.
         message: causing(
-          'neither minAvailable nor maxUnavailable is written',
-          `${selects ? 'the budget blocks every eviction for ever' : 'once the budget selects pods it blocks every eviction of them'}, and every node drain with it`,
+          'neither minAvailable nor maxUnavailable is set',
+          `${selects ? 'the PodDisruptionBudget blocks every eviction' : 'once the PodDisruptionBudget selects pods, it blocks their eviction'}, so node drains hang`,
         ),
         fix: 'write maxUnavailable: 1',
         correction: { set: { maxUnavailable: 1 } },

@@ -8,7 +8,7 @@ export const pdbUnhealthyPolicy: Rule = {
   // No warning: the default that applies is the right one wherever an unready member may hold the last copy.
   severity: 'info',
   scope: 'set',
-  title: 'unhealthyPodEvictionPolicy is chosen',
+  title: 'a PodDisruptionBudget sets unhealthyPodEvictionPolicy',
   source: 'kubernetes v1.28.15 pkg/registry/core/pod/storage/eviction.go L234-L241; Azure/azure-service-operator#5677',
   all: (all, report) => {
     for (const {
@@ -22,10 +22,10 @@ export const pdbUnhealthyPolicy: Rule = {
         object,
         path: ['spec', 'unhealthyPodEvictionPolicy'],
         message: causing(
-          'unhealthyPodEvictionPolicy is missing, that is IfHealthyBudget',
-          'while too few pods are healthy a broken pod cannot be evicted, so its node cannot be drained',
+          'unhealthyPodEvictionPolicy is not set, which means IfHealthyBudget',
+          'while too few pods are healthy, a broken pod cannot be evicted, so its node cannot be drained',
         ),
-        fix: 'write unhealthyPodEvictionPolicy: AlwaysAllow, or IfHealthyBudget where an unready member may hold the only copy of data',
+        fix: 'write unhealthyPodEvictionPolicy: AlwaysAllow, or IfHealthyBudget if a pod that is not ready may hold the only copy of some data',
         correction: { set: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } },
         set,
         // The same default for all of them.

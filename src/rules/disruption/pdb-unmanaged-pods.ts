@@ -12,7 +12,7 @@ export const pdbUnmanagedPods: Rule = {
   id: 'pdb-unmanaged-pods',
   severity: 'warning',
   scope: 'set',
-  title: 'a PodDisruptionBudget with maxUnavailable or a percentage selects no bare pod',
+  title: 'a PodDisruptionBudget with maxUnavailable or a percentage selects no pod without a controller',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L721, L876',
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
@@ -23,9 +23,9 @@ export const pdbUnmanagedPods: Rule = {
         path: ['spec', 'selector'],
         message: causing(
           `the selector ${shown(budget.selector)} matches Pod ${shown(text(pod.object.metadata?.name) ?? '')}, which no controller owns`,
-          'maxUnavailable and percentages are counted from the scale of the owners, so the budget counts wrong',
+          'maxUnavailable and percentages are calculated from the replicas of the controllers that own the pods, so the result is wrong',
         ),
-        fix: 'select a label that the bare pod does not carry, or write an integer minAvailable',
+        fix: 'select a label that this pod does not have, or write minAvailable as an integer',
         set: budget.sets[0],
       });
     }

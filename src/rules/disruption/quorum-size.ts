@@ -10,7 +10,7 @@ export const quorumSize: Rule = {
   id: 'quorum-size',
   severity: 'warning',
   scope: 'set',
-  title: `members that decide by majority are odd in number and at most ${MOST}`,
+  title: `a cluster that decides by majority has an odd number of members, and at most ${MOST}`,
   source:
     'etcd documentation, FAQ: "an etcd cluster probably should have no more than seven nodes", "why an odd number"',
   set: (set, report) => {
@@ -26,7 +26,7 @@ export const quorumSize: Rule = {
           `${voters} members decide by majority`,
           `every write waits for ${voters - tolerated(voters)} of them`,
         ),
-        fix: `run 3, 5 or ${MOST} voting members; further ones as members that do not vote, in a separate set`,
+        fix: `run 3, 5 or ${MOST} voting members, and put any further members in a separate StatefulSet as non-voting members`,
       });
     } else if (voters % 2 === 0) {
       report({
@@ -34,8 +34,8 @@ export const quorumSize: Rule = {
         path,
         severity: 'info',
         message: causing(
-          `${voters} members tolerate the loss of ${tolerated(voters)}, as ${voters - 1} do`,
-          'the last one only adds something that can fail',
+          `${voters} members tolerate the loss of ${tolerated(voters)}, and so do ${voters - 1}`,
+          'the extra member can fail too, but adds no fault tolerance',
         ),
         fix: `run ${voters - 1} or ${voters + 1} members`,
       });

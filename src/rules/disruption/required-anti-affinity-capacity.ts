@@ -9,7 +9,7 @@ export const requiredAntiAffinityCapacity: Rule = {
   // No warning: how many nodes and zones there are is not in any manifest.
   severity: 'info',
   scope: 'set',
-  title: 'a required anti-affinity finds a node or zone for every member',
+  title: 'the cluster has a node or zone for every pod that a required anti-affinity keeps apart',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/interpodaffinity/filtering.go L321 (satisfyPodAntiAffinity)',
   set: (set, report) => {
@@ -21,9 +21,9 @@ export const requiredAntiAffinityCapacity: Rule = {
         path: own.path,
         message: causing(
           `the anti-affinity over ${shown(own.term.topologyKey)} is required`,
-          `with fewer than ${replicas} of them the last pods stay pending, ${set.parallel ? 'and a drained member finds no place' : 'and OrderedReady stops there'}`,
+          `if the nodes have fewer than ${replicas} different values of this label, the last pods stay Pending, ${set.parallel ? 'and an evicted pod has nowhere to go' : 'and OrderedReady creates no further pods'}`,
         ),
-        fix: `make sure of ${replicas} or more, one to spare for drains, or write preferredDuringSchedulingIgnoredDuringExecution`,
+        fix: `make sure that there are at least ${replicas}, plus one spare for node drains, or use preferredDuringSchedulingIgnoredDuringExecution`,
       });
     }
   },

@@ -19,7 +19,7 @@ export const spreadMatchLabelKeys: Rule = {
         object: set.object,
         path: [...path, 'matchLabelKeys'],
         message: causing(
-          'matchLabelKeys names "pod-template-hash", which only pods of Deployments carry',
+          'matchLabelKeys names "pod-template-hash", which only pods of Deployments have',
           'the key is ignored, so pods of all revisions are counted together',
         ),
         fix: 'write matchLabelKeys: [controller-revision-hash]',

@@ -10,7 +10,7 @@ export const spreadPresent: Rule = {
   id: 'spread-present',
   severity: 'warning',
   scope: 'set',
-  title: 'the members of a set are spread over nodes',
+  title: 'the pods of a StatefulSet are spread over nodes',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/plugin.go L42-L53 (the default only prefers), scoring.go L61-L75 (it ends with the first constraint of the pod), L80-L87 (nodes without a key do not count); kube-score statefulset-has-host-podantiaffinity',
   set: (set, report) => {
@@ -25,11 +25,11 @@ export const spreadPresent: Rule = {
       severity: splitsWork(set) || isForLocalCluster(set) ? 'info' : undefined,
       message: causing(
         `neither topologySpreadConstraints nor a pod anti-affinity spreads the ${replicas} pods`,
-        'one node may hold all of them, and a disruption budget does not help when that node fails',
+        'all of them may run on one node, and a PodDisruptionBudget does not help when that node fails',
       ),
       fix:
-        'add a topologySpreadConstraint with maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway and the labels of the template; ' +
-        'where the nodes have zones, a second one with topologyKey: topology.kubernetes.io/zone: any constraint ends the preference for different zones that the scheduler has by itself',
+        'add a topologySpreadConstraint with maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway and the labels of the pod template. ' +
+        'If the nodes are in several zones, add a second one with topologyKey: topology.kubernetes.io/zone, because any constraint turns off the default spreading over zones',
     });
   },
 };

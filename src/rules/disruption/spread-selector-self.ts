@@ -19,7 +19,7 @@ export const spreadSelectorSelf: Rule = {
   id: 'spread-selector-self',
   severity: 'error',
   scope: 'set',
-  title: 'the spread constraints and anti-affinity of a set select its own pods',
+  title: 'the topology spread constraints and anti-affinity of a StatefulSet select its own pods',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/common.go L151-L166 (countPodsMatchSelector); v1.36.3 pkg/api/pod/warnings.go',
   dependsOn: [`${POD}.topologySpreadConstraints[].labelSelector`],
@@ -45,7 +45,7 @@ export const spreadSelectorSelf: Rule = {
           outside,
           message: causing(
             `labelSelector is ${labelSelector ? shown(labelSelector) : 'missing'}, ${reading(set, labelSelector)}`,
-            'the pods of this set are not counted, so all of them may run on one node',
+            'the pods of this StatefulSet are not counted, so all of them may run on one node',
           ),
           fix: `write labelSelector: { matchLabels: ${shown(set.selector?.matchLabels ?? set.templateLabels)} }`,
           correction: {
@@ -73,8 +73,8 @@ function verdict(
 function reading(set: SetView, labelSelector: unknown): string {
   if (!isSelector(labelSelector)) return 'which selects no pod';
   return isEmpty(labelSelector)
-    ? 'and a constraint counts no pod for an empty selector'
-    : `the pods carry ${shown(set.templateLabels)}`;
+    ? 'and a constraint with an empty selector counts no pods'
+    : `but the pods have the labels ${shown(set.templateLabels)}`;
 }
 
 /** The scheduler counts no pod for an empty selector, though elsewhere it selects all; a label of matchLabelKeys fills it. */

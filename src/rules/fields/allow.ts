@@ -31,7 +31,7 @@ export const exactWords = (...allowed: readonly string[]): Allow =>
 /** For a field where the empty text does not stand for the default. */
 export const notEmpty = (expected: string): Allow => exact(expected, (value) => value !== '');
 export function range(min: number, max: number): Allow {
-  const expected = max < 2 ** 31 ? `a number from ${min} to ${max}` : `a number from ${min} on`;
+  const expected = max < 2 ** 31 ? `a number from ${min} to ${max}` : `a number of ${min} or more`;
   return (value) => (value >= min && value <= max ? undefined : expected);
 }
 
@@ -47,18 +47,18 @@ export const searchDomain = exact('a DNS name in lower case', (value, minor) =>
     : value.length <= 253 &&
       (value === '.' || /^_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?(\._?[a-z0-9]([-_a-z0-9]*[a-z0-9])?)*\.?$/.test(value)),
 );
-export const labels: Allow = (value) => entries('keys that are qualified names, and label values', badLabels(value));
+export const labels: Allow = (value) => entries('valid label keys and values', badLabels(value));
 export const annotations: Allow = (value) => {
   const bad = badAnnotations(value);
   return (
     entries(
       'keys that are qualified names',
       bad.filter(({ at }) => at.length > 0),
-    ) ?? (bad.length > 0 ? 'at most 262144 bytes of annotations, keys and values together' : undefined)
+    ) ?? (bad.length > 0 ? 'at most 262144 bytes of annotations, counting keys and values' : undefined)
   );
 };
 export const ip = exact('an IP address', isIp);
-export const cidr = exact('a range such as 10.0.0.0/8', isCidr);
+export const cidr = exact('a CIDR range such as 10.0.0.0/8', isCidr);
 export const clusterIp = filled('None or an IP address', (value, minor) => value === 'None' || isIp(value, minor));
 /** An address that can come from outside of a node. */
 export const externalIp = exact(
@@ -84,7 +84,7 @@ export const envPrefix: Allow = (value, minor) => {
     minor >= 32
       ? /^[ -<>-~]*$/.test(value)
       : value === '' || (/^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(value) && value !== '.' && !value.startsWith('..'));
-  return sound ? undefined : 'the beginning of an environment variable';
+  return sound ? undefined : 'a valid prefix for environment variable names';
 };
 export const headerName = exact('the name of a header: letters, digits and hyphens', (value) =>
   /^[-A-Za-z0-9]+$/.test(value),
@@ -103,7 +103,7 @@ export const projectedPath = exact(
   'a relative path without ".."',
   (value) => !value.startsWith('/') && !value.startsWith('..') && !value.split('/').includes('..'),
 );
-export const pathSegment = exact('a word without "/" and "%"', (value) => /^(?!\.{1,2}$)[^/%]*$/.test(value));
+export const pathSegment = exact('a name without "/" and "%"', (value) => /^(?!\.{1,2}$)[^/%]*$/.test(value));
 export const fileMode = range(0, 511);
 export const noLessThanNothing: Allow = (value) =>
   /^\s*-/.test(String(value)) ? 'a quantity that is not negative' : undefined;
@@ -115,7 +115,7 @@ export const unique =
   (field: string): Allow =>
   (value: any[]) => {
     const names = value.map((each) => map(each)[field]);
-    return new Set(names).size === names.length ? undefined : `each ${field} once`;
+    return new Set(names).size === names.length ? undefined : `each ${field} only once`;
   };
 
 /** Exactly one of the fields, whatever it holds. */

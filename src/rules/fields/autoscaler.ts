@@ -95,7 +95,7 @@ const source: Allow = (value) => {
   const present = Object.values(SOURCES)
     .map(([each]) => each)
     .filter((each) => has(map(value), each));
-  return present.length === 1 && present[0] === field ? undefined : `${field}, and nothing else, for type ${type}`;
+  return present.length === 1 && present[0] === field ? undefined : `only ${field} for type ${type}`;
 };
 
 const POLICY = typed(
@@ -110,7 +110,10 @@ const POLICY = typed(
 const SCALING = typed('HPAScalingRules', {
   stabilizationWindowSeconds: range(0, 3600),
   selectPolicy: exactWords('Max', 'Min', 'Disabled'),
-  policies: { each: POLICY, all: (value) => (value.length > 0 ? undefined : 'at least one policy, or no list') },
+  policies: {
+    each: POLICY,
+    all: (value) => (value.length > 0 ? undefined : 'at least one policy, or leave the list out'),
+  },
   tolerance: noLessThanNothing,
 });
 
@@ -125,17 +128,20 @@ const scalesFromZero = (metrics: unknown) => listOf(metrics).some((each) => WITH
 const bounds: AllowWhole = (value, minor) => {
   const { minReplicas = 1, maxReplicas, metrics } = map(value);
   if (minor >= TO_ZERO && minReplicas === 0 && !scalesFromZero(metrics)) {
-    return { path: ['minReplicas'], expected: `a number from 1, or a metric of type ${WITHOUT_PODS.join(' or ')}` };
+    return {
+      path: ['minReplicas'],
+      expected: `a number of 1 or more, or add a metric of type ${WITHOUT_PODS.join(' or ')}`,
+    };
   }
   return Number.isInteger(maxReplicas) && maxReplicas > 0 && maxReplicas < minReplicas
-    ? { path: ['maxReplicas'], expected: `a number from minReplicas on, which is ${minReplicas}` }
+    ? { path: ['maxReplicas'], expected: `a number that is at least minReplicas, which is ${minReplicas}` }
     : undefined;
 };
 const COMMON: Readonly<Record<string, Refused>> = {
   scaleTargetRef: SCALED,
   minReplicas: (value, minor) =>
     minor < TO_ZERO && value < 1
-      ? `a number from 1 on, or target Kubernetes 1.${TO_ZERO} or later, which takes 0`
+      ? `a number of 1 or more, or target Kubernetes 1.${TO_ZERO} or later, which accepts 0`
       : range(0, 2 ** 31)(value, minor),
   maxReplicas: range(1, 2 ** 31),
 };

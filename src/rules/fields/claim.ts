@@ -7,7 +7,7 @@ import { isDnsSubdomain } from '../values/label-syntax';
 
 const modes: Allow = (value: any[], minor) => {
   const isMixed = value.includes('ReadWriteOncePod') && value.some((mode) => mode !== 'ReadWriteOncePod');
-  return isMixed ? 'ReadWriteOncePod alone' : some(value, minor);
+  return isMixed ? 'ReadWriteOncePod without other access modes' : some(value, minor);
 };
 
 /** A standalone claim. */

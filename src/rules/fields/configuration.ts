@@ -22,7 +22,7 @@ const sizeOfBytes = (values: object) =>
 const twice: Allow = (value) => {
   const { data, binaryData } = map(value);
   const both = Object.keys(map(data)).filter((key) => Object.hasOwn(map(binaryData), key));
-  if (both.length > 0) return `${both.join(', ')} in data or in binaryData, and not in both`;
+  if (both.length > 0) return `${both.join(', ')} in data or in binaryData, but not in both`;
   return sizeOf(map(data)) + sizeOfBytes(map(binaryData)) > MOST ? 'at most 1 MiB of data' : undefined;
 };
 
@@ -55,7 +55,7 @@ const ofType: Allow = (value) => {
   ]);
   if ([...all.values()].reduce((sum, each) => sum + Buffer.byteLength(each), 0) > MOST) return 'at most 1 MiB of data';
   if (type === 'kubernetes.io/service-account-token' && !map(map(meta).annotations)[TOKEN]) {
-    return `the annotation ${TOKEN} of a token`;
+    return `the annotation ${TOKEN}, which a service account token needs`;
   }
   const missing = (Object.hasOwn(NEEDED, type) ? NEEDED[type] : []).find((group) => !group.some((key) => all.has(key)));
   if (missing) return `${missing.join(' or ')} in a Secret of type ${type}`;
@@ -84,7 +84,7 @@ const LEVEL = exactWords('privileged', 'baseline', 'restricted');
 const namespaceLabels: Allow = (value, minor) => {
   const bad = badLabels(value);
   if (bad.length > 0) {
-    return `keys that are qualified names, and label values; here ${bad.map(({ problem }) => problem).join(', ')}`;
+    return `valid label keys and values; here ${bad.map(({ problem }) => problem).join(', ')}`;
   }
   for (const mode of ['enforce', 'audit', 'warn']) {
     const key = `pod-security.kubernetes.io/${mode}`;

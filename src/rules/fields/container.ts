@@ -26,13 +26,13 @@ const HTTP = {
 const PROBE: Readonly<Record<string, Refused>> = {
   exec: EXEC,
   httpGet: typed('HTTPGetAction', HTTP),
-  terminationGracePeriodSeconds: (value) => (value > 0 ? undefined : 'a number from 1'),
+  terminationGracePeriodSeconds: (value) => (value > 0 ? undefined : 'a number of 1 or more'),
 };
 /** Readiness never ends a container. */
 const READINESS = typed('Probe', PROBE, [], (value) =>
   (map(value).terminationGracePeriodSeconds ?? undefined) === undefined
     ? undefined
-    : 'no terminationGracePeriodSeconds: no container is stopped for not being ready',
+    : 'the probe without terminationGracePeriodSeconds, because a failed readiness probe never stops a container',
 );
 const LIVENESS = typed('Probe', PROBE);
 const HANDLER = typed('LifecycleHandler', {
@@ -43,7 +43,7 @@ const HANDLER = typed('LifecycleHandler', {
 
 export const SECCOMP = typed('SeccompProfile', {}, [], (value) => {
   const { type, localhostProfile } = map(value);
-  return localhostProfile === '' && type !== 'Localhost' ? 'no localhostProfile, unless type is Localhost' : undefined;
+  return localhostProfile === '' && type !== 'Localhost' ? 'localhostProfile only if type is Localhost' : undefined;
 });
 export const WINDOWS = typed('WindowsSecurityContextOptions', {
   gmsaCredentialSpecName: dnsSubdomain,
@@ -62,7 +62,7 @@ const DROPS = 34;
 const atMost =
   (most: number): Allow =>
   (value: any[]) =>
-    value.length > most ? `at most ${most} of them` : undefined;
+    value.length > most ? `at most ${most} entries` : undefined;
 const RESTART_RULE = typed(
   'ContainerRestartRule',
   {
@@ -88,7 +88,7 @@ const uniqueClaims: Allow = (value: any[]) => {
     .map(({ name }) => name);
   const twice =
     new Set(keys).size < keys.length || value.map(map).some(({ name, request }) => request && whole.includes(name));
-  return twice ? 'each claim once, or each of its requests' : undefined;
+  return twice ? 'each resource claim, or each of its requests, only once' : undefined;
 };
 /** Older versions read it and drop it. */
 const whole: AllowWhole = (value, minor) => {
@@ -153,7 +153,7 @@ export const CONTAINER = typed(
     ...FIELDS,
     restartPolicy: (value, minor) => {
       if (minor === DROPS) return undefined;
-      if (minor < RESTARTS) return `no restartPolicy: before 1.${DROPS} init containers alone may have one`;
+      if (minor < RESTARTS) return `restartPolicy only on init containers before Kubernetes 1.${DROPS}`;
       return exactWords('Always', 'Never', 'OnFailure')(value, minor);
     },
   },
@@ -179,7 +179,7 @@ export const INIT_CONTAINER = typed('Container', { ...FIELDS, restartPolicy: res
   ) {
     return {
       path: ['resizePolicy'],
-      expected: 'resizePolicy with NotRequired: a container that ends is not restarted to be resized',
+      expected: 'resizePolicy with NotRequired, because an init container cannot be restarted for a resize',
     };
   }
   const rules = rulesHavePolicy(value, minor);
@@ -191,6 +191,6 @@ export const INIT_CONTAINER = typed('Container', { ...FIELDS, restartPolicy: res
   if (hasHooks) return undefined;
   return {
     path: ['lifecycle'],
-    expected: 'no lifecycle, unless restartPolicy: Always makes it a sidecar, from 1.29 on',
+    expected: 'lifecycle only on a sidecar, which needs restartPolicy: Always and Kubernetes 1.29 or later',
   };
 });

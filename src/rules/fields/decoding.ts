@@ -26,7 +26,7 @@ export const TYPES: Readonly<
   Record<Shape['type'], { readonly expected: string; readonly reads: (value: any) => boolean }>
 > = {
   'text': {
-    expected: 'text, in quotes where it looks like something else',
+    expected: 'a string, in quotes if it looks like a number or a boolean',
     reads: (value) => typeof value === 'string',
   },
   'flag': { expected: 'true or false without quotes', reads: (value) => typeof value === 'boolean' },
@@ -37,20 +37,20 @@ export const TYPES: Readonly<
   'int32': { expected: 'a whole number without quotes', reads: (value) => isWhole(value, INT32) },
   'int64': { expected: 'a whole number without quotes', reads: (value) => isWhole(value, INT64) },
   'int-or-text': {
-    expected: 'a whole number or text',
+    expected: 'a whole number or a string',
     reads: (value) => typeof value === 'string' || isWhole(value, INT32),
   },
   'quantity': { expected: 'a quantity such as 500m or 10Gi', reads: isQuantity },
   'texts': {
-    expected: 'keys with text values',
+    expected: 'a mapping with string values',
     reads: (value) => isMap(value) && Object.values(value).every((each) => typeof each === 'string' || each === null),
   },
   'bytes': {
-    expected: 'values in base 64, or text below stringData',
+    expected: 'the values in base64, or put plain strings in stringData',
     reads: (value) => isMap(value) && Object.values(value).every(isBytes),
   },
   'quantities': {
-    expected: 'resources with quantities',
+    expected: 'a mapping of resource names to quantities',
     reads: (value) => isMap(value) && Object.values(value).every(isQuantity),
   },
   'list': { expected: 'a list', reads: Array.isArray },

@@ -20,7 +20,7 @@ const iqn = exact(
 const withSecret: AllowWhole = (value) => {
   const { chapAuthDiscovery, chapAuthSession, secretRef } = map(value);
   return (chapAuthDiscovery || chapAuthSession) && !secretRef
-    ? { path: ['secretRef'], expected: 'secretRef, which CHAP reads' }
+    ? { path: ['secretRef'], expected: 'secretRef, which CHAP authentication needs' }
     : undefined;
 };
 
@@ -31,7 +31,7 @@ export const initiated: AllowWhole = (volume) => {
   return typeof initiatorName === 'string' && length > 64
     ? {
         path: ['name'],
-        expected: `a shorter name: with ":" and the targetPortal it has ${length} characters of at most 64, as initiatorName is there`,
+        expected: `a shorter name; with initiatorName set, the name, ":" and the targetPortal can have at most 64 characters, and they have ${length}`,
       }
     : undefined;
 };
@@ -58,7 +58,7 @@ const disk: AllowWhole = (value) => {
     ? undefined
     : {
         path: ['diskURI'],
-        expected: `an address that begins with ${begins}, as the kind is ${kind ?? 'Shared by default'}`,
+        expected: `an address that begins with ${begins}, because the kind is ${kind ?? 'Shared by default'}`,
       };
 };
 
@@ -74,7 +74,7 @@ const registry: AllowWhole = (value) => {
       .split(',')
       .every((each) => ADDRESS.test(each))
     ? undefined
-    : { path: ['registry'], expected: 'host:port, more of them after commas' };
+    : { path: ['registry'], expected: 'host:port, or several of them separated by commas' };
 };
 
 const ownOptions: Allow = (value) => {

@@ -11,7 +11,7 @@ type Names = (name: string, minor: number) => boolean;
 
 const OWNER = typed('OwnerReference', {}, ['apiVersion', 'kind', 'name', 'uid'], (value) => {
   const { apiVersion, kind } = map(value);
-  if (/\/$|\/.*\//.test(String(apiVersion))) return 'an apiVersion of a group and a version, such as apps/v1';
+  if (/\/$|\/.*\//.test(String(apiVersion))) return 'an apiVersion with a group and a version, such as apps/v1';
   return apiVersion === 'v1' && kind === 'Event' ? 'an owner other than an Event' : undefined;
 });
 /** The same owner twice counts once. */
@@ -22,7 +22,7 @@ const oneController: Allow = (value: any[]) => {
     .map(({ apiVersion, kind, name, uid, blockOwnerDeletion }) =>
       JSON.stringify([apiVersion, kind, name, uid, blockOwnerDeletion ?? null]),
     );
-  return new Set(controllers).size > 1 ? 'controller: true of one owner' : undefined;
+  return new Set(controllers).size > 1 ? 'controller: true for only one owner' : undefined;
 };
 const OWNERS = list(OWNER, oneController);
 
@@ -34,12 +34,14 @@ const standardFinalizer: Allow = (value) =>
   STANDARD.includes(value) || (isQualifiedName(value) && value.includes('/')) ? undefined : FINALIZER;
 const oneWay: Allow = (value: any[]) =>
   value.includes('orphan') && value.includes('foregroundDeletion')
-    ? 'orphan or foregroundDeletion, and not both'
+    ? 'orphan or foregroundDeletion, but not both'
     : undefined;
 const FINALIZERS = list(text(standardFinalizer), oneWay);
 
 /** The server counts these itself only for some kinds; of others it reads what is there. */
-const GENERATION = int64((value) => (value < 0 ? 'no generation, which the API server counts itself' : undefined));
+const GENERATION = int64((value) =>
+  value < 0 ? 'the metadata without generation, which the API server sets itself' : undefined,
+);
 
 /** `ObjectMeta` of a pod's template, whose owners no pod gets. */
 export const POD_METADATA = typed('ObjectMeta', { finalizers: FINALIZERS });
@@ -104,7 +106,9 @@ export function generates(holds: Names, expected: string): Allow {
     if (name || typeof generateName !== 'string' || generateName === '' || refused(generateName, minor) !== undefined) {
       return undefined;
     }
-    return holds(`${generateName.slice(0, MADE_FROM)}a`, minor) ? undefined : `a generateName that makes ${expected}`;
+    return holds(`${generateName.slice(0, MADE_FROM)}a`, minor)
+      ? undefined
+      : `a generateName that results in ${expected}`;
   };
 }
 
@@ -115,7 +119,7 @@ const requirement: Allow = (value) => {
   const some = Array.isArray(values) && values.length > 0;
   const needsValues = operator.endsWith('In');
   if (some === needsValues) return undefined;
-  return needsValues ? 'values, which In and NotIn need' : `no values beside ${operator}`;
+  return needsValues ? 'values, which In and NotIn need' : `the operator ${operator} without values`;
 };
 
 export const CHECKED_SELECTOR = typed('LabelSelector', {

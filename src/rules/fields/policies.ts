@@ -24,7 +24,7 @@ const within: Allow = (value, minor) => {
 const peer: Allow = (value, minor) => {
   const { ipBlock, podSelector, namespaceSelector } = map(value);
   if ((ipBlock ?? undefined) !== undefined && (podSelector ?? namespaceSelector ?? undefined) !== undefined) {
-    return 'ipBlock or selectors, in separate peers';
+    return 'ipBlock and selectors in separate peers';
   }
   return anyOf('podSelector', 'namespaceSelector', 'ipBlock')(value, minor);
 };
@@ -44,7 +44,9 @@ const PEERS = {
 const portRange: Allow = (value) => {
   const { port: from, endPort } = map(value);
   if ((endPort ?? undefined) === undefined) return undefined;
-  return typeof from === 'number' && endPort >= from ? undefined : 'an endPort from port on, which is a number';
+  return typeof from === 'number' && endPort >= from
+    ? undefined
+    : 'port as a number, and an endPort that is not less than port';
 };
 const PORTS = {
   each: typed(
@@ -62,7 +64,7 @@ export const NETWORK_POLICY = typed('networking.k8s.io/v1/NetworkPolicy', {
     podSelector: CHECKED_SELECTOR,
     policyTypes: {
       each: exactWords('Ingress', 'Egress'),
-      all: (value) => (value.length <= 2 ? undefined : 'Ingress and Egress once each'),
+      all: (value) => (value.length <= 2 ? undefined : 'Ingress and Egress at most once each'),
     },
     ingress: { each: typed('NetworkPolicyIngressRule', { from: PEERS, ports: PORTS }) },
     egress: { each: typed('NetworkPolicyEgressRule', { to: PEERS, ports: PORTS }) },

@@ -38,7 +38,7 @@ const oneBundle: AllowWhole = (value) => {
     return has(value, 'name') ? { path: ['signerName'], expected: 'either name or signerName' } : 'name or signerName';
   }
   return has(value, 'name') && has(value, 'labelSelector')
-    ? { path: ['labelSelector'], expected: 'no labelSelector beside name' }
+    ? { path: ['labelSelector'], expected: 'either name or labelSelector' }
     : undefined;
 };
 
@@ -58,7 +58,7 @@ const prefixed: Allow = (value, minor) =>
   annotations(value, minor) ??
   (Object.keys(map(value)).every((key) => key.includes('/'))
     ? undefined
-    : 'keys with a domain in front, such as example.org/name');
+    : 'keys with a domain prefix, such as example.org/name');
 
 export const TRUST_BUNDLE = sinceMinor(
   CERTIFICATES,

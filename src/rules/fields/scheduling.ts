@@ -17,7 +17,7 @@ const FIELD = typed(
   {
     key: exactWords('metadata.name'),
     operator: exactWords('In', 'NotIn'),
-    values: { each: dnsSubdomain, all: (value) => (value.length === 1 ? undefined : 'one name of a node') },
+    values: { each: dnsSubdomain, all: (value) => (value.length === 1 ? undefined : 'exactly one node name') },
   },
   ['key', 'operator', 'values'],
 );
@@ -66,7 +66,7 @@ export const TOLERATION = typed(
   [],
   (value) => {
     const { key, operator, effect, tolerationSeconds } = map(value);
-    if (!key && (!operator || operator === 'Equal')) return 'a key, or operator: Exists for every taint';
+    if (!key && (!operator || operator === 'Equal')) return 'a key, or operator: Exists to tolerate every taint';
     return (tolerationSeconds ?? undefined) !== undefined && (!effect || /^(Prefer)?NoSchedule$/.test(effect))
       ? 'effect: NoExecute, which tolerationSeconds needs'
       : undefined;

@@ -40,11 +40,13 @@ const protocolOf = (port: any) => port.protocol || 'TCP';
 const ports: Allow = (value: any[]) => {
   const all = value.map(map);
   const once = (keys: readonly string[]) => new Set(keys).size === keys.length;
-  if (all.length > 1 && !all.every(({ name }) => name)) return 'a name for each of several ports';
-  if (!once(all.flatMap(({ name }) => name || []))) return 'each name once';
-  if (!once(all.map((port) => `${port.port}/${protocolOf(port)}`))) return 'each number and protocol once';
+  if (all.length > 1 && !all.every(({ name }) => name)) return 'a name for each port, because there are several';
+  if (!once(all.flatMap(({ name }) => name || []))) return 'each name only once';
+  if (!once(all.map((port) => `${port.port}/${protocolOf(port)}`))) {
+    return 'each combination of port and protocol only once';
+  }
   const usedOnNodes = all.filter(({ nodePort }) => nodePort).map((port) => `${port.nodePort}/${protocolOf(port)}`);
-  return once(usedOnNodes) ? undefined : 'each nodePort and protocol once';
+  return once(usedOnNodes) ? undefined : 'each combination of nodePort and protocol only once';
 };
 
 const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges';
@@ -66,18 +68,20 @@ const whole: AllowWhole = (value, minor) => {
   const { [SOURCE_RANGES]: annotated, [HINTS]: hints, [MODE]: mode } = map(map(map(value).metadata).annotations);
   const balancer = spec.type === 'LoadBalancer';
   if (hints !== undefined && mode !== undefined && hints !== mode) {
-    return annotation(`${HINTS} and ${MODE} alike, or one of them`, MODE);
+    return annotation(`the same value for ${HINTS} and ${MODE}, or only one of them`, MODE);
   }
   // The annotation is ignored if the field is set.
   if (typeof annotated === 'string' && listOf(spec.loadBalancerSourceRanges).length === 0) {
-    if (!balancer) return annotation(`no annotation ${SOURCE_RANGES}, unless type is LoadBalancer`, SOURCE_RANGES);
-    if (!areRanges(annotated, minor)) return annotation(`ranges such as 10.0.0.0/8 in ${SOURCE_RANGES}`, SOURCE_RANGES);
+    if (!balancer) return annotation(`the annotation ${SOURCE_RANGES} only if type is LoadBalancer`, SOURCE_RANGES);
+    if (!areRanges(annotated, minor)) {
+      return annotation(`CIDR ranges such as 10.0.0.0/8 in ${SOURCE_RANGES}`, SOURCE_RANGES);
+    }
   }
   const taken =
     balancer && minor <= KEEPS_KUBELET ? listOf(spec.ports).findIndex((port) => map(port).port === KUBELET) : -1;
   return taken < 0
     ? undefined
-    : at(`a port other than ${KUBELET}, which is the kubelet's`, 'spec', 'ports', taken, 'port');
+    : at(`a port other than ${KUBELET}, which the kubelet uses`, 'spec', 'ports', taken, 'port');
 };
 
 const checked: AllowWhole = (value, minor) => {
@@ -92,7 +96,7 @@ const checked: AllowWhole = (value, minor) => {
   } = map(value);
   if (healthCheckNodePort && !(type === 'LoadBalancer' && externalTrafficPolicy === 'Local')) {
     return at(
-      'no healthCheckNodePort, unless type is LoadBalancer and externalTrafficPolicy is Local',
+      'healthCheckNodePort only if type is LoadBalancer and externalTrafficPolicy is Local',
       'healthCheckNodePort',
     );
   }
@@ -101,13 +105,13 @@ const checked: AllowWhole = (value, minor) => {
     return at('timeoutSeconds from 1 to 86400', 'sessionAffinityConfig', 'clientIP', 'timeoutSeconds');
   }
   if (listOf(loadBalancerSourceRanges).length > 0 && type !== 'LoadBalancer') {
-    return at('no loadBalancerSourceRanges, unless type is LoadBalancer', 'loadBalancerSourceRanges');
+    return at('loadBalancerSourceRanges only if type is LoadBalancer', 'loadBalancerSourceRanges');
   }
   if (clusterIP === 'None' && (type === 'LoadBalancer' || type === 'NodePort')) {
-    return at('ClusterIP with clusterIP None, or another clusterIP', 'type');
+    return at('type: ClusterIP for a headless Service, or remove clusterIP: None', 'type');
   }
   if (clusterIP === 'None' && externalTrafficPolicy && !isReached(map(value), minor)) {
-    return at('no externalTrafficPolicy on a headless Service', 'externalTrafficPolicy');
+    return at('a headless Service without externalTrafficPolicy', 'externalTrafficPolicy');
   }
   return nodePorts(map(value)) ?? clusterIps(map(value));
 };
@@ -145,16 +149,21 @@ function clusterIps({
       ['ipFamilyPolicy', ipFamilyPolicy ?? undefined],
     ];
     const [field] = declared.find(([name, said]) => (name === 'clusterIP' ? said : said !== undefined)) ?? [];
-    return field && at('no clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy with type ExternalName', field);
+    return (
+      field && at('a Service of type ExternalName without clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy', field)
+    );
   }
   if (all.length === 0) return undefined;
   if (all[0] !== clusterIP) {
-    return at(clusterIP ? 'clusterIPs that begin with clusterIP' : 'no clusterIPs without clusterIP', 'clusterIPs');
+    return at(
+      clusterIP ? 'clusterIPs that begin with clusterIP' : 'clusterIPs only together with clusterIP',
+      'clusterIPs',
+    );
   }
   if (all.length > 2 || new Set(all.map((each) => String(each).includes(':'))).size < all.length) {
-    return at('clusterIPs of one address for each family', 'clusterIPs');
+    return at('at most one address for each IP family in clusterIPs', 'clusterIPs');
   }
-  return all.length > 1 && all.includes('None') ? at('None alone in clusterIPs', 'clusterIPs') : undefined;
+  return all.length > 1 && all.includes('None') ? at('None as the only entry of clusterIPs', 'clusterIPs') : undefined;
 }
 
 export const SERVICE = typed(

@@ -19,7 +19,7 @@ import { CLAIM, VOLUME } from './volumes';
 import { list as listOf, map } from '../values/json';
 import { isDnsLabel } from '../values/label-syntax';
 
-export const NO_NETWORK_SYSCTL = 'no network sysctl with hostNetwork: true';
+export const NO_NETWORK_SYSCTL = 'network sysctls only in a pod without hostNetwork: true';
 
 /** A pod on the network of its node may not change it. */
 const network: AllowWhole = (value) => {
@@ -34,7 +34,7 @@ const network: AllowWhole = (value) => {
 const few: Allow = (value) => (value.length > 3 ? 'at most 3 nameservers' : undefined);
 const shortList: Allow = (value) =>
   value.length > 32 || value.join(' ').length > 2048
-    ? 'at most 32 search domains, of 2048 characters in total'
+    ? 'at most 32 search domains, with at most 2048 characters in total'
     : undefined;
 
 /** The minor version whose API server keeps claims of resources. */
@@ -57,7 +57,7 @@ const claimed: AllowWhole = (value, minor) => {
         if (!known.has(map(claim).name)) {
           return {
             path: [field, i, 'resources', 'claims', j, 'name'],
-            expected: 'the name of a claim that is listed in resourceClaims of the pod',
+            expected: 'the name of a resource claim that is listed in resourceClaims of the pod',
           };
         }
       }

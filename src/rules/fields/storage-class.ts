@@ -10,7 +10,7 @@ const MOST_BYTES = 256 * 1024;
 
 const parameters: Allow = (value) => {
   const entries = Object.entries(value);
-  if (entries.some(([key]) => key === '')) return 'no empty key';
+  if (entries.some(([key]) => key === '')) return 'only keys that are not empty';
   if (entries.length > MOST_PARAMETERS) return `at most ${MOST_PARAMETERS} parameters`;
   const bytes = entries.flat().reduce<number>((sum, each) => sum + Buffer.byteLength(String(each ?? '')), 0);
   return bytes > MOST_BYTES ? 'parameters of at most 256 KiB' : undefined;
@@ -19,13 +19,13 @@ const parameters: Allow = (value) => {
 const once = (keys: readonly unknown[]) => new Set(keys).size === keys.length;
 const REQUIREMENT = typed(
   'TopologySelectorLabelRequirement',
-  { key: qualified, values: (value) => some(value, 0) ?? (once(value) ? undefined : 'each value once') },
+  { key: qualified, values: (value) => some(value, 0) ?? (once(value) ? undefined : 'each value only once') },
   ['key', 'values'],
 );
 const TERM = typed('TopologySelectorTerm', {
   matchLabelExpressions: {
     each: REQUIREMENT,
-    all: (value: any[]) => (once(value.map((each) => map(each).key)) ? undefined : 'each key once'),
+    all: (value: any[]) => (once(value.map((each) => map(each).key)) ? undefined : 'each key only once'),
   },
 });
 /** A term without expressions counts as a duplicate. */
@@ -38,8 +38,8 @@ const terms: Allow = (value: any[]) => {
         .sort((a, b) => (String(a[0]) < String(b[0]) ? -1 : 1)),
     ),
   );
-  if (said.includes('[]')) return 'expressions in every term';
-  return once(said) ? undefined : 'terms that differ';
+  if (said.includes('[]')) return 'matchLabelExpressions in every term';
+  return once(said) ? undefined : 'each term only once';
 };
 
 export const STORAGE_CLASS = typed(

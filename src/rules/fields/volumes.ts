@@ -51,7 +51,7 @@ const fieldRef = (allowed: readonly string[]) =>
       fieldPath: (value, minor) => {
         if (allowed.includes(value)) {
           return value === 'status.hostIPs' && minor < HOST_IPS
-            ? `status.hostIP: before 1.${HOST_IPS} there is one`
+            ? `status.hostIP, because status.hostIPs needs Kubernetes 1.${HOST_IPS} or later`
             : undefined;
         }
         const [, of, key] = KEYED.exec(value) ?? [];
@@ -72,7 +72,7 @@ const resourceField: Allow = (value) => {
   const units = String(resource).endsWith('.cpu') ? UNITS_OF_CPU : UNITS;
   return (divisor ?? undefined) === undefined || units.includes(parseQuantity(divisor))
     ? undefined
-    : 'a divisor that is a unit: 1m or 1 for CPU, 1, 1Mi and the like for the others';
+    : 'a divisor that is a unit: 1m or 1 for CPU, or a unit such as 1 or 1Mi for other resources';
 };
 export const RESOURCE_FIELD = typed('ResourceFieldSelector', {}, [], resourceField);
 export const ENV_FIELD = fieldRef(FIELDS_OF_ENV);
@@ -117,14 +117,14 @@ export const sourcesOf =
     const ref = drops(minor) && written?.namespace ? undefined : written;
     const kept = !drops(minor) || ref || isKept(old) ? old : undefined;
     if (kept && ref?.namespace) {
-      return { path: ['dataSource'], expected: 'dataSourceRef alone, where it names a namespace' };
+      return { path: ['dataSource'], expected: 'only dataSourceRef if it names a namespace' };
     }
     for (const [field, source] of [
       ['dataSource', kept],
       ['dataSourceRef', ref],
     ] as const) {
       if (!source) continue;
-      if (!source.name || !source.kind) return { path: [field], expected: 'a kind and a name of the data source' };
+      if (!source.name || !source.kind) return { path: [field], expected: 'the kind and the name of the data source' };
       if (
         group(source) === ''
           ? source.kind !== 'PersistentVolumeClaim'
@@ -132,12 +132,12 @@ export const sourcesOf =
       ) {
         return {
           path: [field],
-          expected: 'the apiGroup of a data source that is not a PersistentVolumeClaim, a DNS name',
+          expected: 'a DNS name as apiGroup, which every data source other than a PersistentVolumeClaim needs',
         };
       }
     }
     const differ = kept && ref && (kept.kind !== ref.kind || kept.name !== ref.name || group(kept) !== group(ref));
-    return differ ? 'dataSource and dataSourceRef alike, or one of them' : undefined;
+    return differ ? 'the same source in dataSource and dataSourceRef, or only one of them' : undefined;
   };
 
 const CLAIM_FIELDS: Readonly<Record<string, Refused>> = {
@@ -154,7 +154,7 @@ const CLAIM_SPEC = typed('PersistentVolumeClaimSpec', CLAIM_FIELDS, [], (value, 
 export const CLAIM = typed('PersistentVolumeClaim', { metadata: CLAIM_METADATA, spec: CLAIM_SPEC });
 
 const stored: AllowWhole = (value) =>
-  (parseQuantity(map(map(value).requests).storage) ?? 0) > 0 ? undefined : 'requests.storage, a size above zero';
+  (parseQuantity(map(map(value).requests).storage) ?? 0) > 0 ? undefined : 'a size above zero in requests.storage';
 const alone: Allow = (value) => {
   const modes = listOf(map(value).accessModes);
   return modes.length > 1 && modes.includes('ReadWriteOncePod')
@@ -167,7 +167,7 @@ const nameless: Allow = (value) =>
     ([key, each]) => ['labels', 'annotations'].includes(key) || [null, '', 0].includes(each),
   )
     ? undefined
-    : 'labels and annotations alone';
+    : 'only labels and annotations';
 /** What is refused in the spec of a claim that no set makes. */
 export const ALONE: Readonly<Record<string, Refused>> = {
   ...CLAIM_FIELDS,
@@ -189,7 +189,7 @@ const HOST_TYPES = ['DirectoryOrCreate', 'Directory', 'FileOrCreate', 'File', 'S
 /** The minor version whose API server keeps images as volumes (gate ImageVolume). */
 const IMAGES = 35;
 const csiDriver = exact(
-  'the name of a CSI driver: at most 63 letters, in the form of a DNS name',
+  'the name of a CSI driver: at most 63 characters, in the form of a DNS name',
   (value) => value.length <= 63 && isDnsSubdomain(value.toLowerCase()),
 );
 

@@ -7,7 +7,7 @@ export const initWaitsForHigherOrdinal: Rule = {
   id: 'init-waits-for-higher-ordinal',
   severity: 'error',
   scope: 'set',
-  title: 'with OrderedReady no init container or start script waits for a pod of a higher ordinal',
+  title: 'with OrderedReady, no init container or start script waits for a pod with a higher ordinal',
   source: 'inferred from kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L427',
   set: (set, report) => {
     const first = set.podName(set.start);
@@ -19,9 +19,9 @@ export const initWaitsForHigherOrdinal: Rule = {
         severity: certain ? 'error' : 'warning',
         message: explained(
           `init container ${shown(view.container.name)} ${certain ? 'waits' : 'may wait'} for ${pod}, which OrderedReady creates only when ${first} is ready`,
-          `${first} runs this init container first, so ${certain ? 'neither ever starts' : 'neither starts unless it goes on without that pod'}`,
+          `${first} runs this init container first, so ${certain ? 'neither pod ever starts' : 'neither pod starts unless the init container stops waiting'}`,
         ),
-        fix: 'write podManagementPolicy: Parallel, or let each pod wait for the ordinal below its own only',
+        fix: 'write podManagementPolicy: Parallel, or make each pod wait only for the pod with the next lower ordinal',
         correction: { set: { podManagementPolicy: 'Parallel' } },
       });
     }
@@ -33,9 +33,9 @@ export const initWaitsForHigherOrdinal: Rule = {
         severity: 'warning',
         message: explained(
           `the command of container ${shown(view.container.name)} waits for ${pod}, which OrderedReady creates only when ${first} is ready`,
-          `if ${first} serves only after that, neither ever does`,
+          `if ${first} becomes ready only after that wait, neither pod ever becomes ready`,
         ),
-        fix: 'write podManagementPolicy: Parallel, or let each pod wait for the ordinal below its own only',
+        fix: 'write podManagementPolicy: Parallel, or make each pod wait only for the pod with the next lower ordinal',
         correction: { set: { podManagementPolicy: 'Parallel' } },
       });
     }

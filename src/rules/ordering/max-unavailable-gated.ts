@@ -23,13 +23,13 @@ export const maxUnavailableGated: Rule = {
     if (!isMaxUnavailable(maxUnavailable) || minor >= MAX_UNAVAILABLE || !rolls(set) || takesQuorum(set, minor)) return;
     // One pod at a time is what was asked for.
     if (Math.min(takenDown(set, most(set)), most(set)) < 2) return;
-    const off = minor === 35 ? 'from 1.35.4 on the API server of 1.35' : `the API server of 1.${minor}`;
+    const off = minor === 35 ? 'Kubernetes 1.35, from 1.35.4 on,' : `Kubernetes 1.${minor}`;
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'],
       message: causing(
-        `maxUnavailable is ${shown(maxUnavailable)}, but ${off} drops the field without warning unless the feature gate MaxUnavailableStatefulSet is on`,
-        'the update takes one pod at a time',
+        `maxUnavailable is ${shown(maxUnavailable)}, but ${off} silently drops the field unless the feature gate MaxUnavailableStatefulSet is on`,
+        'the update replaces one pod at a time',
       ),
       fix: 'leave maxUnavailable out, or target Kubernetes 1.37 or later',
     });

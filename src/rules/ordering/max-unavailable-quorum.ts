@@ -9,7 +9,7 @@ export const maxUnavailableQuorum: Rule = {
   id: 'max-unavailable-quorum',
   severity: 'error',
   scope: 'set',
-  title: 'a rolling update leaves a majority of a quorum running',
+  title: 'a rolling update keeps a majority of the members running if they need a quorum',
   source: 'inferred from kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L688',
   set: (set, report, { minor }) => {
     if (!takesQuorum(set, minor)) return;
@@ -21,7 +21,7 @@ export const maxUnavailableQuorum: Rule = {
       // What the image and its settings tell is less certain than a declaration.
       severity: set.quorum && taken > tolerated(set.replicas) ? 'error' : 'warning',
       message: explained(
-        `maxUnavailable is ${shown(rollingUpdate(set).maxUnavailable)}, that is ${taken} of ${set.replicas} members at once${minor < MAX_UNAVAILABLE ? ' where the feature gate MaxUnavailableStatefulSet is on' : ''}`,
+        `maxUnavailable is ${shown(rollingUpdate(set).maxUnavailable)}, which takes down ${taken} of ${set.replicas} members at once${minor < MAX_UNAVAILABLE ? ' if the feature gate MaxUnavailableStatefulSet is on' : ''}`,
         `the quorum needs ${majority(voters)}${voters < set.replicas ? ` of the ${voters} that vote` : ''}`,
       ),
       fix: 'write maxUnavailable: 1, or leave it out',

@@ -6,7 +6,7 @@ export const minReadySecondsParallel: Rule = {
   id: 'min-ready-seconds-parallel',
   severity: 'warning',
   scope: 'set',
-  title: 'a Parallel set does not rely on minReadySeconds before Kubernetes 1.34',
+  title: 'a Parallel StatefulSet does not rely on minReadySeconds before Kubernetes 1.34',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L695',
   set: (set, report, { minor }) => {
     const seconds = set.spec.minReadySeconds;
@@ -15,10 +15,10 @@ export const minReadySecondsParallel: Rule = {
       object: set.object,
       path: ['spec', 'minReadySeconds'],
       message: causing(
-        `minReadySeconds is ${seconds}, but Kubernetes 1.${minor} ignores it in rolling updates of a Parallel set`,
-        'the next pod goes as soon as the last one is ready',
+        `minReadySeconds is ${seconds}, but Kubernetes 1.${minor} ignores it in rolling updates of a Parallel StatefulSet`,
+        'the next pod is replaced as soon as the previous one is ready',
       ),
-      fix: 'write podManagementPolicy: OrderedReady, or target Kubernetes 1.34 or later, or let readiness itself wait until the member has caught up',
+      fix: 'write podManagementPolicy: OrderedReady, target Kubernetes 1.34 or later, or make the readiness probe fail until the member has caught up',
       correction: { set: { podManagementPolicy: 'OrderedReady' } },
     });
   },

@@ -7,7 +7,7 @@ export const onDeleteManual: Rule = {
   // No warning: somebody wrote OnDelete, and operators that do so delete the pods themselves.
   severity: 'info',
   scope: 'set',
-  title: 'somebody deletes the pods of a set that is updated OnDelete',
+  title: 'with the OnDelete update strategy, you or an operator delete the pods after each change',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L659',
   set: ({ spec, object }, report) => {
     if (map(spec.updateStrategy).type !== 'OnDelete') return;
@@ -16,9 +16,9 @@ export const onDeleteManual: Rule = {
       path: ['spec', 'updateStrategy', 'type'],
       message: causing(
         'type is OnDelete',
-        'a changed template reaches a pod only when that pod is deleted, so a crash in between leaves members of two revisions',
+        'a pod gets a changed template only when it is deleted, so if one is lost before you update the others, the pods run two different revisions',
       ),
-      fix: 'delete the pods one at a time after each change (an operator may do it), or write type: RollingUpdate',
+      fix: 'delete the pods one at a time after each change (an operator may do this for you), or write type: RollingUpdate',
     });
   },
 };

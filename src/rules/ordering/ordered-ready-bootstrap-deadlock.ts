@@ -7,13 +7,13 @@ import { ordered } from '../objects/update-strategy';
 import type { Problem, Rule } from '../rule';
 import { map, shown } from '../values/json';
 
-const PARALLEL = 'write podManagementPolicy: Parallel before the first apply: the field is immutable';
+const PARALLEL = 'write podManagementPolicy: Parallel before the first apply, because the field is immutable';
 
 export const orderedReadyBootstrapDeadlock: Rule = {
   id: 'ordered-ready-bootstrap-deadlock',
   severity: 'error',
   scope: 'set',
-  title: 'with OrderedReady the first pod becomes ready alone',
+  title: 'with OrderedReady, the first pod can become ready without the others',
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L427; kubernetes#38418; servers: src/software, each with its source',
   set: (set, report) => {
@@ -23,12 +23,12 @@ export const orderedReadyBootstrapDeadlock: Rule = {
         path,
         severity: certain ? 'error' : 'warning',
         message: explained(
-          `${path[path.length - 3]} of container ${shown(view.container.name)} asks for ${pod}, which OrderedReady creates only when ${set.podName(set.start)} is ready`,
+          `${path[path.length - 3]} of container ${shown(view.container.name)} checks ${pod}, which OrderedReady creates only when ${set.podName(set.start)} is ready`,
           certain
-            ? `${set.podName(set.start)} never becomes ready, so the set never starts`
-            : `if that decides about readiness, ${set.podName(set.start)} never becomes ready`,
+            ? `${set.podName(set.start)} never becomes ready, so the StatefulSet never starts`
+            : `if readiness depends on that check, ${set.podName(set.start)} never becomes ready`,
         ),
-        fix: 'write podManagementPolicy: Parallel before the first apply, or let the probe ask the member itself only',
+        fix: 'write podManagementPolicy: Parallel before the first apply, or make the probe check only its own pod',
         correction: { set: { podManagementPolicy: 'Parallel' } },
       });
     }
@@ -44,7 +44,7 @@ function ofDeclaration({ podName, start, replicas }: SetView): Said {
   return {
     message: explained(
       `the ${replicas} members are declared to bootstrap together, but OrderedReady creates ${podName(start + 1)} only when ${podName(start)} is ready`,
-      `${podName(start)} waits for members that do not exist yet, so the set never starts, nor comes back after a full outage`,
+      `${podName(start)} waits for members that do not exist yet, so the StatefulSet never starts, and cannot recover from a full outage`,
     ),
     fix: PARALLEL,
     correction: { set: { podManagementPolicy: 'Parallel' } },
@@ -67,10 +67,10 @@ function ofServer(set: SetView): Said | undefined {
     return {
       severity: restartOnly ? 'warning' : 'error',
       message: explained(
-        `${probe} of container ${shown(view.container.name)} succeeds when ${title} serves, which takes others of its ${replicas} members, but ${order}`,
+        `${probe} of container ${shown(view.container.name)} succeeds only when ${title} serves requests, which needs more than one of its ${replicas} members, but ${order}`,
         restartOnly
-          ? `the first start may succeed, but after all pods were down ${podName(start)} waits for pods that are never created`
-          : `${podName(start)} never becomes ready, so the set never starts, nor comes back after a full outage`,
+          ? `the first start may succeed, but after a full outage ${podName(start)} waits for pods that are never created`
+          : `${podName(start)} never becomes ready, so the StatefulSet never starts, and cannot recover from a full outage`,
       ),
       fix: PARALLEL,
       correction: { set: { podManagementPolicy: 'Parallel' } },
@@ -83,7 +83,7 @@ function ofServer(set: SetView): Said | undefined {
     severity: 'warning',
     message: explained(
       `${title} serves nothing until enough of its ${replicas} members have found each other, but ${order}${hidden ? `, and Service ${name} hides members that are not ready` : ''}`,
-      'one that does not become ready keeps all after it from starting',
+      'a pod that does not become ready keeps all later pods from starting',
     ),
     fix: `write podManagementPolicy: Parallel before the first apply${hidden ? `, and publishNotReadyAddresses: true on Service ${name}` : ''}`,
     correction: { set: { podManagementPolicy: 'Parallel' } },

@@ -8,7 +8,7 @@ export const parallelUpdateAtOnce: Rule = {
   id: 'parallel-update-at-once',
   severity: 'error',
   scope: 'set',
-  title: 'from Kubernetes 1.37 on, a Parallel set with automatic updates has no minReadySeconds',
+  title: 'from Kubernetes 1.37 on, a Parallel StatefulSet with rolling updates has no minReadySeconds',
   source:
     'run of v1.37.3: five healthy pods that were ready for less than minReadySeconds are deleted within 30 ms; ' +
     'v1.37.3 pkg/controller/statefulset/stateful_set_control.go (updateStatefulSetAfterInvariantEstablished); kubernetes#137666',
@@ -24,10 +24,10 @@ export const parallelUpdateAtOnce: Rule = {
       path: ['spec', 'minReadySeconds'],
       severity: quorum ? undefined : 'warning',
       message: explained(
-        `minReadySeconds is ${seconds}, and Kubernetes 1.${minor} deletes at once every pod of a Parallel set that has been ready for less when a new template arrives, soon after a start ${taken} of ${replicas}`,
-        `neither maxUnavailable nor a disruption budget is consulted${quorum ? `, and the quorum needs ${majority(replicas)}` : ''}`,
+        `minReadySeconds is ${seconds}, and when the template of a Parallel StatefulSet changes, Kubernetes 1.${minor} immediately deletes every pod that has been ready for less than that, which soon after a start is ${taken} of ${replicas} pods`,
+        `neither maxUnavailable nor a PodDisruptionBudget prevents this${quorum ? `, and the quorum needs ${majority(replicas)}` : ''}`,
       ),
-      fix: `leave minReadySeconds out and let readiness wait until the member has caught up, or roll out step by step from partition: ${replicas - 1}`,
+      fix: `remove minReadySeconds and make the readiness probe fail until the member has caught up, or roll out step by step, starting with partition: ${replicas - 1}`,
     });
   },
 };

@@ -7,7 +7,7 @@ export const parallelUpdateDropsQuorum: Rule = {
   id: 'parallel-update-drops-quorum',
   severity: 'warning',
   scope: 'set',
-  title: 'a quorum is not updated by a rolling update of a Parallel set',
+  title: 'members that need a quorum are not updated by a rolling update of a Parallel StatefulSet',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679-L700; kubernetes#96218',
   set: (set, report, { minor }) => {
     const { object, replicas, podName, start, last } = set;
@@ -17,10 +17,10 @@ export const parallelUpdateDropsQuorum: Rule = {
       object,
       path: ['spec', 'updateStrategy'],
       message: explained(
-        `a rolling update of a Parallel set does not look at the pods below the one it replaces: while ${podName(start)} is unready it still deletes ${podName(last)}, and no disruption budget is consulted`,
+        `a rolling update of a Parallel StatefulSet ignores pods with lower ordinals, so even while ${podName(start)} is not ready it deletes ${podName(last)}, whatever the PodDisruptionBudget says`,
         `the quorum needs ${majority(replicas)} of ${replicas} members`,
       ),
-      fix: `write updateStrategy type: OnDelete and delete one pod at a time, or roll out step by step from partition: ${replicas - 1}`,
+      fix: `write updateStrategy type: OnDelete and delete one pod at a time, or roll out step by step, starting with partition: ${replicas - 1}`,
     });
   },
 };

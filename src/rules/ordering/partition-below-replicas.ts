@@ -9,7 +9,7 @@ export const partitionBelowReplicas: Rule = {
   id: 'partition-below-replicas',
   severity: 'warning',
   scope: 'set',
-  title: 'the partition is below the number of replicas',
+  title: 'the partition is less than the number of replicas',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L676',
   dependsOn: [`${SPEC}.replicas`],
   set: (set, report) => {
@@ -23,7 +23,7 @@ export const partitionBelowReplicas: Rule = {
         `partition is ${value} with ${replicas} replicas`,
         'no pod is ever updated, and a deleted pod comes back on the old revision',
       ),
-      fix: `write partition: ${replicas - 1} to update the last pod only, and partition: 0 to update all`,
+      fix: `write partition: ${replicas - 1} to update only the last pod, or partition: 0 to update all pods`,
       correction: { set: { partition: replicas - 1 } },
     });
   },

@@ -25,13 +25,13 @@ export const partitionIsOffset: Rule = {
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'partition'],
       message: causing(
-        `partition is ${value} with ${most(set)} replicas and ordinals from ${set.start}`,
-        'it is an index, not an ordinal, so it lies above every pod and nothing is ever updated',
+        `partition is ${value} with ${most(set)} replicas and ordinals that start at ${set.start}`,
+        'the partition counts from ordinals.start and is not an ordinal itself, so it is above every pod and no pod is ever updated',
       ),
       correction: index < most(set) ? { set: { partition: index } } : undefined,
       fix:
         index < most(set)
-          ? `write partition: ${index} to update from ${set.podName(value)} on`
+          ? `write partition: ${index} to update ${set.podName(value)} and the pods after it`
           : `write an index from 0 (${set.podName(set.start)}) to ${most(set) - 1} (${set.podName(set.start + most(set) - 1)})`,
     });
   },

@@ -42,20 +42,22 @@ function problem(
   }
   if (native === 0 && minor < ZERO) {
     return {
-      message: `preStop sleeps 0 seconds, which Kubernetes 1.${minor} refuses`,
-      fix: 'sleep a second, or remove the hook',
+      message: `preStop sleeps 0 seconds, which Kubernetes 1.${minor} rejects`,
+      fix: 'sleep for one second, or remove the hook',
     };
   }
 
   const seconds = typeof native === 'number' ? native : sleepOf(map(preStop.exec).command);
   const validatesTemplates = minor >= 34;
   const fix =
-    'sleep less, or raise terminationGracePeriodSeconds to the sleep plus the seconds that the shutdown takes';
-  if (seconds < 0) return { message: `preStop sleeps ${seconds} seconds, below 0`, fix, rejected: validatesTemplates };
+    'shorten the sleep, or raise terminationGracePeriodSeconds to the sleep plus the time that the shutdown takes';
+  if (seconds < 0) {
+    return { message: `preStop sleeps ${seconds} seconds, which is negative`, fix, rejected: validatesTemplates };
+  }
   if (seconds < grace) return undefined;
   return {
     message: causing(
-      `preStop sleeps ${seconds} seconds of the ${grace} that the pod has to stop`,
+      `preStop sleeps ${seconds} seconds, but the pod has only ${grace} seconds to stop`,
       'the process is killed without a clean shutdown',
     ),
     fix,

@@ -16,7 +16,7 @@ export const revisionHistoryZero: Rule = {
         'revisionHistoryLimit is 0',
         'no earlier revision is kept, so kubectl rollout undo has nothing to go back to',
       ),
-      fix: 'write revisionHistoryLimit: 2 or more, or leave it out (10)',
+      fix: 'write revisionHistoryLimit: 2 or more, or leave it out for the default of 10',
       correction: { set: { revisionHistoryLimit: 2 } },
     });
   },

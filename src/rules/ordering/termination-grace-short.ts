@@ -26,10 +26,10 @@ export const terminationGraceShort: Rule = {
         object: set.object,
         path: set.podPath('terminationGracePeriodSeconds'),
         message: explained(
-          `terminationGracePeriodSeconds is ${seconds}, and the chart or operator of ${software.title} gives it ${software.stop.seconds} s to shut down`,
-          'a member that needs longer is killed, so an update or a drain ends it like a crash',
+          `terminationGracePeriodSeconds is ${seconds}, but the Helm chart or operator of ${software.title} gives it ${software.stop.seconds} s to shut down`,
+          'a server that needs longer is killed, so every update or node drain is like a crash for it',
         ),
-        fix: `raise it to what a shutdown under load takes, between ${DEFAULT} and ${software.stop.seconds} seconds: a pod that is done sooner does not wait`,
+        fix: `raise it to the time that a shutdown under load takes, between ${DEFAULT} and ${software.stop.seconds} seconds; a pod that stops sooner does not wait that long`,
       });
       return;
     }

@@ -21,9 +21,9 @@ export const terminationGraceZero: Rule = {
             )
           : causing(
               'terminationGracePeriodSeconds is 0',
-              `a deleted pod gives its name away before its process is dead, so two pods can hold one identity${set.claims.length > 0 ? ' and one volume' : ''}`,
+              `a deleted pod is replaced before its process has stopped, so two pods can have the same identity${set.claims.length > 0 ? ' and the same volume' : ''}`,
             ),
-      fix: 'write the seconds that a clean shutdown takes, or leave the field out (30)',
+      fix: 'write the number of seconds that a clean shutdown takes, or leave the field out for the default of 30',
     });
   },
 };

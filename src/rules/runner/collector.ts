@@ -131,10 +131,10 @@ function uselessAcknowledgement(rule: Rule, result: RuleResult, target: Target):
         object: acknowledged(problem.object, rule.id) ? problem.object : set!.object,
         path: ['metadata', 'annotations', IGNORE_ANNOTATION],
         message: causing(
-          `the API server of 1.${target.minor} rejects what ${rule.id} finds`,
-          'accepting the finding cannot make it work',
+          `the API server of Kubernetes 1.${target.minor} rejects the manifest for the problem that ${rule.id} reports`,
+          'acknowledging the finding cannot make it work',
         ),
-        fix: `correct what ${rule.id} names, and take the acknowledgement out`,
+        fix: `fix the problem that ${rule.id} reports, and remove the acknowledgement`,
       },
     },
   );

@@ -59,7 +59,7 @@ function firstOfMany(found: Judged[], objects: readonly Json[]): Judged[] {
     if (firsts.get(finding.ruleId) !== each) return [];
     const names = others.get(finding.ruleId);
     if (!names) return [each];
-    const message = withReason(messageOf(finding), `the same for ${names.size} more: ${abridged([...names])}`);
+    const message = withReason(messageOf(finding), `the same applies to ${names.size} more: ${abridged([...names])}`);
     return [{ ...each, finding: { ...finding, ...messageFields(message) } }];
   });
 }

@@ -7,7 +7,7 @@ export const blockModeDevice: Rule = {
   id: 'block-mode-device',
   severity: 'error',
   scope: 'set',
-  title: 'a Block claim is used through volumeDevices, a Filesystem claim through volumeMounts',
+  title: 'a Block volume is listed in volumeDevices, and a Filesystem volume in volumeMounts',
   source: 'kubernetes v1.36.3 pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go L486-497',
   set: (set, report) => {
     const claims = claimsByName(set);
@@ -27,7 +27,7 @@ export const blockModeDevice: Rule = {
           object: set.object,
           path: [...path, 'name'],
           message: explained(
-            `claim ${shown(name)} has volumeMode ${wrong} but is used in ${field}`,
+            `volume claim template ${shown(name)} has volumeMode ${wrong} but is used in ${field}`,
             'the kubelet never starts the container',
           ),
           fix: `move it to ${right}, or change volumeMode before the first apply`,

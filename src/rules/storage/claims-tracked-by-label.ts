@@ -11,7 +11,7 @@ const ID = 'claims-tracked-by-label';
 export const claimsTrackedByLabel: Rule = {
   id: ID,
   severity: 'info',
-  title: 'claims have no label that makes Argo CD track them',
+  title: 'PVCs have no label that makes Argo CD track them',
   source: 'run of Argo CD 2.14.21 and 3.2.11 on Kubernetes v1.36.3; gitops-engine pkg/cache/references.go',
   all: ({ sets }, report) => {
     const tracked = sets.filter((set) => set.claims.length > 0 && APP_INSTANCE in cleaned(set.selector).matchLabels);
@@ -31,14 +31,14 @@ export const claimsTrackedByLabel: Rule = {
 };
 
 const FIX =
-  'application.resourceTrackingMethod: annotation in the ConfigMap argocd-cm, then a sync; or, for a new set alone, `untracked: true` in its ' +
-  'declaration, or a selector and pods without this label. Without Argo CD there is nothing to do';
+  'set application.resourceTrackingMethod: annotation in the ConfigMap argocd-cm and sync. For a new StatefulSet only, you can instead declare it with ' +
+  '`untracked: true`, or leave this label out of its selector and pods. Without Argo CD there is nothing to do';
 
 function message({ selector }: SetView, others: number): Message {
   const instance = cleaned(selector).matchLabels[APP_INSTANCE];
   return explained(
-    `the controller copies ${APP_INSTANCE}: ${shown(instance)} onto the claims`,
-    'Argo CD that tracks by label, the default up to 2.x, deletes them with the data ' +
-      `when an Application has that name and the StatefulSet is deleted, even with --cascade=orphan${others > 0 ? `; the same for ${others} more` : ''}`,
+    `the controller copies ${APP_INSTANCE}: ${shown(instance)} to the PVCs`,
+    'if Argo CD tracks resources by label (the default up to 2.x) and an Application has that name, it deletes the PVCs and their data ' +
+      `when the StatefulSet is deleted, even with --cascade=orphan${others > 0 ? `; the same applies to ${others} more` : ''}`,
   );
 }

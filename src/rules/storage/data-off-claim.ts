@@ -8,7 +8,7 @@ import type { Correction } from '../values/correction';
 import { shown } from '../values/json';
 
 const COPY =
-  '; if it runs already, copy the data out first: the change replaces the pods, and what they wrote is deleted with them';
+  '; if the StatefulSet is already running, copy the data out first, because this change replaces the pods and deletes what they wrote';
 
 /** A directory of a server that no claim holds, though one is mounted for it. */
 interface Lost {
@@ -24,7 +24,7 @@ export const dataOffClaim: Rule = {
   id: 'data-off-claim',
   severity: 'error',
   scope: 'set',
-  title: 'the claim of a server is mounted where the server keeps its data',
+  title: 'the persistent volume of a server is mounted where the server stores its data',
   source:
     'containerd internal/cri/server/container_create.go@301026e (volumeMounts): each VOLUME of an image that is no mount is a new directory for each container; ' +
     'docker-library/postgres#1190; directories: src/software, each with its source',
@@ -39,7 +39,7 @@ export const dataOffClaim: Rule = {
           path: [...lost.mount.path, 'mountPath'],
           severity: place.inferred || mayBeMoved(set, holder, place) ? 'warning' : lost.severity,
           message: explained(
-            `claim ${shown(lost.mount.name)} is mounted at ${lost.mount.at}, and image ${shown(holder.container.image)} keeps its ${place.second ? 'log of changes' : 'data'} in ${place.directory}${lost.where ?? ''}`,
+            `volume ${shown(lost.mount.name)} is mounted at ${lost.mount.at}, but image ${shown(holder.container.image)} stores its ${place.second ? 'transaction log' : 'data'} in ${place.directory}${lost.where ?? ''}`,
             lost.why,
           ),
           fix: lost.fix,
@@ -64,7 +64,8 @@ function lostOf(set: SetView, holder: ContainerView, place: DataPlace): Lost | u
   const mountAt = `write mountPath: ${volume}${needsSubPath ? `, with subPath: ${refuses.below}` : ''}`;
   if (above) {
     const where = `, on the volume that the image declares at ${volume}`;
-    const why = 'containerd makes that anew for each container, so all data is gone when the container restarts';
+    const why =
+      'containerd creates a new volume there for each container, so all data is lost when the container restarts';
     return { mount: above, severity: 'error', where, why, fix: `${mountAt}${COPY}` };
   }
   const older = claimed.find(({ at }) => !place.set && normalPath(at!) === former);
@@ -72,12 +73,12 @@ function lostOf(set: SetView, holder: ContainerView, place: DataPlace): Lost | u
     return {
       mount: older,
       severity: 'error',
-      why: 'it does not start with a volume where older versions had their data',
+      why: 'the server does not start if a volume is mounted where older versions stored their data',
       fix: mountAt,
       correction,
     };
   }
-  const why = 'nothing of that is on a claim, so it is gone when the container restarts';
+  const why = 'that directory is not on a PVC, so its contents are lost when the container restarts';
   const [mount] = claimed;
   return { mount, severity: 'warning', why, fix: `${settingFix(place, normalPath(mount.at!)) ?? mountAt}${COPY}` };
 }
@@ -88,10 +89,10 @@ function settingFix(
   at: string,
 ): string | undefined {
   if (second) {
-    return `${variable ? `set the variable ${variable} to ${at}, or ` : ''}mount a claim at ${directory} as well`;
+    return `${variable ? `set the environment variable ${variable} to ${at}, or ` : ''}mount a PVC at ${directory} as well`;
   }
   // Nobody wants a claim among the temporary files.
   if (set || settings.length === 0 || !isWithin(directory, '/tmp')) return undefined;
   const target = refuses ? `${at}/${refuses.below}` : at;
-  return variable ? `set the variable ${variable} to ${target}` : `pass ${settings[0]} ${target}`;
+  return variable ? `set the environment variable ${variable} to ${target}` : `pass ${settings[0]} ${target}`;
 }

@@ -5,16 +5,16 @@ import { BEFORE_DELETING } from '../values/argo-cd-tracking';
 import { shown } from '../values/json';
 
 const OUTCOME = {
-  emptyDir: 'the data is deleted with every pod, so with every rolling update',
-  ephemeral: 'its claim belongs to the pod and is deleted with it, so with every rolling update',
-  hostPath: 'the data stays on the node when the member moves, and members on one node write to the same directory',
+  emptyDir: 'the data is deleted together with the pod, which happens in every rolling update',
+  ephemeral: 'its PVC is deleted together with the pod, which happens in every rolling update',
+  hostPath: 'the data stays on the node when the pod moves, and pods on the same node write to the same directory',
 };
 
 export const dataPathEphemeral: Rule = {
   id: 'data-path-ephemeral',
   severity: 'error',
   scope: 'set',
-  title: 'a well-known data directory is on a claim, not on a volume that ends with the pod or stays with the node',
+  title: 'a well-known data directory is on a PVC, not on an emptyDir, ephemeral or hostPath volume',
   source:
     'kubernetes.io/docs/concepts/storage/ephemeral-volumes: the pod owns the claim; emptyDir is deleted with the pod',
   set: (set, report) => {
@@ -29,8 +29,8 @@ export const dataPathEphemeral: Rule = {
           OUTCOME[source],
         ),
         fix:
-          `declare ${mount.name} in volumeClaimTemplates instead of volumes, before the first apply: the field is immutable; ` +
-          'if the set runs already, copy the data out first, then delete the set and create it again' +
+          `declare ${mount.name} in volumeClaimTemplates instead of volumes. That field is immutable, so ` +
+          'if the StatefulSet is already running, copy the data out first, then delete the StatefulSet and create it again' +
           (set.claims.length > 0 ? `; ${BEFORE_DELETING}` : ''),
       });
     }

@@ -8,7 +8,7 @@ export const fsGroupSet: Rule = {
   id: 'fs-group-set',
   severity: 'warning',
   scope: 'set',
-  title: 'a pod that writes to a claim as non-root sets fsGroup',
+  title: 'a pod that writes to a PVC as a non-root user sets fsGroup',
   source: 'kubernetes.io/docs/tasks/configure-pod-container/security-context: a fresh volume belongs to root',
   set: (set, report) => {
     if (Number.isInteger(map(set.pod.securityContext).fsGroup) || onWindows(set)) return;
@@ -31,10 +31,10 @@ export const fsGroupSet: Rule = {
         object: set.object,
         path: set.podPath('securityContext', 'fsGroup'),
         message: explained(
-          `container ${shown(holder.container.name)} writes to claim ${shown(name)} as non-root without fsGroup`,
-          'a fresh volume belongs to root, so its first write is refused',
+          `container ${shown(holder.container.name)} writes to volume ${shown(name)} as a non-root user without fsGroup`,
+          'a new volume belongs to root, so the container cannot write to it',
         ),
-        fix: 'set securityContext.fsGroup to the group of the server, and fsGroupChangePolicy: OnRootMismatch to keep starts of big volumes fast',
+        fix: 'set securityContext.fsGroup to the group of the server, and fsGroupChangePolicy: OnRootMismatch so that pods with large volumes start quickly',
       });
       return;
     }

@@ -7,7 +7,7 @@ export const mountPathNested: Rule = {
   id: 'mount-path-nested',
   severity: 'warning',
   scope: 'set',
-  title: 'no claim is mounted below the path of another claim',
+  title: 'no PVC is mounted inside another PVC',
   source: 'accepted by 1.28.15 and 1.36.3; the effect follows from the order of mounts',
   set: (set, report) => {
     const claims = claimNames(set);
@@ -23,10 +23,10 @@ export const mountPathNested: Rule = {
           object: set.object,
           path: [...path, 'mountPath'],
           message: explained(
-            `claim ${shown(name)} is mounted at ${shown(at)}, inside claim ${shown(outer.name)} at ${shown(outer.at)}`,
-            'the outer volume is never empty then, and its backup or restore lacks what lies below',
+            `volume ${shown(name)} is mounted at ${shown(at)}, inside volume ${shown(outer.name)} at ${shown(outer.at)}`,
+            'the outer volume is never empty, and its backups do not include the inner volume',
           ),
-          fix: 'mount the two claims side by side, and point the server to both directories',
+          fix: 'mount the two volumes side by side, and configure the server to use both directories',
         });
       }
     }

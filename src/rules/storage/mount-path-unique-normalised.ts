@@ -7,7 +7,7 @@ export const mountPathUniqueNormalised: Rule = {
   id: 'mount-path-unique-normalised',
   severity: 'error',
   scope: 'set',
-  title: 'no two mount paths of a container, written differently, are the same directory',
+  title: 'no two mount paths of a container are different spellings of the same directory',
   source:
     'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3114 compares the texts; run on 1.28.15 and 1.36.3',
   set: (set, report) => {
@@ -24,7 +24,7 @@ export const mountPathUniqueNormalised: Rule = {
           path: [...path, 'mountPath'],
           message: explained(
             `${shown(first)} and ${shown(at)} of container ${shown(holder.container.name)} are the same directory`,
-            'the API server compares the texts and accepts both, and one mount hides the other',
+            'the API server accepts both because the strings differ, and one mount hides the other',
           ),
           fix: 'give each mount a separate directory, or remove one',
         });

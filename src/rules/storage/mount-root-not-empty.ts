@@ -11,7 +11,7 @@ export const mountRootNotEmpty: Rule = {
   id: 'mount-root-not-empty',
   severity: 'warning',
   scope: 'set',
-  title: 'the data of a server that wants an empty directory is below the root of a claim, not the root itself',
+  title: 'a server that needs an empty data directory uses a subdirectory of its volume, not the root',
   source:
     'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/software, each with its source',
   dependsOn: [SETTINGS],
@@ -39,10 +39,10 @@ export const mountRootNotEmpty: Rule = {
           object: set.object,
           path: [...path, 'mountPath'],
           message: explained(
-            `claim ${shown(name)} is mounted at ${variable ?? 'the data directory'} ${directory}`,
-            `a fresh ext4 volume holds lost+found, and ${says}: the first member never starts`,
+            `volume ${shown(name)} is mounted at ${variable ?? 'the data directory'} ${directory}`,
+            `a new ext4 volume contains lost+found, and ${says}, so the first pod never starts`,
           ),
-          fix: `${variable === undefined ? '' : `set the variable ${variable} to ${normalPath(directory)}/${below}, or `}mount with subPath: ${below}; only while there is no data: a member that has some would start without it`,
+          fix: `${variable === undefined ? '' : `set the environment variable ${variable} to ${normalPath(directory)}/${below}, or `}mount with subPath: ${below}; do this only while the volume has no data, because the server would no longer find existing data`,
         });
       }
     }

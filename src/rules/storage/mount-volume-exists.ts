@@ -9,7 +9,7 @@ export const mountVolumeExists: Rule = {
   id: 'mount-volume-exists',
   severity: 'error',
   scope: 'set',
-  title: 'every volume mount and volume device names a pod volume or a claim template',
+  title: 'every volume mount and volume device names a pod volume or a volume claim template',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3098; kubernetes#131761',
   rejected: since(34),
   dependsOn: [`${CLAIM}.metadata.name`, `${POD}.volumes[].name`],
@@ -23,8 +23,8 @@ export const mountVolumeExists: Rule = {
           object: set.object,
           path: [...path, 'name'],
           message: explained(
-            `container ${shown(holder.container.name)} mounts ${shown(mount.name)}, which is neither a volume nor a claim template`,
-            'before 1.34 the API server accepts the set, the controller creates the claims and then cannot create the pod',
+            `container ${shown(holder.container.name)} mounts ${shown(mount.name)}, which is neither a volume nor a volume claim template`,
+            'before 1.34 the API server accepts the StatefulSet, and the controller creates the PVCs but cannot create the pod',
           ),
           ...remedy(name, known),
         });
@@ -34,8 +34,8 @@ export const mountVolumeExists: Rule = {
 };
 
 function remedy(name: string, known: ReadonlySet<unknown>): Pick<Problem, 'fix' | 'correction'> {
-  if (name === '') return { fix: 'name a volume or a claim template' };
-  const add = `add a claim template or a volume named ${name}`;
+  if (name === '') return { fix: 'write the name of a volume or a volume claim template' };
+  const add = `add a volume claim template or a volume named ${name}`;
   // From three letters on, or half the name, a difference is no typo.
   const tooFar = Math.min(3, name.length / 2);
   const apart = (other: string) => distance(name, other, tooFar);

@@ -42,15 +42,15 @@ export const projectedSourcesValid: Rule = {
                 severity: 'warning',
                 rejected: false,
                 message: explained(
-                  `source ${j} of volume ${shown(volume.name)} writes the file ${shown(path)} over that of source ${before.source}`,
-                  'containers read a token where they look for a file, or the other way round',
+                  `source ${j} of volume ${shown(volume.name)} overwrites the file ${shown(path)} of source ${before.source}`,
+                  'containers get a token where they expect the other file, or the other way round',
                 ),
-                fix: 'write another path for one of them',
+                fix: 'use a different path for one of them',
               });
             } else if (before) {
               refused(
-                `writes the file ${shown(path)} that source ${before.source} writes`,
-                'write another path, or project the one that is meant',
+                `writes the file ${shown(path)}, which source ${before.source} also writes`,
+                'use a different path, or remove one of the two',
               );
             } else {
               files.set(path, { isToken, source: j });

@@ -6,7 +6,7 @@ import type { Rule } from '../rule';
 export const pvcNameCollision: Rule = {
   id: 'pvc-name-collision',
   severity: 'error',
-  title: 'no two sets of a namespace make claims of the same name',
+  title: 'no two StatefulSets in a namespace create PVCs with the same name',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_pod_control.go L341: a claim that exists is used',
   all: (all, report) => {
     for (const owners of claimOwners(all).values()) {
@@ -19,10 +19,10 @@ export const pvcNameCollision: Rule = {
           set,
           path: ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'],
           message: explained(
-            `claim template "${claim}" of set "${set.name}" and "${other.claim}" of set "${other.set.name}" both make the claim ${claimName(claim, set.name, Math.max(owner.first, other.first))}`,
-            'both members write to one volume, without an error or event',
+            `volume claim template "${claim}" of StatefulSet "${set.name}" and "${other.claim}" of StatefulSet "${other.set.name}" both create the PVC ${claimName(claim, set.name, Math.max(owner.first, other.first))}`,
+            'both pods write to the same volume, without an error or event',
           ),
-          fix: 'rename one of the claim templates, before the first apply',
+          fix: 'rename one of the volume claim templates before the first apply',
         });
       });
     }

@@ -30,7 +30,7 @@ export const pvcPreexisting: Rule = {
   id: 'pvc-preexisting',
   severity: 'warning',
   scope: 'set',
-  title: 'a PersistentVolumeClaim that a member will take over agrees with the claim template',
+  title: 'a PersistentVolumeClaim that a StatefulSet will reuse matches the volume claim template',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_pod_control.go L362',
   dependsOn: [`${CLAIM}.spec`, 'PersistentVolumeClaim.spec'],
   all: (all, report) => {
@@ -51,10 +51,10 @@ export const pvcPreexisting: Rule = {
         set: owner.set,
         path: differing[0].path,
         message: causing(
-          `${prefix}-${ordinal} is the claim of member ${ordinal} of set "${owner.set.name}", which takes it as it is`,
-          `${differing.map(({ path }) => path[path.length - 1]).join(', ')} of claim template ${shown(owner.claim)} do not apply to it`,
+          `${prefix}-${ordinal} is the PVC of pod ${ordinal} of StatefulSet "${owner.set.name}", which uses it unchanged`,
+          `it does not get the ${differing.map(({ path }) => path[path.length - 1]).join(', ')} of volume claim template ${shown(owner.claim)}`,
         ),
-        fix: `write the same spec as claim template ${owner.claim}, or acknowledge that this member differs`,
+        fix: `write the same spec as in volume claim template ${owner.claim}, or acknowledge that this PVC is different`,
       });
     }
   },

@@ -7,7 +7,7 @@ export const pvcWhenDeletedDelete: Rule = {
   id: 'pvc-when-deleted-delete',
   severity: 'warning',
   scope: 'set',
-  title: 'claims outlive the set',
+  title: 'PVCs are kept when the StatefulSet is deleted',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L246, L307',
   set: (set, report) => {
     if (map(set.spec.persistentVolumeClaimRetentionPolicy).whenDeleted !== 'Delete' || set.claims.length === 0) return;
@@ -16,9 +16,9 @@ export const pvcWhenDeletedDelete: Rule = {
       path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted'],
       message: causing(
         'whenDeleted is Delete',
-        'deleting the set deletes the data of all members, and every change of an immutable field needs the set deleted and created again',
+        'deleting the StatefulSet deletes the data of all pods, and to change any immutable field you have to delete the StatefulSet and create it again',
       ),
-      fix: `whenDeleted: Retain, or acknowledge it and always delete with --cascade=orphan; ${BEFORE_DELETING}`,
+      fix: `write whenDeleted: Retain, or acknowledge this finding and always delete with --cascade=orphan; ${BEFORE_DELETING}`,
       correction: { set: { whenDeleted: 'Retain' } },
     });
   },

@@ -6,7 +6,7 @@ export const pvcWhenScaledDelete: Rule = {
   id: 'pvc-when-scaled-delete',
   severity: 'warning',
   scope: 'set',
-  title: 'claims outlive a scale-down',
+  title: 'PVCs are kept when the StatefulSet is scaled down',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L310',
   set: (set, report) => {
     if (map(set.spec.persistentVolumeClaimRetentionPolicy).whenScaled !== 'Delete' || set.claims.length === 0) return;
@@ -16,9 +16,9 @@ export const pvcWhenScaledDelete: Rule = {
       severity: set.autoscaler ? 'error' : 'warning',
       message: causing(
         'whenScaled is Delete',
-        `every scale-down, a change of ordinals.start or a lost replicas field deletes the data of the members it removes${set.autoscaler ? ', and the HorizontalPodAutoscaler of this set scales it down by itself' : ''}`,
+        `scaling down, changing ordinals.start or dropping the replicas field deletes the data of the pods that are removed${set.autoscaler ? ', and the HorizontalPodAutoscaler scales this StatefulSet down automatically' : ''}`,
       ),
-      fix: 'whenScaled: Retain, and delete the claims of removed members by hand',
+      fix: 'write whenScaled: Retain, and delete the PVCs of removed pods by hand',
     });
   },
 };

@@ -12,7 +12,7 @@ export const sharedClaimInTemplate: Rule = {
   id: 'shared-claim-in-template',
   severity: 'error',
   scope: 'set',
-  title: 'with more than one replica the pod template mounts no PersistentVolumeClaim',
+  title: 'the pod template of a StatefulSet with several replicas does not mount a shared PersistentVolumeClaim',
   source:
     'kubernetes v1.36.3 pkg/controller/volume/attachdetach/reconciler/reconciler.go L396; paperclipinc/openclaw#328',
   set: (set, report) => {
@@ -33,14 +33,14 @@ export const sharedClaimInTemplate: Rule = {
         path: set.podPath('volumes', i, 'persistentVolumeClaim'),
         severity: reads || reached ? 'warning' : 'error',
         message: explained(
-          `all ${members} members mount the one claim ${shown(claim.claimName)}`,
+          `all ${members} pods mount the same PVC ${shown(claim.claimName)}`,
           reached
-            ? 'they write to one directory'
+            ? 'they all write to the same directory'
             : alone
-              ? 'it is ReadWriteOncePod, so one of them starts and the others never do'
-              : 'unless it is ReadWriteMany, members on other nodes never start, and if it is they write to one directory',
+              ? 'it is ReadWriteOncePod, so one pod starts and the others never do'
+              : 'if it is ReadWriteMany they all write to the same directory, and otherwise pods on other nodes never start',
         ),
-        fix: 'declare it in volumeClaimTemplates, so that every member gets its own volume',
+        fix: 'declare it in volumeClaimTemplates, so that every pod gets its own volume',
       });
     });
   },

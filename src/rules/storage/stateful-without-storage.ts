@@ -51,16 +51,19 @@ export const statefulWithoutStorage: Rule = {
         ...at,
         severity: 'error',
         message: causing(
-          `no volumeClaimTemplates, and replicas copy everything from ${master}`,
-          'a master that is replaced starts empty, and then every replica drops its data to be like it',
+          `there are no volumeClaimTemplates, and the replicas copy all their data from ${master}`,
+          'a master that is replaced starts empty, and every replica then drops its own data to match it',
         ),
-        fix: 'add a claim template for the data directory; acknowledge only where all of the data may be lost at once',
+        fix: 'add a volume claim template for the data directory; acknowledge this only if you can afford to lose all data at once',
       });
     }
     report({
       ...at,
-      message: causing('no volumeClaimTemplates', 'members keep their names over a restart and lose what they wrote'),
-      fix: 'add a claim template for the data directory, or acknowledge that the members keep no data',
+      message: causing(
+        'there are no volumeClaimTemplates',
+        'the pods keep their names after a restart but lose what they wrote',
+      ),
+      fix: 'add a volume claim template for the data directory, or acknowledge that the pods store no data',
     });
   },
 };

@@ -6,7 +6,7 @@ export const storageClassBindingMode: Rule = {
   id: 'storage-class-binding-mode',
   severity: 'warning',
   scope: 'set',
-  title: 'the class of a set that is spread over nodes or zones waits for the first consumer',
+  title: 'a StatefulSet that is spread over nodes or zones uses a StorageClass with WaitForFirstConsumer',
   source: 'volume node affinity conflict: kubernetes#91299; aws/karpenter#2971',
   set: (set, report) => {
     if (list(set.pod.topologySpreadConstraints).length === 0 && !map(set.pod.affinity).podAntiAffinity) return;
@@ -18,10 +18,10 @@ export const storageClassBindingMode: Rule = {
         object: set.object,
         path: ['spec', 'volumeClaimTemplates', i, 'spec', 'storageClassName'],
         message: explained(
-          `class ${shown(name)} binds at once (volumeBindingMode ${shown(found.volumeBindingMode ?? 'Immediate')}), before the scheduler chooses a node`,
-          'a volume in the wrong zone leaves its member Pending for ever',
+          `StorageClass ${shown(name)} binds volumes immediately (volumeBindingMode ${shown(found.volumeBindingMode ?? 'Immediate')}), before the scheduler chooses a node`,
+          'a volume in the wrong zone leaves its pod Pending forever',
         ),
-        fix: `set volumeBindingMode: WaitForFirstConsumer in class ${name} (delete and recreate the class), or name one that has it`,
+        fix: `set volumeBindingMode: WaitForFirstConsumer in StorageClass ${name} (you have to delete and recreate it), or use a StorageClass that has this mode`,
       });
     });
   },

@@ -9,7 +9,7 @@ const KEPT = 34;
 export const vctAttributesClassGated: Rule = {
   id: 'vct-attributes-class-gated',
   severity: 'warning',
-  title: 'a claim template does not rely on volumeAttributesClassName before Kubernetes 1.34',
+  title: 'a volume claim template does not rely on volumeAttributesClassName before Kubernetes 1.34',
   source:
     'kubernetes pkg/features/kube_features.go VolumeAttributesClass (off from 1.29, on from 1.34), pkg/api/persistentvolumeclaim/util.go DropDisabledFields',
   set: (set, report, { minor }) => {
@@ -21,10 +21,10 @@ export const vctAttributesClassGated: Rule = {
         object: set.object,
         path: ['spec', 'volumeClaimTemplates', i, 'spec', 'volumeAttributesClassName'],
         message: causing(
-          `claim template ${shown(set.claimNameAt(i))} names the class ${shown(name)}, but the API server of 1.${minor} drops it from every claim without warning unless the feature gate VolumeAttributesClass is on`,
-          'the volumes are as their storage class says',
+          `volume claim template ${shown(set.claimNameAt(i))} has volumeAttributesClassName ${shown(name)}, but Kubernetes 1.${minor} silently drops that field from every PVC unless the feature gate VolumeAttributesClass is on`,
+          'the volumes get only the settings of their StorageClass',
         ),
-        fix: `take it out, or target Kubernetes 1.${KEPT} or later`,
+        fix: `remove the field, or target Kubernetes 1.${KEPT} or later`,
       });
     });
   },

@@ -6,7 +6,7 @@ export const vctDuplicateName: Rule = {
   id: 'vct-duplicate-name',
   severity: 'error',
   scope: 'set',
-  title: 'claim template names are unique in a set',
+  title: 'the volume claim templates of a StatefulSet have unique names',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L393',
   set: (set, report) => {
     const seen = new Set<string>();
@@ -17,10 +17,10 @@ export const vctDuplicateName: Rule = {
           object: set.object,
           path: ['spec', 'volumeClaimTemplates', i, 'metadata', 'name'],
           message: explained(
-            `${shown(name)} names two claim templates`,
-            'the API server accepts both, the controller creates one claim and takes size, class and modes from the last',
+            `two volume claim templates are named ${shown(name)}`,
+            'the API server accepts both, but the controller creates only one PVC, with the size, class and modes of the last template',
           ),
-          fix: 'give each claim template a unique name, before the first apply: they cannot be changed later',
+          fix: 'give each volume claim template a unique name before the first apply, because they cannot be changed later',
         });
       }
       seen.add(name);

@@ -8,7 +8,7 @@ export const vctLabelsStable: Rule = {
   // The set runs as it is: whether the value ever changes is for its author to say.
   severity: 'warning',
   scope: 'set',
-  title: 'labels and annotations of a claim template do not change from release to release',
+  title: 'the labels and annotations of a volume claim template do not change from release to release',
   source: 'run on 1.28.15 and 1.36.3: volumeClaimTemplates are immutable; helm/charts#7803',
   set: (set, report) =>
     set.claims.forEach((claim, i) => {
@@ -18,10 +18,10 @@ export const vctLabelsStable: Rule = {
             object: set.object,
             path: ['spec', 'volumeClaimTemplates', i, 'metadata', field, key],
             message: explained(
-              `claim template ${shown(set.claimNameAt(i))} carries ${key}: ${shown(value)}`,
-              'when a release changes it the API server refuses the whole update, as claim templates cannot be changed',
+              `volume claim template ${shown(set.claimNameAt(i))} has ${key}: ${shown(value)}`,
+              'when a release changes this value, the API server rejects the whole update, because volumeClaimTemplates is immutable',
             ),
-            fix: `remove ${key} from the claim template; the labels of the selector are added to every claim anyway`,
+            fix: `remove ${key} from the volume claim template; every PVC gets the labels of the selector anyway`,
           });
         }
       }

@@ -10,7 +10,8 @@ export const vctMetadataOwner: Rule = {
   id: 'vct-metadata-owner',
   severity: 'error',
   scope: 'set',
-  title: 'a claim template has no ownerReferences, no finalizers and no foreign namespace',
+  title:
+    'a volume claim template has no ownerReferences, no finalizers and no namespace other than that of the StatefulSet',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L390-408',
   dependsOn: [`${CLAIM}.metadata.{finalizers,ownerReferences}`],
   set: (set, report) =>
@@ -20,7 +21,10 @@ export const vctMetadataOwner: Rule = {
         report({
           object: set.object,
           path: ['spec', 'volumeClaimTemplates', i, 'metadata', field],
-          message: explained(`claim template ${shown(set.claimNameAt(i))} has ${field} ${shown(value)}`, outcome),
+          message: explained(
+            `volume claim template ${shown(set.claimNameAt(i))} has ${field} ${shown(value)}`,
+            outcome,
+          ),
           fix: `remove ${field}`,
           severity,
         });
@@ -28,15 +32,15 @@ export const vctMetadataOwner: Rule = {
         at(
           'ownerReferences',
           ownerReferences,
-          'it is copied to every claim, and the garbage collector deletes a claim, with its data, whose owner is gone',
+          'they are copied to every PVC, and when the owner is gone the garbage collector deletes the PVC and its data',
         );
       }
       if (list(finalizers).some((name) => name !== PROTECTION)) {
-        at('finalizers', finalizers, 'it is copied to every claim, which then cannot be deleted');
+        at('finalizers', finalizers, 'they are copied to every PVC, which then cannot be deleted');
       }
       // Without a namespace in the manifest, the one of the apply may be the same.
       if (text(namespace) && set.namespace !== '' && namespace !== set.namespace) {
-        at('namespace', namespace, 'claims are created in the namespace of the set', 'info');
+        at('namespace', namespace, 'PVCs are always created in the namespace of the StatefulSet', 'info');
       }
     }),
 };

@@ -7,7 +7,7 @@ export const vctShadowsVolume: Rule = {
   id: 'vct-shadows-volume',
   severity: 'warning',
   scope: 'set',
-  title: 'no pod volume has the name of a claim template',
+  title: 'no pod volume has the same name as a volume claim template',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L415',
   set: (set, report) => {
     const claims = claimNames(set);
@@ -19,10 +19,10 @@ export const vctShadowsVolume: Rule = {
         // A claim was meant, and a claim it is; a volume of which only the name is written stands for it as well.
         severity: volume.persistentVolumeClaim || Object.keys(volume).length === 1 ? 'info' : 'warning',
         message: explained(
-          `volume ${shown(volume.name)} has the name of a claim template`,
-          'the controller puts the claim in its place, so what the volume holds never reaches a container',
+          `volume ${shown(volume.name)} has the same name as a volume claim template`,
+          'the controller replaces the volume with the PVC, so no container sees the contents of the volume',
         ),
-        fix: `rename the volume (and its mounts), or remove it if the claim template ${volume.name} is meant`,
+        fix: `rename the volume (and its mounts), or remove it if you mean to use the volume claim template ${volume.name}`,
       });
     });
   },

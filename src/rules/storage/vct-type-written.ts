@@ -7,7 +7,7 @@ export const vctTypeWritten: Rule = {
   id: 'vct-type-written',
   severity: 'info',
   scope: 'set',
-  title: 'claim templates have apiVersion and kind, as the API server stores them',
+  title: 'volume claim templates have apiVersion and kind, which the API server otherwise adds',
   source:
     'kubernetes v1.28.15 pkg/apis/apps/v1/conversion.go (Convert_apps_StatefulSetSpec_To_v1_StatefulSetSpec); argoproj/argo-cd#11143',
   set: (set, report) => {
@@ -21,10 +21,10 @@ export const vctTypeWritten: Rule = {
       // The same for every set of a project that leaves them out.
       oneOf: `StatefulSet ${shown(set.name)}`,
       message: explained(
-        `claim template ${shown(set.claimNameAt(i))} has no ${missing.join(' and no ')}`,
-        'the API server adds them, and Argo CD, which compares what is stored with what is written, shows the set as OutOfSync for ever',
+        `volume claim template ${shown(set.claimNameAt(i))} has no ${missing.join(' and no ')}`,
+        'the API server adds them, so the live object differs from the manifest and Argo CD always shows the StatefulSet as OutOfSync',
       ),
-      fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; this is safe on a running set',
+      fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; this is safe on a running StatefulSet',
     });
   },
 };

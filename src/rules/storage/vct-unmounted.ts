@@ -8,7 +8,7 @@ export const vctUnmounted: Rule = {
   id: 'vct-unmounted',
   severity: 'warning',
   scope: 'set',
-  title: 'some container mounts every claim template',
+  title: 'every volume claim template is mounted by a container',
   source:
     'k8s.io/api apps/v1 types.go, comment on volumeClaimTemplates: "must have at least one matching (by name) volumeMount"',
   dependsOn: [`${CONTAINER}.{volumeMounts,volumeDevices}[].name`],
@@ -23,10 +23,10 @@ export const vctUnmounted: Rule = {
         object: set.object,
         path: ['spec', 'volumeClaimTemplates', i, 'metadata', 'name'],
         message: explained(
-          `no container mounts claim template ${shown(name)}`,
-          'every member gets the volume (billed, and tied to its zone) and writes its data to the container layer, which a restart discards',
+          `no container mounts volume claim template ${shown(name)}`,
+          'every pod gets a volume that costs money and ties it to a zone, but writes its data to the container file system, which is lost on a restart',
         ),
-        fix: `mount ${name} at the data directory in volumeMounts, after copying out what a running member has there, or remove the claim template before the first apply: the field is immutable`,
+        fix: `mount ${name} at the data directory in volumeMounts (first copy out any data that running pods have there), or remove the volume claim template before the first apply, because the field is immutable`,
       });
     });
   },

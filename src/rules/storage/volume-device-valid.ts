@@ -8,7 +8,7 @@ export const volumeDeviceValid: Rule = {
   id: 'volume-device-valid',
   severity: 'error',
   scope: 'set',
-  title: 'volume devices refer to claims, with names and absolute paths that are unique in the container',
+  title: 'volume devices refer to PVCs, and have names and absolute paths that are unique in the container',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2748 (ValidateVolumeDevices), pkg/kubelet/kubelet_pods.go L116; run of v1.28.15 and v1.36.3',
   rejected: since(34),
@@ -34,34 +34,38 @@ export const volumeDeviceValid: Rule = {
           });
         const path = text(devicePath) ?? '';
         if (path === '') {
-          at('devicePath', 'a device has no devicePath', 'write where the device appears, for example /dev/xvda');
+          at(
+            'devicePath',
+            'a device has no devicePath',
+            'write the path of the device in the container, for example /dev/xvda',
+          );
         } else if (path.split('/').includes('..')) {
-          at('devicePath', `devicePath ${shown(path)} goes up by ".."`, 'write the path without ".."');
+          at('devicePath', `devicePath ${shown(path)} contains ".."`, 'write the path without ".."');
         }
         // The API server takes it, the kubelet does not.
         else if (!path.startsWith('/')) {
-          at('devicePath', `devicePath ${shown(path)} is not absolute`, `write /${path}, the full path`, false);
+          at('devicePath', `devicePath ${shown(path)} is not absolute`, `write the full path, /${path}`, false);
         }
         if (path !== '' && paths.has(path)) {
           at(
             'devicePath',
-            `${shown(path)} is the path of an earlier device or of a mount`,
+            `${shown(path)} is already the path of another device or of a mount`,
             'give every device and mount a unique path',
           );
         }
         if (name && names.has(name)) {
           at(
             'name',
-            `the volume ${shown(name)} is used by an earlier device or by a mount`,
-            'use a volume once, as a device or as a file system',
+            `the volume ${shown(name)} is already used by another device or by a mount`,
+            'use each volume once, either as a device or as a file system',
           );
         }
         foreign ??= withoutClaim(set);
         if (foreign.has(name)) {
           at(
             'name',
-            `the volume ${shown(name)} is neither a claim nor ephemeral, so it has no device`,
-            'use a claim template with volumeMode: Block, or mount the volume by volumeMounts',
+            `the volume ${shown(name)} is neither a PVC nor an ephemeral volume, so it cannot be used as a device`,
+            'use a volume claim template with volumeMode: Block, or list the volume in volumeMounts',
           );
         }
         paths.add(path);

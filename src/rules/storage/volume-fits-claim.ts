@@ -25,7 +25,7 @@ const CLAIM_NAME = /^(.*)-(?:0|[1-9]\d*)$/;
 export const volumeFitsClaim: Rule = {
   id: 'volume-fits-claim',
   severity: 'warning',
-  title: 'a PersistentVolume that is made by hand for a claim is large enough, and has the requested modes',
+  title: 'a PersistentVolume that you create for a PVC is large enough and has the requested modes',
   source:
     'kubernetes v1.28.15 staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go L185 (FindMatchingVolume)',
   dependsOn: [`${CLAIM}.spec`],
@@ -57,10 +57,10 @@ export const volumeFitsClaim: Rule = {
         // Another volume that fits may be in the cluster.
         outside: true,
         message: causing(
-          `PersistentVolume ${shown(map(volume.metadata).name)} ${fault.has}, and ${claimant.name} asks for ${fault.asked}`,
-          'it is never bound to it, and a claim without a volume stays Pending, and so does its pod',
+          `PersistentVolume ${shown(map(volume.metadata).name)} ${fault.has}, but ${claimant.name} requests ${fault.asked}`,
+          'the two are never bound, and a PVC without a volume stays Pending, as does its pod',
         ),
-        fix: `${fault.fix}, or ask for what the volume has before the first apply`,
+        fix: `${fault.fix}, or change the request to match the volume before the first apply`,
         correction: fault.correction,
       });
     }
@@ -106,7 +106,7 @@ function claimants(all: ObjectSet): ReadonlyMap<string, readonly Claimant[]> {
 }
 
 function ofTemplate(set: SetView, claim: Json, name: string): Claimant {
-  return { set, claim, name: `claim template ${shown(name)} of StatefulSet ${shown(set.name)}` };
+  return { set, claim, name: `volume claim template ${shown(name)} of StatefulSet ${shown(set.name)}` };
 }
 
 /** The set whose member has a claim of this name. */
@@ -141,7 +141,7 @@ function faultOf(volume: Json, claim: Json): Fault | undefined {
       path: ['spec', 'capacity', 'storage'],
       has: `has ${shown(size)}`,
       asked: shown(wanted),
-      fix: `make the volume at least ${String(wanted)} large`,
+      fix: `give the volume a capacity of at least ${String(wanted)}`,
     };
   }
   const closed = list(asks.accessModes).find((mode) => !list(has.accessModes).includes(mode));

@@ -21,7 +21,7 @@ export const volumeNameUnique: Rule = {
         report({
           object: set.object,
           path: set.podPath('volumes', i, 'name'),
-          message: explained(`${shown(name)} names two volumes`, 'the pod cannot be created'),
+          message: explained(`two volumes are named ${shown(name)}`, 'the pod cannot be created'),
           fix: 'rename one of the volumes and its mounts, or remove it',
         });
       }

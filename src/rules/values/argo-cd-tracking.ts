@@ -3,4 +3,4 @@ export const TRACKING =
   "kubectl -n argocd get configmap argocd-cm -o jsonpath='{.data.application\\.resourceTrackingMethod}'";
 
 /** What must hold before a set is deleted to be made again. */
-export const BEFORE_DELETING = `where Argo CD tracks by label, that deletes the claims with the data: look first, ${TRACKING} must say annotation`;
+export const BEFORE_DELETING = `if Argo CD tracks resources by label, deleting the StatefulSet also deletes the PVCs and their data, so first check that ${TRACKING} prints annotation`;

@@ -24,7 +24,7 @@ export function labelKeysFault(term: Json, labels: Record<string, unknown>, unre
     return {
       field,
       message: `${field} is set without a labelSelector`,
-      fix: 'write the labelSelector of the pods that count',
+      fix: 'add a labelSelector for the pods to count',
     };
   }
   const both = keys.find((key) => others.includes(key));
@@ -32,7 +32,7 @@ export function labelKeysFault(term: Json, labels: Record<string, unknown>, unre
     return {
       field,
       message: `matchLabelKeys and mismatchLabelKeys both have ${shown(both)}`,
-      fix: 'write the key in one of them',
+      fix: 'keep the key in only one of them',
     };
   }
   const known = new Set(Object.keys(map(map(labelSelector).matchLabels)));
@@ -45,7 +45,7 @@ export function labelKeysFault(term: Json, labels: Record<string, unknown>, unre
     return {
       field,
       message: `matchLabelKeys and labelSelector both have ${shown(twice)}`,
-      fix: 'write the key in one of them',
+      fix: 'keep the key in only one of them',
     };
   }
   const added = (key: string) => unread || key in labels || CONTROLLER_LABELS.includes(key);
@@ -53,7 +53,7 @@ export function labelKeysFault(term: Json, labels: Record<string, unknown>, unre
   if (selected === undefined) return undefined;
   return {
     field,
-    message: `matchLabelKeys has ${shown(selected)}, which the labelSelector has as well, or which appears there twice`,
+    message: `matchLabelKeys has ${shown(selected)} twice, or the labelSelector has it as well`,
     fix: 'write the key once',
     onlyPods: true,
   };

@@ -53,7 +53,7 @@ export function badLabels(labels: unknown): BadEntry[] {
     } else if (typeof value === 'string' ? !isLabelValue(value) : value !== null) {
       bad.push({
         key,
-        problem: `label ${key} has the value ${shown(value)}, which is not ${typeof value === 'string' ? 'a label value' : 'text'}`,
+        problem: `label ${key} has the value ${shown(value)}, which is not ${typeof value === 'string' ? 'a valid label value' : 'a string'}`,
       });
     }
   }
@@ -71,12 +71,12 @@ export function badAnnotations(annotations: unknown): BadAnnotation[] {
       ? []
       : {
           at: [key],
-          problem: `annotation ${key} has the value ${shown(value)}, which is not text`,
+          problem: `annotation ${key} has the value ${shown(value)}, which is not a string`,
           fix: ANNOTATION_FIX,
         };
   });
   return isTooLong(entries)
-    ? [...bad, { at: [], problem: `the annotations have more than ${MOST_ANNOTATIONS} bytes together`, fix: SIZE_FIX }]
+    ? [...bad, { at: [], problem: `the annotations have more than ${MOST_ANNOTATIONS} bytes in total`, fix: SIZE_FIX }]
     : bad;
 }
 
@@ -89,12 +89,12 @@ function isTooLong(entries: ReadonlyArray<readonly [string, unknown]>): boolean 
 
 /** How to write a label right. */
 export const LABEL_FIX =
-  'write the key as name or prefix/name and the value as quoted text of at most 63 letters, digits, "-", "_" and ".", ' +
+  'write the key as name or prefix/name and the value as a quoted string of at most 63 letters, digits, "-", "_" and ".", ' +
   'with a letter or digit at both ends';
 
 /** How to write an annotation right. */
 const ANNOTATION_FIX =
-  'write the key as name or prefix/name (name: at most 63 letters, digits, "-", "_" and ".") and the value as quoted text';
+  'write the key as name or prefix/name (name: at most 63 letters, digits, "-", "_" and ".") and the value as a quoted string';
 
 /** What the API server takes of all annotations. */
-const SIZE_FIX = `keep the keys and values of all annotations within ${MOST_ANNOTATIONS} bytes; what is long belongs in a ConfigMap`;
+const SIZE_FIX = `keep the keys and values of all annotations within ${MOST_ANNOTATIONS} bytes; put long values in a ConfigMap`;

@@ -34,9 +34,9 @@ export function holder(
       if (!isName(name)) {
         fault(
           at,
-          `${of} asks for ${shown(name)}, which is not a resource that it can have`,
+          `${of} asks for ${shown(name)}, which is not a valid resource here`,
           name === 'storage'
-            ? 'write ephemeral-storage, or ask for storage in a volumeClaimTemplate'
+            ? 'write ephemeral-storage, or request storage in volumeClaimTemplates'
             : 'write cpu, memory, ephemeral-storage, hugepages-<size>, or a resource with a prefix such as nvidia.com/gpu',
         );
         continue;
@@ -47,15 +47,15 @@ export function holder(
           at,
           `${of}: ${name} ${shown(value)} ${bad}`,
           isHugepages(name)
-            ? 'write as many whole pages, for example hugepages-2Mi: 64Mi'
-            : 'write a whole number: a device is given as a whole',
+            ? 'write a multiple of the page size, for example hugepages-2Mi: 64Mi'
+            : 'write a whole number, because a device cannot be split',
         );
       }
       if (field === 'requests' && !isShareable(name)) unequal(name, value, map(limits)[name], at, of, fault);
     }
   }
   if (pages && !shares) {
-    fault(path, `${of} asks for hugepages, and for neither cpu nor memory`, 'ask for memory as well');
+    fault(path, `${of} asks for hugepages, but for neither cpu nor memory`, 'ask for memory as well');
   }
 }
 
@@ -65,7 +65,7 @@ function unequal(name: string, request: unknown, limit: unknown, at: FieldPath, 
     fault(
       at,
       `${of} requests ${name} without a limit`,
-      `write limits: { ${name}: ${shown(request)} }, and no request: it follows the limit`,
+      `write limits: { ${name}: ${shown(request)} } and leave out the request, which defaults to the limit`,
     );
     return;
   }
@@ -73,8 +73,8 @@ function unequal(name: string, request: unknown, limit: unknown, at: FieldPath, 
   if (asked !== undefined && most !== undefined && asked < most) {
     fault(
       at,
-      `${of} requests ${shown(request)} of ${name} with a limit of ${shown(limit)}: this resource cannot be overcommitted`,
-      `write the limit alone: ${name}: ${shown(limit)}`,
+      `${of} requests ${shown(request)} of ${name} with a limit of ${shown(limit)}, but this resource cannot be overcommitted`,
+      `write only the limit: ${name}: ${shown(limit)}`,
     );
   }
 }

@@ -28,7 +28,11 @@ export function selectorFaults(selector: unknown): SelectorFault[] {
 export function labelFaults(labels: unknown): SelectorFault[] {
   return badLabels(labels)
     .filter(({ key }) => typeof map(labels)[key] === 'string' || !isQualifiedName(key))
-    .map(({ key, problem }) => ({ path: [key], message: problem, fix: 'write the label as the pods carry it' }));
+    .map(({ key, problem }) => ({
+      path: [key],
+      message: problem,
+      fix: 'write the label exactly as it is on the pods',
+    }));
 }
 
 function expressionFaults({ key, operator, values }: Record<string, unknown>): SelectorFault[] {
@@ -36,7 +40,7 @@ function expressionFaults({ key, operator, values }: Record<string, unknown>): S
   const fault = (field: string | readonly (string | number)[], message: string, fix: string) =>
     faults.push({ path: [field].flat(), message, fix });
   if (!isQualifiedName(text(key) ?? '')) {
-    fault('key', `key ${shown(key)} is not a label key`, 'write the key of a label of the pods');
+    fault('key', `key ${shown(key)} is not a valid label key`, 'write the key of a label of the pods');
   }
   if (LISTED.includes(String(operator))) {
     if (list(values).length === 0) {
@@ -44,7 +48,11 @@ function expressionFaults({ key, operator, values }: Record<string, unknown>): S
     }
     list(values).forEach((value, i) => {
       if (typeof value === 'string' && !isLabelValue(value)) {
-        fault(['values', i], `${shown(value)} is not a label value`, 'write the value as the pods carry it');
+        fault(
+          ['values', i],
+          `${shown(value)} is not a valid label value`,
+          'write the value exactly as it is on the pods',
+        );
       }
     });
   } else if (BARE.includes(String(operator))) {
@@ -56,7 +64,7 @@ function expressionFaults({ key, operator, values }: Record<string, unknown>): S
       );
     }
   } else {
-    fault('operator', `operator ${shown(operator)} is none of In, NotIn, Exists and DoesNotExist`, 'write one of them');
+    fault('operator', `operator ${shown(operator)} is not In, NotIn, Exists or DoesNotExist`, 'write one of them');
   }
   return faults;
 }

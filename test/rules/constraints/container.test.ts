@@ -51,7 +51,7 @@ describe('container-image-present', () => {
         },
         36,
       ),
-    ).toMatchObject([{ fix: 'image: web:1', acknowledgeable: true }]);
+    ).toMatchObject([{ fix: 'write image: web:1', acknowledgeable: true }]);
   });
 
   test('fails an init container without an image', () => {
@@ -287,7 +287,7 @@ describe('env-source-valid', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'variable "A" asks for the field "metadata.ordinal", which the downward API does not expose; the pod cannot be created',
+      'environment variable "A" asks for the field "metadata.ordinal", which the downward API does not expose; the pod cannot be created',
     );
     expect(env({ name: 'A', valueFrom: { fieldRef: { fieldPath: 'spec.hostname' } } }, 34)).toMatchObject([
       { acknowledgeable: false },
@@ -296,7 +296,7 @@ describe('env-source-valid', () => {
 
   test('fails a value beside a source, two sources, and none', () => {
     expect(env({ name: 'A', value: 'x', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } })).toMatchObject([
-      { message: expect.stringContaining('has a value and valueFrom') },
+      { message: expect.stringContaining('has both value and valueFrom') },
     ]);
     expect(from({ fieldRef: { fieldPath: 'metadata.name' }, secretKeyRef: { name: 'a', key: 'b' } })).toMatchObject([
       { message: expect.stringContaining('has the sources fieldRef and secretKeyRef') },
@@ -391,7 +391,7 @@ describe('lifecycle-valid', () => {
       'postStart of container "web" has no known handler (sleep); the pod cannot be created',
     ]);
     expect(sleep(31, 36)).toEqual([
-      'postStart of container "web" sleeps 31 seconds, more than the 30 that the pod has to stop; the pod cannot be created',
+      'postStart of container "web" sleeps 31 seconds, more than the 30 seconds that the pod has to stop; the pod cannot be created',
     ]);
     expect(sleep(30, 36)).toEqual([]);
   });
@@ -554,7 +554,7 @@ describe('quantity-valid', () => {
   test('says what is wrong, in which container, and then what comes of it', () => {
     const said = (value: any) => afterChange(quantityValid, resources(value)).map(({ message }) => message);
     expect(said({ limits: { cpu: 'two' } })).toEqual([
-      'cpu "two" is not a quantity in container "web": the set cannot be applied',
+      'cpu "two" is not a quantity in container "web": the StatefulSet cannot be applied',
     ]);
     expect(said({ limits: { cpu: '-1' } })).toEqual([
       'cpu "-1" is negative in container "web": the pod cannot be created',
@@ -744,7 +744,7 @@ describe('sidecar-min-version', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'restartPolicy "Always" is set on container "proxy"; Kubernetes 1.28 drops the field without warning, so the pod waits for this container to end and never gets past it',
+      'restartPolicy "Always" is set on container "proxy"; Kubernetes 1.28 silently drops the field, so the pod waits forever for this container to exit',
     );
   });
 
@@ -756,7 +756,9 @@ describe('sidecar-min-version', () => {
           expect.objectContaining({
             severity: 'error',
             acknowledgeable: true,
-            message: expect.stringContaining('takes Always only before 1.34, and the pod cannot be created'),
+            message: expect.stringContaining(
+              'before 1.34 an init container accepts only Always, so the pod cannot be created',
+            ),
           }),
         ]),
       );
@@ -768,7 +770,7 @@ describe('sidecar-min-version', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'warning', acknowledgeable: true });
     expect(finding.message).toBe(
-      `restartPolicy "Never" is set on container "proxy"; Kubernetes 1.${minor} drops the field without warning, and the container is an init container like others`,
+      `restartPolicy "Never" is set on container "proxy"; Kubernetes 1.${minor} silently drops the field, so this is an ordinary init container`,
     );
   });
 

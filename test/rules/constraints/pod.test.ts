@@ -179,7 +179,7 @@ describe('pod-os-valid', () => {
   });
 
   test('the fix names what to take out', () => {
-    expect(of({ ...WINDOWS, hostPID: true })).toMatchObject([{ fix: 'remove hostPID, or take os.name out' }]);
+    expect(of({ ...WINDOWS, hostPID: true })).toMatchObject([{ fix: 'remove hostPID or os.name' }]);
   });
 
   test('a field that the version drops is accepted', () => {
@@ -246,7 +246,9 @@ describe('pod-security-ids', () => {
       pod.securityContext.supplementalGroups = [-5];
     });
     expect(finding).toMatchObject({ ruleId: 'pod-security-ids', severity: 'error', acknowledgeable: true });
-    expect(finding.message).toBe('supplementalGroups is -5; an id is 0 to 2147483647, and the pod cannot be created');
+    expect(finding.message).toBe(
+      'supplementalGroups is -5; an id must be from 0 to 2147483647, so the pod cannot be created',
+    );
   });
 
   test('fails supplemental groups that are no number, and leaves single ids of that kind to the rule about numbers', () => {
@@ -340,9 +342,9 @@ describe('spread-valid', () => {
 
   test.each([
     [{ topologyKey: '' }, '[0].topologyKey', 'topologyKey is empty; the pod cannot be created'],
-    [{ maxSkew: 0 }, '[0].maxSkew', 'maxSkew is 0, not a whole number from 1 on; the pod cannot be created'],
+    [{ maxSkew: 0 }, '[0].maxSkew', 'maxSkew is 0, not a whole number of 1 or more; the pod cannot be created'],
     [{ maxSkew: undefined }, '[0].maxSkew', 'maxSkew is not set; the pod cannot be created'],
-    [{ maxSkew: 1.5 }, '[0].maxSkew', 'maxSkew is 1.5, not a whole number from 1 on; the pod cannot be created'],
+    [{ maxSkew: 1.5 }, '[0].maxSkew', 'maxSkew is 1.5, not a whole number of 1 or more; the pod cannot be created'],
     [
       { whenUnsatisfiable: 'Maybe' },
       '[0].whenUnsatisfiable',
@@ -356,7 +358,7 @@ describe('spread-valid', () => {
     [
       { minDomains: 0, whenUnsatisfiable: 'DoNotSchedule' },
       '[0].minDomains',
-      'minDomains is 0, not a whole number from 1 on; the pod cannot be created',
+      'minDomains is 0, not a whole number of 1 or more; the pod cannot be created',
     ],
     [
       { nodeAffinityPolicy: 'honor' },
@@ -371,7 +373,7 @@ describe('spread-valid', () => {
     expect(spread({}, { maxSkew: 2 })).toEqual([
       [
         '[1]',
-        'a constraint with topologyKey "kubernetes.io/hostname" and whenUnsatisfiable "ScheduleAnyway" is listed before; the pod cannot be created',
+        'a constraint with topologyKey "kubernetes.io/hostname" and whenUnsatisfiable "ScheduleAnyway" is listed twice; the pod cannot be created',
       ],
     ]);
   });
@@ -441,7 +443,7 @@ describe('template-hostname-override', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'hostnameOverride "db"; every pod sees this one host name without a domain, so none can tell its ordinal',
+      'hostnameOverride is "db"; every pod gets this same host name, without a domain, so no pod can find its ordinal in it',
     );
   });
 
@@ -583,7 +585,7 @@ describe('template-pod-valid', () => {
     [
       { nodeSelector: { disk: 'x y' } },
       'nodeSelector.disk',
-      'nodeSelector: label disk has the value "x y", which is not a label value',
+      'nodeSelector: label disk has the value "x y", which is not a valid label value',
     ],
     [{ priorityClassName: 'Bad Name' }, 'priorityClassName', 'priorityClassName "Bad Name" is not a valid object name'],
     [{ runtimeClassName: 'A_B' }, 'runtimeClassName', 'runtimeClassName "A_B" is not a valid object name'],

@@ -26,7 +26,7 @@ describe('cluster-ip-none-case', () => {
     ).toEqual([]);
   });
 
-  test.each(['none', 'NONE'])('fails clusterIP %s, which the API server refuses', (clusterIP) => {
+  test.each(['none', 'NONE'])('fails clusterIP %s, which the API server rejects', (clusterIP) => {
     const [finding, ...others] = afterChange(clusterIpNoneCase, ({ service }) => {
       service.spec.clusterIP = clusterIP;
     });
@@ -85,7 +85,7 @@ describe('headless-ineffective-fields', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      `${name} ${JSON.stringify(value)} on a headless Service; clients connect to the pods directly, so it does nothing`,
+      `${name} ${JSON.stringify(value)} is set on a headless Service; clients connect to the pods directly, so it has no effect`,
     );
   });
 
@@ -137,7 +137,7 @@ describe('headless-type-clusterip', () => {
   });
 
   test.each(['NodePort', 'LoadBalancer'])(
-    'fails a headless Service of type %s, which the API server refuses',
+    'fails a headless Service of type %s, which the API server rejects',
     (type) => {
       const [finding, ...others] = afterChange(headlessTypeClusterip, ({ service }) => {
         service.spec.type = type;
@@ -150,9 +150,9 @@ describe('headless-type-clusterip', () => {
         acknowledgeable: false,
       });
       expect(finding.message).toBe(
-        `type "${type}" with clusterIP "None"; the API server refuses the Service, so the pods run without names`,
+        `type is "${type}", but clusterIP is "None"; the API server rejects the Service, so the pods have no DNS names`,
       );
-      expect(finding.fix).toBe(`set type: ClusterIP here, and expose clients through a second Service of type ${type}`);
+      expect(finding.fix).toBe(`set type: ClusterIP here, and add a second Service of type ${type} for clients`);
     },
   );
 
@@ -185,12 +185,12 @@ describe('service-ip-families', () => {
   });
 
   test.each([
-    [{ ipFamilies: ['IPv4', 'IPv4'] }, 'spec.ipFamilies[1]', 'ipFamilies holds "IPv4" twice'],
-    [{ ipFamilies: ['ipv4'] }, 'spec.ipFamilies[0]', 'ipFamilies holds "ipv4"'],
+    [{ ipFamilies: ['IPv4', 'IPv4'] }, 'spec.ipFamilies[1]', 'ipFamilies contains "IPv4" twice'],
+    [{ ipFamilies: ['ipv4'] }, 'spec.ipFamilies[0]', 'ipFamilies contains "ipv4"'],
     [
       { ipFamilies: ['IPv4', 'IPv6', 'IPv4'], ipFamilyPolicy: 'PreferDualStack' },
       'spec.ipFamilies[2]',
-      'ipFamilies holds "IPv4" twice',
+      'ipFamilies contains "IPv4" twice',
     ],
     [
       { ipFamilies: ['IPv4', 'IPv6'], ipFamilyPolicy: 'SingleStack' },
@@ -210,7 +210,7 @@ describe('service-ip-families', () => {
     ],
   ])('fails %j, which nothing can acknowledge', (spec, path, message) => {
     expect(headless(spec)).toMatchObject([
-      { severity: 'error', path, message: `${message}; the API server refuses the Service`, acknowledgeable: false },
+      { severity: 'error', path, message: `${message}; the API server rejects the Service`, acknowledgeable: false },
     ]);
   });
 });
@@ -236,7 +236,9 @@ describe('service-multiport-names', () => {
       kind: 'Service',
       acknowledgeable: false,
     });
-    expect(found[0].message).toBe('port 80 is one of 2 and has no name; the API server refuses the Service');
+    expect(found[0].message).toBe(
+      'port 80 has no name, but the Service has 2 ports; the API server rejects the Service',
+    );
   });
 
   test('fails the same name twice', () => {
@@ -279,7 +281,9 @@ describe('service-name-dns1035', () => {
       kind: 'Service',
       acknowledgeable: false,
     });
-    expect(finding.message).toContain('"0web" starts with a digit, which a Service name cannot before Kubernetes 1.36');
+    expect(finding.message).toContain(
+      '"0web" starts with a digit, which is not allowed in a Service name before Kubernetes 1.36',
+    );
     expect(named('0web', 36)).toEqual([]);
   });
 
@@ -332,7 +336,7 @@ describe('service-name-dns1035', () => {
 
   test('the message says what the name is for', () => {
     const [governing] = named('0web', 28);
-    expect(governing.message).toContain('so the pods run without names');
+    expect(governing.message).toContain('so the pods have no DNS names');
     const long = 'w'.repeat(52);
     const found = afterChange(serviceNameDns1035, ({ set, objects }) => {
       set.metadata.name = long;
@@ -345,10 +349,10 @@ describe('service-name-dns1035', () => {
     });
     expect(found.map(({ message, fix }) => [message.slice(-150), fix])).toEqual([
       [
-        'has 64 characters, a DNS label is limited to 63; the API server refuses the Service while it accepts the StatefulSet, so members that know each other by this name never meet'.slice(
+        'has 64 characters, but a DNS label can have at most 63; the API server rejects the Service but accepts the StatefulSet, so members that use this name cannot reach each other'.slice(
           -150,
         ),
-        'use a name that starts with a letter and has at most 63 lower-case letters, digits and inner hyphens; it comes from that of the StatefulSet',
+        'use a name that starts with a letter and has at most 63 lower-case letters, digits and inner hyphens; this name is derived from the name of the StatefulSet',
       ],
     ]);
   });
@@ -387,7 +391,7 @@ describe('service-name-label', () => {
       path: 'spec.serviceName',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('"web.prod.svc.cluster.local" has dots, a DNS label has none');
+    expect(finding.message).toContain('"web.prod.svc.cluster.local" contains dots, which a DNS label cannot');
     expect(finding.fix).toContain('for example "web"');
     expect(fqdn(33)).toMatchObject([{ acknowledgeable: false }]);
   });
@@ -524,10 +528,10 @@ describe('service-type-fields', () => {
     ],
     [{ sessionAffinity: 'clientip' }, 'spec.sessionAffinity', 'sessionAffinity is "clientip"'],
     [{ internalTrafficPolicy: 'local' }, 'spec.internalTrafficPolicy', 'internalTrafficPolicy is "local"'],
-    [{ ports: [] }, 'spec.ports', 'there are no ports, which only a headless Service can do without'],
+    [{ ports: [] }, 'spec.ports', 'the Service has no ports, which is only allowed for a headless Service'],
   ])('fails %j, which nothing can acknowledge', (spec, path, message) => {
     expect(client(spec)).toMatchObject([
-      { severity: 'error', path, message: `${message}; the API server refuses the Service`, acknowledgeable: false },
+      { severity: 'error', path, message: `${message}; the API server rejects the Service`, acknowledgeable: false },
     ]);
   });
 
@@ -535,17 +539,17 @@ describe('service-type-fields', () => {
     [
       { type: 'NodePort', ports: [{ port: 80, nodePort: 8080 }] },
       'spec.ports[0].nodePort',
-      'nodePort 8080 lies outside 30000-32767',
+      'nodePort 8080 is outside 30000-32767',
     ],
     [
       { type: 'LoadBalancer', ports: [{ port: 80 }, { name: 'b', port: 81, nodePort: 32768 }] },
       'spec.ports[1].nodePort',
-      'nodePort 32768 lies outside 30000-32767',
+      'nodePort 32768 is outside 30000-32767',
     ],
     [
       { type: 'LoadBalancer', externalTrafficPolicy: 'Local', healthCheckNodePort: 80 },
       'spec.healthCheckNodePort',
-      'healthCheckNodePort 80 lies outside 30000-32767',
+      'healthCheckNodePort 80 is outside 30000-32767',
     ],
   ])('fails %j, which a cluster with another range of node ports can take', (spec, path, message) => {
     expect(client(spec)).toMatchObject([
@@ -553,7 +557,7 @@ describe('service-type-fields', () => {
         severity: 'error',
         path,
         acknowledgeable: true,
-        message: `${message}, so the API server refuses the Service unless its --service-node-port-range differs`,
+        message: `${message}, so the API server rejects the Service unless its --service-node-port-range differs`,
       },
     ]);
   });

@@ -67,14 +67,14 @@ describe('annotation-keys-valid', () => {
       },
       'spec.template.metadata.annotations',
     ],
-  ])('fails annotations of %s that have more than 262144 bytes together, keys and values', (_, write, path) => {
+  ])('fails annotations of %s that have more than 262144 bytes in total, keys and values', (_, write, path) => {
     const told = (annotations: object) => afterChange(annotationKeysValid, (s) => write(s, annotations));
     expect(told({ a: 'x'.repeat(262142), b: '' })).toEqual([]);
     expect(told({ a: 'x'.repeat(131070), b: 'x'.repeat(131073) })).toMatchObject([
       {
         path,
         acknowledgeable: false,
-        message: 'the annotations have more than 262144 bytes together; the API server refuses the set',
+        message: 'the annotations have more than 262144 bytes in total; the API server rejects the StatefulSet',
       },
     ]);
     // Bytes count, and not letters.
@@ -106,7 +106,7 @@ describe('max-unavailable-valid', () => {
   test('says what to write instead', () => {
     const [{ message, fix }] = given(0);
     expect(message).toBe(
-      'maxUnavailable is 0; an API server with the feature gate MaxUnavailableStatefulSet refuses the set, one without it drops the field',
+      'maxUnavailable is 0; the API server rejects the StatefulSet if the feature gate MaxUnavailableStatefulSet is on, and otherwise drops the field',
     );
     expect(fix).toContain('type: OnDelete');
   });
@@ -125,7 +125,7 @@ describe('max-unavailable-valid', () => {
         minor,
       );
     expect([36, 37].map((minor) => at(minor)[0].acknowledgeable)).toEqual([true, false]);
-    expect(at(37)[0].message).toBe('maxUnavailable is 0; the API server refuses the set');
+    expect(at(37)[0].message).toBe('maxUnavailable is 0; the API server rejects the StatefulSet');
   });
 });
 
@@ -140,7 +140,7 @@ describe('min-ready-seconds-nonnegative', () => {
     });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.minReadySeconds', acknowledgeable: false });
-    expect(finding.message).toBe('minReadySeconds is -1; the API server refuses a negative number');
+    expect(finding.message).toBe('minReadySeconds is -1; the API server rejects a negative number');
   });
 
   test('0 and 10 pass', () => {
@@ -181,7 +181,7 @@ describe('ordinals-nonnegative', () => {
       path: 'spec.replicas',
       acknowledgeable: false,
     });
-    expect(finding.message).toBe('replicas is -1; the API server refuses a negative number');
+    expect(finding.message).toBe('replicas is -1; the API server rejects a negative number');
   });
 
   test('fails a negative first ordinal', () => {
@@ -222,7 +222,7 @@ describe('pdb-api-version', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toContain(
-      'apiVersion is "policy/v1beta1"; no API server from 1.25 on knows that kind there',
+      'apiVersion is "policy/v1beta1"; Kubernetes 1.25 and later serve PodDisruptionBudgets only as policy/v1',
     );
   });
 
@@ -255,7 +255,7 @@ describe('pdb-one-field', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      'minAvailable is 0 and maxUnavailable is 1; the API server refuses a budget with both',
+      'minAvailable is 0 and maxUnavailable is 1; the API server rejects a PodDisruptionBudget with both',
     );
   });
 
@@ -285,7 +285,7 @@ describe('pdb-unhealthy-policy-value', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      'unhealthyPodEvictionPolicy is "Always"; the API server refuses every value but IfHealthyBudget and AlwaysAllow',
+      'unhealthyPodEvictionPolicy is "Always"; the API server accepts only IfHealthyBudget and AlwaysAllow',
     );
   });
 
@@ -318,7 +318,7 @@ describe('pdb-value-format', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      'maxUnavailable is "101%", neither a non-negative integer nor a percentage from 0% to 100%; the API server refuses it',
+      'maxUnavailable is "101%", which is neither a non-negative integer nor a percentage from 0% to 100%; the API server rejects it',
     );
     expect(finding.fix).toBe('write an integer without quotes, for example maxUnavailable: 1');
   });
@@ -363,7 +363,7 @@ describe('pod-management-policy-valid', () => {
     expect(others.map((f) => f.ruleId)).toEqual(['acknowledgement']);
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.podManagementPolicy', acknowledgeable: false });
     expect(finding.message).toBe(
-      'podManagementPolicy is "Serial"; the API server refuses every value but OrderedReady and Parallel',
+      'podManagementPolicy is "Serial"; the API server accepts only OrderedReady and Parallel',
     );
   });
 });
@@ -379,7 +379,7 @@ describe('revision-history-nonnegative', () => {
     });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.revisionHistoryLimit', acknowledgeable: true });
-    expect(finding.message).toContain('crashes the kube-controller-manager of 1.28');
+    expect(finding.message).toContain('crashes the kube-controller-manager of the whole cluster, in 1.28');
   });
 
   test('fails it on 1.36, where it keeps every revision', () => {
@@ -393,7 +393,7 @@ describe('revision-history-nonnegative', () => {
       ),
     ).toMatchObject([
       {
-        message: 'revisionHistoryLimit is -1; every revision is kept for ever',
+        message: 'revisionHistoryLimit is -1; every revision is kept forever',
       },
     ]);
   });
@@ -429,7 +429,7 @@ describe('selector-valid', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      'operator "Equals" is none of In, NotIn, Exists and DoesNotExist; the API server refuses the set',
+      'operator "Equals" is not In, NotIn, Exists or DoesNotExist; the API server rejects the StatefulSet',
     );
   });
 
@@ -518,7 +518,7 @@ describe('sts-name-dns-label', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      '"we.b" has dots, a DNS label has none; the API server refuses the set, and no pod could carry the name as its host name',
+      '"we.b" contains dots, which a DNS label cannot; the API server rejects the StatefulSet, because the name must be usable in the host names of its pods',
     );
   });
 
@@ -562,7 +562,9 @@ describe('sts-name-max-52', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain('has 53 characters');
-    expect(finding.fix).toBe('shorten the name by 1 or more, before the first apply: a set cannot be renamed');
+    expect(finding.fix).toBe(
+      'shorten the name by 1 or more characters before the first apply, because a StatefulSet cannot be renamed',
+    );
   });
 
   test('an annotation with a reason acknowledges it, one without a reason does not', () => {
@@ -590,7 +592,9 @@ describe('update-strategy-valid', () => {
     const [finding, ...others] = strategy({ type: 'Recreate', rollingUpdate: { partition: -1 } });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.updateStrategy.type', acknowledgeable: false });
-    expect(finding.message).toBe('type is "Recreate", neither RollingUpdate nor OnDelete; the API server refuses it');
+    expect(finding.message).toBe(
+      'type is "Recreate", which is neither RollingUpdate nor OnDelete; the API server rejects it',
+    );
   });
 
   test('fails rollingUpdate beside OnDelete, even an empty one', () => {
@@ -603,7 +607,7 @@ describe('update-strategy-valid', () => {
     expect(strategy({ rollingUpdate: { partition: -1 } })).toMatchObject([
       {
         path: 'spec.updateStrategy.rollingUpdate.partition',
-        message: 'partition is -1, below 0; the API server refuses it',
+        message: 'partition is -1, which is negative; the API server rejects it',
       },
     ]);
   });

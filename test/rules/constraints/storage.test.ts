@@ -86,7 +86,7 @@ describe('mount-path-absolute', () => {
   test.each([
     [
       'data',
-      'the kubelet puts "/" in front, whatever the working directory of the server is, and its data may miss the volume',
+      'the kubelet adds a leading "/" and ignores the working directory of the server, so the data may not end up on the volume',
     ],
     [undefined, 'the pod cannot be created'],
   ])('of the path %s it says what becomes of it', (mountPath, outcome) => {
@@ -138,7 +138,7 @@ describe('mount-subpath-relative', () => {
         },
         36,
       ),
-    ).toMatchObject([{ fix: 'subPathExpr: d/$(POD_NAME)', acknowledgeable: true }]);
+    ).toMatchObject([{ fix: 'write subPathExpr: d/$(POD_NAME)', acknowledgeable: true }]);
   });
 
   test('a variable in subPathExpr and names that contain dots are accepted', () => {
@@ -171,12 +171,12 @@ describe('pvc-retention-values', () => {
     ).toMatchObject([
       {
         path: 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted',
-        fix: 'whenDeleted: Delete',
+        fix: 'write whenDeleted: Delete',
         acknowledgeable: false,
       },
       {
         path: 'spec.persistentVolumeClaimRetentionPolicy.whenScaled',
-        fix: 'whenScaled: Retain',
+        fix: 'write whenScaled: Retain',
         acknowledgeable: false,
       },
     ]);
@@ -240,7 +240,7 @@ describe('vct-access-modes', () => {
     expect(afterChange(vctAccessModes, change)).toMatchObject([
       {
         path: 'spec.volumeClaimTemplates[0].spec.accessModes',
-        fix: 'accessModes: [ReadWriteOnce]',
+        fix: 'write accessModes: [ReadWriteOnce]',
         acknowledgeable: true,
       },
     ]);
@@ -287,8 +287,8 @@ describe('vct-data-source', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'claim template "data" has the dataSource {"kind":"Bad","name":""}, which is neither a claim nor a VolumeSnapshot; ' +
-        'it is dropped without warning, and the member starts on an empty volume',
+      'volume claim template "data" has the dataSource {"kind":"Bad","name":""}, which is neither a PersistentVolumeClaim nor a VolumeSnapshot; ' +
+        'it is silently dropped, and the pod starts with an empty volume',
     );
   });
 
@@ -521,10 +521,10 @@ describe('vct-storage-request', () => {
   });
 
   test.each([
-    ['10Ki', 'error', 'which is 10 KiB: no file system fits in there'],
-    ['1000m', 'error', 'which is 1 byte: no file system fits in there'],
-    [10, 'error', 'which is 10 bytes: no file system fits in there'],
-    ['500Ki', 'warning', 'which is 500 KiB: next to nothing fits in there'],
+    ['10Ki', 'error', 'which is 10 KiB: that is too small for a file system'],
+    ['1000m', 'error', 'which is 1 byte: that is too small for a file system'],
+    [10, 'error', 'which is 10 bytes: that is too small for a file system'],
+    ['500Ki', 'warning', 'which is 500 KiB: that leaves almost no room for data'],
   ])('fails a request of %p, whose unit slipped, and which every server takes', (storage, severity, message) => {
     const [finding, ...others] = afterChange(
       vctStorageRequest,
@@ -572,7 +572,7 @@ describe('vct-volume-mode', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'volumeMode of claim template "data" is "FileSystem"; its claims are refused and no pod starts',
+      'volumeMode of volume claim template "data" is "FileSystem"; its PVCs are rejected and no pod starts',
     );
     expect(mode('block', 34)).toMatchObject([{ acknowledgeable: false }]);
   });

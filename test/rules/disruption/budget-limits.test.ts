@@ -27,7 +27,7 @@ describe('pdb-counts-ready', () => {
       path: 'spec.minReadySeconds',
       acknowledgeable: true,
     });
-    expect(finding.fix).toBe('let the readiness probe fail until the member has caught up');
+    expect(finding.fix).toBe('make the readiness probe fail until the member has caught up');
   });
 
   test('fails once where two budgets select the set', () => {
@@ -85,7 +85,7 @@ describe('pdb-hpa', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'minAvailable is 3 and HorizontalPodAutoscaler "scale" goes down to 3 pods: at that scale no pod can be evicted and node drains hang',
+      'minAvailable is 3 and HorizontalPodAutoscaler "scale" can scale down to 3 pods: at that scale no pod can be evicted and node drains hang',
     );
   });
 
@@ -226,7 +226,7 @@ describe('pdb-no-protection', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'minAvailable is 0: all 3 pods may be evicted at once, so the budget protects nothing',
+      'minAvailable is 0: all 3 pods may be evicted at once, so the PodDisruptionBudget protects nothing',
     );
   });
 
@@ -276,7 +276,7 @@ describe('pdb-not-for-rollouts', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain(
-      'one budget selects the pods of StatefulSets "web", "other": it limits evictions only',
+      'one PodDisruptionBudget selects the pods of StatefulSets "web", "other": it limits only evictions',
     );
   });
 
@@ -330,14 +330,14 @@ describe('pdb-percent-rounding', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'minAvailable is "50%": percentages round up, so of 3 pods 2 must stay and 1 may be evicted; ' +
-        'another number of replicas rounds another way',
+      'minAvailable is "50%": percentages are rounded up, so 2 of 3 pods must stay and 1 may be evicted; ' +
+        'the rounding changes with the number of replicas',
     );
     expect(finding.fix).toBe('write maxUnavailable: 1 instead');
   });
 
   test('fails a percentage of maxUnavailable, which rounds up too', () => {
-    expect(budget({ maxUnavailable: '34%' })[0].message).toContain('of 3 pods 1 must stay and 2 may be evicted');
+    expect(budget({ maxUnavailable: '34%' })[0].message).toContain('1 of 3 pods must stay and 2 may be evicted');
   });
 
   test('integers pass', () => {
@@ -396,8 +396,8 @@ describe('pdb-quorum', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'maxUnavailable is "34%": 2 of 3 pods may be evicted at once, but the 3 members of StatefulSet "web" need 2 for their majority: ' +
-        'a drain stops the quorum',
+      'maxUnavailable is "34%": 2 of 3 pods may be evicted at once, but the 3 members of StatefulSet "web" need 2 for a majority: ' +
+        'a node drain can cost them their quorum',
     );
     expect(finding.fix).toBe('write minAvailable: 2, or maxUnavailable: 1');
   });
@@ -473,7 +473,7 @@ describe('pdb-single-replica', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'maxUnavailable is 1 for the only pod: the budget allows the outage, so a drain stops the set as it would without a budget',
+      'maxUnavailable is 1 for the only pod: the PodDisruptionBudget allows that pod to be evicted, so it does not prevent an outage during a node drain',
     );
   });
 
@@ -517,7 +517,7 @@ describe('pdb-some-field', () => {
       path: 'spec',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('blocks every eviction for ever');
+    expect(finding.message).toContain('the PodDisruptionBudget blocks every eviction');
   });
 
   test('fails null values and a spec that is no object', () => {
@@ -540,12 +540,12 @@ describe('pdb-some-field', () => {
         budget.spec.selector = selector;
       }).map((finding) => finding.message);
     const later =
-      'neither minAvailable nor maxUnavailable is written: once the budget selects pods it blocks every eviction of them, and every node drain with it';
+      'neither minAvailable nor maxUnavailable is set: once the PodDisruptionBudget selects pods, it blocks their eviction, so node drains hang';
     for (const selector of [undefined, null, { matchLabels: { app: 'other' } }]) {
       expect(message(selector)).toEqual([later]);
     }
     const now =
-      'neither minAvailable nor maxUnavailable is written: the budget blocks every eviction for ever, and every node drain with it';
+      'neither minAvailable nor maxUnavailable is set: the PodDisruptionBudget blocks every eviction, so node drains hang';
     for (const selector of [{}, { matchLabels: { app: 'web' } }]) expect(message(selector)).toEqual([now]);
   });
 
@@ -601,7 +601,7 @@ describe('pdb-unhealthy-policy', () => {
     });
     const found = findings(pdbUnhealthyPolicy, objects);
     expect(found).toMatchObject([{ name: 'a', kind: 'PodDisruptionBudget', severity: 'info' }]);
-    expect(found[0].message).toMatch(/; the same for 2 more: "b", "c"$/);
+    expect(found[0].message).toMatch(/; the same applies to 2 more: "b", "c"$/);
   });
 });
 
@@ -631,7 +631,8 @@ describe('quorum-size', () => {
     expect(members(4)).toEqual([
       expect.objectContaining({
         severity: 'info',
-        message: '4 members tolerate the loss of 1, as 3 do: the last one only adds something that can fail',
+        message:
+          '4 members tolerate the loss of 1, and so do 3: the extra member can fail too, but adds no fault tolerance',
         fix: 'run 3 or 5 members',
       }),
     ]);

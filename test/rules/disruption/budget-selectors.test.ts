@@ -33,7 +33,7 @@ describe('pdb-namespace', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'the budget is in namespace "staging" and the pods that it selects, those of StatefulSet "web", are in namespace "prod": ' +
+      'the PodDisruptionBudget is in namespace "staging", but the pods of StatefulSet "web", which it is meant to select, are in namespace "prod": ' +
         'it protects nothing',
     );
     expect(finding.fix).toBe('write namespace: prod');
@@ -54,12 +54,12 @@ describe('pdb-namespace', () => {
       afterChange(pdbNamespace, ({ budget }) => {
         delete budget.metadata.namespace;
       })[0].message,
-    ).toContain('is in the namespace of whoever applies it');
+    ).toContain('is in the namespace that is chosen when you apply');
     expect(
       afterChange(pdbNamespace, ({ set }) => {
         delete set.metadata.namespace;
       })[0].fix,
-    ).toBe('leave namespace out, as the set does');
+    ).toBe('leave the namespace out, as the StatefulSet does');
   });
 
   test('fails with an error where a construct declared the set: then one namespace was meant for both', () => {
@@ -130,8 +130,8 @@ describe('pdb-overlap', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'budgets "web", "web-2" all select the pods of StatefulSet "web": ' +
-        'the API server answers every eviction of them with an internal error, so node drains hang',
+      'PodDisruptionBudgets "web", "web-2" all select the pods of StatefulSet "web": ' +
+        'the API server fails every eviction of these pods with an internal error, so node drains hang',
     );
   });
 
@@ -217,7 +217,7 @@ describe('pdb-present', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'no PodDisruptionBudget selects the 3 pods: drains of several nodes may evict every member at once',
+      'no PodDisruptionBudget selects the 3 pods: draining several nodes may evict all of them at once',
     );
   });
 
@@ -327,7 +327,7 @@ describe('pdb-selector-empty', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain('selects every pod of the namespace');
-    expect(finding.fix).toBe('copy the selector of the set, for StatefulSet "web" {"matchLabels":{"app":"web"}}');
+    expect(finding.fix).toBe('copy the selector of the StatefulSet, which for "web" is {"matchLabels":{"app":"web"}}');
   });
 
   test('fails a selector with empty parts', () => {
@@ -370,7 +370,7 @@ describe('pdb-selector-exact', () => {
     });
     expect(finding.message).toBe(
       'the selector {"matchLabels":{"app":"web"}} matches the pods of StatefulSet "web" and of Deployment "api": ' +
-        'the budget counts them together, so healthy pods of one let members of the other go',
+        'the PodDisruptionBudget counts them together, so healthy pods of one workload allow the eviction of pods of the other',
     );
   });
 
@@ -468,9 +468,9 @@ describe('pdb-selector-matches', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'the selector {"matchLabels":{"app":"wbe"}} matches no pod template of this namespace: the budget counts 0 pods and protects nothing',
+      'the selector {"matchLabels":{"app":"wbe"}} matches no pod template in this namespace: the PodDisruptionBudget counts 0 pods and protects nothing',
     );
-    expect(finding.fix).toBe('copy the selector of the set, for StatefulSet "web" {"matchLabels":{"app":"web"}}');
+    expect(finding.fix).toBe('copy the selector of the StatefulSet, which for "web" is {"matchLabels":{"app":"web"}}');
   });
 
   test('fails a selector whose labels match and whose expression does not', () => {
@@ -565,7 +565,9 @@ describe('pdb-selector-null', () => {
       path: 'spec.selector',
       acknowledgeable: true,
     });
-    expect(finding.message).toBe('the selector is missing, which selects no pod: the budget protects nothing');
+    expect(finding.message).toBe(
+      'the selector is missing, which selects no pod: the PodDisruptionBudget protects nothing',
+    );
     expect(finding.fix).toBe('copy the selector of StatefulSet "web": {"matchLabels":{"app":"web"}}');
   });
 
@@ -576,7 +578,7 @@ describe('pdb-selector-null', () => {
         delete set.spec.selector;
       }).map(({ fix }) => fix),
     ).toEqual([
-      'write matchLabels with the labels of the pods of StatefulSet "web", also where Kustomize adds those: it adds none here',
+      'write matchLabels with the labels of the pods of StatefulSet "web", even if Kustomize adds those labels, because it does not add them to this selector',
     ]);
   });
 

@@ -25,8 +25,8 @@ describe('required-anti-affinity-capacity', () => {
       'spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]',
     );
     expect(finding.message).toBe(
-      'the anti-affinity over "topology.kubernetes.io/zone" is required: with fewer than 3 of them the last pods stay pending, ' +
-        'and OrderedReady stops there',
+      'the anti-affinity over "topology.kubernetes.io/zone" is required: if the nodes have fewer than 3 different values of this label, the last pods stay Pending, ' +
+        'and OrderedReady creates no further pods',
     );
   });
 
@@ -103,7 +103,7 @@ describe('spread-present', () => {
       path: 'spec.template.spec.topologySpreadConstraints',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('spreads the 3 pods: one node may hold all of them');
+    expect(finding.message).toContain('spreads the 3 pods: all of them may run on one node');
   });
 
   test('a constraint for nodes alone would end the spread over zones that the scheduler prefers by itself, so the advice names both', () => {
@@ -112,8 +112,8 @@ describe('spread-present', () => {
         delete pod.topologySpreadConstraints;
       }).map(({ fix }) => fix),
     ).toEqual([
-      'add a topologySpreadConstraint with maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway and the labels of the template; ' +
-        'where the nodes have zones, a second one with topologyKey: topology.kubernetes.io/zone: any constraint ends the preference for different zones that the scheduler has by itself',
+      'add a topologySpreadConstraint with maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway and the labels of the pod template. ' +
+        'If the nodes are in several zones, add a second one with topologyKey: topology.kubernetes.io/zone, because any constraint turns off the default spreading over zones',
     ]);
   });
 
@@ -222,8 +222,8 @@ describe('spread-selector-self', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'labelSelector is {"matchLabels":{"app":"wbe"}}, the pods carry {"app":"web"}: ' +
-        'the pods of this set are not counted, so all of them may run on one node',
+      'labelSelector is {"matchLabels":{"app":"wbe"}}, but the pods have the labels {"app":"web"}: ' +
+        'the pods of this StatefulSet are not counted, so all of them may run on one node',
     );
     expect(finding.fix).toBe('write labelSelector: { matchLabels: {"app":"web"} }');
   });
@@ -238,8 +238,8 @@ describe('spread-selector-self', () => {
     const [finding, ...others] = constraint({});
     expect(others).toEqual([]);
     expect(finding.message).toBe(
-      'labelSelector is {}, and a constraint counts no pod for an empty selector: ' +
-        'the pods of this set are not counted, so all of them may run on one node',
+      'labelSelector is {}, and a constraint with an empty selector counts no pods: ' +
+        'the pods of this StatefulSet are not counted, so all of them may run on one node',
     );
     expect(constraint({ matchLabels: {}, matchExpressions: [] })).toHaveLength(1);
     expect(keyed(['pod-template-hash'])).toHaveLength(1);

@@ -26,7 +26,7 @@ describe('init-waits-for-higher-ordinal', () => {
     });
     expect(finding.message).toBe(
       'init container "wait" waits for web-2, which OrderedReady creates only when web-0 is ready; ' +
-        'web-0 runs this init container first, so neither ever starts',
+        'web-0 runs this init container first, so neither pod ever starts',
     );
   });
 
@@ -243,7 +243,9 @@ describe('ordered-ready-bootstrap-deadlock', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.podManagementPolicy', acknowledgeable: true });
     expect(finding.message).toContain('OrderedReady creates web-1 only when web-0 is ready');
-    expect(finding.fix).toBe('write podManagementPolicy: Parallel before the first apply: the field is immutable');
+    expect(finding.fix).toBe(
+      'write podManagementPolicy: Parallel before the first apply, because the field is immutable',
+    );
   });
 
   test('fails them with the policy left out, as OrderedReady is the default', () => {
@@ -300,7 +302,7 @@ describe('ordered-ready-bootstrap-deadlock', () => {
       path: 'spec.template.spec.containers[0].readinessProbe.exec.command',
     });
     expect(finding.message).toContain(
-      'readinessProbe of container "web" asks for web-1, which OrderedReady creates only when web-0 is ready',
+      'readinessProbe of container "web" checks web-1, which OrderedReady creates only when web-0 is ready',
     );
   });
 
@@ -351,9 +353,9 @@ describe('ordered-ready-bootstrap-deadlock', () => {
         severity: 'error',
         path: 'spec.podManagementPolicy',
         message:
-          'readinessProbe of container "web" succeeds when etcd serves, which takes others of its 3 members, but OrderedReady creates web-1 only when web-0 is ready; ' +
-          'web-0 never becomes ready, so the set never starts, nor comes back after a full outage',
-        fix: 'write podManagementPolicy: Parallel before the first apply: the field is immutable',
+          'readinessProbe of container "web" succeeds only when etcd serves requests, which needs more than one of its 3 members, but OrderedReady creates web-1 only when web-0 is ready; ' +
+          'web-0 never becomes ready, so the StatefulSet never starts, and cannot recover from a full outage',
+        fix: 'write podManagementPolicy: Parallel before the first apply, because the field is immutable',
       },
     ]);
     expect([
@@ -378,7 +380,7 @@ describe('ordered-ready-bootstrap-deadlock', () => {
         severity: 'warning',
         message:
           'MinIO serves nothing until enough of its 3 members have found each other, but OrderedReady creates web-1 only when web-0 is ready, ' +
-          'and Service "web" hides members that are not ready; one that does not become ready keeps all after it from starting',
+          'and Service "web" hides members that are not ready; a pod that does not become ready keeps all later pods from starting',
         fix: 'write podManagementPolicy: Parallel before the first apply, and publishNotReadyAddresses: true on Service "web"',
       },
     ]);
@@ -416,12 +418,14 @@ describe('pre-stop-within-grace', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'container "web": preStop sleeps 60 seconds of the 30 that the pod has to stop: the process is killed without a clean shutdown',
+      'container "web": preStop sleeps 60 seconds, but the pod has only 30 seconds to stop: the process is killed without a clean shutdown',
     );
   });
 
   test('fails minutes and separate arguments as well', () => {
-    expect(preStop(exec('sleep', '1m'), 28, 45)[0].message).toContain('preStop sleeps 60 seconds of the 45');
+    expect(preStop(exec('sleep', '1m'), 28, 45)[0].message).toContain(
+      'preStop sleeps 60 seconds, but the pod has only 45',
+    );
   });
 
   test('fails a sleep above the grace period, which the API server refuses from 1.34 on', () => {
@@ -464,7 +468,7 @@ describe('pre-stop-within-grace', () => {
 
   test('fails a sleep of 0 seconds before 1.33', () => {
     expect(preStop({ sleep: {} }, 32)).toMatchObject([
-      { message: expect.stringContaining('sleeps 0 seconds, which Kubernetes 1.32 refuses') },
+      { message: expect.stringContaining('sleeps 0 seconds, which Kubernetes 1.32 rejects') },
     ]);
     expect(preStop({ sleep: {} }, 33)).toEqual([]);
   });
@@ -486,7 +490,7 @@ describe('termination-grace-short', () => {
       {
         path: 'spec.template.spec.terminationGracePeriodSeconds',
         message:
-          'terminationGracePeriodSeconds is 10, and the chart or operator of Cassandra gives it 120 s to shut down; a member that needs longer is killed, so an update or a drain ends it like a crash',
+          'terminationGracePeriodSeconds is 10, but the Helm chart or operator of Cassandra gives it 120 s to shut down; a server that needs longer is killed, so every update or node drain is like a crash for it',
       },
     ]);
   });
@@ -522,13 +526,13 @@ describe('termination-grace-zero', () => {
       path: 'spec.template.spec.terminationGracePeriodSeconds',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('two pods can hold one identity');
+    expect(finding.message).toContain('two pods can have the same identity');
   });
 
   test('pods without claims share no volume, and the message speaks of none', () => {
     const why =
-      'terminationGracePeriodSeconds is 0: a deleted pod gives its name away before its process is dead, so two pods can hold one identity';
-    expect(grace(0)[0].message).toBe(`${why} and one volume`);
+      'terminationGracePeriodSeconds is 0: a deleted pod is replaced before its process has stopped, so two pods can have the same identity';
+    expect(grace(0)[0].message).toBe(`${why} and the same volume`);
     expect(
       afterChange(terminationGraceZero, ({ set, pod }) => {
         pod.terminationGracePeriodSeconds = 0;

@@ -34,13 +34,13 @@ describe('max-unavailable-gated', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'maxUnavailable is "50%", but the API server of 1.28 drops the field without warning unless the feature gate ' +
-        'MaxUnavailableStatefulSet is on: the update takes one pod at a time',
+      'maxUnavailable is "50%", but Kubernetes 1.28 silently drops the field unless the feature gate ' +
+        'MaxUnavailableStatefulSet is on: the update replaces one pod at a time',
     );
   });
 
   test('fails it on 1.35, where patch releases differ, and on 1.36', () => {
-    expect(gated(2, 35)[0].message).toContain('from 1.35.4 on the API server of 1.35 drops the field');
+    expect(gated(2, 35)[0].message).toContain('Kubernetes 1.35, from 1.35.4 on, silently drops the field');
     expect(gated(2, 36)).toHaveLength(1);
   });
 
@@ -94,7 +94,7 @@ describe('max-unavailable-quorum', () => {
       path: 'spec.updateStrategy.rollingUpdate.maxUnavailable',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('maxUnavailable is 2, that is 2 of 3 members at once');
+    expect(finding.message).toContain('maxUnavailable is 2, which takes down 2 of 3 members at once');
     expect(finding.message).toContain('the quorum needs 2');
   });
 
@@ -134,8 +134,8 @@ describe('min-ready-seconds-parallel', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'warning', path: 'spec.minReadySeconds', acknowledgeable: true });
     expect(finding.message).toBe(
-      'minReadySeconds is 8, but Kubernetes 1.33 ignores it in rolling updates of a Parallel set: ' +
-        'the next pod goes as soon as the last one is ready',
+      'minReadySeconds is 8, but Kubernetes 1.33 ignores it in rolling updates of a Parallel StatefulSet: ' +
+        'the next pod is replaced as soon as the previous one is ready',
     );
   });
 
@@ -199,10 +199,10 @@ describe('parallel-update-at-once', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', path: 'spec.minReadySeconds', acknowledgeable: true });
     expect(finding.message).toBe(
-      'minReadySeconds is 30, and Kubernetes 1.37 deletes at once every pod of a Parallel set that has been ready for less when a new template arrives, ' +
-        'soon after a start 3 of 3; neither maxUnavailable nor a disruption budget is consulted, and the quorum needs 2',
+      'minReadySeconds is 30, and when the template of a Parallel StatefulSet changes, Kubernetes 1.37 immediately deletes every pod that has been ready for less than that, ' +
+        'which soon after a start is 3 of 3 pods; neither maxUnavailable nor a PodDisruptionBudget prevents this, and the quorum needs 2',
     );
-    expect(finding.fix).toContain('step by step from partition: 2');
+    expect(finding.fix).toContain('step by step, starting with partition: 2');
   });
 
   test('members that need no majority earn a warning', () => {
@@ -270,7 +270,7 @@ describe('parallel-update-drops-quorum', () => {
     const [finding, ...others] = quorum();
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'warning', path: 'spec.updateStrategy', acknowledgeable: true });
-    expect(finding.message).toContain('while web-0 is unready it still deletes web-2');
+    expect(finding.message).toContain('while web-0 is not ready it deletes web-2');
     expect(finding.message).toContain('the quorum needs 2 of 3 members');
   });
 
@@ -341,7 +341,7 @@ describe('partition-below-replicas', () => {
     expect(finding.message).toBe(
       'partition is 3 with 3 replicas: no pod is ever updated, and a deleted pod comes back on the old revision',
     );
-    expect(finding.fix).toBe('write partition: 2 to update the last pod only, and partition: 0 to update all');
+    expect(finding.fix).toBe('write partition: 2 to update only the last pod, or partition: 0 to update all pods');
   });
 
   test('a partition below the replicas, a set of 0 replicas and junk pass', () => {
@@ -406,10 +406,10 @@ describe('partition-is-offset', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'partition is 6 with 3 replicas and ordinals from 5: it is an index, not an ordinal, ' +
-        'so it lies above every pod and nothing is ever updated',
+      'partition is 6 with 3 replicas and ordinals that start at 5: the partition counts from ordinals.start and is not an ordinal itself, ' +
+        'so it is above every pod and no pod is ever updated',
     );
-    expect(finding.fix).toBe('write partition: 1 to update from web-6 on');
+    expect(finding.fix).toBe('write partition: 1 to update web-6 and the pods after it');
   });
 
   test('fails a partition that is above the last ordinal too', () => {
@@ -434,7 +434,7 @@ describe('revision-history-zero', () => {
     });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'warning', path: 'spec.revisionHistoryLimit', acknowledgeable: true });
-    expect(finding.fix).toBe('write revisionHistoryLimit: 2 or more, or leave it out (10)');
+    expect(finding.fix).toBe('write revisionHistoryLimit: 2 or more, or leave it out for the default of 10');
   });
 
   test('1, a missing limit and null pass', () => {

@@ -457,7 +457,7 @@ describe('referenced-objects-exist', () => {
     };
     expect(found(false)).toEqual([
       'info db: Secret "login" is not rendered; unless it is in the cluster already, the pods cannot start; ' +
-        'the same for 3 more: ConfigMap "db-settings", ConfigMap "web-settings", ConfigMap "queue-settings"',
+        'the same applies to 3 more: ConfigMap "db-settings", ConfigMap "web-settings", ConfigMap "queue-settings"',
     ]);
     expect(found(true)).toHaveLength(6);
   });

@@ -163,7 +163,7 @@ test('fails an autoscaler whose bounds, metrics or policies do not go together',
         ),
       ),
     ),
-  ).toMatchObject([{ path: 'spec.metrics[0]', fix: 'write resource, and nothing else, for type Resource' }]);
+  ).toMatchObject([{ path: 'spec.metrics[0]', fix: 'write only resource for type Resource' }]);
   expect(
     findings(
       fieldValues,
@@ -314,7 +314,7 @@ test.each([
     {
       path: 'metadata.annotations',
       acknowledgeable: false,
-      fix: 'write at most 262144 bytes of annotations, keys and values together',
+      fix: 'write at most 262144 bytes of annotations, counting keys and values',
     },
   ]);
 });
@@ -362,17 +362,17 @@ test('fails a Service whose fields do not go together, whoever it belongs to', (
     ).map(({ path, fix }) => `${path}: ${fix}`);
   expect(service('ports: [{ port: 80 }]')).toEqual([]);
   expect(service('ports: [{ name: a, port: 80 }, { name: a, port: 81 }]')).toEqual([
-    'spec.ports: write each name once',
+    'spec.ports: write each name only once',
   ]);
   expect(service('ports: [{ name: a, port: 80 }, { name: b, port: 80 }]')).toEqual([
-    'spec.ports: write each number and protocol once',
+    'spec.ports: write each combination of port and protocol only once',
   ]);
   expect(service('ports: [{ port: 80 }, { name: b, port: 81 }]')).toEqual([
-    'spec.ports: write a name for each of several ports',
+    'spec.ports: write a name for each port, because there are several',
   ]);
   expect(
     service('type: NodePort, ports: [{ name: a, port: 80, nodePort: 30080 }, { name: b, port: 81, nodePort: 30080 }]'),
-  ).toEqual(['spec.ports: write each nodePort and protocol once']);
+  ).toEqual(['spec.ports: write each combination of nodePort and protocol only once']);
   expect(
     service(
       'type: NodePort, ports: [{ name: a, port: 80, nodePort: 30080 }, { name: b, port: 81, nodePort: 30080, protocol: UDP }]',
@@ -384,16 +384,16 @@ test('fails a Service whose fields do not go together, whoever it belongs to', (
     ),
   ).toEqual([]);
   expect(service('type: NodePort, clusterIP: None, ports: [{ port: 80 }]')).toEqual([
-    'spec.type: write ClusterIP with clusterIP None, or another clusterIP',
+    'spec.type: write type: ClusterIP for a headless Service, or remove clusterIP: None',
   ]);
   expect(service('type: ExternalName, externalName: a.example.org, clusterIP: None')).toEqual([
-    'spec.clusterIP: write no clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy with type ExternalName',
+    'spec.clusterIP: write a Service of type ExternalName without clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy',
   ]);
   expect(service('ports: [{ port: 80 }], clusterIP: 10.0.0.1, clusterIPs: [10.0.0.2]')).toEqual([
     'spec.clusterIPs: write clusterIPs that begin with clusterIP',
   ]);
   expect(service('ports: [{ port: 80 }], loadBalancerSourceRanges: [10.0.0.0/8]')).toEqual([
-    'spec.loadBalancerSourceRanges: write no loadBalancerSourceRanges, unless type is LoadBalancer',
+    'spec.loadBalancerSourceRanges: write loadBalancerSourceRanges only if type is LoadBalancer',
   ]);
   expect(service('ports: [{ port: 80 }], externalIPs: [127.0.0.1]')).toEqual([
     'spec.externalIPs[0]: write an IP address that is neither unspecified, loopback nor link-local',
@@ -408,7 +408,7 @@ test('fails a Service whose fields do not go together, whoever it belongs to', (
   expect(
     service('type: LoadBalancer, ports: [{ port: 80 }]', 'service.beta.kubernetes.io/load-balancer-source-ranges: x'),
   ).toEqual([
-    'metadata.annotations["service.beta.kubernetes.io/load-balancer-source-ranges"]: write ranges such as 10.0.0.0/8 in service.beta.kubernetes.io/load-balancer-source-ranges',
+    'metadata.annotations["service.beta.kubernetes.io/load-balancer-source-ranges"]: write CIDR ranges such as 10.0.0.0/8 in service.beta.kubernetes.io/load-balancer-source-ranges',
   ]);
 });
 
@@ -501,13 +501,13 @@ test('fails finalizers without a domain and owners that cannot be, in nearly eve
       [0, 1, 2].map((i) => `metadata.finalizers[${i}]: write a name with a domain, such as example.org/name`),
     );
     expect(of('finalizers: [orphan, foregroundDeletion]')).toEqual([
-      'metadata.finalizers: write orphan or foregroundDeletion, and not both',
+      'metadata.finalizers: write orphan or foregroundDeletion, but not both',
     ]);
     expect(of(`ownerReferences: [${owner('uid: b, controller: true')}, ${owner('uid: b, controller: true')}]`)).toEqual(
       [],
     );
     expect(of(`ownerReferences: [${owner('uid: b, controller: true')}, ${owner('uid: c, controller: true')}]`)).toEqual(
-      ['metadata.ownerReferences: write controller: true of one owner'],
+      ['metadata.ownerReferences: write controller: true for only one owner'],
     );
     expect(of('ownerReferences: [{ apiVersion: v1, kind: Event, name: a, uid: b }]')).toEqual([
       'metadata.ownerReferences[0]: write an owner other than an Event',
@@ -735,14 +735,14 @@ test('where one field of an object is at fault, it is named, and not the whole',
       ];
     }),
   ).toEqual([
-    `${pod}.securityContext.sysctls[1].name: name is "net.x"; write no network sysctl with hostNetwork: true`,
+    `${pod}.securityContext.sysctls[1].name: name is "net.x"; write network sysctls only in a pod without hostNetwork: true`,
   ]);
   expect(
     told(({ container }) => {
       container.resources = { claims: [{ name: 'gpu' }] };
     }),
   ).toEqual([
-    `${pod}.containers[0].resources.claims[0].name: name is "gpu"; write the name of a claim that is listed in resourceClaims of the pod`,
+    `${pod}.containers[0].resources.claims[0].name: name is "gpu"; write the name of a resource claim that is listed in resourceClaims of the pod`,
   ]);
   expect(
     told(({ container }) => {
@@ -756,7 +756,7 @@ test('where one field of an object is at fault, it is named, and not the whole',
       claim.spec.dataSourceRef = { kind: 'Foo', name: 'x' };
     }),
   ).toEqual([
-    'spec.volumeClaimTemplates[0].spec.dataSourceRef: dataSourceRef is {"kind":"Foo","name":"x"}; write the apiGroup of a data source that is not a PersistentVolumeClaim, a DNS name',
+    'spec.volumeClaimTemplates[0].spec.dataSourceRef: dataSourceRef is {"kind":"Foo","name":"x"}; write a DNS name as apiGroup, which every data source other than a PersistentVolumeClaim needs',
   ]);
   expect(
     findings(
@@ -765,7 +765,7 @@ test('where one field of an object is at fault, it is named, and not the whole',
         '{ apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: { name: a }, spec: { scaleTargetRef: { apiVersion: apps/v1, kind: StatefulSet, name: a }, minReplicas: 5, maxReplicas: 3 } }',
       ),
     ),
-  ).toMatchObject([{ path: 'spec.maxReplicas', fix: 'write a number from minReplicas on, which is 5' }]);
+  ).toMatchObject([{ path: 'spec.maxReplicas', fix: 'write a number that is at least minReplicas, which is 5' }]);
 });
 
 test.each<[string, number]>([
@@ -881,7 +881,7 @@ test('a number that has no end to be named is told by its beginning', () => {
       36,
     ).map((found) => found.fix);
   expect(fix('minReplicas: 0, maxReplicas: 3')).toEqual([
-    'write a number from 1 on, or target Kubernetes 1.37 or later, which takes 0',
+    'write a number of 1 or more, or target Kubernetes 1.37 or later, which accepts 0',
   ]);
-  expect(fix('maxReplicas: 0')).toEqual(['write a number from 1 on']);
+  expect(fix('maxReplicas: 0')).toEqual(['write a number of 1 or more']);
 });

@@ -163,7 +163,7 @@ describe('field-types', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
       path: 'data.password',
-      fix: 'write values in base 64, or text below stringData',
+      fix: 'write the values in base64, or put plain strings in stringData',
       acknowledgeable: false,
       message: 'password has a value that is not shown here, which the API server cannot read; it refuses the Secret',
     });
@@ -327,7 +327,7 @@ describe('integer-fields', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      `replicas is ${text}, which is not a whole number; the API server cannot read the StatefulSet and refuses it`,
+      `replicas is ${text}, which is not a whole number; the API server cannot read the StatefulSet and rejects it`,
     );
   });
 
@@ -366,7 +366,7 @@ describe('integer-fields', () => {
       ['HorizontalPodAutoscaler', 'spec.minReplicas', false],
     ]);
     expect(found[0].message).toContain(
-      'port is "80", which is not a whole number; the API server cannot read the Service and refuses it',
+      'port is "80", which is not a whole number; the API server cannot read the Service and rejects it',
     );
   });
 });
@@ -511,7 +511,7 @@ describe('text-fields', () => {
       path: 'spec.template.spec.containers[0].env[0].value',
       acknowledgeable: false,
     });
-    expect(finding.message).toBe('3306 is not a string; the API server cannot read the StatefulSet and refuses it');
+    expect(finding.message).toBe('3306 is not a string; the API server cannot read the StatefulSet and rejects it');
     expect(finding.fix).toBe('put it in quotes: "3306"');
   });
 
@@ -520,7 +520,7 @@ describe('text-fields', () => {
       of(({ container }) => {
         container.env = [{ name: 'DEBUG', value: true }];
       })[0].message,
-    ).toContain('true is not a string (YAML takes true, yes, on and their opposites for booleans)');
+    ).toContain('true is not a string (YAML reads true, yes, on and their opposites as booleans)');
   });
 
   test('fails a number among arguments, and a command that is not a list', () => {

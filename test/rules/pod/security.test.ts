@@ -112,7 +112,7 @@ describe('image-tag-fixed', () => {
     });
     const all = findings(imageTagFixed, objects);
     expect(all).toMatchObject([{ severity: 'info', name: 'a', path: 'spec.template.spec.containers[1].image' }]);
-    expect(all[0].message).toMatch(/; the same for 1 more: container "exporter" of StatefulSet "b"$/);
+    expect(all[0].message).toMatch(/; the same applies to 1 more: container "exporter" of StatefulSet "b"$/);
   });
 });
 

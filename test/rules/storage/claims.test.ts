@@ -41,7 +41,7 @@ describe('claims-tracked-by-label', () => {
       ['a', 'b', 'c'].flatMap((name) => labelled(name).objects),
     );
     expect(found).toMatchObject([{ name: 'a', path: `spec.selector.matchLabels["${INSTANCE}"]`, severity: 'info' }]);
-    expect(found[0].message).toContain('the same for 2 more');
+    expect(found[0].message).toContain('the same applies to 2 more');
   });
 
   test('what the first set acknowledges is still told of the next one', () => {
@@ -72,7 +72,7 @@ describe('pvc-name-collision', () => {
     const [finding, ...others] = findings(pvcNameCollision, [set('a-b', ['data']), set('b', ['log', 'data-a'])]);
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ name: 'b', path: 'spec.volumeClaimTemplates[1].metadata.name', severity: 'error' });
-    expect(finding.message).toContain('both make the claim data-a-b-0');
+    expect(finding.message).toContain('both create the PVC data-a-b-0');
   });
 
   test('the set that it is reported on, which is the later one, can acknowledge it', () => {
@@ -149,7 +149,7 @@ describe('pvc-preexisting', () => {
       severity: 'warning',
       path: 'spec.resources.requests.storage',
     });
-    expect(finding.message).toContain('storage, storageClassName of claim template "data"');
+    expect(finding.message).toContain('storage, storageClassName of volume claim template "data"');
   });
 
   test('a claim that agrees, written differently, is accepted', () => {
@@ -350,8 +350,8 @@ describe('vct-attributes-class-gated', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'claim template "data" names the class "gold", but the API server of 1.31 drops it from every claim without warning ' +
-        'unless the feature gate VolumeAttributesClass is on: the volumes are as their storage class says',
+      'volume claim template "data" has volumeAttributesClassName "gold", but Kubernetes 1.31 silently drops that field from every PVC ' +
+        'unless the feature gate VolumeAttributesClass is on: the volumes get only the settings of their StorageClass',
     );
   });
 
@@ -540,7 +540,7 @@ describe('vct-type-written', () => {
       {
         severity: 'info',
         path: 'spec.volumeClaimTemplates[0].apiVersion',
-        fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; this is safe on a running set',
+        fix: 'write apiVersion: v1 and kind: PersistentVolumeClaim above its metadata; this is safe on a running StatefulSet',
       },
     ]);
     expect(
@@ -556,7 +556,7 @@ describe('vct-type-written', () => {
       ['a', 'b', 'c'].flatMap((name) => untyped(name).objects),
     );
     expect(found).toMatchObject([{ name: 'a' }]);
-    expect(found[0].message).toMatch(/; the same for 2 more: StatefulSet "b", StatefulSet "c"$/);
+    expect(found[0].message).toMatch(/; the same applies to 2 more: StatefulSet "b", StatefulSet "c"$/);
   });
 
   test('it is a warning where the set says something to Argo CD', () => {
@@ -585,7 +585,7 @@ describe('vct-unmounted', () => {
         container.volumeMounts = [];
       }).map(({ fix }) => fix),
     ).toEqual([
-      'mount data at the data directory in volumeMounts, after copying out what a running member has there, or remove the claim template before the first apply: the field is immutable',
+      'mount data at the data directory in volumeMounts (first copy out any data that running pods have there), or remove the volume claim template before the first apply, because the field is immutable',
     ]);
   });
 
@@ -653,9 +653,9 @@ describe('volume-fits-claim', () => {
         kind: 'PersistentVolume',
         name: 'disk-0',
         path: 'spec.capacity.storage',
-        fix: 'make the volume at least 8Gi large, or ask for what the volume has before the first apply',
+        fix: 'give the volume a capacity of at least 8Gi, or change the request to match the volume before the first apply',
         message:
-          'PersistentVolume "disk-0" has "8G", and claim template "data" of StatefulSet "web" asks for "8Gi": it is never bound to it, and a claim without a volume stays Pending, and so does its pod',
+          'PersistentVolume "disk-0" has "8G", but volume claim template "data" of StatefulSet "web" requests "8Gi": the two are never bound, and a PVC without a volume stays Pending, as does its pod',
       },
     ]);
   });

@@ -7,7 +7,7 @@ import { afterChange, findings, sound, SoundSet } from '../harness';
 
 describe('data-off-claim', () => {
   const COPY =
-    '; if it runs already, copy the data out first: the change replaces the pods, and what they wrote is deleted with them';
+    '; if the StatefulSet is already running, copy the data out first, because this change replaces the pods and deletes what they wrote';
 
   /** What is said of an image with the claim mounted at a path. */
   const found = (image: string, mountPath: string, container: any = {}) =>
@@ -35,8 +35,8 @@ describe('data-off-claim', () => {
         severity: 'error',
         path: 'spec.template.spec.containers[0].volumeMounts[0].mountPath',
         message:
-          'claim "data" is mounted at /var/lib/postgresql, and image "postgres:17" keeps its data in /var/lib/postgresql/data, on the volume that the image ' +
-          'declares at /var/lib/postgresql/data; containerd makes that anew for each container, so all data is gone when the container restarts',
+          'volume "data" is mounted at /var/lib/postgresql, but image "postgres:17" stores its data in /var/lib/postgresql/data, on the volume that the image ' +
+          'declares at /var/lib/postgresql/data; containerd creates a new volume there for each container, so all data is lost when the container restarts',
         fix: `write mountPath: /var/lib/postgresql/data, with subPath: pgdata${COPY}`,
       },
     ]);
@@ -59,7 +59,9 @@ describe('data-off-claim', () => {
     expect(found('postgres:18', '/var/lib/postgresql/data')).toMatchObject([
       {
         severity: 'error',
-        message: expect.stringContaining('; it does not start with a volume where older versions had their data'),
+        message: expect.stringContaining(
+          '; the server does not start if a volume is mounted where older versions stored their data',
+        ),
         fix: 'write mountPath: /var/lib/postgresql',
       },
     ]);
@@ -81,7 +83,7 @@ describe('data-off-claim', () => {
         .map(({ severity, fix }) => [severity, fix]),
     ).toEqual([
       ['warning', `write mountPath: /var/lib/mysql${COPY}`],
-      ['warning', `set the variable KAFKA_LOG_DIRS to /var/lib/kafka/data/logs${COPY}`],
+      ['warning', `set the environment variable KAFKA_LOG_DIRS to /var/lib/kafka/data/logs${COPY}`],
       ['warning', `write mountPath: /etcd-data${COPY}`],
     ]);
   });
@@ -90,8 +92,8 @@ describe('data-off-claim', () => {
     expect(found('zookeeper:3.9', '/data')).toMatchObject([
       {
         message:
-          'claim "data" is mounted at /data, and image "zookeeper:3.9" keeps its log of changes in /datalog; nothing of that is on a claim, so it is gone when the container restarts',
-        fix: `set the variable ZOO_DATA_LOG_DIR to /data, or mount a claim at /datalog as well${COPY}`,
+          'volume "data" is mounted at /data, but image "zookeeper:3.9" stores its transaction log in /datalog; that directory is not on a PVC, so its contents are lost when the container restarts',
+        fix: `set the environment variable ZOO_DATA_LOG_DIR to /data, or mount a PVC at /datalog as well${COPY}`,
       },
     ]);
   });
@@ -158,7 +160,7 @@ describe('data-path-ephemeral', () => {
 
   test('fails a hostPath and an ephemeral volume there, in a sidecar too', () => {
     expect(at('/var/lib/mysql', { hostPath: { path: '/x' } })[0].message).toContain('stays on the node');
-    expect(at('/var/lib/mysql', { ephemeral: {} })[0].message).toContain('its claim belongs to the pod');
+    expect(at('/var/lib/mysql', { ephemeral: {} })[0].message).toContain('its PVC is deleted together with the pod');
     expect(
       at('/tmp', { emptyDir: {} }, ({ pod }) => {
         pod.initContainers = [
@@ -179,8 +181,8 @@ describe('data-path-ephemeral', () => {
 
   test('a set that runs cannot be given a claim template, and its data is gone with its pods: the advice says both', () => {
     expect(at('/var/lib/mysql', { emptyDir: {} }).map(({ fix }) => fix)).toEqual([
-      'declare data in volumeClaimTemplates instead of volumes, before the first apply: the field is immutable; ' +
-        'if the set runs already, copy the data out first, then delete the set and create it again',
+      'declare data in volumeClaimTemplates instead of volumes. That field is immutable, so ' +
+        'if the StatefulSet is already running, copy the data out first, then delete the StatefulSet and create it again',
     ]);
   });
 
@@ -335,7 +337,7 @@ describe('shared-claim-in-template', () => {
           spec: { maxReplicas: 4, scaleTargetRef: { kind: 'StatefulSet', name: 'web' } },
         });
       }),
-    ).toMatchObject([{ severity: 'error', message: expect.stringContaining('all 4 members mount') }]);
+    ).toMatchObject([{ severity: 'error', message: expect.stringContaining('all 4 pods mount') }]);
   });
 
   const beside =
@@ -351,9 +353,9 @@ describe('shared-claim-in-template', () => {
     };
   const ONE_DIRECTORY = {
     severity: 'warning',
-    message: 'all 3 members mount the one claim "one"; they write to one directory',
+    message: 'all 3 pods mount the same PVC "one"; they all write to the same directory',
   };
-  const OTHER_NODES = { severity: 'error', message: expect.stringContaining('members on other nodes never start') };
+  const OTHER_NODES = { severity: 'error', message: expect.stringContaining('pods on other nodes never start') };
 
   test.each<[string, (s: SoundSet) => void]>([
     ['a required affinity to their own', beside({})],
@@ -410,7 +412,7 @@ describe('shared-claim-in-template', () => {
       {
         severity: 'error',
         message:
-          'all 3 members mount the one claim "one"; it is ReadWriteOncePod, so one of them starts and the others never do',
+          'all 3 pods mount the same PVC "one"; it is ReadWriteOncePod, so one pod starts and the others never do',
       },
     ]);
   });
@@ -472,9 +474,9 @@ describe('stateful-without-storage', () => {
           acknowledgeable: true,
           path: 'spec.volumeClaimTemplates',
           message:
-            'no volumeClaimTemplates, and replicas copy everything from web-0.web.prod.svc.cluster.local: a master that is replaced starts empty, and then ' +
-            'every replica drops its data to be like it',
-          fix: 'add a claim template for the data directory; acknowledge only where all of the data may be lost at once',
+            'there are no volumeClaimTemplates, and the replicas copy all their data from web-0.web.prod.svc.cluster.local: a master that is replaced starts empty, and ' +
+            'every replica then drops its own data to match it',
+          fix: 'add a volume claim template for the data directory; acknowledge this only if you can afford to lose all data at once',
         },
       ]);
     });

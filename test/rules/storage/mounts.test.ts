@@ -179,12 +179,12 @@ describe('mount-root-not-empty', () => {
     [
       'confluentinc/cp-kafka:7.6.1',
       '/var/lib/kafka/data',
-      'set the variable KAFKA_LOG_DIRS to /var/lib/kafka/data/logs, or mount with subPath: logs; only while there is no data: a member that has some would start without it',
+      'set the environment variable KAFKA_LOG_DIRS to /var/lib/kafka/data/logs, or mount with subPath: logs; do this only while the volume has no data, because the server would no longer find existing data',
     ],
     [
       'mysql:8.0.15',
       '/var/lib/mysql',
-      'mount with subPath: mysql; only while there is no data: a member that has some would start without it',
+      'mount with subPath: mysql; do this only while the volume has no data, because the server would no longer find existing data',
     ],
   ])('other servers refuse lost+found as well: %s', (image, mountPath, fix) => {
     expect(postgres(image, { mountPath })).toMatchObject([{ fix }]);
@@ -219,7 +219,7 @@ describe('mount-volume-exists', () => {
     expect(finding).toMatchObject({
       path: 'spec.template.spec.containers[0].volumeMounts[1].name',
       acknowledgeable: true,
-      fix: 'add a claim template or a volume named nope, or correct the name',
+      fix: 'add a volume claim template or a volume named nope, or correct the name',
     });
     expect(afterChange(mountVolumeExists, change, 34)).toMatchObject([{ acknowledgeable: false }]);
   });
@@ -290,7 +290,7 @@ describe('projected-sources-valid', () => {
           severity: 'warning',
           acknowledgeable: true,
           path: 'spec.template.spec.volumes[0].projected.sources[1]',
-          message: expect.stringContaining('writes the file "token" over that of source 0'),
+          message: expect.stringContaining('overwrites the file "token" of source 0'),
         },
       ]);
     }
@@ -353,7 +353,7 @@ describe('volume-device-valid', () => {
         { name: 'b', devicePath: '/dev/a' },
       ],
       '[1].devicePath',
-      'container "web": "/dev/a" is the path of an earlier device or of a mount',
+      'container "web": "/dev/a" is already the path of another device or of a mount',
     ],
     [
       [
@@ -361,22 +361,22 @@ describe('volume-device-valid', () => {
         { name: 'a', devicePath: '/dev/b' },
       ],
       '[1].name',
-      'container "web": the volume "a" is used by an earlier device or by a mount',
+      'container "web": the volume "a" is already used by another device or by a mount',
     ],
     [
       [{ name: 'a', devicePath: '/usr/share/nginx/html' }],
       '[0].devicePath',
-      'container "web": "/usr/share/nginx/html" is the path of an earlier device or of a mount',
+      'container "web": "/usr/share/nginx/html" is already the path of another device or of a mount',
     ],
     [
       [{ name: 'data', devicePath: '/dev/a' }],
       '[0].name',
-      'container "web": the volume "data" is used by an earlier device or by a mount',
+      'container "web": the volume "data" is already used by another device or by a mount',
     ],
     [
       [{ name: 'a', devicePath: '/dev/../a' }],
       '[0].devicePath',
-      'container "web": devicePath "/dev/../a" goes up by ".."',
+      'container "web": devicePath "/dev/../a" contains ".."',
     ],
     [[{ name: 'a' }], '[0].devicePath', 'container "web": a device has no devicePath'],
   ])('fails %j', (list, path, message) => {
@@ -386,7 +386,7 @@ describe('volume-device-valid', () => {
   test('fails a relative path, which the API server takes and the kubelet does not', () => {
     const [finding, ...others] = devices([{ name: 'a', devicePath: 'dev/a' }], 34);
     expect(others).toEqual([]);
-    expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true, fix: 'write /dev/a, the full path' });
+    expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true, fix: 'write the full path, /dev/a' });
     expect(finding.message).toBe(
       'container "web": devicePath "dev/a" is not absolute; the container cannot be started',
     );
@@ -426,7 +426,7 @@ describe('volume-device-valid', () => {
           severity: 'error',
           acknowledgeable: true,
           message:
-            'container "raw": the volume "raw" is neither a claim nor ephemeral, so it has no device; the pod cannot be created',
+            'container "raw": the volume "raw" is neither a PVC nor an ephemeral volume, so it cannot be used as a device; the pod cannot be created',
         },
       ]);
       expect(device([{ name: 'raw', ...source }], 34)).toMatchObject([{ acknowledgeable: false }]);
