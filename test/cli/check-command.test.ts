@@ -361,7 +361,7 @@ describe('run check', () => {
   test('links of a page lead out of the package, which has no guides', () => {
     explain('pdb-present', undefined, out);
     expect(written).toContain(
-      '[How](https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/findings.md#acknowledging)',
+      '[how to acknowledge a finding](https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/guides/findings.md#acknowledging)',
     );
   });
 
