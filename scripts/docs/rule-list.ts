@@ -18,15 +18,19 @@ const ROOT = resolve(__dirname, '../..');
 const FILE = join(ROOT, 'docs/rules.md');
 
 const GROUPS: ReadonlyArray<readonly [title: string, about: string, rules: readonly Rule[]]> = [
-  ['Identity', 'Names, labels, selectors and Services, by which pods are found.', IDENTITY_RULES],
+  ['Identity', 'The names, labels, selectors and Services that are used to find pods.', IDENTITY_RULES],
   ['Pod', 'Fields of the pod template that decide whether a pod starts and becomes ready.', POD_RULES],
-  ['Storage', 'Claim templates, volumes and mounts.', STORAGE_RULES],
-  ['Startup', 'Settings with which a server exits, cannot be reached or does not find its members.', STARTUP_RULES],
-  ['Ordering', 'Start, update and stop.', ORDERING_RULES],
-  ['Disruption', 'PodDisruptionBudgets and spreading.', DISRUPTION_RULES],
+  ['Storage', 'Volume claim templates, PVCs, volumes and mounts.', STORAGE_RULES],
+  [
+    'Startup',
+    'Settings that make a server exit, or that keep it from being reached or from finding its peers.',
+    STARTUP_RULES,
+  ],
+  ['Ordering', 'How pods are started, updated and stopped.', ORDERING_RULES],
+  ['Disruption', 'PodDisruptionBudgets, and how pods are spread over nodes and zones.', DISRUPTION_RULES],
   [
     'Cluster DNS',
-    'Corefiles in the ConfigMaps of CoreDNS and of the node cache, which decide how soon a new pod is found.',
+    'The Corefiles of CoreDNS and of the node-local DNS cache, which determine how soon the name of a new pod resolves.',
     DNS_RULES,
   ],
 ];
@@ -46,8 +50,8 @@ const OF_THE_DECLARATION: ReadonlyArray<
     false,
     'templates for `peers()` and `self()` are not empty and use only known placeholders, and a selection of members is not empty',
   ],
-  ['peer-list-empty', 'error', false, 'a set has pods if you ask for its peer list'],
-  ['ordinal-unknown', 'error', false, 'an ordinal that you use exists in the set'],
+  ['peer-list-empty', 'error', false, 'a StatefulSet whose peer list you use has at least one pod'],
+  ['ordinal-unknown', 'error', false, 'every ordinal that you use exists in the StatefulSet'],
   [
     'bootstrap-range-unstated',
     'error',
@@ -59,13 +63,13 @@ const OF_THE_DECLARATION: ReadonlyArray<
     'autoscaler-derived',
     'error',
     true,
-    '`autoscale` is set if an autoscaler targets the set and something, such as a peer list, depends on the number of replicas',
+    '`autoscale` is set if an autoscaler targets the StatefulSet and something, such as a peer list, depends on the number of replicas',
   ],
   [
     'replicas-or-autoscale',
     'error',
     false,
-    '`replicas` and `autoscale` are not both set, and `autoscale` is a range of whole numbers from 1 on',
+    '`replicas` and `autoscale` are not both set, and `autoscale` is a range of positive whole numbers',
   ],
   ['corrections-missing', 'warning', true, 'the pods have no known fault that `corrections` would remove'],
   ['peer-services-unused', 'warning', true, 'the names of peer Services are used somewhere'],
@@ -73,21 +77,41 @@ const OF_THE_DECLARATION: ReadonlyArray<
     'claim-source-placeholder',
     'warning',
     true,
-    'the `dataSource` of a claim has no placeholder such as `{ordinal}`, which only `restoreClaims()` fills in',
+    'the `dataSource` of a volume claim template has no placeholder such as `{ordinal}`, which only `restoreClaims()` fills in',
   ],
   ['claim-growth-autoscaled', 'warning', true, '`growTo` renders no PVCs for pods that an autoscaler may never start'],
   [
     'pod-metadata-ignored',
     'warning',
     true,
-    '`podMetadata` has only labels and annotations: its other fields are not rendered',
+    '`podMetadata` has only labels and annotations, because its other fields are not rendered',
   ],
-  ['server-metrics-blocked', 'warning', true, 'the NetworkPolicy of a server with `metrics` admits a scraper'],
-  ['server-egress-blocked', 'warning', true, 'the NetworkPolicy of a server lets it reach what its props name'],
-  ['server-image-mismatch', 'warning', true, 'the `image` of a server has the software and the `version` of its class'],
-  ['server-image-not-found', 'warning', true, '`version`, `image` and `registry` add up to images that exist'],
-  ['server-setting-invalid', 'warning', true, 'a server can read the names and values of its `settings`'],
-  ['server-setting-overrides', 'warning', true, 'the `settings` of a server keep what its members and scripts need'],
+  [
+    'server-metrics-blocked',
+    'warning',
+    true,
+    'the NetworkPolicy of a server with `metrics` allows the metrics to be scraped',
+  ],
+  [
+    'server-egress-blocked',
+    'warning',
+    true,
+    'the NetworkPolicy of a server lets it reach the destinations in its props',
+  ],
+  [
+    'server-image-mismatch',
+    'warning',
+    true,
+    'the `image` of a server contains the right software in the given `version`',
+  ],
+  ['server-image-not-found', 'warning', true, '`version`, `image` and `registry` together name images that exist'],
+  ['server-setting-invalid', 'warning', true, 'the names and values in the `settings` of a server are valid'],
+  [
+    'server-setting-overrides',
+    'warning',
+    true,
+    'the `settings` of a server do not override values that its members and scripts depend on',
+  ],
   ['server-config-map-size', 'warning', true, 'the ConfigMaps of a server are small enough to be applied'],
   [
     'software-empty-member',
@@ -95,7 +119,7 @@ const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'with `software`, a member that has lost its disk neither erases nor replaces the data of the others',
   ],
-  ['software-crash-loss', 'warning', true, 'with `software`, a crash loses no confirmed writes'],
+  ['software-crash-loss', 'warning', true, 'with `software`, a crash loses no acknowledged writes'],
   [
     'software-incomplete-setup',
     'warning',
@@ -108,14 +132,14 @@ const OF_THE_DECLARATION: ReadonlyArray<
     'software-cache-size',
     'warning',
     true,
-    'with `software`, a cache and the memory of its container are raised together',
+    'with `software`, the size of a cache and the memory of its container are increased together',
   ],
   ['software-fills-up', 'warning', true, 'with `software`, old data is dropped before the server runs out of space'],
   [
     'autoscaler-missing',
     'warning',
     true,
-    'with `autoscale`, the chart has a HorizontalPodAutoscaler for the set: without one there is a single pod',
+    'with `autoscale`, the chart has a HorizontalPodAutoscaler for the StatefulSet, which otherwise runs a single pod',
   ],
   [
     'plus-defaults',
@@ -123,7 +147,7 @@ const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'a container that you create yourself and attach does not have the defaults of cdk8s-plus, which are made for web servers',
   ],
-  ['entry-without-value', 'error', true, 'labels, annotations, node labels and variables have a value'],
+  ['entry-without-value', 'error', true, 'labels, annotations, node labels and environment variables have a value'],
   [
     'acknowledgement',
     'error',
@@ -134,7 +158,7 @@ const OF_THE_DECLARATION: ReadonlyArray<
     'declaration',
     'error',
     false,
-    'claims, containers, ordinals, ports and peer Services belong to the same set, and values have the right type',
+    'volume claim templates, containers, ordinals, ports and peer Services belong to the same StatefulSet, and values have the right type',
   ],
   ['renders', 'error', false, 'every object can be rendered'],
 ];
@@ -143,28 +167,28 @@ const OF_THE_DECLARATION: ReadonlyArray<
 const UNKNOWN: ReadonlyArray<readonly [what: string, how: string]> = [
   [
     'Objects that already exist in the cluster.',
-    'A missing Service is a warning, and missing ConfigMaps, Secrets and similar objects are one info. With `closedWorld` each is an error. ' +
-      'Existing claims (`pvc-preexisting`) and the `volumeBindingMode` of a class that is not in the manifests (`storage-class-binding-mode`) are unknown.',
+    'A missing Service is a warning, and missing ConfigMaps, Secrets and similar objects are reported together as one info. With `closedWorld`, each of them is an error. ' +
+      'The rules cannot check a PVC (`pvc-preexisting`) or a StorageClass (`storage-class-binding-mode`) that is not in the manifests.',
   ],
   ['The number of nodes and zones.', '`required-anti-affinity-capacity` tells you how many you need.'],
   [
     'Settings of the cluster.',
     'Set the DNS domain of the kubelets with `clusterDomain`. Pod Security levels are read from the labels of a Namespace in the manifests, not from the ' +
-      'defaults of the API server. The current Corefile is known only if it is in the manifests, or if you pass it to `CoreDnsPatch` or `corefile patch`, which keep every other byte of it.',
+      'defaults of the API server. The current Corefile is known only if it is in the manifests, or if you pass it to `CoreDnsPatch` or `corefile patch`.',
   ],
   [
     'The content of images.',
-    'For well-known servers the rules know the user, the data directory, and whether the server refuses a directory that is not empty (Postgres).',
+    'For well-known servers, the rules know the user, the data directory, and whether that directory must be empty at the first start.',
   ],
   [
     'How the application works.',
-    'The rules learn from `Members`, from the annotation `cdk8s-stateful.dev/members`, from probes and scripts, and from peer lists in a `Parallel` set whether ' +
-      'members decide by majority or need each other to start. Whether an application retries a DNS lookup is unknown.',
+    'To find out whether members decide by majority or need each other to start, the rules use `Members`, the annotation `cdk8s-stateful.dev/members`, ' +
+      'probes, scripts, and the peer lists of a `Parallel` StatefulSet. They cannot tell whether an application retries a DNS lookup.',
   ],
   [
     'What happens at run time.',
-    'With `OrderedReady`, an update stops at a pod that never becomes ready, and containers of several pods can restart at the same time. No manifest prevents that, so there is ' +
-      'no rule for it.',
+    'With `OrderedReady`, an update stops at a pod that never becomes ready, and the containers of several pods can restart at the same time. No manifest can prevent either, so there are ' +
+      'no rules for them.',
   ],
 ];
 
@@ -201,7 +225,7 @@ function ruleTable(rules: readonly Rule[]): string[] {
       `${rejection(rule)}${asterisk(rule, 'rejected')}`,
     ].join(' | ');
   return [
-    '| id | severity | rule | rejected by the API server |',
+    '| Id | Severity | What must be true | Rejected by the API server |',
     '|---|---|---|---|',
     ...rules.map((rule) => `| ${row(rule)} |`),
   ];
@@ -218,17 +242,17 @@ export function ruleList(): string {
     '# Rules',
     '',
     `Every synth and every \`cdk8s-stateful check\` applies these ${RULES.length} rules: ${count('error')} errors, ${count('warning')} warnings and ${count('info')} infos.`,
-    '[Errors, warnings, acknowledgements](guides/findings.md) explains the severities, and how to accept a finding.',
+    '[Understand errors and warnings](guides/findings.md) explains the severities and how to acknowledge a finding.',
     '',
-    `The column *rejected by the API server* shows which versions of Kubernetes, from 1.${OLDEST} to 1.${NEWEST}, refuse such a manifest. You cannot`,
-    'accept a finding that the API server of your version rejects. *Never* means that the manifest is accepted, and the problem shows up later.',
-    'An asterisk means that single findings of the rule may differ.',
+    `The column *Rejected by the API server* shows which versions of Kubernetes, from 1.${OLDEST} to 1.${NEWEST}, reject such a manifest. You cannot`,
+    'acknowledge a finding if your version rejects the manifest. *Never* means that the manifest is accepted and the problem shows up later.',
+    'An asterisk means that the value can be different for individual findings of the rule.',
     '',
     '## Rules about your code',
     '',
     'These rules check how you use `StatefulWorkload`, before there is a manifest:',
     '',
-    '| id | rule | severity | can be acknowledged |',
+    '| Id | What must be true | Severity | Can be acknowledged |',
     '|---|---|---|---|',
     ...OF_THE_DECLARATION.map(
       ([id, severity, acknowledgeable, sentence]) =>
@@ -240,7 +264,7 @@ export function ruleList(): string {
     '- `container-present`, `vct-duplicate-name`, `vct-shadows-volume`, `volume-name-unique`, `selector-matches-template`, `update-strategy-valid` and',
     '  `pdb-selector-empty` are then errors that you cannot acknowledge;',
     '- `partition-below-replicas` is a warning;',
-    '- `pdb-single-replica` is an error that you can acknowledge, since a single replica can be intended.',
+    '- `pdb-single-replica` is an error that you can acknowledge, because a single replica can be intended.',
     ...GROUPS.flatMap(([title, about, rules]) => ['', `## ${title}`, '', about, '', ...ruleTable(rules)]),
     '',
     '## What the rules cannot know',
@@ -251,7 +275,7 @@ export function ruleList(): string {
     '',
     '## Sources',
     '',
-    'The source line, issue or test run behind each rule. `kubernetes#n` and paths that start with `pkg/` belong to kubernetes/kubernetes.',
+    'This list gives the source code, issue or test run that each rule is based on. `kubernetes#n` and paths that start with `pkg/` refer to the repository kubernetes/kubernetes.',
     '',
     ...RULES.map(({ id, source }) => `- \`${id}\`: ${cell(source)}`),
     '',
