@@ -33,25 +33,28 @@ function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
+/** `check` and `diff` take turns, and the ratio is computed within each round, so that both meet the same load. */
+function measure(count: number, rounds: number): void {
+  const old = manifestFile(count, 'varied');
+  const edited = old.replace(/\.yaml$/, '-edited.yaml');
+  for (const [title, edit] of Object.entries(EDITS)) {
+    writeFileSync(edited, edit(readFileSync(old, 'utf8')));
+    const samples = Array.from({ length: rounds }, () => ({
+      check: cpuOf('check', old),
+      diff: cpuOf('diff', old, edited),
+    }));
+    const seconds = median(samples.map(({ diff }) => diff)).toFixed(2);
+    const ratio = median(samples.map(({ check, diff }) => diff / check)).toFixed(2);
+    console.log(`${count} workloads, diff with ${title}: ${seconds} s, ${ratio} times check`);
+  }
+}
+
 function main(): void {
-  const { n = '1000,3000', rounds = '3' } = parseArgs({
+  const { n = '1000,3000', rounds = '5' } = parseArgs({
     options: { n: { type: 'string' }, rounds: { type: 'string' } },
   }).values;
-  const medianOf = (...args: string[]): number => median(Array.from({ length: Number(rounds) }, () => cpuOf(...args)));
   requireCompiled();
-  for (const count of n.split(',').map(Number)) {
-    const old = manifestFile(count, 'varied');
-    const check = medianOf('check', old);
-    console.log(`${count} workloads, check: ${check.toFixed(2)} s`);
-    for (const [title, edit] of Object.entries(EDITS)) {
-      const edited = old.replace(/\.yaml$/, '-edited.yaml');
-      writeFileSync(edited, edit(readFileSync(old, 'utf8')));
-      const diff = medianOf('diff', old, edited);
-      console.log(
-        `${count} workloads, diff with ${title}: ${diff.toFixed(2)} s, ${(diff / check).toFixed(2)} times check`,
-      );
-    }
-  }
+  for (const count of n.split(',')) measure(Number(count), Number(rounds));
 }
 
 main();

@@ -1,5 +1,5 @@
 import type { FieldPath, Json } from '../rules/rule';
-import { isMap, text } from '../rules/values/json';
+import { isMap, map, text } from '../rules/values/json';
 
 /** A field that is not the same in two objects. */
 export interface Difference {
@@ -21,9 +21,16 @@ export function differences(old: Json, next: Json, before: FieldPath = [], path:
   if (Object.is(old, next)) return [];
   if (Array.isArray(old) && Array.isArray(next)) return ofLists(old, next, before, path);
   if (!isMap(old) || !isMap(next)) return [{ path, before, from: old, to: next }];
-  return [...new Set([...Object.keys(old), ...Object.keys(next)])]
+  return changedKeys(old, next)
     .sort()
     .flatMap((key) => differences(old[key], next[key], [...before, key], [...path, key]));
+}
+
+/** The keys whose values differ between two mappings. */
+export function changedKeys(old: Json, next: Json): string[] {
+  const oldFields = map(old);
+  const addedKeys = Object.keys(map(next)).filter((key) => !Object.hasOwn(oldFields, key));
+  return [...Object.keys(oldFields), ...addedKeys].filter((key) => !isSame(old?.[key], next?.[key]));
 }
 
 /** Whether two values are the same, whatever the order of their keys. */

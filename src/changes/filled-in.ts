@@ -187,15 +187,25 @@ function plain(value: unknown, empty?: ''): unknown {
     return value.map((item) => (item === null && empty !== undefined ? empty : plain(item, empty)));
   }
   if (!isMap(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).flatMap(([key, held]) => {
-      if (held === undefined || (held === null && empty === undefined)) return [];
-      return [[key, held === null ? empty : plain(held, empty)]];
-    }),
-  );
+  const kept = { ...value };
+  for (const key of Object.keys(kept)) {
+    const held = kept[key] === null ? empty : plain(kept[key], empty);
+    if (held === undefined) delete kept[key];
+    else kept[key] = held;
+  }
+  return kept;
 }
 
+const TYPES_WITH_QUANTITIES = new Set([
+  'ResourceRequirements',
+  'VolumeResourceRequirements',
+  'PodSpec',
+  'EmptyDirVolumeSource',
+  'ResourceFieldSelector',
+]);
+
 function quantities(found: Struct, type: string, template: boolean): void {
+  if (!TYPES_WITH_QUANTITIES.has(type)) return;
   const read = template ? written : amountOf;
   // A null has become '' by now, and the server stores it as 0.
   const each = (held: unknown) =>

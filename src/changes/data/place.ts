@@ -271,7 +271,7 @@ function namedPaths(container: ComparedContainer): Map<string, Value> {
     ofContainer(container, `workingDir=${scalar(workingDir)}\n${container.commandLine}`),
   ];
   const found = new Map<string, Value>();
-  for (const source of sources) {
+  for (const source of sources.filter(({ value }) => value.includes('/'))) {
     for (const [, name, value] of source.value.matchAll(NAMED_PATH)) {
       if (!value.startsWith('//') && !found.has(name)) found.set(name, { ...source, name, value });
     }

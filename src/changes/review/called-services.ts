@@ -1,9 +1,10 @@
-import { type Concern, changedKeys, keepsAll, listed } from './concern';
+import { type Concern, keepsAll, listed } from './concern';
 import { push } from '../../rules/objects/selector-index';
 import type { SetView } from '../../rules/objects/set-view';
 import type { Json } from '../../rules/rule';
 import { list, map } from '../../rules/values/json';
 import { referencesOf, scalar } from '../data/configuration';
+import { changedKeys } from '../differences';
 import type { ObjectChange } from '../object-changes';
 import { nameOf } from '../object-names';
 

@@ -1,8 +1,8 @@
 import { harmless } from './harmless';
 import type { FieldPath, Json } from '../../rules/rule';
-import { formatPath, isMap, list, shown } from '../../rules/values/json';
+import { formatPath, list, shown } from '../../rules/values/json';
 import type { Topic } from '../change';
-import { differences, isSame } from '../differences';
+import { changedKeys, differences, isSame } from '../differences';
 
 /** A change that is neither a known hazard nor known to be harmless. */
 export interface Concern {
@@ -52,12 +52,6 @@ export function classifyFields(classes: Classes, old: Json, next: Json, prefix: 
     const classify = Object.hasOwn(classes, key) ? classes[key] : unknownField;
     return classify({ field: prefix + key, path: path && [...path, key], from: old?.[key], to: next?.[key] });
   });
-}
-
-/** The keys whose values differ between two mappings. */
-export function changedKeys(old: Json, next: Json): string[] {
-  const keys = new Set([old, next].flatMap((each) => (isMap(each) ? Object.keys(each) : [])));
-  return [...keys].filter((key) => !isSame(old?.[key], next?.[key]));
 }
 
 /** The paths of the smallest fields that differ, without their values. */

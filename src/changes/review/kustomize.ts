@@ -1,4 +1,4 @@
-import { type Concern, changedKeys, listed } from './concern';
+import { type Concern, listed } from './concern';
 import {
   type Kustomization,
   kustomizationsIn,
@@ -12,7 +12,7 @@ import { namespaceOf } from '../../rules/objects/object-set';
 import { push } from '../../rules/objects/selector-index';
 import type { Json } from '../../rules/rule';
 import type { NotJudged } from '../change';
-import { isSame } from '../differences';
+import { changedKeys, isSame } from '../differences';
 import { nameOf } from '../object-names';
 
 const RISK =

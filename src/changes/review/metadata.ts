@@ -1,4 +1,5 @@
-import { type Concern, changedKeys, describeChange } from './concern';
+import { type Concern, describeChange } from './concern';
+import { changedKeys } from '../differences';
 import { harmless } from './harmless';
 import type { SelectedLabels } from './selected-labels';
 import type { Json } from '../../rules/rule';

@@ -1,11 +1,11 @@
-import { type Concern, changedKeys, describeChange } from './concern';
+import { type Concern, describeChange } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
 import { entriesAt, referencesIn } from '../../rules/objects/config-sources';
 import { normalPath } from '../../rules/objects/mounts';
 import type { FieldPath, Json } from '../../rules/rule';
 import { list, map } from '../../rules/values/json';
-import { differences, isSame } from '../differences';
+import { changedKeys, differences, isSame } from '../differences';
 
 /** A mount together with its volume. */
 interface MountedVolume {

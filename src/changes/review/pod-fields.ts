@@ -1,10 +1,10 @@
-import { type Classes, type Classifier, changedKeys, comparedElsewhere, keepsAll, review } from './concern';
+import { type Classes, type Classifier, comparedElsewhere, keepsAll, review } from './concern';
 import { harmless } from './harmless';
 import { classifyResources } from './resources';
 import { reviewPodSecurity } from './security';
 import type { Json } from '../../rules/rule';
 import { list, map } from '../../rules/values/json';
-import { isSame } from '../differences';
+import { changedKeys, isSame } from '../differences';
 
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 

@@ -1,4 +1,5 @@
-import { type ChangedValue, type Classifier, type Concern, changedKeys, classifyFields, review } from './concern';
+import { type ChangedValue, type Classifier, type Concern, classifyFields, review } from './concern';
+import { changedKeys } from '../differences';
 import { harmless } from './harmless';
 import { type Json, map } from '../../rules/values/json';
 import { amountOf } from '../quantity';

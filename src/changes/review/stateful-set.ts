@@ -1,4 +1,4 @@
-import { type Classes, type Concern, changedKeys, classifyFields, comparedElsewhere, review } from './concern';
+import { type Classes, type Concern, classifyFields, comparedElsewhere, review } from './concern';
 import { reviewContainers } from './containers';
 import { harmless } from './harmless';
 import { reviewMetadata } from './metadata';
@@ -10,7 +10,7 @@ import type { Json } from '../../rules/rule';
 import { map } from '../../rules/values/json';
 import { membersOf } from '../data/members';
 import { keepsData } from '../data/volumes';
-import { isSame } from '../differences';
+import { changedKeys, isSame } from '../differences';
 
 /** Every change of such a field is refused by the API server, or is a hazard. */
 const alwaysStopped = comparedElsewhere;
