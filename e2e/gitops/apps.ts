@@ -1,14 +1,11 @@
 // The apps that must become healthy, and arrive unchanged: the README's, and each server class with all its options.
 import '../build/own-sources';
-import { readFileSync } from 'fs';
-import { resolve } from 'path';
-import { compileFunction } from 'vm';
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { transformSync } from 'esbuild';
 import { DATABASE_APPS } from './database-apps';
 import type { HealthyApp } from './healthy-app';
 import * as library from '../../src';
+import { declareProgram, readmeProgram } from '../build/readme-program';
 import { KubernetesObject } from '../control-plane/resource-paths';
 import { LEAP_DAY } from '../scenarios/leap-day';
 
@@ -136,12 +133,8 @@ const SERVERS = [
 
 /** The chart of the README's quick start, with a variable for the tag of its image. */
 function quickStart(chart: Chart): void {
-  const readme = readFileSync(resolve(__dirname, '../../README.md'), 'utf8');
-  const [, source] = /<!-- quick-start -->\s*```ts\n([^]*?)\nconst app = /.exec(readme)!;
-  const edited = source.replace("'prod'", `'${chart.namespace}'`).replace(/'redis:[\d.]+'/, () => "'redis:${TAG}'");
-  const module = { exports: {} as any };
-  compileFunction(transformSync(edited, { loader: 'ts', format: 'cjs' }).code, ['require', 'module'])(require, module);
-  new module.exports.MyChart(App.of(chart), 'readme');
+  const program = readmeProgram().replace(/alertmanager:v[\d.]+/, () => 'alertmanager:${TAG}');
+  declareProgram(App.of(chart), program, chart.namespace!);
 }
 
 function ownScript(chart: Chart): void {

@@ -23,6 +23,7 @@ import { natsStreams } from './nats/streams';
 import { prometheusArticle } from './prometheus/article';
 import { prometheusReplicas } from './prometheus/replicas';
 import { prometheusUpkeep } from './prometheus/upkeep';
+import { readmeApp } from './readme-app';
 import { redisCache } from './redis/cache';
 import { redisCluster } from './redis/cluster';
 import { redisClusterNfs } from './redis/cluster-nfs';
@@ -68,6 +69,7 @@ export const SYSTEMS: readonly Scenario[] = [
   webDeployment,
   ...COPYING,
   firstApp,
+  readmeApp,
   giteaLifeCycle,
   ...NAMED,
   redisCache,
