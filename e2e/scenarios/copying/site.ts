@@ -8,6 +8,7 @@ import { Image } from '../../images/image';
 import { busybox } from '../../images/library';
 import { PrivateFolder } from '../../process/private-folder';
 import { Context } from '../context';
+import { Merges } from '../merges';
 import { podOf } from '../pod';
 import { AWKWARD_PASSWORD, createSecret } from '../secrets';
 import { Authority } from '../servers/authority';
@@ -29,21 +30,14 @@ export class Site {
     return new Site(context);
   }
 
-  private objects: readonly KubernetesObject[] = [];
+  private readonly merges: Merges;
 
-  public constructor(public readonly context: Context) {}
+  public constructor(public readonly context: Context) {
+    this.merges = new Merges(context);
+  }
 
   public async merge(what: string, declare: (chart: Chart) => unknown): Promise<void> {
-    const { client } = this.context;
-    this.context.step(`merge: ${what}`);
-    const { objects } = this.context.synth(declare);
-    await client.apply(objects);
-    const isKept = (old: KubernetesObject) =>
-      objects.some(({ kind, metadata }) => kind === old.kind && metadata.name === old.metadata.name);
-    for (const object of this.objects.filter((old) => !isKept(old))) {
-      await client.delete(await client.pathOf(object), { propagationPolicy: 'Background' });
-    }
-    this.objects = objects;
+    await this.merges.merge(what, declare);
   }
 
   /** Creates the Secret `old-tls` with a certificate for this server. */
