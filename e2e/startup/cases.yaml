@@ -667,7 +667,7 @@ peer-name-levels:
   a name that has a level too many:
     broken: { image: 'cassandra:4.1', port: 9042, env: { SEED: db-0.db.db.shop.svc } }
     fix: { env: { SEED: db-0.db.shop.svc } }
-    says: 'has a level too many'
+    says: 'has an extra part'
   a name that lacks svc:
     broken:
       image: 'cassandra:4.1'
@@ -682,7 +682,7 @@ peer-name-levels:
   a level that comes from a variable:
     broken: { image: 'cassandra:4.1', port: 9042, env: { SERVICE: db.shop, SEED: db-0.$(SERVICE).shop.svc } }
     fix: { env: { SERVICE: db, SEED: db-0.$(SERVICE).shop.svc } }
-    says: 'a level too many'
+    says: 'an extra part'
   the suffix of RabbitMQ:
     broken:
       image: 'rabbitmq:3.10'
@@ -707,7 +707,7 @@ expected-members-exist:
   Redis:
     broken: { image: 'redis:7.0', port: 6379, args: [--min-replicas-to-write, '1'] }
     fix: { args: [--min-replicas-to-write, '0'] }
-    says: 'needs 2 members, and replicas gives 1'
+    says: 'needs 2 members, but replicas provides only 1'
     shows: 'NOREPLICAS'
     client: 'redis-cli -e set a b'
   Consul:
@@ -965,7 +965,7 @@ member-address-stable:
   a cluster of Redis:
     broken: { image: 'redis:8', replicas: 3, claim: /data, args: [--cluster-enabled, 'yes'] }
     fix: { lifecycle: { postStart: { exec: { command: [sh, -c, 'redis-cli cluster meet $(getent hosts db | cut -d" " -f1 | head -1) 6379'] } } } }
-    says: 'stores the IP addresses of the pods in nodes.conf, on claim "data"'
+    says: 'stores the IP addresses of the pods in nodes.conf, on the volume "data"'
   a cluster of Valkey that announces the address of its pod:
     broken: { image: 'valkey/valkey:9', replicas: 3, claim: /data, args: [--cluster-enabled, 'yes', --cluster-announce-ip, $(IP)], env: { IP: { fieldRef: { fieldPath: status.podIP } } } }
     fix: { env: { IP: *secret } }

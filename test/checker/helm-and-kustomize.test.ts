@@ -344,7 +344,7 @@ spec:
       Array(2).fill([`25 input-placeholder: tls.crt holds a placeholder: ${SAID}`]),
     );
     expect(secret('my password!')).toEqual([
-      '25 field-types: tls.crt has a value that is not shown here, which the API server cannot read; it refuses the Secret',
+      '25 field-types: tls.crt has a value that is not shown here, which the API server cannot read; it rejects the Secret',
     ]);
   });
 

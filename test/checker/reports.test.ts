@@ -476,8 +476,8 @@ describe('text', () => {
       '    clusterIP: 10.0.0.7',
       '               ^',
       '  clusterIP is "10.0.0.7", so "db" is not headless',
-      '  its name resolves to one virtual IP instead of the pods,',
-      '    and whether a single pod has a name is left to the DNS',
+      '  its name resolves to one virtual IP instead of the pod',
+      '    IPs, and whether per-pod DNS names resolve depends on',
     ]);
   });
 
@@ -512,10 +512,10 @@ describe('text', () => {
       )
       .join('---\n');
     const lines = written('text', { 'x.yaml': sets }).split('\n');
-    expect(lines.filter((line) => line.includes('render a headless Service'))).toEqual([
-      expect.stringContaining('Service "a" beside the set'),
+    expect(lines.filter((line) => line.includes('add a headless Service'))).toEqual([
+      expect.stringContaining('Service "a" to the manifests'),
     ]);
-    expect(lines.filter((line) => line.includes('no Service "b" is rendered')).length).toBe(1);
+    expect(lines.filter((line) => line.includes('Service "b" is not in the manifests')).length).toBe(1);
   });
 
   test('what is wrong at one place for a set that is there twice is told once', () => {

@@ -318,7 +318,7 @@ test('discovery needs a token too', () => {
       'discovery-permitted',
       sketch(`image: "rabbitmq:3.13", ${RABBIT}, pod: { automountServiceAccountToken: false }`),
     ),
-  ).toEqual([expect.stringContaining('no token')]);
+  ).toEqual([expect.stringContaining('no ServiceAccount token')]);
 });
 
 test.each([
@@ -361,11 +361,11 @@ describe('network-policy-admits-peers', () => {
     [
       'master',
       'ingress: [{ from: [{ podSelector: { matchLabels: { app: master } } }] }]',
-      '"data" in to "master" on port 9300',
+      'ingress from StatefulSet "data" to "master" on port 9300',
     ],
-    ['master', 'ingress: [{ ports: [{ port: 9200 }] }]', '"data" in to "master" on port 9300'],
-    ['data', 'ingress: []', '"master" in to "data"'],
-    ['data', 'policyTypes: [Egress]', '"data" out to "master"'],
+    ['master', 'ingress: [{ ports: [{ port: 9200 }] }]', 'ingress from StatefulSet "data" to "master" on port 9300'],
+    ['data', 'ingress: []', 'ingress from StatefulSet "master" to "data"'],
+    ['data', 'policyTypes: [Egress]', 'egress from StatefulSet "data" to "master"'],
   ])('warns of a policy for %s with %s', (app, rules, says) => {
     expect(found(app, rules)).toEqual([expect.stringContaining(says)]);
   });
@@ -384,7 +384,7 @@ describe('network-policy-admits-peers', () => {
         ingress: [{ from: [{ podSelector: { matchLabels: { app: ${app} } } }], ports: [{ port: ${port} }] }] } }`),
       ]);
     expect([admitting('main'), admitting('copy')]).toEqual([
-      [expect.stringContaining(`"copy" in to "main" on port ${port}`)],
+      [expect.stringContaining(`ingress from StatefulSet "copy" to "main" on port ${port}`)],
       [],
     ]);
   });
@@ -403,7 +403,7 @@ describe('related rules', () => {
   test('founders that are listed by their hosts found nothing', () => {
     expect(
       messages('founders-are-members', sketch('image: elasticsearch, env: { cluster.initial_master_nodes: db-0.db }')),
-    ).toEqual([expect.stringContaining('the member is called db-0')]);
+    ).toEqual([expect.stringContaining('the member is named db-0')]);
   });
 
   test.each([
@@ -432,7 +432,7 @@ describe('related rules', () => {
           spec: { template: set.spec.template },
         });
       }),
-    ).toMatchObject([{ severity: 'warning', fix: 'give the pod template of the Job labels of its own' }]);
+    ).toMatchObject([{ severity: 'warning', fix: 'use different labels in the pod template of the Job' }]);
   });
 
   test.each([
@@ -495,7 +495,7 @@ describe('the reader of configuration files', () => {
 test('one pod to join is only a hint for a server that remembers the other members', () => {
   const objects = sketch('image: cassandra, replicas: 3, env: { CASSANDRA_SEEDS: db-0.db.shop.svc }');
   expect(findings(rule('member-list-usable'), objects)).toMatchObject([
-    { severity: 'info', fix: 'add further pods, such as db-1.db.shop.svc' },
+    { severity: 'info', fix: 'add more pods, such as db-1.db.shop.svc' },
   ]);
 });
 

@@ -469,7 +469,7 @@ test('a reference to a variable that is defined too late is named as the cause',
     }),
   ).toMatchObject([
     {
-      message: expect.stringContaining('since POD_NAME is not among the variables above it'),
+      message: expect.stringContaining('since POD_NAME is not defined above it in env'),
       fix: 'define POD_NAME above RABBITMQ_NODENAME in env, from a field of the pod',
     },
   ]);

@@ -42,7 +42,7 @@ export function namespaceOf(level: string, version: string | undefined): Kuberne
 export function reasonsIn(text: string): string[] {
   const named =
     /violates PodSecurity "[^"]*": (.*)$/.exec(text)?.[1] ??
-    /the pod template breaks: (.*); the set is accepted/.exec(text)?.[1];
+    /the pod template violates: (.*); the StatefulSet is accepted/.exec(text)?.[1];
   return (named ?? '')
     .split(/ \([^()]*\)(?:[,;] |$)/)
     .filter((part) => part !== '')

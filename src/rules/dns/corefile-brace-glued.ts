@@ -50,7 +50,7 @@ export const corefileBraceGlued: Rule = {
           severity: refused ? 'error' : 'warning',
           message: causing(
             `${shown(token.text)} is one word, so no block opens here`,
-            refused ? 'CoreDNS exits at its next start' : 'CoreDNS takes the brace for a part of the name',
+            refused ? 'CoreDNS exits at its next start' : 'CoreDNS reads the brace as part of the name',
           ),
           fix: `write ${shown(token.text.replace(/\{$/, ' {'))}`,
         });

@@ -38,7 +38,7 @@ export const corefileCacheInOverride: Rule = {
       report(
         problemAt(view, cache.name, {
           message: causing(
-            `${view.key} is read inside a server block that has a cache already, and CoreDNS takes one`,
+            `${view.key} is read inside a server block that already has a cache, and CoreDNS allows only one`,
             'it exits at its next start',
           ),
           fix: 'give the zone a separate server block with its own cache, under a key that ends in .server',

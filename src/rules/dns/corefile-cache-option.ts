@@ -18,8 +18,8 @@ export const corefileCacheOption: Rule = {
         const [ttl] = cache.args;
         if ((integer(ttl?.text) ?? 1) < 1) {
           say(ttl, {
-            message: causing(`cache ${ttl.text}`, 'CoreDNS takes no TTL below 1 and exits at its next start'),
-            fix: 'write a TTL from 1, or take cache out',
+            message: causing(`cache ${ttl.text}`, 'CoreDNS rejects a TTL below 1 and exits at its next start'),
+            fix: 'write a TTL of 1 or more, or remove cache',
           });
         }
         for (const { name, args } of cache.block?.options ?? []) {
@@ -30,13 +30,13 @@ export const corefileCacheOption: Rule = {
             say(name, {
               message: causing(
                 written,
-                `cache of CoreDNS 1.15 has no option ${name.text}, and CoreDNS exits at its next start`,
+                `the cache plugin of CoreDNS 1.15 has no option ${name.text}, so CoreDNS exits at its next start`,
               ),
               fix: `write one of ${Object.keys(CACHE_ARGUMENTS).join(', ')}`,
             });
           } else if (!option.accepts(args.map(({ text }) => text))) {
             say(name, {
-              message: causing(written, 'CoreDNS does not take these arguments and exits at its next start'),
+              message: causing(written, 'CoreDNS rejects these arguments and exits at its next start'),
               fix: `give ${name.text} ${option.takes}`,
             });
           }

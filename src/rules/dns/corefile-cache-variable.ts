@@ -17,7 +17,7 @@ export const corefileCacheVariable: Rule = {
         say(token, {
           message: causing(
             `cache ${token.text}`,
-            'where the variable is not set, CoreDNS reads an empty zone and caches nothing, without an error',
+            'if the environment variable is not set, CoreDNS reads an empty zone and caches nothing, without an error',
           ),
           fix: 'write the value itself, or make sure that the Deployment of CoreDNS sets the variable',
         });

@@ -29,7 +29,7 @@ export const corefileCacheZone: Rule = {
         if (!token) continue;
         say(token, {
           message: causing(
-            `CoreDNS takes ${shown(token.text)} for a zone, so cache is limited to it`,
+            `CoreDNS reads ${shown(token.text)} as a zone, so cache is limited to that zone`,
             'nothing else is cached, and each lookup goes to the backend',
           ),
           fix: 'write the TTL as a bare number of seconds right after cache, then zones if any; put a space before "#"',

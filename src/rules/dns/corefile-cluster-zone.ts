@@ -12,7 +12,7 @@ const START = { line: 1, column: 1 };
 export const corefileClusterZone: Rule = {
   id: 'corefile-cluster-zone',
   severity: 'error',
-  title: 'the Corefile of the cluster serves the cluster domain with kubernetes',
+  title: 'the Corefile of the cluster serves the cluster domain with the kubernetes plugin',
   source:
     'coredns v1.15.0 plugin/kubernetes/setup.go (zones of the directive, else of its server block), core/dnsserver/server.go (no block: REFUSED); run of CoreDNS 1.15.0',
   all: (all, report, { clusterDomain }) => {
@@ -40,10 +40,10 @@ export const corefileClusterZone: Rule = {
           first === undefined
             ? {
                 message: causing(
-                  'no server block has the plugin kubernetes',
-                  'no name of a pod or Service resolves, in the whole cluster',
+                  'no server block has the kubernetes plugin',
+                  'no pod or Service name resolves anywhere in the cluster',
                 ),
-                fix: `write a server block ".:53" with kubernetes ${clusterDomain} in-addr.arpa ip6.arpa, as the cluster had it, and keep what is written here beside it`,
+                fix: `write a server block ".:53" with kubernetes ${clusterDomain} in-addr.arpa ip6.arpa as in the original Corefile, and keep your own server blocks next to it`,
               }
             : {
                 // The kubelet has the domain from a flag that no manifest shows.
@@ -52,10 +52,10 @@ export const corefileClusterZone: Rule = {
                   `kubernetes serves ${written
                     .flatMap(({ zones }) => zones)
                     .map((zone) => zone || '.')
-                    .join(' ')}, and the manifests are checked for a cluster with the domain ${clusterDomain}`,
-                  'nothing here answers for its names',
+                    .join(' ')}, but the manifests are checked for a cluster with the domain ${clusterDomain}`,
+                  'this Corefile does not answer for names in that domain',
                 ),
-                fix: `write kubernetes ${clusterDomain}, or set clusterDomain to the domain that the kubelets have`,
+                fix: `write kubernetes ${clusterDomain}, or set clusterDomain to the domain that the kubelets use`,
               },
         ),
       );

@@ -34,7 +34,7 @@ export const corefileCustomSuffix: Rule = {
           severity: 'warning',
           message: causing(
             `no "{" is on the line of ${shown(first.text)}`,
-            `${key} is read after the server blocks, and CoreDNS takes the words of the line for zones`,
+            `${key} is read after the server blocks, so CoreDNS reads the words on this line as zones`,
           ),
           fix: 'write "{" after the zones of the server block, or give plugins a key that ends in .override',
         });

@@ -16,9 +16,9 @@ export const corefileDenialZero: Rule = {
         say(name, {
           message: causing(
             `denial ${args[0].text} does not switch negative caching off`,
-            'CoreDNS keeps 1024 answers all the same, for as long as before',
+            'CoreDNS still caches 1024 answers, for as long as before',
           ),
-          fix: "write disable denial with the zone, such as the Service's name, or denial 9984 1 for one second at most",
+          fix: "write disable denial with the zone, such as the Service's name, or denial 9984 1 to cache for at most one second",
         });
       }
     }),

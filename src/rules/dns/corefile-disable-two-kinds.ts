@@ -18,8 +18,8 @@ export const corefileDisableTwoKinds: Rule = {
         say(args[1], {
           message:
             second === kind
-              ? `CoreDNS takes ${second} for a zone of disable ${kind}`
-              : causing(`CoreDNS takes ${second} for a zone of disable ${kind}`, `the ${second} cache stays on`),
+              ? `CoreDNS reads ${second} as a zone of disable ${kind}`
+              : causing(`CoreDNS reads ${second} as a zone of disable ${kind}`, `the ${second} cache stays on`),
           fix: 'write disable success and disable denial on two lines, each with its zones',
         });
       }

@@ -8,8 +8,8 @@ const FIXES: Partial<Record<ProblemCode, string>> = {
   'expected-close-brace': 'close every "{" with a "}" that is alone on its line',
   'extra-comma': 'write "{" after the last zone, without a comma before it',
   'import-argument': 'write one snippet, file or glob pattern after import',
-  'import-depth': 'take the import of itself out of the snippet',
-  'import-glob': 'write a pattern with one "*" and nothing else that is special',
+  'import-depth': 'remove the import by which the snippet imports itself',
+  'import-glob': 'write a pattern with one "*" and no other special characters',
   'snippet-redeclared': 'give each snippet a unique name',
   'unexpected-end': 'close every "{" with a "}" that is alone on its line',
   'unexpected-close-brace': 'write each "}" alone on its line, one for every "{"',
@@ -29,7 +29,7 @@ export const corefileInvalid: Rule = {
           problemAt(view, error, {
             message: causing(
               error.message.replace(/\s+/g, ' '),
-              'CoreDNS goes on with the text it has and exits at its next start',
+              'CoreDNS keeps running with its old Corefile and exits at its next start',
             ),
             fix: FIXES[error.code] ?? 'correct the line',
           }),

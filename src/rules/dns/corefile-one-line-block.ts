@@ -18,11 +18,14 @@ function reading(
     return { refused: true, ending: ' and exits at its next start' };
   }
   if (plugin !== 'cache') {
-    return { refused: false, ending: explained('', 'some options take it, others stop CoreDNS at its next start') };
+    return {
+      refused: false,
+      ending: explained('', 'some options accept it, and others make CoreDNS exit at its next start'),
+    };
   }
   return {
     refused: false,
-    ending: args.length > 1 ? ', one more zone' : causing(', the only zone', 'nothing else is switched off'),
+    ending: args.length > 1 ? ', as one more zone' : causing(', as its only zone', 'nothing else is switched off'),
   };
 }
 
@@ -48,7 +51,7 @@ export const corefileOneLineBlock: Rule = {
         say(brace, {
           severity: refused ? 'error' : 'warning',
           message: withPrefix(
-            `the "}" follows ${option.name.text} on its line, so CoreDNS takes it for an argument of ${option.name.text}`,
+            `the "}" follows ${option.name.text} on the same line, so CoreDNS reads it as an argument of ${option.name.text}`,
             ending,
           ),
           fix: `write "{" on the line of ${plugin}, each option on a separate line, and "}" alone on the last`,

@@ -17,7 +17,10 @@ export const corefilePluginOnce: Rule = {
         for (const { name } of block.directives) {
           if (!ONCE.has(name.text) || addNew(seen, name.text)) continue;
           say(name, {
-            message: causing(`a second ${name.text} in one server block`, 'CoreDNS exits at its next start'),
+            message: causing(
+              `${name.text} appears a second time in this server block`,
+              'CoreDNS exits at its next start',
+            ),
             fix: `keep one ${name.text}, with the options of both`,
           });
         }

@@ -27,7 +27,10 @@ export const corefilePluginSetup: Rule = {
       for (const { code, token, message, fix } of startProblems(file)) {
         const isZone = role === 'override' && code === 'unknown-plugin' && /[.:/]/.test(token.text);
         if (!OWN.has(code) || isZone || (glued && OF_GLUED.has(code))) continue;
-        say(token, { message: causing(message, 'running pods keep the text that they have, the next one exits'), fix });
+        say(token, {
+          message: causing(message, 'running CoreDNS pods keep their old Corefile, and new ones exit'),
+          fix,
+        });
       }
       for (const { token, message, fix } of glued ? [] : foreignPlugins(file)) {
         say(token, { severity: 'info', message, fix });

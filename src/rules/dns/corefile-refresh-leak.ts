@@ -22,10 +22,10 @@ export const corefileRefreshLeak: Rule = {
           .join(' ');
         say(option.name, {
           message: causing(
-            `${option.name.text} refreshes answers past disable denial`,
-            `a pod of ${zones} that was gone for a moment is denied again after it is back`,
+            `${option.name.text} ignores disable denial when it refreshes an answer`,
+            `a pod in ${zones} that was briefly gone still gets NXDOMAIN after it is back`,
           ),
-          fix: `write disable success ${zones} too, or take ${option.name.text} out`,
+          fix: `write disable success ${zones} too, or remove ${option.name.text}`,
         });
       }
     }),

@@ -31,7 +31,7 @@ export const corefileServerBlockKeys: Rule = {
           problemAt(view, first ?? START, {
             message: causing(
               'there is no server block with a zone, so CoreDNS serves its built-in default, whoami',
-              'no name of the cluster resolves',
+              'no name in the cluster resolves',
             ),
             fix: 'write a server block with its zone, such as ".:53 { … }"',
           }),

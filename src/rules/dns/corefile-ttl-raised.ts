@@ -15,7 +15,7 @@ function serviceZones(kubernetes: Directive, block: ServerBlock): readonly strin
 export const corefileTtlRaised: Rule = {
   id: 'corefile-ttl-raised',
   severity: 'warning',
-  title: 'the ttl of kubernetes is not below the 5 seconds that cache keeps every answer',
+  title: 'the ttl of the kubernetes plugin is not below the 5 seconds for which cache keeps every answer',
   source:
     'coredns v1.15.0 plugin/cache/cache.go computeTTL, default MINTTL 5; coredns/coredns#7091; measured with CoreDNS 1.15.0',
   all: (all, report) =>
@@ -36,9 +36,9 @@ export const corefileTtlRaised: Rule = {
           say(option.name, {
             message: causing(
               `ttl ${ttl} does not keep answers out of the cache`,
-              `cache raises it to ${kept}, also for a name that does not exist yet`,
+              `cache raises it to ${kept}, even for a name that does not exist yet`,
             ),
-            fix: 'write disable denial with the zone into cache, or a third number after denial, such as denial 9984 30 0',
+            fix: 'add disable denial with the zone to cache, or write a third number after denial, such as denial 9984 30 0',
           });
         }
       }

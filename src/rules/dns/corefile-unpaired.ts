@@ -16,10 +16,7 @@ export const corefileUnpaired: Rule = {
       for (const problem of view.unpaired) {
         report(
           problemAt(view, problem, {
-            message: causing(
-              problem.message,
-              'CoreDNS starts, but what follows belongs to another block than it seems',
-            ),
+            message: causing(problem.message, 'CoreDNS starts, but the lines that follow end up in the wrong block'),
             fix: problem.code === 'unterminated-quote' ? 'close the quote' : 'give each "{" one "}", alone on its line',
           }),
         );

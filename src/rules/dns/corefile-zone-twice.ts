@@ -33,7 +33,7 @@ function together(views: readonly CorefileView[]): CorefileView[][] {
 export const corefileZoneTwice: Rule = {
   id: 'corefile-zone-twice',
   severity: 'error',
-  title: 'no two server blocks serve one zone at one port',
+  title: 'no two server blocks serve the same zone on the same port',
   source:
     'coredns v1.15.0 core/dnsserver/register.go:279 "it is already defined"; upper case counts as lower case since a later release than 1.11.1',
   all: (all, report) => {
@@ -50,10 +50,10 @@ export const corefileZoneTwice: Rule = {
               report(
                 problemAt(view, key.token, {
                   message: causing(
-                    `${shown(key.text)} is served already by ${before}`,
+                    `${shown(key.text)} is already served by ${before}`,
                     'CoreDNS exits at its next start',
                   ),
-                  fix: 'make one server block of the two, or give this one another zone or port',
+                  fix: 'merge the two server blocks, or give this one another zone or port',
                 }),
               );
             }

@@ -33,10 +33,10 @@ export const dnsNegativeCache: Rule = {
         path,
         set,
         message: explained(
-          `a member of StatefulSet ${shown(set.name)} that is asked for before it exists is denied for ${seconds} more seconds (${because})`,
-          'a member that looks its peers up once at the start gives up or starts a separate cluster',
+          `if a pod of StatefulSet ${shown(set.name)} is looked up before it exists, DNS answers NXDOMAIN for ${seconds} more seconds (${because})`,
+          'a member that looks up its peers only once at startup gives up or starts a separate cluster',
         ),
-        fix: `write disable denial and disable success for svc.${clusterDomain} in cache, each on a separate line (cdk8s-stateful corefile patch does it), or let the members ask again`,
+        fix: `write disable denial and disable success for svc.${clusterDomain} in cache, each on a separate line (cdk8s-stateful corefile patch does this), or make the members retry`,
       });
     }
   },

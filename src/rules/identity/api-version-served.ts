@@ -92,7 +92,7 @@ function wrong(object: Json): Problem | undefined {
       path: ['kind'],
       severity,
       rejected,
-      message: explained(`kind is ${shown(writtenKind)}`, 'the API has no such kind, and nothing is created'),
+      message: explained(`kind is ${shown(writtenKind)}`, 'the API has no such kind, so the object is not created'),
       fix: `write kind: ${kind}${isServed ? '' : ` and apiVersion: ${now}`}`,
       correction: isServed ? { set: { kind } } : undefined,
     };
@@ -110,7 +110,7 @@ function wrong(object: Json): Problem | undefined {
     rejected,
     message: explained(
       `apiVersion is ${shown(apiVersion)}`,
-      `${minor === undefined ? `the API has no ${kind} there` : `it is not served from Kubernetes 1.${minor} on`}, and nothing is created`,
+      `${minor === undefined ? `the API has no ${kind} in that version` : `Kubernetes 1.${minor} and later do not serve it`}, so the object is not created`,
     ),
     fix: [`write apiVersion: ${now}`, ...furtherChanges].join(', '),
     correction: furtherChanges.length > 0 ? undefined : { set: { apiVersion: now } },
@@ -120,7 +120,7 @@ function wrong(object: Json): Problem | undefined {
 /** What else has to change with the version, so that the object is accepted. */
 function changesBeside(object: Json): string[] {
   if (isBeta(object)) {
-    return ['spec.selector', 'and updateStrategy type: OnDelete where v1beta1 left it out and it is meant'];
+    return ['add spec.selector', 'and set updateStrategy type: OnDelete if you rely on that default of v1beta1'];
   }
   if (object.kind !== 'HorizontalPodAutoscaler') return [];
   const { metrics, scaleTargetRef } = map(object.spec);
@@ -128,7 +128,7 @@ function changesBeside(object: Json): string[] {
   const lacksGroup =
     /^(Deployment|StatefulSet|ReplicaSet)$/.test(map(scaleTargetRef).kind) && !scaleTargetRef.apiVersion;
   return [
-    ...(hasOldMetrics ? ['and the value of each metric under target, with its type'] : []),
-    ...(lacksGroup ? ['and apiVersion: apps/v1 in scaleTargetRef'] : []),
+    ...(hasOldMetrics ? ['and move the value of each metric under target, with its type'] : []),
+    ...(lacksGroup ? ['and add apiVersion: apps/v1 to scaleTargetRef'] : []),
   ];
 }

@@ -17,7 +17,7 @@ const AUTOSCALERS: ReadonlyArray<readonly [kind: string, group: string, field: s
 export const autoscalerTargetExists: Rule = {
   id: 'autoscaler-target-exists',
   severity: 'warning',
-  title: 'the target of an autoscaler matches the kind, name and namespace of its set',
+  title: 'the target of an autoscaler matches the kind, name and namespace of its StatefulSet',
   source: 'kubernetes v1.28.15 pkg/controller/podautoscaler/horizontal.go L763 (reconcileAutoscaler)',
   all: (all, report) => {
     if (AUTOSCALERS.every(([kind]) => all.ofKind(kind).length === 0)) return;
@@ -76,7 +76,7 @@ function faultOf(
     return {
       field: ['apiVersion'],
       set,
-      message: `${target} is looked for in apiVersion ${shown(apiVersion)}, where there is no such kind`,
+      message: `${target} is referenced with apiVersion ${shown(apiVersion)}, which has no such kind`,
       fix: 'write apiVersion: apps/v1',
       correction: { set: { apiVersion: 'apps/v1' } },
     };
@@ -86,8 +86,8 @@ function faultOf(
     field: ['kind'],
     set,
     outside: true,
-    message: `${target} is not rendered, and StatefulSet ${shown(name)} is`,
-    fix: 'write kind: StatefulSet, if that is meant',
+    message: `${target} is not in the manifests, but StatefulSet ${shown(name)} is`,
+    fix: 'write kind: StatefulSet, if that is what you meant',
   };
 }
 
@@ -108,17 +108,17 @@ function missing(
   const elsewhere = all.findAnywhere('StatefulSet', name)[0];
   if (elsewhere && namespaceOf(elsewhere) !== namespace) {
     return {
-      message: `${target} is rendered in namespace ${shown(namespaceOf(elsewhere))} and not in ${shown(namespace)}`,
+      message: `${target} is in namespace ${shown(namespaceOf(elsewhere))}, not in ${shown(namespace)}`,
       fix: `write namespace: ${namespaceOf(elsewhere)} for the autoscaler`,
     };
   }
   const set = intendedTarget(name, own);
   return {
     set,
-    message: `${target} is not rendered`,
+    message: `${target} is not in the manifests`,
     fix:
       set === undefined
-        ? 'write the name of the set, or render it too'
-        : `write name: ${set.name}, if that is meant, or render the set too`,
+        ? 'write the name of the StatefulSet, or add it to the manifests'
+        : `write name: ${set.name}, if that is what you meant, or add the StatefulSet to the manifests`,
   };
 }

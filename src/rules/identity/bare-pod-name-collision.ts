@@ -10,7 +10,7 @@ import { selects } from '../values/selector';
 export const barePodNameCollision: Rule = {
   id: 'bare-pod-name-collision',
   severity: 'error',
-  title: 'no separate Pod has the name of a pod of a set',
+  title: 'no standalone Pod has the same name as a pod of a StatefulSet',
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L126 (isMemberOf), stateful_pod_control.go L124; run of v1.28.15 and v1.36.3',
   all: (all, report) => {
@@ -31,8 +31,8 @@ export const barePodNameCollision: Rule = {
         message: explained(
           `${shown(name)} is the name of a pod of StatefulSet ${shown(set.name)}`,
           adopted(set, labels)
-            ? 'its labels match, so the set adopts it and then fails to update it'
-            : 'the set cannot create its own and no event reports it',
+            ? 'its labels match, so the StatefulSet adopts it and then fails to update it'
+            : 'the StatefulSet cannot create its own pod, and no event reports this',
         ),
         fix: 'give the Pod another name',
       });

@@ -7,7 +7,7 @@ export const clientServiceHidesNotReady: Rule = {
   id: 'client-service-hides-not-ready',
   severity: 'warning',
   scope: 'set',
-  title: 'a client Service does not publish members that are not ready',
+  title: 'a client Service does not publish pods that are not ready',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go L42; hashicorp/vault#8162',
   all: (all, report) => {
     for (const { service, spec, name, set, headless, governs, externalName, member } of serviceViews(all)) {
@@ -20,7 +20,7 @@ export const clientServiceHidesNotReady: Rule = {
         set,
         message: explained(
           `${shown(name)} is a Service for clients with publishNotReadyAddresses: true`,
-          'connections reach members that are not ready',
+          'connections reach pods that are not ready',
         ),
         fix: 'remove publishNotReadyAddresses here, and set it on the headless Service',
       });

@@ -15,7 +15,7 @@ export const clientServiceSelectsPods: Rule = {
   id: 'client-service-selects-pods',
   severity: 'warning',
   scope: 'set',
-  title: 'a client Service selects the pods of its set',
+  title: 'a client Service selects the pods of its StatefulSet',
   source:
     'stefanprodan/mgob#114; kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',
   dependsOn: ['Service.spec.selector'],
@@ -40,10 +40,10 @@ export const clientServiceSelectsPods: Rule = {
         // A workload that is applied from elsewhere may have such pods.
         outside: true,
         message: explained(
-          `the selector asks for ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not carry, and no other pods here do`,
-          'the Service has no endpoints, so no client gets through',
+          `the selector requires ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not have, and it matches no other pods in the manifests`,
+          'the Service has no endpoints, so clients cannot connect',
         ),
-        fix: `copy the labels of the set: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
+        fix: `copy the labels of the StatefulSet: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
       });
     }
   },

@@ -6,7 +6,7 @@ export const dnsPolicyCluster: Rule = {
   id: 'dns-policy-cluster',
   severity: 'warning',
   scope: 'set',
-  title: 'pods that have peers resolve cluster names',
+  title: 'pods that have peers can resolve names in the cluster',
   source: 'kubernetes v1.36.3 pkg/kubelet/network/dns/dns.go L305',
   set: (set, report, { clusterDomain }) => {
     const { dnsPolicy, dnsConfig, hostNetwork } = set.pod;
@@ -21,11 +21,11 @@ export const dnsPolicyCluster: Rule = {
       message:
         dnsPolicy === 'Default'
           ? causing(
-              'dnsPolicy "Default" is the DNS of the node, which knows no cluster names',
+              'dnsPolicy "Default" uses the DNS servers of the node, which cannot resolve names in the cluster',
               'the members cannot find each other',
             )
           : causing(
-              `dnsPolicy "None" without a search domain under svc.${clusterDomain}`,
+              `dnsPolicy is "None" and there is no search domain under svc.${clusterDomain}`,
               `names such as ${set.podName(set.start)}.${set.serviceName} do not resolve`,
             ),
       fix:

@@ -12,7 +12,7 @@ import { isEmptySelector } from '../values/selector';
 export const duplicateObject: Rule = {
   id: 'duplicate-object',
   severity: 'error',
-  title: 'no two objects of a set have the same kind and name in a namespace',
+  title: 'no two objects that belong to a StatefulSet have the same kind, name and namespace',
   source: 'an apply of two objects with one name is an update of the first with the second',
   all: (all, report) => {
     const first = new Map<string, Json>();
@@ -36,7 +36,7 @@ export const duplicateObject: Rule = {
           set,
           related: original,
           message: explained(
-            `${object.kind} ${shown(object.metadata.name)} is rendered ${others.length + 1} times in namespace ${shown(namespaceOf(object))}`,
+            `${object.kind} ${shown(object.metadata.name)} is defined ${others.length + 1} times in namespace ${shown(namespaceOf(object))}`,
             'an apply silently overwrites the first with the last',
           ),
           fix: 'give each its own name, or merge them into one',

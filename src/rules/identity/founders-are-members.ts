@@ -14,8 +14,7 @@ export const foundersAreMembers: Rule = {
   id: 'founders-are-members',
   severity: 'warning',
   scope: 'set',
-  title:
-    'the members that bootstrap a cluster are pods of the set, a majority of them exist, and there is more than one',
+  title: 'the list that bootstraps a cluster names more than one pod of the StatefulSet, and a majority of them exist',
   source:
     'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java; ' +
     'elastic.co/docs/deploy-manage/distributed-architecture/discovery-cluster-formation/modules-discovery-bootstrap-cluster',
@@ -76,10 +75,10 @@ function hostFault(set: SetView, names: readonly string[]): Pick<Problem, 'messa
   const pods = names.map((name) => name.split('.')[0]);
   return {
     message: explained(
-      `the list has the host ${names[0]}, and the member is called ${pods[0]}`,
+      `the list has the host name ${names[0]}, but the member is named ${pods[0]}`,
       'the names must be equal, so no cluster forms',
     ),
-    fix: `name the pods alone: ${pods.join(',')}`,
+    fix: `list only the pod names: ${pods.join(',')}`,
   };
 }
 
@@ -90,14 +89,14 @@ function faultOf(
 ): Pick<Problem, 'message' | 'fix'> | undefined {
   const members = range.last - range.first + 1;
   const all = Array.from({ length: Math.min(members, 3) }, (_, i) => set.podName(range.first + i));
-  const fix = `name the members of the first start: ${all.join(',')}`;
+  const fix = `list the initial members: ${all.join(',')}`;
   const own = names.filter((name) => name.startsWith(`${set.name}-`) && /^\d+$/.test(name.slice(set.name.length + 1)));
   if (own.length === 0) {
     if (!seedsAreOwnServices(set)) return undefined;
     return {
       message: explained(
-        `the cluster is bootstrapped by ${abridged(names)}, and the pods of the set are ${abridged(all)}`,
-        'each waits for members that never exist, and no cluster forms',
+        `the cluster is bootstrapped by ${abridged(names)}, but the pods of the StatefulSet are ${abridged(all)}`,
+        'each pod waits for members that never exist, so no cluster forms',
       ),
       fix,
     };
@@ -111,8 +110,8 @@ function faultOf(
   if (existing.length * 2 <= names.length) {
     return {
       message: explained(
-        `the cluster is bootstrapped by a majority of ${abridged(names)}, and the set has ${members} of them`,
-        'a first start waits for the others for ever',
+        `the cluster is bootstrapped by a majority of ${abridged(names)}, but the StatefulSet has only ${members} of them`,
+        'on the first start, the pods wait forever for the missing members',
       ),
       fix,
     };
@@ -121,7 +120,7 @@ function faultOf(
   return {
     message: explained(
       `${names[0]} bootstraps the cluster alone`,
-      'if it ever starts with an empty disk it forms a second one, beside the cluster that has the data',
+      'if it ever starts with an empty disk, it forms a second cluster instead of joining the one that has the data',
     ),
     fix: `${fix}; remove the list once the cluster has formed`,
   };

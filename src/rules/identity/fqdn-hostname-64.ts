@@ -10,7 +10,7 @@ export const fqdnHostname64: Rule = {
   id: 'fqdn-hostname-64',
   severity: 'error',
   scope: 'set',
-  title: `with setHostnameAsFQDN the full name of every pod has at most ${MAX_HOSTNAME} characters`,
+  title: `with setHostnameAsFQDN, the fully qualified name of every pod has at most ${MAX_HOSTNAME} characters`,
   source: 'kubernetes v1.28.15 pkg/kubelet/util/util.go L41',
   set: (set, report, { clusterDomain }) => {
     if (set.pod.setHostnameAsFQDN !== true || set.serviceName === undefined) return;
@@ -26,10 +26,10 @@ export const fqdnHostname64: Rule = {
       object: set.object,
       path: set.podPath('setHostnameAsFQDN'),
       message: explained(
-        `setHostnameAsFQDN true makes ${shown(fqdn)} with its ${fqdn.length} characters the host name`,
-        `a host name is limited to ${MAX_HOSTNAME}, so the pod stays in ContainerCreating`,
+        `with setHostnameAsFQDN: true, the host name is ${shown(fqdn)}, which has ${fqdn.length} characters`,
+        `a host name is limited to ${MAX_HOSTNAME} characters, so the pod stays in ContainerCreating`,
       ),
-      fix: `remove setHostnameAsFQDN, or shorten the names of set, Service and namespace by ${fqdn.length - MAX_HOSTNAME} or more together`,
+      fix: `remove setHostnameAsFQDN, or shorten the names of the StatefulSet, Service and namespace by a total of ${fqdn.length - MAX_HOSTNAME} or more characters`,
     });
   },
 };

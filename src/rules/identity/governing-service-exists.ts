@@ -12,7 +12,7 @@ export const governingServiceExists: Rule = {
   // Milder than the loss it stands for where nothing shows that the Service is missing: it may be applied from elsewhere.
   severity: 'warning',
   scope: 'set',
-  title: 'the Service that spec.serviceName names exists',
+  title: 'the Service named in spec.serviceName exists',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   dependsOn: ['Service.metadata.name'],
   set: (set, report, { closedWorld }) => {
@@ -42,17 +42,17 @@ export const governingServiceExists: Rule = {
       message:
         other !== undefined
           ? explained(
-              `no Service ${shown(serviceName)} is rendered, and the headless Service that selects the pods is ${shown(other)}`,
-              'the pods run, and no per-pod DNS name resolves',
+              `Service ${shown(serviceName)} is not in the manifests, and the headless Service that selects the pods is ${shown(other)}`,
+              'the pods run, but no per-pod DNS name resolves',
             )
           : explained(
-              `no Service ${shown(serviceName)} is rendered`,
-              'without it the pods run, and no per-pod DNS name resolves',
+              `Service ${shown(serviceName)} is not in the manifests`,
+              'without it the pods run, but no per-pod DNS name resolves',
             ),
       fix:
         replacement !== undefined
-          ? `write serviceName: ${replacement} before the first apply, or call the Service ${serviceName}`
-          : `render a headless Service ${shown(serviceName)} beside the set, or acknowledge with the place where it is rendered`,
+          ? `write serviceName: ${replacement} before the first apply, or rename the Service to ${serviceName}`
+          : `add a headless Service ${shown(serviceName)} to the manifests, or acknowledge this finding and say where the Service is defined`,
       correction: replacement === undefined ? undefined : { set: { serviceName: replacement } },
       subjects: { intendedService: other },
     });

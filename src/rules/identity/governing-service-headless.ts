@@ -31,9 +31,9 @@ export const governingServiceHeadless: Rule = {
           needed !== undefined ? 'error' : mayNeedNames(set) && Object.keys(selector).length > 0 ? 'warning' : 'info',
         message: explained(
           `clusterIP is ${stated(spec.clusterIP)}, so ${shown(name)} is not headless`,
-          `its name resolves to one virtual IP instead of the pods, and whether a single pod has a name is left to the DNS server${needed === undefined ? '' : `, while ${needed}`}`,
+          `its name resolves to one virtual IP instead of the pod IPs, and whether per-pod DNS names resolve depends on the DNS server${needed === undefined ? '' : `, although ${needed}`}`,
         ),
-        fix: `${headlessBeside(text(spec.type))}; an applied Service has to be deleted and created again, because the field is immutable`,
+        fix: `${headlessBeside(text(spec.type))}; if the Service already exists, delete and recreate it, because the field is immutable`,
       });
     }
   },
@@ -42,6 +42,6 @@ export const governingServiceHeadless: Rule = {
 /** The API server refuses `None` for a Service that is reached from outside. */
 function headlessBeside(type: string | undefined): string {
   return type === 'NodePort' || type === 'LoadBalancer'
-    ? `move type: ${type} and every nodePort to a second Service for clients, and write clusterIP: None here: no Service may have both`
-    : 'set clusterIP: None, and a second Service for clients';
+    ? `move type: ${type} and every nodePort to a second Service for clients, and write clusterIP: None here, because a Service cannot have both`
+    : 'set clusterIP: None, and add a second Service for clients';
 }

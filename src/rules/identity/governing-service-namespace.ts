@@ -10,7 +10,7 @@ export const governingServiceNamespace: Rule = {
   id: 'governing-service-namespace',
   severity: 'error',
   scope: 'set',
-  title: 'the Service that spec.serviceName names is in the namespace of the set',
+  title: 'the Service named in spec.serviceName is in the same namespace as the StatefulSet',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   dependsOn: ['StatefulSet.metadata.namespace'],
   set: (set, report) => {
@@ -29,10 +29,10 @@ export const governingServiceNamespace: Rule = {
       // An omitted namespace is chosen by whoever applies, and may be the other one.
       severity: namespace === '' || others.some((other) => namespaceOf(other) === '') ? 'warning' : 'error',
       message: explained(
-        `the Service ${shown(serviceName)} is rendered in ${elsewhere}, the set in ${where(namespace)}`,
-        'pods get names only from a Service of their own namespace, so theirs never resolve',
+        `the Service ${shown(serviceName)} is in ${elsewhere}, but the StatefulSet is in ${where(namespace)}`,
+        'pods get DNS names only from a Service in their own namespace, so these names never resolve',
       ),
-      fix: `write the same metadata.namespace on the Service as on the set (${namespace === '' ? 'none' : shown(namespace)})`,
+      fix: `write the same metadata.namespace on the Service as on the StatefulSet (${namespace === '' ? 'none' : shown(namespace)})`,
     });
   },
 };
@@ -43,5 +43,5 @@ export function misplaced({ all }: SetView, serviceName: string): readonly Json[
 }
 
 function where(namespace: string): string {
-  return namespace === '' ? 'no namespace (that of whoever applies it)' : `namespace ${shown(namespace)}`;
+  return namespace === '' ? 'the namespace chosen at apply time' : `namespace ${shown(namespace)}`;
 }

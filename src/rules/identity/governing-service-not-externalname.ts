@@ -25,9 +25,9 @@ export const governingServiceNotExternalname: Rule = {
         rejected: spec.clusterIP === 'None',
         message: explained(
           `${shown(name)} is of type "ExternalName"`,
-          'it is an alias without endpoints, so no pod of the set has a name',
+          'it is an alias without endpoints, so no pod of the StatefulSet has a DNS name',
         ),
-        fix: 'set type: ClusterIP and clusterIP: None, and give the alias a unique name',
+        fix: 'set type: ClusterIP and clusterIP: None, and give the alias another name',
       });
     }
   },

@@ -19,9 +19,9 @@ export const headlessPortNamed: Rule = {
         set,
         message: explained(
           `port ${shown(ports[0].port)} has no name`,
-          `there is no SRV record _<port>._tcp.${name} to find the members by, and a mesh cannot tell the protocol`,
+          `there is no SRV record _<port>._tcp.${name} for discovering the members, and a service mesh cannot tell the protocol`,
         ),
-        fix: 'name the port, with at most 15 characters, for example by its protocol',
+        fix: 'give the port a name of at most 15 characters, such as its protocol',
       });
     }
   },

@@ -8,7 +8,7 @@ export const headlessPortRemap: Rule = {
   id: 'headless-port-remap',
   severity: 'warning',
   scope: 'set',
-  title: 'on a headless Service port equals targetPort',
+  title: 'port and targetPort are equal on a headless Service',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5363',
   dependsOn: ['Service.spec.ports[].port'],
   all: (all, report) => {
@@ -22,8 +22,8 @@ export const headlessPortRemap: Rule = {
           path: ['spec', 'ports', i, 'targetPort'],
           set,
           message: explained(
-            `port ${port.port} with targetPort ${shown(port.targetPort)}${target === port.targetPort ? '' : ` (${target})`}`,
-            `nothing translates ports on a headless Service, so clients that dial ${port.port} reach port ${port.port} of the pod`,
+            `port ${port.port} differs from targetPort ${shown(port.targetPort)}${target === port.targetPort ? '' : ` (${target})`}`,
+            `a headless Service does not translate ports, so clients that connect to ${port.port} reach port ${port.port} of the pod`,
           ),
           fix: `set port: ${target}`,
           correction: { set: { port: target } },

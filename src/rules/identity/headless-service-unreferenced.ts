@@ -9,7 +9,7 @@ export const headlessServiceUnreferenced: Rule = {
   id: 'headless-service-unreferenced',
   severity: 'warning',
   scope: 'set',
-  title: "a headless Service that selects a set's pods is its spec.serviceName",
+  title: 'a headless Service that selects the pods of a StatefulSet is named in its spec.serviceName',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   dependsOn: [`${SPEC}.serviceName`],
   all: (all, report) => {
@@ -35,9 +35,9 @@ export const headlessServiceUnreferenced: Rule = {
           beside || workloadsOf(all).selectedBy(namespace, { matchLabels: selector }).length > 1 ? 'info' : 'warning',
         message: explained(
           `${shown(name)} is headless and selects the pods of StatefulSet ${shown(set.name)}, whose serviceName is ${stated(set.spec.serviceName)}`,
-          `no pod gets a name under ${shown(name)}`,
+          `no pod gets a DNS name under ${shown(name)}`,
         ),
-        fix: `set spec.serviceName: ${name} on the set before its first apply, or drop this Service`,
+        fix: `set spec.serviceName: ${name} on the StatefulSet before its first apply, or remove this Service`,
       });
     }
   },

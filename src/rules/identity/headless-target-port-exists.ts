@@ -28,7 +28,7 @@ export const headlessTargetPortExists: Rule = {
           path: ['spec', 'ports', i, 'targetPort'],
           set,
           message: explained(
-            `targetPort ${shown(port.targetPort)} is the name of no ${port.protocol ?? 'TCP'} port in the containers of StatefulSet ${shown(set.name)}`,
+            `targetPort ${shown(port.targetPort)} does not name any ${port.protocol ?? 'TCP'} port in the containers of StatefulSet ${shown(set.name)}`,
             headless ? 'the port gets no SRV record' : 'the port has no backend, so connections are refused',
           ),
           fix: `declare a containerPort with name: ${port.targetPort} in the pod template, or write the port's number here`,

@@ -23,17 +23,17 @@ export const hostNetworkIdentity: Rule = {
       // An agent of its node is no member that others look for.
       severity: shared || mayNeedNames(set) ? 'warning' : 'info',
       message: causing(
-        'hostNetwork true',
+        'hostNetwork is true',
         [
           'the containers see the name of the node as their host name',
           ...(nodeDns ? ['cluster names do not resolve under dnsPolicy ClusterFirst'] : []),
-          ...(shared ? ['two pods on one node fight for the same ports'] : []),
+          ...(shared ? ['two pods on one node compete for the same ports'] : []),
         ].join(', '),
       ),
       fix: [
         'read the ordinal from the pod name through the downward API',
         ...(nodeDns ? ['set dnsPolicy: ClusterFirstWithHostNet'] : []),
-        ...(shared ? ['require pod anti-affinity over kubernetes.io/hostname'] : []),
+        ...(shared ? ['require pod anti-affinity on kubernetes.io/hostname'] : []),
       ].join(', '),
     });
   },

@@ -7,7 +7,8 @@ export const hpaOwnsReplicas: Rule = {
   id: 'hpa-owns-replicas',
   severity: 'warning',
   scope: 'set',
-  title: 'a set with a HorizontalPodAutoscaler has no spec.replicas, and the autoscaler stays in the declared range',
+  title:
+    'a StatefulSet with a HorizontalPodAutoscaler omits spec.replicas, and the autoscaler stays within the declared range',
   source:
     'kubernetes v1.28.15 pkg/controller/podautoscaler/horizontal.go: it writes the scale; an apply of the manifest writes it back',
   set: (set, report) => {
@@ -22,8 +23,8 @@ export const hpaOwnsReplicas: Rule = {
         // The pods run under either number; members that decide by majority lose it, and a declaration has `autoscale` for both.
         severity: quorum || isDeclared(set) ? 'error' : 'warning',
         message: causing(
-          `replicas is ${replicas} and ${name} changes it`,
-          'every apply of this manifest sets it back, which stops or starts members',
+          `replicas is ${replicas}, and ${name} also changes it`,
+          'every apply of this manifest resets it, which stops or starts pods',
         ),
         fix: 'leave spec.replicas out, or remove the autoscaler',
       });
@@ -33,8 +34,8 @@ export const hpaOwnsReplicas: Rule = {
         path: ['metadata', 'annotations', 'cdk8s-stateful.dev/replicas'],
         severity: 'error',
         message: causing(
-          `the set is declared for ${range[0]} to ${range[1]} replicas and ${name} goes from ${minReplicas} to ${maxReplicas}`,
-          'budget, peer lists and certificates were derived from another range',
+          `the StatefulSet is declared for ${range[0]} to ${range[1]} replicas, but ${name} scales from ${minReplicas} to ${maxReplicas}`,
+          'the PodDisruptionBudget, peer lists and certificates were derived from the declared range',
         ),
         fix: `declare autoscale: { min: ${minReplicas}, max: ${maxReplicas} }, or keep the autoscaler within the range`,
       });
@@ -44,8 +45,8 @@ export const hpaOwnsReplicas: Rule = {
         path: ['spec', 'replicas'],
         severity: 'error',
         message: causing(
-          `${name} changes the number of members that decide by majority`,
-          'peer lists and the majority are fixed in this manifest',
+          `${name} changes the number of members in a cluster that needs a quorum`,
+          'the peer lists and the size of the quorum are fixed in this manifest',
         ),
         fix: 'remove the autoscaler, or declare autoscale: { min, max }',
       });

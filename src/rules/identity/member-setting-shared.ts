@@ -73,7 +73,10 @@ function ofValue(
     return {
       object,
       path,
-      message: explained(`${where} is made of the address of the pod, which changes with each new pod`, own.changes),
+      message: explained(
+        `${where} contains the IP address of the pod, which changes whenever the pod is replaced`,
+        own.changes,
+      ),
       fix: own.cure,
     };
   }
@@ -156,13 +159,13 @@ function unexpanded(
   if (value.includes('${')) {
     return own.expands || !/\$\{\w+[}#]/.test(value)
       ? undefined
-      : { why: 'no shell reads it and Kubernetes replaces only $(NAME)', fix: own.cure };
+      : { why: 'no shell reads it and Kubernetes expands only $(NAME)', fix: own.cure };
   }
   const missing = [...value.matchAll(REFERENCE)].find(([, each]) => !defined.has(each))?.[1];
   return missing === undefined
     ? undefined
     : {
-        why: `${missing} is not among the variables above it`,
+        why: `${missing} is not defined above it in env`,
         fix: `define ${missing} above ${name} in env, from a field of the pod`,
       };
 }

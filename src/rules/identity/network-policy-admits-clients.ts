@@ -12,7 +12,8 @@ import { list, map, shown, text } from '../values/json';
 export const networkPolicyAdmitsClients: Rule = {
   id: 'network-policy-admits-clients',
   severity: 'warning',
-  title: 'NetworkPolicies that admit the members of a set also admit the clients of its Services',
+  title:
+    'NetworkPolicies that allow traffic between the members of a StatefulSet also allow the clients of its Services',
   source:
     'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
   dependsOn: [
@@ -43,10 +44,10 @@ export const networkPolicyAdmitsClients: Rule = {
         set,
         path: ['spec', 'ingress'],
         message: explained(
-          `no policy lets anybody but the members of StatefulSet ${shown(set.name)} in on port ${ports[0].port}`,
-          `clients of Service ${shown(view.name)} get no connection`,
+          `the NetworkPolicies allow only the members of StatefulSet ${shown(set.name)} to connect to port ${ports[0].port}`,
+          `clients of Service ${shown(view.name)} cannot connect`,
         ),
-        fix: 'name the clients in ingress, as in - from: [{ podSelector: { matchLabels: { app: shop } } }]',
+        fix: 'add the clients to ingress, for example - from: [{ podSelector: { matchLabels: { app: shop } } }]',
       });
     }
   },

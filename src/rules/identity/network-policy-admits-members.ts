@@ -27,16 +27,22 @@ export const networkPolicyAdmitsMembers: Rule = {
       const members = `the members of StatefulSet ${shown(set.name)}`;
       const ingressPort = ingress.length > 0 ? closedPort(set, ingress, 'ingress') : undefined;
       if (ingressPort !== undefined) {
-        const message = explained(`no policy lets ${members} in to each other${ingressPort}`, 'every one stays alone');
+        const message = explained(
+          `no NetworkPolicy allows ingress between ${members}${ingressPort}`,
+          'they cannot reach each other',
+        );
         reportAt(ingress, 'ingress', message, `add to ingress: - from: [{ podSelector: { matchLabels: ${labels} } }]`);
       }
       if (egress.length === 0) continue;
       const egressPort = closedPort(set, egress, 'egress');
       if (egressPort !== undefined) {
-        const message = explained(`no policy lets ${members} out to each other${egressPort}`, 'every one stays alone');
+        const message = explained(
+          `no NetworkPolicy allows egress between ${members}${egressPort}`,
+          'they cannot reach each other',
+        );
         reportAt(egress, 'egress', message, `add to egress: - to: [{ podSelector: { matchLabels: ${labels} } }]`);
       } else if (!letsNamesResolve(set, egress)) {
-        const message = `no policy lets ${members} out to port 53, so they resolve no name, those of each other included`;
+        const message = `no NetworkPolicy allows egress from ${members} to port 53, so they cannot resolve any DNS name, including those of their peers`;
         reportAt(
           egress,
           'egress',

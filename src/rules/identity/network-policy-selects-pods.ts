@@ -11,7 +11,7 @@ const AROUND = /^(allow|deny)-|-(allow|deny|netpol|np|policy|network-?policy|ing
 export const networkPolicySelectsPods: Rule = {
   id: 'network-policy-selects-pods',
   severity: 'warning',
-  title: 'a NetworkPolicy that is meant for a set selects its pods',
+  title: 'a NetworkPolicy that is meant for a StatefulSet selects its pods',
   source: 'kubernetes.io/docs/concepts/services-networking/network-policies (podSelector)',
   dependsOn: ['NetworkPolicy.spec.podSelector'],
   all: (all, report) => {
@@ -41,10 +41,10 @@ export const networkPolicySelectsPods: Rule = {
         // A workload that is applied from elsewhere may have such pods.
         outside: true,
         message: explained(
-          `podSelector asks for ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not carry, and no other pods here do`,
-          'the policy applies to no pod, so it neither closes nor opens anything',
+          `podSelector requires ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not have, and it matches no other pods in the manifests`,
+          'the policy applies to no pod, so it neither blocks nor allows any traffic',
         ),
-        fix: `copy the labels of the set: podSelector: { matchLabels: ${shown(map(set.selector).matchLabels ?? set.templateLabels)} }`,
+        fix: `copy the labels of the StatefulSet: podSelector: { matchLabels: ${shown(map(set.selector).matchLabels ?? set.templateLabels)} }`,
       });
     }
   },

@@ -46,7 +46,7 @@ export const objectNameValid: Rule = {
         report({
           object,
           path: ['metadata', field],
-          message: explained(message, `the API server refuses the ${kind}`),
+          message: explained(message, `the API server rejects the ${kind}`),
           fix,
         });
       const shape = SHAPES.get(kind)?.(text(name) ?? '') ?? true;

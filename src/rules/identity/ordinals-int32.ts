@@ -15,7 +15,7 @@ export const ordinalsInt32: Rule = {
       path: ['spec', 'ordinals', 'start'],
       message: explained(
         `ordinals.start ${start} with ${replicas} replicas ends at ${last}`,
-        `ordinals end at ${MAX_ORDINAL}, so the API server accepts the set and the controller fails on a pod such as ${name}--1`,
+        `the highest possible ordinal is ${MAX_ORDINAL}, so the API server accepts the StatefulSet but the controller fails on a pod such as ${name}--1`,
       ),
       fix: `set ordinals.start to ${Math.max(0, MAX_ORDINAL - replicas + 1)} or less`,
     });

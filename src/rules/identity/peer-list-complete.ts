@@ -35,10 +35,10 @@ export const peerListComplete: Rule = {
         path: first.path,
         word: first.name,
         message: causing(
-          `the list names ${ordinals.size} members and lacks ${absent.join(', ')} of the ${set.replicas}`,
-          'the members count their majority from the list, and the one that is not in it is turned away or never joins',
+          `the list names ${ordinals.size} of the ${set.replicas} members and lacks ${absent.join(', ')}`,
+          'the members calculate their quorum from the list, and a member that is not in it is rejected or never joins',
         ),
-        fix: `name ${absent.join(', ')} as well (for example ${shown(first.short.replace(/^[^.]+/, absent[0]))}), or generate the list from the replicas`,
+        fix: `add ${absent.join(', ')} (for example ${shown(first.short.replace(/^[^.]+/, absent[0]))}), or generate the list from the replicas`,
       });
     }
   },

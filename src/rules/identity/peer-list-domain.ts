@@ -9,7 +9,7 @@ export const peerListDomain: Rule = {
   id: 'peer-list-domain',
   severity: 'warning',
   scope: 'set',
-  title: "a full peer name in a container has the set's namespace and the cluster domain",
+  title: 'a fully qualified peer name uses the namespace of the StatefulSet and the cluster domain',
   source: 'kubernetes pkg/kubelet/kubelet_pods.go, --cluster-domain',
   set: (set, report, { clusterDomain }) => {
     const reported = new Set<string>();
@@ -40,8 +40,8 @@ export const peerListDomain: Rule = {
         message: explained(
           `${shown(name)} has ${
             elsewhere
-              ? `namespace ${shown(namespace)}, the set is in ${shown(set.namespace)}`
-              : `cluster domain ${shown(domain)}, the cluster has ${shown(clusterDomain)}`
+              ? `namespace ${shown(namespace)}, but the StatefulSet is in ${shown(set.namespace)}`
+              : `cluster domain ${shown(domain)}, but the cluster has ${shown(clusterDomain)}`
           }`,
           'the name does not resolve',
         ),

@@ -15,7 +15,7 @@ export const peerListMembers: Rule = {
   id: 'peer-list-members',
   severity: 'error',
   scope: 'set',
-  title: 'a pod name used in a container belongs to a rendered set and to its governing Service',
+  title: 'a pod DNS name used in a container matches a StatefulSet in the manifests and its governing Service',
   source:
     'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname): a pod has a name under one Service',
   dependsOn: ['StatefulSet.metadata.name', `${SPEC}.{serviceName,replicas,ordinals}`],
@@ -56,7 +56,7 @@ export const peerListMembers: Rule = {
           set,
           severity: own.rest[1] === 'svc' ? 'error' : 'warning',
           message: explained(
-            `${shown(own.name)}: the pods of ${shown(set.name)} have names under ${shown(set.serviceName)}, not under ${shown(own.service)}`,
+            `${shown(own.name)}: the pods of ${shown(set.name)} have DNS names under ${shown(set.serviceName)}, not under ${shown(own.service)}`,
             'the name never resolves, so the member is never found',
           ),
           fix: `write ${intended}`,
@@ -124,8 +124,8 @@ function memberChecker(
     if (owner) return faultOf(pod, owner, set, isService);
     return (
       here && {
-        what: `no rendered set makes a pod ${shown(`${pod.owner}-${pod.ordinal}`)}, ${shown(pod.service)} governs ${shown(here.name)}`,
-        fix: `name pods of ${here.name}, or give the set back its name`,
+        what: `no StatefulSet in the manifests creates a pod ${shown(`${pod.owner}-${pod.ordinal}`)}, and ${shown(pod.service)} is the governing Service of ${shown(here.name)}`,
+        fix: `use the pod names of ${here.name}, or give the StatefulSet its old name back`,
         of: here,
       }
     );
@@ -154,7 +154,7 @@ function faultOf(
     if (of.serviceName === undefined || !isService()) return undefined;
     const intended = `${owner}-${ordinal}.${of.serviceName}`;
     return {
-      what: `the pods of ${shown(owner)} have names under ${shown(of.serviceName)}, not under ${shown(service)}`,
+      what: `the pods of ${shown(owner)} have DNS names under ${shown(of.serviceName)}, not under ${shown(service)}`,
       fix: `write ${intended}`,
       correction: { word: name, by: intended },
       of,
@@ -166,7 +166,7 @@ function faultOf(
     ? undefined
     : {
         what: `StatefulSet ${shown(owner)} has the ordinals ${range.first} to ${range.last}`,
-        fix: `name ordinals ${range.first} to ${range.last} only`,
+        fix: `use only ordinals ${range.first} to ${range.last}`,
         of,
       };
 }

@@ -42,10 +42,10 @@ export const peerListOrdinals: Rule = {
         // A seed that is missing, or a name in a script, may do no harm.
         severity: counted(peer) ? 'error' : 'warning',
         message: explained(
-          `${shown(peer.name)} names ordinal ${peer.ordinal}, the set has ${range.first} to ${range.last}`,
-          `the member never exists, ${counted(peer) ? 'so the list counts a voter that never answers' : 'so whatever asks for it gets no answer'}`,
+          `${shown(peer.name)} names ordinal ${peer.ordinal}, but the StatefulSet has ordinals ${range.first} to ${range.last}`,
+          `the member never exists, ${counted(peer) ? 'so the list counts a voter that never answers' : 'so requests to it get no answer'}`,
         ),
-        fix: `name ordinals ${range.first} to ${range.last} only, or generate the list from the replicas`,
+        fix: `use only ordinals ${range.first} to ${range.last}, or generate the list from the replicas`,
       });
     }
   },

@@ -7,7 +7,7 @@ export const peerServiceAddress: Rule = {
   id: 'peer-service-address',
   severity: 'warning',
   scope: 'set',
-  title: 'a Service called `<set>-<ordinal>-peer` has a cluster IP',
+  title: 'a Service named `<set>-<ordinal>-peer` has a cluster IP',
   source:
     'run of kubernetes v1.28.15 with CoreDNS 1.11.1: a headless name keeps the address of a replaced pod until the cache forgets it',
   all: (all, report) => {
@@ -19,10 +19,10 @@ export const peerServiceAddress: Rule = {
         set: peerOf.set,
         message: explained(
           `${shown(name)} ${headless ? 'is headless' : `has type ${shown(spec.type)}`}, so its name resolves to the address of the pod`,
-          'a replaced member is looked for at its old address as long as any cache remembers it',
+          'after a pod is replaced, its peers use the old address for as long as any DNS cache holds it',
         ),
         fix: headless
-          ? 'leave out clusterIP: the API server gives the Service an address'
+          ? 'leave out clusterIP, so that the API server assigns the Service an address'
           : 'write type: ClusterIP and a selector',
       });
     }

@@ -12,7 +12,7 @@ export const peerServiceExists: Rule = {
   id: 'peer-service-exists',
   severity: 'warning',
   scope: 'set',
-  title: 'a peer Service that a container names is in the rendering',
+  title: 'a peer Service that a container refers to is in the manifests',
   source: 'kubernetes/dns docs/specification.md 2.3.1, 2.4.1: a name below the namespace is that of a Service',
   all: (all, report) => {
     const withPeerServices = new Set(serviceViews(all).flatMap(({ peerOf }) => (peerOf ? [peerOf.set] : [])));
@@ -34,12 +34,12 @@ export const peerServiceExists: Rule = {
           severity: 'error',
           outside: !some,
           message: explained(
-            `${shown(named.name)} needs the Service ${shown(missing)}, which is not rendered`,
+            `${shown(named.name)} needs the Service ${shown(missing)}, which is not in the manifests`,
             'the name never resolves, so the member is never found',
           ),
           fix: some
-            ? `render ${missing} like its siblings, or name only members that have one`
-            : `render a Service for each pod (addPeerServices), or name the pods below ${shown(set.serviceName)}`,
+            ? `add ${missing} like the other peer Services, or refer only to members that have one`
+            : `add a Service for each pod (addPeerServices), or use the DNS names of the pods under ${shown(set.serviceName)}`,
         });
       }
     }

@@ -24,8 +24,8 @@ export const peerServiceNotReady: Rule = {
           `publishNotReadyAddresses of ${shown(name)} is ${stated(spec.publishNotReadyAddresses)}`,
           `connections are refused until the member is ready, ${
             bootstrapTogether
-              ? 'and members are declared to need each other before that: each waits for the others forever'
-              : 'and members of a quorum that start in parallel usually need each other before that'
+              ? 'but the members are declared to need each other before that, so each waits for the others forever'
+              : 'but members of a quorum that start in parallel usually need each other before that'
           }`,
         ),
         fix: 'set publishNotReadyAddresses: true on the peer Service',

@@ -8,7 +8,7 @@ export const peerServiceSelector: Rule = {
   id: 'peer-service-selector',
   severity: 'error',
   scope: 'set',
-  title: 'a Service called `<set>-<ordinal>-peer` selects the pod of that ordinal',
+  title: 'a Service named `<set>-<ordinal>-peer` selects the pod of that ordinal',
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go (StatefulSetPodNameLabel): the label that one pod alone has',
   all: (all, report) => {
@@ -22,7 +22,7 @@ export const peerServiceSelector: Rule = {
         path: ['spec', 'selector', POD_NAME_LABEL],
         set,
         message: explained(
-          `${shown(name)} is the peer name of ${pod}, and its selector ${shown(selector)} does not say so`,
+          `${shown(name)} is the peer Service of ${pod}, but its selector ${shown(selector)} does not name that pod`,
           `members that connect to ${pod} reach ${selector[POD_NAME_LABEL] === undefined ? 'any pod it selects, or none' : shown(selector[POD_NAME_LABEL])}`,
         ),
         fix: `write ${POD_NAME_LABEL}: ${pod} in the selector, or give the Service another name`,

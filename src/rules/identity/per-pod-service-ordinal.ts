@@ -13,7 +13,7 @@ export const perPodServiceOrdinal: Rule = {
   id: 'per-pod-service-ordinal',
   severity: 'error',
   scope: 'set',
-  title: 'a Service for one pod names a set and an ordinal that exist, and where several pods have one, each has',
+  title: 'a per-pod Service selects a pod that exists, and if several pods have such a Service, all of them do',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L452',
   dependsOn: ['StatefulSet.metadata.{name,namespace}', `${SPEC}.{replicas,ordinals}`],
   all: (all, report) => {
@@ -28,10 +28,10 @@ export const perPodServiceOrdinal: Rule = {
         path: ['spec', 'selector', POD_NAME_LABEL],
         set: member.set,
         message: explained(
-          `${shown(selector[POD_NAME_LABEL])} names ordinal ${member.ordinal}, StatefulSet ${shown(member.set.name)} has ${range.first} to ${range.last}`,
+          `${shown(selector[POD_NAME_LABEL])} names ordinal ${member.ordinal}, but StatefulSet ${shown(member.set.name)} has ordinals ${range.first} to ${range.last}`,
           'the Service never has an endpoint',
         ),
-        fix: `drop the Service, or select ${member.set.podName(range.first)} to ${member.set.podName(range.last)}`,
+        fix: `remove the Service, or select one of ${member.set.podName(range.first)} to ${member.set.podName(range.last)}`,
       });
     }
     reportUnknownSets(all, report);
@@ -50,10 +50,10 @@ function reportUnknownSets(all: ObjectSet, report: Report): void {
       path: ['spec', 'selector', POD_NAME_LABEL],
       outside: true,
       message: explained(
-        `${shown(pod)} would be a pod of StatefulSet ${shown(owner)}, which is not rendered in this namespace`,
+        `${shown(pod)} would be a pod of StatefulSet ${shown(owner)}, which the manifests do not define in this namespace`,
         'without it the Service never has an endpoint',
       ),
-      fix: 'name a pod of a rendered set, or render the set beside the Service',
+      fix: 'select a pod of a StatefulSet that is in the manifests, or add that StatefulSet to them',
     });
   }
 }
@@ -71,9 +71,9 @@ function gap(set: SetView, ordinals: ReadonlySet<number>, report: Report): void 
     set,
     severity: 'warning',
     message: explained(
-      `${ordinals.size} pods have a Service of their own and ${set.podName(ordinal)} has none`,
-      'a client that reaches members by these Services never reaches it',
+      `${ordinals.size} pods have their own Service, but ${set.podName(ordinal)} has none`,
+      'a client that uses these Services never reaches that pod',
     ),
-    fix: `render a Service that selects ${POD_NAME_LABEL}: ${set.podName(ordinal)}`,
+    fix: `add a Service that selects ${POD_NAME_LABEL}: ${set.podName(ordinal)}`,
   });
 }

@@ -10,7 +10,7 @@ export const perPodServiceSelector: Rule = {
   id: 'per-pod-service-selector',
   severity: 'error',
   scope: 'set',
-  title: 'a Service for one pod selects only labels that the pod has',
+  title: 'a per-pod Service selects only labels that the pod has',
   source:
     'kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',
   dependsOn: [`${SPEC}.template.metadata.labels`],
@@ -26,10 +26,10 @@ export const perPodServiceSelector: Rule = {
         path: ['spec', 'selector', missing[0][0]],
         set: member.set,
         message: explained(
-          `the selector asks for ${shown(Object.fromEntries(missing))}, which the pod template of StatefulSet ${shown(member.set.name)} does not carry`,
+          `the selector requires ${shown(Object.fromEntries(missing))}, which the pod template of StatefulSet ${shown(member.set.name)} does not have`,
           'the Service never has an endpoint, so every connection to it is refused',
         ),
-        fix: "leave the label out, or copy the set's selector and add the name of the pod",
+        fix: 'leave the label out, or copy the selector of the StatefulSet and add the name of the pod',
       });
     }
   },

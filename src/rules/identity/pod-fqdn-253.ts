@@ -29,9 +29,9 @@ export const podFqdn253: Rule = {
       path: ['spec', 'serviceName'],
       message: explained(
         `the name "${longest.slice(0, 40)}…" has ${longest.length} characters`,
-        `a DNS name is limited to ${MAX_NAME}, so it never resolves`,
+        `a DNS name is limited to ${MAX_NAME} characters, so it never resolves`,
       ),
-      fix: `shorten the names of set, Service, port, namespace or cluster domain by ${longest.length - MAX_NAME} or more together`,
+      fix: `shorten the names of the StatefulSet, Service, port, namespace or cluster domain by a total of ${longest.length - MAX_NAME} or more characters`,
     });
   },
 };

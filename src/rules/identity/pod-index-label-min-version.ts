@@ -9,7 +9,7 @@ export const podIndexLabelMinVersion: Rule = {
   id: 'pod-index-label-min-version',
   severity: 'warning',
   scope: 'set',
-  title: `the label ${POD_INDEX_LABEL} is used from Kubernetes 1.${POD_INDEX_MINOR} on`,
+  title: `the label ${POD_INDEX_LABEL} is used only with Kubernetes 1.${POD_INDEX_MINOR} or later`,
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L457, gate PodIndexLabel',
   set: (set, report, { minor }) => {
     if (minor >= POD_INDEX_MINOR) return;
@@ -29,10 +29,10 @@ export const podIndexLabelMinVersion: Rule = {
         object: set.object,
         path,
         message: explained(
-          `${REF} is read, and Kubernetes 1.${minor} sets no such label`,
+          `${REF} is read, but Kubernetes 1.${minor} does not set this label`,
           'the container gets an empty string for its ordinal',
         ),
-        fix: 'read metadata.name and cut the ordinal from its end',
+        fix: 'read metadata.name and take the ordinal from the end of the name',
       });
     }
   },
@@ -43,10 +43,10 @@ export const podIndexLabelMinVersion: Rule = {
         object: service,
         path: ['spec', 'selector', POD_INDEX_LABEL],
         message: explained(
-          `the selector asks for ${POD_INDEX_LABEL}, and Kubernetes 1.${minor} sets no such label`,
+          `the selector requires ${POD_INDEX_LABEL}, but Kubernetes 1.${minor} does not set this label`,
           'the Service selects no pod',
         ),
-        fix: `select ${POD_NAME_LABEL}: <set>-<ordinal> instead`,
+        fix: `select ${POD_NAME_LABEL}: <statefulset>-<ordinal> instead`,
       });
     }
   },

@@ -28,7 +28,7 @@ export const publishNotReadyAddresses: Rule = {
       severity: bootstrapTogether || (known?.probe && !known.restartOnly) ? 'error' : 'warning',
       message: explained(
         `publishNotReadyAddresses is ${stated(spec.publishNotReadyAddresses)}`,
-        `DNS hides members until they are ready, and ${whyNeeded(set, known, named?.name)}`,
+        `pods have no DNS records until they are ready, but ${whyNeeded(set, known, named?.name)}`,
       ),
       fix: 'set publishNotReadyAddresses: true on the headless Service only',
       correction: { set: { publishNotReadyAddresses: true } },
@@ -55,10 +55,10 @@ function probed(set: SetView): boolean {
 
 function whyNeeded(set: SetView, known: ReturnType<typeof peerDependency>, peerName?: string): string {
   if (set.bootstrapTogether) {
-    return 'these are declared to look each other up before that: each waits for the others forever';
+    return 'the members are declared to look each other up before that, so each waits for the others forever';
   }
   if (known?.probe) {
-    return `${known.software.title}, whose ${known.probe} succeeds when it serves, has to find others before that: each waits for the others forever`;
+    return `${known.software.title} has to find its peers before its ${known.probe} succeeds, so each member waits for the others forever`;
   }
   if (peerName) {
     return `members that start in parallel and know each other as ${shown(peerName)} usually look each other up before that`;

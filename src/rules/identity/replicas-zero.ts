@@ -6,7 +6,7 @@ export const replicasZero: Rule = {
   id: 'replicas-zero',
   severity: 'warning',
   scope: 'set',
-  title: 'a set runs at least one pod, unless it is parked on purpose',
+  title: 'a StatefulSet runs at least one pod, unless it is scaled to zero on purpose',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go: replicas may be 0',
   set: (set, report) => {
     const { object, spec } = set;
@@ -16,8 +16,8 @@ export const replicasZero: Rule = {
       path: ['spec', 'replicas'],
       // Published manifests park sets on purpose; a declaration is asked to say so.
       severity: isDeclared(set) ? 'warning' : 'info',
-      message: explained('replicas is 0: no pod runs and no name resolves', 'existing claims stay'),
-      fix: 'write the number of members, or acknowledge that the set is parked',
+      message: explained('replicas is 0, so no pod runs and no DNS name resolves', 'existing PVCs are kept'),
+      fix: 'write the number of replicas, or acknowledge that the StatefulSet is scaled to zero on purpose',
     });
   },
 };

@@ -10,7 +10,7 @@ export const selectorLabelsStable: Rule = {
   id: 'selector-labels-stable',
   severity: 'error',
   scope: 'set',
-  title: 'labels of a selector do not change from release to release',
+  title: 'the labels in a selector do not change from release to release',
   source:
     'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L171 (ValidateStatefulSetUpdate): spec.selector cannot be changed; helm/charts#7803',
   set: (set, report) => {
@@ -22,12 +22,12 @@ export const selectorLabelsStable: Rule = {
         object: set.object,
         path: ['spec', 'selector', 'matchLabels', key],
         message: explained(
-          `the selector asks for ${key}: ${shown(value)}`,
-          'when a release changes it the API server refuses the whole update, as a selector cannot be changed',
+          `the selector requires ${key}: ${shown(value)}`,
+          'when a release changes this value, the API server rejects the whole update, because the selector is immutable',
         ),
         fix:
-          `select by labels that stay, such as app.kubernetes.io/name and app.kubernetes.io/instance, and keep ${key} on the pods alone; ` +
-          `an applied set has to be deleted and created again for it; ${BEFORE_DELETING}`,
+          `select by labels that never change, such as app.kubernetes.io/name and app.kubernetes.io/instance, and keep ${key} on the pods only; ` +
+          `if the StatefulSet already exists, you have to delete and recreate it; ${BEFORE_DELETING}`,
       });
     }
     for (const [key, value] of Object.entries(map(map(set.service?.spec).selector)).filter(moves)) {
@@ -38,8 +38,8 @@ export const selectorLabelsStable: Rule = {
         path: ['spec', 'selector', key],
         severity: 'warning',
         message: explained(
-          `the governing Service asks for ${key}: ${shown(value)}`,
-          'while a release is rolled out it loses the pods of one revision, and their names',
+          `the selector of the governing Service requires ${key}: ${shown(value)}`,
+          'during a rollout, the pods of one revision drop out of the Service and lose their DNS names',
         ),
         fix: `leave ${key} out of the selector`,
       });

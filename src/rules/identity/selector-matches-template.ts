@@ -25,10 +25,10 @@ export const selectorMatchesTemplate: Rule = {
       path: ['spec', 'selector'],
       message: explained(
         `${shown(selector)} does not match the template labels ${shown(templateLabels)}`,
-        'the API server refuses the set',
+        'the API server rejects the StatefulSet',
       ),
       fix: readable.matchExpressions.length
-        ? 'write template labels that meet every label and expression of the selector'
+        ? 'write template labels that match every label and expression of the selector'
         : `add ${shown(readable.matchLabels)} to spec.template.metadata.labels${isUnlabelled(set) ? IF_KUSTOMIZED : ''}`,
     });
   },

@@ -24,12 +24,12 @@ export const selectorNotEmpty: Rule = {
       path: ['spec', 'selector'],
       message: explained(
         `spec.selector is ${stated(spec.selector)}`,
-        'the API server refuses a set that does not say which pods are its own',
+        'the API server rejects a StatefulSet without a selector for its pods',
       ),
       fix:
         Object.keys(templateLabels).length > 0
-          ? `write the labels that only this set's pods have: selector: ${shown({ matchLabels: templateLabels })}`
-          : `write labels that only this set's pods have, here and below template.metadata.labels: selector: ${shown({ matchLabels: { app: text(object.metadata?.name) || '<name>' } })}` +
+          ? `write labels that only the pods of this StatefulSet have: selector: ${shown({ matchLabels: templateLabels })}`
+          : `write labels that only the pods of this StatefulSet have, here and in template.metadata.labels: selector: ${shown({ matchLabels: { app: text(object.metadata?.name) || '<name>' } })}` +
             (isUnlabelled(set) ? IF_KUSTOMIZED : ''),
     });
   },

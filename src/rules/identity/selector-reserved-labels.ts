@@ -24,9 +24,9 @@ export const selectorReservedLabels: Rule = {
         path: ['spec', 'selector', ...path],
         message: explained(
           `the selector uses ${shown(key)}`,
-          'the controller writes its own value there, the pod stops matching, is given up without an event and blocks its own name from then on',
+          'the controller overwrites this label, so the pod stops matching, is orphaned without an event, and keeps the controller from creating a pod of that name',
         ),
-        fix: `drop ${shown(key)} from the selector and the template; an applied set has to be deleted and created again, because spec.selector is immutable; ${BEFORE_DELETING}`,
+        fix: `remove ${shown(key)} from the selector and the template; if the StatefulSet already exists, you have to delete and recreate it, because spec.selector is immutable; ${BEFORE_DELETING}`,
       });
     }
   },

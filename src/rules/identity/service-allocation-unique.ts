@@ -38,10 +38,10 @@ export const serviceAllocationUnique: Rule = {
           path: ['spec', ...path],
           related: holder,
           message: explained(
-            `${field} ${shown(value)} is the one of ${nameOf(holder)} as well, but must be unique in the cluster`,
-            'the API server refuses the Service that comes later',
+            `${field} ${shown(value)} is also used by ${nameOf(holder)}, but must be unique in the cluster`,
+            'the API server rejects the Service that is applied later',
           ),
-          fix: 'remove it from one of them, so that the API server chooses, or write another',
+          fix: 'remove it from one of them, so that the API server assigns one, or write another value',
         });
       }
     }
@@ -63,7 +63,7 @@ function asking(services: readonly Json[]): Map<Json, Allocation[]> {
 
 function nameOf(service: Json): string {
   const namespace = namespaceOf(service);
-  return `Service ${shown(map(service.metadata).name)}${namespace === '' ? '' : ` of namespace ${shown(namespace)}`}`;
+  return `Service ${shown(map(service.metadata).name)}${namespace === '' ? '' : ` in namespace ${shown(namespace)}`}`;
 }
 
 /** What a Service asks for, each once: its own ports of the nodes may have two protocols, and `clusterIPs` repeats `clusterIP`. */

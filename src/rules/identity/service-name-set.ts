@@ -15,7 +15,7 @@ export const serviceNameSet: Rule = {
     const headless = services.find((service) => map(service.spec).clusterIP === 'None');
     const needed =
       namesNeeded(set, undefined) ??
-      (headless && `the headless Service ${shown(map(headless.metadata).name)} is there to give them`);
+      (headless && `the headless Service ${shown(map(headless.metadata).name)} exists to provide them`);
     report({
       object,
       path: ['spec', 'serviceName'],
@@ -23,9 +23,9 @@ export const serviceNameSet: Rule = {
       severity: needed !== undefined ? 'error' : mayNeedNames(set) ? 'warning' : 'info',
       message: explained(
         `spec.serviceName is ${stated(spec.serviceName)}`,
-        `the pods get no subdomain, so no per-pod DNS name ever resolves${needed === undefined ? '' : `, while ${needed}`}`,
+        `the pods get no subdomain, so no per-pod DNS name ever resolves${needed === undefined ? '' : `, although ${needed}`}`,
       ),
-      fix: `set spec.serviceName to the name of the headless Service, for example ${shown(text(map(headless?.metadata).name) ?? (name || 'web'))}, before the first apply: the field is immutable`,
+      fix: `set spec.serviceName to the name of the headless Service, for example ${shown(text(map(headless?.metadata).name) ?? (name || 'web'))}, before the first apply, because the field is immutable`,
     });
   },
 };

@@ -10,14 +10,14 @@ import { abridged, firstFew } from '../values/up-to-three';
 const OVERLAPS = [
   { applies: (workload: Workload) => !isParked(workload) && !isHook(workload), severity: 'error', when: '' },
   { applies: isHook, severity: 'warning', when: 'while Helm runs them, ' },
-  { applies: isParked, severity: 'info', when: 'scaled up from 0, ' },
+  { applies: isParked, severity: 'info', when: 'once they are scaled up from 0, ' },
 ] as const;
 
 export const serviceSelectorExact: Rule = {
   id: 'service-selector-exact',
   severity: 'error',
   scope: 'set',
-  title: 'the governing Service selects the pods of its set and of no other workload',
+  title: 'the governing Service selects the pods of its StatefulSet and of no other workload',
   source:
     'run of kube-controller-manager v1.28.15 and v1.36.3: a foreign pod with the same labels is in the headless record',
   all: (all, report) => {
@@ -41,9 +41,9 @@ export const serviceSelectorExact: Rule = {
         subjects: { workloads },
         message: explained(
           `the selector ${shown(selector)} also matches the pods of ${abridged(workloads)}`,
-          `${worst.when}they appear in the record of ${shown(name)}, so members join the wrong process`,
+          `${worst.when}they appear in the DNS records of ${shown(name)}, so members mistake them for peers`,
         ),
-        fix: `add a label that only StatefulSet ${shown(governs[0].name)} has to its template and to this selector; spec.selector of an applied set stays as it is`,
+        fix: `add a label that is unique to StatefulSet ${shown(governs[0].name)} to its pod template and to this selector; leave spec.selector of an existing StatefulSet unchanged`,
       });
     }
   },

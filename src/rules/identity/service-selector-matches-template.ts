@@ -25,10 +25,10 @@ export const serviceSelectorMatchesTemplate: Rule = {
           path: ['spec', 'selector', missing[0][0]],
           set,
           message: explained(
-            `the selector asks for ${shown(Object.fromEntries(missing))}, which the pod template of StatefulSet ${shown(set.name)} does not carry`,
-            'its pods are not endpoints of the Service, so their names never resolve',
+            `the selector requires ${shown(Object.fromEntries(missing))}, which the pod template of StatefulSet ${shown(set.name)} does not have`,
+            'its pods are not endpoints of the Service, so their DNS names never resolve',
           ),
-          fix: `copy the set's labels: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
+          fix: `copy the labels of the StatefulSet: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
         });
       }
     }

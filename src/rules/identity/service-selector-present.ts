@@ -37,9 +37,9 @@ export const serviceSelectorPresent: Rule = {
         severity: needed === undefined ? 'warning' : 'error',
         message: explained(
           `the selector of ${shown(name)} is ${stated(spec.selector)}`,
-          `it selects no pod, so the Service has no endpoints and no pod has a name${needed === undefined ? '' : `, while ${needed}`}`,
+          `it selects no pod, so the Service has no endpoints and no pod has a DNS name${needed === undefined ? '' : `, although ${needed}`}`,
         ),
-        fix: `copy the set's labels: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
+        fix: `copy the labels of the StatefulSet: selector: ${shown(map(set.selector).matchLabels ?? set.templateLabels)}`,
       });
     }
   },

@@ -15,7 +15,7 @@ export const statefulSetKind: Rule = {
   id: 'stateful-set-kind',
   severity: 'error',
   scope: 'set',
-  title: 'an object with the fields of a StatefulSet has that kind, and an apiVersion',
+  title: 'an object with the fields of a StatefulSet has kind: StatefulSet and an apiVersion',
   source:
     'kubernetes v1.28.15: a Deployment with serviceName is accepted, and the field dropped (run); k8s.io/kubectl v0.28.15 pkg/validation/validation.go (apiVersion not set)',
   all: (all, report) => {
@@ -24,7 +24,7 @@ export const statefulSetKind: Rule = {
         report({
           object,
           path: ['apiVersion'],
-          message: explained('apiVersion is missing', 'kubectl does not know what this is, and nothing is created'),
+          message: explained('apiVersion is missing', 'kubectl cannot identify the object, so it is not created'),
           fix: 'write apiVersion: apps/v1',
           correction: { set: { apiVersion: 'apps/v1' } },
         });
@@ -36,8 +36,8 @@ export const statefulSetKind: Rule = {
         object,
         path: ['kind'],
         message: explained(
-          `kind is ${shown(object.kind)} with spec.${field}, which only a StatefulSet has`,
-          'the field is dropped or the object refused, so the pods get no names and no claims of their own',
+          `kind is ${shown(object.kind)}, but the object has spec.${field}, which only a StatefulSet has`,
+          'the field is dropped or the object is rejected, so the pods get neither stable names nor their own PVCs',
         ),
         fix: `write kind: StatefulSet, or leave spec.${field} out`,
         correction: { set: { kind: 'StatefulSet' } },

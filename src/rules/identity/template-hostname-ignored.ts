@@ -6,7 +6,7 @@ export const templateHostnameIgnored: Rule = {
   id: 'template-hostname-ignored',
   severity: 'warning',
   scope: 'set',
-  title: 'the pod template sets no host name, subdomain, name or namespace: the controller does',
+  title: 'the pod template leaves hostname, subdomain, name and namespace to the controller',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L436',
   set: (set, report) => {
     const meta = map(map(set.spec.template).metadata);
@@ -26,9 +26,9 @@ export const templateHostnameIgnored: Rule = {
         severity: value === meta.name && path.at(-1) === 'name' ? 'info' : 'warning',
         message: explained(
           `the template's ${path[path.length - 1]} is ${stated(value)}`,
-          'the controller replaces it on every pod, so nothing answers to it',
+          'the controller overwrites it on every pod, so it has no effect',
         ),
-        fix: 'remove the field; a pod is named by metadata.name and its ordinal, its subdomain is spec.serviceName, its namespace is that of the set',
+        fix: 'remove the field; a pod takes its name and namespace from the StatefulSet, and its subdomain from spec.serviceName',
       });
     }
   },

@@ -22,7 +22,7 @@ export const templateReservedLabels: Rule = {
           `the template sets ${shown(key)} to ${shown(templateLabels[key])}`,
           'the controller overwrites it on every pod, so a Service or PodDisruptionBudget that selects this value matches nothing',
         ),
-        fix: `drop ${shown(key)} from the template labels`,
+        fix: `remove ${shown(key)} from the template labels`,
       });
     }
   },

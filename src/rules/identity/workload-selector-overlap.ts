@@ -12,18 +12,18 @@ import { isEmptySelector, selects } from '../values/selector';
 import { abridged, firstFew } from '../values/up-to-three';
 
 const BREAKS =
-  'budgets, autoscalers and Services built from it count foreign pods, and pods that a delete with --cascade=orphan leaves behind ' +
+  'PodDisruptionBudgets, autoscalers and Services with this selector count the pods of both, and pods that a delete with --cascade=orphan leaves behind ' +
   'can be adopted and deleted by the other controller';
 const FIX =
-  'add one label to the selector and the template of each that the other lacks; an applied set has to be deleted and created again for it; ' +
+  'add a distinguishing label to the selector and the pod template of each workload; if the StatefulSet already exists, you have to delete and recreate it; ' +
   BEFORE_DELETING;
 const OF_ALTERNATIVE = {
-  why: 'both run one image, so they look like alternatives: where both are applied, Services lead to the pods of either, and budgets count them together',
-  fix: 'apply one of the two; if both are meant, add one label to the selector and the template of each that the other lacks',
+  why: 'both run the same image, so they look like alternatives; if both are applied, Services route to the pods of either, and PodDisruptionBudgets count them together',
+  fix: 'apply only one of the two; if you need both, add a distinguishing label to the selector and the pod template of each',
 };
 const OF_JOB = {
-  why: 'while the Job runs, Services with these labels send clients to its pod, which is no server, and budgets count it',
-  fix: 'give the pod template of the Job labels of its own',
+  why: 'while the Job runs, Services with these labels send clients to its pod, which is not a server, and PodDisruptionBudgets count it',
+  fix: 'use different labels in the pod template of the Job',
 };
 
 /**

@@ -61,12 +61,12 @@ const ONE_AT_A_TIME = {
 
 /** What to write instead, for this set. */
 export function betterBudget({ set, pods }: Verdict): { readonly fix: string; readonly correction?: Correction } {
-  if (pods === 1) return { fix: 'remove the budget, or write maxUnavailable: 1 and accept the outage' };
+  if (pods === 1) return { fix: 'remove the PodDisruptionBudget, or write maxUnavailable: 1 and accept the outage' };
   const members = voterCount(set, fewest(set));
   if (!set.quorum || members < 2) return ONE_AT_A_TIME;
   if (members === 2) {
     return {
-      fix: 'run 3 members with maxUnavailable: 1, as 2 members keep their majority only while nothing can be evicted; or choose explicitly and acknowledge it',
+      fix: 'run 3 members with maxUnavailable: 1, because 2 members lose their quorum if either is evicted; or choose a value explicitly and acknowledge the finding',
     };
   }
   if (members !== pods) return ONE_AT_A_TIME;

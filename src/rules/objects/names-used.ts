@@ -20,9 +20,9 @@ const indices = new WeakMap<ObjectSet, Index>();
 export function namesNeeded(set: SetView, service: string | undefined): string | undefined {
   const key = `${set.namespace}/${set.name}${service === undefined ? '' : `.${service}`}`;
   const spelt = indexOf(set.all).get(key) ?? ownName(set, service);
-  if (spelt !== undefined) return `${JSON.stringify(spelt)} is used as a name`;
+  if (spelt !== undefined) return `${JSON.stringify(spelt)} is used as a host name`;
   if (set.quorum || set.bootstrapTogether) return 'the members are declared to find each other';
-  if (isDeclared(set)) return 'every declared member has a name';
+  if (isDeclared(set)) return 'every declared member is meant to have a DNS name';
   return map(set.service?.spec).publishNotReadyAddresses === true
     ? 'publishNotReadyAddresses suggests that the members look for each other'
     : undefined;

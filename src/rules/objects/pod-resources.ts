@@ -14,7 +14,7 @@ export function ofPod(set: SetView, fault: Fault): void {
   const at = (...rest: Array<string | number>) => set.podPath('resources', ...rest);
   holder(resources, at(), 'the pod', isResourceOfPod, fault);
   if ((resources.claims ?? undefined) !== undefined) {
-    fault(at('claims'), 'the pod has resource claims', 'write them below containers[].resources');
+    fault(at('claims'), 'the pod has resource claims', 'move them to containers[].resources');
   }
   const { requests, limits } = map(resources);
   for (const [name, request] of Object.entries(map(requests))) {
@@ -40,7 +40,7 @@ export function ofPod(set: SetView, fault: Fault): void {
     if (filled > asked) {
       fault(
         at('requests', name),
-        `the containers request more ${name} than the ${shown(request)} of the pod`,
+        `the containers request more ${name} than the pod-level request of ${shown(request)}`,
         'raise the request of the pod, or leave it out',
         written <= asked,
       );
@@ -61,7 +61,7 @@ export function ofPod(set: SetView, fault: Fault): void {
     if (map(requests)[name] === undefined && asked > most) {
       fault(
         at('limits', name),
-        `the containers request more ${name} than the limit ${shown(limit)} of the pod`,
+        `the containers request more ${name} than the pod-level limit of ${shown(limit)}`,
         'raise the limit of the pod',
         true,
       );
@@ -71,7 +71,7 @@ export function ofPod(set: SetView, fault: Fault): void {
       if (!init && (amountOf(own) ?? 0) > most) {
         fault(
           [...path, 'resources', 'limits', name],
-          `the limit ${shown(own)} for ${name} is above that of the pod, ${shown(limit)}`,
+          `the limit ${shown(own)} for ${name} is above the pod-level limit of ${shown(limit)}`,
           'lower it, or raise the limit of the pod',
         );
       }
@@ -82,7 +82,7 @@ export function ofPod(set: SetView, fault: Fault): void {
     if (all > most) {
       fault(
         at('limits', name),
-        `the containers have more ${name} than the ${shown(limit)} of the pod`,
+        `the containers have more ${name} than the pod-level limit of ${shown(limit)}`,
         'raise the limit of the pod',
       );
     }

@@ -3,7 +3,7 @@ import { map } from '../values/json';
 
 /** Follows the advice to write labels. */
 export const IF_KUSTOMIZED =
-  '; if this is a base of Kustomize, which adds them, check what it builds: kustomize build FOLDER | cdk8s-stateful check -';
+  '; if Kustomize adds the labels to this base, check its output instead: kustomize build DIRECTORY | cdk8s-stateful check -';
 
 /**
  * Whether the pods of a set have no label at all, and neither has the selector of the set or else that of its Service: hardly anybody forgets all

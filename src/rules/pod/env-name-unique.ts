@@ -6,7 +6,7 @@ export const envNameUnique: Rule = {
   id: 'env-name-unique',
   severity: 'warning',
   scope: 'set',
-  title: 'a container has each environment variable once',
+  title: 'a container defines each environment variable only once',
   source: 'kubernetes v1.36.3 pkg/api/pod/warnings.go L269 (duplicate containers[*].env); kubernetes#58477, #86163',
   set: (set, report) => {
     for (const { container, path } of set.containers) {
@@ -25,9 +25,9 @@ export const envNameUnique: Rule = {
             path: [...path, 'env', i, 'name'],
             message: causing(
               `container ${shown(container.name)} has ${name} twice${first.meaning === meaning ? '' : ' with different values'}`,
-              'the last one counts, and kubectl apply, which tells variables apart by their names, may drop either at the next change',
+              'the last one wins, and kubectl apply merges environment variables by name, so it may drop either at the next change',
             ),
-            fix: `take one of them out, env[${first.i}] or env[${i}]`,
+            fix: `remove either env[${first.i}] or env[${i}]`,
           });
         });
     }

@@ -19,7 +19,7 @@ export const fieldTypes: Rule = {
       unreadable,
       message: explained(
         `${describeMisfit(object, misfit)}, which the API server cannot read`,
-        `it refuses the ${object.kind}`,
+        `it rejects the ${object.kind}`,
       ),
       fix: `write ${expected}`,
     };

@@ -33,7 +33,7 @@ export const fieldValues: Rule = {
       rejected: ofPods ? (isMetadata(path) ? false : undefined) : true,
       message: explained(
         describeMisfit(object, misfit),
-        ofPods ? outcome(misfit, minor) : `the API server refuses the ${object.kind}`,
+        ofPods ? outcome(misfit, minor) : `the API server rejects the ${object.kind}`,
       ),
       fix: `write ${expected}`,
     };
@@ -49,7 +49,7 @@ const TOKEN_PATHS = 30;
 /** What becomes of the set where a version takes it. */
 function outcome({ path, value, expected }: Misfit, minor: number): string {
   if (minor < NETWORK_SYSCTLS && expected === NO_NETWORK_SYSCTL) {
-    return 'the kubelet refuses the pod, which is made again and again';
+    return 'the kubelet rejects the pod, which is recreated again and again';
   }
   if (minor < VALUES_OF_NODES && path.includes('nodeAffinity') && path.includes('values')) {
     return 'the scheduler cannot read the term, so the pod stays pending';
@@ -57,5 +57,5 @@ function outcome({ path, value, expected }: Misfit, minor: number): string {
   if (minor < TOKEN_PATHS && value !== undefined && path.at(-2) === 'serviceAccountToken' && path.at(-1) === 'path') {
     return 'the kubelet cannot fill the volume, so no container of the pod starts';
   }
-  return 'the pod or its claim cannot be created';
+  return 'the pod or its PVC cannot be created';
 }

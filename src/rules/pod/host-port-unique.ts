@@ -40,12 +40,12 @@ export const hostPortUnique: Rule = {
           path: [...path, 'ports', i, written ? 'hostPort' : 'containerPort'],
           rejected: written && first.written ? undefined : false,
           message: explained(
-            `port ${shown(number)} of the node is asked for twice, by container ${shown(first.container)} and by container ${shown(container.name)}`,
+            `host port ${shown(number)} is requested twice, by container ${shown(first.container)} and by container ${shown(container.name)}`,
             'the pod cannot be created',
           ),
           fix: written
-            ? 'write another hostPort, or leave it out: a Service reaches containerPort'
-            : 'write another containerPort: on the host network all containers share the ports of the node',
+            ? 'write another hostPort, or leave it out, because a Service needs only containerPort'
+            : 'write another containerPort, because on the host network all containers share the ports of the node',
         });
       });
       if (!init) ofPod = seen;

@@ -25,16 +25,13 @@ export const imageBitnamiLegacy: Rule = {
         message:
           owner === 'bitnami'
             ? causing(
-                `image ${shown(container.image)} is a versioned image of docker.io/bitnami, which were removed in 2025`,
-                'a node that does not hold it already fails to pull it',
+                `image ${shown(container.image)} is one of the versioned images that were removed from docker.io/bitnami in 2025`,
+                'a node that has not cached it cannot pull it',
               )
-            : causing(
-                `image ${shown(container.image)} is an archived one`,
-                'it gets no updates, security fixes included',
-              ),
+            : causing(`image ${shown(container.image)} is archived`, 'it gets no updates, not even security fixes'),
         fix:
-          `${owner === 'bitnami' ? `write bitnamilegacy/${rest.join('/')} until you have another one: it is the same without updates; then ` : ''}use the image of the project itself, ` +
-          'which has other variables, directories and users, or a copy in your own registry' +
+          `${owner === 'bitnami' ? `write bitnamilegacy/${rest.join('/')} for now, which is the same image without updates; then ` : ''}use the project's own image, ` +
+          'which has different environment variables, directories and users, or a copy in your own registry' +
           (serverClass ? `; to move the data to the class ${serverClass}, see ${COPYING_PAGE}` : ''),
       });
     }

@@ -14,7 +14,7 @@ export const imageTagFixed: Rule = {
   id: 'image-tag-fixed',
   severity: 'warning',
   scope: 'set',
-  title: 'an image that reads the data of a member has a tag with a version, or a digest',
+  title: 'an image that reads stored data has a version tag or a digest',
   source:
     'kubernetes.io/docs/concepts/containers/images (imagePullPolicy: a node pulls what the tag means then); kube-score container-image-tag',
   set: (set, report) => {
@@ -42,10 +42,10 @@ export const imageTagFixed: Rule = {
         severity: keeps ? 'warning' : 'info',
         oneOf: keeps ? undefined : `container ${shown(holder.container.name)} of StatefulSet ${shown(set.name)}`,
         message: causing(
-          `image ${shown(image)} has ${tag === '' ? 'no tag, that is latest' : `the tag ${tag}, which names no version`}`,
-          `a pod that a drain moves to another node may start with another version${keeps ? ', and a database of another major version does not read its files, or changes them for good' : ', beside members that run the old one'}`,
+          `image ${shown(image)} has ${tag === '' ? 'no tag, which means latest' : `the tag ${tag}, which names no version`}`,
+          `a pod that a drain moves to another node may start with another version${keeps ? ', and another major version of a database either cannot read the files or changes them irreversibly' : ', while the other pods still run the old one'}`,
         ),
-        fix: 'write the tag of the version that runs, with its major version at least, or a digest',
+        fix: 'write a digest, or the tag of the version that is running (at least its major version)',
       });
     }
   },

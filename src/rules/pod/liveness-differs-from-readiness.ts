@@ -44,12 +44,12 @@ export const livenessDiffersFromReadiness: Rule = {
         message: explained(
           `livenessProbe of container ${shown(holder.container.name)} runs the same check as its readinessProbe`,
           want
-            ? `when a member cannot serve without the others (${want}) the kubelet restarts it, and soon all of them`
-            : 'while it recovers its data after a crash it cannot serve, and the kubelet kills it before it is done, again and again',
+            ? `when a member cannot serve without the others (${want}), the kubelet restarts it, and soon all the members`
+            : 'the server cannot answer during crash recovery, so the kubelet keeps killing it before the recovery is done',
         ),
         fix: want
-          ? 'let liveness only ask whether the process answers at all, or leave livenessProbe out'
-          : 'add a startupProbe that leaves it the time of its longest recovery, or leave livenessProbe out',
+          ? 'make livenessProbe check only that the process responds, or leave livenessProbe out'
+          : 'add a startupProbe that allows enough time for the longest recovery, or leave livenessProbe out',
       });
     }
   },

@@ -45,9 +45,9 @@ export const memoryRequestPresent: Rule = {
         oneOf: `StatefulSet ${shown(set.name)}`,
         message: causing(
           `container ${shown(container.name)} is a database and requests no memory`,
-          'the scheduler assumes that it needs none, and on a node that runs short it is among the first to be killed',
+          'the scheduler assumes that it needs none, and on a node that runs out of memory it is among the first to be killed',
         ),
-        fix: 'write resources.requests.memory with what it uses at its busiest, and the same as its limit',
+        fix: 'set resources.requests.memory to its peak usage, and set the limit to the same value',
       });
     }
   },

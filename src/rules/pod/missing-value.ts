@@ -26,23 +26,23 @@ const ARGUMENTS = new Set(['command', 'args', 'value']);
 const WORDS = new Set(['labels', 'matchLabels', 'nodeSelector']);
 
 const MISSING = [
-  'a value was missing when the text was put together',
-  'see which value it is: a variable that is not set, or a misspelt name',
+  'a value was missing when the string was built',
+  'look for a variable that is not set or a misspelt name in the code that builds the string',
 ] as const;
 const OBJECT = [
-  'an object was put into the text, not its value',
-  'put the value itself into the text; what is known only later cannot be part of one',
+  'an object was put into the string instead of its value',
+  'put the value itself into the string; a value that is only known later cannot be part of a string',
 ] as const;
 const ADDRESS = [
-  'the address of a value in memory was put into the text, not the value',
-  'put the value itself into the text, which is *peers in Go where peers is a pointer',
+  'a memory address was put into the string instead of the value',
+  'put the value itself into the string; in Go, write *peers if peers is a pointer',
 ] as const;
 
 export const missingValue: Rule = {
   id: 'missing-value',
   severity: 'error',
   scope: 'set',
-  title: 'no string shows a missing value, as in redis:undefined, and no list of strings has a missing item',
+  title: 'no string contains a missing value, as in redis:undefined, and no list of strings has a missing item',
   source:
     'ECMAScript, Template Literals and Array.prototype.join; run of encoding/json of Go: null in a list of texts is read as an empty string',
   all: (all, report) => {
@@ -152,7 +152,7 @@ function emptyPart(image: string): { readonly message: Message; readonly fix: st
   return {
     message: causing(
       `image is ${JSON.stringify(image)}`,
-      `${cause}, and nothing is in its place, so no runtime can read the name`,
+      `${cause}, and nothing is in its place, so the container runtime cannot parse the image name`,
     ),
     fix,
   };
@@ -165,7 +165,7 @@ function emptyPlace(path: FieldPath): { readonly message: Message; readonly fix:
       `item ${Number(path.at(-1)) + 1} of ${field} is missing`,
       'the API server puts an empty string in its place, and the pods get that',
     ),
-    fix: 'give the value, or take the item out; an empty string that is meant is written as ""',
+    fix: 'give the value, or remove the item; if you mean an empty string, write ""',
   };
 }
 

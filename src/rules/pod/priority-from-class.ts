@@ -14,7 +14,7 @@ export const priorityFromClass: Rule = {
   id: 'priority-from-class',
   severity: 'error',
   scope: 'set',
-  title: 'priority and preemptionPolicy are those of the PriorityClass, or left to it',
+  title: 'priority and preemptionPolicy are omitted or match the PriorityClass',
   source: 'kubernetes v1.28.15 and v1.36.3 plugin/pkg/admission/priority/admission.go (admitPod)',
   set: (set, report) => {
     const { priority, preemptionPolicy } = set.pod;
@@ -22,7 +22,7 @@ export const priorityFromClass: Rule = {
     const known = classOf(set);
     if (!known) return;
     const named = text(set.pod.priorityClassName);
-    const of = named ? `PriorityClass ${shown(named)}` : 'a pod without a class';
+    const of = named ? `PriorityClass ${shown(named)}` : 'a pod without a PriorityClass';
     const differs = (field: string, actual: unknown, value: unknown) =>
       report({
         object: set.object,
@@ -30,10 +30,10 @@ export const priorityFromClass: Rule = {
         // The default of the cluster may be a class that is not among the objects.
         outside: !named && known === NO_CLASS,
         message: explained(
-          `${field} is ${shown(actual)}, and ${of} has ${shown(value)}${known === NO_CLASS ? ', unless a PriorityClass of the cluster is the default' : ''}`,
+          `${field} is ${shown(actual)}, but ${of} has ${shown(value)}${known === NO_CLASS ? ', unless the cluster has a default PriorityClass' : ''}`,
           'the pod cannot be created',
         ),
-        fix: `remove ${field}, and name a PriorityClass that has it`,
+        fix: `remove ${field}, and name a PriorityClass that has this value`,
       });
     if (typeof priority === 'number' && priority !== known.value) differs('priority', priority, known.value);
     const policy = known.preemptionPolicy ?? 'PreemptLowerPriority';

@@ -17,11 +17,11 @@ interface Asking {
 
 /** What comes of a port that is not there. Without an answer a container stays what it was: not ready, not started, or alive. */
 const OUTCOME: Readonly<Record<string, readonly [severity: Severity, outcome: string]>> = {
-  livenessProbe: ['warning', 'it has no result, so a member that hangs is not restarted'],
-  readinessProbe: ['error', 'it never succeeds, so the member is never Ready'],
-  startupProbe: ['error', 'it never succeeds, so the member is never Ready'],
-  postStart: ['error', 'it fails, so the container is killed and started again, for ever'],
-  preStop: ['warning', 'it fails, so the member is stopped without it'],
+  livenessProbe: ['warning', 'it has no result, so a container that hangs is not restarted'],
+  readinessProbe: ['error', 'it never succeeds, so the pod never becomes ready'],
+  startupProbe: ['error', 'it never succeeds, so the pod never becomes ready'],
+  postStart: ['error', 'it fails, so the container is killed and restarted again and again'],
+  preStop: ['warning', 'it fails, so the container is stopped without running the hook'],
 };
 
 /** Unlike an unknown name, a number is tried, and a refused connection is a failure. */
@@ -33,7 +33,7 @@ export const probePortExists: Rule = {
   id: 'probe-port-exists',
   severity: 'error',
   scope: 'set',
-  title: 'a port that a probe or a hook names is a port of the same container',
+  title: 'a port that a probe or a lifecycle hook uses belongs to the same container',
   source:
     'kubernetes v1.28.15 pkg/probe/util.go (ResolveContainerPort), pkg/kubelet/prober/worker.go L288: a probe that cannot be made counts as none; ' +
     'pkg/kubelet/lifecycle/handlers.go (resolvePort); accepted by 1.28.15 and 1.36.3',
@@ -102,9 +102,9 @@ function undeclaredNumber(
       severity: 'info',
       message: causing(
         `${uses}, which container ${shown(declaring.get(port))} declares`,
-        `its answer is taken for that of ${shown(container.name)}`,
+        `the answer of that container counts as the answer of ${shown(container.name)}`,
       ),
-      fix: `ask a port of ${shown(container.name)}${numbers.length > 0 ? `, which declares ${numbers.join(', ')}` : ''}; keep it if the one answers for the other`,
+      fix: `use a port of ${shown(container.name)}${numbers.length > 0 ? `, which declares ${numbers.join(', ')}` : ''}; keep this port if one container is meant to answer for the other`,
     };
   }
   const outcome = kind === 'livenessProbe' ? LIVENESS_REFUSED : OUTCOME[kind][1];
@@ -121,10 +121,10 @@ function undeclaredNumber(
   return {
     severity: 'info',
     message: explained(
-      `${uses}, and the container declares ${numbers.join(', ')}: right if the server listens there too`,
+      `${uses}, but the container declares ${numbers.join(', ')}, so this works only if the server also listens on that port`,
       `otherwise ${outcome}`,
     ),
-    fix: `compare it with the server's own settings; declare port ${String(port)} if it is one of them`,
+    fix: `check the server's settings, and declare port ${String(port)} if the server listens on it`,
   };
 }
 

@@ -14,7 +14,7 @@ export const readinessProbePresent: Rule = {
   id: 'readiness-probe-present',
   severity: 'warning',
   scope: 'set',
-  title: 'the containers that make a member ready have a readiness or startup probe',
+  title: 'the server containers of a pod have a readiness or startup probe',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go (isRunningAndReady)',
   set: (set, report) => {
     const open = unprobedServers(set).filter(
@@ -23,8 +23,8 @@ export const readinessProbePresent: Rule = {
     if (open.length === 0 || !isWaitedFor(set)) return;
     const outcome =
       most(set) > 1
-        ? 'a rolling update takes the next member down before this one serves'
-        : 'Services pass connections on to it before it serves';
+        ? 'a rolling update takes the next pod down before this one can serve'
+        : 'Services send connections to it before it can serve';
     for (const holder of open) {
       report({
         object: set.object,
@@ -56,20 +56,20 @@ function advice(set: SetView, holder: ContainerView): string {
     : undefined;
   if (!ordered(set)) {
     return publish
-      ? `write ${publish}, and only then ${SERVES}: until then DNS would hide the members from each other`
+      ? `write ${publish}, and only then ${SERVES}, because otherwise the members cannot find each other in DNS`
       : SERVES;
   }
   const first = set.podName(set.start);
   if (!together && !majority) {
-    return `add a readinessProbe that ${first} passes alone, also after all pods were down: OrderedReady creates the others after that`;
+    return `add a readinessProbe that ${first} can pass alone, even after all pods were down, because OrderedReady creates the other pods only when it is ready`;
   }
   const parallel = `write podManagementPolicy: Parallel before the first apply${publish ? `, and ${publish}` : ''}, and only then add a readinessProbe`;
   if (together) {
     return `${parallel}: the members need each other to start, and under OrderedReady ${first} would wait for pods that are never created`;
   }
   return (
-    `${parallel}: after all pods were down, ${first} may serve only with the others, and OrderedReady would never create them; ` +
-    'a set that stays OrderedReady needs a probe that passes without them, such as tcpSocket of the port between members'
+    `${parallel}: after all pods were down, ${first} may need the others to serve, and OrderedReady would never create them; ` +
+    'a StatefulSet that keeps OrderedReady needs a probe that passes without them, such as tcpSocket on the peer port'
   );
 }
 

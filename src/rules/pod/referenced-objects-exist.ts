@@ -36,7 +36,7 @@ export const referencedObjectsExist: Rule = {
           severity: 'info',
           oneOf: title,
           message: explained(`${title} ${fault.what}`, `unless it is in the cluster already, ${outcome(reference)}`),
-          fix: 'create the missing objects in the cluster, or correct the name; --closed-world fails for each of them',
+          fix: 'create the missing objects in the cluster, or correct the name; with --closed-world, each of them is an error',
         });
         continue;
       }
@@ -47,8 +47,8 @@ export const referencedObjectsExist: Rule = {
         message: explained(`${title} ${fault.what}`, fault.outcome ?? outcome(reference)),
         fix:
           fault.meant !== undefined
-            ? `write ${fault.meant}, if that is meant`
-            : `render the ${reference.kind} ${reference.kind.endsWith('Class') ? 'too' : 'beside the set with what is asked for'}, or correct the name${reference.keys.length > 0 ? ' or key' : ''}`,
+            ? `write ${fault.meant}, if that is what you meant`
+            : `add the ${reference.kind} ${reference.kind.endsWith('Class') ? 'to the manifests' : 'with the required contents to the namespace of the StatefulSet'}, or correct the name${reference.keys.length > 0 ? ' or key' : ''}`,
       });
     }
   },
@@ -85,7 +85,7 @@ function faultOf(reference: Reference, set: SetView, { closedWorld }: Target): F
     if (silent) return undefined;
     const meant = intendedName(reference, set);
     return {
-      what: `is not rendered${meant === undefined ? '' : `, but ${shown(meant)} is, which no set refers to`}`,
+      what: `is not in the manifests${meant === undefined ? '' : `, but ${shown(meant)} is, and no StatefulSet refers to that`}`,
       outside: true,
       meant,
     };
@@ -97,13 +97,13 @@ function faultOf(reference: Reference, set: SetView, { closedWorld }: Target): F
     () => true,
     (other) => shown(namespaceOf(other)),
   );
-  return { what: `is rendered in namespace ${elsewhere} and not in ${shown(set.namespace)}` };
+  return { what: `is in namespace ${elsewhere}, not in ${shown(set.namespace)}` };
 }
 
 function outcome({ kind }: Reference): string {
   switch (kind) {
     case 'StorageClass':
-      return 'the claims stay Pending, and so do the pods';
+      return 'the PVCs stay Pending, and so do the pods';
     case 'ServiceAccount':
     case 'PriorityClass':
     case 'RuntimeClass':

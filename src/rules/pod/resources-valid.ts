@@ -11,7 +11,7 @@ export const resourcesValid: Rule = {
   severity: 'error',
   scope: 'set',
   title:
-    'containers request valid resources, whole devices and huge pages equal to their limits, and no more than the pod has',
+    'resources have valid names, requests for devices and huge pages equal their limits, and containers fit the pod-level resources',
   source:
     'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L7935 (validateResourceRequirements), L4780 (validatePodResourceConsistency); ' +
     'plugin/pkg/admission/runtimeclass/admission.go (validateOverhead)',
@@ -51,8 +51,8 @@ export const resourcesValid: Rule = {
       if (!runtimeClassName || has(set, runtimeClassName, overhead) === false) {
         fault(
           set.podPath('overhead'),
-          'overhead is set without a RuntimeClass that has the same',
-          'remove it: a RuntimeClass brings its own',
+          'overhead is set without a RuntimeClass that has the same overhead',
+          'remove it, because the RuntimeClass sets the overhead',
           true,
         );
       }

@@ -19,10 +19,10 @@ export const runAsNonRoot: Rule = {
         object: set.object,
         path: [...holder, 'securityContext', 'runAsUser'],
         message: causing(
-          `container ${shown(container.name)} runs as user 0 and must not run as root (runAsNonRoot)`,
+          `container ${shown(container.name)} runs as user 0 but must not run as root (runAsNonRoot)`,
           'the kubelet does not start it',
         ),
-        fix: 'write the number of the user of the image, above 0, or remove runAsNonRoot',
+        fix: 'write the user ID of the image, which must be above 0, or remove runAsNonRoot',
       });
     }
   },

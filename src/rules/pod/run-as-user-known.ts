@@ -18,7 +18,7 @@ export const runAsUserKnown: Rule = {
   // No error: OpenShift, and policies of a cluster, write a number into pods that have none.
   severity: 'warning',
   scope: 'set',
-  title: 'where a container must not run as root, its image or the pod says the number of another user',
+  title: 'a container with runAsNonRoot has a numeric user ID from its image or from runAsUser',
   source:
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/security_context_others.go (verifyRunAsNonRoot): CreateContainerConfigError; ' +
     'users of images: src/software, each with its source',
@@ -35,7 +35,7 @@ export const runAsUserKnown: Rule = {
         path: [...(shared ? set.podPath() : holder.path), 'securityContext', 'runAsUser'],
         severity: software.original ? 'warning' : 'info',
         message: causing(
-          `container ${shown(holder.container.name)} must not run as root (runAsNonRoot), has no runAsUser, and image ${shown(image)} ${software.original ? 'starts' : `starts, if it is a copy of the ${software.id} image,`} as ${user.start === 'root' ? 'root' : `${shown(user.start)}, a name that may be root's`}`,
+          `container ${shown(holder.container.name)} must not run as root (runAsNonRoot), has no runAsUser, and image ${shown(image)} ${software.original ? 'starts' : `starts, if it is a copy of the ${software.id} image,`} as ${user.start === 'root' ? 'root' : `${shown(user.start)}, a user name that the kubelet cannot verify as non-root`}`,
           'the kubelet does not start it',
         ),
         ...fixOf(image, software, user),
@@ -68,7 +68,7 @@ function fixOf(
   if (software.anyUser) return { fix: 'write runAsUser with the user ID of the server, or any other except 0' };
   if (runAs === undefined) {
     return {
-      fix: 'write runAsUser with the number of a user that the server can run as, or take an image that is built to run without root',
+      fix: 'write runAsUser with a user ID that the server can run as, or use an image that is built to run without root',
     };
   }
   return {
@@ -82,5 +82,5 @@ function fixOf(
 export function andVariables(names: readonly string[]): string {
   if (names.length === 0) return '';
   const settings = names.map((name) => `${name}: "true"`).join(' and ');
-  return `, and the ${names.length > 1 ? 'variables' : 'variable'} ${settings}`;
+  return `, and set the environment ${names.length > 1 ? 'variables' : 'variable'} ${settings}`;
 }

@@ -36,7 +36,7 @@ export const serviceLinksMisread: Rule = {
           path: set.podPath('enableServiceLinks'),
           severity: misread.bearable ? 'warning' : 'error',
           message: explained(
-            `Service ${shown(link.service)} gives each container here the variable ${link.variable}, which image ${shown(container.image)} misreads as one of its settings`,
+            `Service ${shown(link.service)} gives each container in the namespace the environment variable ${link.variable}, which image ${shown(container.image)} misreads as one of its settings`,
             misread.outcome,
           ),
           fix: 'write enableServiceLinks: false',

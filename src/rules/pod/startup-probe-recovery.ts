@@ -44,8 +44,8 @@ export const startupProbeRecovery: Rule = {
         object: set.object,
         path: [...path, 'livenessProbe'],
         message: explained(
-          `livenessProbe of container ${shown(container.name)} gives up after ${limitSeconds} s, and ${server.title} can need ${seconds} s before it answers, when it recovers from a crash`,
-          'the kubelet kills it before it is done, again and again',
+          `livenessProbe of container ${shown(container.name)} gives up after ${limitSeconds} s, but ${server.title} can take ${seconds} s to recover from a crash`,
+          'the kubelet keeps killing it before the recovery is done',
         ),
         fix: `add a startupProbe with the same check, with periodSeconds: 10 and failureThreshold: ${Math.ceil(seconds / 10)} or more`,
       });

@@ -43,7 +43,7 @@ export const templateAnnotationsValid: Rule = {
         rejected: fault.onlyPods ? minor >= TEMPLATES : undefined,
         message: explained(
           `annotation ${key} ${fault.message}`,
-          fault.onlyPods && minor < TEMPLATES ? 'the pod cannot be created' : 'the API server refuses the set',
+          fault.onlyPods && minor < TEMPLATES ? 'the pod cannot be created' : 'the API server rejects the StatefulSet',
         ),
         fix: fault.fix,
       });
@@ -66,14 +66,17 @@ function faultOf(set: SetView, key: string, value: string, minor: number): Fault
       ? undefined
       : {
           message: `is ${shown(value)}, not a whole number`,
-          fix: 'write a whole number in quotes, or remove it: only a ReplicaSet reads it',
+          fix: 'write a whole number in quotes, or remove it, because only a ReplicaSet reads it',
         };
   }
   if (key.startsWith(APP_ARMOR)) return appArmor(set, key.slice(APP_ARMOR.length), value, minor);
   if (key === MIRROR) {
     return text(set.pod.nodeName)
       ? undefined
-      : { message: 'is set on a pod without nodeName', fix: 'remove it: the kubelet writes it on its mirror pods' };
+      : {
+          message: 'is set on a pod without nodeName',
+          fix: 'remove it, because it is meant for the mirror pods of the kubelet',
+        };
   }
   if (key === TOLERATIONS) {
     return areTolerations(value, minor)
@@ -87,7 +90,7 @@ function faultOf(set: SetView, key: string, value: string, minor: number): Fault
   }
   if (file !== undefined && !isBelow(file)) {
     return {
-      message: `is ${shown(value)}, whose file is not below the folder of the kubelet`,
+      message: `is ${shown(value)}, whose file is outside the kubelet's seccomp directory`,
       fix: 'write localhost/ and a relative path without ".."',
     };
   }
@@ -96,8 +99,8 @@ function faultOf(set: SetView, key: string, value: string, minor: number): Fault
   if (!seccomp) return undefined;
   return differs(seccomp.seccompProfile, value, ['runtime/default', 'docker/default'])
     ? {
-        message: `says ${shown(value)}, and the field seccompProfile differs`,
-        fix: 'remove the annotation: the field says it',
+        message: `is ${shown(value)}, but the field seccompProfile differs`,
+        fix: 'remove the annotation and keep the field',
         onlyPods: true,
       }
     : undefined;
@@ -123,7 +126,7 @@ function appArmor(set: SetView, container: string, value: string, minor: number)
   if (!named(set, container)) {
     return {
       message: 'names no container of the template',
-      fix: 'write the name of a container after the slash, or the field appArmorProfile',
+      fix: 'write the name of a container after the slash, or use the field appArmorProfile',
     };
   }
   if (!/^($|runtime\/default$|unconfined$|localhost\/)/.test(value)) {
@@ -132,8 +135,8 @@ function appArmor(set: SetView, container: string, value: string, minor: number)
   const field = contextOf(set, container)?.appArmorProfile ?? map(set.pod.securityContext).appArmorProfile;
   return minor >= APP_ARMOR_FIELDS && map(set.pod.os).name !== 'windows' && differs(field, value, ['runtime/default'])
     ? {
-        message: `says ${shown(value)}, and the field appArmorProfile differs`,
-        fix: 'remove the annotation: the field says it',
+        message: `is ${shown(value)}, but the field appArmorProfile differs`,
+        fix: 'remove the annotation and keep the field',
         onlyPods: true,
       }
     : undefined;

@@ -33,19 +33,19 @@ function words(
   if (since !== undefined) {
     return {
       message: dropped(`${field} was added in Kubernetes 1.${since}: in 1.${minor}`),
-      fix: `take it out, or target Kubernetes 1.${since} or later`,
+      fix: `remove it, or target Kubernetes 1.${since} or later`,
     };
   }
   if (until !== undefined) {
-    return { message: dropped(`${field} was removed in Kubernetes 1.${until}:`), fix: 'take it out' };
+    return { message: dropped(`${field} was removed in Kubernetes 1.${until}:`), fix: 'remove it' };
   }
 
   const holder = path.length === 1 ? `a ${object.kind}` : formatPath(path.slice(0, -1));
   const message = dropped(`${field} is not a field of ${holder}:`);
-  if (meant === undefined) return { message, fix: 'take it out' };
-  if (!isBeside(meant, path)) return { message, fix: `move it to ${formatPath(meant)}, or take it out` };
+  if (meant === undefined) return { message, fix: 'remove it' };
+  if (!isBeside(meant, path)) return { message, fix: `move it to ${formatPath(meant)}, or remove it` };
   const key = formatPath(meant.slice(-1));
-  return { message, fix: `did you mean ${key}? Otherwise take it out`, correction: { key } };
+  return { message, fix: `did you mean ${key}? Otherwise remove it`, correction: { key } };
 }
 
 function isBeside(a: UnknownField['path'], b: UnknownField['path']): boolean {

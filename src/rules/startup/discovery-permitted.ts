@@ -83,7 +83,7 @@ function missingToken(set: SetView, { verb, resource, outcome }: Request): Probl
     object: set.object,
     path: set.podPath('automountServiceAccountToken'),
     message: explained(
-      `discovery has to ${verb} ${resource} in the Kubernetes API, and the pods get no token for it`,
+      `discovery has to ${verb} ${resource} in the Kubernetes API, but the pods get no ServiceAccount token`,
       outcome,
     ),
     fix: 'write automountServiceAccountToken: true',
@@ -102,9 +102,9 @@ function missingPermission(set: SetView, requests: readonly Request[]): Problem 
     object: set.object,
     path: set.podPath('serviceAccountName'),
     message: explained(
-      `discovery has to ${needed} in the Kubernetes API, and no role in these manifests allows that to ServiceAccount ${shown(account)}`,
+      `discovery has to ${needed} in the Kubernetes API, but no role in the manifests allows ServiceAccount ${shown(account)} to do that`,
       `the API answers 403 Forbidden, so ${refused[0].outcome}`,
     ),
-    fix: `bind ${account === 'default' ? "a ServiceAccount of the pods' own" : shown(account)} to a Role that may ${needed}, or to a ClusterRole if it looks in all namespaces`,
+    fix: `bind ${account === 'default' ? 'a dedicated ServiceAccount' : shown(account)} to a Role that may ${needed}, or to a ClusterRole if it looks in all namespaces`,
   };
 }

@@ -15,7 +15,7 @@ export const envReferenceDefined: Rule = {
   id: 'env-reference-defined',
   severity: 'warning',
   scope: 'set',
-  title: 'a variable refers with $(NAME) only to variables that are defined above it',
+  title: 'a $(NAME) reference in an environment variable names a variable that is defined above it',
   source: 'kubernetes pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables); hashicorp/vault-helm#582',
   dependsOn: [SETTINGS],
   set: checkPod,
@@ -58,7 +58,7 @@ function checkContainer(set: SetView, holder: ContainerView, report: Report): vo
       word: `$(${missing})`,
       message: explained(
         `${name} refers to $(${missing}), which is ${isBelow ? 'defined below it' : 'not defined in env'}`,
-        `Kubernetes replaces only variables that come earlier, so the container gets the text $(${missing})`,
+        `Kubernetes expands only variables that are defined earlier, so the container gets the literal string $(${missing})`,
       ),
       fix: isBelow
         ? `move ${missing} above ${name} in env`
@@ -84,7 +84,7 @@ function checkArguments(set: SetView, holder: ContainerView, report: Report): vo
       word: `$(${missing})`,
       message: explained(
         `an argument refers to $(${missing}), which is not defined in env`,
-        `Kubernetes replaces only variables of env, so the container gets the text $(${missing})`,
+        `Kubernetes expands only variables that are defined in env, so the container gets the literal string $(${missing})`,
       ),
       fix: `define ${missing} in env, with valueFrom.fieldRef`,
     });

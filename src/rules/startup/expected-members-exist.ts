@@ -38,7 +38,7 @@ function checkCounts(config: ServerConfig, pods: number, report: Report): void {
       path: setting.path,
       set,
       message: explained(
-        `${setting.name} is ${setting.value}, which needs ${needed} members, and replicas gives ${pods}`,
+        `${setting.name} is ${setting.value}, which needs ${needed} members, but replicas provides only ${pods}`,
         count.outcome,
       ),
       fix: `raise replicas to ${needed - pods + most(set)}, or lower ${setting.name}`,

@@ -49,9 +49,9 @@ export const keyFileMode: Rule = {
 
 function fixFor({ refusedBits }: KeyFile, { path }: ProjectedFile, hasFsGroup: boolean): string {
   if (refusedBits & GROUP_READ) {
-    return "copy it to an emptyDir in an init container, give the copy to the server's user with mode 0400, and use the copy";
+    return "copy it to an emptyDir in an init container, make the server's user the owner of the copy with mode 0400, and use the copy";
   }
-  return `set ${path.at(-1)} to 288, which is 0440${hasFsGroup ? '' : ", and fsGroup in the pod's securityContext"}`;
+  return `set ${path.at(-1)} to 288, which is 0440${hasFsGroup ? '' : ", and set fsGroup in the pod's securityContext"}`;
 }
 
 /** Whether the server may read a file of root:root. */

@@ -53,15 +53,15 @@ function causeOf(
   }
   const at = (field: string) => ({ object: set.object, path: [...holder.path, field], fix: cause.fix });
   if (cause.withoutEntryPoint) {
-    return { ...at('command'), reason: 'command skips the entry point of the image, which opens the port' };
+    return { ...at('command'), reason: 'command skips the entry point of the image, which sets the listen address' };
   }
   if (cause.withoutFile) {
     return {
       ...at('volumeMounts'),
-      reason: `a mount hides the image's ${cause.withoutFile}, and yours sets no address`,
+      reason: `a mount hides the image's ${cause.withoutFile}, and your file sets no address`,
     };
   }
-  return { ...at(holder.container.args ? 'args' : 'command'), reason: 'no address is set, and that is its default' };
+  return { ...at(holder.container.args ? 'args' : 'command'), reason: 'no address is set and loopback is its default' };
 }
 
 /** Who needs the port from outside the pod; undefined if nobody does, or a proxy beside the server may take the connections. */

@@ -14,7 +14,7 @@ export const memberAddressStable: Rule = {
   id: 'member-address-stable',
   severity: 'warning',
   scope: 'set',
-  title: 'a server does not keep the IP addresses of pods on its claim',
+  title: 'a server does not store the IP addresses of pods on its volume',
   source: 'valkey-io/valkey-operator#275; servers: src/software, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.lifecycle`, `${SPEC}.replicas`],
   set: (set, report) => {
@@ -31,7 +31,7 @@ export const memberAddressStable: Rule = {
       report({
         ...place!,
         message: explained(
-          `${config.software.title} stores the IP addresses of the pods in ${stored.file}, on claim ${shown(claim)}`,
+          `${config.software.title} stores the IP addresses of the pods in ${stored.file}, on the volume ${shown(claim)}`,
           'pods get new addresses, so after all of them have restarted, the members do not find each other again',
         ),
         fix: stored.fix,

@@ -14,7 +14,7 @@ export const memberListUsable: Rule = {
   id: 'member-list-usable',
   severity: 'warning',
   scope: 'set',
-  title: 'the list of members that a server joins leads to the other pods, also while one of them is down',
+  title: 'the list of members that a server joins points to the other pods, and still works while one of them is down',
   source: 'bitnami/charts#14100, #3626; settings: src/software, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],
   set: (set, report) => {
@@ -50,7 +50,7 @@ function checkList(config: ServerConfig, report: Report): void {
       path,
       severity: bearable ? 'info' : 'warning',
       message: explained(`${name} names only ${shown(hosts[0])} of the ${most(set)} pods`, outcome),
-      fix: `add further pods, such as ${otherPod(set, hosts[0])}`,
+      fix: `add more pods, such as ${otherPod(set, hosts[0])}`,
     });
   }
 }

@@ -44,7 +44,7 @@ export const memoryFitsLimit: Rule = {
         path: shares[0].path,
         message: explained(
           `${labels} ${total > limit ? 'is above' : 'takes up'} the memory limit ${memory} of container ${shown(holder.container.name)}`,
-          'the process needs memory besides, and is killed (OOMKilled) at its start or once it has filled that much',
+          'the process needs additional memory, so it is killed (OOMKilled) at startup or once it uses that much',
         ),
         fix: `lower it to about ${Math.floor(limit / 2 / MEBIBYTE)} MiB, or raise the limit to ${Math.ceil((total * 2) / MEBIBYTE)}Mi`,
       });

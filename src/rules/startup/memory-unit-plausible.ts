@@ -10,7 +10,7 @@ const FIELDS = [
     noun: 'request',
     why: 'the scheduler reserves no memory for it, and it is among the first to be evicted',
   },
-  { field: 'limits', noun: 'limit', why: 'no container starts with so little' },
+  { field: 'limits', noun: 'limit', why: 'no container can start with so little memory' },
 ];
 
 export const memoryUnitPlausible: Rule = {

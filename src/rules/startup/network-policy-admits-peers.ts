@@ -26,7 +26,7 @@ const HOST_AND_PORT = /((?:replicaof|slaveof|sentinel monitor \S+) \S+) (\d+)|<h
 export const networkPolicyAdmitsPeers: Rule = {
   id: 'network-policy-admits-peers',
   severity: 'warning',
-  title: 'NetworkPolicies let a set reach the other sets that it names as peers',
+  title: 'NetworkPolicies let a StatefulSet reach the other StatefulSets that it names as peers',
   source:
     'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
   dependsOn: ['NetworkPolicy.spec.{ingress,egress}', 'StatefulSet.spec.template.metadata.labels'],
@@ -48,8 +48,7 @@ export const networkPolicyAdmitsPeers: Rule = {
 };
 
 function blocked({ from, to, port, naming }: Connection, direction: 'ingress' | 'egress'): Problem[] {
-  const [set, peer, field, way] =
-    direction === 'ingress' ? ([to, from, 'from', 'in'] as const) : ([from, to, 'to', 'out'] as const);
+  const [set, peer, field] = direction === 'ingress' ? ([to, from, 'from'] as const) : ([from, to, 'to'] as const);
   const policies = closing(set, direction);
   if (policies.length === 0 || letsThrough(set, peer, policies, direction, { port })) return [];
   const pods = `podSelector: { matchLabels: ${JSON.stringify(map(peer.selector).matchLabels ?? peer.templateLabels)} }`;
@@ -64,8 +63,8 @@ function blocked({ from, to, port, naming }: Connection, direction: 'ingress' | 
       set,
       related: peer.object,
       message: explained(
-        `no NetworkPolicy lets StatefulSet ${shown(from.name)} ${way} to ${shown(to.name)} on port ${port}`,
-        `${shown(naming.name)} names the other set as its peer, and never joins it`,
+        `no NetworkPolicy allows ${direction} from StatefulSet ${shown(from.name)} to ${shown(to.name)} on port ${port}`,
+        `${shown(naming.name)} names the other StatefulSet as its peer, but can never join it`,
       ),
       fix: `add to ${direction}: - { ${field}: [{ ${pods}${namespace} }], ports: [{ port: ${port} }] }`,
     },

@@ -10,7 +10,7 @@ export const peerNameLevels: Rule = {
   id: 'peer-name-levels',
   severity: 'warning',
   scope: 'set',
-  title: 'the name of a member has the levels <pod>.<service>.<namespace>.svc, none missing and none too many',
+  title: 'the DNS name of a member has the form <pod>.<service>.<namespace>.svc, with no missing or extra parts',
   source: 'coredns plugin/kubernetes/parse.go (parseRequest)',
   dependsOn: [SETTINGS, `${SPEC}.serviceName`, 'StatefulSet.metadata.{name,namespace}'],
   set: (set, report, { clusterDomain }) => {
@@ -40,7 +40,7 @@ function faultOf(set: SetView, { labels }: MemberHost, clusterDomain: string): s
   // Names across clusters have the cluster as a further level.
   if (serviceName === 'svc' || namespace === 'svc' || labels.includes('clusterset')) return undefined;
   if (svc === 0) return 'lacks the Service and the namespace';
-  if (svc > 2) return 'has a level too many before svc';
+  if (svc > 2) return 'has an extra part before svc';
   if (
     svc === 2 &&
     labels
@@ -48,7 +48,7 @@ function faultOf(set: SetView, { labels }: MemberHost, clusterDomain: string): s
       .join('.')
       .startsWith(`${clusterDomain}.`)
   ) {
-    return 'goes on after the cluster domain';
+    return 'has extra parts after the cluster domain';
   }
   if (svc === 2) {
     return labels[0] === namespace && labels[1] === serviceName && namespace !== serviceName

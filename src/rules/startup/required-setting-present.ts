@@ -16,7 +16,7 @@ import { shown } from '../values/json';
 export const requiredSettingPresent: Rule = {
   id: 'required-setting-present',
   severity: 'warning',
-  title: 'a server has the settings without which it does not start, or its members form no cluster',
+  title: 'a server has the settings that it needs to start and to form a cluster',
   source: 'elastic/helm-charts#341; settings: src/software, each with its source',
   dependsOn: [SETTINGS],
   all: (all, report) => {

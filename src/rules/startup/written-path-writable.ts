@@ -27,7 +27,7 @@ export const writtenPathWritable: Rule = {
   id: 'written-path-writable',
   severity: 'warning',
   scope: 'set',
-  title: 'what a server or a command writes is not on a read-only root, a ConfigMap or a Secret',
+  title: 'a server or command does not write to a read-only root file system, a ConfigMap or a Secret',
   source:
     'tensorchord/pgvecto.rs#602; redis/docker-library-redis#134; kubernetes#58720; paths: src/software, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.volumeMounts`, `${POD}.volumes`],
@@ -67,11 +67,11 @@ function explain(readOnly: ReadOnly, { file, directory, populated, fix }: Write)
         fix: `mount an emptyDir ${directory ? `at ${directory}` : `that holds ${file}`}${populated ? ", and copy the image's files into it in an init container" : ''}`,
       };
     case 'mount':
-      return { where: `the read-only mount of ${shown(readOnly.volume)}`, fix: 'take readOnly out of this mount' };
+      return { where: `the read-only mount of ${shown(readOnly.volume)}`, fix: 'remove readOnly from this mount' };
     case 'volume':
       return {
         where: `the ${readOnly.kind} volume ${shown(readOnly.volume)} and so read-only`,
-        fix: fix ?? 'copy the files to an emptyDir or to the claim in an init container, and use the copies',
+        fix: fix ?? 'copy the files to an emptyDir or to the PVC in an init container, and use the copies',
       };
   }
 }

@@ -414,8 +414,8 @@ describe('prove standards', () => {
     ).toEqual(['forbidden AppArmor profile', 'host namespaces', 'runAsUser=0']);
     expect(
       reasonsIn(
-        'namespace "a" enforces the restricted standard, which the pod template breaks: host namespaces (hostNetwork, hostPID); runAsUser=0 (pod); ' +
-          'the set is accepted and its pods cannot be created',
+        'namespace "a" enforces the restricted Pod Security Standard, which the pod template violates: host namespaces (hostNetwork, hostPID); runAsUser=0 (pod); ' +
+          'the StatefulSet is accepted, but its pods cannot be created',
       ),
     ).toEqual(['host namespaces', 'runAsUser=0']);
     expect(reasonsIn('Pod "db-0" is invalid')).toEqual([]);

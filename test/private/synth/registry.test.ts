@@ -149,7 +149,7 @@ describe('a later patch that breaks an invariant is caught', () => {
     );
     expect(message).toContain(
       'peer-list-members: StatefulSet prod/other spec.template.spec.containers[0].env[2].value: ' +
-        '"db-0.db.prod.svc.cluster.local": no rendered set makes a pod "db-0", "db" governs "other"',
+        '"db-0.db.prod.svc.cluster.local": no StatefulSet in the manifests creates a pod "db-0", and "db" is the governing Service of "other"',
     );
   });
 
@@ -314,7 +314,7 @@ describe('who is judged with whom', () => {
     const { chart: scope, workload } = db({ isolate: true });
     workload.addNetworkPolicy();
     expect(refusal(scope)).toContain(
-      'duplicate-object: NetworkPolicy prod/db metadata.name: NetworkPolicy "db" is rendered 2 times in namespace "prod"; ' +
+      'duplicate-object: NetworkPolicy prod/db metadata.name: NetworkPolicy "db" is defined 2 times in namespace "prod"; ' +
         'an apply silently overwrites the first with the last (declared by test/db/NetworkPolicy and test/db/NetworkPolicy2)',
     );
   });

@@ -370,7 +370,7 @@ describe('neighbours', () => {
     ).toEqual([
       [
         'duplicate-object',
-        'StatefulSet "db" is rendered 2 times in namespace "prod"; an apply silently overwrites the first with the last ' +
+        'StatefulSet "db" is defined 2 times in namespace "prod"; an apply silently overwrites the first with the last ' +
           '(declared by test/db/StatefulSet and test/raw-StatefulSet)',
       ],
     ]);

@@ -156,7 +156,7 @@ describe('pdb-never-evictable', () => {
   test('fails minAvailable 1 of a single replica, which is the default number of replicas', () => {
     expect(budget({ minAvailable: 1 }, null)).toHaveLength(1);
     expect(budget({ minAvailable: 1 }, 1)[0].fix).toBe(
-      'remove the budget, or write maxUnavailable: 1 and accept the outage',
+      'remove the PodDisruptionBudget, or write maxUnavailable: 1 and accept the outage',
     );
   });
 
@@ -414,8 +414,8 @@ describe('pdb-quorum', () => {
   test('fails every budget of two members that allows an eviction, and asks for a third member', () => {
     const [finding] = quorum({ maxUnavailable: 1 }, 2);
     expect(finding.fix).toBe(
-      'run 3 members with maxUnavailable: 1, as 2 members keep their majority only while nothing can be evicted; ' +
-        'or choose explicitly and acknowledge it',
+      'run 3 members with maxUnavailable: 1, because 2 members lose their quorum if either is evicted; ' +
+        'or choose a value explicitly and acknowledge the finding',
     );
     expect(quorum({ minAvailable: 2 }, 2)).toEqual([]);
   });

@@ -19,7 +19,7 @@ describe('corefile-cache-in-override', () => {
     name: 'coredns-custom',
     path: 'data["db.override"]',
     message:
-      'line 1, column 1: db.override is read inside a server block that has a cache already, and CoreDNS takes one: it exits at its next start',
+      'line 1, column 1: db.override is read inside a server block that already has a cache, and CoreDNS allows only one: it exits at its next start',
   });
 
   const CACHE = 'log\ncache 30 {\n  denial 9984 1\n}\n';
@@ -70,7 +70,7 @@ describe('corefile-cache-in-override', () => {
 describe('corefile-cache-option', () => {
   holdsForPage(corefileCacheOption, {
     path: 'data.Corefile',
-    message: 'line 8, column 9: "denial 9984 0": CoreDNS does not take these arguments and exits at its next start',
+    message: 'line 8, column 9: "denial 9984 0": CoreDNS rejects these arguments and exits at its next start',
     fix: 'give denial a capacity, then optionally a TTL from 1 and a shortest TTL from 0, whole numbers of seconds',
   });
 
@@ -79,17 +79,17 @@ describe('corefile-cache-option', () => {
 
   test.each(REFUSED)('fails the arguments of "%s"', (line) => {
     expect(options(line)).toEqual([
-      `line 7, column 5: ${JSON.stringify(line)}: CoreDNS does not take these arguments and exits at its next start`,
+      `line 7, column 5: ${JSON.stringify(line)}: CoreDNS rejects these arguments and exits at its next start`,
     ]);
   });
 
   test('fails an option that cache does not have, and a TTL below 1', () => {
     expect(options('negative 5')).toEqual([
-      'line 7, column 5: "negative 5": cache of CoreDNS 1.15 has no option negative, and CoreDNS exits at its next start',
+      'line 7, column 5: "negative 5": the cache plugin of CoreDNS 1.15 has no option negative, so CoreDNS exits at its next start',
     ]);
     expect(options('constructor')).toHaveLength(1);
     expect(ofCorefile(corefileCacheOption, corefile('  cache 0')).map(({ message }) => message)).toEqual([
-      'line 6, column 9: cache 0: CoreDNS takes no TTL below 1 and exits at its next start',
+      'line 6, column 9: cache 0: CoreDNS rejects a TTL below 1 and exits at its next start',
     ]);
   });
 
@@ -100,7 +100,7 @@ describe('corefile-cache-variable', () => {
   holdsForPage(corefileCacheVariable, {
     path: 'data.Corefile',
     message:
-      'line 7, column 11: cache {$CACHE_TTL}: where the variable is not set, CoreDNS reads an empty zone and caches nothing, without an error',
+      'line 7, column 11: cache {$CACHE_TTL}: if the environment variable is not set, CoreDNS reads an empty zone and caches nothing, without an error',
   });
 
   test.each(['"{$TTL}"', '{%TTL%}', '30 {$ZONE}'])('fails %s', (args) =>
@@ -118,12 +118,12 @@ describe('corefile-cache-zone', () => {
   holdsForPage(corefileCacheZone, {
     path: 'data.Corefile',
     message:
-      'line 7, column 11: CoreDNS takes "\'30\'" for a zone, so cache is limited to it: nothing else is cached, and each lookup goes to the backend',
+      'line 7, column 11: CoreDNS reads "\'30\'" as a zone, so cache is limited to that zone: nothing else is cached, and each lookup goes to the backend',
   });
 
   const cached = (args: string) =>
     ofCorefile(corefileCacheZone, corefile(`  cache ${args}`)).map(
-      ({ message }) => /takes (.+) for a zone/.exec(message)![1],
+      ({ message }) => /reads (.+) as a zone/.exec(message)![1],
     );
 
   test.each([
@@ -160,7 +160,7 @@ describe('corefile-denial-zero', () => {
   holdsForPage(corefileDenialZero, {
     path: 'data.Corefile',
     message:
-      'line 8, column 9: denial 0 does not switch negative caching off: CoreDNS keeps 1024 answers all the same, for as long as before',
+      'line 8, column 9: denial 0 does not switch negative caching off: CoreDNS still caches 1024 answers, for as long as before',
   });
 
   const denial = (line: string) => ofCorefile(corefileDenialZero, corefile(`  cache 30 {\n    ${line}\n  }`));
@@ -217,7 +217,7 @@ describe('corefile-disable-twice', () => {
 describe('corefile-disable-two-kinds', () => {
   holdsForPage(corefileDisableTwoKinds, {
     path: 'data.Corefile',
-    message: 'line 8, column 25: CoreDNS takes denial for a zone of disable success: the denial cache stays on',
+    message: 'line 8, column 25: CoreDNS reads denial as a zone of disable success: the denial cache stays on',
   });
 
   const line = (text: string) =>
@@ -225,10 +225,10 @@ describe('corefile-disable-two-kinds', () => {
 
   test('fails either order, with zones or without', () => {
     expect(line('disable denial success')).toEqual([
-      'line 7, column 20: CoreDNS takes success for a zone of disable denial: the success cache stays on',
+      'line 7, column 20: CoreDNS reads success as a zone of disable denial: the success cache stays on',
     ]);
     expect(line('disable denial denial a.test')).toEqual([
-      'line 7, column 20: CoreDNS takes denial for a zone of disable denial',
+      'line 7, column 20: CoreDNS reads denial as a zone of disable denial',
     ]);
   });
 
@@ -246,8 +246,8 @@ describe('corefile-refresh-leak', () => {
   holdsForPage(corefileRefreshLeak, {
     path: 'data.Corefile',
     message:
-      'line 9, column 9: serve_stale refreshes answers past disable denial: a pod of cluster.local that was gone for a moment is denied again after it is back',
-    fix: 'write disable success cluster.local too, or take serve_stale out',
+      'line 9, column 9: serve_stale ignores disable denial when it refreshes an answer: a pod in cluster.local that was briefly gone still gets NXDOMAIN after it is back',
+    fix: 'write disable success cluster.local too, or remove serve_stale',
   });
 
   const fixes = (...options: string[]) =>
@@ -257,11 +257,9 @@ describe('corefile-refresh-leak', () => {
     ).map(({ fix }) => fix);
 
   test('fails the zones whose positive answers are refreshed', () => {
-    expect(fixes('prefetch 10 1m 10%', 'disable denial')).toEqual([
-      'write disable success . too, or take prefetch out',
-    ]);
+    expect(fixes('prefetch 10 1m 10%', 'disable denial')).toEqual(['write disable success . too, or remove prefetch']);
     expect(fixes('serve_stale', 'disable denial a.test b.test', 'disable success b.test')).toEqual([
-      'write disable success a.test too, or take serve_stale out',
+      'write disable success a.test too, or remove serve_stale',
     ]);
   });
 
@@ -279,7 +277,7 @@ describe('corefile-ttl-raised', () => {
   holdsForPage(corefileTtlRaised, {
     path: 'data.Corefile',
     message:
-      'line 4, column 9: ttl 0 does not keep answers out of the cache: cache raises it to 5, also for a name that does not exist yet',
+      'line 4, column 9: ttl 0 does not keep answers out of the cache: cache raises it to 5, even for a name that does not exist yet',
   });
 
   const said = (cache: string, ttl: number) =>
@@ -289,10 +287,10 @@ describe('corefile-ttl-raised', () => {
 
   test('fails every ttl below what cache keeps at least', () => {
     expect(said('  cache 30', 4)).toEqual([
-      'ttl 4 does not keep answers out of the cache: cache raises it to 5, also for a name that does not exist yet',
+      'ttl 4 does not keep answers out of the cache: cache raises it to 5, even for a name that does not exist yet',
     ]);
     expect(said('  cache 3', 0)).toEqual([
-      'ttl 0 does not keep answers out of the cache: cache raises it to 3, also for a name that does not exist yet',
+      'ttl 0 does not keep answers out of the cache: cache raises it to 3, even for a name that does not exist yet',
     ]);
     expect(said('  cache 30 {\n    disable denial db.prod.svc.cluster.local\n  }', 0)).toHaveLength(1);
   });
@@ -315,7 +313,7 @@ describe('dns-negative-cache', () => {
   holdsForPage(dnsNegativeCache, {
     path: 'data.Corefile',
     message: expect.stringContaining(
-      'a member of StatefulSet "db" that is asked for before it exists is denied for 30 more seconds',
+      'if a pod of StatefulSet "db" is looked up before it exists, DNS answers NXDOMAIN for 30 more seconds',
     ),
   });
 

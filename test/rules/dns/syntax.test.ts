@@ -47,7 +47,7 @@ describe('corefile-brace-glued', () => {
       expect.objectContaining({
         severity: 'warning',
         message: expect.stringMatching(
-          /^line \d, column \d+: ".+" is one word, so no block opens here: CoreDNS takes the brace for a part of the name$/,
+          /^line \d, column \d+: ".+" is one word, so no block opens here: CoreDNS reads the brace as part of the name$/,
         ),
       }),
     ]);
@@ -81,7 +81,7 @@ describe('corefile-cluster-zone', () => {
   holdsForPage(corefileClusterZone, {
     path: 'data.Corefile',
     message:
-      'line 1, column 1: no server block has the plugin kubernetes: no name of a pod or Service resolves, in the whole cluster',
+      'line 1, column 1: no server block has the kubernetes plugin: no pod or Service name resolves anywhere in the cluster',
   });
 
   const of = (text: string) => ofCorefile(corefileClusterZone, text);
@@ -99,7 +99,7 @@ describe('corefile-cluster-zone', () => {
       {
         severity: 'warning',
         message: expect.stringContaining(
-          'line 2, column 3: kubernetes serves corp.example in-addr.arpa, and the manifests are checked for a cluster with the domain cluster.local',
+          'line 2, column 3: kubernetes serves corp.example in-addr.arpa, but the manifests are checked for a cluster with the domain cluster.local',
         ),
       },
     ]);
@@ -145,7 +145,7 @@ describe('corefile-custom-suffix', () => {
     expect(custom('a.server', '# logging\nlog\n')).toEqual([
       [
         'warning',
-        'line 2, column 1: no "{" is on the line of "log": a.server is read after the server blocks, and CoreDNS takes the words of the line for zones',
+        'line 2, column 1: no "{" is on the line of "log": a.server is read after the server blocks, so CoreDNS reads the words on this line as zones',
       ],
     ]);
   });
@@ -168,7 +168,7 @@ describe('corefile-invalid', () => {
   holdsForPage(corefileInvalid, {
     path: 'data.Corefile',
     message:
-      "line 7, column 14: Unexpected '}' because no matching opening brace: CoreDNS goes on with the text it has and exits at its next start",
+      "line 7, column 14: Unexpected '}' because no matching opening brace: CoreDNS keeps running with its old Corefile and exits at its next start",
     fix: 'write each "}" alone on its line, one for every "{"',
   });
 
@@ -197,7 +197,7 @@ describe('corefile-invalid', () => {
   ])('fails %s, at its place', (_, text, message) => {
     const found = ofCorefile(corefileInvalid, text);
     expect(found.map((finding) => finding.message)).toEqual([
-      expect.stringMatching(/: CoreDNS goes on with the text it has and exits at its next start$/),
+      expect.stringMatching(/: CoreDNS keeps running with its old Corefile and exits at its next start$/),
     ]);
     expect(found[0].message.slice(0, message.length)).toBe(message);
   });
@@ -248,13 +248,13 @@ describe('corefile-one-line-block', () => {
   holdsForPage(corefileOneLineBlock, {
     path: 'data.Corefile',
     message:
-      'line 7, column 30: the "}" follows denial on its line, so CoreDNS takes it for an argument of denial and exits at its next start',
+      'line 7, column 30: the "}" follows denial on the same line, so CoreDNS reads it as an argument of denial and exits at its next start',
   });
 
   const said = (lines: string) =>
     ofCorefile(corefileOneLineBlock, corefile(lines)).map(({ severity, message }) => [
       severity,
-      message.replace(/^.*takes it for an argument of /, ''),
+      message.replace(/^.*reads it as an argument of /, ''),
     ]);
 
   test.each([
@@ -277,25 +277,25 @@ describe('corefile-one-line-block', () => {
       'an option of kubernetes that takes more',
       '  kubernetes b.test { ttl 30 }',
       'warning',
-      'ttl; some options take it, others stop CoreDNS at its next start',
+      'ttl; some options accept it, and others make CoreDNS exit at its next start',
     ],
     [
       'a disable, whose zone the brace becomes',
       '  cache 30 { disable denial }',
       'warning',
-      'disable, the only zone: nothing else is switched off',
+      'disable, as its only zone: nothing else is switched off',
     ],
     [
       'a disable with zones, which the brace joins',
       '  cache 30 { disable denial a.test }',
       'warning',
-      'disable, one more zone',
+      'disable, as one more zone',
     ],
     [
       'another plugin',
       '  forward . 10.0.0.1 { max_concurrent 1000 }',
       'warning',
-      'max_concurrent; some options take it, others stop CoreDNS at its next start',
+      'max_concurrent; some options accept it, and others make CoreDNS exit at its next start',
     ],
   ])('fails %s', (_, lines, severity, message) => expect(said(lines)).toEqual([[severity, message]]));
 
@@ -318,7 +318,7 @@ describe('corefile-one-line-block', () => {
 describe('corefile-plugin-once', () => {
   holdsForPage(corefilePluginOnce, {
     path: 'data.Corefile',
-    message: 'line 8, column 5: a second cache in one server block: CoreDNS exits at its next start',
+    message: 'line 8, column 5: cache appears a second time in this server block: CoreDNS exits at its next start',
   });
 
   test.each(['errors', 'hosts', 'kubernetes', 'loop', 'prometheus', 'ready'])('fails a second %s', (plugin) => {
@@ -346,7 +346,7 @@ describe('corefile-plugin-setup', () => {
   holdsForPage(corefilePluginSetup, {
     path: 'data.Corefile',
     message:
-      'line 4, column 9: CoreDNS does not start with ttl 99999 of kubernetes: running pods keep the text that they have, the next one exits',
+      'line 4, column 9: CoreDNS does not start with ttl 99999 of kubernetes: running CoreDNS pods keep their old Corefile, and new ones exit',
     fix: 'give ttl a whole number of seconds from 0 to 3600',
   });
 
@@ -397,7 +397,7 @@ describe('corefile-plugin-setup', () => {
 
 describe('corefile-server-block-keys', () => {
   const NONE =
-    'there is no server block with a zone, so CoreDNS serves its built-in default, whoami: no name of the cluster resolves';
+    'there is no server block with a zone, so CoreDNS serves its built-in default, whoami: no name in the cluster resolves';
 
   holdsForPage(corefileServerBlockKeys, { path: 'data.Corefile', message: `line 1, column 1: ${NONE}` });
 
@@ -439,7 +439,7 @@ describe('corefile-unpaired', () => {
   holdsForPage(corefileUnpaired, {
     path: 'data.Corefile',
     message:
-      'line 9, column 1: this "}" closes nothing: CoreDNS starts, but what follows belongs to another block than it seems',
+      'line 9, column 1: this "}" closes nothing: CoreDNS starts, but the lines that follow end up in the wrong block',
   });
 
   test.each([
@@ -451,7 +451,7 @@ describe('corefile-unpaired', () => {
     ['a quote behind the last block', '. {\n whoami\n}\n"', 'line 4, column 1: this quote takes the rest of the file'],
   ])('fails %s', (_, text, message) =>
     expect(ofCorefile(corefileUnpaired, text)[0].message).toBe(
-      `${message}: CoreDNS starts, but what follows belongs to another block than it seems`,
+      `${message}: CoreDNS starts, but the lines that follow end up in the wrong block`,
     ),
   );
 
@@ -477,7 +477,7 @@ describe('corefile-unpaired', () => {
 describe('corefile-zone-twice', () => {
   holdsForPage(corefileZoneTwice, {
     path: 'data.Corefile',
-    message: 'line 8, column 1: ".:53" is served already by Corefile line 1, column 1: CoreDNS exits at its next start',
+    message: 'line 8, column 1: ".:53" is already served by Corefile line 1, column 1: CoreDNS exits at its next start',
   });
 
   const two = (a: string, b: string, lines = ' whoami\n') =>
@@ -510,7 +510,7 @@ describe('corefile-zone-twice', () => {
       ofKeys(corefileZoneTwice, 'coredns-custom', { 'a.server': server, 'b.server': server }).map(
         ({ path, message }) => [path, message.slice(0, 61)],
       ),
-    ).toEqual([['data["b.server"]', 'line 1, column 1: ".:53" is served already by a.server line 1']]);
+    ).toEqual([['data["b.server"]', 'line 1, column 1: ".:53" is already served by a.server line 1']]);
     const custom = configMap('coredns-custom', { 'a.server': server });
     expect(
       findings(corefileZoneTwice, [

@@ -31,7 +31,7 @@ describe('governing-service-exists', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'no Service "web" is rendered; without it the pods run, and no per-pod DNS name resolves',
+      'Service "web" is not in the manifests; without it the pods run, but no per-pod DNS name resolves',
     );
   });
 
@@ -50,10 +50,10 @@ describe('governing-service-exists', () => {
     expect(others).toEqual([]);
     expect(finding.severity).toBe('error');
     expect(finding.message).toBe(
-      'no Service "web" is rendered, and the headless Service that selects the pods is "web-headless"; ' +
-        'the pods run, and no per-pod DNS name resolves',
+      'Service "web" is not in the manifests, and the headless Service that selects the pods is "web-headless"; ' +
+        'the pods run, but no per-pod DNS name resolves',
     );
-    expect(finding.fix).toBe('write serviceName: web-headless before the first apply, or call the Service web');
+    expect(finding.fix).toBe('write serviceName: web-headless before the first apply, or rename the Service to web');
     const client = (image: string) =>
       afterChange(governingServiceExists, ({ service, container }) => {
         service.metadata.name = 'web-client';
@@ -138,7 +138,7 @@ describe('governing-service-headless', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain('clusterIP is not set, so "web" is not headless');
-    expect(finding.message).toContain('while "web-0.web" is used as a name');
+    expect(finding.message).toContain('although "web-0.web" is used as a host name');
   });
 
   const withAddress = (clusterIP: any, image: string, args: string[] = []) =>
@@ -185,16 +185,16 @@ describe('governing-service-headless', () => {
         delete service.spec.clusterIP;
         service.spec.type = type;
       }).map((finding) => finding.fix);
-    const again = 'an applied Service has to be deleted and created again, because the field is immutable';
+    const again = 'if the Service already exists, delete and recreate it, because the field is immutable';
     expect([fix('NodePort'), fix('LoadBalancer'), fix('ClusterIP'), fix()]).toEqual([
       [
-        `move type: NodePort and every nodePort to a second Service for clients, and write clusterIP: None here: no Service may have both; ${again}`,
+        `move type: NodePort and every nodePort to a second Service for clients, and write clusterIP: None here, because a Service cannot have both; ${again}`,
       ],
       [
-        `move type: LoadBalancer and every nodePort to a second Service for clients, and write clusterIP: None here: no Service may have both; ${again}`,
+        `move type: LoadBalancer and every nodePort to a second Service for clients, and write clusterIP: None here, because a Service cannot have both; ${again}`,
       ],
-      [`set clusterIP: None, and a second Service for clients; ${again}`],
-      [`set clusterIP: None, and a second Service for clients; ${again}`],
+      [`set clusterIP: None, and add a second Service for clients; ${again}`],
+      [`set clusterIP: None, and add a second Service for clients; ${again}`],
     ]);
   });
 
@@ -275,7 +275,7 @@ describe('governing-service-namespace', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain(
-      'the Service "web" is rendered in namespace "staging", the set in namespace "prod"',
+      'the Service "web" is in namespace "staging", but the StatefulSet is in namespace "prod"',
     );
     expect(finding.fix).toContain('("prod")');
   });
@@ -310,7 +310,11 @@ describe('governing-service-namespace', () => {
     };
     expect(findings(governingServiceNamespace, objects())).toEqual([]);
     expect(findings(governingServiceExists, objects())).toMatchObject([
-      { severity: 'warning', namespace: 'prod', message: expect.stringContaining('no Service "web" is rendered;') },
+      {
+        severity: 'warning',
+        namespace: 'prod',
+        message: expect.stringContaining('Service "web" is not in the manifests;'),
+      },
     ]);
   });
 });
@@ -337,7 +341,7 @@ describe('governing-service-not-externalname', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      '"web" is of type "ExternalName"; it is an alias without endpoints, so no pod of the set has a name',
+      '"web" is of type "ExternalName"; it is an alias without endpoints, so no pod of the StatefulSet has a DNS name',
     );
     expect(
       afterChange(governingServiceNotExternalname, ({ service }) => {
@@ -425,14 +429,14 @@ describe('headless-port-remap', () => {
       kind: 'Service',
     });
     expect(finding.message).toBe(
-      'port 80 with targetPort 8080; nothing translates ports on a headless Service, so clients that dial 80 reach port 80 of the pod',
+      'port 80 differs from targetPort 8080; a headless Service does not translate ports, so clients that connect to 80 reach port 80 of the pod',
     );
     expect(finding.fix).toBe('set port: 8080');
   });
 
   test('fails the name of a port with another number', () => {
     const [finding] = port({ name: 'http', port: 8080, targetPort: 'http' });
-    expect(finding.message).toContain('port 8080 with targetPort "http" (80)');
+    expect(finding.message).toContain('port 8080 differs from targetPort "http" (80)');
   });
 
   test('a Service for clients translates, and a name that no container declares is left to another rule', () => {
@@ -479,7 +483,7 @@ describe('headless-service-unreferenced', () => {
     });
     expect(finding.message).toBe(
       '"web-headless" is headless and selects the pods of StatefulSet "web", whose serviceName is "web"; ' +
-        'no pod gets a name under "web-headless"',
+        'no pod gets a DNS name under "web-headless"',
     );
   });
 
@@ -547,7 +551,7 @@ describe('headless-target-port-exists', () => {
       kind: 'Service',
     });
     expect(finding.message).toBe(
-      'targetPort "web" is the name of no TCP port in the containers of StatefulSet "web"; the port gets no SRV record',
+      'targetPort "web" does not name any TCP port in the containers of StatefulSet "web"; the port gets no SRV record',
     );
   });
 
@@ -617,8 +621,8 @@ describe('publish-not-ready-addresses', () => {
       kind: 'Service',
     });
     expect(finding.message).toBe(
-      'publishNotReadyAddresses is not set; DNS hides members until they are ready, ' +
-        'and these are declared to look each other up before that: each waits for the others forever',
+      'publishNotReadyAddresses is not set; pods have no DNS records until they are ready, ' +
+        'but the members are declared to look each other up before that, so each waits for the others forever',
     );
   });
 
@@ -694,11 +698,11 @@ describe('publish-not-ready-addresses', () => {
     expect([etcd('/readyz'), etcd('/health?serializable=true')].flat()).toEqual([
       [
         'error',
-        'DNS hides members until they are ready, and etcd, whose readinessProbe succeeds when it serves, has to find others before that: each waits for the others forever',
+        'pods have no DNS records until they are ready, but etcd has to find its peers before its readinessProbe succeeds, so each member waits for the others forever',
       ],
       [
         'warning',
-        'DNS hides members until they are ready, and members that start in parallel and know each other as "web-0.web" usually look each other up before that',
+        'pods have no DNS records until they are ready, but members that start in parallel and know each other as "web-0.web" usually look each other up before that',
       ],
     ]);
   });
@@ -721,7 +725,7 @@ describe('service-name-set', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'spec.serviceName is not set; the pods get no subdomain, so no per-pod DNS name ever resolves, while the headless Service "web" is there to give them',
+      'spec.serviceName is not set; the pods get no subdomain, so no per-pod DNS name ever resolves, although the headless Service "web" exists to provide them',
     );
     expect(finding.fix).toContain('for example "web"');
   });

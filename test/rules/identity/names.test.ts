@@ -31,15 +31,17 @@ describe('api-version-served', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      'apiVersion is "apps/v1beta1"; it is not served from Kubernetes 1.16 on, and nothing is created',
+      'apiVersion is "apps/v1beta1"; Kubernetes 1.16 and later do not serve it, so the object is not created',
     );
-    expect(finding.fix).toContain('write apiVersion: apps/v1, spec.selector');
+    expect(finding.fix).toContain('write apiVersion: apps/v1, add spec.selector');
     expect(version('apps/v1beta2')).toHaveLength(1);
   });
 
   test.each(['v1', 'extensions/v1beta1', 'batch/v1'])('fails a group that has no StatefulSets: %s', (apiVersion) => {
     expect(version(apiVersion)).toMatchObject([
-      { message: `apiVersion is "${apiVersion}"; the API has no StatefulSet there, and nothing is created` },
+      {
+        message: `apiVersion is "${apiVersion}"; the API has no StatefulSet in that version, so the object is not created`,
+      },
     ]);
   });
 
@@ -68,7 +70,7 @@ describe('api-version-served', () => {
         severity: 'error',
         path: 'apiVersion',
         acknowledgeable: false,
-        message: `apiVersion is ${JSON.stringify(apiVersion)}; the API has no ${kind} there, and nothing is created`,
+        message: `apiVersion is ${JSON.stringify(apiVersion)}; the API has no ${kind} in that version, so the object is not created`,
         fix: `write apiVersion: ${served}`,
       },
     ]);
@@ -78,10 +80,10 @@ describe('api-version-served', () => {
     const message = (apiVersion: string, kind: string) =>
       findings(apiVersionServed, [{ apiVersion, kind }]).map((found) => found.message);
     expect(message('extensions/v1beta1', 'NetworkPolicy')).toEqual([
-      'apiVersion is "extensions/v1beta1"; it is not served from Kubernetes 1.16 on, and nothing is created',
+      'apiVersion is "extensions/v1beta1"; Kubernetes 1.16 and later do not serve it, so the object is not created',
     ]);
     expect(message('storage.k8s.io/v1beta1', 'StorageClass')).toEqual([
-      'apiVersion is "storage.k8s.io/v1beta1"; it is not served from Kubernetes 1.22 on, and nothing is created',
+      'apiVersion is "storage.k8s.io/v1beta1"; Kubernetes 1.22 and later do not serve it, so the object is not created',
     ]);
   });
 
@@ -91,7 +93,7 @@ describe('api-version-served', () => {
       {
         severity: 'error',
         path: 'kind',
-        message: 'kind is "Statefulset"; the API has no such kind, and nothing is created',
+        message: 'kind is "Statefulset"; the API has no such kind, so the object is not created',
         fix: 'write kind: StatefulSet',
       },
     ]);
@@ -132,13 +134,13 @@ describe('api-version-served', () => {
       );
     expect(autoscaler('autoscaling/v2beta2', 'StatefulSet')).toMatchObject([
       {
-        message: expect.stringContaining('it is not served from Kubernetes 1.26 on'),
-        fix: 'write apiVersion: autoscaling/v2, and apiVersion: apps/v1 in scaleTargetRef',
+        message: expect.stringContaining('Kubernetes 1.26 and later do not serve it'),
+        fix: 'write apiVersion: autoscaling/v2, and add apiVersion: apps/v1 to scaleTargetRef',
       },
     ]);
     expect(autoscaler('autoscaling/v1', 'StatefulSet')).toEqual([]);
     expect(autoscaler('autoscaling/v2beta1', 'Deployment')).toMatchObject([
-      { message: expect.stringContaining('it is not served from Kubernetes 1.25 on') },
+      { message: expect.stringContaining('Kubernetes 1.25 and later do not serve it') },
     ]);
   });
 
@@ -184,13 +186,13 @@ describe('bare-pod-name-collision', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      '"web-2" is the name of a pod of StatefulSet "web"; the set cannot create its own and no event reports it',
+      '"web-2" is the name of a pod of StatefulSet "web"; the StatefulSet cannot create its own pod, and no event reports this',
     );
   });
 
   test('fails a Pod that the set would adopt, and says so', () => {
     expect(withPod({ name: 'web-0', labels: { app: 'web' } })[0].message).toContain(
-      'its labels match, so the set adopts it and then fails to update it',
+      'its labels match, so the StatefulSet adopts it and then fails to update it',
     );
   });
 
@@ -254,7 +256,7 @@ describe('duplicate-object', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'StatefulSet "web" is rendered 2 times in namespace "prod"; an apply silently overwrites the first with the last',
+      'StatefulSet "web" is defined 2 times in namespace "prod"; an apply silently overwrites the first with the last',
     );
   });
 
@@ -345,7 +347,7 @@ describe('duplicate-object', () => {
     const [judged, ...others] = judge(s.objects, [duplicateObject], { minor: 28, clusterDomain: 'cluster.local' });
     expect(others).toEqual([]);
     expect(judged.finding.message).toBe(
-      'NetworkPolicy "web" is rendered 2 times in namespace "prod"; an apply silently overwrites the first with the last',
+      'NetworkPolicy "web" is defined 2 times in namespace "prod"; an apply silently overwrites the first with the last',
     );
     expect([judged.object, judged.related, judged.set?.name]).toEqual([second, first, 'web']);
   });
@@ -422,8 +424,8 @@ describe('fqdn-hostname-64', () => {
       path: 'spec.template.spec.setHostnameAsFQDN',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('with its 65 characters the host name; a host name is limited to 64');
-    expect(finding.fix).toContain('by 1 or more together');
+    expect(finding.message).toContain('which has 65 characters; a host name is limited to 64');
+    expect(finding.fix).toContain('by a total of 1 or more characters');
   });
 
   test('fails when the highest ordinal, or the cluster domain, makes the name too long', () => {
@@ -463,7 +465,7 @@ describe('object-name-valid', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      '"Bad_Name" is not a valid NetworkPolicy name; the API server refuses the NetworkPolicy',
+      '"Bad_Name" is not a valid NetworkPolicy name; the API server rejects the NetworkPolicy',
     );
   });
 
@@ -512,7 +514,7 @@ describe('object-name-valid', () => {
       ['StatefulSet', 'metadata.namespace'],
     ]);
     expect(found[0].message).toBe(
-      'namespace "Bad.NS" is not a DNS label, so it cannot exist; the API server refuses the Service',
+      'namespace "Bad.NS" is not a DNS label, so it cannot exist; the API server rejects the Service',
     );
   });
 
@@ -595,8 +597,8 @@ describe('stateful-set-kind', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      `kind is "${kind}" with spec.serviceName, which only a StatefulSet has; the field is dropped or the object refused, ` +
-        'so the pods get no names and no claims of their own',
+      `kind is "${kind}", but the object has spec.serviceName, which only a StatefulSet has; the field is dropped or the object is rejected, ` +
+        'so the pods get neither stable names nor their own PVCs',
     );
   });
 
@@ -621,7 +623,7 @@ describe('stateful-set-kind', () => {
     });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', path: 'apiVersion', fix: 'write apiVersion: apps/v1' });
-    expect(finding.message).toBe('apiVersion is missing; kubectl does not know what this is, and nothing is created');
+    expect(finding.message).toBe('apiVersion is missing; kubectl cannot identify the object, so it is not created');
   });
 });
 
@@ -649,7 +651,7 @@ describe('template-hostname-ignored', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'the template\'s hostname is "db"; the controller replaces it on every pod, so nothing answers to it',
+      'the template\'s hostname is "db"; the controller overwrites it on every pod, so it has no effect',
     );
   });
 

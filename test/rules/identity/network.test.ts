@@ -30,7 +30,7 @@ describe('dns-policy-cluster', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'dnsPolicy "Default" is the DNS of the node, which knows no cluster names: the members cannot find each other',
+      'dnsPolicy "Default" uses the DNS servers of the node, which cannot resolve names in the cluster: the members cannot find each other',
     );
     expect(policy({ dnsPolicy: 'Default', hostNetwork: true })[0].fix).toBe('set dnsPolicy: ClusterFirstWithHostNet');
   });
@@ -79,8 +79,8 @@ describe('host-network-identity', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'hostNetwork true: the containers see the name of the node as their host name, ' +
-        'cluster names do not resolve under dnsPolicy ClusterFirst, two pods on one node fight for the same ports',
+      'hostNetwork is true: the containers see the name of the node as their host name, ' +
+        'cluster names do not resolve under dnsPolicy ClusterFirst, two pods on one node compete for the same ports',
     );
   });
 
@@ -105,7 +105,7 @@ describe('host-network-identity', () => {
     const ports = [{ containerPort: 80 }];
     expect(host({ dnsPolicy: 'ClusterFirstWithHostNet' }, 3, ports)).toEqual([]);
     expect(host({}, 3, ports).map(({ message }) => message)).toEqual([
-      'hostNetwork true: the containers see the name of the node as their host name, cluster names do not resolve under dnsPolicy ClusterFirst',
+      'hostNetwork is true: the containers see the name of the node as their host name, cluster names do not resolve under dnsPolicy ClusterFirst',
     ]);
   });
 });
@@ -142,8 +142,8 @@ describe('network-policy-admits-clients', () => {
         name: 'web',
         path: 'spec.ingress',
         message:
-          'no policy lets anybody but the members of StatefulSet "web" in on port 80; clients of Service "web-client" get no connection',
-        fix: 'name the clients in ingress, as in - from: [{ podSelector: { matchLabels: { app: shop } } }]',
+          'the NetworkPolicies allow only the members of StatefulSet "web" to connect to port 80; clients of Service "web-client" cannot connect',
+        fix: 'add the clients to ingress, for example - from: [{ podSelector: { matchLabels: { app: shop } } }]',
       },
     ]);
   });
@@ -232,7 +232,7 @@ describe('network-policy-admits-clients', () => {
           workload.addClientService(options);
           workload.addNetworkPolicy();
         }),
-      ).toEqual(['no policy lets anybody but the members of StatefulSet "db" in on port 5432']);
+      ).toEqual(['the NetworkPolicies allow only the members of StatefulSet "db" to connect to port 5432']);
     });
 
     test('needs no clients beside Services of the members', () => {
@@ -304,7 +304,8 @@ describe('network-policy-admits-members', () => {
         kind: 'NetworkPolicy',
         name: 'p0',
         path: 'spec.ingress',
-        message: 'no policy lets the members of StatefulSet "web" in to each other; every one stays alone',
+        message:
+          'no NetworkPolicy allows ingress between the members of StatefulSet "web"; they cannot reach each other',
         fix: 'add to ingress: - from: [{ podSelector: { matchLabels: {"app":"web"} } }]',
       },
     ]);
@@ -314,12 +315,12 @@ describe('network-policy-admits-members', () => {
     [
       'a rule for the port of the clients alone',
       [ingress({ ports: [{ port: 2379 }] })],
-      'in to each other on port 2380',
+      'ingress between the members of StatefulSet "web" on port 2380',
     ],
     [
       'another protocol',
       [ingress({ from: [self], ports: [{ port: 2380, protocol: 'UDP' }] })],
-      'in to each other on port 2380',
+      'ingress between the members of StatefulSet "web" on port 2380',
     ],
     [
       'another namespace',
@@ -328,12 +329,24 @@ describe('network-policy-admits-members', () => {
           from: [{ ...self, namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'stage' } } }],
         }),
       ],
-      'in to each other;',
+      'ingress between the members of StatefulSet "web";',
     ],
-    ['everything closed', [{ podSelector: {}, policyTypes: ['Ingress'] }], 'in to each other;'],
-    ['a policy without types', [{ podSelector: {}, ingress: [clients] }], 'in to each other;'],
-    ['egress to DNS alone', [egress(dns)], 'out to each other'],
-    ['egress to the members alone', [egress({ to: [self] })], 'out to port 53'],
+    [
+      'everything closed',
+      [{ podSelector: {}, policyTypes: ['Ingress'] }],
+      'ingress between the members of StatefulSet "web";',
+    ],
+    [
+      'a policy without types',
+      [{ podSelector: {}, ingress: [clients] }],
+      'ingress between the members of StatefulSet "web";',
+    ],
+    ['egress to DNS alone', [egress(dns)], 'egress between the members'],
+    [
+      'egress to the members alone',
+      [egress({ to: [self] })],
+      'egress from the members of StatefulSet "web" to port 53',
+    ],
   ])('fails %s', (_, specs, message) => {
     const all = found(specs).map((finding) => finding.message);
     expect(all).toHaveLength(1);
@@ -375,10 +388,12 @@ describe('network-policy-admits-members', () => {
     const said = (spec: any) =>
       found([spec], ({ container }) => {
         container.ports = [];
-      }).map(({ message }) => message.split('"web" ')[1]);
-    expect(said(egress(dns))).toEqual(['out to each other on port 2380; every one stays alone']);
+      }).map(({ message }) => message.replace('no NetworkPolicy allows ', ''));
+    expect(said(egress(dns))).toEqual([
+      'egress between the members of StatefulSet "web" on port 2380; they cannot reach each other',
+    ]);
     expect(said(ingress({ ports: [{ port: 9187 }] }))).toEqual([
-      'in to each other on port 2380; every one stays alone',
+      'ingress between the members of StatefulSet "web" on port 2380; they cannot reach each other',
     ]);
     expect(['TCP', 'UDP'].flatMap((protocol) => said(ingress({ ports: [{ port: 2380, protocol }] })))).toEqual([]);
   });
@@ -416,9 +431,9 @@ describe('network-policy-selects-pods', () => {
         name: 'clients',
         path: 'spec.podSelector',
         message:
-          'podSelector asks for {"tier":"data"}, which the pods of StatefulSet "web" do not carry, and no other pods here do; ' +
-          'the policy applies to no pod, so it neither closes nor opens anything',
-        fix: 'copy the labels of the set: podSelector: { matchLabels: {"app":"web"} }',
+          'podSelector requires {"tier":"data"}, which the pods of StatefulSet "web" do not have, and it matches no other pods in the manifests; ' +
+          'the policy applies to no pod, so it neither blocks nor allows any traffic',
+        fix: 'copy the labels of the StatefulSet: podSelector: { matchLabels: {"app":"web"} }',
       },
     ]);
   });

@@ -37,21 +37,21 @@ describe('founders-are-members', () => {
 
   test('fails one founder of several members: with an empty disk it founds a second cluster', () => {
     expect(found('web-0')).toEqual([
-      'web-0 bootstraps the cluster alone; if it ever starts with an empty disk it forms a second one, beside the cluster that has the data: ' +
-        'name the members of the first start: web-0,web-1,web-2; remove the list once the cluster has formed',
+      'web-0 bootstraps the cluster alone; if it ever starts with an empty disk, it forms a second cluster instead of joining the one that has the data: ' +
+        'list the initial members: web-0,web-1,web-2; remove the list once the cluster has formed',
     ]);
   });
 
   test('fails a list of which most never exist', () => {
     expect(found('web-0,web-1,web-2,web-3,web-4,web-5')).toEqual([
-      'the cluster is bootstrapped by a majority of web-0, web-1, web-2, …, and the set has 3 of them; a first start waits for the others for ever: name the members of the first start: web-0,web-1,web-2',
+      'the cluster is bootstrapped by a majority of web-0, web-1, web-2, …, but the StatefulSet has only 3 of them; on the first start, the pods wait forever for the missing members: list the initial members: web-0,web-1,web-2',
     ]);
     expect(found('web-0,web-1,web-2,web-3,web-4')).toEqual([]);
   });
 
   test('fails names that no member has, where the members find nobody but each other', () => {
     const message =
-      'the cluster is bootstrapped by es-0, es-1, and the pods of the set are web-0, web-1, web-2; each waits for members that never exist, and no cluster forms';
+      'the cluster is bootstrapped by es-0, es-1, but the pods of the StatefulSet are web-0, web-1, web-2; each pod waits for members that never exist, so no cluster forms';
     expect(found('es-0,es-1')[0]).toContain(message);
     const seeds = (value: string) =>
       found('es-0,es-1', ({ container }) => {
@@ -169,7 +169,7 @@ describe('peer-list-complete', () => {
       path: 'spec.template.spec.containers[0].env[0].value',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('the list names 3 members and lacks web-3, web-4 of the 5');
+    expect(finding.message).toContain('the list names 3 of the 5 members and lacks web-3, web-4');
     expect(finding.fix).toContain('"web-3.web"');
   });
 
@@ -221,7 +221,7 @@ describe('peer-list-complete', () => {
   test('counts members that are listed by their bare names, and says it in their way', () => {
     const [finding] = env('ETCD_INITIAL_CLUSTER', 'web-0=http://web-0:2380,web-1=http://web-1:2380');
     expect(finding).toMatchObject({
-      message: expect.stringContaining('names 2 members and lacks web-2 of the 3'),
+      message: expect.stringContaining('names 2 of the 3 members and lacks web-2'),
       fix: expect.stringContaining('"web-2"'),
     });
     expect(env('CASSANDRA_SEEDS', 'web-0,web-1')).toEqual([]);
@@ -278,13 +278,15 @@ describe('peer-list-domain', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      '"web-0.web.prod.svc.example.org" has cluster domain "example.org", the cluster has "cluster.local"; the name does not resolve',
+      '"web-0.web.prod.svc.example.org" has cluster domain "example.org", but the cluster has "cluster.local"; the name does not resolve',
     );
     expect(finding.fix).toContain('write web-0.web, which');
   });
 
   test('fails another namespace, with and without a cluster domain', () => {
-    expect(env('web-0.web.staging.svc')[0].message).toContain('has namespace "staging", the set is in "prod"');
+    expect(env('web-0.web.staging.svc')[0].message).toContain(
+      'has namespace "staging", but the StatefulSet is in "prod"',
+    );
     expect(env('web-0.web.staging.svc.cluster.local')).toHaveLength(1);
   });
 
@@ -325,11 +327,11 @@ describe('peer-list-domain', () => {
     const [domain, ...others] = arg('http://web-0-peer.prod.svc.k8s.example.org:80');
     expect(others).toEqual([]);
     expect(domain.message).toBe(
-      '"web-0-peer.prod.svc.k8s.example.org" has cluster domain "k8s.example.org", the cluster has "cluster.local"; the name does not resolve',
+      '"web-0-peer.prod.svc.k8s.example.org" has cluster domain "k8s.example.org", but the cluster has "cluster.local"; the name does not resolve',
     );
     expect(domain.fix).toBe("write web-0-peer, which resolves in the pod's own namespace under any cluster domain");
     expect(arg('$(POD_NAME)-peer.stage.svc.cluster.local')).toMatchObject([
-      { message: expect.stringContaining('has namespace "stage", the set is in "prod"') },
+      { message: expect.stringContaining('has namespace "stage", but the StatefulSet is in "prod"') },
     ]);
   });
 
@@ -353,7 +355,9 @@ describe('peer-list-domain', () => {
     expect(own('$(POD_NAME).web.prod.svc.cluster.local')).toEqual([]);
     expect(own('$(POD_NAME).web.staging.svc')).toMatchObject([
       {
-        message: expect.stringContaining('"$(POD_NAME).web.staging.svc" has namespace "staging", the set is in "prod"'),
+        message: expect.stringContaining(
+          '"$(POD_NAME).web.staging.svc" has namespace "staging", but the StatefulSet is in "prod"',
+        ),
       },
     ]);
     expect(own('${HOSTNAME}.web.prod.svc.k8s.example')).toMatchObject([
@@ -399,20 +403,20 @@ describe('peer-list-members', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      '"db-0.web.prod.svc.cluster.local": no rendered set makes a pod "db-0", "web" governs "web"; the name never resolves, so the member is never found',
+      '"db-0.web.prod.svc.cluster.local": no StatefulSet in the manifests creates a pod "db-0", and "web" is the governing Service of "web"; the name never resolves, so the member is never found',
     );
   });
 
   test('fails a member under a Service that does not govern it, rendered or not', () => {
     const [finding] = arg('web-0.web-headless.prod.svc.cluster.local:80');
     expect(finding).toMatchObject({ severity: 'error', fix: 'write web-0.web' });
-    expect(finding.message).toContain('the pods of "web" have names under "web", not under "web-headless"');
+    expect(finding.message).toContain('the pods of "web" have DNS names under "web", not under "web-headless"');
     expect(arg('zk-0.zk.prod.svc', withZk)).toMatchObject([{ severity: 'error', fix: 'write zk-0.zk-headless' }]);
   });
 
   test('fails an ordinal that another set of the rendering has not', () => {
     expect(arg('zk-2.zk-headless.prod.svc', withZk)).toMatchObject([
-      { severity: 'error', fix: 'name ordinals 0 to 1 only' },
+      { severity: 'error', fix: 'use only ordinals 0 to 1' },
     ]);
     expect(arg('web-7.web.prod.svc')).toEqual([]);
   });
@@ -462,7 +466,7 @@ describe('peer-list-members', () => {
       {
         severity: 'warning',
         message: expect.stringContaining(
-          '"web-0.web-headless": the pods of "web" have names under "web", not under "web-headless"',
+          '"web-0.web-headless": the pods of "web" have DNS names under "web", not under "web-headless"',
         ),
       },
     ]);
@@ -619,7 +623,9 @@ describe('peer-list-ordinals', () => {
       path: 'spec.template.spec.containers[0].env[0].value',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('"web-3.web" names ordinal 3, the set has 0 to 2; the member never exists');
+    expect(finding.message).toContain(
+      '"web-3.web" names ordinal 3, but the StatefulSet has ordinals 0 to 2; the member never exists',
+    );
   });
 
   test('fails a name below the first ordinal, in arguments and commands of init containers too', () => {
@@ -650,7 +656,10 @@ describe('peer-list-ordinals', () => {
 
   test('a bare name counts in a list of members', () => {
     expect(env('web-1,web-7')).toMatchObject([
-      { severity: 'error', message: expect.stringContaining('"web-7" names ordinal 7, the set has 0 to 2') },
+      {
+        severity: 'error',
+        message: expect.stringContaining('"web-7" names ordinal 7, but the StatefulSet has ordinals 0 to 2'),
+      },
     ]);
   });
 

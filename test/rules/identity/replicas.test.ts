@@ -29,9 +29,9 @@ describe('autoscaler-target-exists', () => {
         kind: 'HorizontalPodAutoscaler',
         name: 'scaler',
         path: 'spec.scaleTargetRef.name',
-        fix: 'write name: web, if that is meant, or render the set too',
+        fix: 'write name: web, if that is what you meant, or add the StatefulSet to the manifests',
         message:
-          'StatefulSet "website" is not rendered; the autoscaler never changes the number or the size of its pods',
+          'StatefulSet "website" is not in the manifests; the autoscaler never changes the number or the size of its pods',
       },
     ]);
   });
@@ -44,7 +44,7 @@ describe('autoscaler-target-exists', () => {
       spec: {},
     };
     expect(found({ ...TARGET, kind: 'Deployment' })).toMatchObject([
-      { path: 'spec.scaleTargetRef.kind', fix: 'write kind: StatefulSet, if that is meant' },
+      { path: 'spec.scaleTargetRef.kind', fix: 'write kind: StatefulSet, if that is what you meant' },
     ]);
     expect(found({ ...TARGET, kind: 'Deployment' }, { beside: [deployment] })).toEqual([]);
   });
@@ -108,7 +108,7 @@ describe('hpa-owns-replicas', () => {
         set.spec.replicas = 3;
       }).map((f) => f.message),
     ).toEqual([
-      'replicas is 3 and HorizontalPodAutoscaler "web" changes it: every apply of this manifest sets it back, which stops or starts members',
+      'replicas is 3, and HorizontalPodAutoscaler "web" also changes it: every apply of this manifest resets it, which stops or starts pods',
     ]);
   });
 
@@ -244,7 +244,7 @@ describe('member-setting-shared', () => {
     expect(node('rabbit@$(POD_IP)')).toEqual([
       [
         'warning',
-        'RABBITMQ_NODENAME of container "web" is made of the address of the pod, which changes with each new pod; ' +
+        'RABBITMQ_NODENAME of container "web" contains the IP address of the pod, which changes whenever the pod is replaced; ' +
           'RabbitMQ keeps its data under this name, so the new pod starts empty and is unknown to the others',
       ],
     ]);
@@ -275,7 +275,7 @@ describe('ordinals-int32', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain(
-      'ordinals.start 2147483646 with 3 replicas ends at 2147483648; ordinals end at 2147483647',
+      'ordinals.start 2147483646 with 3 replicas ends at 2147483648; the highest possible ordinal is 2147483647',
     );
     expect(finding.fix).toBe('set ordinals.start to 2147483645 or less');
   });
@@ -307,7 +307,7 @@ describe('replicas-explicit', () => {
       path: 'spec.replicas',
       acknowledgeable: true,
     });
-    expect(finding.message).toContain('spec.replicas is not written; a first apply starts 1 pod');
+    expect(finding.message).toContain('spec.replicas is not set; the first apply starts 1 pod');
   });
 
   const autoscaled = (name: string, namespace?: string) =>
@@ -349,7 +349,7 @@ describe('replicas-zero', () => {
       expect.objectContaining({
         severity: 'info',
         path: 'spec.replicas',
-        message: 'replicas is 0: no pod runs and no name resolves; existing claims stay',
+        message: 'replicas is 0, so no pod runs and no DNS name resolves; existing PVCs are kept',
       }),
     ]);
   });

@@ -36,7 +36,7 @@ describe('pod-index-label-min-version', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain(
-      'Kubernetes 1.27 sets no such label; the container gets an empty string for its ordinal',
+      'Kubernetes 1.27 does not set this label; the container gets an empty string for its ordinal',
     );
     expect(env(REF, 28)).toEqual([]);
   });
@@ -101,7 +101,7 @@ describe('selector-labels-stable', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      `the selector asks for ${key}: "${value}"; when a release changes it the API server refuses the whole update, as a selector cannot be changed`,
+      `the selector requires ${key}: "${value}"; when a release changes this value, the API server rejects the whole update, because the selector is immutable`,
     );
   });
 
@@ -167,7 +167,7 @@ describe('selector-matches-template', () => {
       acknowledgeable: false,
     });
     expect(finding.message).toBe(
-      '{"matchLabels":{"app":"api"}} does not match the template labels {"app":"web"}; the API server refuses the set',
+      '{"matchLabels":{"app":"api"}} does not match the template labels {"app":"web"}; the API server rejects the StatefulSet',
     );
     expect(finding.fix).toBe('add {"app":"api"} to spec.template.metadata.labels');
   });
@@ -214,19 +214,19 @@ describe('selector-not-empty', () => {
         acknowledgeable: false,
       });
       expect(finding.fix).toBe(
-        'write the labels that only this set\'s pods have: selector: {"matchLabels":{"app":"web"}}',
+        'write labels that only the pods of this StatefulSet have: selector: {"matchLabels":{"app":"web"}}',
       );
     },
   );
 
   test('fails with a message that shows what was given', () => {
     expect(selector({})[0].message).toBe(
-      'spec.selector is {}; the API server refuses a set that does not say which pods are its own',
+      'spec.selector is {}; the API server rejects a StatefulSet without a selector for its pods',
     );
   });
 
   const OF_KUSTOMIZE =
-    '; if this is a base of Kustomize, which adds them, check what it builds: kustomize build FOLDER | cdk8s-stateful check -';
+    '; if Kustomize adds the labels to this base, check its output instead: kustomize build DIRECTORY | cdk8s-stateful check -';
 
   test.each([
     [undefined, OF_KUSTOMIZE],
@@ -239,7 +239,7 @@ describe('selector-not-empty', () => {
         set.spec.template.metadata = { labels };
       });
       expect(finding.fix).toBe(
-        'write labels that only this set\'s pods have, here and below template.metadata.labels: selector: {"matchLabels":{"app":"web"}}' +
+        'write labels that only the pods of this StatefulSet have, here and in template.metadata.labels: selector: {"matchLabels":{"app":"web"}}' +
           more,
       );
     },
@@ -265,7 +265,7 @@ describe('selector-reserved-labels', () => {
         path: `spec.selector.matchLabels["${key}"]`,
         acknowledgeable: true,
       });
-      expect(finding.message).toContain(`the selector uses "${key}"; the controller writes its own value there`);
+      expect(finding.message).toContain(`the selector uses "${key}"; the controller overwrites this label`);
     },
   );
 
@@ -315,7 +315,7 @@ describe('service-selector-exact', () => {
     });
     expect(finding.message).toBe(
       'the selector {"app":"web"} also matches the pods of StatefulSet api; ' +
-        'they appear in the record of "web", so members join the wrong process',
+        'they appear in the DNS records of "web", so members mistake them for peers',
     );
   });
 
@@ -418,7 +418,7 @@ describe('service-selector-exact', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'warning', path: 'spec.selector' });
     expect(finding.message).toContain(
-      'also matches the pods of Job hook; while Helm runs them, they appear in the record of "web"',
+      'also matches the pods of Job hook; while Helm runs them, they appear in the DNS records of "web"',
     );
   });
 });
@@ -446,9 +446,9 @@ describe('service-selector-matches-template', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toContain(
-      'the selector asks for {"tier":"db"}, which the pod template of StatefulSet "web" does not carry',
+      'the selector requires {"tier":"db"}, which the pod template of StatefulSet "web" does not have',
     );
-    expect(finding.fix).toBe('copy the set\'s labels: selector: {"app":"web"}');
+    expect(finding.fix).toBe('copy the labels of the StatefulSet: selector: {"app":"web"}');
   });
 
   test('fails a selector with another value', () => {
@@ -521,7 +521,7 @@ describe('service-selector-present', () => {
         kind: 'Service',
         acknowledgeable: true,
       });
-      expect(finding.fix).toBe('copy the set\'s labels: selector: {"app":"web"}');
+      expect(finding.fix).toBe('copy the labels of the StatefulSet: selector: {"app":"web"}');
     },
   );
 
@@ -531,8 +531,8 @@ describe('service-selector-present', () => {
       service.spec.publishNotReadyAddresses = true;
     });
     expect(finding.message).toBe(
-      'the selector of "web" is {}; it selects no pod, so the Service has no endpoints and no pod has a name, ' +
-        'while publishNotReadyAddresses suggests that the members look for each other',
+      'the selector of "web" is {}; it selects no pod, so the Service has no endpoints and no pod has a DNS name, ' +
+        'although publishNotReadyAddresses suggests that the members look for each other',
     );
   });
 
@@ -542,8 +542,8 @@ describe('service-selector-present', () => {
     });
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'warning', path: 'spec.selector' });
-    expect(finding.message).toContain('no pod has a name');
-    expect(finding.message).not.toContain('while');
+    expect(finding.message).toContain('no pod has a DNS name');
+    expect(finding.message).not.toContain('although');
   });
 
   test('endpoints that are written by hand for that Service pass', () => {

@@ -40,7 +40,7 @@ describe('client-service-hides-not-ready', () => {
       name: 'web-client',
     });
     expect(finding.message).toBe(
-      '"web-client" is a Service for clients with publishNotReadyAddresses: true; connections reach members that are not ready',
+      '"web-client" is a Service for clients with publishNotReadyAddresses: true; connections reach pods that are not ready',
     );
   });
 
@@ -113,11 +113,11 @@ describe('client-service-selects-pods', () => {
       kind: 'Service',
       name: 'clients',
       path: 'spec.selector.role',
-      fix: 'copy the labels of the set: selector: {"app":"web","component":"db"}',
+      fix: 'copy the labels of the StatefulSet: selector: {"app":"web","component":"db"}',
     });
     expect(finding.message).toBe(
-      'the selector asks for {"role":"sessions"}, which the pods of StatefulSet "web" do not carry, and no other pods here do; ' +
-        'the Service has no endpoints, so no client gets through',
+      'the selector requires {"role":"sessions"}, which the pods of StatefulSet "web" do not have, and it matches no other pods in the manifests; ' +
+        'the Service has no endpoints, so clients cannot connect',
     );
   });
 
@@ -207,7 +207,7 @@ describe('peer-service-address', () => {
     });
     expect(finding.message).toBe(
       '"web-1-peer" is headless, so its name resolves to the address of the pod; ' +
-        'a replaced member is looked for at its old address as long as any cache remembers it',
+        'after a pod is replaced, its peers use the old address for as long as any DNS cache holds it',
     );
     expect(service('web-1-peer', { type: 'ExternalName', externalName: 'x.example.com' })).toMatchObject([
       { path: 'spec.type' },
@@ -252,15 +252,17 @@ describe('peer-service-exists', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      '"web-2-peer" needs the Service "web-2-peer", which is not rendered; the name never resolves, so the member is never found',
+      '"web-2-peer" needs the Service "web-2-peer", which is not in the manifests; the name never resolves, so the member is never found',
     );
-    expect(finding.fix).toBe('render web-2-peer like its siblings, or name only members that have one');
+    expect(finding.fix).toBe('add web-2-peer like the other peer Services, or refer only to members that have one');
   });
 
   test('fails with a warning where no peer Service is rendered: they may be elsewhere', () => {
     const [finding] = named('db=web-0-peer.prod.svc.cluster.local', []);
     expect(finding).toMatchObject({ severity: 'warning' });
-    expect(finding.fix).toBe('render a Service for each pod (addPeerServices), or name the pods below "web"');
+    expect(finding.fix).toBe(
+      'add a Service for each pod (addPeerServices), or use the DNS names of the pods under "web"',
+    );
   });
 
   test("fails the pod's own name as soon as one member that can exist has no Service", () => {
@@ -345,7 +347,7 @@ describe('peer-service-exists', () => {
       {
         severity: 'warning',
         message:
-          '"web-0-peer" needs the Service "web-0-peer", which is not rendered; the name never resolves, so the member is never found',
+          '"web-0-peer" needs the Service "web-0-peer", which is not in the manifests; the name never resolves, so the member is never found',
       },
     ]);
   });
@@ -388,7 +390,7 @@ describe('peer-service-not-ready', () => {
         acknowledgeable: true,
       });
       expect(finding.message).toContain(
-        'connections are refused until the member is ready, and members are declared to need each other before that: each waits for the others forever',
+        'connections are refused until the member is ready, but the members are declared to need each other before that, so each waits for the others forever',
       );
     },
   );
@@ -432,7 +434,7 @@ describe('peer-service-selector', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      '"web-1-peer" is the peer name of web-1, and its selector {"app":"web","statefulset.kubernetes.io/pod-name":"web-2"} does not say so; ' +
+      '"web-1-peer" is the peer Service of web-1, but its selector {"app":"web","statefulset.kubernetes.io/pod-name":"web-2"} does not name that pod; ' +
         'members that connect to web-1 reach "web-2"',
     );
     expect(finding.fix).toBe(
@@ -490,9 +492,9 @@ describe('per-pod-service-ordinal', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      '"web-3" names ordinal 3, StatefulSet "web" has 0 to 2; the Service never has an endpoint',
+      '"web-3" names ordinal 3, but StatefulSet "web" has ordinals 0 to 2; the Service never has an endpoint',
     );
-    expect(finding.fix).toBe('drop the Service, or select web-0 to web-2');
+    expect(finding.fix).toBe('remove the Service, or select one of web-0 to web-2');
   });
 
   test('fails a Service for an ordinal below the first', () => {
@@ -513,7 +515,7 @@ describe('per-pod-service-ordinal', () => {
       {
         severity: 'warning',
         message:
-          '"db-9" would be a pod of StatefulSet "db", which is not rendered in this namespace; without it the Service never has an endpoint',
+          '"db-9" would be a pod of StatefulSet "db", which the manifests do not define in this namespace; without it the Service never has an endpoint',
       },
     ]);
     expect(forPod('web-9', () => {}, 'staging')).toMatchObject([{ severity: 'warning', namespace: 'staging' }]);
@@ -546,7 +548,7 @@ describe('per-pod-service-ordinal', () => {
         severity: 'warning',
         kind: 'StatefulSet',
         path: 'spec.replicas',
-        message: expect.stringContaining('2 pods have a Service of their own and web-2 has none'),
+        message: expect.stringContaining('2 pods have their own Service, but web-2 has none'),
       },
     ]);
     expect(
@@ -591,7 +593,7 @@ describe('per-pod-service-selector', () => {
       acknowledgeable: true,
     });
     expect(finding.message).toBe(
-      'the selector asks for {"tier":"db"}, which the pod template of StatefulSet "web" does not carry; ' +
+      'the selector requires {"tier":"db"}, which the pod template of StatefulSet "web" does not have; ' +
         'the Service never has an endpoint, so every connection to it is refused',
     );
   });
@@ -655,10 +657,10 @@ describe('service-allocation-unique', () => {
       path: 'spec.ports[0].nodePort',
       acknowledgeable: false,
       message:
-        'nodePort 30080 is the one of Service "a" of namespace "prod" as well, but must be unique in the cluster; the API server refuses the Service that comes later',
+        'nodePort 30080 is also used by Service "a" in namespace "prod", but must be unique in the cluster; the API server rejects the Service that is applied later',
     });
     expect(told(nodePort('a', 30080), nodePort('b', 30080, { protocol: 'UDP' }))).toEqual([
-      'b spec.ports[0].nodePort: nodePort 30080 is the one of Service "a" of namespace "prod" as well',
+      'b spec.ports[0].nodePort: nodePort 30080 is also used by Service "a" in namespace "prod"',
     ]);
     expect(told(nodePort('a', 30080), nodePort('b', 30080), nodePort('c', 30080))).toHaveLength(2);
   });
@@ -678,10 +680,10 @@ describe('service-allocation-unique', () => {
     const balancer = (type: string, policy: string) =>
       service('b', { type, externalTrafficPolicy: policy, healthCheckNodePort: 30080, ports: [{ port: 81 }] });
     expect(told(nodePort('a', 30080), balancer('LoadBalancer', 'Local'))).toEqual([
-      'b spec.healthCheckNodePort: healthCheckNodePort 30080 is the one of Service "a" of namespace "prod" as well',
+      'b spec.healthCheckNodePort: healthCheckNodePort 30080 is also used by Service "a" in namespace "prod"',
     ]);
     expect(told(balancer('LoadBalancer', 'Local'), nodePort('a', 30080))).toEqual([
-      'a spec.ports[0].nodePort: nodePort 30080 is the one of Service "b" of namespace "prod" as well',
+      'a spec.ports[0].nodePort: nodePort 30080 is also used by Service "b" in namespace "prod"',
     ]);
     expect(told(nodePort('a', 30080), balancer('LoadBalancer', 'Cluster'), balancer('NodePort', 'Local'))).toEqual([]);
   });
@@ -691,7 +693,7 @@ describe('service-allocation-unique', () => {
     ['fd00::7', 'FD00:0:0::7'],
   ])('fails the address %s of two Services, the second time as %s', (first, second) => {
     expect(told(service('a', { clusterIP: first, clusterIPs: [first] }), service('b', { clusterIP: second }))).toEqual([
-      `b spec.clusterIP: clusterIP "${second}" is the one of Service "a" of namespace "prod" as well`,
+      `b spec.clusterIP: clusterIP "${second}" is also used by Service "a" in namespace "prod"`,
     ]);
   });
 
@@ -699,7 +701,7 @@ describe('service-allocation-unique', () => {
     const dual = (name: string, ...clusterIPs: string[]) =>
       service(name, { clusterIP: clusterIPs[0], clusterIPs, ipFamilyPolicy: 'RequireDualStack' });
     expect(told(dual('a', '198.18.0.7', 'fd00::7'), dual('b', '198.18.0.8', 'fd00::7'))).toEqual([
-      'b spec.clusterIPs[1]: clusterIPs "fd00::7" is the one of Service "a" of namespace "prod" as well',
+      'b spec.clusterIPs[1]: clusterIPs "fd00::7" is also used by Service "a" in namespace "prod"',
     ]);
     expect(told(dual('a', '198.18.0.7', 'fd00::7'), dual('b', '198.18.0.8', 'fd00::8'))).toEqual([]);
   });

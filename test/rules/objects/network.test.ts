@@ -208,7 +208,7 @@ describe('names used', () => {
       'web-0.web.prod.svc',
     ],
   ])('a name in %s is found', (_, change, name) => {
-    expect(needed(change)).toBe(`"${name}" is used as a name`);
+    expect(needed(change)).toBe(`"${name}" is used as a host name`);
   });
 
   test.each([
@@ -229,7 +229,7 @@ describe('names used', () => {
     ],
   ])('a name that a container makes of its own one is found: %s', (_, args, env) => {
     expect(needed(({ container }) => Object.assign(container, { args, env }))).toBe(
-      `"${args[args.length - 1]}" is used as a name`,
+      `"${args[args.length - 1]}" is used as a host name`,
     );
   });
 
@@ -255,8 +255,8 @@ describe('names used', () => {
       });
     expect(args('web-0.log')).toBeUndefined();
     expect(args('$(HOSTNAME).log')).toBeUndefined();
-    expect(args('web-0.web.prod.svc')).toBe('"web-0.web.prod.svc" is used as a name');
-    expect(args('$(HOSTNAME).web.prod.svc')).toBe('"$(HOSTNAME).web.prod.svc" is used as a name');
+    expect(args('web-0.web.prod.svc')).toBe('"web-0.web.prod.svc" is used as a host name');
+    expect(args('$(HOSTNAME).web.prod.svc')).toBe('"$(HOSTNAME).web.prod.svc" is used as a host name');
   });
 
   test('a declaration and publishNotReadyAddresses tell it too', () => {
@@ -274,7 +274,7 @@ describe('names used', () => {
       needed(({ set }) => {
         set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };
       }),
-    ).toBe('every declared member has a name');
+    ).toBe('every declared member is meant to have a DNS name');
     expect(
       needed(({ service }) => {
         service.spec.publishNotReadyAddresses = true;
@@ -288,7 +288,7 @@ describe('names used', () => {
         for (const object of s.objects) delete object.metadata.namespace;
         s.container.args = ['web-0.web.prod.svc'];
       }),
-    ).toBe('"web-0.web.prod.svc" is used as a name');
+    ).toBe('"web-0.web.prod.svc" is used as a host name');
   });
 });
 

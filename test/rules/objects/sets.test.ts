@@ -83,7 +83,7 @@ describe('budget verdict', () => {
         betterBudget(verdict({ maxUnavailable: 2 }, 5, true)),
       ].map(({ fix }) => fix),
     ).toEqual([
-      'remove the budget, or write maxUnavailable: 1 and accept the outage',
+      'remove the PodDisruptionBudget, or write maxUnavailable: 1 and accept the outage',
       'write maxUnavailable: 1 instead',
       'write minAvailable: 3, or maxUnavailable: 1',
     ]);

@@ -28,11 +28,11 @@ describe('env-name-unique', () => {
     expect(finding).toMatchObject({
       severity: 'warning',
       path: 'spec.template.spec.containers[0].env[2].name',
-      fix: 'take one of them out, env[0] or env[2]',
+      fix: 'remove either env[0] or env[2]',
     });
-    expect(finding.message).toContain('has A twice with different values: the last one counts');
+    expect(finding.message).toContain('has A twice with different values: the last one wins');
     expect(found({ name: 'A', value: '1' }, { name: 'A', value: '1' })[0].message).toContain(
-      'has A twice: the last one counts',
+      'has A twice: the last one wins',
     );
   });
 
@@ -335,7 +335,7 @@ describe('referenced-objects-exist', () => {
       given({}, [object('ServiceAccount', 'web', undefined, 'stage')], { serviceAccountName: 'web' }),
     ).toMatchObject([
       {
-        message: 'ServiceAccount "web" is rendered in namespace "stage" and not in "prod"; no pod can be created',
+        message: 'ServiceAccount "web" is in namespace "stage", not in "prod"; no pod can be created',
         path: 'spec.template.spec.serviceAccountName',
       },
     ]);
@@ -403,7 +403,7 @@ describe('referenced-objects-exist', () => {
       (s: SoundSet) => {
         s.claim.spec.storageClassName = 'x';
       },
-      'the claims stay Pending, and so do the pods',
+      'the PVCs stay Pending, and so do the pods',
     ],
     [
       'PriorityClass',
@@ -423,8 +423,8 @@ describe('referenced-objects-exist', () => {
     'a %s that is nowhere is an information, since it may be in the cluster, and fails as an error in a closed world',
     (kind, change, outcome) => {
       expect(severities(change)).toEqual([
-        [`info ${kind} "x" is not rendered; unless it is in the cluster already, ${outcome}`],
-        [`error ${kind} "x" is not rendered; ${outcome}`],
+        [`info ${kind} "x" is not in the manifests; unless it is in the cluster already, ${outcome}`],
+        [`error ${kind} "x" is not in the manifests; ${outcome}`],
       ]);
     },
   );
@@ -456,7 +456,7 @@ describe('referenced-objects-exist', () => {
       );
     };
     expect(found(false)).toEqual([
-      'info db: Secret "login" is not rendered; unless it is in the cluster already, the pods cannot start; ' +
+      'info db: Secret "login" is not in the manifests; unless it is in the cluster already, the pods cannot start; ' +
         'the same applies to 3 more: ConfigMap "db-settings", ConfigMap "web-settings", ConfigMap "queue-settings"',
     ]);
     expect(found(true)).toHaveLength(6);
@@ -471,8 +471,8 @@ describe('referenced-objects-exist', () => {
     expect(given({ envFrom: [{ configMapRef: { name } }] }, [object('ConfigMap', other, { a: '1' })])).toMatchObject([
       {
         severity: 'warning',
-        message: `ConfigMap "${name}" is not rendered, but "${other}" is, which no set refers to; the pods cannot start`,
-        fix: `write ${other}, if that is meant`,
+        message: `ConfigMap "${name}" is not in the manifests, but "${other}" is, and no StatefulSet refers to that; the pods cannot start`,
+        fix: `write ${other}, if that is what you meant`,
       },
     ]);
   });
@@ -616,7 +616,7 @@ describe('service-links-misread', () => {
         name: 'web',
         path: 'spec.template.spec.enableServiceLinks',
         message:
-          'Service "neo4j" gives each container here the variable NEO4J_PORT, which image "neo4j:5.26" misreads as one of its settings; ' +
+          'Service "neo4j" gives each container in the namespace the environment variable NEO4J_PORT, which image "neo4j:5.26" misreads as one of its settings; ' +
           'it writes that to its configuration, does not know it there and does not start',
         fix: 'write enableServiceLinks: false',
       },

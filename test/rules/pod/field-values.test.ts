@@ -69,7 +69,7 @@ test.each<[string, Parameters<typeof afterChange>[1], string, string]>([
     path,
     severity: 'error',
     acknowledgeable: true,
-    message: `${message}; the pod or its claim cannot be created`,
+    message: `${message}; the pod or its PVC cannot be created`,
   });
   expect(afterChange(fieldValues, change, 34)).toMatchObject([{ path, acknowledgeable: false }]);
 });
@@ -85,12 +85,12 @@ test('fails in Services and policies, which every version refuses', () => {
   );
   expect(found.every(({ acknowledgeable }) => !acknowledgeable)).toBe(true);
   expect(found.map(({ path, message }) => `${path}: ${message}`)).toEqual([
-    'metadata.labels: labels is {"a":"b c"}; the API server refuses the Service',
-    'spec.ports[0].protocol: protocol is "tcp"; the API server refuses the Service',
-    'spec.clusterIP: clusterIP is "10.0.0"; the API server refuses the Service',
-    'spec.externalIPs[0]: externalIPs[0] is "x"; the API server refuses the Service',
-    'spec.ingress[0].from[0]: from[0] is {}; the API server refuses the NetworkPolicy',
-    'spec.ingress[0].ports[0]: ports[0] is {"port":5,"endPort":4}; the API server refuses the NetworkPolicy',
+    'metadata.labels: labels is {"a":"b c"}; the API server rejects the Service',
+    'spec.ports[0].protocol: protocol is "tcp"; the API server rejects the Service',
+    'spec.clusterIP: clusterIP is "10.0.0"; the API server rejects the Service',
+    'spec.externalIPs[0]: externalIPs[0] is "x"; the API server rejects the Service',
+    'spec.ingress[0].from[0]: from[0] is {}; the API server rejects the NetworkPolicy',
+    'spec.ingress[0].ports[0]: ports[0] is {"port":5,"endPort":4}; the API server rejects the NetworkPolicy',
   ]);
 });
 
@@ -146,13 +146,13 @@ test('fails an autoscaler whose bounds, metrics or policies do not go together',
     ),
   ).toEqual([]);
   expect(refused(autoscaler('minReplicas: 5, maxReplicas: 3'))).toEqual([
-    'spec.maxReplicas: maxReplicas is 3; the API server refuses the HorizontalPodAutoscaler',
+    'spec.maxReplicas: maxReplicas is 3; the API server rejects the HorizontalPodAutoscaler',
   ]);
   expect(refused(autoscaler('minReplicas: 0, maxReplicas: 3'))).toEqual([
-    'spec.minReplicas: minReplicas is 0; the API server refuses the HorizontalPodAutoscaler',
+    'spec.minReplicas: minReplicas is 0; the API server rejects the HorizontalPodAutoscaler',
   ]);
   expect(refused(autoscaler('minReplicas: 2'))).toEqual([
-    'spec.maxReplicas: maxReplicas is missing; the API server refuses the HorizontalPodAutoscaler',
+    'spec.maxReplicas: maxReplicas is missing; the API server rejects the HorizontalPodAutoscaler',
   ]);
   expect(
     findings(
@@ -177,8 +177,8 @@ test('fails an autoscaler whose bounds, metrics or policies do not go together',
   expect(
     refused(autoscaler('maxReplicas: 3, behavior: { scaleDown: { policies: [], stabilizationWindowSeconds: 3601 } }')),
   ).toEqual([
-    'spec.behavior.scaleDown.policies: policies is []; the API server refuses the HorizontalPodAutoscaler',
-    'spec.behavior.scaleDown.stabilizationWindowSeconds: stabilizationWindowSeconds is 3601; the API server refuses the HorizontalPodAutoscaler',
+    'spec.behavior.scaleDown.policies: policies is []; the API server rejects the HorizontalPodAutoscaler',
+    'spec.behavior.scaleDown.stabilizationWindowSeconds: stabilizationWindowSeconds is 3601; the API server rejects the HorizontalPodAutoscaler',
   ]);
 });
 
@@ -197,10 +197,10 @@ test('fails a claim of its own that no volume can be found for, and one whose so
   const size = 'resources: { requests: { storage: 1Gi } }';
   expect(refused(claim(`accessModes: [ReadWriteOnce], ${size}`))).toEqual([]);
   expect(refused(claim(`accessModes: [RWO], ${size}`))).toEqual([
-    'spec.accessModes[0]: accessModes[0] is "RWO"; the API server refuses the PersistentVolumeClaim',
+    'spec.accessModes[0]: accessModes[0] is "RWO"; the API server rejects the PersistentVolumeClaim',
   ]);
   expect(refused(claim('accessModes: [ReadWriteOnce]'))).toEqual([
-    'spec.resources: resources is missing; the API server refuses the PersistentVolumeClaim',
+    'spec.resources: resources is missing; the API server rejects the PersistentVolumeClaim',
   ]);
   expect(refused(claim(`accessModes: [ReadWriteOnce, ReadWriteOncePod], ${size}`))).toHaveLength(1);
   expect(
@@ -225,10 +225,10 @@ test('fails a class without a provisioner, with another policy or with terms tha
       '{ apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: a }, reclaimPolicy: Recycle, volumeBindingMode: immediate, allowedTopologies: [{}] }',
     ),
   ).toEqual([
-    'provisioner: provisioner is missing; the API server refuses the StorageClass',
-    'reclaimPolicy: reclaimPolicy is "Recycle"; the API server refuses the StorageClass',
-    'volumeBindingMode: volumeBindingMode is "immediate"; the API server refuses the StorageClass',
-    'allowedTopologies: allowedTopologies is [{}]; the API server refuses the StorageClass',
+    'provisioner: provisioner is missing; the API server rejects the StorageClass',
+    'reclaimPolicy: reclaimPolicy is "Recycle"; the API server rejects the StorageClass',
+    'volumeBindingMode: volumeBindingMode is "immediate"; the API server rejects the StorageClass',
+    'allowedTopologies: allowedTopologies is [{}]; the API server rejects the StorageClass',
   ]);
 });
 
@@ -250,9 +250,9 @@ test('fails keys that a ConfigMap cannot have, and one that stands in both of it
       `${reading('configMap: { name: a }')}{ apiVersion: v1, kind: ConfigMap, metadata: { name: a }, ${fields} }`,
     );
   expect(config('data: { a.b: c }, binaryData: { d: aGk= }')).toEqual([]);
-  expect(config('data: { "a b": c }')).toEqual(['data: data is {"a b":"c"}; the API server refuses the ConfigMap']);
+  expect(config('data: { "a b": c }')).toEqual(['data: data is {"a b":"c"}; the API server rejects the ConfigMap']);
   expect(config('data: { a: b }, binaryData: { a: aGk= }')).toEqual([
-    ': the ConfigMap has an invalid combination of values; the API server refuses the ConfigMap',
+    ': the ConfigMap has an invalid combination of values; the API server rejects the ConfigMap',
   ]);
 });
 
@@ -324,7 +324,7 @@ test('fails a file of the downward API whose name begins with two dots, which ev
     refused(reading(`downwardAPI: { items: [{ path: ${path}, fieldRef: { fieldPath: metadata.name } }] }`));
   expect(file('a/..b')).toEqual([]);
   expect(file('..a')).toEqual([
-    'spec.template.spec.volumes[0].downwardAPI.items[0].path: path is "..a"; the pod or its claim cannot be created (can be acknowledged)',
+    'spec.template.spec.volumes[0].downwardAPI.items[0].path: path is "..a"; the pod or its PVC cannot be created (can be acknowledged)',
   ]);
 });
 
@@ -345,11 +345,11 @@ test('fails a token outside of its volume: before 1.30 every server takes it, an
       },
     ]);
     expect(token(path, 30)).toMatchObject([
-      { acknowledgeable: true, message: `path is "${path}"; the pod or its claim cannot be created` },
+      { acknowledgeable: true, message: `path is "${path}"; the pod or its PVC cannot be created` },
     ]);
     expect(token(path, 34)).toMatchObject([{ acknowledgeable: false }]);
   }
-  expect(token('""', 28)).toMatchObject([{ message: 'path is missing; the pod or its claim cannot be created' }]);
+  expect(token('""', 28)).toMatchObject([{ message: 'path is missing; the pod or its PVC cannot be created' }]);
 });
 
 test('fails a Service whose fields do not go together, whoever it belongs to', () => {
@@ -425,7 +425,7 @@ test('fails a name to be made up that cannot become one', () => {
   const named = (metadata: string) => refused(`{ apiVersion: v1, kind: ServiceAccount, metadata: { ${metadata} } }`);
   expect(named('generateName: a-')).toEqual([]);
   expect(named('generateName: A-')).toEqual([
-    'metadata: metadata is {"generateName":"A-"}; the API server refuses the ServiceAccount',
+    'metadata: metadata is {"generateName":"A-"}; the API server rejects the ServiceAccount',
   ]);
   // The API server looks at neither of the last two letters where there is a name.
   expect(named('name: a, generateName: A-')).toEqual([]);
@@ -541,7 +541,7 @@ test('fails metadata of a set at the apply, and of its pods and claims once they
     {
       path: 'spec.template.metadata.finalizers[0]',
       acknowledgeable: true,
-      message: 'finalizers[0] is "foo"; the pod or its claim cannot be created',
+      message: 'finalizers[0] is "foo"; the pod or its PVC cannot be created',
     },
   ]);
   expect(finalizers(({ claim }) => claim)).toMatchObject([
@@ -780,7 +780,7 @@ test.each<[string, number]>([
 test('what older versions make a pod of is not told as if they did not', () => {
   const message = (change: Parameters<typeof afterChange>[1]) =>
     [28, 33].map((minor) => afterChange(fieldValues, change, minor).map((each) => each.message.split('; ')[1]));
-  const refusedPod = ['the pod or its claim cannot be created'];
+  const refusedPod = ['the pod or its PVC cannot be created'];
   expect(
     message(({ pod }) => {
       Object.assign(pod, {
@@ -788,7 +788,7 @@ test('what older versions make a pod of is not told as if they did not', () => {
         securityContext: { sysctls: [{ name: 'net.core.somaxconn', value: '1' }] },
       });
     }),
-  ).toEqual([['the kubelet refuses the pod, which is made again and again'], refusedPod]);
+  ).toEqual([['the kubelet rejects the pod, which is recreated again and again'], refusedPod]);
   expect(
     message(({ pod }) => {
       pod.affinity = {
@@ -806,7 +806,7 @@ test('an autoscaler goes down to nothing from 1.37 on, where a metric is there w
   const metric =
     'metrics: [{ type: External, external: { metric: { name: queue }, target: { type: AverageValue, averageValue: 1 } } }]';
   const told = (spec: string) => [36, 37].map((minor) => refused(autoscaler(spec), minor));
-  const zero = 'spec.minReplicas: minReplicas is 0; the API server refuses the HorizontalPodAutoscaler';
+  const zero = 'spec.minReplicas: minReplicas is 0; the API server rejects the HorizontalPodAutoscaler';
   expect(told(`minReplicas: 0, maxReplicas: 3, ${metric}`)).toEqual([[zero], []]);
   expect(told('minReplicas: 0, maxReplicas: 3')).toEqual([[zero], [zero]]);
   expect(told(`minReplicas: -1, maxReplicas: 3, ${metric}`).map(({ length }) => length)).toEqual([1, 1]);

@@ -114,7 +114,7 @@ describe('field-types', () => {
         path,
         severity: 'error',
         acknowledgeable: false,
-        message: `${message}, which the API server cannot read; it refuses the StatefulSet`,
+        message: `${message}, which the API server cannot read; it rejects the StatefulSet`,
       });
     }
   });
@@ -165,7 +165,7 @@ describe('field-types', () => {
       path: 'data.password',
       fix: 'write the values in base64, or put plain strings in stringData',
       acknowledgeable: false,
-      message: 'password has a value that is not shown here, which the API server cannot read; it refuses the Secret',
+      message: 'password has a value that is not shown here, which the API server cannot read; it rejects the Secret',
     });
   });
 
@@ -383,7 +383,7 @@ describe('missing-value', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true, path: `${CONTAINER}.image` });
     expect(finding.message).toBe(
-      'image is "redis:undefined": a value was missing when the text was put together, and undefined is in its place',
+      'image is "redis:undefined": a value was missing when the string was built, and undefined is in its place',
     );
   });
 
@@ -394,7 +394,7 @@ describe('missing-value', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true, path: `${CONTAINER}.image` });
     expect(finding.message).toBe(
-      `image is "${image}": a value was missing when the text was put together, and nothing is in its place, so no runtime can read the name`,
+      `image is "${image}": a value was missing when the string was built, and nothing is in its place, so the container runtime cannot parse the image name`,
     );
   });
 
@@ -433,7 +433,7 @@ describe('missing-value', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'warning', acknowledgeable: true, path: `${CONTAINER}.args[0]` });
     expect(finding.message).toBe(
-      'args is "--initial-cluster=0xc00001a2b0": the address of a value in memory was put into the text, not the value, and 0xc00001a2b0 is in its place',
+      'args is "--initial-cluster=0xc00001a2b0": a memory address was put into the string instead of the value, and 0xc00001a2b0 is in its place',
     );
   });
 
@@ -592,7 +592,7 @@ describe('unknown-field', () => {
     expect(finding.message).toBe(
       'volumeClaimTemplate is not a field of spec: the API server drops it; kubectl refuses to apply the StatefulSet',
     );
-    expect(finding.fix).toBe('did you mean volumeClaimTemplates? Otherwise take it out');
+    expect(finding.fix).toBe('did you mean volumeClaimTemplates? Otherwise remove it');
   });
 
   test('fails a field in the wrong place, and says where it belongs', () => {
@@ -603,7 +603,7 @@ describe('unknown-field', () => {
     ).toMatchObject([
       {
         path: 'spec.template.spec.containers[0].nodeSelector',
-        fix: 'move it to spec.template.spec.nodeSelector, or take it out',
+        fix: 'move it to spec.template.spec.nodeSelector, or remove it',
       },
     ]);
     expect(
@@ -612,7 +612,7 @@ describe('unknown-field', () => {
       })[0],
     ).toMatchObject({
       message: 'labels is not a field of a Service: the API server drops it; kubectl refuses to apply the Service',
-      fix: 'move it to metadata.labels, or take it out',
+      fix: 'move it to metadata.labels, or remove it',
     });
   });
 
@@ -621,9 +621,9 @@ describe('unknown-field', () => {
       afterChange(unknownField, ({ set }) => {
         set.spec[name] = value;
       })[0].fix;
-    expect(fix('serviceAccountName', 'db')).toBe('move it to spec.template.spec.serviceAccountName, or take it out');
-    expect(fix('nodeSelector', { disk: 'ssd' })).toBe('move it to spec.template.spec.nodeSelector, or take it out');
-    expect(fix('volumeMounts', [])).toBe('move it to spec.template.spec.containers[0].volumeMounts, or take it out');
+    expect(fix('serviceAccountName', 'db')).toBe('move it to spec.template.spec.serviceAccountName, or remove it');
+    expect(fix('nodeSelector', { disk: 'ssd' })).toBe('move it to spec.template.spec.nodeSelector, or remove it');
+    expect(fix('volumeMounts', [])).toBe('move it to spec.template.spec.containers[0].volumeMounts, or remove it');
   });
 
   test('the strategy of a Deployment and a quantity without its requests have a place', () => {
@@ -631,12 +631,12 @@ describe('unknown-field', () => {
       afterChange(unknownField, ({ set }) => {
         set.spec.strategy = {};
       })[0].fix,
-    ).toBe('did you mean updateStrategy? Otherwise take it out');
+    ).toBe('did you mean updateStrategy? Otherwise remove it');
     expect(
       afterChange(unknownField, ({ claim }) => {
         claim.spec.storage = '1Gi';
       })[0].fix,
-    ).toBe('move it to spec.volumeClaimTemplates[0].spec.resources.requests.storage, or take it out');
+    ).toBe('move it to spec.volumeClaimTemplates[0].spec.resources.requests.storage, or remove it');
   });
 
   test('fails a name that is like no other without a guess', () => {
@@ -644,7 +644,7 @@ describe('unknown-field', () => {
       afterChange(unknownField, ({ budget }) => {
         budget.spec.colour = 'red';
       }),
-    ).toMatchObject([{ path: 'spec.colour', fix: 'take it out' }]);
+    ).toMatchObject([{ path: 'spec.colour', fix: 'remove it' }]);
   });
 
   test('fails a field that a later version brings, before that version', () => {
@@ -660,7 +660,7 @@ describe('unknown-field', () => {
       {
         message:
           'trafficDistribution was added in Kubernetes 1.30: in 1.28 the API server drops it; kubectl refuses to apply the Service',
-        fix: 'take it out, or target Kubernetes 1.30 or later',
+        fix: 'remove it, or target Kubernetes 1.30 or later',
       },
     ]);
     expect(later(30)).toEqual([]);

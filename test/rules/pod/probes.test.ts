@@ -57,9 +57,9 @@ describe('liveness-differs-from-readiness', () => {
       set.spec.replicas = replicas;
     }).map(({ message }) => message.split('; ')[1]);
   const OTHERS =
-    'when a member cannot serve without the others (no quorum, no leader) the kubelet restarts it, and soon all of them';
+    'when a member cannot serve without the others (no quorum, no leader), the kubelet restarts it, and soon all the members';
   const RECOVERY =
-    'while it recovers its data after a crash it cannot serve, and the kubelet kills it before it is done, again and again';
+    'the server cannot answer during crash recovery, so the kubelet keeps killing it before the recovery is done';
   const http = { httpGet: { path: '/ready', port: 80 } };
   const command = (...words: string[]) => ({ exec: { command: words } });
 
@@ -133,8 +133,8 @@ describe('probe-port-exists', () => {
         container.startupProbe = { tcpSocket: { port: 'web' } };
       }).map(({ severity, message }) => [severity, message.split('; ')[1]]),
     ).toEqual([
-      ['error', 'it never succeeds, so the member is never Ready'],
-      ['warning', 'it has no result, so a member that hangs is not restarted'],
+      ['error', 'it never succeeds, so the pod never becomes ready'],
+      ['warning', 'it has no result, so a container that hangs is not restarted'],
     ]);
   });
 
@@ -207,7 +207,7 @@ describe('probe-port-exists', () => {
         pod.containers.push({ name: 'exporter', ports: [{ containerPort: 9100 }] });
       })[0].message,
     ).toBe(
-      'readinessProbe of container "web" uses port 9100, which container "exporter" declares: its answer is taken for that of "web"',
+      'readinessProbe of container "web" uses port 9100, which container "exporter" declares: the answer of that container counts as the answer of "web"',
     );
   });
 
@@ -218,7 +218,12 @@ describe('probe-port-exists', () => {
         container.readinessProbe = { tcpSocket: { port: 9100 } };
         pod.containers.push({ name: 'exporter', ports: [{ containerPort: 9100 }] });
       }),
-    ).toMatchObject([{ severity: 'info', fix: 'ask a port of "web"; keep it if the one answers for the other' }]);
+    ).toMatchObject([
+      {
+        severity: 'info',
+        fix: 'use a port of "web"; keep this port if one container is meant to answer for the other',
+      },
+    ]);
   });
 
   test('hints at the number of a grpc probe too, whose port has no name', () => {
@@ -372,7 +377,7 @@ describe('readiness-probe-present', () => {
     };
     expect(single(false)).toEqual([]);
     expect(single(true)).toEqual([
-      'info: container "web" has no readiness probe, so it counts as ready once started; Services pass connections on to it before it serves',
+      'info: container "web" has no readiness probe, so it counts as ready once started; Services send connections to it before it can serve',
     ]);
   });
 
@@ -403,7 +408,7 @@ describe('readiness-probe-present', () => {
 
   test('where members start one after the other, the probe that is advised is one that the first passes alone', () => {
     expect(advised(() => undefined)).toEqual([
-      'add a readinessProbe that web-0 passes alone, also after all pods were down: OrderedReady creates the others after that',
+      'add a readinessProbe that web-0 can pass alone, even after all pods were down, because OrderedReady creates the other pods only when it is ready',
     ]);
     expect(
       advised(({ set }) => {
@@ -469,8 +474,8 @@ describe('readiness-probe-present', () => {
     'where a majority serves, the first member may never pass a probe alone once all were down, so Parallel comes first: %s',
     (_, started) => {
       const why =
-        'and only then add a readinessProbe: after all pods were down, web-0 may serve only with the others, and OrderedReady would never create them; ' +
-        'a set that stays OrderedReady needs a probe that passes without them, such as tcpSocket of the port between members';
+        'and only then add a readinessProbe: after all pods were down, web-0 may need the others to serve, and OrderedReady would never create them; ' +
+        'a StatefulSet that keeps OrderedReady needs a probe that passes without them, such as tcpSocket on the peer port';
       const first = (publishNotReadyAddresses: boolean) =>
         advised(({ container, service }) => {
           Object.assign(container, started);
@@ -491,7 +496,7 @@ describe('readiness-probe-present', () => {
         Object.assign(container, { image, ports: [{ containerPort: 9200 }] });
       });
     const alone = [
-      'add a readinessProbe that web-0 passes alone, also after all pods were down: OrderedReady creates the others after that',
+      'add a readinessProbe that web-0 can pass alone, even after all pods were down, because OrderedReady creates the other pods only when it is ready',
     ];
     expect([first('postgres:17'), first('cassandra:5.0')]).toEqual([alone, alone]);
   });
@@ -505,7 +510,7 @@ describe('readiness-probe-present', () => {
       });
     expect([listed(), listed(true)]).toEqual([
       [
-        'write publishNotReadyAddresses: true on Service "web", and only then add a readinessProbe that succeeds once the member can serve: until then DNS would hide the members from each other',
+        'write publishNotReadyAddresses: true on Service "web", and only then add a readinessProbe that succeeds once the member can serve, because otherwise the members cannot find each other in DNS',
       ],
       ['add a readinessProbe that succeeds once the member can serve'],
     ]);
@@ -532,8 +537,8 @@ describe('startup-probe-recovery', () => {
         severity: 'warning',
         path: 'spec.template.spec.containers[0].livenessProbe',
         message:
-          'livenessProbe of container "web" gives up after 90 s, and Postgres can need 300 s before it answers, when it recovers from a crash; ' +
-          'the kubelet kills it before it is done, again and again',
+          'livenessProbe of container "web" gives up after 90 s, but Postgres can take 300 s to recover from a crash; ' +
+          'the kubelet keeps killing it before the recovery is done',
         fix: 'add a startupProbe with the same check, with periodSeconds: 10 and failureThreshold: 30 or more',
       },
     ]);

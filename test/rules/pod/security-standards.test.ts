@@ -141,9 +141,9 @@ describe('enforced', () => {
         pod.hostPID = true;
       })[0].message;
     expect(found('v1.21')).toContain(
-      'enforces the restricted standard of Kubernetes 1.21, which the pod template breaks: host namespaces (hostPID);',
+      'enforces the restricted Pod Security Standard of Kubernetes 1.21, which the pod template violates: host namespaces (hostPID);',
     );
-    expect(found('latest')).toContain('enforces the restricted standard, which');
+    expect(found('latest')).toContain('enforces the restricted Pod Security Standard, which');
   });
 
   test('what a pinned version does not ask for is accepted', () => {

@@ -42,10 +42,10 @@ describe('image-bitnami-legacy', () => {
 
   test('the image of the project is no drop-in, so the archived copy is named for the time until then', () => {
     const project =
-      'use the image of the project itself, which has other variables, directories and users, or a copy in your own registry; ' +
+      "use the project's own image, which has different environment variables, directories and users, or a copy in your own registry; " +
       'to move the data to the class Redis, see node_modules/cdk8s-stateful/docs/guides/copying.md';
     expect([image('bitnami/redis:7.2'), image('bitnamilegacy/redis:7.2')].flat().map(({ fix }) => fix)).toEqual([
-      `write bitnamilegacy/redis until you have another one: it is the same without updates; then ${project}`,
+      `write bitnamilegacy/redis for now, which is the same image without updates; then ${project}`,
       project,
     ]);
   });
@@ -83,7 +83,7 @@ describe('image-tag-fixed', () => {
   });
 
   test.each([
-    ['postgres', 'has no tag, that is latest'],
+    ['postgres', 'has no tag, which means latest'],
     ['postgres:latest', 'has the tag latest, which names no version'],
     ['postgres:alpine', 'has the tag alpine'],
     ['postgres:bookworm', 'has the tag bookworm'],
@@ -165,10 +165,10 @@ describe('psa-baseline', () => {
       path: 'spec.template.spec.volumes[1].hostPath',
     });
     expect(finding.message).toBe(
-      'namespace "prod" enforces the baseline standard, which the pod template breaks: hostPath volumes (volume "host": hostPath); ' +
-        'privileged (container "web"); the set is accepted and its pods cannot be created',
+      'namespace "prod" enforces the baseline Pod Security Standard, which the pod template violates: hostPath volumes (volume "host": hostPath); ' +
+        'privileged (container "web"); the StatefulSet is accepted, but its pods cannot be created',
     );
-    expect(finding.fix).toBe('use a claim template or an emptyDir, not hostPath; remove privileged');
+    expect(finding.fix).toBe('use a volume claim template or an emptyDir, not hostPath; remove privileged');
   });
 
   test('a namespace that enforces level restricted is left to the rule of that level, and one of level privileged is accepted', () => {
@@ -211,10 +211,10 @@ describe('psa-restricted', () => {
     expect(others).toEqual([]);
     expect(finding).toMatchObject({ severity: 'error', acknowledgeable: true, path: 'spec.template.spec.hostNetwork' });
     expect(finding.message).toBe(
-      'namespace "prod" enforces the restricted standard, which the pod template breaks: host namespaces (hostNetwork); ' +
+      'namespace "prod" enforces the restricted Pod Security Standard, which the pod template violates: host namespaces (hostNetwork); ' +
         'restricted volume types (volume "host": hostPath); hostPort (container "web": 80); privileged (container "web"); ' +
         'unrestricted capabilities (container "web" does not drop ALL); allowPrivilegeEscalation != false (container "web"); ' +
-        'runAsNonRoot != true (container "web"); seccompProfile (container "web"); the set is accepted and its pods cannot be created',
+        'runAsNonRoot != true (container "web"); seccompProfile (container "web"); the StatefulSet is accepted, but its pods cannot be created',
     );
   });
 
@@ -228,7 +228,7 @@ describe('psa-restricted', () => {
       restricted(({ container }) => {
         container.securityContext.runAsUser = 0;
       })[0].message,
-    ).toContain('breaks: runAsUser=0 (container "web");');
+    ).toContain('violates: runAsUser=0 (container "web");');
   });
 
   test('settings of the container alone, and the one capability that may be added, are accepted', () => {
@@ -385,10 +385,13 @@ describe('run-as-user-known', () => {
   test.each([
     ['postgres:17', 'write runAsUser: 999'],
     ['postgres:17-alpine', 'write runAsUser: 70'],
-    ['hashicorp/vault:1.20', 'write runAsUser: 100, and the variables SKIP_CHOWN: "true" and SKIP_SETCAP: "true"'],
+    [
+      'hashicorp/vault:1.20',
+      'write runAsUser: 100, and set the environment variables SKIP_CHOWN: "true" and SKIP_SETCAP: "true"',
+    ],
     [
       'nginx:1.29',
-      'write runAsUser with the number of a user that the server can run as, or take an image that is built to run without root',
+      'write runAsUser with a user ID that the server can run as, or use an image that is built to run without root',
     ],
   ])('the number is that of the tag, where one is known: %s', (image, fix) => {
     expect(of(image)).toMatchObject([{ fix }]);
@@ -397,7 +400,7 @@ describe('run-as-user-known', () => {
   test('fails an image that starts as a user with a name, whose number the kubelet does not know', () => {
     expect(of('prom/prometheus:v3.5.0')).toMatchObject([
       {
-        message: expect.stringContaining('starts as "nobody", a name that may be root\'s'),
+        message: expect.stringContaining('starts as "nobody", a user name that the kubelet cannot verify as non-root'),
         fix: 'write runAsUser: 65534',
       },
     ]);

@@ -33,8 +33,8 @@ export const enforced =
       object: set.object,
       path: found[0].breaches[0].path,
       message: explained(
-        `namespace ${shown(set.namespace)} enforces the ${level} standard${version}, which the pod template breaks: ${breaches.join('; ')}`,
-        'the set is accepted and its pods cannot be created',
+        `namespace ${shown(set.namespace)} enforces the ${level} Pod Security Standard${version}, which the pod template violates: ${breaches.join('; ')}`,
+        'the StatefulSet is accepted, but its pods cannot be created',
       ),
       fix: [...new Set(found.map(({ check }) => check.fix))].join('; '),
     });

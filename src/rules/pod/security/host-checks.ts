@@ -55,7 +55,7 @@ export const HOST_CHECKS: readonly Check[] = [
     reason: 'hostPath volumes',
     level: 'baseline',
     breaches: (set) => volumesOf(set, ({ hostPath }) => (hostPath ? 'hostPath' : undefined)),
-    fix: 'use a claim template or an emptyDir, not hostPath',
+    fix: 'use a volume claim template or an emptyDir, not hostPath',
   },
   {
     reason: 'restricted volume types',
@@ -64,7 +64,7 @@ export const HOST_CHECKS: readonly Check[] = [
       volumesOf(set, (volume) =>
         ALLOWED_VOLUMES.some((type) => volume[type]) ? undefined : RESTRICTED_VOLUMES.find((type) => volume[type]),
       ),
-    fix: `use no volumes but ${ALLOWED_VOLUMES.join(', ')}`,
+    fix: `use only the volume types ${ALLOWED_VOLUMES.join(', ')}`,
   },
   {
     reason: 'hostPort',
@@ -79,7 +79,7 @@ export const HOST_CHECKS: readonly Check[] = [
             : [];
         }),
       ),
-    fix: 'remove hostPort: the governing Service gives each pod a unique name',
+    fix: 'remove hostPort, because the governing Service already gives each pod its own DNS name',
   },
   {
     reason: 'hostProcess',
@@ -90,7 +90,7 @@ export const HOST_CHECKS: readonly Check[] = [
     reason: 'probe or lifecycle host',
     since: 34,
     breaches: probeHosts,
-    fix: 'remove host from probes and lifecycle hooks: without it they ask the pod itself',
+    fix: 'remove host from probes and lifecycle hooks, so that they connect to the pod itself',
   },
 ];
 

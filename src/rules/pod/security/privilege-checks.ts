@@ -33,7 +33,7 @@ export const PRIVILEGE_CHECKS: readonly Check[] = [
     reason: 'non-default capabilities',
     breaches: (set, { level, version }) =>
       level === 'restricted' && version >= DROP_ALL ? [] : added(set, DEFAULT_CAPABILITIES),
-    fix: 'add none but the default capabilities',
+    fix: 'add only the default capabilities',
   },
   {
     reason: 'unrestricted capabilities',
@@ -41,7 +41,7 @@ export const PRIVILEGE_CHECKS: readonly Check[] = [
     since: DROP_ALL,
     breaches: (set, policy) =>
       ofWindows(set, policy) ? [] : [...keeping(set), ...added(set, RESTRICTED_CAPABILITIES)],
-    fix: 'set capabilities: { drop: [ALL] } for every container and add none but NET_BIND_SERVICE',
+    fix: 'set capabilities: { drop: [ALL] } for every container and add only NET_BIND_SERVICE',
   },
   {
     reason: 'allowPrivilegeEscalation != false',

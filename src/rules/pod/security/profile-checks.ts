@@ -51,7 +51,7 @@ export const PROFILE_CHECKS: readonly Check[] = [
         ({ user, role, type }) => user || role || !types.includes(type ?? ''),
       );
     },
-    fix: 'leave user and role out of seLinuxOptions, and let type be container_t',
+    fix: 'leave user and role out of seLinuxOptions, and set type to container_t',
   },
   { reason: 'procMount', breaches: procMount, fix: 'remove procMount' },
   {
