@@ -57,7 +57,7 @@ export function withRule(page: string, rule: Rule): string {
     '',
     `# ${id}`,
     '',
-    `**${severity}**${varies}: ${title}`,
+    `This rule checks that ${title.replace(/</g, '&lt;')}. Its severity is **${severity}**${varies}.`,
   ].join('\n');
   const body = ofNewest(page.slice(page.indexOf('\n## Why\n'), page.indexOf('\n## Source\n')));
   return `${head}\n${body}\n## Source\n\n${source.replace(/</g, '&lt;')}\n`;
