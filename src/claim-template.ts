@@ -5,11 +5,11 @@ import { claimTemplate } from './manifests/claim-template';
 import { compact } from './manifests/json';
 import { writtenSize } from './private/workload/spelled-size';
 
-/** A snapshot or claim whose data is copied into a new claim: `dataSource` of a PersistentVolumeClaim. */
+/** A VolumeSnapshot or PVC whose data is copied into a new PVC (`dataSource`). */
 export interface ClaimDataSource {
   /** Kind of the object: `PersistentVolumeClaim` or `VolumeSnapshot`. */
   readonly kind: string;
-  /** Name of the object, in the namespace of the set. */
+  /** Name of the object. It must be in the same namespace as the StatefulSet. */
   readonly name: string;
   /**
    * API group of the object, for example `snapshot.storage.k8s.io`.
@@ -19,60 +19,76 @@ export interface ClaimDataSource {
   readonly apiGroup?: string;
 }
 
-/** An object from which a volume populator fills a new claim: `dataSourceRef` of a PersistentVolumeClaim. */
+/** An object from which a volume populator fills a new PVC (`dataSourceRef`). */
 export interface ClaimDataSourceRef extends ClaimDataSource {
   /**
-   * Namespace of the object. A namespace other than that of the set needs the feature gate CrossNamespaceVolumeDataSource and a ReferenceGrant.
+   * Namespace of the object.
    *
-   * @default - the namespace of the set
+   * A namespace other than the StatefulSet's requires the CrossNamespaceVolumeDataSource feature gate and a
+   * ReferenceGrant.
+   *
+   * @default - the namespace of the StatefulSet
    */
   readonly namespace?: string;
 }
 
-/** A volume of the pod template that has the name of a claim template. Kubernetes ignores it, and gives the pods their claims in its place. */
+/**
+ * A volume in the pod template that has the same name as a volume claim template.
+ *
+ * Kubernetes ignores this volume and mounts each pod's PVC instead.
+ */
 export interface ShadowedVolume {
   /**
-   * The claim that the volume names (`persistentVolumeClaim.claimName`). It need not exist.
+   * The PVC that the volume refers to (`persistentVolumeClaim.claimName`). The PVC does not have to exist.
    *
    * @default - the volume is an `emptyDir`
    */
   readonly claimName?: string;
 }
 
-/** Options of a volume that each pod gets for itself. It is a PersistentVolumeClaim `<claim>-<set>-<ordinal>`, and stays when the pod is deleted. */
+/**
+ * Options for a volume claim template, which gives each pod its own persistent volume.
+ *
+ * Each pod gets a PVC named `<template>-<statefulset>-<ordinal>`, which remains when the pod is deleted.
+ */
 export interface ClaimOptions {
   /**
    * Size of each volume (`spec.resources.requests.storage`), for example `Size.gibibytes(10)` or `ExactSize.of('8G')`.
    *
-   * You cannot change the template once it is applied, not even to a larger size. For larger volumes, leave this as it is and add `growTo`.
+   * You cannot change a volume claim template after it is applied, not even to increase the size. To grow the volumes,
+   * keep this value and add `growTo`.
    */
   readonly storage: Size;
 
   /**
-   * A larger size for the volumes of an existing set. Each pod's PVC is rendered with this size, while the template keeps `storage`, so no pod
-   * restarts. The StorageClass must allow volume expansion. Range: from `storage` on. You can raise it again, but never lower it.
+   * A larger size for the volumes of an existing StatefulSet.
    *
-   * Read docs/guides/growing-a-volume.md first if you use `kubectl apply --prune`, Flux's `force`, or Argo CD's `Replace` or `Force`: these can
-   * delete a PVC that is in the manifests.
+   * Each pod's PVC is added to the manifests with this size. The volume claim template keeps the size `storage`, so no
+   * pod restarts. The StorageClass must allow volume expansion. The size must be at least `storage`. You can increase
+   * it again later, but you cannot decrease it.
+   *
+   * If you use `kubectl apply --prune`, Flux's `force`, or Argo CD's `Replace` or `Force`, read
+   * docs/guides/growing-a-volume.md first. These options can delete a PVC that is in the manifests.
    *
    * @default - the volumes have the size `storage`, and their PVCs are not in the manifests
    */
   readonly growTo?: Size;
 
   /**
-   * Name of the StorageClass.
+   * Name of the StorageClass. An empty string disables dynamic provisioning.
    *
-   * @default - the default class of the cluster; an empty string turns dynamic provisioning off
+   * @default - the cluster's default StorageClass
    */
   readonly storageClassName?: string;
 
   /**
-   * Name of the VolumeAttributesClass, which sets the speed and other properties of the volume that can change while it is in use.
+   * Name of the VolumeAttributesClass, which sets volume properties that can change while the volume is in use, such as
+   * its speed.
    *
-   * Needs Kubernetes 1.34, or 1.29 with the feature gate VolumeAttributesClass. Like everything in the template it only applies to new claims. For an
-   * existing claim, change the claim itself.
+   * Requires Kubernetes 1.34, or 1.29 with the VolumeAttributesClass feature gate. Like every field of the volume claim
+   * template, it applies only to new PVCs. To change an existing PVC, edit the PVC itself.
    *
-   * @default - none, or as the storage class says
+   * @default - none, or as the StorageClass specifies
    * @see https://kubernetes.io/docs/concepts/storage/volume-attributes-classes/
    */
   readonly volumeAttributesClassName?: string;
@@ -92,61 +108,71 @@ export interface ClaimOptions {
   readonly volumeMode?: kplus.PersistentVolumeMode;
 
   /**
-   * Labels of each claim. Kubernetes adds the labels of the set's selector. Do not use a chart or app version here: the template cannot be changed,
-   * so you could not apply the next release.
+   * Labels of each PVC. Kubernetes also adds the labels of the StatefulSet's selector.
+   *
+   * Do not put a chart or app version here. A volume claim template is immutable, so you could not apply the next
+   * release.
    *
    * @default - none
    */
   readonly labels?: { [key: string]: string };
 
   /**
-   * Annotations of each claim.
+   * Annotations of each PVC.
    *
    * @default - none
    */
   readonly annotations?: { [key: string]: string };
 
   /**
-   * Namespace in the claim template (`metadata.namespace`). The claims are always in the namespace of the set, but the field cannot be removed
-   * from an existing set.
+   * Namespace in the volume claim template (`metadata.namespace`).
+   *
+   * The PVCs are always in the namespace of the StatefulSet. This option exists because you cannot remove the field
+   * from an existing StatefulSet.
    *
    * @default - none
    */
   readonly templateNamespace?: string;
 
   /**
-   * A volume of the same name in the pod template. It has no effect, but removing it from an existing set restarts the pods.
+   * A volume with the same name in the pod template.
    *
-   * It takes its place among the volumes in the order of the mounts. For another place, call `addVolume(claim.asVolume())`.
+   * The volume has no effect, but removing it from an existing StatefulSet restarts the pods. Its position in the list
+   * of volumes follows the order of the mounts. To choose another position, call `addVolume(claim.asVolume())`.
    *
    * @default - none
    */
   readonly shadowedVolume?: ShadowedVolume;
 
   /**
-   * Use only existing volumes with these labels (`spec.selector.matchLabels`). This turns dynamic provisioning off.
+   * Binds only to existing PersistentVolumes with these labels (`spec.selector.matchLabels`). This disables dynamic
+   * provisioning.
    *
    * @default - any volume
    */
   readonly volumeLabels?: { [key: string]: string };
 
   /**
-   * Use only existing volumes whose labels match these expressions (`spec.selector.matchExpressions`). This turns dynamic provisioning off.
+   * Binds only to existing PersistentVolumes whose labels match these expressions (`spec.selector.matchExpressions`).
+   * This disables dynamic provisioning.
    *
    * @default - any volume
    */
   readonly volumeLabelExpressions?: kplus.LabelExpression[];
 
   /**
-   * Snapshot or claim whose data is copied into each new claim (`spec.dataSource`). The API server silently drops other kinds of objects. Use
-   * `dataSourceRef` for them. To give each pod another snapshot, use `StatefulWorkload.restoreClaims`.
+   * The VolumeSnapshot or PVC whose data is copied into each new PVC (`spec.dataSource`).
+   *
+   * The API server silently drops other kinds of objects, so use `dataSourceRef` for those. To restore each pod from a
+   * different snapshot, use `StatefulWorkload.restoreClaims`.
    *
    * @default - the volume starts empty
    */
   readonly dataSource?: ClaimDataSource;
 
   /**
-   * Object from which a volume populator of your cluster fills each new claim (`spec.dataSourceRef`). Cannot be combined with `dataSource`.
+   * The object from which a volume populator in your cluster fills each new PVC (`spec.dataSourceRef`). Cannot be
+   * combined with `dataSource`.
    *
    * @default - the volume starts empty
    * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/#volume-populators-and-data-sources
@@ -154,36 +180,44 @@ export interface ClaimOptions {
   readonly dataSourceRef?: ClaimDataSourceRef;
 }
 
-/** Options of `StatefulWorkload.restoreClaims`. */
+/** Options for `StatefulWorkload.restoreClaims`. */
 export interface RestoreClaimsOptions {
   /**
-   * Name of each pod's VolumeSnapshot, in the namespace of the set. It has the placeholders of `peers()`, for example `snap-{ordinal}` or `data-{name}-friday`.
+   * Name of each pod's VolumeSnapshot, in the namespace of the StatefulSet.
+   *
+   * The name can contain the same placeholders as `peers()`, for example `snap-{ordinal}` or `data-{name}-friday`.
    */
   readonly snapshot: string;
 
-  /** The pods that have a snapshot. All others, also those that you add later, get their claims from the template. */
+  /**
+   * The ordinals of the pods that have a snapshot.
+   *
+   * All other pods, including pods that you add later, get their PVCs from the volume claim template.
+   */
   readonly ordinals: number[];
 }
 
-/** Whether Kubernetes deletes volume claims. */
+/** Whether Kubernetes deletes PVCs. */
 export enum ClaimRetention {
-  /** Kubernetes never deletes the claims. */
+  /** Kubernetes never deletes the PVCs. */
   RETAIN = 'Retain',
-  /** Kubernetes deletes the claims, and with them the data. */
+  /** Kubernetes deletes the PVCs and their data. */
   DELETE = 'Delete',
 }
 
-/** When Kubernetes deletes the volume claims of a set (`persistentVolumeClaimRetentionPolicy`). */
+/** When Kubernetes deletes the PVCs of a StatefulSet (`persistentVolumeClaimRetentionPolicy`). */
 export interface ClaimRetentionOptions {
   /**
-   * What happens to the claims when the StatefulSet is deleted. You also have to delete and recreate it to change an immutable field.
-   * Argo CD can delete the claims even with `RETAIN`: see docs/guides/gitops.md.
+   * What happens to the PVCs when the StatefulSet is deleted.
+   *
+   * This also applies when you delete and recreate the StatefulSet to change an immutable field. Argo CD can delete the
+   * PVCs even with `RETAIN`: see docs/guides/gitops.md.
    *
    * @default ClaimRetention.RETAIN
    */
   readonly whenDeleted?: ClaimRetention;
   /**
-   * What happens to the claims of removed pods when the set is scaled down, or `ordinalsStart` changes.
+   * What happens to the PVCs of removed pods when the StatefulSet is scaled down or `ordinalsStart` changes.
    *
    * @default ClaimRetention.RETAIN
    */
@@ -191,9 +225,10 @@ export interface ClaimRetentionOptions {
 }
 
 /**
- * A volume that each pod gets for itself. You create it with `StatefulWorkload.claim()`.
+ * A volume claim template, which gives each pod its own persistent volume.
  *
- * Mount it like any storage of cdk8s-plus. The pod template contains no volume for it, since Kubernetes adds the claim to each pod.
+ * Create it with `StatefulWorkload.claim()`, and mount it like any other cdk8s-plus storage. It does not appear in the
+ * volumes of the pod template, because Kubernetes adds the PVC to each pod.
  */
 export class ClaimTemplate extends Construct implements kplus.IStorage {
   /**
@@ -224,7 +259,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
   private constructor(
     aside: Construct,
     id: string,
-    /** Name of the claim template. The claims are called `<name>-<set>-<ordinal>`. */
+    /** Name of the volume claim template. The PVCs are named `<name>-<statefulset>-<ordinal>`. */
     public readonly name: string,
     private readonly options: ClaimOptions,
     first?: ClaimTemplate,
@@ -239,7 +274,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
    *
    * @param container a container or init container of the workload
    * @param path absolute path in the container; each path can be used once
-   * @param options sub path, read-only and propagation
+   * @param options the subpath, read-only and propagation options
    */
   public mount(container: kplus.Container, path: string, options: kplus.MountOptions = {}): ClaimTemplate {
     this.needs(container, 'mount');
@@ -263,11 +298,11 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
   private needs(container: kplus.Container | undefined, method: string): void {
     if (container) return;
     throw new Error(
-      `claim ${JSON.stringify(this.name)}: ${method}() was given no container; write ${method}(container, path) with what addContainer() gave back`,
+      `claim ${JSON.stringify(this.name)}: ${method}() was called without a container; write ${method}(container, path) with the container that addContainer() returned`,
     );
   }
 
-  /** Returns the volume for cdk8s-plus, which calls this method. You need it only to place a `shadowedVolume`. */
+  /** Returns the volume that cdk8s-plus mounts. You need to call this method only to position a `shadowedVolume`. */
   public asVolume(): kplus.Volume {
     this.mountCount++;
     return this.placeholder;

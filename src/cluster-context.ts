@@ -13,7 +13,8 @@ export class ClusterContext {
   /**
    * Kubernetes version of the cluster, for example `1.28` or `1.33.2`.
    *
-   * The rules were tested with the API servers of 1.28 to 1.37. For older and newer versions they assume the behaviour of the nearest one.
+   * The rules were tested with the API servers of Kubernetes 1.28 to 1.37. For older and newer versions, they assume
+   * the behavior of the nearest tested version.
    */
   public static readonly KUBERNETES_VERSION = 'cdk8s-stateful/kubernetesVersion';
 
@@ -21,9 +22,10 @@ export class ClusterContext {
   public static readonly CLUSTER_DOMAIN = 'cdk8s-stateful/clusterDomain';
 
   /**
-   * Any name for the cluster of a chart, if one app renders charts for several clusters.
+   * A name of your choice for the cluster of a chart, if one app renders charts for several clusters.
    *
-   * Charts with different names are never checked against each other. Set it on each chart before you add anything to the chart.
+   * Charts with different cluster names are never checked against each other. Set it on each chart before you add
+   * anything to the chart.
    */
   public static readonly CLUSTER = 'cdk8s-stateful/cluster';
 

@@ -8,11 +8,11 @@ export enum DnsScope {
   SERVICE = 'service',
   /** All Services in the namespaces of your workloads: `<namespace>.svc.<cluster domain>`. */
   NAMESPACE = 'namespace',
-  /** All Services of the cluster. This is the default of kubeadm from 1.32 on. */
+  /** All Services in the cluster. This is the default in kubeadm 1.32 and later. */
   CLUSTER = 'cluster',
 }
 
-/** Settings of a `CoreDnsPatch`. */
+/** Properties for `CoreDnsPatch`. */
 export interface CoreDnsPatchProps {
   /** Where your cluster runs, for example `DnsPlatform.kubeadm()`. It determines the format of the change. */
   readonly platform: DnsPlatform;
@@ -20,8 +20,8 @@ export interface CoreDnsPatchProps {
   /**
    * The current Corefile of your cluster.
    *
-   * @default - none. Only AKS, k3s, DigitalOcean, Gardener and OpenShift work without it, because they have a setting beside the Corefile. GKE with
-   * kube-dns has no Corefile
+   * @default - none. You can omit it only on AKS, k3s, DigitalOcean, Gardener and OpenShift, where the change is made
+   * outside the Corefile, and on GKE with kube-dns, which has no Corefile
    */
   readonly current?: CurrentCorefile;
 
@@ -33,14 +33,15 @@ export interface CoreDnsPatchProps {
   readonly workloads?: StatefulWorkload[];
 
   /**
-   * Headless Services from other repositories for the same cluster, each as `<service>.<namespace>`.
+   * Headless Services that other repositories declare for the same cluster, each as `<service>.<namespace>`.
    *
    * @default - none
    */
   readonly services?: string[];
 
   /**
-   * Files with such Services, one per line, as written by `CoreDnsPatch.servicesOf`. Lines may contain comments after `#`.
+   * Files that list headless Services, one per line, in the format of `CoreDnsPatch.servicesOf`. A `#` starts a
+   * comment.
    *
    * @default - none
    */
@@ -61,17 +62,20 @@ export interface CoreDnsPatchProps {
   readonly scope?: DnsScope;
 
   /**
-   * Keep caching addresses, and stop caching only "this name does not exist" (`disable denial` without `disable success`).
+   * Whether to stop caching only negative (NXDOMAIN) answers and keep caching addresses.
    *
-   * Clients then still look for a restarted pod at its old address, for as long as CoreDNS caches that answer. Refused
-   * if `prefetch` or `serve_stale` in the Corefile would undo it.
+   * This sets `disable denial` without `disable success`. Clients then keep using the old address of a restarted pod
+   * for as long as CoreDNS caches it. The synth fails if `prefetch` or `serve_stale` in the Corefile would defeat this
+   * setting.
    *
    * @default false
    */
   readonly denialOnly?: boolean;
 
   /**
-   * Your key in the ConfigMap `coredns-custom`, without `.server`. Every repository that writes to it needs a key of its own.
+   * Your key in the `coredns-custom` ConfigMap, without the `.server` suffix.
+   *
+   * Every repository that writes to this ConfigMap needs its own key.
    *
    * @default - `<service>.<namespace>` of the first Service in alphabetical order
    */

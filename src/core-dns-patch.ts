@@ -22,18 +22,21 @@ interface Outcome {
 const patches = new WeakMap<IConstruct, CoreDnsPatch[]>();
 
 /**
- * Changes the cluster's DNS so that the pods of your StatefulSets find each other at once.
+ * Changes the cluster's DNS caching so that the pods of your StatefulSets find each other immediately.
  *
- * CoreDNS caches that a name does not exist, and the address that it had. With the default Corefile of kubeadm up to 1.31, other pods therefore look for a
- * new or replaced pod in vain for up to 30 s. This construct reads your current Corefile and writes the change in the form that your platform needs: as a
- * Kubernetes object in its chart, or as text in one of the properties below. If there is nothing to change, it writes nothing, and the synth says why.
+ * CoreDNS caches both addresses and negative (NXDOMAIN) answers. With the default Corefile of kubeadm 1.31 and earlier,
+ * other pods therefore cannot find a new or replaced pod for up to 30 seconds. This construct reads your current
+ * Corefile and generates the change in the format that your platform needs: as a Kubernetes object in its chart, or as
+ * a string in one of its properties. If no change is needed, it generates nothing, and the synth explains why.
  *
- * - Put it into a chart of its own, because whoever applies it needs permissions in `kube-system`. It covers the workloads of all charts.
- * - Only one repository should change the Corefile of a cluster. It can include the names of others with `services` or `servicesFiles`. On platforms with
- *   the ConfigMap `coredns-custom`, each repository can have its own `key`, applied with a field manager of its own.
- * - Two patches in one app that change the same thing fail the synth, unless they are for different clusters. The platform, its version, the current Corefile
- *   or `ClusterContext.CLUSTER` tell them apart.
- * - If a change is not possible, the synth fails and tells you what to do by hand.
+ * - Put it in a separate chart, because applying it requires permissions in `kube-system`. It covers the workloads of
+ *   all charts.
+ * - Only one repository should change the Corefile of a cluster. That repository can include the Services of other
+ *   repositories with `services` or `servicesFiles`. On platforms with the `coredns-custom` ConfigMap, each repository
+ *   can instead use its own `key` and its own field manager.
+ * - The synth fails if two patches in one app change the same thing, unless they are for different clusters. Clusters
+ *   count as different if their platform, version, current Corefile or `ClusterContext.CLUSTER` differs.
+ * - If the change cannot be generated, the synth fails and describes the manual steps.
  *
  * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id
  * @see https://coredns.io/plugins/cache/
@@ -74,7 +77,7 @@ export class CoreDnsPatch extends Construct {
 
   /**
    * @param scope a chart of its own
-   * @param id name of the construct in its scope
+   * @param id a separate chart for the DNS change
    * @param props platform, current Corefile and options
    */
   public constructor(
@@ -91,48 +94,64 @@ export class CoreDnsPatch extends Construct {
     this.node.addValidation({ validate: () => this.validate() });
   }
 
-  /** Whether the cluster's DNS needs a change. @throws if the change is refused */
+  /** Whether the cluster's DNS needs a change. @throws if the change cannot be generated */
   public get isNeeded(): boolean {
     this.isExplained = true;
     return this.advice().kind !== 'nothing';
   }
 
-  /** How long the caches hide pods today, in sentences. Empty if you gave no Corefile. @throws if the change is refused */
+  /**
+   * Sentences that describe how long DNS caches currently delay finding a pod. Empty if you provided no Corefile.
+   *
+   * @throws if the change cannot be generated
+   */
   public get today(): string[] {
     return [...(this.advice().before?.sentences ?? [])];
   }
 
-  /** How long the caches hide pods after the change, in sentences. @throws if the change is refused */
+  /**
+   * Sentences that describe how long DNS caches delay finding a pod after the change.
+   *
+   * @throws if the change cannot be generated
+   */
   public get afterwards(): string[] {
     return [...(this.advice().after?.sentences ?? [])];
   }
 
-  /** Why this change was chosen for your platform, in sentences. @throws if the change is refused */
+  /**
+   * Sentences that explain why this change was chosen for your platform.
+   *
+   * @throws if the change cannot be generated
+   */
   public get reasons(): string[] {
     this.isExplained = true;
     return [...this.advice().reasons];
   }
 
-  /** Risks and costs of the change, what can undo it, and when it takes effect, in sentences. @throws if the change is refused */
+  /**
+   * Sentences that describe the risks and costs of the change, what can revert it, and when it takes effect.
+   *
+   * @throws if the change cannot be generated
+   */
   public get costs(): string[] {
     const { dangers, costs, notes, live } = this.advice();
     return [...dangers, ...costs, ...notes, ...live];
   }
 
-  /** The Kubernetes object in the chart. Undefined if the platform needs none or there is nothing to change. @throws if the change is refused */
+  /** The Kubernetes object in the chart. Undefined if the platform needs none or there is nothing to change. @throws if the change cannot be generated */
   public get apiObject(): ApiObject | undefined {
     this.advice();
     this.show();
     return this.main;
   }
 
-  /** The complete new Corefile. Undefined if the Corefile does not change. @throws if the change is refused */
+  /** The complete new Corefile. Undefined if the Corefile does not change. @throws if the change cannot be generated */
   public get corefile(): string | undefined {
     this.isHandedOver = true;
     return this.advice().edit?.text;
   }
 
-  /** The server block for your key in the ConfigMap `coredns-custom`. @throws if the change is refused */
+  /** The server block for your key in the ConfigMap `coredns-custom`. @throws if the change cannot be generated */
   public get serverBlock(): string | undefined {
     return this.advice().serverBlock?.text;
   }
@@ -140,44 +159,44 @@ export class CoreDnsPatch extends Construct {
   /**
    * A JSON patch of the ConfigMap, for `kubectl patch --type json`. It fails if the Corefile has changed in the meantime.
    *
-   * @throws if the change is refused
+   * @throws if the change cannot be generated
    */
   public get jsonPatch(): string | undefined {
     return this.text('json-patch');
   }
 
-  /** A Kustomize component with the same JSON patch. @throws if the change is refused */
+  /** A Kustomize component with the same JSON patch. @throws if the change cannot be generated */
   public get kustomizePatch(): string | undefined {
     return this.text('kustomize');
   }
 
-  /** A strategic merge patch of the ConfigMap. Other keys stay as they are. @throws if the change is refused */
+  /** A strategic merge patch of the ConfigMap. Other keys stay as they are. @throws if the change cannot be generated */
   public get strategicMergePatch(): string | undefined {
     return this.text('strategic-merge');
   }
 
-  /** The `configurationValues` for the EKS add-on, as JSON. @throws if the change is refused */
+  /** The `configurationValues` for the EKS add-on, as JSON. @throws if the change cannot be generated */
   public get eksConfigurationValues(): string | undefined {
     return this.text('eks-configuration-values');
   }
 
-  /** Values for the CoreDNS Helm chart, as YAML. For RKE2, the values in its HelmChartConfig. @throws if the change is refused */
+  /** Values for the CoreDNS Helm chart, as YAML. For RKE2, the values in its HelmChartConfig. @throws if the change cannot be generated */
   public get helmValues(): string | undefined {
     return this.text('helm-values');
   }
 
-  /** The fields to add to the cluster spec of kOps, as YAML. @throws if the change is refused */
+  /** The fields to add to the cluster spec of kOps, as YAML. @throws if the change cannot be generated */
   public get kopsSpec(): string | undefined {
     return this.text('kops');
   }
 
-  /** The variable for kubespray, as YAML. @throws if the change is refused */
+  /** The variable for kubespray, as YAML. @throws if the change cannot be generated */
   public get kubesprayVariables(): string | undefined {
     return this.text('kubespray');
   }
 
   /**
-   * Applies JSON patches to the Kubernetes object in the chart, also if it does not exist yet.
+   * Applies JSON patches to the Kubernetes object in the chart. You can call it before that object exists.
    *
    * @param ops patches, in order
    */
@@ -187,18 +206,21 @@ export class CoreDnsPatch extends Construct {
   }
 
   /**
-   * Writes the change to files, in every format of your platform: patches, values and the Corefile itself. Call it after you have declared all
-   * workloads.
+   * Writes the change to files in every format that your platform supports: patches, values and the Corefile itself.
    *
-   * @param folder a folder outside of the app's output folder, whose files would be applied as Kubernetes objects
+   * Call it after you have declared all workloads.
+   *
+   * @param folder a directory outside the app's output directory, because files in the output directory are applied as
+   * Kubernetes objects
    * @returns the paths of the files; empty if there is nothing to change
-   * @throws if the change is refused, another patch changes the same thing, a file was read, or the folder lies in the output folder
+   * @throws if the change cannot be generated, another patch changes the same thing, an input file would be
+   * overwritten, or `folder` is inside the output directory
    */
   public writeFiles(folder: string): string[] {
     const { outdir } = App.of(this);
     if (isWithin(outdir, folder)) {
       throw new Error(
-        `${folder} lies in the output folder ${outdir}: what is in it is applied as Kubernetes objects, and a patch is none; write to a folder beside it`,
+        `${folder} is inside the output directory ${outdir}: files there are applied as Kubernetes objects, and a patch is not a Kubernetes object; choose a directory outside it`,
       );
     }
     const files = dnsDelivery().deliverAll(this.advice());
@@ -209,7 +231,7 @@ export class CoreDnsPatch extends Construct {
     const lost = files.map(({ fileName }) => join(folder, fileName)).find((path) => read.includes(resolve(path)));
     if (lost !== undefined) {
       throw new Error(
-        `${lost} was read, and would be overwritten: the next synth would start from its own result; write to another folder`,
+        `${lost} is an input file and would be overwritten, so the next synth would start from its own output; choose another directory`,
       );
     }
     this.isHandedOver = true;
@@ -230,7 +252,7 @@ export class CoreDnsPatch extends Construct {
     const { advice, refusals } = this.decide();
     if (advice === undefined || refusals.length > 0) {
       throw new Error(
-        `[${this.node.path}] the cluster's DNS is not changed:\n  ${refusals.map(refusalLine).join('\n  ')}`,
+        `[${this.node.path}] cannot generate the DNS change:\n  ${refusals.map(refusalLine).join('\n  ')}`,
       );
     }
     return advice;
@@ -266,8 +288,8 @@ export class CoreDnsPatch extends Construct {
       ? `warning [${this.node.path}] nothing is written, because the cluster's DNS cannot be changed (${platform.title})`
       : `info [${this.node.path}] nothing is written, because the cluster's DNS needs no change (${platform.title})`;
     const ways = cannotChange
-      ? ['remove this CoreDnsPatch; if members must find each other at once, use addPeerServices()']
-      : [`as it is, ${dnsAnswer().answer(advice).today}`];
+      ? ['remove this CoreDnsPatch; if members must find each other immediately, use addPeerServices()']
+      : [`currently, ${dnsAnswer().answer(advice).today}`];
     process.stderr.write(`${[headline, ...reasons, ...ways].join('\n  ')}\n`);
   }
 
@@ -281,8 +303,8 @@ export class CoreDnsPatch extends Construct {
     this.isHandedOver = true;
     process.stderr.write(
       [
-        `warning [${this.node.path}] the cluster's DNS needs a change that no manifest can hold (${advice.platform.title})`,
-        `  call writeFiles('dns') on this CoreDnsPatch before app.synth(), which writes dns/${file.fileName}; then, in that folder:`,
+        `warning [${this.node.path}] the cluster's DNS needs a change that cannot be applied as a manifest (${advice.platform.title})`,
+        `  call writeFiles('dns') on this CoreDnsPatch before app.synth(), which writes dns/${file.fileName}; then, in that directory:`,
         ...file.how.map((step) => `    ${step}`),
         '',
       ].join('\n'),
@@ -316,8 +338,8 @@ export class CoreDnsPatch extends Construct {
         {
           code: 'second-patch',
           where: `${earlier.node.path} and ${this.node.path}`,
-          message: `both change ${shared}: the one that is applied last undoes the other, or keeps CoreDNS from starting`,
-          fix: 'let one patch name all Services; or, if they are for different clusters, give their charts different names of ClusterContext.CLUSTER',
+          message: `both change ${shared}: the one that is applied last reverts the other, or prevents CoreDNS from starting`,
+          fix: 'list all Services in one patch; or, if the patches are for different clusters, set ClusterContext.CLUSTER to a different name on each chart',
         },
       ];
     });

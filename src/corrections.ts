@@ -1,11 +1,11 @@
 /**
- * A frozen set of corrections to the pods that this library renders.
+ * A fixed set of corrections to the pod templates that this library renders.
  *
- * A changed pod template restarts the pods, so a new release never changes one by itself. You choose when: adding or raising this value restarts
- * the pods once. What a value renders never changes after its release, and a later value includes the earlier ones.
- * docs/guides/corrections.md lists what each value changes.
+ * Changing a pod template restarts the pods, so a new release of this library never changes one unless you opt in.
+ * Adding this value or changing it to a newer one restarts the pods once. The output for a value never changes after
+ * its release, and each value includes the earlier ones. See docs/guides/corrections.md for what each value changes.
  */
 export enum Corrections {
-  /** The first set. Use it for every new workload and server. */
+  /** The first set of corrections. Use it for every new workload and server. */
   V1 = 'v1',
 }

@@ -3,15 +3,16 @@ import { readText } from './io/files';
 import { currentDns } from './private/on-demand';
 
 /**
- * The current Corefile of your cluster: the configuration of CoreDNS.
+ * The current Corefile of your cluster, which is the configuration file of CoreDNS.
  *
- * It can only be replaced as a whole, so `CoreDnsPatch` needs the current text to change it. An unusable text fails the synth.
+ * A Corefile can only be replaced as a whole, so `CoreDnsPatch` needs its current content. If the content cannot be
+ * used, the synth fails.
  *
  * @see https://coredns.io/manual/configuration/
  */
 export class CurrentCorefile {
   /**
-   * Takes the text of the Corefile itself.
+   * Takes the content of the Corefile.
    *
    * @param text for example what `kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'` prints
    */
@@ -22,14 +23,17 @@ export class CurrentCorefile {
   /**
    * Takes the ConfigMap that contains the Corefile. Its name, other keys, labels and annotations are kept.
    *
-   * @param yaml what `kubectl -n kube-system get configmap coredns -o yaml` prints; JSON, a List, or several documents with one such ConfigMap
+   * @param yaml the output of `kubectl -n kube-system get configmap coredns -o yaml`; you can also pass JSON, a List,
+   * or several documents that include one such ConfigMap
    */
   public static fromConfigMap(yaml: string): CurrentCorefile {
     return new CurrentCorefile('the ConfigMap', currentDns().fromConfigMap(yaml));
   }
 
   /**
-   * Reads a file with the Corefile or its ConfigMap. Commit the file with your app, so that the synth does not depend on the cluster.
+   * Reads a file that contains the Corefile or its ConfigMap.
+   *
+   * Commit the file with your app, so that the synth does not depend on the cluster.
    *
    * @param path path of the file, relative to the working directory
    */

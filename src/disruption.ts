@@ -1,17 +1,20 @@
 import { BudgetIntent } from './manifests/disruption-budget';
 import { resolvedValue } from './private/synth/tokens';
 
-/** Whether a drain may evict a pod that is not ready. */
+/** Whether a node drain can evict a pod that is not ready. */
 export enum UnhealthyPodEviction {
-  /** Only while enough other pods are healthy. Use it if the pod may hold the last good copy of your data. */
+  /**
+   * Evicts the pod only if enough other pods are healthy. Use this if the pod might hold the last good copy of your
+   * data.
+   */
   IF_HEALTHY_BUDGET = 'IfHealthyBudget',
-  /** Always, so that a broken pod never blocks a drain. */
+  /** Always evicts the pod, so that a broken pod never blocks a drain. */
   ALWAYS_ALLOW = 'AlwaysAllow',
   /** Leaves the field out, which Kubernetes treats as `IfHealthyBudget`. */
   UNSET = 'Unset',
 }
 
-/** Options of the PodDisruptionBudget of a set. How many pods it protects is set by `disruption`. */
+/** Options for the PodDisruptionBudget of a StatefulSet. To set how many pods it protects, use `disruption`. */
 export interface BudgetOptions {
   /**
    * Name of the PodDisruptionBudget.
@@ -21,7 +24,7 @@ export interface BudgetOptions {
   readonly name?: string;
 
   /**
-   * Labels of the PodDisruptionBudget, in addition to those that all objects of the set have.
+   * Labels of the PodDisruptionBudget, in addition to the labels that all objects of the workload share.
    *
    * @default - none
    */
@@ -37,44 +40,49 @@ export interface BudgetOptions {
   /**
    * Labels of the pods that it protects (`spec.selector.matchLabels`).
    *
-   * @default - the selector of the set
+   * @default - the selector of the StatefulSet
    */
   readonly selector?: { [key: string]: string };
 }
 
 /**
- * How many pods may be missing at the same time while nodes are drained. This becomes the PodDisruptionBudget.
+ * How many pods can be unavailable at the same time during node drains. It is rendered as a PodDisruptionBudget (PDB).
  *
- * A disruption budget only limits evictions. Rolling updates, scaling and failed nodes ignore it. Numbers are written as integers, not as percentages.
+ * A PDB limits only evictions. Rolling updates, scaling and node failures ignore it. The PDB always contains integers,
+ * never percentages.
  *
  * @see https://kubernetes.io/docs/tasks/run-application/configure-pdb/
  */
 export class Disruption {
-  /** One pod at a time (`maxUnavailable: 1`). With three members or more the majority always stays. */
+  /**
+   * Allows one pod at a time to be unavailable (`maxUnavailable: 1`). With three or more members, this always keeps a
+   * majority.
+   */
   public static oneAtATime(): Disruption {
     return new Disruption({ maxUnavailable: 1 });
   }
 
   /**
-   * As many as a majority allows (`minAvailable: ⌊n/2⌋+1`). This makes drains faster with five members or more.
+   * Keeps a majority of the pods available (`minAvailable: ⌊n/2⌋+1`). With five or more members, this makes drains
+   * faster.
    *
-   * For `Kafka`, it is the majority of the controllers that stays.
+   * For `Kafka`, it keeps a majority of the controllers available.
    */
   public static keepMajority(): Disruption {
     return new Disruption({ majority: true });
   }
 
   /**
-   * At least this many pods must stay (`minAvailable`).
+   * Keeps at least this many pods available (`minAvailable`).
    *
-   * @param members number of pods, from 0 to replicas − 1. With all replicas, no node could be drained any more
+   * @param members number of pods, from 0 to replicas − 1. Keeping all replicas would block every drain of their nodes
    */
   public static keepAtLeast(members: number): Disruption {
     return new Disruption({ minAvailable: resolvedValue(members) });
   }
 
   /**
-   * At least this percentage of the pods must stay, rounded up to whole pods.
+   * Keeps at least this percentage of the pods available, rounded up to whole pods.
    *
    * @param percent from 0 to 99
    */
@@ -83,16 +91,16 @@ export class Disruption {
   }
 
   /**
-   * At most this many pods may be missing (`maxUnavailable`).
+   * Allows at most this many pods to be unavailable (`maxUnavailable`).
    *
-   * @param members number of pods, from 1 on
+   * @param members number of pods, at least 1
    */
   public static atMost(members: number): Disruption {
     return new Disruption({ maxUnavailable: resolvedValue(members) });
   }
 
   /**
-   * At most this percentage of the pods may be missing, rounded up to whole pods as Kubernetes does.
+   * Allows at most this percentage of the pods to be unavailable, rounded up to whole pods as in Kubernetes.
    *
    * @param percent from 1 to 100
    */
@@ -101,7 +109,7 @@ export class Disruption {
   }
 
   /**
-   * A drain may cause an outage. Choose this for a single replica, or for two members that decide by majority.
+   * Allows a drain to cause an outage. Use this for a single replica, or for a quorum of two members.
    *
    * @param reason why you accept the outage
    */
@@ -110,9 +118,9 @@ export class Disruption {
   }
 
   /**
-   * A drain waits until somebody deletes the pod by hand (`minAvailable` = replicas).
+   * Blocks a drain until someone deletes the pod manually (`minAvailable` equals the number of replicas).
    *
-   * @param reason who deletes it, and when
+   * @param reason who deletes the pod, and when
    */
   public static blockDrains(reason: string): Disruption {
     return new Disruption({ everyMember: true }, reason, ['pdb-never-evictable', 'pdb-single-replica']);

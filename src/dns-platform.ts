@@ -14,7 +14,8 @@ export interface DnsPlatformOptions {
   /**
    * Version of CoreDNS, for example `1.11.3`. It is the tag of its image.
    *
-   * From 1.9.4 on, CoreDNS can stop caching single names (`disable`). Older versions do not start with that option.
+   * CoreDNS 1.9.4 and later can disable caching for individual names (`disable`). Older versions do not start with that
+   * option.
    *
    * @default - derived from the Kubernetes version; if unknown, an old version is assumed
    * @see https://github.com/coredns/coredns/pull/5540
@@ -22,7 +23,9 @@ export interface DnsPlatformOptions {
   readonly coreDnsVersion?: string;
 
   /**
-   * The Corefile of your NodeLocal DNSCache, which is a second cache in front of CoreDNS. It adds its own delay, and its ConfigMap is changed as well.
+   * The Corefile of your NodeLocal DNSCache, which is a second cache in front of CoreDNS.
+   *
+   * That cache adds its own delay, so its ConfigMap is changed as well.
    *
    * @default - none
    * @see https://kubernetes.io/docs/tasks/administer-cluster/nodelocaldns/
@@ -30,9 +33,10 @@ export interface DnsPlatformOptions {
   readonly nodeLocalDns?: CurrentCorefile;
 
   /**
-   * Version of CoreDNS in the node cache, as written in its log at the start.
+   * Version of CoreDNS in NodeLocal DNSCache, as shown in its log at startup.
    *
-   * You can also give the tag or the name of its image, although these have other numbers: `1.22.13` contains CoreDNS 1.7.0.
+   * You can also pass the name or tag of its image. The image has its own version numbers: for example, `1.22.13`
+   * contains CoreDNS 1.7.0.
    *
    * @default - unknown; an old version is assumed
    */
@@ -46,13 +50,13 @@ export interface DnsPlatformOptions {
   readonly withoutNodeLocalDns?: boolean;
 }
 
-/** Options of `DnsPlatform.gardener`. */
+/** Options for `DnsPlatform.gardener`. */
 export interface GardenerDnsOptions extends DnsPlatformOptions {
   /**
    * Version of Gardener, for example `1.145`. You find it in `status.gardener.version` of the Shoot.
    *
-   * Gardener 1.132 to 1.144 copies the change into its node cache, which then does not start. For these versions the change is refused, unless there is
-   * no node cache (`withoutNodeLocalDns`).
+   * Gardener 1.132 to 1.144 copies the change into NodeLocal DNSCache, which then fails to start. With these versions,
+   * the synth fails unless you set `withoutNodeLocalDns`.
    *
    * @default - unknown; the change is written, and `costs` warns about this
    * @see https://github.com/gardener/coredns-config-adapter
@@ -60,13 +64,14 @@ export interface GardenerDnsOptions extends DnsPlatformOptions {
   readonly gardenerVersion?: string;
 }
 
-/** Options of `DnsPlatform.kubeadm` and `DnsPlatform.kubespray`. */
+/** Options for `DnsPlatform.kubeadm` and `DnsPlatform.kubespray`. */
 export interface KubeadmDnsOptions extends DnsPlatformOptions {
   /**
    * Set this before you upgrade the control plane.
    *
-   * kubeadm up to 1.32 stops if the Corefile contains `disable` (`CoreDNSUnsupportedPlugins`). This option removes it, and shortens how long CoreDNS caches
-   * "this name does not exist" (`denial 9984 1`).
+   * kubeadm 1.32 and earlier aborts an upgrade if the Corefile contains `disable` (`CoreDNSUnsupportedPlugins`). This
+   * option removes `disable`, and instead shortens the time for which CoreDNS caches negative answers
+   * (`denial 9984 1`).
    *
    * @default false
    * @see https://github.com/coredns/corefile-migration/issues/87
@@ -74,12 +79,14 @@ export interface KubeadmDnsOptions extends DnsPlatformOptions {
   readonly aboutToUpgrade?: boolean;
 }
 
-/** The platform that your cluster runs on. It determines how the cluster's DNS can be changed so that the change lasts. */
+/**
+ * The platform that your cluster runs on. It determines how to change the cluster's DNS so that the change persists.
+ */
 export class DnsPlatform {
   /**
    * A cluster made with kubeadm. The change goes into the ConfigMap `kube-system/coredns`.
    *
-   * @param options versions, a node cache in front, and whether an upgrade is near
+   * @param options the versions, NodeLocal DNSCache, and whether you are about to upgrade
    * @see https://github.com/kubernetes/kubernetes/pull/128359
    */
   public static kubeadm(options: KubeadmDnsOptions = {}): DnsPlatform {
@@ -89,7 +96,7 @@ export class DnsPlatform {
   /**
    * A kind cluster. It uses the Corefile of kubeadm.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/kubernetes-sigs/kind/issues/803
    */
   public static kind(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -99,7 +106,7 @@ export class DnsPlatform {
   /**
    * A minikube cluster. It uses the Corefile of kubeadm.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/kubernetes/minikube
    */
   public static minikube(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -107,9 +114,9 @@ export class DnsPlatform {
   }
 
   /**
-   * A Talos cluster. Since late 2024 it needs no change.
+   * A Talos cluster. Releases since late 2024 need no change.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/siderolabs/talos/issues/9606
    */
   public static talos(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -119,7 +126,7 @@ export class DnsPlatform {
   /**
    * Amazon EKS with the CoreDNS add-on. The whole Corefile goes into its `configurationValues`, because the add-on overwrites the ConfigMap.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/aws/containers-roadmap/issues/1159
    */
   public static eks(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -127,9 +134,12 @@ export class DnsPlatform {
   }
 
   /**
-   * Amazon EKS in Auto Mode. The change goes into a ConfigMap that the NodeClass refers to. How it refers to it was not tested.
+   * Amazon EKS in Auto Mode.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * The change goes into a ConfigMap that the NodeClass refers to. The reference from the NodeClass has not been
+   * tested.
+   *
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://docs.aws.amazon.com/eks/latest/userguide/auto-coredns.html
    */
   public static eksAuto(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -139,7 +149,7 @@ export class DnsPlatform {
   /**
    * Azure AKS. The change is a key in the ConfigMap `coredns-custom`.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/Azure/AKS/issues/3661
    */
   public static aks(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -147,9 +157,11 @@ export class DnsPlatform {
   }
 
   /**
-   * Google GKE with kube-dns, which has no settings for this. Its node cache, which is on by default, remembers missing names for 5 s.
+   * Google GKE with kube-dns, which has no cache settings.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * NodeLocal DNSCache is enabled by default, and caches negative answers for 5 seconds.
+   *
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/kubernetes/kubernetes/issues/53604
    */
   public static gkeKubeDns(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -157,9 +169,9 @@ export class DnsPlatform {
   }
 
   /**
-   * Google GKE with Cloud DNS. Changes are refused, since no setting is known.
+   * Google GKE with Cloud DNS. The synth fails, because there is no known setting to change.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://cloud.google.com/kubernetes-engine/docs/how-to/cloud-dns
    */
   public static gkeCloudDns(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -169,7 +181,7 @@ export class DnsPlatform {
   /**
    * A k3s cluster. The change is a key in the ConfigMap `coredns-custom`.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/k3s-io/k3s/pull/4397
    */
   public static k3s(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -179,7 +191,7 @@ export class DnsPlatform {
   /**
    * An RKE2 cluster. The change is a HelmChartConfig with the complete `servers` list.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/rancher/charts/issues/2825
    */
   public static rke2(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -189,7 +201,7 @@ export class DnsPlatform {
   /**
    * DigitalOcean Kubernetes. The change is a key in the ConfigMap `coredns-custom`.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://docs.digitalocean.com/products/kubernetes/how-to/customize-coredns/
    */
   public static doks(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -199,7 +211,7 @@ export class DnsPlatform {
   /**
    * A Gardener cluster. The change is a key in the ConfigMap `coredns-custom`, for port 8053.
    *
-   * @param options versions of Gardener, Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Gardener, Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/gardener/gardener/issues/11526
    */
   public static gardener(options: GardenerDnsOptions = {}): DnsPlatform {
@@ -209,7 +221,7 @@ export class DnsPlatform {
   /**
    * OpenShift. The change is `spec.cache.negativeTTL` of the DNS operator.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/openshift/cluster-dns-operator
    */
   public static openShift(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -219,7 +231,7 @@ export class DnsPlatform {
   /**
    * A kOps cluster. The change goes into `spec.kubeDNS.externalCoreFile` of the cluster spec.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/kubernetes/kops/issues/7762
    */
   public static kops(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -227,9 +239,12 @@ export class DnsPlatform {
   }
 
   /**
-   * A kubespray cluster. The change is the variable `coredns_default_zone_cache_block`. kubespray upgrades with kubeadm and runs a node cache by default.
+   * A kubespray cluster.
    *
-   * @param options versions, a node cache in front, and whether an upgrade is near
+   * The change is the variable `coredns_default_zone_cache_block`. kubespray upgrades with kubeadm and runs NodeLocal
+   * DNSCache by default.
+   *
+   * @param options the versions, NodeLocal DNSCache, and whether you are about to upgrade
    * @see https://github.com/kubernetes-sigs/kubespray/issues/12400
    */
   public static kubespray(options: KubeadmDnsOptions = {}): DnsPlatform {
@@ -239,7 +254,7 @@ export class DnsPlatform {
   /**
    * CoreDNS installed with its Helm chart. The change is the complete `servers` list.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/coredns/helm
    */
   public static helmChart(options: DnsPlatformOptions = {}): DnsPlatform {
@@ -249,7 +264,7 @@ export class DnsPlatform {
   /**
    * Your own CoreDNS, with a ConfigMap that nothing else manages.
    *
-   * @param options versions of Kubernetes and CoreDNS, and a node cache in front
+   * @param options the Kubernetes and CoreDNS versions, and NodeLocal DNSCache
    * @see https://github.com/coredns/deployment
    */
   public static selfManaged(options: DnsPlatformOptions = {}): DnsPlatform {

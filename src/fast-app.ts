@@ -4,7 +4,8 @@ import { fastSynth } from './private/synth/fast-synth';
 /**
  * An `App` that synthesizes many workloads faster, and writes exactly the same files.
  *
- * `App` processes the whole app again for every chart. A `FastApp` does so once. It works with any constructs, with or without workloads of this library.
+ * `App` processes the whole app again for every chart, whereas `FastApp` processes it once. It works with any
+ * constructs, including apps that use no other part of this library.
  *
  * Rendering a single chart (`chart.toJson()`, `Testing.synth()`) is not faster.
  *

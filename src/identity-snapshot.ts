@@ -4,10 +4,11 @@ import type { CheckedConstruct } from './private/synth/checked-construct';
 import { Registry } from './private/synth/registry';
 
 /**
- * The names, selectors and budgets of all your workloads as a text, for a snapshot test.
+ * A summary of the names, selectors and PodDisruptionBudgets of your workloads, for use in a snapshot test.
  *
- * Changing them in a running cluster can cost data or cause an outage. With `expect(IdentitySnapshot.of(chart).text).toMatchSnapshot()` a jest test fails as
- * soon as a name, claim, selector, budget or start order changes. JSON patches are included.
+ * Changing these in a running cluster can cause data loss or an outage. With
+ * `expect(IdentitySnapshot.of(chart).text).toMatchSnapshot()`, a Jest test fails when a name, PVC, selector,
+ * PodDisruptionBudget or start order changes. The snapshot includes the effect of JSON patches.
  */
 export class IdentitySnapshot {
   /**
@@ -27,14 +28,16 @@ export class IdentitySnapshot {
   private constructor(private readonly tables: readonly IdentityTable[]) {}
 
   /**
-   * The snapshot as text. Each set has a block with its Service, selector, budget and start order, and a line for each pod with its DNS name, claims and
-   * peer Service.
+   * The snapshot as plain text.
+   *
+   * Each StatefulSet has a block with its Service, selector, PodDisruptionBudget and start order. Each pod has a line
+   * with its DNS name, PVCs and peer Service.
    */
   public get text(): string {
     return tableText(this.tables);
   }
 
-  /** The snapshot as JSON text. */
+  /** The snapshot as a JSON string. */
   public get json(): string {
     return JSON.stringify(this.tables, null, 2);
   }

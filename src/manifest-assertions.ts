@@ -8,7 +8,7 @@ import { findingLine } from './private/validation/report';
 import { Finding } from './rules/finding';
 
 /**
- * Assertions for your tests, in jest or any other test runner. If one fails, the exception lists all findings.
+ * Assertions for your tests, in Jest or any other test runner. If an assertion fails, its exception lists all findings.
  *
  * @example
  *
@@ -18,7 +18,7 @@ export class ManifestAssertions {
   /**
    * Fails if the rules find errors.
    *
-   * @param manifests a Chart, an App, a YAML text, an object, or a list of these, which is checked as one set of objects
+   * @param manifests a Chart, an App, a YAML string, an object, or a list of these, whose objects are checked together
    * @param props Kubernetes version and other settings
    * @throws if there are errors, if there is no object to check, or if `manifests` or an item of the list has another type
    */
@@ -29,7 +29,7 @@ export class ManifestAssertions {
   /**
    * Fails if the rules find errors or warnings.
    *
-   * @param manifests a Chart, an App, a YAML text, an object, or a list of these, which is checked as one set of objects
+   * @param manifests a Chart, an App, a YAML string, an object, or a list of these, whose objects are checked together
    * @param props Kubernetes version and other settings
    * @throws if there are errors or warnings, if there is no object to check, or if `manifests` or an item of the list has another type
    */
@@ -38,9 +38,11 @@ export class ManifestAssertions {
   }
 
   /**
-   * Fails if the API server would reject an update, or if the update puts data, names of pods or a majority at risk. Rolling restarts are allowed.
+   * Fails if the API server would reject an update, or if the update puts data, pod names or a quorum at risk.
    *
-   * @param before the running manifests: a Chart, an App, a YAML text, an object, or a list of these
+   * Rolling restarts are allowed.
+   *
+   * @param before the running manifests: a Chart, an App, a YAML string, an object, or a list of these
    * @param after the new manifests, of the same types
    * @param props Kubernetes version
    * @throws if there is such a change, if one of the two contains no object, or if it has another type
@@ -51,14 +53,14 @@ export class ManifestAssertions {
       changes.filter(
         ({ effect, accepted }) => effect === 'rejected' || (effect === 'hazard' && accepted === undefined),
       ),
-      'to look at before it is applied',
+      'to review before applying',
     );
   }
 
   /**
    * Fails if an update restarts any pod, even if that is harmless.
    *
-   * @param before the running manifests: a Chart, an App, a YAML text, an object, or a list of these
+   * @param before the running manifests: a Chart, an App, a YAML string, an object, or a list of these
    * @param after the new manifests, of the same types
    * @param props Kubernetes version
    * @throws if pods restart, if one of the two contains no object, or if it has another type
@@ -73,7 +75,7 @@ export class ManifestAssertions {
         ({ kind, namespace, name, path }) =>
           kind === 'StatefulSet' && path.startsWith('spec.template') && restarted.has(`${namespace}/${name}`),
       ),
-      'with which pods restart',
+      'that would restart pods',
     );
   }
 
@@ -96,7 +98,7 @@ function expectNone(manifests: any, props: ManifestCheckerProps | undefined, sev
   // What cannot be read has a finding, and holds no object that was read.
   if (results.every(({ summary, unusable }) => summary.objects === 0 && !unusable)) {
     throw new Error(
-      'the manifests hold no object, so there was nothing to check; give what the app renders, for example the chart after its constructs were added',
+      'the manifests contain no objects, so there was nothing to check; pass what the app renders, for example the chart after you have added its constructs',
     );
   }
   const found = results.flatMap(({ findings }) => findings).filter(({ severity }) => severities.includes(severity));
@@ -108,7 +110,7 @@ function expectNone(manifests: any, props: ManifestCheckerProps | undefined, sev
   );
 }
 
-const WHAT_TO_GIVE = 'give a Chart, an App, a YAML text or objects';
+const WHAT_TO_GIVE = 'pass a Chart, an App, a YAML string or objects';
 
 type Result = ReturnType<ManifestChecker['_judge']>;
 
@@ -119,14 +121,14 @@ function judged(manifests: any, checker: ManifestChecker): Result[] {
   if (Array.isArray(manifests)) return judgedList(manifests, checker);
   const objects = objectsOf(manifests);
   if (objects) return [checker._judge([], objects)];
-  throw new Error(`${describeArgument(manifests)} holds no manifests, so nothing would be checked; ${WHAT_TO_GIVE}`);
+  throw new Error(`${describeArgument(manifests)} contains no manifests, so nothing would be checked; ${WHAT_TO_GIVE}`);
 }
 
 /** A list is one set of objects, whatever its items are; an App in it is judged for itself. */
 function judgedList(items: any[], checker: ManifestChecker): Result[] {
   const { objects, texts, apps, problems } = manifestParts(items);
   const result = checker._judge(texts, objects);
-  for (const name of result.empty) problems.push(`${name} is a text without an object of Kubernetes`);
+  for (const name of result.empty) problems.push(`${name} is a string that contains no Kubernetes object`);
   if (problems.length > 0) {
     throw new Error(`${problems.join('\n')}\nso it would not be checked; ${WHAT_TO_GIVE}, or leave it out`);
   }

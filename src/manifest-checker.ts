@@ -5,14 +5,15 @@ import { describeArgument } from './private/validation/describe-argument';
 import { publicFinding } from './rules/details';
 import { Finding } from './rules/finding';
 
-/** Settings of a `ManifestChecker`. */
+/** Properties for `ManifestChecker`. */
 export interface ManifestCheckerProps {
   /**
-   * Kubernetes version of your cluster, from `1.27` on. What its API server rejects cannot be acknowledged.
+   * Kubernetes version of your cluster, `1.27` or later.
    *
-   * The rules were tested with the API servers of 1.28 to 1.37. For other versions you get a finding that says so.
+   * You cannot acknowledge a finding about something that the API server of this version rejects. The rules were tested
+   * with the API servers of 1.28 to 1.37. For other versions, a finding tells you that the version is untested.
    *
-   * @default - all versions that are supported upstream: what only some of them reject is a warning
+   * @default - all versions that are supported upstream; anything that only some of them reject is a warning
    */
   readonly kubernetesVersion?: string;
   /**
@@ -22,14 +23,19 @@ export interface ManifestCheckerProps {
    */
   readonly clusterDomain?: string;
   /**
-   * Whether the manifests are complete. If so, an object that they use but do not contain is an error. Otherwise it may exist in the cluster, and is a
-   * warning or an info.
+   * Whether the manifests contain every object that they refer to.
+   *
+   * If true, a reference to a missing object is an error. If false, the object might exist in the cluster, so the
+   * finding has the severity `warning` or `info`.
    *
    * @default false
    */
   readonly closedWorld?: boolean;
   /**
-   * Ids of rules to turn off. You cannot turn off what the API server rejects: the finding stays, and the attempt is reported too.
+   * IDs of the rules to disable.
+   *
+   * You cannot disable a finding about something that the API server rejects. That finding remains, and the attempt to
+   * disable it is reported too.
    *
    * @default - none
    */
@@ -67,9 +73,10 @@ export class ManifestChecker {
   }
 
   /**
-   * Checks a YAML text, which may contain several documents. It is read in the same way as by kubectl.
+   * Checks a YAML string, which can contain several documents. The YAML is parsed as kubectl parses it.
    *
-   * Invalid YAML is reported as a finding (`yaml-syntax`, `yaml-template`) and not as an exception. Every finding has a line and a column.
+   * Invalid YAML is reported as a finding (`yaml-syntax`, `yaml-template`), not as an exception. Every finding has a
+   * line and a column.
    *
    * @param text the manifests
    * @param file file name for the findings, `-` by default
@@ -83,7 +90,7 @@ export class ManifestChecker {
     }
     if (file !== undefined && file !== null && typeof file !== 'string') {
       throw new Error(
-        `checkYaml() was given ${describeArgument(file)} as the name of the text, which is not a string; leave it out, or write a path`,
+        `checkYaml() was given ${describeArgument(file)} as the file name, which is not a string; leave it out, or pass a path`,
       );
     }
     return this._checkFiles([[file ?? '-', text]]);

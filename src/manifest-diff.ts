@@ -5,10 +5,11 @@ import { manifestParts } from './private/inputs/manifest-parts';
 import { changes } from './private/on-demand';
 import { describeArgument } from './private/validation/describe-argument';
 
-/** Settings of a `ManifestDiff`. */
+/** Properties for `ManifestDiff`. */
 export interface ManifestDiffProps {
   /**
-   * Kubernetes version of your cluster, from `1.27` on. It determines what the API server rejects, and which pods restart together.
+   * Kubernetes version of your cluster, `1.27` or later. It determines what the API server rejects, and which pods
+   * restart together.
    *
    * @default - the newest supported version
    */
@@ -22,8 +23,10 @@ export interface ManifestDiffProps {
 }
 
 /**
- * Shows what an update does to running StatefulSets: which pods restart, what the API server rejects, and what puts data or a majority at risk. The
- * command line has the same as `cdk8s-stateful diff`.
+ * Shows what an update does to running StatefulSets.
+ *
+ * It reports which pods restart, what the API server rejects, and what puts data or a quorum at risk. The
+ * `cdk8s-stateful diff` command does the same on the command line.
  *
  * @example
  *
@@ -43,7 +46,7 @@ export class ManifestDiff {
     const minor = parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && kubernetesVersion !== null && minor === undefined) {
       throw new Error(
-        `kubernetesVersion ${describeArgument(kubernetesVersion)} is not a version of Kubernetes from 1.27 on; write for example '1.31'`,
+        `kubernetesVersion ${describeArgument(kubernetesVersion)} is not a Kubernetes version of 1.27 or later; write for example '1.31'`,
       );
     }
     if (appliedBy !== undefined && appliedBy !== null && !isAppliedBy(appliedBy)) {
@@ -54,7 +57,7 @@ export class ManifestDiff {
   }
 
   /**
-   * Compares two YAML texts. The old one can be the output of `kubectl get -o yaml`.
+   * Compares two YAML strings. The old one can be the output of `kubectl get -o yaml`.
    *
    * @param before the running manifests
    * @param after the new manifests
@@ -121,7 +124,7 @@ function rendering(which: string, manifests: any) {
   for (const app of apps) objects.push(...ofApp(app));
   if (problems.length > 0) {
     throw new Error(
-      `the ${which} manifests: ${describeArgument(manifests)} holds none; give a Chart, an App, a YAML text or objects`,
+      `the ${which} manifests: ${describeArgument(manifests)} contains no manifests; pass a Chart, an App, a YAML string or objects`,
     );
   }
   const { Texts, problemsOf } = changes();
@@ -130,7 +133,7 @@ function rendering(which: string, manifests: any) {
   all.settle(objects.length > 0);
   const { unusable } = problemsOf(which, all, 'diff');
   if (all.unusable || all.loaded.length + objects.length === 0) {
-    throw new Error(unusable.join('\n') || `the ${which} manifests hold no object`);
+    throw new Error(unusable.join('\n') || `the ${which} manifests contain no objects`);
   }
   return { loaded: all.loaded, bare: objects };
 }

@@ -6,7 +6,8 @@ import { Finding } from './rules/finding';
 import { append } from './rules/values/collections';
 
 /**
- * A validation plugin for cdk8s-cli. With it, `cdk8s synth` checks all manifests of your app, whatever constructs made them.
+ * A validation plugin for cdk8s-cli that makes `cdk8s synth` check all manifests of your app, whichever constructs
+ * created them.
  *
  * Add it to `cdk8s.yaml`:
  *
@@ -19,7 +20,8 @@ import { append } from './rules/values/collections';
  *       kubernetesVersion: '1.31'
  * ```
  *
- * Errors fail the synth, and warnings appear in the report. Infos are left out. All manifests of the app are checked together.
+ * Errors fail the synth, and warnings appear in the report. Findings with the severity `info` are omitted. All
+ * manifests of the app are checked together.
  *
  * @see https://cdk8s.io/docs/latest/cli/synth/#validations
  */
@@ -43,7 +45,7 @@ export class ManifestValidation {
   }
 
   /**
-   * Called by cdk8s-cli. You need not call it.
+   * Called by cdk8s-cli. You do not need to call it.
    *
    * @param context the ValidationContext of cdk8s-cli, with the paths of the manifests and the report
    */

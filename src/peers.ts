@@ -12,12 +12,12 @@ interface Choice {
 
 /** The members that a peer list contains. */
 export class PeerSelection {
-  /** All members: `replicas`, or the minimum if an autoscaler chooses. */
+  /** All members. If the workload is autoscaled, this is the minimum number of replicas. */
   public static all(): PeerSelection {
     return new PeerSelection({ pick: (all) => all });
   }
 
-  /** The members of the first start. The list stays the same when the set grows. */
+  /** The members that existed when the cluster was first started. The list stays the same when you scale up. */
   public static bootstrap(): PeerSelection {
     return new PeerSelection({ pick: (_, bootstrap) => bootstrap, bootstrap: true });
   }
@@ -25,7 +25,8 @@ export class PeerSelection {
   /**
    * The first members, by ordinal.
    *
-   * @param count how many, one by default. If the set has fewer, it takes all. Range: whole numbers from 1 on
+   * @param count number of members, an integer of at least 1; 1 by default. If the StatefulSet has fewer pods, all of
+   * them are listed
    */
   public static first(count: number = 1): PeerSelection {
     return new PeerSelection({
@@ -33,43 +34,44 @@ export class PeerSelection {
       problem:
         Number.isInteger(count) && count >= 1
           ? undefined
-          : `PeerSelection.first(${count}) is not a number of members, from 1 on`,
+          : `PeerSelection.first(${count}) needs an integer of at least 1`,
     });
   }
 
   /**
    * All members except one.
    *
-   * @param ordinal number of the pod that is left out
+   * @param ordinal ordinal of the pod to leave out
    */
   public static others(ordinal: number): PeerSelection {
     return new PeerSelection({
       pick: (all) => all.filter((o) => o !== ordinal),
       named: [ordinal],
-      otherwise: 'so nobody would be left out',
+      otherwise: 'so no member would be left out',
     });
   }
 
   /**
    * Only the members that you name. They are listed in ascending order.
    *
-   * @param ordinals numbers of the pods, at least one
+   * @param ordinals ordinals of the pods; at least one is required
    */
   public static only(...ordinals: number[]): PeerSelection {
     return new PeerSelection({
       pick: () => [...new Set(ordinals)].sort((a, b) => a - b),
       named: ordinals,
-      problem: ordinals.length > 0 ? undefined : 'PeerSelection.only() names no ordinal',
+      problem: ordinals.length > 0 ? undefined : 'PeerSelection.only() was called without ordinals',
     });
   }
 
   private constructor(/** @internal */ public readonly _choice: Choice) {}
 }
 
-/** Options of a peer list. */
+/** Options for a peer list. */
 export interface PeersOptions {
   /**
-   * Text between two members, for example `,` for etcd and Kafka, a space for Redis Cluster, or a line feed for zoo.cfg.
+   * The string between two members, for example `,` for etcd and Kafka, a space for Redis Cluster, or a newline for
+   * zoo.cfg.
    *
    * @default ','
    */
@@ -78,7 +80,7 @@ export interface PeersOptions {
   /**
    * Which members the list contains.
    *
-   * @default - the members of the first start if they bootstrap together, otherwise all
+   * @default - the initial members if `bootstrapTogether` is set, otherwise all members
    */
   readonly members?: PeerSelection;
 }

@@ -1,20 +1,23 @@
 /**
  * The defaults that the library adds to the pod template.
  *
- * They meet the Pod Security level *restricted*, let the process write to its volume, and tell each pod its name. There are no default resource limits and
- * probes, no pull policy and no read-only root file system. A short startup probe, for example, kills a database during crash recovery.
+ * The defaults meet the *restricted* Pod Security Standard, let the process write to its volume, and give each pod its
+ * name. They include no resource limits, probes, image pull policy or read-only root filesystem, because these can harm
+ * a database. For example, a short startup probe kills a database during crash recovery.
  */
 export class PodDefaults {
   /**
-   * Adds settings for servers that keep data. You can override each with the prop of the same name.
+   * Adds settings that suit servers that store data. You can override each with the prop of the same name.
    *
-   * - `securityContext`: `runAsNonRoot`; user, group and `fsGroup` from `runAs` (without it fsGroup 1000, if there is
-   *   a claim); `fsGroupChangePolicy: OnRootMismatch`, `seccompProfile: RuntimeDefault`;
-   * - `allowPrivilegeEscalation: false` and `capabilities: drop: [ALL]` on every container, except for those that you create yourself and attach;
-   * - `automountServiceAccountToken: false` and `enableServiceLinks: false`;
-   * - the environment variables `POD_NAME` and, from Kubernetes 1.28 on, `POD_ORDINAL`;
-   * - the labels `app.kubernetes.io/name` and `app.kubernetes.io/instance`;
-   * - pods are spread over hosts and zones where possible.
+   * - `securityContext`: `runAsNonRoot`, `fsGroupChangePolicy: OnRootMismatch` and `seccompProfile: RuntimeDefault`.
+   *   The user, group and `fsGroup` come from `runAs`. Without `runAs`, `fsGroup` is 1000 if there is a volume claim
+   *   template.
+   * - `allowPrivilegeEscalation: false` and `capabilities: drop: [ALL]` on every container, except containers that you
+   *   create yourself and attach.
+   * - `automountServiceAccountToken: false` and `enableServiceLinks: false`.
+   * - The environment variables `POD_NAME` and, in Kubernetes 1.28 and later, `POD_ORDINAL`.
+   * - The labels `app.kubernetes.io/name` and `app.kubernetes.io/instance`.
+   * - Topology spread constraints that spread the pods across nodes and zones where possible.
    */
   public static recommended(): PodDefaults {
     return new PodDefaults(true);

@@ -15,7 +15,7 @@ import { acknowledged } from './rules/engine';
 import { Finding } from './rules/finding';
 import { Target } from './rules/rule';
 
-/** Settings of a `PodDisruptionBudget`. */
+/** Properties for `PodDisruptionBudget`. */
 export interface PodDisruptionBudgetProps {
   /**
    * Name, namespace, labels and annotations of the object.
@@ -27,11 +27,15 @@ export interface PodDisruptionBudgetProps {
   /** Labels of the pods (`spec.selector.matchLabels`). Give at least one, and select the pods of one workload only. */
   readonly selector: { [key: string]: string };
 
-  /** Number of pods, or the minimum if an autoscaler chooses. Range: whole numbers from 1 on. With a single pod, also set `disruption`. */
+  /**
+   * Number of pods, or the minimum number if the workload is autoscaled.
+   *
+   * Must be an integer of at least 1. For a single pod, also set `disruption`.
+   */
   readonly replicas: number;
 
   /**
-   * How many pods may be missing at the same time while nodes are drained.
+   * How many pods can be unavailable at the same time during node drains.
    *
    * @default Disruption.oneAtATime()
    */
@@ -45,16 +49,18 @@ export interface PodDisruptionBudgetProps {
   readonly members?: Members;
 
   /**
-   * Whether a drain may evict a pod that is not ready (`unhealthyPodEvictionPolicy`).
+   * Whether a node drain can evict a pod that is not ready (`unhealthyPodEvictionPolicy`).
    *
-   * @default - `IfHealthyBudget` if members decide by majority or follow a primary, otherwise `AlwaysAllow`, so that a pod that never becomes ready does
-   * not block every drain
+   * @default - `IfHealthyBudget` for a quorum or a primary with replicas. Otherwise `AlwaysAllow`, so that a pod that
+   * never becomes ready does not block every drain
    */
   readonly unhealthyPodEviction?: UnhealthyPodEviction;
 
   /**
-   * Findings that you accept: the id of each rule with your reason, for example `{ 'pdb-quorum': 'a test cluster' }`. They become an annotation
-   * of the budget. You cannot accept what the API server rejects.
+   * Findings that you accept, as a map from rule ID to your reason, for example `{ 'pdb-quorum': 'a test cluster' }`.
+   *
+   * They are recorded in an annotation on the PodDisruptionBudget. You cannot accept a finding about something that the
+   * API server rejects.
    *
    * @default - none
    */
@@ -67,7 +73,8 @@ const DNS_PART = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 /**
  * A PodDisruptionBudget for a workload that you declare elsewhere. A `StatefulWorkload` already creates its own.
  *
- * It contains whole numbers, computed from the number of pods and the needs of your application.
+ * The PodDisruptionBudget contains integers that are computed from the number of pods and the needs of your
+ * application.
  *
  * @see https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
  */
@@ -79,7 +86,7 @@ export class PodDisruptionBudget extends PlainObject {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct in its scope, and of the object unless `metadata` has another one
-   * @param props pods and budget
+   * @param props the pods to protect, and how many of them can be unavailable
    */
   public constructor(scope: Construct, id: string, props: PodDisruptionBudgetProps) {
     super(scope, id, 'policy/v1', 'PodDisruptionBudget', { name: id, ...props.metadata }, () =>
@@ -115,15 +122,16 @@ export class PodDisruptionBudget extends PlainObject {
     if (this.name.length > MAX_NAME || !this.name.split('.').every((part) => DNS_PART.test(part))) {
       problems.push({
         field: 'metadata.name',
-        message: `${JSON.stringify(this.name)} is not a DNS name of at most ${MAX_NAME} characters: the API server refuses the budget`,
-        fix: 'use lower-case letters, digits, inner hyphens and dots, in metadata.name or the construct id',
+        message: `${JSON.stringify(this.name)} is not a DNS name of at most ${MAX_NAME} characters: the API server rejects the PodDisruptionBudget`,
+        fix: 'use lowercase letters, digits, hyphens and dots in metadata.name or the construct id, and start and end with a letter or digit',
       });
     }
     if (Object.keys(this.input.selector).length === 0) {
       problems.push({
         ruleId: 'pdb-selector-empty',
         field: 'selector',
-        message: 'the selector is empty: it selects every pod of the namespace, and their drains wait for each other',
+        message:
+          'the selector is empty: it selects every pod in the namespace, so evictions of unrelated pods wait for each other',
         fix: 'write the labels of one workload',
       });
     }
@@ -131,7 +139,7 @@ export class PodDisruptionBudget extends PlainObject {
       problems.push({
         ruleId: 'pdb-some-field',
         field: 'disruption',
-        message: 'Disruption.none() is not a budget: one without a number blocks every eviction',
+        message: 'Disruption.none() gives no limit, and a PodDisruptionBudget without a limit blocks every eviction',
         fix: 'leave the PodDisruptionBudget out, or choose another Disruption',
       });
     }
@@ -146,8 +154,8 @@ export class PodDisruptionBudget extends PlainObject {
       return [
         {
           field: 'replicas',
-          message: `replicas is ${replicas}: nothing can be derived from it`,
-          fix: 'write how many pods there are, a positive whole number',
+          message: `replicas is ${replicas}, so the PodDisruptionBudget cannot be computed`,
+          fix: 'write the number of pods as a positive integer',
         },
       ];
     }
@@ -157,8 +165,8 @@ export class PodDisruptionBudget extends PlainObject {
           ruleId: 'pdb-never-evictable',
           acknowledgeable: true,
           field: 'disruption',
-          message: `${stay} of ${replicas} pods must stay: no node with one of them ever drains`,
-          fix: 'let one go, or use Disruption.blockDrains() with a reason',
+          message: `${stay} of ${replicas} pods must stay available: a node that runs one of them can never be drained`,
+          fix: 'allow one pod to be evicted, or use Disruption.blockDrains() with a reason',
         },
       ];
     }
@@ -168,7 +176,7 @@ export class PodDisruptionBudget extends PlainObject {
           ruleId: 'pdb-quorum',
           acknowledgeable: true,
           field: 'disruption',
-          message: `only ${stay} of ${replicas} members must stay, and a majority is ${majority(replicas)}: a drain takes the quorum`,
+          message: `only ${stay} of ${replicas} members must stay available, but a majority is ${majority(replicas)}: a drain can break the quorum`,
           fix: 'use Disruption.oneAtATime() with three members or more, or use Disruption.allowOutage() with a reason',
         },
       ];

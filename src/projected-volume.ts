@@ -2,7 +2,7 @@ import type { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import type { Construct } from 'constructs';
 
-/** A key of a Secret or ConfigMap, and the file that it becomes. */
+/** Maps a key of a Secret or ConfigMap to a file. */
 export interface ProjectedKey {
   /** The key. */
   readonly key: string;
@@ -25,7 +25,7 @@ export interface ProjectedKeysOptions {
    */
   readonly items?: ProjectedKey[];
   /**
-   * Whether the pod starts although the object or one of the keys is missing.
+   * Whether the pod starts even if the object or one of its keys is missing.
    *
    * @default false
    */
@@ -37,7 +37,7 @@ export interface ProjectedTokenOptions {
   /** Path of the file, relative to the volume. */
   readonly path: string;
   /**
-   * Who the token is meant for, for example `vault`.
+   * The intended audience of the token, for example `vault`.
    *
    * @default - the API server
    */
@@ -50,7 +50,7 @@ export interface ProjectedTokenOptions {
   readonly expiration?: Duration;
 }
 
-/** A field of the pod, and the file that it becomes. */
+/** Maps a field of the pod to a file. */
 export interface ProjectedField {
   /** The field, for example `metadata.labels`. */
   readonly fieldPath: string;
@@ -64,7 +64,7 @@ export interface ProjectedField {
   readonly mode?: number;
 }
 
-/** Where some files of a projected volume come from. */
+/** A source of files for a projected volume. */
 export class ProjectedSource {
   /**
    * The keys of a Secret.
@@ -89,7 +89,7 @@ export class ProjectedSource {
   /**
    * A token of the pod's service account.
    *
-   * @param options the file, and who the token is for
+   * @param options the file, audience and expiration of the token
    */
   public static fromServiceAccountToken(options: ProjectedTokenOptions): ProjectedSource {
     const { path, audience, expiration } = options;
@@ -114,7 +114,7 @@ export class ProjectedSource {
   }
 }
 
-/** Options of a projected volume. */
+/** Options for a projected volume. */
 export interface ProjectedVolumeOptions {
   /** Where the files come from. No two files may have the same path. */
   readonly sources: ProjectedSource[];

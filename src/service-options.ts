@@ -28,25 +28,25 @@ export enum ExternalTrafficPolicy {
 
 /** A port of a Service (`spec.ports`). */
 export interface ServicePortOptions {
-  /** Number on which the Service is reached. Range: from 1 to 65535. */
+  /** The port number that the Service exposes, from 1 to 65535. */
   readonly port: number;
 
   /**
-   * Name of the port. It is required if the Service has several.
+   * Name of the port. It is required if the Service has more than one port.
    *
    * @default - none
    */
   readonly name?: string;
 
   /**
-   * Number of the port of the pods. Range: from 1 to 65535.
+   * The port number on the pods, from 1 to 65535.
    *
    * @default - the same as `port`
    */
   readonly targetPort?: number;
 
   /**
-   * Name of a container port, in place of `targetPort`.
+   * Name of a container port, as an alternative to `targetPort`.
    *
    * @default - the port is addressed by its number
    */
@@ -67,17 +67,23 @@ export interface ServicePortOptions {
   readonly appProtocol?: string;
 
   /**
-   * Port on every node, for the types NodePort and LoadBalancer. Range: that of the cluster, usually from 30000 to 32767.
+   * The port on each node, for Services of type NodePort and LoadBalancer.
+   *
+   * It must be in the cluster's node port range, which is usually 30000 to 32767.
    *
    * @default - the cluster chooses one
    */
   readonly nodePort?: number;
 }
 
-/** Options for a Service whose labels, selector or ports differ from those of its set, as they often do in an adopted one. */
+/**
+ * Options for a Service whose labels, selector or ports differ from those of its StatefulSet.
+ *
+ * This is common when you adopt an existing StatefulSet.
+ */
 export interface CustomServiceOptions {
   /**
-   * Labels of the Service, in addition to those that all objects of the set have.
+   * Labels of the Service, in addition to the labels that all objects of the workload share.
    *
    * @default - none
    */
@@ -86,30 +92,36 @@ export interface CustomServiceOptions {
   /**
    * Labels of the pods behind the Service (`spec.selector`).
    *
-   * @default - the selector of the set
+   * @default - the selector of the StatefulSet
    */
   readonly selector?: { [key: string]: string };
 
   /**
-   * All ports of the Service, written out. No container has to declare them. Cannot be combined with `ports` or `appProtocols`.
+   * An explicit list of all ports of the Service.
+   *
+   * The containers do not have to declare these ports. Cannot be combined with `ports` or `appProtocols`.
    *
    * @default - the ports of the containers
    */
   readonly servicePorts?: ServicePortOptions[];
 }
 
-/** Options of the headless Service, which gives each pod its DNS name. */
+/** Options for the headless Service, which gives each pod its DNS name. */
 export interface HeadlessServiceOptions extends CustomServiceOptions {
   /**
-   * Name of the Service. It is part of every pod's DNS name, and you cannot change it once applied (`spec.serviceName` of the StatefulSet).
+   * Name of the Service (`spec.serviceName` of the StatefulSet).
+   *
+   * It is part of every pod's DNS name, and you cannot change it after it is applied.
    *
    * @default - the name of the StatefulSet
    */
   readonly name?: string;
 
   /**
-   * Whether the workload creates the Service. Set it to false if the Service is declared elsewhere, for example by another set that shares it.
-   * `name` is then the only other option.
+   * Whether the workload creates the Service.
+   *
+   * Set it to false if the Service is declared elsewhere, for example by another StatefulSet that shares it. In that
+   * case, `name` is the only other option that you can set.
    *
    * @default true
    */
@@ -118,7 +130,7 @@ export interface HeadlessServiceOptions extends CustomServiceOptions {
   /**
    * Whether DNS also contains pods that are not ready.
    *
-   * @default - true if the members bootstrap together or follow a primary, otherwise false
+   * @default - true with `bootstrapTogether` or `Members.primary()`, otherwise false
    */
   readonly publishNotReadyAddresses?: boolean;
 
@@ -151,7 +163,7 @@ export interface HeadlessServiceOptions extends CustomServiceOptions {
   readonly annotations?: { [key: string]: string };
 }
 
-/** Options of the Services that `StatefulWorkload.addPeerServices` creates, one for each pod. */
+/** Options for the Services that `StatefulWorkload.addPeerServices` creates, one for each pod. */
 export interface PeerServicesOptions {
   /**
    * Application protocol of each port (`appProtocol`), by port name, for example `{ peer: 'tcp' }`.
@@ -185,16 +197,21 @@ export interface PeerServicesOptions {
 /** An address outside the cluster for each pod. */
 export interface ExternalAddressOptions {
   /**
-   * DNS name of each pod, as a template with the placeholders of `peers()`, for example `kafka-{ordinal}.example.com`. It becomes the annotation of
-   * ExternalDNS on each Service; without ExternalDNS, create the records yourself.
+   * The DNS name of each pod, as a template with the placeholders of `peers()`, for example
+   * `kafka-{ordinal}.example.com`.
+   *
+   * The name is set in the ExternalDNS annotation on each Service. If you do not use ExternalDNS, create the DNS
+   * records yourself.
    */
   readonly host: string;
 
   /**
-   * Use node ports instead of load balancers: each pod gets the port with this number plus its ordinal. The hosts must then lead to nodes, and may be
-   * the same for all pods. Range: that of the cluster, usually from 30000 to 32767.
+   * Uses node ports instead of load balancers: each pod's node port is this number plus its ordinal.
    *
-   * @default - a load balancer for each pod, with the number of the container's port
+   * The host names must then resolve to nodes, and can be the same for all pods. The ports must be in the cluster's
+   * node port range, which is usually 30000 to 32767.
+   *
+   * @default - a load balancer for each pod, with the same port number as the container
    */
   readonly nodePortBase?: number;
 
@@ -222,23 +239,23 @@ export interface ExternalAddressOptions {
   /**
    * Annotations of each Service, for example settings for the load balancer of your cloud. Placeholders such as `{ordinal}` in the values are filled in.
    *
-   * @default - only that of ExternalDNS
+   * @default - only the ExternalDNS annotation
    */
   readonly annotations?: { [key: string]: string };
 }
 
-/** Options of the Services that `StatefulWorkload.addExternalServices` creates, one for each pod. */
+/** Options for the Services that `StatefulWorkload.addExternalServices` creates, one for each pod. */
 export interface ExternalServicesOptions extends ExternalAddressOptions {
-  /** Name of the container port that is opened. */
+  /** Name of the container port to expose. */
   readonly port: string;
 }
 
-/** Options of a Service for clients, which has one address for all ready pods. */
+/** Options for a Service for clients, which has one address for all ready pods. */
 export interface ClientServiceOptions extends CustomServiceOptions {
   /**
    * Name of the Service.
    *
-   * @default - `<set>-client`
+   * @default - `<statefulset>-client`
    */
   readonly name?: string;
 
@@ -328,10 +345,11 @@ export interface ClientServiceOptions extends CustomServiceOptions {
 }
 
 /**
- * Options of a NetworkPolicy that only lets the members themselves and your clients connect to the pods.
+ * Options for a NetworkPolicy that allows only the members and your clients to connect to the pods.
  *
- * It selects members by label, so it also works with peer Services: kube-proxy replaces the address of the Service by that of the pod before the policy
- * applies. The tests of Kubernetes itself do the same.
+ * The policy selects members by label. It also works with peer Services, because kube-proxy translates the Service
+ * address to the pod address before the policy applies. The NetworkPolicy tests of Kubernetes rely on the same
+ * behavior.
  *
  * @see kubernetes v1.28.15 test/e2e/network/netpol/probe.go L136 (addrTo: ServiceIP)
  */
@@ -346,7 +364,7 @@ export interface PeerNetworkPolicyOptions {
   /**
    * Pods, namespaces or address ranges that may connect to the pods, in addition to the members themselves.
    *
-   * @default - nobody else
+   * @default - none
    */
   readonly clients?: kplus.INetworkPolicyPeer[];
 
@@ -365,9 +383,10 @@ export interface PeerNetworkPolicyOptions {
   readonly restrictEgress?: boolean;
 
   /**
-   * With `restrictEgress`: whom the members may connect to, in addition to each other and DNS.
+   * The destinations that the members can connect to, in addition to each other and DNS. Applies only with
+   * `restrictEgress`.
    *
-   * @default - nobody else
+   * @default - none
    */
   readonly upstreams?: kplus.INetworkPolicyPeer[];
 }

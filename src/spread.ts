@@ -1,63 +1,64 @@
 import { SpreadConstraint } from './manifests/spread';
 
-/** What the scheduler does with a pod that cannot be placed as you want. */
+/** What the scheduler does with a pod that cannot satisfy a topology spread constraint. */
 export enum WhenUnsatisfiable {
-  /** Run the pod anyway, on the node that fits best. */
+  /** Schedules the pod anyway, on the node that fits best. */
   SCHEDULE_ANYWAY = 'ScheduleAnyway',
-  /** Leave the pod Pending. With OrderedReady all later pods wait as well. */
+  /** Leaves the pod Pending. With `OrderedReady`, all later pods wait as well. */
   DO_NOT_SCHEDULE = 'DoNotSchedule',
 }
 
-/** A rule for spreading the pods, for example over zones (`topologySpreadConstraints`). */
+/** A constraint that spreads the pods, for example across zones (`topologySpreadConstraints`). */
 export interface TopologySpread {
-  /** Node label that defines the groups of nodes to spread over, for example `topology.kubernetes.io/zone`. */
+  /** The node label that defines the topology domains, for example `topology.kubernetes.io/zone`. */
   readonly topologyKey: string;
   /**
-   * How many more pods one group of nodes may have than another. Range: from 1 on.
+   * The maximum difference in the number of pods between two topology domains. Must be at least 1.
    *
    * @default 1
    */
   readonly maxSkew?: number;
   /**
-   * What happens to a pod that cannot be placed as you want.
+   * What happens to a pod that cannot satisfy the constraint.
    *
    * @default WhenUnsatisfiable.SCHEDULE_ANYWAY
    */
   readonly whenUnsatisfiable?: WhenUnsatisfiable;
   /**
-   * How many groups of nodes must exist. Only with `DO_NOT_SCHEDULE`.
+   * The minimum number of topology domains. Valid only with `DO_NOT_SCHEDULE`.
    *
    * @default - any number
    */
   readonly minDomains?: number;
   /**
-   * Labels of the pods that are counted, for example to spread several sets together.
+   * Labels of the pods to count, for example to spread several StatefulSets together.
    *
-   * @default - the selector of the set
+   * @default - the selector of the StatefulSet
    */
   readonly selector?: { [key: string]: string };
 }
 
 /**
- * How the pods are spread over nodes and zones, so that a failure does not stop all of them.
+ * How the pods are spread across nodes and zones, so that one failure does not stop all of them.
  *
  * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
  */
 export class Spread {
-  /** Node label with the name of the host, to spread over nodes. */
+  /** The node label that contains the host name. Use it to spread pods across nodes. */
   public static readonly HOSTNAME = 'kubernetes.io/hostname';
-  /** Node label with the zone, to spread over zones of a cloud. */
+  /** The node label that contains the zone. Use it to spread pods across zones. */
   public static readonly ZONE = 'topology.kubernetes.io/zone';
 
-  /** Spreads over hosts and zones where possible. A small cluster still runs every pod. */
+  /** Spreads the pods across nodes and zones where possible. All pods are still scheduled in a small cluster. */
   public static soft(): Spread {
     return Spread.of({ topologyKey: Spread.HOSTNAME }, { topologyKey: Spread.ZONE });
   }
 
   /**
-   * Spreads evenly over hosts: no host gets two pods more than another. A pod that would break this stays Pending.
+   * Spreads the pods evenly across nodes, so that no node has two more pods than another.
    *
-   * With as many nodes as replicas, each pod has a host of its own. Pods are also spread over zones where possible.
+   * A pod that would violate this constraint stays Pending. If there are at least as many nodes as replicas, each pod
+   * gets its own node. The pods are also spread across zones where possible.
    */
   public static perHost(): Spread {
     return Spread.of(
@@ -67,9 +68,9 @@ export class Spread {
   }
 
   /**
-   * Spreads the pods by your own rules.
+   * Spreads the pods with your own constraints.
    *
-   * @param constraints all rules
+   * @param constraints all topology spread constraints
    */
   public static of(...constraints: TopologySpread[]): Spread {
     return new Spread(
@@ -83,7 +84,7 @@ export class Spread {
     );
   }
 
-  /** Adds no rule. Use `scheduling` if you want to set affinity yourself. */
+  /** Adds no constraints. To set affinity yourself, use `scheduling`. */
   public static none(): Spread {
     return new Spread([]);
   }

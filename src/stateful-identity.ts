@@ -26,14 +26,14 @@ import { IdentityWatch, Refusal } from './identity/watch';
 import { PeerSelection, PeersOptions } from './peers';
 import { resolvedValue } from './private/synth/tokens';
 
-/** Settings of a `StatefulIdentity`. */
+/** Properties for `StatefulIdentity`. */
 export interface StatefulIdentityProps {
   /** Name of the StatefulSet. */
   readonly setName: string;
   /** Name of the headless Service (`spec.serviceName` of the StatefulSet). */
   readonly serviceName: string;
   /**
-   * Namespace of the set.
+   * Namespace of the StatefulSet.
    *
    * @default 'default'
    */
@@ -45,45 +45,45 @@ export interface StatefulIdentityProps {
    */
   readonly clusterDomain?: string;
   /**
-   * Number of the first pod (`spec.ordinals.start`).
+   * Ordinal of the first pod (`spec.ordinals.start`).
    *
    * @default 0
    */
   readonly start?: number;
-  /** Number of pods, or the minimum if an autoscaler chooses. */
+  /** Number of pods, or the minimum number if the StatefulSet is autoscaled. */
   readonly replicas: number;
   /**
-   * Maximum number of pods, if an autoscaler chooses.
+   * Maximum number of pods, if the StatefulSet is autoscaled.
    *
    * @default - replicas
    */
   readonly maxReplicas?: number;
   /**
-   * Number of members when the system was started for the first time.
+   * Number of members when the cluster was first started.
    *
    * @default - replicas
    */
   readonly bootstrapSize?: number;
   /**
-   * Whether peer lists contain only the members of the first start by default.
+   * Whether peer lists contain only the initial members by default.
    *
    * @default false
    */
   readonly bootstrapTogether?: boolean;
   /**
-   * Names of the claim templates (`volumeClaimTemplates`).
+   * Names of the volume claim templates (`volumeClaimTemplates`).
    *
    * @default - none
    */
   readonly claims?: string[];
   /**
-   * Minor version of Kubernetes, for example 28 for 1.28. From 28 on, pods have a label with their ordinal.
+   * Minor version of Kubernetes, for example 28 for 1.28. In 1.28 and later, each pod has a label with its ordinal.
    *
    * @default 28
    */
   readonly kubernetesMinor?: number;
   /**
-   * Whether each pod also has a Service of its own, `<set>-<ordinal>-peer`.
+   * Whether each pod also has its own Service, named `<statefulset>-<ordinal>-peer`.
    *
    * @default false
    */
@@ -103,20 +103,23 @@ export class PodIdentity {
     return new PodIdentity(identity, ordinal);
   }
 
-  /** Name of the pod: `<set>-<ordinal>`. */
+  /** Name of the pod: `<statefulset>-<ordinal>`. */
   public readonly name: string;
   /** Host name inside the pod. */
   public readonly hostname: string;
   /** Full DNS name of the pod: `<name>.<service>.<namespace>.svc.<cluster domain>`. */
   public readonly fqdn: string;
-  /** Shorter DNS names, shortest first. The first one works in the same namespace, the others in the whole cluster. */
+  /**
+   * Shorter DNS names, shortest first. The first works in the same namespace, and the others work anywhere in the
+   * cluster.
+   */
   public readonly shortNames: string[];
-  /** Names of the pod's volume claims: `<claim>-<set>-<ordinal>`. */
+  /** Names of the pod's PVCs: `<template>-<statefulset>-<ordinal>`. */
   public readonly claims: string[];
 
   private constructor(
     private readonly of: StatefulIdentity,
-    /** Number of the pod in its set. */ public readonly ordinal: number,
+    /** Ordinal of the pod. */ public readonly ordinal: number,
   ) {
     this.name = podName(of.setName, ordinal);
     this.hostname = this.name;
@@ -126,11 +129,12 @@ export class PodIdentity {
   }
 
   /**
-   * Name of the pod's own Service, `<set>-<ordinal>-peer`. Pods in the same namespace can use it as DNS name. In templates write `{peer}`.
+   * Name of the pod's own Service, `<statefulset>-<ordinal>-peer`.
    *
-   * Its address exists before the pod and stays when the pod is replaced.
+   * Pods in the same namespace can use it as a DNS name. In templates, write `{peer}`. The address of the Service
+   * exists before the pod does, and stays the same when the pod is replaced.
    *
-   * @throws if the set has no peer Services; `StatefulWorkload.identity` reports this at synth instead
+   * @throws if the StatefulSet has no peer Services; `StatefulWorkload.identity` reports this during the synth instead
    * @see StatefulWorkload.addPeerServices
    */
   public get peerName(): string {
@@ -139,9 +143,11 @@ export class PodIdentity {
   }
 
   /**
-   * Full DNS name of the pod's own Service, `<set>-<ordinal>-peer.<namespace>.svc.<cluster domain>`. In templates write `{peerFqdn}`.
+   * Full DNS name of the pod's own Service, `<statefulset>-<ordinal>-peer.<namespace>.svc.<cluster domain>`.
    *
-   * @throws if the set has no peer Services; `StatefulWorkload.identity` reports this at synth instead
+   * In templates, write `{peerFqdn}`.
+   *
+   * @throws if the StatefulSet has no peer Services; `StatefulWorkload.identity` reports this during the synth instead
    * @see StatefulWorkload.addPeerServices
    */
   public get peerFqdn(): string {
@@ -149,12 +155,16 @@ export class PodIdentity {
     return peerFqdn(this.of._names, this.name);
   }
 
-  /** A stable id of 22 characters for the pod, for example as Kafka directory id: 128 bits computed from its DNS name, as base64url. */
+  /**
+   * A stable 22-character ID for the pod, for example to use as a Kafka directory ID.
+   *
+   * It consists of 128 bits that are derived from the pod's DNS name and encoded as base64url.
+   */
   public get id(): string {
     return stableId(this.fqdn);
   }
 
-  /** The same stable id as a UUID. */
+  /** The same stable ID, formatted as a UUID. */
   public get uuid(): string {
     return stableUuid(this.fqdn);
   }
@@ -170,10 +180,11 @@ export class PodIdentity {
   }
 
   /**
-   * Fills the names of this pod into a template. For placeholders see `StatefulIdentity.peers`.
+   * Replaces the placeholders in a template with the names of this pod. For the placeholders, see
+   * `StatefulIdentity.peers`.
    *
    * @param template for example `{name}=https://{fqdn}:2380`
-   * @throws if the template has an unknown placeholder; `StatefulWorkload.identity` reports this at synth instead
+   * @throws if the template has an unknown placeholder; `StatefulWorkload.identity` reports this during the synth instead
    */
   public format(template: string): string {
     return this._format(template, 'format');
@@ -185,21 +196,25 @@ export class PodIdentity {
   }
 }
 
-/** All names of a StatefulSet: pods, DNS names, claims and peer lists. You know them before anything runs. */
+/**
+ * The names that belong to a StatefulSet: pod names, DNS names, PVC names and peer lists.
+ *
+ * All of them are known before anything is deployed.
+ */
 export class StatefulIdentity {
   /** Name of the StatefulSet. */
   public readonly setName: string;
   /** Name of the headless Service. */
   public readonly serviceName: string;
-  /** Namespace of the set. */
+  /** Namespace of the StatefulSet. */
   public readonly namespace: string;
   /** DNS domain of the cluster. */
   public readonly clusterDomain: string;
-  /** Names of the claim templates. */
+  /** Names of the volume claim templates. */
   public readonly claims: string[];
-  /** Numbers of the pods in ascending order. If an autoscaler chooses, those that always exist. */
+  /** Ordinals of the pods in ascending order. If the StatefulSet is autoscaled, only the pods that always exist. */
   public readonly ordinals: number[];
-  /** Numbers of the members of the first start, in ascending order. */
+  /** Ordinals of the initial members, in ascending order. */
   public readonly bootstrapOrdinals: number[];
   /** @internal */
   public readonly _names: Names;
@@ -242,7 +257,7 @@ export class StatefulIdentity {
     return serviceFqdn(this._names);
   }
 
-  /** All pods in ascending order, up to the maximum if an autoscaler chooses. */
+  /** All pods in ascending order. If the StatefulSet is autoscaled, all pods up to the maximum number of replicas. */
   public get pods(): PodIdentity[] {
     return this._possible.map((ordinal) => PodIdentity._of(this, ordinal));
   }
@@ -250,8 +265,9 @@ export class StatefulIdentity {
   /**
    * Returns the names of one pod.
    *
-   * @param ordinal number of the pod, from `start` to `start` + `replicas` − 1
-   * @throws if the set has no pod of that ordinal; `StatefulWorkload.identity` reports this at synth instead
+   * @param ordinal ordinal of the pod, from `start` to `start` + `replicas` − 1
+   * @throws if the StatefulSet has no pod with that ordinal; `StatefulWorkload.identity` reports this during the synth
+   * instead
    */
   public pod(ordinal: number): PodIdentity {
     return this._pod(ordinal, `identity.pod(${ordinal})`);
@@ -282,23 +298,23 @@ export class StatefulIdentity {
   }
 
   /**
-   * Returns the list of members in the syntax of your system. The template is the entry for one member.
+   * Returns the list of members in the format that your software expects. The template is the entry for one member.
    *
-   * | placeholder | becomes |
+   * | Placeholder | Value |
    * |---|---|
    * | `{name}` | the name of the pod |
-   * | `{fqdn}`, `{host}` | its full DNS name; `<pod>.<service>` |
-   * | `{ordinal}`, `{ordinal+1}` | its number; the number plus any offset |
+   * | `{fqdn}`, `{host}` | its full DNS name, and the short form `<pod>.<service>` |
+   * | `{ordinal}`, `{ordinal+1}` | its ordinal, optionally with an offset |
    * | `{service}`, `{serviceFqdn}`, `{namespace}` | the headless Service and the namespace |
    * | `{id}`, `{uuid}` | a stable id, computed from the DNS name |
    * | `{peer}`, `{peerFqdn}` | the pod's own Service, see `StatefulWorkload.addPeerServices` |
    *
    * Other braces stay as they are.
    *
-   * | system | template | separator |
+   * | Software | Template | Separator |
    * |---|---|---|
    * | etcd | `{name}=https://{fqdn}:2380` | `,` |
-   * | ZooKeeper | `server.{ordinal+1}={fqdn}:2888:3888;2181` | line feed |
+   * | ZooKeeper | `server.{ordinal+1}={fqdn}:2888:3888;2181` | newline |
    * | Kafka | `{ordinal}@{fqdn}:9093` | `,` |
    * | Elasticsearch | `{name}` and `{fqdn}:9300` | `,` |
    * | MongoDB | `{"_id":{ordinal},"host":"{fqdn}:27017"}` | `,` |
@@ -306,8 +322,8 @@ export class StatefulIdentity {
    *
    * @param template entry for one member
    * @param options separator and selection
-   * @throws if the template is empty or has an unknown placeholder, if the selection is empty or contains an unknown ordinal, or if the set has no
-   * members; `StatefulWorkload.identity` reports this at synth instead
+   * @throws if the template is empty or has an unknown placeholder, if the selection is empty or contains an unknown
+   * ordinal, or if the StatefulSet has no pods; `StatefulWorkload.identity` reports this during the synth instead
    */
   public peers(template: string, options: PeersOptions = {}): string {
     return this.list('peers', template, options).join(options.separator ?? ',');
@@ -334,12 +350,13 @@ export class StatefulIdentity {
   }
 
   /**
-   * Returns a text with the pod's own name, for `command`, `args` and `env`: `{name}` becomes `$(POD_NAME)`, which the kubelet replaces without a shell.
+   * Returns a string that contains the pod's own name, for use in `command`, `args` and `env`.
    *
-   * `{ordinal}` needs Kubernetes 1.28, because older versions have no label with the ordinal. There use `selfShell`.
+   * `{name}` becomes `$(POD_NAME)`, which the kubelet expands without a shell. `{ordinal}` requires Kubernetes 1.28 or
+   * later, because older versions have no pod label with the ordinal. On those versions, use `selfShell`.
    *
    * @param template for example `https://{fqdn}:2380`
-   * @throws if the template contains something that the kubelet cannot fill in; `StatefulWorkload.identity` reports this at synth instead
+   * @throws if the template contains something that the kubelet cannot fill in; `StatefulWorkload.identity` reports this during the synth instead
    */
   public self(template: string): string {
     this._watch?.own();
@@ -347,11 +364,13 @@ export class StatefulIdentity {
   }
 
   /**
-   * Returns a text with the pod's own name for a POSIX shell script: `{name}` becomes `${POD_NAME}`, and `{ordinal+1}` is calculated by the shell. It works
-   * with every version of Kubernetes.
+   * Returns a string that contains the pod's own name, for use in a POSIX shell script.
+   *
+   * `{name}` becomes `${POD_NAME}`, and the shell calculates expressions such as `{ordinal+1}`. This works with every
+   * version of Kubernetes.
    *
    * @param template for example `server-id={ordinal+100}`
-   * @throws if the template contains something that a shell cannot fill in; `StatefulWorkload.identity` reports this at synth instead
+   * @throws if the template contains something that a shell cannot fill in; `StatefulWorkload.identity` reports this during the synth instead
    */
   public selfShell(template: string): string {
     this._watch?.ownInShell();
@@ -359,11 +378,14 @@ export class StatefulIdentity {
   }
 
   /**
-   * Returns all DNS names for a TLS certificate that the members share (subject alternative names): of the headless Service, of each pod, of its own
-   * Service if there are peer Services, and its name outside the cluster if it has one.
+   * Returns the DNS names (subject alternative names) for a TLS certificate that all members share.
    *
-   * It lists every name instead of a wildcard, since some servers (etcd) check a wildcard by a reverse lookup of the peer's address. Peer Services do not
-   * replace the names of the pods, because connections come from the pod's own address.
+   * The list contains the names of the headless Service and of each pod, and the names of any peer Services and
+   * external addresses.
+   *
+   * It lists every name instead of a wildcard, because some servers, such as etcd, verify a wildcard with a reverse
+   * lookup of the peer's address. The pod names are needed even with peer Services, because connections come from the
+   * pod's own address.
    */
   public tlsNames(): string[] {
     this._watch?.derived('the names of a certificate', false);
@@ -388,7 +410,11 @@ export class StatefulIdentity {
     ];
   }
 
-  /** A stable id for the set, for example as Kafka cluster id: 128 bits computed from its name, as base64url. */
+  /**
+   * A stable ID for the StatefulSet, for example to use as a Kafka cluster ID.
+   *
+   * It consists of 128 bits that are derived from the StatefulSet's name and encoded as base64url.
+   */
   public get clusterId(): string {
     return stableId(`${this.setName}.${this.serviceFqdn}`);
   }
@@ -398,11 +424,7 @@ export class StatefulIdentity {
     const template = this.textOf(rawTemplate, field);
     const problems = templateProblems(template, placeholders);
     if (problems.length > 0) {
-      this.template(
-        field,
-        `template ${JSON.stringify(template)}: ${problems.join('; ')}`,
-        'correct the template as the message says',
-      );
+      this.template(field, `template ${JSON.stringify(template)}: ${problems.join('; ')}`, 'correct the template');
     }
     const asked = peerPlaceholder(template);
     if (asked !== undefined) this._asksForPeers(`${asked} in template ${JSON.stringify(template)}`);
@@ -414,7 +436,7 @@ export class StatefulIdentity {
     this._watch?.peer(what);
     if (this._watch || this.peerServices) return;
     throw new Error(
-      `${what}: StatefulSet ${this.setName} has no peer Services, so the name never resolves; say peerServices: true and render them`,
+      `${what}: StatefulSet ${this.setName} has no peer Services, so the name never resolves; set peerServices: true and create the Services`,
     );
   }
 
@@ -431,19 +453,19 @@ export class StatefulIdentity {
     if (template.trim() === '') {
       this.template(
         field,
-        'the template is empty: the list would be separators and nothing else',
-        'write the text for one member, for example {fqdn}',
+        'the template is empty, so the list would contain only separators',
+        'write the entry for one member, for example {fqdn}',
       );
     }
     if (problem) {
-      this.template(field, `${problem}: the list would be empty or lack members`, 'select at least one member');
+      this.template(field, `${problem}: the list would be empty or incomplete`, 'select at least one member');
     }
     if (this.ordinals.length === 0) {
       this.refuse({
         ruleId: 'peer-list-empty',
         field,
-        message: `StatefulSet ${this.setName} has no pods: the list would be empty, and whoever reads it finds no peer`,
-        fix: 'write replicas: 1 or more; to park a set, scale it to 0 in the cluster and leave its declaration',
+        message: `StatefulSet ${this.setName} has no pods, so the peer list would be empty`,
+        fix: 'write replicas: 1 or more; to stop a StatefulSet temporarily, scale it to 0 in the cluster and leave your code as it is',
       });
     } else {
       for (const ordinal of named) this.expect(ordinal, field, otherwise);
@@ -459,8 +481,8 @@ export class StatefulIdentity {
     if (typeof known === 'string') return known;
     this.template(
       field,
-      `the template is ${known === undefined ? 'missing' : 'no text'}: nothing can be put together from it`,
-      'write the text for one member, for example {fqdn}',
+      `the template is ${known === undefined ? 'missing' : 'not a string'}`,
+      'write the entry for one member, for example {fqdn}',
     );
     return '{name}';
   }
@@ -475,7 +497,7 @@ export class StatefulIdentity {
     this.refuse({
       ruleId: 'ordinal-unknown',
       field,
-      message: `StatefulSet ${this.setName} has no pod of ordinal ${ordinal}: it has ${first === undefined ? 'no pods' : `ordinals ${first} to ${last}`}, ${otherwise}`,
+      message: `StatefulSet ${this.setName} has no pod with ordinal ${ordinal}: it has ${first === undefined ? 'no pods' : `ordinals ${first} to ${last}`}, ${otherwise}`,
       fix: first === undefined ? 'write replicas: 1 or more' : `write an ordinal from ${first} to ${last}`,
     });
   }

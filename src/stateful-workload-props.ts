@@ -14,13 +14,13 @@ import { UpdatePolicy } from './update-policy';
 
 /** The smallest and the largest number of replicas that an autoscaler may choose. */
 export interface ReplicaRange {
-  /** Minimum number of pods. Disruption budgets and peer lists are computed for it. Range: whole numbers from 1 on. */
+  /** Minimum number of pods, an integer of at least 1. PodDisruptionBudgets and peer lists are computed from it. */
   readonly min: number;
-  /** Maximum number of pods. You can ask for the names of all of them. Range: whole numbers from min on. */
+  /** Maximum number of pods, an integer of at least `min`. You can get the names of all pods up to this number. */
   readonly max: number;
 }
 
-/** The recommended Kubernetes labels (`app.kubernetes.io/…`) of all objects that belong to the set. */
+/** The recommended Kubernetes labels (`app.kubernetes.io/…`) for all objects of the workload. */
 export interface AppLabels {
   /**
    * Label `app.kubernetes.io/name`. It is part of the selector, so you cannot change it once applied.
@@ -41,7 +41,7 @@ export interface AppLabels {
    */
   readonly component?: string;
   /**
-   * Label `app.kubernetes.io/part-of`: the application that the set belongs to.
+   * Label `app.kubernetes.io/part-of`: the application that the workload belongs to.
    *
    * @default - none
    */
@@ -49,29 +49,32 @@ export interface AppLabels {
 }
 
 /**
- * Settings of a `StatefulWorkload`.
+ * Properties for `StatefulWorkload`.
  *
- * Pod settings such as volumes, service account, DNS and host aliases are those of cdk8s-plus.
+ * Pod properties such as volumes, the ServiceAccount, DNS and host aliases are the same as in cdk8s-plus.
  */
 export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
-   * Number of pods (`spec.replicas`). Range: whole numbers from 0 on. With a single pod, also set `disruption`:
-   * draining its node either causes an outage or never ends.
+   * Number of pods (`spec.replicas`). Must be an integer of at least 0.
+   *
+   * For a single pod, also set `disruption`, because a drain of its node either causes an outage or never finishes.
    *
    * @default 1
    */
   readonly replicas?: number;
 
   /**
-   * Let an autoscaler choose the number of pods. `spec.replicas` is then left out, so add a HorizontalPodAutoscaler: without one the
-   * set runs a single pod.
+   * Lets an autoscaler choose the number of pods.
+   *
+   * `spec.replicas` is then omitted, so you must add a HorizontalPodAutoscaler. Without one, the StatefulSet runs a
+   * single pod.
    *
    * @default - a fixed number
    */
   readonly autoscale?: ReplicaRange;
 
   /**
-   * Number of the first pod (`spec.ordinals.start`). Range: from 0 on.
+   * Ordinal of the first pod (`spec.ordinals.start`). Must be at least 0.
    *
    * @default 0
    */
@@ -80,11 +83,13 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * A well-known server that the pods run, for example `Software.REDIS`.
    *
-   * It sets the container, a volume claim, probes, the user, and what the members need to find each other. Change any of this with `server` or
-   * the other props. What it renders stays the same in later releases.
+   * It sets the container, a volume claim template, probes, the user, and the configuration that the members need to
+   * find each other. You can override these with `server` or the other props. The rendered manifests stay the same in
+   * later releases.
    *
    * @default - none: add containers yourself
-   * @deprecated Use the class of the server, such as `Redis` or `Kafka`. Its page in docs/software has the steps that keep your data.
+   * @deprecated Use the server's class, such as `Redis` or `Kafka`. To migrate without losing data, see
+   * docs/guides/software-prop.md.
    */
   readonly software?: Software;
 
@@ -92,14 +97,15 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * Changes to the server that you chose with `software`, such as another image or more memory.
    *
    * @default - no changes
-   * @deprecated Use the props of the server's class, such as `image`, `resources` and `settings`.
+   * @deprecated Use the props of the server's class, such as `image`, `resources` and `settings`. See
+   * docs/guides/software-prop.md.
    */
   readonly server?: ServerOptions;
 
   /**
    * How the pods work together: as a quorum, as a primary with replicas, or independently.
    *
-   * @default - as `software` needs it, otherwise Members.independent()
+   * @default - the value that `software` needs, otherwise Members.independent()
    */
   readonly members?: Members;
 
@@ -111,8 +117,9 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly app?: AppLabels;
 
   /**
-   * Labels of the StatefulSet, its Services and its budget, in place of the recommended ones. `metadata.labels` then applies to the StatefulSet
-   * alone. Pods and selector are not affected.
+   * Labels for the StatefulSet, its Services and its PodDisruptionBudget, instead of the recommended labels.
+   *
+   * `metadata.labels` then applies only to the StatefulSet. The pods and the selector are not affected.
    *
    * @default - the labels of `app`, `app.kubernetes.io/managed-by: cdk8s` and `metadata.labels`
    */
@@ -126,11 +133,12 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly selector?: { [key: string]: string };
 
   /**
-   * Prevent GitOps tools from deleting the volume claims of the set.
+   * Prevents GitOps tools from deleting the PVCs of the StatefulSet.
    *
-   * Some tools recognize their objects by the label `app.kubernetes.io/instance`, as Argo CD 2.x does by default, and delete the claims once the
-   * StatefulSet is gone. This option selects the pods by `cdk8s-stateful.dev/set` instead. Use it for new sets only, since the selector cannot
-   * be changed once applied. Labels in `selector` are kept.
+   * Some tools track their objects by the label `app.kubernetes.io/instance`, as Argo CD 2.x does by default, and
+   * delete the PVCs when the StatefulSet is gone. This option selects the pods by the label `cdk8s-stateful.dev/set`
+   * instead. Use it only for a new StatefulSet, because the selector is immutable. Labels that you set in `selector`
+   * are kept.
    *
    * @default - true with `software`, otherwise false
    */
@@ -144,8 +152,10 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly podMetadata?: ApiObjectMetadata;
 
   /**
-   * Name in the pod template (`spec.template.metadata.name`). Kubernetes names the pods after the set anyway, but removing the field from an
-   * existing set restarts them.
+   * Name in the pod template (`spec.template.metadata.name`).
+   *
+   * Kubernetes always names the pods after the StatefulSet, but removing this field from an existing StatefulSet
+   * restarts them.
    *
    * @default - none
    */
@@ -154,7 +164,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * Options of the headless Service, which gives each pod its DNS name.
    *
-   * @default - a Service with the name of the set and every container port
+   * @default - a Service that has the name of the StatefulSet and exposes every container port
    */
   readonly headlessService?: HeadlessServiceOptions;
 
@@ -162,7 +172,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * Whether pods start one after another, each once the previous one is ready (`OrderedReady`), or all at once (`Parallel`). You cannot change
    * it once applied.
    *
-   * @default - `Parallel` if the members bootstrap together, otherwise `OrderedReady`
+   * @default - `Parallel` with `bootstrapTogether`, otherwise `OrderedReady`
    */
   readonly podManagementPolicy?: kplus.PodManagementPolicy;
 
@@ -176,70 +186,79 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * How long a pod must be ready before it counts as available (`minReadySeconds`).
    *
-   * Be careful with `Parallel`: from Kubernetes 1.37 on, an update deletes all pods at once that have been ready for a shorter time (rule
-   * `parallel-update-at-once`); before 1.34 such updates ignore the value. A PodDisruptionBudget always ignores it.
+   * Be careful if you use `Parallel`. In Kubernetes 1.37 and later, an update deletes all pods that have been ready for
+   * less than this time at once (see the rule `parallel-update-at-once`). Before 1.34, updates with `Parallel` ignore
+   * this value. A PodDisruptionBudget always ignores it.
    *
    * @default - zero
    */
   readonly minReady?: Duration;
 
   /**
-   * Number of old revisions kept for `kubectl rollout undo`. Range: from 0 on.
+   * Number of old revisions to keep for `kubectl rollout undo`. Must be at least 0.
    *
    * @default - 10, the default of Kubernetes
    */
   readonly revisionHistoryLimit?: number;
 
   /**
-   * Whether Kubernetes deletes the volume claims with the set or its pods (`persistentVolumeClaimRetentionPolicy`).
+   * Whether Kubernetes deletes the PVCs when the StatefulSet is deleted or scaled down
+   * (`persistentVolumeClaimRetentionPolicy`).
    *
-   * @default - never
+   * @default - the PVCs are never deleted
    */
   readonly claimRetention?: ClaimRetentionOptions;
 
   /**
-   * Protect the set from deletion. The API server then refuses to delete the set, its namespace and the claims of its pods, until you run
-   * `kubectl annotate statefulset <name> cdk8s-stateful.dev/allow-deletion=true`.
+   * Protects the StatefulSet from deletion.
    *
-   * Pods can still be deleted and evicted, and so can the claims of pods that you scaled away. Needs Kubernetes 1.30, a namespace in your code, and
-   * permission to create a ValidatingAdmissionPolicy and its binding, which belong to the whole cluster.
+   * The API server rejects requests to delete the StatefulSet, its namespace or the PVCs of its pods, until you run
+   * `kubectl annotate statefulset <name> cdk8s-stateful.dev/allow-deletion=true`. Pods can still be deleted and
+   * evicted, and PVCs that remain after a scale-down can still be deleted.
+   *
+   * Requires Kubernetes 1.30 or later, a namespace that is set in your code, and permission to create a
+   * ValidatingAdmissionPolicy and its binding, which are cluster-scoped.
    *
    * @default false
    */
   readonly deletionProtection?: boolean;
 
   /**
-   * The set of corrections that the pods get. Write the newest one for anything new. Adding or raising it later restarts the pods once.
+   * The set of corrections to apply to the pod template.
    *
-   * @default - none: the pods stay as earlier releases rendered them, and a warning names the faults that they keep
+   * Use the newest set for a new workload. Adding this property or changing it to a newer set restarts the pods once.
+   *
+   * @default - none: the pod template stays as earlier releases rendered it, and a warning lists its known problems
    */
   readonly corrections?: Corrections;
 
   /**
-   * How many pods may be missing at the same time while nodes are drained.
+   * How many pods can be unavailable at the same time during node drains.
    *
-   * @default - Disruption.oneAtATime(); with one replica you have to choose
+   * @default - Disruption.oneAtATime(); with one replica, you must choose a value
    */
   readonly disruption?: Disruption;
 
   /**
    * Name, labels and selector of the PodDisruptionBudget.
    *
-   * @default - those of the set
+   * @default - the name, labels and selector of the StatefulSet
    */
   readonly budget?: BudgetOptions;
 
   /**
-   * Whether a drain may evict a pod that is not ready (`unhealthyPodEvictionPolicy`).
+   * Whether a node drain can evict a pod that is not ready (`unhealthyPodEvictionPolicy`).
    *
-   * @default - `IfHealthyBudget` if members decide by majority or follow a primary, otherwise `AlwaysAllow`
+   * @default - `IfHealthyBudget` for a quorum or a primary with replicas, otherwise `AlwaysAllow`
    */
   readonly unhealthyPodEviction?: UnhealthyPodEviction;
 
   /**
-   * Number of the user that the containers run as. It is also used as their group, and as `fsGroup`, so that they can write to their volumes.
+   * The user ID that the containers run as.
    *
-   * @default - as `software` needs it, otherwise the user of the image, which must be a number other than 0
+   * It is also used as their group ID and as `fsGroup`, so that they can write to their volumes.
+   *
+   * @default - the user that `software` needs, otherwise the image's user, which must be numeric and not 0
    */
   readonly runAs?: number;
 
@@ -258,7 +277,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly seccompProfile?: SeccompProfile;
 
   /**
-   * How the pods are spread over hosts and zones (`topologySpreadConstraints`).
+   * How the pods are spread across nodes and zones (`topologySpreadConstraints`).
    *
    * @default - Spread.soft() for more than one pod; none with PodDefaults.none()
    */
@@ -293,8 +312,10 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly schedulerName?: string;
 
   /**
-   * Add environment variables with the addresses of all Services in the namespace (`enableServiceLinks`). Some images mistake them for settings:
-   * a Service called `kafka` gives `KAFKA_PORT=tcp://…`.
+   * Whether to add environment variables with the addresses of all Services in the namespace (`enableServiceLinks`).
+   *
+   * Some images mistake these variables for settings. For example, a Service named `kafka` produces
+   * `KAFKA_PORT=tcp://…`.
    *
    * @default - false; the default of Kubernetes (true) with PodDefaults.none()
    */
@@ -315,8 +336,10 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly podDefaults?: PodDefaults;
 
   /**
-   * Findings that you accept: the id of each rule with your reason, for example `{ 'pdb-present': 'a cache' }`. They become an annotation of the
-   * StatefulSet. You cannot accept what the API server rejects.
+   * Findings that you accept, as a map from rule ID to your reason, for example `{ 'pdb-present': 'a cache' }`.
+   *
+   * They are recorded in an annotation on the StatefulSet. You cannot accept a finding about something that the API
+   * server rejects.
    *
    * @default - none
    */
@@ -325,10 +348,11 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * Kubernetes version of your cluster, for example `1.33`.
    *
-   * The rules were tested with the API servers of 1.28 to 1.37. For older and newer versions they assume the behaviour of the nearest one.
+   * The rules were tested with the API servers of Kubernetes 1.28 to 1.37. For older and newer versions, they assume
+   * the behavior of the nearest tested version.
    *
-   * @default - the context value ClusterContext.KUBERNETES_VERSION, otherwise all versions that are supported upstream: what only some of
-   * them reject is a warning
+   * @default - the context value ClusterContext.KUBERNETES_VERSION. Without it, all versions that are supported
+   * upstream; anything that only some of them reject is a warning
    */
   readonly kubernetesVersion?: string;
 
@@ -350,7 +374,7 @@ export interface ByOrdinalOptions {
   readonly first?: string[];
 
   /**
-   * Commands of single pods, by ordinal, for example `{ '2': ['server', '--backup'] }`.
+   * Commands for individual pods, by ordinal, for example `{ '2': ['server', '--backup'] }`.
    *
    * @default - none
    */

@@ -49,11 +49,11 @@ import { ByOrdinalOptions, ContainerExtrasOptions, StatefulWorkloadProps } from 
 import { UpdatePolicy } from './update-policy';
 
 /**
- * A StatefulSet with everything that belongs to it: headless Service, volume claims and PodDisruptionBudget, with matching names, labels,
- * selectors and ports.
+ * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,
+ * selectors and ports all match.
  *
- * The objects are named after the construct id (or `metadata.name`), so you can move the construct in your code without changing them. Every
- * synth checks the manifests against the rules, and reports all problems at once.
+ * The objects are named after the construct ID or `metadata.name`, so moving the construct in your code does not rename
+ * them. Every synth checks the manifests against the rules and reports all problems at once.
  *
  * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
  */
@@ -66,7 +66,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public readonly statefulSet: ApiObject;
   /** The PodDisruptionBudget, or undefined with `Disruption.none()`. */
   public readonly budget?: ApiObject;
-  /** Number of pods: `replicas`, or the minimum if an autoscaler chooses. */
+  /** Number of pods: `replicas`, or the minimum number if the workload is autoscaled. */
   public readonly replicas: number;
   /** @internal */
   public readonly _objects: PlainObject[] = [];
@@ -103,7 +103,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct in its scope, and of the objects unless `metadata` has another one
-   * @param props settings of the workload
+   * @param props properties of the workload
    */
   public constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
     props = resolvedProps(withSoftware(props));
@@ -183,11 +183,11 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public get service(): ApiObject {
     if (this.ownService) return this.ownService;
     throw new Error(
-      `${this.node.path} has no Service of its own, since headlessService.create is false; use the object that declares "${this.serviceName}"`,
+      `${this.node.path} has no Service of its own, because headlessService.create is false; use the object that declares "${this.serviceName}"`,
     );
   }
 
-  /** All names of the set: pods, DNS names, claims and peer lists. */
+  /** The names that belong to the StatefulSet: pod names, DNS names, PVC names and peer lists. */
   public get identity(): StatefulIdentity {
     if (this.known) return this.known;
     const { props, _target: target } = this;
@@ -210,12 +210,17 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return (this.known = identity);
   }
 
-  /** Problems that the rules find in the objects as they are now, without those that you acknowledged. */
+  /** The problems that the rules find in the current objects, except the problems that you have acknowledged. */
   public get findings(): Finding[] {
     return [...this.registry.findings(this)];
   }
 
-  /** Labels and annotations of the pods. Unlike cdk8s-plus, this library adds no label `cdk8s.io/metadata.addr` with a hash of the construct path. */
+  /**
+   * Labels and annotations of the pods.
+   *
+   * Unlike cdk8s-plus, this library does not add the label `cdk8s.io/metadata.addr`, which contains a hash of the
+   * construct path.
+   */
   public get podMetadata(): ApiObjectMetadataDefinition {
     if (!this.podMeta) {
       const { podMetadata } = this.props;
@@ -230,9 +235,12 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Adds a container. Its ports are also added to the Services. Fields that you do not set are left out, except for those of `PodDefaults`.
+   * Adds a container, and adds its ports to the Services.
    *
-   * Mistakes that cdk8s-plus rejects, such as two ports with the same name, are reported at synth. The returned container lacks them.
+   * Fields that you do not set are omitted from the manifest, except those that `PodDefaults` adds.
+   *
+   * Mistakes that cdk8s-plus rejects, such as two ports with the same name, are reported during the synth. The invalid
+   * parts are left out of the returned container.
    *
    * @param cont the container, as in cdk8s-plus
    */
@@ -241,8 +249,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (restartPolicy !== undefined) {
       this.declaration.report({
         field: `addContainer(${JSON.stringify(cont.name ?? 'main')}).restartPolicy`,
-        message: `${restartPolicy} on a regular container: only an init container takes it, and the API server refuses the pod`,
-        fix: 'make a sidecar of it with addInitContainer(), or leave restartPolicy out',
+        message: `restartPolicy ${restartPolicy} is allowed only on an init container: the API server rejects the pod`,
+        fix: 'make it a sidecar with addInitContainer(), or leave restartPolicy out',
       });
     }
     return this.declaredPod.container('addContainer', rest, (props) => super.addContainer(props));
@@ -251,8 +259,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /**
    * Adds an init container, or a sidecar with `restartPolicy: ALWAYS`.
    *
-   * Mistakes that cdk8s-plus rejects, such as a probe on an init container that is not a sidecar, are reported at synth. The returned container
-   * lacks them.
+   * Mistakes that cdk8s-plus rejects, such as a probe on an init container that is not a sidecar, are reported during
+   * the synth. The invalid parts are left out of the returned container.
    *
    * @param cont the container, as in cdk8s-plus
    */
@@ -290,10 +298,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Gives each pod its own volume that keeps its data: a PersistentVolumeClaim called `<name>-<set>-<ordinal>`.
+   * Adds a volume claim template, which gives each pod its own PVC named `<name>-<statefulset>-<ordinal>`.
    *
-   * @param name name of the claim template: a DNS label, unique in the set
-   * @param options size, storage class and others
+   * @param name name of the volume claim template: a DNS label that is unique in the StatefulSet
+   * @param options the size, StorageClass and other options
    * @returns the template, which you mount on a container with `mount()`
    */
   public claim(name: string, options: ClaimOptions): ClaimTemplate {
@@ -308,21 +316,25 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Fills the claims of single pods from VolumeSnapshots, each from its own. These claims are rendered before the set, which takes them as they are.
-   * A claim that exists is never filled again.
+   * Restores the PVCs of individual pods, each from its own VolumeSnapshot.
    *
-   * Read docs/guides/snapshots.md first: Flux applies the set before the claims, and `kubectl apply --prune` deletes them once you remove this call.
+   * These PVCs are rendered before the StatefulSet, which then uses them. A PVC that already exists is never restored
+   * again.
    *
-   * @param claim name of a claim template that is declared already; `data` for a server class
-   * @param options the snapshots, and whose they are
-   * @returns the claims, with the construct ids `Claim-<claim>-<ordinal>`
+   * Read docs/guides/snapshots.md first. Flux applies the StatefulSet before the PVCs, and `kubectl apply --prune`
+   * deletes the PVCs when you remove this call.
+   *
+   * @param claim name of a volume claim template that you have already declared; `data` for a server class
+   * @param options the snapshots, and the pods that they belong to
+   * @returns the PVCs, with the construct IDs `Claim-<claim>-<ordinal>`
    */
   public restoreClaims(claim: string, options: RestoreClaimsOptions): ApiObject[] {
     return restoreClaims(this.memberClaims, this.declaredPod.claimTemplates, claim, options);
   }
 
   /**
-   * Returns the list of members in the syntax of your system. For placeholders and examples see `StatefulIdentity.peers`.
+   * Returns the list of members in the format that your software expects. For placeholders and examples, see
+   * `StatefulIdentity.peers`.
    *
    * @param template entry for one member, for example `{name}=https://{fqdn}:2380`
    * @param options separator and selection
@@ -332,8 +344,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Returns a text with the pod's own name, for example its address. Use it in `command`, `args` and `env`, without a shell: the kubelet replaces
-   * `$(POD_NAME)`.
+   * Returns a string that contains the pod's own name, for example its address.
+   *
+   * Use it in `command`, `args` and `env`. No shell is needed, because the kubelet expands `$(POD_NAME)`.
    *
    * @param template for example `https://{fqdn}:2380`
    */
@@ -342,10 +355,12 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Returns a text with the pod's own name for a shell script, where the shell replaces `${POD_NAME}`. Unlike `self()` it can calculate with the
-   * ordinal.
+   * Returns a string that contains the pod's own name, for use in a shell script.
    *
-   * With `corrections`, the shell scripts of the pod template get the same values without braces, so that Flux leaves them alone.
+   * The shell expands `${POD_NAME}`. Unlike `self()`, this method supports arithmetic with the ordinal.
+   *
+   * With `corrections`, shell scripts in the pod template use the same variables without braces, so that Flux does not
+   * substitute them.
    *
    * @param template for example `server-id={ordinal+100}`
    */
@@ -354,19 +369,21 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Returns the full DNS name of a pod. If the set has no pod with this ordinal, the synth fails.
+   * Returns the full DNS name of a pod. If the StatefulSet has no pod with this ordinal, the synth fails.
    *
-   * @param ordinal number of the pod
+   * @param ordinal ordinal of the pod
    */
   public fqdn(ordinal: number): string {
     return this.identity._pod(ordinal, `fqdn(${ordinal})`).fqdn;
   }
 
   /**
-   * Returns the full DNS name of a pod's own Service, whose address exists before the pod and stays when the pod is replaced. Needs
-   * `addPeerServices()`. If the set has no pod with this ordinal, the synth fails.
+   * Returns the full DNS name of a pod's own Service.
    *
-   * @param ordinal number of the pod
+   * The address of that Service exists before the pod does, and stays the same when the pod is replaced. Requires
+   * `addPeerServices()`. If the StatefulSet has no pod with this ordinal, the synth fails.
+   *
+   * @param ordinal ordinal of the pod
    * @see StatefulWorkload.addPeerServices
    */
   public peerFqdn(ordinal: number): string {
@@ -400,12 +417,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Adds a Service for clients and returns it as a cdk8s-plus `Service`, like the method of a cdk8s-plus `Deployment`. Use it for an `Ingress`,
-   * `bind()` or `selectLabel()`.
+   * Adds a Service for clients and returns it as a cdk8s-plus `Service`, like the method of the same name on a
+   * `Deployment`.
    *
-   * Labels, selector and ports follow the set. It is a new Service next to the headless one (`service`).
+   * Use it for an `Ingress`, `bind()` or `selectLabel()`. The labels, selector and ports are taken from the
+   * StatefulSet. This Service is separate from the headless Service (`service`).
    *
-   * @param options ports, type and name (`<set>-client` by default)
+   * @param options the ports, type and name (`<statefulset>-client` by default)
    * @see StatefulWorkload.addClientService
    */
   public exposeViaService(options: kplus.DeploymentExposeViaServiceOptions = {}): kplus.Service {
@@ -424,17 +442,19 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Adds a Service for each pod, `<set>-<ordinal>-peer`, so that members find each other although DNS answers are cached.
+   * Adds a Service for each pod, named `<statefulset>-<ordinal>-peer`, so that DNS caching does not keep members from
+   * finding each other.
    *
-   * The name and address of such a Service exist before the pod and stay when the pod is replaced, so a cached answer is never wrong. Pods that are
-   * not ready are included. Use this if you cannot change the cluster's DNS (see `CoreDnsPatch`).
+   * The name and address of each Service exist before the pod does, and stay the same when the pod is replaced, so a
+   * cached DNS answer is never stale. The Services include pods that are not ready. Use them if you cannot change the
+   * cluster's DNS (see `CoreDnsPatch`).
    *
-   * The Services have no effect until you use their names: `{peer}` or `{peerFqdn}` in `peers()`, `self()` and `selfShell()`, or `peerFqdn(0)`.
-   * `tlsNames()` includes them if you call it afterwards.
+   * The Services have no effect until you use their names: write `{peer}` or `{peerFqdn}` in `peers()`, `self()` and
+   * `selfShell()`, or call `peerFqdn(0)`. `tlsNames()` includes their names if you call it after this method.
    *
-   * Read docs/guides/peer-addresses.md first. Each member costs a Service on every node, connections go through kube-proxy, and members are reached
-   * at an address that is not their own. That matters to systems that announce or check addresses, and to members that connect to themselves
-   * (hairpin traffic).
+   * Read docs/guides/peer-addresses.md first. Each member adds a Service that every node must handle, connections go
+   * through kube-proxy, and members are reached at an address other than their pod IP. This affects software that
+   * announces or verifies addresses, and members that connect to themselves (hairpin traffic).
    *
    * @param options protocols, IP families and annotations
    * @returns the Services, ordered by ordinal, with the construct ids `PeerService-<ordinal>`
@@ -446,10 +466,14 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Adds a Service for each pod, `<set>-<ordinal>-external`, through which clients outside the cluster reach exactly that pod, ready or not.
+   * Adds a Service for each pod, named `<statefulset>-<ordinal>-external`, through which clients outside the cluster
+   * reach that pod.
    *
-   * The template `host` names the Services in DNS, and `tlsNames()` includes its names if you call it afterwards. Pass the same template to `self()`
-   * for the address that a member announces. A network policy of the set leaves the port open, so the server must ask for a password there.
+   * The Service forwards traffic even if the pod is not ready. The `host` template gives the DNS name of each Service,
+   * and `tlsNames()` includes these names if you call it after this method. Pass the same template to `self()` to get
+   * the address that a member should advertise.
+   *
+   * The workload's NetworkPolicy leaves this port open to everyone, so the server must require a password on it.
    *
    * @param options host, port, and load balancers or node ports
    * @returns the Services, ordered by ordinal, with the construct ids `ExternalService-<ordinal>`
@@ -461,23 +485,25 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Adds a NetworkPolicy that only lets the members themselves and the clients that you name connect to the pods. Peer Services keep working.
+   * Adds a NetworkPolicy that allows only the members and the clients that you list to connect to the pods.
    *
-   * Without `clients` nobody else gets in, also not through a Service for clients.
+   * Peer Services keep working. Without `clients`, no other pod can connect, even through a client Service.
    *
-   * @param options who may connect, and to whom the pods may connect
+   * @param options which clients can connect to the pods, and what the pods can connect to
    */
   public addNetworkPolicy(options: PeerNetworkPolicyOptions = {}): ApiObject {
     return this.setServices.addPolicy(options);
   }
 
   /**
-   * Restarts the pods when the data of a ConfigMap or Secret changes, one after another as `updatePolicy` says. Kubernetes alone does not restart them.
+   * Restarts the pods when the data in a ConfigMap or Secret changes, which Kubernetes does not do by itself.
    *
-   * The pods get a hash of the final data as annotation `cdk8s-stateful.dev/config-hash`. Names, labels and the order of keys do not count. Anyone who
-   * can read the pods can test guesses against the hash, so do not use it for Secrets that are easy to guess.
+   * The pods are replaced according to `updatePolicy`. They get a hash of the final data in the annotation
+   * `cdk8s-stateful.dev/config-hash`. Names, labels and the order of keys do not affect the hash. Anyone who can read
+   * the pods can test guesses against the hash, so do not use this method for Secrets that are easy to guess.
    *
-   * @param sources ConfigMaps and Secrets of your app, from cdk8s-plus or as API objects; not those that you import from the cluster by name
+   * @param sources ConfigMaps and Secrets that your app creates, as cdk8s-plus constructs or API objects; objects that
+   * you import by name are not supported
    */
   public restartOnChange(...sources: IConstruct[]): void {
     this.declaration.report(...this.configuration.add(sources));
@@ -494,7 +520,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.declaration.acknowledge(ruleId, reason);
   }
 
-  /** Returns the labels that select the pods of this set, for network policies and scheduling rules of cdk8s-plus. */
+  /**
+   * Returns the labels that select the pods of this StatefulSet, for cdk8s-plus network policies and scheduling rules.
+   */
   public toPodSelectorConfig(): kplus.PodSelectorConfig {
     const { namespace } = this.metadata;
     return {
@@ -503,13 +531,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     };
   }
 
-  /** Called by a cdk8s-plus autoscaler that targets this workload. You need not call it. */
+  /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
   public markHasAutoscaler(): void {
     this.hasAutoscaler = this.scaled = true;
     this.registry.changed();
   }
 
-  /** Returns what a cdk8s-plus autoscaler needs to know. You need not call it. */
+  /** Returns the information that a cdk8s-plus autoscaler needs. You do not need to call it. */
   public toScalingTarget(): kplus.ScalingTarget {
     const { apiVersion, kind, name, containers } = this;
     return { apiVersion, kind, name, containers, replicas: this.props.autoscale ? undefined : this.props.replicas };

@@ -1,12 +1,15 @@
 import { UpdateModel } from './manifests/stateful-set';
 
-/** Options of `UpdatePolicy.rolling`. */
+/** Options for `UpdatePolicy.rolling`. */
 export interface RollingUpdateOptions {
   /**
-   * Update only pods from this ordinal on, to try a change on a few pods first. Lower ones keep the old version, even if they are recreated.
+   * Updates only the pods with this ordinal or higher, so that you can try a change on a few pods first.
    *
-   * It is converted to `partition`, which counts from `ordinals.start`: if the first of three pods has the ordinal 5, `fromOrdinal: 6` is `partition: 1`.
-   * Range: from `ordinalsStart` to the highest ordinal. A higher number updates no pod, and gives a warning.
+   * Pods with lower ordinals keep the old revision, even if they are recreated.
+   *
+   * The value is converted to `partition`, which counts from `ordinals.start`. For example, if the first pod has the
+   * ordinal 5, `fromOrdinal: 6` becomes `partition: 1`. Use a value between `ordinalsStart` and the highest ordinal. A
+   * higher value updates no pods and causes a warning.
    *
    * @default - all pods are updated
    * @see https://github.com/kubernetes/kubernetes/issues/128529
@@ -14,10 +17,10 @@ export interface RollingUpdateOptions {
   readonly fromOrdinal?: number;
 
   /**
-   * How many pods may be missing during the update (`maxUnavailable`).
+   * How many pods can be unavailable during the update (`maxUnavailable`). Must be at least 1.
    *
-   * Works in Kubernetes 1.35.0 to 1.35.3 and from 1.37 on. Other versions silently ignore it, unless the feature gate MaxUnavailableStatefulSet is on.
-   * Range: from 1 on.
+   * This works in Kubernetes 1.35.0 to 1.35.3, and in 1.37 and later. Other versions silently ignore it, unless the
+   * MaxUnavailableStatefulSet feature gate is enabled.
    *
    * @default - one
    */
@@ -29,13 +32,18 @@ export class UpdatePolicy {
   /**
    * Replaces the pods one after another, from the highest ordinal down. Each waits until the previous one is ready.
    *
-   * @param options first pod to update, and how many may be missing
+   * @param options the lowest ordinal to update, and how many pods can be unavailable
    */
   public static rolling(options: RollingUpdateOptions = {}): UpdatePolicy {
     return new UpdatePolicy({ fromOrdinal: options.fromOrdinal, maxUnavailable: options.maxUnavailable });
   }
 
-  /** Replaces a pod only when you delete it. A pod that is lost for another reason also comes back with the new template, so versions can mix. */
+  /**
+   * Replaces a pod only when you delete it.
+   *
+   * A pod that is lost for any other reason is also recreated from the new template, so old and new versions can run
+   * side by side.
+   */
   public static onDelete(): UpdatePolicy {
     return new UpdatePolicy({ onDelete: true });
   }

@@ -156,12 +156,12 @@ describe('claim template', () => {
     };
 
     test.each([
-      ['no size', {}, 'nothing is given: a claim without a size is refused by the API server'],
-      ['no options', undefined, 'nothing is given: a claim without a size is refused by the API server'],
+      ['no size', {}, 'expected a Size, got nothing: the API server rejects a PVC without a size'],
+      ['no options', undefined, 'expected a Size, got nothing: the API server rejects a PVC without a size'],
       [
         'a text for a size',
         { storage: '10Gi' },
-        '"10Gi" is given: a claim without a size is refused by the API server',
+        'expected a Size, got "10Gi": the API server rejects a PVC without a size',
       ],
     ])('fails %s by its field', (_, options, message) => {
       expect(errors(options)).toEqual([
@@ -180,7 +180,7 @@ describe('claim template', () => {
           ruleId: 'declaration',
           path: 'claim("d").storage',
           message:
-            '322122547.2 KiB is not a whole number: the size would be rounded by somebody else, and differ from what was declared',
+            '322122547.2 KiB is not a whole number: the size would be rounded, and would differ from the size that you declared',
           fix: 'write a whole number of a smaller unit, for example Size.mebibytes(314573)',
         },
       ]);
@@ -208,8 +208,10 @@ describe('claim template', () => {
   test('a claim that is given no container names itself, and what to write', () => {
     const claim = workload().workload.claim('data', { storage: Size.gibibytes(1) });
     expect(() => claim.mount(undefined as any, '/data')).toThrow(
-      'claim "data": mount() was given no container; write mount(container, path) with what addContainer() gave back',
+      'claim "data": mount() was called without a container; write mount(container, path) with the container that addContainer() returned',
     );
-    expect(() => claim.attach(undefined as any, '/dev/xvda')).toThrow('claim "data": attach() was given no container');
+    expect(() => claim.attach(undefined as any, '/dev/xvda')).toThrow(
+      'claim "data": attach() was called without a container',
+    );
   });
 });

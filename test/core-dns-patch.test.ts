@@ -179,7 +179,7 @@ describe('a chart that stays empty', () => {
       expect.stringContaining('kube-dns has no Corefile'),
       expect.stringContaining('keeps a negative answer up to 5 s'),
       expect.stringContaining('not measured'),
-      '  remove this CoreDnsPatch; if members must find each other at once, use addPeerServices()',
+      '  remove this CoreDnsPatch; if members must find each other immediately, use addPeerServices()',
       '',
     ]);
     expect(more).toEqual([]);
@@ -189,7 +189,7 @@ describe('a chart that stays empty', () => {
     expect(warnings({ current: CurrentCorefile.fromText(kubeadm(FIXED_CACHE)) })).toEqual([
       "info [dns/coredns] nothing is written, because the cluster's DNS needs no change (kubeadm)\n" +
         '  CoreDNS expires these names soon enough already: nothing to change in its Corefile\n' +
-        '  as it is, a peer that was looked up too early and one that restarted are both found at once\n',
+        '  currently, a peer that was looked up too early and one that restarted are both found at once\n',
     ]);
   });
 
@@ -394,7 +394,7 @@ describe('refusals', () => {
     const path = join(folder, 'wrong.txt');
     writeFileSync(path, 'redis.prod\nredis\n');
     expect(lines({ servicesFiles: [path] })).toEqual([
-      `service-name: ${path} line 2: "redis" names no Service; write <service>.<namespace>`,
+      `service-name: ${path} line 2: "redis" is not a valid Service name; write <service>.<namespace>`,
     ]);
   });
 
@@ -407,7 +407,7 @@ describe('refusals', () => {
       () => patch.apiObject,
       () => patch.writeFiles(join(folder, 'refused')),
     ]) {
-      expect(ask).toThrow("[dns/coredns] the cluster's DNS is not changed:\n  expected-close-brace");
+      expect(ask).toThrow('[dns/coredns] cannot generate the DNS change:\n  expected-close-brace');
     }
     expect(existsSync(join(folder, 'refused'))).toBe(false);
   });
@@ -432,8 +432,8 @@ describe('two patches of one app', () => {
 
   test('fail for one Corefile, and name both', () => {
     expect(refused([{}, {}])).toEqual([
-      'second-patch: dns-0/patch and dns-1/patch: both change the Corefile of ConfigMap kube-system/coredns: the one that is applied last undoes the other, or keeps CoreDNS from starting; ' +
-        'let one patch name all Services; or, if they are for different clusters, give their charts different names of ClusterContext.CLUSTER',
+      'second-patch: dns-0/patch and dns-1/patch: both change the Corefile of ConfigMap kube-system/coredns: the one that is applied last reverts the other, or prevents CoreDNS from starting; ' +
+        'list all Services in one patch; or, if the patches are for different clusters, set ClusterContext.CLUSTER to a different name on each chart',
     ]);
     expect(refused([{}, {}, {}])).toHaveLength(3);
   });
@@ -558,7 +558,7 @@ test('fails to overwrite the file that it was read from', () => {
   const { prod, patch } = declare({ current: CurrentCorefile.fromFile(path) });
   db({}, prod);
   expect(() => patch.writeFiles(folder)).toThrow(
-    `${path} was read, and would be overwritten: the next synth would start from its own result; write to another folder`,
+    `${path} is an input file and would be overwritten, so the next synth would start from its own output; choose another directory`,
   );
   expect([readFileSync(path, 'utf8'), existsSync(join(folder, 'coredns.patch.json'))]).toEqual([before, false]);
 });
@@ -566,5 +566,7 @@ test('fails to overwrite the file that it was read from', () => {
 test('fails to write into the output folder, whose files are applied', () => {
   const { app, prod, patch } = declare();
   db({}, prod);
-  expect(() => patch.writeFiles(join(app.outdir, 'dns'))).toThrow('a patch is none; write to a folder beside it');
+  expect(() => patch.writeFiles(join(app.outdir, 'dns'))).toThrow(
+    'a patch is not a Kubernetes object; choose a directory outside it',
+  );
 });

@@ -84,8 +84,8 @@ describe('growTo of a claim', () => {
   });
 
   test.each<[Partial<ClaimOptions>, string]>([
-    [{ growTo: Size.gibibytes(4) }, '4Gi is less than the 5Gi of storage, and a volume cannot shrink'],
-    [{ growTo: ExactSize.of('5G') }, '5G is less than the 5Gi of storage'],
+    [{ growTo: Size.gibibytes(4) }, '4Gi is less than storage, which is 5Gi, and a volume cannot shrink'],
+    [{ growTo: ExactSize.of('5G') }, '5G is less than storage, which is 5Gi'],
     [{ growTo: Size.gibibytes(NaN) }, 'the size is NaN'],
     [{ growTo: '20Gi' as any }, 'write a Size, for example growTo: Size.gibibytes(10)'],
     [{ ...TWENTY, storageClassName: '' }, 'refuses to resize a PVC that has no StorageClass'],

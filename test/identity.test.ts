@@ -89,7 +89,7 @@ describe('ordinals', () => {
     expect([ordinals(0, 0), ordinals(0, -2), ordinals(0, NaN), ordinals(0, Infinity)]).toEqual([[], [], [], []]));
   test('more pods than a cluster runs are refused before their names fill the memory', () =>
     expect(() => ordinals(0, 1e9)).toThrow(
-      'names of 1000000000 pods were asked for, and a cluster runs at most 150000; write a smaller number of replicas',
+      'the names of 1000000000 pods were requested, but a cluster runs at most 150000 pods; write a smaller number of replicas',
     ));
   test('a partition counts from the start, not from zero', () =>
     expect([partitionOffset(6, 5), partitionOffset(2, 0)]).toEqual([1, 2]));
@@ -216,10 +216,10 @@ describe('template', () => {
 
   test('fails what the kubelet cannot calculate, and what an old cluster cannot know', () => {
     expect(templateProblems('{ordinal+1}', env)).toEqual([
-      '{ordinal+1}: the kubelet cannot calculate: use selfShell(), byOrdinal(), or ordinalsStart',
+      '{ordinal+1}: the kubelet cannot do arithmetic: use selfShell(), byOrdinal(), or ordinalsStart',
     ]);
     expect(templateProblems('{ordinal}', ownByEnv(names, 'POD_NAME', undefined))).toEqual([
-      '{ordinal}: this Kubernetes version has no pod-index label, and the kubelet cannot cut the ordinal out of $(POD_NAME): ' +
+      '{ordinal}: this Kubernetes version has no pod-index label, and the kubelet cannot extract the ordinal from $(POD_NAME): ' +
         "start a shell and write selfShell('{ordinal}') in its script (sh -c), or set the commands with byOrdinal()",
     ]);
     expect(templateProblems('{ordinal+1}', ownByEnv(names, 'POD_NAME', undefined))[0]).toContain(
@@ -229,10 +229,10 @@ describe('template', () => {
       "write selfShell('{ordinal-1}')",
     );
     expect(templateProblems('{uuid}', env)).toEqual([
-      '{uuid}: it is known at synth time only: use peers() or byOrdinal()',
+      '{uuid}: it can be computed only during the synth, not inside the pod: use peers() or byOrdinal()',
     ]);
     expect(templateProblems('{id}', shell)).toEqual([
-      '{id}: it is known at synth time only: use peers() or byOrdinal()',
+      '{id}: it can be computed only during the synth, not inside the pod: use peers() or byOrdinal()',
     ]);
   });
 

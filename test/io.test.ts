@@ -33,10 +33,12 @@ describe('files', () => {
     expect(readdirSync(into).map((name) => readFileSync(join(into, name), 'utf8'))).toEqual(['2', '3']);
   });
 
-  test('fails for a folder that is a file, or lies below one, and says so', () => {
+  test('fails for a folder that is not a directory, or one of its parents is a file, and says so', () => {
     const file = join(writeAll(join(folder, 'plain'), [{ fileName: 'a', text: '1' }])[0]);
     for (const into of [file, join(file, 'b')]) {
-      expect(() => writeAll(into, [{ fileName: 'c', text: '2' }])).toThrow(`${into} is a file, or lies below one`);
+      expect(() => writeAll(into, [{ fileName: 'c', text: '2' }])).toThrow(
+        `${into} is not a directory, or one of its parents is a file`,
+      );
     }
   });
 
@@ -71,11 +73,11 @@ describe('module file', () => {
   });
 
   test.each([
-    ['b.js', 'module.exports = ;', /^it cannot be loaded: .*; correct what the message names$/],
+    ['b.js', 'module.exports = ;', /^it cannot be loaded: .*; correct the error that this message describes$/],
     [
       'c.js',
       "\nthrow new Error('no budgets\\nat all');",
-      /^it cannot be loaded: no budgets \(line 2\); correct what the message names$/,
+      /^it cannot be loaded: no budgets \(line 2\); correct the error that this message describes$/,
     ],
     ['d.js', "require('./gone');", /^it cannot be loaded: Cannot find module '.\/gone'/],
   ])('fails on %s, which holds %j', (name, text, problem) => {

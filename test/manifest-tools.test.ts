@@ -89,9 +89,9 @@ describe('manifest assertions', () => {
 
   test('fails on what holds no manifests, since nothing would be checked', () => {
     expect(() => ManifestAssertions.expectNoErrors(undefined)).toThrow(
-      'undefined holds no manifests, so nothing would be checked; give a Chart, an App, a YAML text or objects',
+      'undefined contains no manifests, so nothing would be checked; pass a Chart, an App, a YAML string or objects',
     );
-    expect(() => ManifestAssertions.expectNoErrors(3)).toThrow('3 holds no manifests');
+    expect(() => ManifestAssertions.expectNoErrors(3)).toThrow('3 contains no manifests');
   });
 
   test.each<[string, (chart: Chart) => any]>([
@@ -135,8 +135,8 @@ describe('manifest assertions', () => {
           'element 3 is {}, an object without a kind',
           'element 5 is the Construct "test/db"',
           'element 6 is the function',
-          'element 4 is a text without an object of Kubernetes',
-          'so it would not be checked; give a Chart, an App, a YAML text or objects, or leave it out',
+          'element 4 is a string that contains no Kubernetes object',
+          'so it would not be checked; pass a Chart, an App, a YAML string or objects, or leave it out',
         ].join('\n'),
       ),
     );
@@ -146,7 +146,7 @@ describe('manifest assertions', () => {
     const chart = new Chart(new App(), 'test');
     const construct = Object.assign(new Construct(chart, 'db'), { apiVersion: 'apps/v1', kind: 'StatefulSet' });
     expect(() => ManifestAssertions.expectNoErrors(construct)).toThrow(
-      'the Construct "test/db" holds no manifests, so nothing would be checked; give a Chart',
+      'the Construct "test/db" contains no manifests, so nothing would be checked; pass a Chart',
     );
   });
 
@@ -166,7 +166,7 @@ describe('manifest assertions', () => {
     ]) {
       for (const assertion of [ManifestAssertions.expectNoErrors, ManifestAssertions.expectNoWarnings]) {
         expect(() => assertion(manifests)).toThrow(
-          /^the manifests hold no object, so there was nothing to check; give /,
+          /^the manifests contain no objects, so there was nothing to check; pass /,
         );
       }
     }
@@ -194,7 +194,7 @@ describe('manifest assertions', () => {
     const list: any[] = [GADGET, new Chart(new App(), 'empty')];
     list.push(list);
     expect(() => ManifestAssertions.expectNoErrors(list)).toThrow(
-      /^element 1 is the Chart "empty", in which there is no object\nelement 2 is a list that contains itself\n/,
+      /^element 1 is the Chart "empty", which contains no objects\nelement 2 is a list that contains itself\n/,
     );
   });
 
@@ -204,7 +204,7 @@ describe('manifest assertions', () => {
     expect(changed('db:1.2.3', 'db:1.2.4')).not.toThrow();
     expect(changed('serviceName: db', 'serviceName: x')).toThrow(
       new Error(
-        'the manifests have 1 change to look at before it is applied:\n  rejected diff-service-name: StatefulSet prod/db spec.serviceName: the API server refuses the whole set: spec.serviceName: Invalid value: "x": field is immutable',
+        'the manifests have 1 change to review before applying:\n  rejected diff-service-name: StatefulSet prod/db spec.serviceName: the API server refuses the whole set: spec.serviceName: Invalid value: "x": field is immutable',
       ),
     );
     expect(changed('replicas: 3', 'replicas: 2')).toThrow('hazard diff-replicas-down');
@@ -214,11 +214,11 @@ describe('manifest assertions', () => {
     const changed = (from: string, to: string) => () =>
       ManifestAssertions.expectNoRestarts([manifest()], manifest({ [from]: to }));
     expect(changed('db:1.2.3', 'db:1.2.4')).toThrow(
-      'the manifests have 1 change with which pods restart:\n  rolling-restart diff-template: StatefulSet prod/db spec.template.spec.containers[0].image: pods restart in this order: db-2, db-1, db-0',
+      'the manifests have 1 change that would restart pods:\n  rolling-restart diff-template: StatefulSet prod/db spec.template.spec.containers[0].image: pods restart in this order: db-2, db-1, db-0',
     );
     expect(changed('replicas: 3', 'replicas: 5')).not.toThrow();
     expect(() => ManifestAssertions.expectNoRestarts(manifest(), 3)).toThrow(
-      'the new manifests: 3 holds none; give a Chart, an App, a YAML text or objects',
+      'the new manifests: 3 contains no manifests; pass a Chart, an App, a YAML string or objects',
     );
   });
 });
@@ -468,7 +468,7 @@ describe('manifest diff', () => {
   test('fails on what cannot be compared, and says what to write', () => {
     const diff = new ManifestDiff();
     expect(() => new ManifestDiff({ kubernetesVersion: '2' })).toThrow(
-      'kubernetesVersion "2" is not a version of Kubernetes from 1.27 on; write for example \'1.31\'',
+      'kubernetesVersion "2" is not a Kubernetes version of 1.27 or later; write for example \'1.31\'',
     );
     expect(() => diff.compareYaml(manifest(), undefined as any)).toThrow(
       'compareYaml() was given undefined, which is not a string',
@@ -478,7 +478,7 @@ describe('manifest diff', () => {
     );
     expect(() => diff.compareYaml(manifest(), 'a: b: c')).toThrow('the new rendering, -:1:5: ');
     expect(() => diff.compareYaml('', manifest())).toThrow('the text holds no object of Kubernetes');
-    expect(() => diff.compareObjects([], [{ kind: 'A' }])).toThrow('the old manifests hold no object');
+    expect(() => diff.compareObjects([], [{ kind: 'A' }])).toThrow('the old manifests contain no objects');
   });
 });
 

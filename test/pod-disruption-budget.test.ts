@@ -51,8 +51,8 @@ const refused = (props: object, id = 'web') => {
 
 test('fails one for a single pod, unless somebody chooses what a drain does', () => {
   expect(refused({ replicas: 1 })).toEqual([
-    'pdb-single-replica: PodDisruptionBudget prod/web replicas: replicas is 1, and disruption does not say whether a drain may stop the only pod: this budget allows it, ' +
-      'so each drained node is an outage; run two replicas or more, or use Disruption.allowOutage() or Disruption.blockDrains() with a reason',
+    'pdb-single-replica: PodDisruptionBudget prod/web replicas: replicas is 1, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, ' +
+      "so draining the pod's node causes an outage; run two replicas or more, or use Disruption.allowOutage() or Disruption.blockDrains() with a reason",
   ]);
   expect(spec({ replicas: 1, disruption: Disruption.allowOutage('a cache') }).spec.maxUnavailable).toBe(1);
   expect(spec({ replicas: 1, disruption: Disruption.blockDrains('moved by hand') }).spec.minAvailable).toBe(1);
@@ -66,7 +66,7 @@ test('fails one for a single pod, unless somebody chooses what a drain does', ()
 
 test('fails an empty selector, which is every pod of the namespace', () => {
   expect(refused({ selector: {} })).toEqual([
-    'pdb-selector-empty: PodDisruptionBudget prod/web selector: the selector is empty: it selects every pod of the namespace, and their drains wait for each other; write the labels of one workload',
+    'pdb-selector-empty: PodDisruptionBudget prod/web selector: the selector is empty: it selects every pod in the namespace, so evictions of unrelated pods wait for each other; write the labels of one workload',
   ]);
 });
 
@@ -75,7 +75,7 @@ test.each(['Web', 'web_1', 'web-', 'a..b', 'x'.repeat(254)])(
   (name) => {
     expect(refused({ metadata: { name } })).toEqual([
       expect.stringMatching(
-        /^declaration: PodDisruptionBudget prod\/\S+ metadata\.name: ".*" is not a DNS name of at most 253 characters: the API server refuses the budget; /,
+        /^declaration: PodDisruptionBudget prod\/\S+ metadata\.name: ".*" is not a DNS name of at most 253 characters: the API server rejects the PodDisruptionBudget; /,
       ),
     ]);
   },
@@ -88,7 +88,7 @@ test.each(['web', '9web', 'web.eu', 'x'.repeat(253)])('takes the name %s', (name
 test('fails a choice of no budget at all', () => {
   expect(refused({ disruption: Disruption.none('x') })).toEqual([
     expect.stringContaining(
-      'pdb-some-field: PodDisruptionBudget prod/web disruption: Disruption.none() is not a budget',
+      'pdb-some-field: PodDisruptionBudget prod/web disruption: Disruption.none() gives no limit',
     ),
   ]);
 });

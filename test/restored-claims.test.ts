@@ -118,12 +118,12 @@ describe('restoreClaims', () => {
   });
 
   test.each<[Partial<RestoreClaimsOptions>, string]>([
-    [{ ordinals: undefined }, 'no pod is named'],
-    [{ ordinals: [] }, 'no pod is named'],
-    [{ ordinals: [3] }, 'no pod of ordinal 3'],
-    [{ ordinals: [1, 1] }, 'ordinal 1 is named twice'],
-    [{ snapshot: 'friday' }, 'several pods would get the snapshot friday'],
-    [{ snapshot: 'Snap_{ordinal}' }, 'no VolumeSnapshot can be called "Snap_0"'],
+    [{ ordinals: undefined }, 'no ordinals are listed'],
+    [{ ordinals: [] }, 'no ordinals are listed'],
+    [{ ordinals: [3] }, 'no pod with ordinal 3'],
+    [{ ordinals: [1, 1] }, 'ordinal 1 is listed twice'],
+    [{ snapshot: 'friday' }, 'several pods would be restored from the snapshot friday'],
+    [{ snapshot: 'Snap_{ordinal}' }, '"Snap_0" is not a valid VolumeSnapshot name'],
     [{ snapshot: 'snap-{index}' }, '{index} is not a placeholder'],
     [{ snapshot: undefined }, 'the template is missing'],
   ])('%j is refused', (options, message) => {
@@ -134,13 +134,13 @@ describe('restoreClaims', () => {
     const { chart: scope, workload } = restored(ALL);
     workload.restoreClaims('logs', ALL);
     workload.restoreClaims('log', { snapshot: 'other', ordinals: [2] });
-    expect(refusal(scope)).toMatch(/no claim template of that name[^]*ordinal 2 is named twice/);
+    expect(refusal(scope)).toMatch(/no volume claim template with that name[^]*ordinal 2 is listed twice/);
   });
 
   test.each([{ storageClassName: '' }, { volumeLabels: { rack: 'a' } }])(
     'a template with %j is refused, since nothing provisions it',
     (claim) => {
-      expect(refusal(restored(ALL, {}, claim).chart)).toContain('no driver would make one');
+      expect(refusal(restored(ALL, {}, claim).chart)).toContain('no volume would be provisioned');
     },
   );
 });

@@ -38,7 +38,7 @@ test('without a namespace names are in default, where the API server puts the se
 });
 
 test('fails an ordinal that the set does not have', () => {
-  expect(() => of().pod(3)).toThrow('StatefulSet kafka has no pod of ordinal 3: it has ordinals 0 to 2');
+  expect(() => of().pod(3)).toThrow('StatefulSet kafka has no pod with ordinal 3: it has ordinals 0 to 2');
   expect(() => of({ start: 1 }).pod(0)).toThrow('it has ordinals 1 to 3');
   expect(() => of({ replicas: 0 }).pod(0)).toThrow('it has no pods');
 });
@@ -102,7 +102,7 @@ describe('peer lists', () => {
 
   test('fails a role with an ordinal that the set does not have', () => {
     expect(() => zk.peers('{name}', { members: PeerSelection.only(3) })).toThrow(
-      'StatefulSet zk has no pod of ordinal 3',
+      'StatefulSet zk has no pod with ordinal 3',
     );
   });
 
@@ -113,35 +113,40 @@ describe('peer lists', () => {
       'none of the first',
       '{name}',
       { members: PeerSelection.first(0) },
-      'PeerSelection.first(0) is not a number of members, from 1 on',
+      'PeerSelection.first(0) needs an integer of at least 1',
     ],
     [
       'fewer than none of the first',
       '{name}',
       { members: PeerSelection.first(-1) },
-      'PeerSelection.first(-1) is not a number of members, from 1 on',
+      'PeerSelection.first(-1) needs an integer of at least 1',
     ],
     [
       'half a member',
       '{name}',
       { members: PeerSelection.first(1.5) },
-      'PeerSelection.first(1.5) is not a number of members, from 1 on',
+      'PeerSelection.first(1.5) needs an integer of at least 1',
     ],
-    ['a role without members', '{name}', { members: PeerSelection.only() }, 'PeerSelection.only() names no ordinal'],
+    [
+      'a role without members',
+      '{name}',
+      { members: PeerSelection.only() },
+      'PeerSelection.only() was called without ordinals',
+    ],
     [
       'others than one that is not there',
       '{name}',
       { members: PeerSelection.others(9) },
-      'StatefulSet zk has no pod of ordinal 9: it has ordinals 0 to 2, so nobody would be left out; write an ordinal from 0 to 2',
+      'StatefulSet zk has no pod with ordinal 9: it has ordinals 0 to 2, so no member would be left out; write an ordinal from 0 to 2',
     ],
-    ['half an ordinal', '{name}', { members: PeerSelection.only(1.5) }, 'StatefulSet zk has no pod of ordinal 1.5'],
+    ['half an ordinal', '{name}', { members: PeerSelection.only(1.5) }, 'StatefulSet zk has no pod with ordinal 1.5'],
   ])('fails %s', (_, template, options, message) => {
     expect(() => zk.peers(template, options)).toThrow(message);
   });
 
   test('fails any list of a set without pods', () => {
     expect(() => of({ replicas: 0 }).peers('{name}')).toThrow(
-      'StatefulSet kafka has no pods: the list would be empty, and whoever reads it finds no peer',
+      'StatefulSet kafka has no pods, so the peer list would be empty',
     );
   });
 
@@ -215,7 +220,7 @@ describe('peer Services', () => {
 
   test('fail by every name where an identity has none', () => {
     const message =
-      ': StatefulSet kafka has no peer Services, so the name never resolves; say peerServices: true and render them';
+      ': StatefulSet kafka has no peer Services, so the name never resolves; set peerServices: true and create the Services';
     expect(() => of().peers('{peerFqdn}:1')).toThrow(`{peerFqdn} in template "{peerFqdn}:1"${message}`);
     expect(() => of().self('{peer}')).toThrow(`{peer} in template "{peer}"${message}`);
     expect(() => of().pod(1).peerName).toThrow(`peerName of pod 1${message}`);

@@ -63,7 +63,7 @@ test('a shadowed volume stands in the order of the mounts, unless it is added, a
 });
 
 test.each(['8GB', '', '-1G'])('%j is no exact size', (text) => {
-  expect(() => ExactSize.of(text)).toThrow('Kubernetes does not read this as a size');
+  expect(() => ExactSize.of(text)).toThrow('not a valid Kubernetes quantity');
 });
 
 test('with commonLabels each object has these and its own, and none of the recommended ones', () => {

@@ -81,17 +81,17 @@ test('a network policy leaves only that port open to everybody', () => {
 });
 
 test.each<[Partial<ExternalServicesOptions>, string]>([
-  [{ host: 'queue.example.com' }, 'all pods would be called queue.example.com'],
-  [{ host: 'queue-{ordinal}.example.com:7000' }, 'is not a DNS name'],
-  [{ host: 'queue-{number}.example.com' }, 'is not a DNS name'],
-  [{ host: '203.0.113.{ordinal}' }, 'is not a DNS name'],
-  [{ host: undefined }, 'is not a DNS name'],
+  [{ host: 'queue.example.com' }, 'all pods would have the host name queue.example.com'],
+  [{ host: 'queue-{ordinal}.example.com:7000' }, 'is not a valid DNS name'],
+  [{ host: 'queue-{number}.example.com' }, 'is not a valid DNS name'],
+  [{ host: '203.0.113.{ordinal}' }, 'is not a valid DNS name'],
+  [{ host: undefined }, 'is not a valid DNS name'],
   [{ port: 'other' }, 'no container has a port named "other"'],
-  [{ nodePortBase: 65535 }, 'is not a port'],
-  [{ nodePortBase: 30100, sourceRanges: ['203.0.113.0/24'] }, 'node ports have neither'],
-  [{ sourceRanges: [] }, 'admits everybody'],
-  [{ sourceRanges: ['203.0.113.1'] }, 'is not a range'],
-  [{ sourceRanges: ['203.0.113.0/33'] }, 'is not a range'],
+  [{ nodePortBase: 65535 }, 'is not a valid port number'],
+  [{ nodePortBase: 30100, sourceRanges: ['203.0.113.0/24'] }, 'do not apply to node ports'],
+  [{ sourceRanges: [] }, 'allows all addresses'],
+  [{ sourceRanges: ['203.0.113.1'] }, 'is not a valid CIDR range'],
+  [{ sourceRanges: ['203.0.113.0/33'] }, 'is not a valid CIDR range'],
   [{ annotations: { name: '{number}' } }, '{number} is not a placeholder'],
 ])('%j is refused', (options, message) => {
   expect(() => queue(options)).toThrow(message);

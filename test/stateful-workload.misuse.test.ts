@@ -21,7 +21,7 @@ describe('what belongs to another workload', () => {
       .mount(a.container, '/wal')
       .mount(b.container, '/wal');
     expect(refusal(scope)).toContain(
-      '[test/b] declaration: StatefulSet prod/b claim("wal").mount: container "main" mounts the claim "wal" of another workload, test/a: ',
+      '[test/b] declaration: StatefulSet prod/b claim("wal").mount: container "main" mounts the volume claim template "wal" of another workload, test/a: ',
     );
     expect(ruleIds(a.workload)).toEqual([]);
   });
@@ -58,7 +58,7 @@ describe('one cause is one finding', () => {
   test('a port name that is misspelt', () => {
     const it = db();
     it.workload.addClientService({ ports: ['slq'] });
-    expect(all(it)).toEqual([['declaration', 'the Service would lead nowhere: no container has a port named "slq"']]);
+    expect(all(it)).toEqual([['declaration', 'the Service would have no target: no container has a port named "slq"']]);
   });
 
   test('two sets of one name, with both declarations', () => {
@@ -66,7 +66,7 @@ describe('one cause is one finding', () => {
     expect(all(db({}, scope), db({ metadata: { name: 'db' } }, scope, 'other'))).toEqual([
       [
         'duplicate-object',
-        'test/db and test/other both declare the workload "db": an apply silently overwrites the first with the last',
+        'test/db and test/other both declare the workload "db": when they are applied, the last one silently overwrites the first',
       ],
     ]);
   });
@@ -78,7 +78,7 @@ describe('one cause is one finding', () => {
     expect(all(a, b)).toEqual([
       [
         'declaration',
-        'container "main" mounts the claim "wal" of another workload, test/a: each pod would get an empty directory in its place',
+        'container "main" mounts the volume claim template "wal" of another workload, test/a: each pod would get an empty directory instead',
       ],
     ]);
   });
@@ -203,8 +203,8 @@ describe('lists', () => {
     const { workload } = db();
     workload.byOrdinal({ ordinals: { 99: ['a'], x: ['b'] }, others: [] });
     expect(workload.findings.filter((f) => f.ruleId === 'declaration').map((f) => f.message)).toEqual([
-      'the set has no ordinal 99: its command would never run',
-      'the set has no ordinal NaN: its command would never run',
+      'the StatefulSet has no pod with ordinal 99, so that command would never run',
+      'the StatefulSet has no pod with ordinal NaN, so that command would never run',
       'a command is empty: the container would run its args',
     ]);
   });
@@ -217,7 +217,9 @@ describe('Services', () => {
     const bare = new (workload.constructor as any)(scope, 'bare', { replicas: 3 });
     bare.addContainer({ image: 'example/x:1' });
     bare.addClientService();
-    expect(refusal(scope)).toContain('no container declares a port, and a Service for clients needs one');
+    expect(refusal(scope)).toContain(
+      'no container declares a port, and the API server rejects a client Service without one',
+    );
   });
 
   test('fails fields of another type of Service, and protocols of unknown ports', () => {
@@ -242,7 +244,9 @@ describe('patches and versions', () => {
   test('fails a patch that fits nowhere by its operation and path', () => {
     const { chart: scope, workload } = db();
     workload.statefulSet.addJsonPatch(JsonPatch.replace('/spec/nope/x', 1));
-    expect(refusal(scope)).toContain('the JSON patch {"op":"replace","path":"/spec/nope/x","value":1} does not fit');
+    expect(refusal(scope)).toContain(
+      'the JSON patch {"op":"replace","path":"/spec/nope/x","value":1} cannot be applied',
+    );
   });
 
   test('fails a version that drops ordinals and retention without warning', () => {

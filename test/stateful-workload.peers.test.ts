@@ -230,7 +230,7 @@ describe('what is refused', () => {
     expect(refusal(scope)).toContain(
       '[test/db] declaration: StatefulSet prod/db addPeerServices: {peerFqdn} in template "{name}=http://{peerFqdn}:2380", {peer} in template "{peer}": ' +
         'no peer Services are declared, so the name never resolves and the members never find each other; ' +
-        'call addPeerServices() on the workload, before or after; or name the pods themselves by {fqdn}',
+        'call addPeerServices() on the workload, before or after this call; or use {fqdn} to refer to the pods directly',
     );
   });
 
@@ -248,7 +248,7 @@ describe('what is refused', () => {
     const first = workload.addPeerServices();
     expect(workload.addPeerServices({ annotations: { a: 'b' } })).toEqual(first);
     expect(refusal(scope)).toContain(
-      'declaration: StatefulSet prod/db addPeerServices: the peer Services are declared twice: each pod has one, and the options of the second call would be lost; ' +
+      'declaration: StatefulSet prod/db addPeerServices: addPeerServices() is called twice: each pod has only one peer Service, so the options of the second call would be lost; ' +
         'call addPeerServices() once, with all options',
     );
   });
@@ -259,8 +259,8 @@ describe('what is refused', () => {
     expect(ruleIds(workload)).toEqual([]);
     workload.addPeerServices();
     expect(refusal(scope)).toContain(
-      'declaration: StatefulSet prod/db identity.tlsNames: the names of a certificate were taken before addPeerServices(): it lacks those of the peer Services, ' +
-        'so a member that is reached by one of them is refused; call addPeerServices() before tlsNames()',
+      'declaration: StatefulSet prod/db identity.tlsNames: tlsNames() was called before addPeerServices(): the certificate would lack the names of the peer Services, ' +
+        'so connections to those names would fail verification; call addPeerServices() before tlsNames()',
     );
   });
 
@@ -273,8 +273,8 @@ describe('what is refused', () => {
       {
         ruleId: 'service-type-fields',
         path: 'addPeerServices',
-        message: 'no container declares a port: the API server refuses a Service that has an address and no port',
-        fix: 'give the ports that members use to the containers',
+        message: 'no container declares a port, and the API server rejects a Service that has a cluster IP and no port',
+        fix: 'declare the ports that the members use on the containers',
       },
     ]);
   });
@@ -285,8 +285,8 @@ describe('what is refused', () => {
     expect(workload.findings.filter((f) => f.severity === 'error')).toMatchObject([
       {
         ruleId: 'declaration',
-        message: 'appProtocols names sqll, but no container port has that name: nothing would be rendered',
-        fix: 'name ports of the containers: sql',
+        message: 'appProtocols has an entry for sqll, but no container port has that name, so the entry has no effect',
+        fix: 'use the names of the container ports: sql',
       },
     ]);
   });
@@ -311,7 +311,7 @@ describe('what is refused', () => {
     expect(workload.findings.filter((f) => f.severity === 'error')).toMatchObject([
       {
         ruleId: 'autoscaler-derived',
-        message: expect.stringContaining('the number of peer Services is derived from 1'),
+        message: expect.stringContaining('the number of peer Services is computed for a fixed number (1)'),
       },
     ]);
   });

@@ -70,7 +70,7 @@ describe('the budget', () => {
     const said = workload.findings.filter((f) => f.ruleId === 'pdb-single-replica');
     expect(said).toMatchObject([{ severity: 'error', kind: 'StatefulSet', acknowledgeable: true }]);
     expect(said[0].message).toBe(
-      `${given}, and disruption does not say whether a drain may stop the only pod: this budget allows it, so each drained node is an outage`,
+      `${given}, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, so draining the pod's node causes an outage`,
     );
   });
 
@@ -170,7 +170,7 @@ describe('Services for clients and network policies', () => {
   test('fails a client Service for a port that no container has', () => {
     const { chart: scope, workload } = db();
     workload.addClientService({ ports: ['http'] });
-    expect(refusal(scope)).toContain('no container has a port named "http"; there are sql');
+    expect(refusal(scope)).toContain('no container has a port named "http"; use one of the container ports (sql)');
   });
 
   test('a network policy leaves peers and DNS open and names its clients', () => {

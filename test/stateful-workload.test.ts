@@ -278,7 +278,7 @@ describe('members that bootstrap together', () => {
     workload.peers('{name}');
     expect(ruleIds(workload)).toEqual(['bootstrap-range-unstated']);
     expect(workload.findings.find((f) => f.ruleId === 'bootstrap-range-unstated')!.fix).toBe(
-      'write bootstrapSize: 5 for a new set, or the number of members with which the set was first started',
+      'write bootstrapSize: 5 for a new StatefulSet, or the number of members that it was first started with',
     );
   });
 });

@@ -9,7 +9,7 @@ export function ordinals(start: number, count: number): number[] {
   if (!Number.isFinite(Number(count)) || count < 1) return [];
   if (count > MOST_PODS) {
     throw new Error(
-      `names of ${count} pods were asked for, and a cluster runs at most 150000; write a smaller number of replicas`,
+      `the names of ${count} pods were requested, but a cluster runs at most 150000 pods; write a smaller number of replicas`,
     );
   }
   return Array.from({ length: Math.trunc(count) }, (_, i) => start + i);

@@ -85,7 +85,7 @@ export function ownByEnv(names: Names, nameEnv: string, ordinalEnv: string | und
     reason: (word, offset) => {
       if (word !== 'ordinal') return AT_SYNTH;
       return ordinalEnv
-        ? 'the kubelet cannot calculate: use selfShell(), byOrdinal(), or ordinalsStart'
+        ? 'the kubelet cannot do arithmetic: use selfShell(), byOrdinal(), or ordinalsStart'
         : withoutLabel(nameEnv, offset);
     },
     value: (word, offset) =>
@@ -103,13 +103,13 @@ export function ownByShell(names: Names, nameEnv: string): Placeholders {
   };
 }
 
-const AT_SYNTH = 'it is known at synth time only: use peers() or byOrdinal()';
+const AT_SYNTH = 'it can be computed only during the synth, not inside the pod: use peers() or byOrdinal()';
 
 /** Before the label, the ordinal is in the pod's name alone; `$(…)` of the kubelet puts variables in and cuts nothing off. */
 function withoutLabel(nameEnv: string, offset: number): string {
   const asked = offset === 0 ? '{ordinal}' : `{ordinal${signed(offset)}}`;
   return (
-    `this Kubernetes version has no pod-index label, and the kubelet cannot cut the ordinal out of $(${nameEnv}): ` +
+    `this Kubernetes version has no pod-index label, and the kubelet cannot extract the ordinal from $(${nameEnv}): ` +
     `start a shell and write selfShell('${asked}') in its script (sh -c), or set the commands with byOrdinal()`
   );
 }

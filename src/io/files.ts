@@ -31,7 +31,9 @@ export function makeFolder(folder: string): void {
   } catch (e) {
     if ((e as NodeJS.ErrnoException).code !== 'ENOTDIR') throw e;
   }
-  if (!existsSync(folder) || !statSync(folder).isDirectory()) throw new Error(`${folder} is a file, or lies below one`);
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) {
+    throw new Error(`${folder} is not a directory, or one of its parents is a file`);
+  }
 }
 
 /** Writes all files or none: each is written under a temporary name before the first is renamed. */

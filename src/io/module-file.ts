@@ -46,7 +46,7 @@ function compiled(path: string, load: NodeJS.Require): Loaded {
     }) ?? [];
   if (name === undefined) {
     return {
-      problem: `Node ${process.versions.node} reads no TypeScript; install ts-node or tsx beside the file, take Node from 22.18 on, or write JavaScript`,
+      problem: `Node ${process.versions.node} cannot load TypeScript; install ts-node or tsx in the file's project, use Node 22.18 or later, or write JavaScript`,
     };
   }
   try {
@@ -65,8 +65,8 @@ function failed(error: unknown, path: string): string {
     stack = '',
   } = (error ?? {}) as { readonly code?: string; readonly message?: string; readonly stack?: string };
   if (code === 'ERR_REQUIRE_ESM') {
-    return `Node ${process.versions.node} reads no import and export here; write require and module.exports, or take Node from 20.19 on`;
+    return `Node ${process.versions.node} cannot load a file with import and export here; use require and module.exports, or use Node 20.19 or later`;
   }
   const [, line] = new RegExp(`${basename(path).replace(/[^\w]/g, '\\$&')}:(\\d+)`).exec(stack) ?? [];
-  return `it cannot be loaded: ${message.split('\n')[0]}${line === undefined ? '' : ` (line ${line})`}; correct what the message names`;
+  return `it cannot be loaded: ${message.split('\n')[0]}${line === undefined ? '' : ` (line ${line})`}; correct the error that this message describes`;
 }

@@ -6,7 +6,7 @@ import { RestoreSource } from './restore-source';
 /** Labels and annotations of a pod. */
 export interface HelperPodMetadata {
   /**
-   * Labels, in addition to those by which the server recognizes the pod.
+   * Labels of the pod, in addition to those that the server uses to select it.
    *
    * @default - none
    */
@@ -20,11 +20,17 @@ export interface HelperPodMetadata {
   readonly annotations?: { [key: string]: string };
 }
 
-/** Options of a pod that works beside the members: that of a backup or of a restore. It has their user, node selector, tolerations and pull secrets. */
+/**
+ * Options for a backup or restore pod.
+ *
+ * The pod uses the same user, node selector, tolerations and image pull secrets as the server's pods.
+ */
 export interface HelperPodOptions {
   /**
-   * Requests and limits of each container that has none of its own. The containers run one after another, so their needs do not add up.
-   * Each resource that you name replaces the default for it.
+   * Resource requests and limits for each container that does not set its own.
+   *
+   * The containers run one after another, so their requests do not add up. Each resource that you set replaces the
+   * default for that resource.
    *
    * @default - requests of 50m CPU and 64Mi memory, no limits
    */
@@ -33,7 +39,7 @@ export interface HelperPodOptions {
   /**
    * Labels and annotations of the pod.
    *
-   * @default - only the labels of the class
+   * @default - only the labels that the server class sets
    */
   readonly podMetadata?: HelperPodMetadata;
 
@@ -45,66 +51,80 @@ export interface HelperPodOptions {
   readonly priorityClassName?: string;
 }
 
-/** Scheduled backups: the CronJob `<server>-backup` writes them to a bucket, to a PVC of the same name, or to both. */
+/**
+ * Options for scheduled backups.
+ *
+ * The CronJob `<server>-backup` writes the backups to a bucket, to a PVC named `<server>-backup`, or to both.
+ */
 export interface BackupOptions extends HelperPodOptions {
-  /** When a backup is made, for example `Cron.daily()` or `Cron.schedule({ minute: '0', hour: '3' })`. */
+  /** The backup schedule, for example `Cron.daily()` or `Cron.schedule({ minute: '0', hour: '3' })`. */
   readonly schedule: Cron;
 
   /**
-   * A bucket that gets each backup as a plain file. If the upload fails, the Job fails.
+   * The bucket to which each backup is uploaded as a plain file. If the upload fails, the Job fails.
    *
    * @default - none, and `storage` is required
    */
   readonly bucket?: Bucket;
 
   /**
-   * Size of a PVC for the backups. It needs room for one backup more than you `keep`, for three at least, and for another one with `verify`.
+   * Size of the PVC that stores the backups.
+   *
+   * The PVC needs room for `keep` + 1 backups, and for at least three. With `verify`, allow room for one more.
    *
    * @default - no PVC, and `bucket` is required
    */
   readonly storage?: Size;
 
   /**
-   * When the CronJob `<server>-verify` loads the newest backup into a throwaway server, for example `Cron.weekly()`. It fails if the restore
-   * fails. The last backup that has passed is not deleted. `Etcd` has no trial restore.
+   * The schedule for trial restores, for example `Cron.weekly()`.
+   *
+   * The CronJob `<server>-verify` restores the newest backup into a temporary server, and fails if the restore fails.
+   * The most recent backup that passed a trial restore is not deleted. `Etcd` does not support trial restores.
    *
    * @default - no trial restores
    */
   readonly verify?: Cron;
 
   /**
-   * Options of the pod of a trial restore. `resources` applies to the throwaway server.
+   * Options for the pod of a trial restore. `resources` applies to the temporary server.
    *
-   * @default - the resources of a member, and otherwise the options of the backups
+   * @default - the resources of a member; for everything else, the options of the backup pods
    */
   readonly verifyPod?: HelperPodOptions;
 
   /**
-   * Size of a temporary PVC for each pod that would otherwise use the disk of its node: for a backup on its way to `bucket`, and for a trial
-   * restore, which needs room for the backup and for the restored data.
+   * Size of a temporary PVC that backup pods use instead of the node's disk.
+   *
+   * The PVC holds a backup until it is uploaded to `bucket`. A trial restore needs room for both the backup and the
+   * restored data.
    *
    * @default - an `emptyDir`
    */
   readonly scratchStorage?: Size;
 
   /**
-   * Number of backups in the bucket and on the PVC. Older ones are deleted after a new one has succeeded. Range: whole numbers from 1 on.
-   * An older one stays for as long as each newer one has less than half its size, as after a loss of the data.
+   * Number of backups to keep in the bucket and on the PVC. Must be an integer of at least 1.
+   *
+   * Older backups are deleted after a new backup succeeds. An old backup is kept as long as every newer backup is less
+   * than half its size, because that can mean that data was lost.
    *
    * @default 7
    */
   readonly keep?: number;
 
   /**
-   * Name of the StorageClass of `storage` and of `scratchStorage`.
+   * Name of the StorageClass for `storage` and `scratchStorage`.
    *
-   * @default - the default class of the cluster
+   * @default - the cluster's default StorageClass
    */
   readonly storageClassName?: string;
 
   /**
-   * Whether a Job gets the claim bound right away. With most storage classes it would otherwise be `Pending` until the first backup, and Flux,
-   * Argo CD and `helm --wait` would wait for it.
+   * Whether to run a Job that binds the backup PVC immediately.
+   *
+   * With most StorageClasses, the PVC otherwise stays `Pending` until the first backup, and Flux, Argo CD and
+   * `helm --wait` wait for it.
    *
    * @default true
    */
@@ -113,34 +133,36 @@ export interface BackupOptions extends HelperPodOptions {
   /**
    * Time zone of `schedule` and `verify`, for example `Europe/Berlin`.
    *
-   * @default - that of the cluster's controller manager
+   * @default - the time zone of the kube-controller-manager
    */
   readonly timeZone?: string;
 
   /**
-   * Time after which a backup or a trial restore counts as failed. One that hangs would keep all later ones from starting.
+   * Time after which a backup or a trial restore fails. Without a timeout, a Job that hangs would block all later ones.
    *
    * @default Duration.hours(6)
    */
   readonly timeout?: Duration;
 
   /**
-   * A container that copies each complete backup to a place other than `bucket`. The backups are in `/backup`, and `$BACKUP_FILE` is a link to the new one.
-   * It runs as the user of the server. If it fails, the Job fails and no backup is deleted.
+   * A container that copies each completed backup to a destination other than `bucket`.
+   *
+   * The backups are in `/backup`, and `$BACKUP_FILE` is a link to the new one. The container runs as the same user as
+   * the server. If it fails, the Job fails and no backup is deleted.
    *
    * @default - none
    */
   readonly upload?: kplus.ContainerProps;
 
   /**
-   * Service account of the Jobs, for example one that `upload` needs.
+   * The ServiceAccount of the backup Jobs, for example one with the permissions that `upload` needs.
    *
-   * @default - that of the server
+   * @default - the ServiceAccount of the server
    */
   readonly serviceAccount?: kplus.IServiceAccount;
 }
 
-/** Settings of a server that has backups. */
+/** Properties of a server that supports backups. */
 export interface BackupProps {
   /**
    * Scheduled backups, made with the server's own tool.
@@ -150,22 +172,29 @@ export interface BackupProps {
   readonly backup?: BackupOptions;
 
   /**
-   * The backup or the running server whose data a new server starts with. It never replaces existing data. Remove it once the data is there.
+   * The backup or running server from which a new server gets its initial data.
    *
-   * @default - a new server is empty
+   * It never replaces existing data. Remove this property after the data has been restored.
+   *
+   * @default - a new server starts empty
    */
   readonly restoreFrom?: RestoreSource;
 
   /**
-   * Once a server has had data, `restoreFrom` fills no further disk, so that a lost disk does not bring old data back unnoticed. The empty
-   * member waits instead. Raise this number while it waits, to load `restoreFrom` all the same. For `Postgres`, `MySql` and `Redis`.
+   * Increase this number to load `restoreFrom` again into a server that has already had data.
+   *
+   * Once a server has had data, `restoreFrom` is not loaded into an empty volume again, so that a lost disk cannot
+   * silently bring back old data. The empty member waits instead. To load `restoreFrom` anyway, increase this number
+   * while the member waits. Applies to `Postgres`, `MySql` and `Redis`.
    *
    * @default 1
    */
   readonly restoreAttempt?: number;
 
   /**
-   * Options of the pod that hands the backup of `restoreFrom` to the members. `resources` also applies to the members' init container that fetches it.
+   * Options for the pod that serves the `restoreFrom` backup to the members.
+   *
+   * `resources` also applies to the init container with which the members download the backup.
    *
    * @default - see `HelperPodOptions`
    */

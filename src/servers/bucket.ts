@@ -1,4 +1,4 @@
-/** Where a Secret has the keys of a bucket. */
+/** The keys of the Secret that contain the credentials for a bucket. */
 export interface BucketSecretOptions {
   /**
    * Key of the access key ID in the Secret.
@@ -15,13 +15,13 @@ export interface BucketSecretOptions {
   readonly secretAccessKeyKey?: string;
 }
 
-/** How pods log in to a bucket. The members of the server never get these credentials. */
+/** The credentials with which backup and restore pods access a bucket. The server's own pods never get them. */
 export class BucketCredentials {
   /**
-   * Takes an access key from the Secret of this name in the namespace of the server.
+   * Reads an access key from the Secret with this name in the server's namespace.
    *
    * @param name name of the Secret
-   * @param options its keys
+   * @param options the keys to read from the Secret
    */
   public static fromSecretName(name: string, options: BucketSecretOptions = {}): BucketCredentials {
     const { accessKeyIdKey = 'AWS_ACCESS_KEY_ID', secretAccessKeyKey = 'AWS_SECRET_ACCESS_KEY' } = options;
@@ -29,7 +29,9 @@ export class BucketCredentials {
   }
 
   /**
-   * Uses the cloud identity of a ServiceAccount in the namespace of the server, such as an IAM role on EKS. The pods that use the bucket run with it.
+   * Uses the cloud identity of a ServiceAccount in the server's namespace, such as an IAM role on EKS.
+   *
+   * The pods that access the bucket run with this ServiceAccount.
    *
    * @param name name of the ServiceAccount
    */
@@ -45,23 +47,25 @@ export class BucketCredentials {
   ) {}
 }
 
-/** A bucket of Amazon S3, or of a store with the same API. */
+/** Options for a bucket in Amazon S3 or in an S3-compatible object store. */
 export interface S3BucketOptions {
-  /** Name of the bucket, which must exist. */
+  /** Name of the bucket. The bucket must already exist. */
   readonly name: string;
 
-  /** For example `BucketCredentials.fromSecretName('s3-keys')`. */
+  /** The credentials for the bucket, for example `BucketCredentials.fromSecretName('s3-keys')`. */
   readonly credentials: BucketCredentials;
 
   /**
-   * A folder in the bucket, such as the name of the cluster. The backups of a server are in `<prefix>/<namespace>/<server>/`.
+   * A path prefix in the bucket, such as the name of the cluster.
+   *
+   * The backups of a server are stored under `<prefix>/<namespace>/<server>/`.
    *
    * @default - none
    */
   readonly prefix?: string;
 
   /**
-   * URL of a store other than Amazon S3, such as `https://s3.example.com`.
+   * URL of an object store other than Amazon S3, such as `https://s3.example.com`.
    *
    * @default - Amazon S3
    */
@@ -75,14 +79,15 @@ export interface S3BucketOptions {
   readonly region?: string;
 
   /**
-   * Name of a Secret whose key `ca.crt` has the authority that has signed the certificate of `endpoint`.
+   * Name of a Secret whose `ca.crt` key contains the CA certificate for `endpoint`.
    *
-   * @default - the public authorities
+   * @default - the public certificate authorities
    */
   readonly caSecretName?: string;
 
   /**
-   * Further options of rclone's S3 backend, such as `{ provider: 'Cloudflare' }` or `{ storage_class: 'STANDARD_IA' }`.
+   * Additional options for rclone's S3 backend, such as `{ provider: 'Cloudflare' }` or
+   * `{ storage_class: 'STANDARD_IA' }`.
    *
    * @see https://rclone.org/s3/
    * @default - the provider `AWS`, or `Other` with an `endpoint`
@@ -90,19 +95,23 @@ export interface S3BucketOptions {
   readonly settings?: { [name: string]: string };
 
   /**
-   * Another image of rclone. It needs a shell and the programs of BusyBox.
+   * A custom rclone image. It must contain a shell and the BusyBox utilities.
    *
    * @default - a fixed version of `rclone/rclone`, from the `registry` of the server
    */
   readonly image?: string;
 }
 
-/** A place for backups outside the cluster. Several servers can share one: each has a folder of its own. */
+/**
+ * A bucket that stores backups outside the cluster.
+ *
+ * Several servers can share a bucket, because each server uses its own folder.
+ */
 export class Bucket {
   /**
-   * A bucket of Amazon S3, or of a store with the same API.
+   * Returns a bucket in Amazon S3 or in an S3-compatible object store.
    *
-   * @param options where it is, and how to log in
+   * @param options the location of the bucket and its credentials
    */
   public static s3(options: S3BucketOptions): Bucket {
     return new Bucket(options);
@@ -114,24 +123,27 @@ export class Bucket {
   ) {}
 }
 
-/** Which backup in a bucket a new server starts with. */
+/** Options that select the backup to restore from a bucket. */
 export interface BucketRestoreOptions {
   /**
-   * Name of the server that has made the backup.
+   * Name of the server that made the backup.
    *
-   * @default - that of the new server
+   * @default - the name of the new server
    */
   readonly server?: string;
 
   /**
-   * Namespace of the server that has made the backup.
+   * Namespace of the server that made the backup.
    *
-   * @default - that of the new server
+   * @default - the namespace of the new server
    */
   readonly namespace?: string;
 
   /**
-   * Name of a file in the folder of that server. It is needed if the folder has backups of several databases, as after the server has started empty.
+   * Name of the backup file in that server's folder.
+   *
+   * It is required if the folder contains backups of different databases, for example because the server once started
+   * with no data.
    *
    * @default - the newest backup
    */

@@ -1,6 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 
-/** Where a Secret has the password. */
+/** Options for reading a password from a Secret. */
 export interface CredentialsOptions {
   /**
    * Key of the password in the Secret.
@@ -10,30 +10,35 @@ export interface CredentialsOptions {
   readonly key?: string;
 }
 
-/** The password of a server. It is never generated: each synth would make another one, and write it into your manifests. */
+/**
+ * A reference to the password of a server or user.
+ *
+ * The library never generates passwords, because every synth would generate a different one and write it into your
+ * manifests.
+ */
 export class Credentials {
   /**
-   * Takes the password from a Secret in the namespace of the server.
+   * Reads the password from a Secret in the server's namespace.
    *
    * @param secret the Secret
-   * @param options its key
+   * @param options the key that contains the password
    */
   public static fromSecret(secret: kplus.ISecret, options: CredentialsOptions = {}): Credentials {
     return new Credentials(kplus.EnvValue.fromSecretValue({ secret, key: options.key ?? 'password' }));
   }
 
   /**
-   * Takes the password from the Secret of this name in the namespace of the server.
+   * Reads the password from the Secret with this name in the server's namespace.
    *
    * @param name name of the Secret
-   * @param options its key
+   * @param options the key that contains the password
    */
   public static fromSecretName(name: string, options: CredentialsOptions = {}): Credentials {
     return Credentials.fromSecret({ name } as kplus.ISecret, options);
   }
 
   /**
-   * Runs without a password: whoever can connect may read and delete all data.
+   * Runs the server without a password. Anyone who can connect can read and delete all data.
    *
    * @param reason why that is acceptable
    */

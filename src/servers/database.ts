@@ -3,20 +3,22 @@ import { HelperPodOptions } from './backup';
 import { Credentials } from './credentials';
 import { IStatefulServer } from './stateful-server';
 
-/** Options of `addDatabase()`. */
+/** Options for `addDatabase()`. */
 export interface AddDatabaseOptions {
-  /** The password of the user. Keep it apart from the administrator's, since clients get it. */
+  /** The user's password. Use a different password from the administrator's, because clients receive this one. */
   readonly credentials: Credentials;
 
   /**
-   * Name of the user who owns the database: lower-case letters, digits and underscores, with no digit first.
+   * Name of the user who owns the database.
+   *
+   * It can contain lowercase letters, digits and underscores, and must not start with a digit.
    *
    * @default - the name of the database
    */
   readonly user?: string;
 }
 
-/** Options of `Postgres.addDatabase()`. */
+/** Options for `Postgres.addDatabase()`. */
 export interface PostgresDatabaseOptions extends AddDatabaseOptions {
   /**
    * Extensions that the administrator creates in the database, such as `pg_trgm`. The image of the server must contain them.
@@ -26,13 +28,13 @@ export interface PostgresDatabaseOptions extends AddDatabaseOptions {
   readonly extensions?: string[];
 }
 
-/** Options of `IDatabase.addReadOnlyUser()`. */
+/** Options for `IDatabase.addReadOnlyUser()`. */
 export interface ReadOnlyUserOptions {
   /** The password of the user. */
   readonly credentials: Credentials;
 }
 
-/** One user of one database. `connect()` gives clients this user. */
+/** A user of a database. `connect()` configures clients to log in as this user. */
 export interface IDatabaseUser extends IStatefulServer {
   /** Name of the database. */
   readonly databaseName: string;
@@ -41,21 +43,24 @@ export interface IDatabaseUser extends IStatefulServer {
   readonly userName: string;
 }
 
-/** A database of `addDatabase()`, with the user who owns it. */
+/** A database that was added with `addDatabase()`, and the user who owns it. */
 export interface IDatabase extends IDatabaseUser {
   /**
-   * Adds a user who can read all tables of this database, including those that its owner creates later, and cannot change them.
+   * Adds a user who can read, but not change, all tables in this database.
    *
-   * @param name name of the user: lower-case letters, digits and underscores, with no digit first
+   * This includes tables that the owner creates later.
+   *
+   * @param name name of the user: lowercase letters, digits and underscores, not starting with a digit
    * @param options the password
    */
   addReadOnlyUser(name: string, options: ReadOnlyUserOptions): IDatabaseUser;
 }
 
-/** Options of the Job and the CronJob that `addDatabase()` adds. */
+/** Options for the Job and the CronJob that `addDatabase()` adds. */
 export interface DatabaseJobOptions extends HelperPodOptions {
   /**
-   * When the CronJob creates what is missing and sets the passwords that have changed in their Secrets.
+   * The schedule of the CronJob that creates missing databases and users, and applies changed passwords from their
+   * Secrets.
    *
    * @default - every five minutes
    */

@@ -16,7 +16,7 @@ import { Corrections } from '../corrections';
 import { Members } from '../members';
 import { etcd } from '../software/etcd';
 
-/** Settings of `Etcd`. */
+/** Properties for `Etcd`. */
 export interface EtcdProps extends DataServerProps, BackupProps {}
 
 const CLIENT = { name: 'client', number: etcd.ports.client };
@@ -40,34 +40,34 @@ const DEFINITION: ServerDefinition = {
     { names: /^(data|wal)-dir$/, because: 'a member would not find its data' },
     {
       names: /^(name|initial-(cluster.*|advertise-peer-urls)|discovery.*)$/,
-      because: 'the class decides whether a member founds a cluster or joins one',
+      because: 'this class decides whether a member creates a cluster or joins one',
     },
     {
       names: /^force-new-cluster$/,
-      because: 'every member would become a cluster of its own',
+      because: 'every member would form a separate cluster',
       fix: `see "A lost majority" in ${manualPage('software/etcd.md')}`,
     },
     { names: /^(listen-.*|advertise-client-urls)$/, because: 'probes and Services would not reach the server' },
     {
       names:
         /^(peer-)?(auto-tls|client-cert-auth|(client-)?(cert|key)-file|trusted-ca-file|cert-allowed-.*)$|peer-skip-client-san-verification$/,
-      because: 'members, backups and clients must agree with it',
+      because: 'the members, backups and clients must all use the same TLS settings',
       fix: 'use tls',
     },
-    { names: /^unsafe-no-fsync$/, because: 'a power cut would lose confirmed writes' },
+    { names: /^unsafe-no-fsync$/, because: 'a power failure would lose acknowledged writes' },
     {
       names: /^config-file$/,
       because: 'etcd would ignore all other settings',
-      fix: 'write each of its entries into settings',
+      fix: 'put each entry of the file in settings',
     },
   ],
 };
 
 /**
- * etcd: a key-value store whose members decide by majority.
+ * An etcd cluster: a key-value store that needs a quorum of its members.
  *
- * It compacts its history, lets no client in before its password is set, and members that have lost their disks never found a second cluster.
- * See docs/software/etcd.md.
+ * The cluster compacts its history and accepts no clients until its password is set. Members that have lost their disks
+ * never form a second cluster. See docs/software/etcd.md.
  */
 export class Etcd extends StatefulServer {
   /** @internal */
@@ -77,7 +77,7 @@ export class Etcd extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: EtcdProps) {
     super(scope, id);
@@ -118,7 +118,7 @@ export class Etcd extends StatefulServer {
     if (settings['auto-compaction-mode'] !== 'revision' || /^\d+$/.test(settings['auto-compaction-retention'])) return;
     this._set.report({
       field: 'settings["auto-compaction-mode"]',
-      message: `etcd would take the retention ${settings['auto-compaction-retention']} for a huge number of revisions, and never compact`,
+      message: `etcd would read the retention ${settings['auto-compaction-retention']} as a very large number of revisions, and would never compact its history`,
       fix: "add the number of revisions to keep, such as 'auto-compaction-retention': '10000'",
     });
   }

@@ -18,28 +18,34 @@ import { Members } from '../members';
 import { ExternalAddressOptions } from '../service-options';
 import { kafka } from '../software/kafka';
 
-/** Settings of `Kafka`. */
+/** Properties for `Kafka`. */
 export interface KafkaProps extends DataServerProps {
   /**
-   * How many of the first members are also controllers. The others are only brokers. Choose it before the first start.
+   * Number of members that are controllers as well as brokers.
+   *
+   * The members with the lowest ordinals are the controllers, and the others are only brokers. Set this before the
+   * first start.
    *
    * @default - 3, or 1 with fewer than three replicas
    */
   readonly controllers?: number;
 
   /**
-   * Whether each broker takes the zone of its node as `broker.rack`, so that the copies of a partition are in different zones.
-   * It adds a ClusterRole with which the pods may read nodes.
+   * Whether each broker uses the zone of its node as `broker.rack`, which spreads the replicas of a partition across
+   * zones.
+   *
+   * This adds a ClusterRole that allows the pods to read nodes.
    *
    * @default false
    */
   readonly rackFromZone?: boolean;
 
   /**
-   * Gives each broker an address outside the cluster: a Service, a listener that it advertises, and a name in the certificate.
-   * Needs `tls` and a password.
+   * Makes each broker reachable from outside the cluster.
    *
-   * @default - only pods of the cluster can connect
+   * Each broker gets a Service, an advertised listener and a name in the certificate. Requires `tls` and a password.
+   *
+   * @default - only pods in the cluster can connect
    */
   readonly external?: ExternalAddressOptions;
 }
@@ -65,7 +71,7 @@ const REFUSED: ServerDefinition['refusedSettings'] = [
   { names: /^(log\.dirs?|metadata\.log\.dir|node\.id|broker\.id)$/, because: 'a member would not find its data' },
   {
     names: /^(process\.roles|controller\.quorum\.(voters|bootstrap\.servers|auto\.join\.enable))$/,
-    because: 'the class decides whether a member founds a cluster or joins one',
+    because: 'this class decides whether a member creates a cluster or joins one',
     fix: 'use controllers',
   },
   {
@@ -76,7 +82,7 @@ const REFUSED: ServerDefinition['refusedSettings'] = [
   },
   {
     names: /^ssl\.(key|trust)store\.|^ssl\.client\.auth$/,
-    because: 'members and clients must agree with it',
+    because: 'the members and clients must all use the same TLS settings',
     fix: 'use tls',
   },
   {
@@ -87,24 +93,24 @@ const REFUSED: ServerDefinition['refusedSettings'] = [
   { names: /^broker\.rack$/, because: 'all brokers would be in one rack', fix: 'use rackFromZone' },
   {
     names: /^metadata\.max\.idle\.interval\.ms$/,
-    because: 'the readiness probe relies on these writes of an idle controller',
+    because: 'the readiness probe relies on the records that an idle controller writes at this interval',
   },
   { names: /^zookeeper\./, because: 'Kafka 4 does not use ZooKeeper' },
   {
     names: /^KAFKA_/,
-    because: 'it is a variable of the image, and Kafka would ignore it',
-    fix: 'write the name of server.properties, such as num.partitions',
+    because: 'it is an environment variable of the image, and Kafka would ignore it as a setting',
+    fix: 'use the name from server.properties, such as num.partitions',
   },
 ];
 
 /**
- * Kafka without ZooKeeper (KRaft): a log of messages, whose partitions are copied between brokers.
+ * A Kafka cluster in KRaft mode, without ZooKeeper.
  *
- * A broker is ready only while its copies are in sync, and one that has lost its disk joins again without erasing those of the others.
- * See docs/software/kafka.md.
+ * A broker is ready only while its partition replicas are in sync. A broker that has lost its disk rejoins the cluster
+ * without erasing the replicas on other brokers. See docs/software/kafka.md.
  */
 export class Kafka extends StatefulServer {
-  /** The address of each broker outside the cluster, by ascending ordinal. Empty without `external`. */
+  /** The external address of each broker, ordered by ordinal. Empty unless `external` is set. */
   public readonly externalEndpoints: Endpoint[];
   /** @internal */
   protected readonly _set: ServerSet;
@@ -112,7 +118,7 @@ export class Kafka extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: KafkaProps) {
     super(scope, id);
@@ -166,7 +172,9 @@ export class Kafka extends StatefulServer {
     const { controllers, replicas = 3, disruption, rackFromZone, workload } = props;
     if (controllers !== undefined && controllers !== controllersOf(props)) {
       const why =
-        controllers > replicas ? 'each needs a pod' : 'an even number survives no more failures than one less';
+        controllers > replicas
+          ? 'each controller needs its own pod'
+          : 'an even number of controllers tolerates no more failures than the odd number below it';
       const message = `${controllers} of ${replicas} members cannot be the controllers: ${why}`;
       this._set.report({
         field: 'controllers',
@@ -187,7 +195,7 @@ export class Kafka extends StatefulServer {
     if (rackFromZone && workload?.automountServiceAccountToken === false) {
       this._set.report({
         field: 'rackFromZone',
-        message: 'a pod without a token cannot read its node',
+        message: 'the pods need a ServiceAccount token to read the zone of their node',
         fix: 'leave workload.automountServiceAccountToken out',
       });
     }
@@ -200,7 +208,7 @@ export class Kafka extends StatefulServer {
     } = this;
     for (const [name, copies] of Object.entries(set.props.settings ?? {})) {
       if (!name.endsWith('.replication.factor') || !(Number(copies) > replicas)) continue;
-      const message = `${replicas} brokers cannot hold ${copies} copies: they would be ready, and refuse to create such a topic`;
+      const message = `${replicas} brokers cannot hold ${copies} replicas of a partition: the brokers would be ready, but would refuse to create such a topic`;
       set.report({
         field: `settings[${JSON.stringify(name)}]`,
         message,
@@ -218,13 +226,13 @@ export class Kafka extends StatefulServer {
     if (heap < buffer + OTHER_HEAP) {
       set.report({
         field: 'resources.memory',
-        message: `half of it is a heap of ${heap} MiB, and Kafka does not start with less than ${buffer + OTHER_HEAP} MiB, of which its log cleaner takes ${buffer}`,
+        message: `half of this memory gives a heap of ${heap} MiB, but Kafka needs at least ${buffer + OTHER_HEAP} MiB to start, including ${buffer} MiB for its log cleaner`,
         fix: `write ${2 * (buffer + OTHER_HEAP)} MiB or more${buffer > 0 ? `, or lower ${CLEANER_BUFFER.setting} in settings` : ''}`,
       });
     } else if (limit && mebibytes(limit) < heap + BESIDE_HEAP) {
       set.report({
         field: 'resources.memory.limit',
-        message: `Kafka takes ${BESIDE_HEAP} MiB beside its heap of ${heap} MiB, and the limit is ${mebibytes(limit)} MiB: a member would be killed`,
+        message: `Kafka needs ${BESIDE_HEAP} MiB in addition to its heap of ${heap} MiB, but the limit is ${mebibytes(limit)} MiB: a member would run out of memory and be killed`,
         fix: `raise the limit to ${2 * Math.max(heap, BESIDE_HEAP)} MiB or more`,
       });
     }
@@ -236,11 +244,11 @@ export class Kafka extends StatefulServer {
     if (!set.password || !set.tlsSecret) {
       const message = set.password
         ? 'the password would leave the cluster unencrypted'
-        : 'whoever reaches the addresses could read and delete all data';
+        : 'anyone who can reach the external addresses could read and delete all data';
       set.report({ field: 'external', message, fix: 'set both tls and credentials from a Secret' });
     }
     if (/\{(ordinal[+-]|uuid\})/.test(external.host)) {
-      const message = `a broker cannot work out its name from ${external.host}`;
+      const message = `a broker cannot derive its host name from ${external.host}`;
       set.report({ field: 'external.host', message, fix: 'use {ordinal} without an offset, or {name}' });
       return [];
     }

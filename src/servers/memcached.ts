@@ -10,12 +10,16 @@ import { StatefulServer } from './stateful-server';
 import { Members } from '../members';
 import { memcached } from '../software/memcached';
 
-/** Settings of `Memcached`. */
+/** Properties for `Memcached`. */
 export interface MemcachedProps extends StatefulServerProps {
   /**
-   * Memory of each member for its items. The container needs a quarter more and 48 MiB, and requests that much. A lower limit is refused.
+   * Memory that each member uses for cached items.
    *
-   * @default - what fits into the memory request of `resources`, or else into its limit; without both, 64 MiB
+   * The container needs 1.25 times this size plus 48 MiB, and requests that amount. A lower memory limit fails the
+   * synth.
+   *
+   * @default - the largest cache that fits the memory request in `resources`, or else the memory limit; 64 MiB if
+   * neither is set
    */
   readonly cacheSize?: Size;
 }
@@ -44,9 +48,9 @@ const DEFINITION: ServerDefinition = {
     acknowledge: { 'stateful-without-storage': 'clients choose a member by its name, and none keeps anything' },
   },
   refusedSettings: [
-    { names: /^(m|memory-limit)$/, because: 'the memory of the container must agree with it', fix: 'use cacheSize' },
+    { names: /^(m|memory-limit)$/, because: "the container's memory must match the cache size", fix: 'use cacheSize' },
     { names: /^(port|listen|unix-socket)$/, because: 'the probe and clients would not reach the server' },
-    { names: /^daemon$/, because: 'the container would end at once' },
+    { names: /^daemon$/, because: 'the container would exit immediately' },
     { names: /^\w$/, because: 'it is a short option', fix: 'write its long name, such as conn-limit' },
   ],
 };
@@ -55,9 +59,9 @@ const memoryFor = (cache: number) => Math.ceil(cache * WITH_HASH_TABLE) + BESIDE
 const cacheIn = (memory: number) => Math.floor((memory - BESIDES) / WITH_HASH_TABLE);
 
 /**
- * Memcached: caches that keep nothing on disk and do not know each other. Clients choose a member by the key.
+ * A group of independent Memcached servers that store nothing on disk. Clients choose a member by the cache key.
  *
- * The cache and the memory of its container follow from each other. See docs/software/memcached.md.
+ * The cache size and the container's memory are derived from each other. See docs/software/memcached.md.
  */
 export class Memcached extends StatefulServer {
   /** @internal */
@@ -66,7 +70,7 @@ export class Memcached extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: MemcachedProps) {
     super(scope, id);
@@ -110,7 +114,7 @@ export class Memcached extends StatefulServer {
     } else if (limit && mebibytes(limit) < memoryFor(cache)) {
       this._set.report({
         field: 'resources.memory.limit',
-        message: `a cache of ${cache} MiB needs up to ${memoryFor(cache)} MiB, and the limit is ${mebibytes(limit)} MiB: a member could be killed once it is full`,
+        message: `a cache of ${cache} MiB needs up to ${memoryFor(cache)} MiB, but the limit is ${mebibytes(limit)} MiB: a member could be killed when its cache is full`,
         fix: `raise the limit to ${memoryFor(cache)} MiB, or leave cacheSize out`,
       });
     }
@@ -129,7 +133,7 @@ export class Memcached extends StatefulServer {
     };
     const bytes = bytesOf(size);
     if (bytes < KIB) {
-      refuse('it knows no unit but k and m, and needs at least 1k', "write a number with k or m, such as '2m'");
+      refuse('the only valid units are k and m, and the minimum is 1k', "write a number with k or m, such as '2m'");
     } else if (bytes > LARGEST_ITEM * MIB) {
       refuse('no item can be larger than 1 GiB', `write at most ${LARGEST_ITEM}m`);
     } else if (bytes > (cache * MIB) / 2) {

@@ -1,12 +1,12 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 
-/** Options of a server's metrics. */
+/** Options for the metrics of a server. */
 export interface MetricsOptions {
   /**
    * Image of the exporter, for servers that need one.
    *
-   * @default - the one on the page of the server, from its `registry`
+   * @default - the image listed on the server's page in docs/software, pulled from the server's `registry`
    */
   readonly image?: string;
 
@@ -18,15 +18,17 @@ export interface MetricsOptions {
   readonly resources?: kplus.ContainerResources;
 
   /**
-   * Who may read the metrics if the server has a network policy, for example the namespace of Prometheus:
-   * `kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })`. Each is an `INetworkPolicyPeer` of any line of cdk8s-plus.
+   * The pods or namespaces that can scrape the metrics if the server has a NetworkPolicy.
    *
-   * @default - only the `clients` of the policy; the synth warns if it has none for this port
+   * For example, to allow the namespace of Prometheus, use `kplus.Namespaces.select(this, 'monitoring', { names:
+   * ['monitoring'] })`. Each entry is an `INetworkPolicyPeer` from any version of cdk8s-plus.
+   *
+   * @default - only the `clients` of the NetworkPolicy; the synth warns if none of them can reach the metrics port
    */
   readonly scrapers?: any[];
 }
 
-/** Options of `Metrics.podMonitor`. */
+/** Options for `Metrics.podMonitor`. */
 export interface PodMonitorOptions extends MetricsOptions {
   /**
    * Labels by which your Prometheus selects the PodMonitor and the PrometheusRule, for example `{ release: 'prometheus' }`.
@@ -43,15 +45,17 @@ export interface PodMonitorOptions extends MetricsOptions {
   readonly interval?: Duration;
 
   /**
-   * Whether to add a `PrometheusRule` with these alerts: a backup or trial restore has failed or is overdue, a volume is nearly full, a member is
-   * missing, a replica lags. Prometheus must also scrape kube-state-metrics and the kubelets. See docs/guides/alerts.md.
+   * Whether to add a `PrometheusRule` with alerts for the server.
+   *
+   * The alerts fire when a backup or trial restore fails or is overdue, a volume is nearly full, a member is missing,
+   * or a replica lags. Prometheus must also scrape kube-state-metrics and the kubelets. See docs/guides/alerts.md.
    *
    * @default false
    */
   readonly alerts?: boolean;
 }
 
-/** Prometheus metrics of each member, at the container port `metrics`, without password or TLS. */
+/** Exposes Prometheus metrics for each member on the container port `metrics`, without authentication or TLS. */
 export class Metrics {
   /**
    * Serves metrics, and adds a `PodMonitor` for the Prometheus Operator.
@@ -63,7 +67,7 @@ export class Metrics {
   }
 
   /**
-   * Serves metrics, and gives the pods the annotations `prometheus.io/scrape` and `prometheus.io/port`.
+   * Serves metrics, and adds the annotations `prometheus.io/scrape` and `prometheus.io/port` to the pods.
    *
    * @param options the exporter
    */

@@ -18,7 +18,7 @@ import { Corrections } from '../corrections';
 import { Members } from '../members';
 import { mysql } from '../software/mysql';
 
-/** Settings of `MySql`. */
+/** Properties for `MySql`. */
 export interface MySqlProps extends SqlServerProps {}
 
 const PORT = { name: 'mysql', number: mysql.ports.mysql };
@@ -43,17 +43,21 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
       'innodb-(data-home-dir|log-group-home-dir|undo-directory|doublewrite-dir|directories)',
       'initialize(-insecure)?',
     ),
-    because: 'a member would not find its data, or keep it outside its volume',
+    because: 'a member would not find its data, or would store it outside its volume',
   },
   {
     names: spellings('port', 'socket', 'bind-address', 'networking', 'daemonize', 'user'),
     because: 'probes and Services would not reach the server',
   },
-  { names: spellings('grant-tables'), because: 'everybody could log in', fix: 'use credentials' },
-  { names: spellings('init-file'), because: 'the class sets accounts and replication with it', fix: 'use initScripts' },
+  { names: spellings('grant-tables'), because: 'anyone could log in', fix: 'use credentials' },
+  {
+    names: spellings('init-file'),
+    because: 'this class uses it to set up accounts and replication',
+    fix: 'use initScripts',
+  },
   {
     names: spellings('ssl-(ca|cert|key)', 'auto-generate-certs'),
-    because: 'replicas, backups and clients must agree with it',
+    because: 'the replicas, backups and clients must all use the same TLS settings',
     fix: 'use tls',
   },
   {
@@ -66,7 +70,7 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
       '(replica|slave)-start',
       '(super-)?read-only',
     ),
-    because: 'the class decides who follows whom, and how',
+    because: 'this class configures replication',
   },
   {
     names: spellings(
@@ -74,9 +78,12 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
       'binlog-(do|ignore)-db',
       '(replica|slave)-skip-errors',
     ),
-    because: 'replicas would lack data, and a primary that has lost its disk gets its data from them',
+    because: 'the replicas would be missing data, and a primary that loses its disk recovers from a replica',
   },
-  { names: spellings('performance-schema'), because: 'the probe reads the state of replication there' },
+  {
+    names: spellings('performance-schema'),
+    because: 'the readiness probe reads the replication status from the performance schema',
+  },
   {
     names: spellings('plugin-load', 'clone'),
     because: 'new members get their data with the clone plugin',
@@ -118,9 +125,10 @@ const DEFINITION: ServerDefinition = {
 };
 
 /**
- * MySQL 8.4: a primary with read-only replicas, without failover.
+ * A MySQL 8.4 server with a primary and read-only replicas, without failover.
  *
- * A write is on the primary's disk before it is confirmed, and a primary that has lost its disk gets the data back from a replica. See docs/software/mysql.md.
+ * A write is stored on the primary's disk before it is acknowledged. A primary that has lost its disk recovers its data
+ * from a replica. See docs/software/mysql.md.
  */
 export class MySql extends StatefulServer {
   /** @internal */
@@ -130,7 +138,7 @@ export class MySql extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: MySqlProps) {
     super(scope, id);
@@ -164,10 +172,12 @@ export class MySql extends StatefulServer {
   }
 
   /**
-   * Adds a database and a user who owns it, also to a running server and without a restart. A Job creates both, or takes over those that a
-   * restore has brought. Removing the call drops nothing. See docs/guides/databases-and-users.md.
+   * Adds a database and a user who owns it.
    *
-   * @param name name of the database: lower-case letters, digits and underscores, with no digit first
+   * You can add them to a running server without a restart. A Job creates the database and the user, or takes them over
+   * if they were restored from a backup. Removing the call does not drop them. See docs/guides/databases-and-users.md.
+   *
+   * @param name name of the database: lowercase letters, digits and underscores, not starting with a digit
    * @param options the user and the password
    */
   public addDatabase(name: string, options: AddDatabaseOptions): IDatabase {

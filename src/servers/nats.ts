@@ -13,13 +13,13 @@ import { goDuration } from '../corefile/go-duration';
 import { Members } from '../members';
 import { nats } from '../software/nats';
 
-/** Settings of `Nats`. */
+/** Properties for `Nats`. */
 export interface NatsProps extends StatefulServerProps, StorageProps {
-  /** The password of clients, of the system account and between the members, or `Credentials.none()`. */
+  /** The password for clients, the system account and connections between members, or `Credentials.none()`. */
   readonly credentials: Credentials;
 
   /**
-   * Encrypts the connections of clients and between the members. Choose it before the first start.
+   * Encrypts client connections and connections between members. Set this before the first start.
    *
    * @default - no encryption
    */
@@ -51,34 +51,35 @@ const DEFINITION: ServerDefinition = {
     'lame_duck_duration': `${SHORTEST_LAME_DUCK}s`,
   },
   refusedSettings: [
-    { names: /^(server_name|cluster)(\.|$)/, because: 'the members would not know each other' },
+    { names: /^(server_name|cluster)(\.|$)/, because: 'the members would not find each other' },
     {
       names: /^(jetstream|store_?dir|jetstream\.(store|store_?dir|enabled?))$/,
       because: 'a member would not find its streams',
-      fix: 'write single settings, such as jetstream.domain',
+      fix: 'use individual settings, such as jetstream.domain',
     },
     {
       names: /^jetstream\.(sync|max_mem|max_mem_store|max_file)$/,
-      because: 'the class sets it under another name',
+      because: 'this class sets it under another name',
       fix: 'write jetstream.sync_interval, .max_memory_store or .max_file_store',
     },
     {
       names: /^(port|listen|host|net|https?(_port|_base_path)?|monitor_port|pid_?file)$/,
-      because: 'probes, the Service or the stop hook would not reach the server',
+      because: 'the probes, the Service or the preStop hook would not reach the server',
     },
     {
       names: /^(authorization|accounts|system(_account)?|no_auth_user|operators?|include)(\.|$)/,
-      because: 'streams belong to the account that the class sets up',
+      because: 'the streams belong to the account that this class sets up',
       fix: 'use credentials',
     },
-    { names: /^tls(\.|$)/, because: 'members and clients must agree with it', fix: 'use tls' },
+    { names: /^tls(\.|$)/, because: 'the members and clients must all use the same TLS settings', fix: 'use tls' },
   ],
 };
 
 /**
- * NATS with JetStream: messages and streams, whose members decide by majority.
+ * A NATS cluster with JetStream, which needs a quorum of its members.
  *
- * A message is on the disk before it is acknowledged, and a member that starts is ready only when it has its streams. See docs/software/nats.md.
+ * A message is stored on disk before it is acknowledged. A starting member becomes ready only when it has its streams.
+ * See docs/software/nats.md.
  */
 export class Nats extends StatefulServer {
   /** @internal */
@@ -87,7 +88,7 @@ export class Nats extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: NatsProps) {
     super(scope, id);
@@ -96,7 +97,7 @@ export class Nats extends StatefulServer {
       set.report({
         field: 'version',
         message: `the image ${set.image} has no shell for the start script`,
-        fix: 'write the numbers alone',
+        fix: 'write only the version number, without a suffix',
       });
     }
     this.checkLameDuck(props.settings?.lame_duck_duration);
@@ -123,10 +124,10 @@ export class Nats extends StatefulServer {
     const seconds = goDuration(duration) ?? 0;
     const grace = this.workload.terminationGracePeriod!.toSeconds();
     if (seconds < SHORTEST_LAME_DUCK) {
-      const message = `NATS does not start with ${JSON.stringify(duration)}: it needs a time of ${SHORTEST_LAME_DUCK} s or more, with a unit`;
-      this._set.report({ field, message, fix: "write a time such as '45s', or leave it out" });
+      const message = `NATS does not start with ${JSON.stringify(duration)}: it needs a duration of at least ${SHORTEST_LAME_DUCK} s, with a unit`;
+      this._set.report({ field, message, fix: "write a duration such as '45s', or leave it out" });
     } else if (seconds > grace) {
-      const message = `a member would take up to ${duration} to send its clients to the others, and is killed after ${grace} s`;
+      const message = `a member would take up to ${duration} to move its clients to other members, but is killed after ${grace} s`;
       this._set.report({
         field,
         message,

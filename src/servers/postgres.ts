@@ -18,7 +18,7 @@ import { Members } from '../members';
 import type { Problem } from '../private/validation/problem';
 import { SOCKETS, postgres } from '../software/postgres';
 
-/** Settings of `Postgres`. */
+/** Properties for `Postgres`. */
 export interface PostgresProps extends SqlServerProps {}
 
 const PORT = { name: 'postgres', number: postgres.ports.postgresql };
@@ -34,7 +34,11 @@ const NAME_LIMITS = {
 };
 
 const REFUSED_SETTINGS: RefusedSetting[] = [
-  { names: /-/, because: 'check and diff know the settings by their names with underscores', fix: 'write underscores' },
+  {
+    names: /-/,
+    because: 'the check and diff commands recognize settings only by their names with underscores',
+    fix: 'use underscores instead of dashes',
+  },
   {
     names: /^(fsync|full_page_writes)$/,
     because: 'without it, a crash can damage the whole database',
@@ -43,24 +47,29 @@ const REFUSED_SETTINGS: RefusedSetting[] = [
   { names: /^(data_directory|config_file)$/, because: 'a member would not find its data' },
   {
     names: /^(hba|ident)_file$/,
-    because: 'the members log in to each other by the rules of the class',
+    because: 'the members rely on the authentication rules of this class to log in to each other',
     fix: 'use credentials and tls',
   },
-  { names: /^ssl(_(cert|key)_file)?$/, because: 'standbys, backups and clients must agree with it', fix: 'use tls' },
+  {
+    names: /^ssl(_(cert|key)_file)?$/,
+    because: 'the standbys, backups and clients must all use the same TLS settings',
+    fix: 'use tls',
+  },
   {
     names: /^(port|listen_addresses|unix_socket_\w+|hot_standby)$/,
     because: 'probes and Services would not reach the server',
   },
   {
     names: /^(primary_(conninfo|slot_name)|recovery_(target\w*|min_apply_delay))$/,
-    because: 'the class decides what the standbys follow',
+    because: 'this class configures replication',
   },
 ];
 
 /**
- * PostgreSQL: a primary with read-only standbys, without failover.
+ * A PostgreSQL server with a primary and read-only standbys, without failover.
  *
- * A crash loses no confirmed write, and a primary that has lost its disk takes the data of the standby that is furthest ahead. See docs/software/postgres.md.
+ * A crash does not lose committed writes. A primary that has lost its disk recovers its data from the most up-to-date
+ * standby. See docs/software/postgres.md.
  */
 export class Postgres extends StatefulServer {
   /** @internal */
@@ -70,7 +79,7 @@ export class Postgres extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: PostgresProps) {
     super(scope, id);
@@ -115,10 +124,12 @@ export class Postgres extends StatefulServer {
   }
 
   /**
-   * Adds a database and a user who owns it, also to a running server and without a restart. A Job creates both, or takes over those that a
-   * restore has brought. Removing the call drops nothing. See docs/guides/databases-and-users.md.
+   * Adds a database and a user who owns it.
    *
-   * @param name name of the database: lower-case letters, digits and underscores, with no digit first
+   * You can add them to a running server without a restart. A Job creates the database and the user, or takes them over
+   * if they were restored from a backup. Removing the call does not drop them. See docs/guides/databases-and-users.md.
+   *
+   * @param name name of the database: lowercase letters, digits and underscores, not starting with a digit
    * @param options the user, the password and the extensions
    */
   public addDatabase(name: string, options: PostgresDatabaseOptions): IDatabase {
@@ -203,12 +214,13 @@ function* replicationProblems({ settings, workload: { replicas } }: ServerSet): 
   if (settings.wal_level?.toLowerCase() === 'minimal') {
     yield {
       field: 'settings["wal_level"]',
-      message: 'no standby can follow a minimal log',
+      message: 'standbys cannot replicate from a primary whose wal_level is minimal',
       fix: "leave it out, or write 'logical'",
     };
   }
   if (replicas === 1 && settings.synchronous_standby_names) {
-    const message = 'a single member has no standby, so it would be ready and confirm no write';
+    const message =
+      'a single member has no standby to wait for, so it would be ready but would never complete a commit';
     yield { field: 'settings["synchronous_standby_names"]', message, fix: 'leave it out, or write replicas: 3' };
   }
   if (replicas < 2) return;
@@ -221,7 +233,7 @@ function* replicationProblems({ settings, workload: { replicas } }: ServerSet): 
     if (allowed < needed) {
       yield {
         field: `settings["${name}"]`,
-        message: `with ${name} at ${allowed}, not all of ${replicas} members can join`,
+        message: `${name} is ${allowed}, which is too low for all ${replicas} members to join`,
         fix: `write ${name}: '${2 * replicas}'`,
       };
     }

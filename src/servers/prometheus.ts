@@ -15,25 +15,30 @@ import { Members } from '../members';
 import type { Problem } from '../private/validation/problem';
 import { prometheus } from '../software/prometheus';
 
-/** Settings of `Prometheus`. */
+/** Properties for `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {
   /**
-   * How long samples are kept, unless they fill 80 % of the volume earlier. A shorter time deletes the older ones.
+   * How long to keep samples.
+   *
+   * Old samples are deleted sooner if the samples fill 80% of the volume. Shortening the retention deletes the samples
+   * that are older.
    *
    * @default Duration.days(15)
    */
   readonly retention?: Duration;
 
   /**
-   * The content of `prometheus.yml`, such as `scrape_configs` and `alerting`. A change is loaded without a restart.
-   * It is written into a ConfigMap, so put no secret here.
+   * The content of `prometheus.yml`, such as `scrape_configs` and `alerting`.
+   *
+   * Changes are loaded without a restart. The content is stored in a ConfigMap, so do not put secrets in it.
    *
    * @default - the replicas scrape each other
    */
   readonly config?: { [key: string]: any };
 
   /**
-   * Groups of alerting and recording rules, as under `groups` in a rule file. A change is loaded without a restart.
+   * Groups of alerting and recording rules, in the format of `groups` in a rule file. Changes are loaded without a
+   * restart.
    *
    * @default - none
    */
@@ -59,10 +64,10 @@ const DEFINITION: ServerDefinition = {
   httpPorts: [WEB.name],
   defaultSettings: { 'config.auto-reload': 'true' },
   refusedSettings: [
-    { names: /^config\.file$/, because: 'the class writes that file', fix: 'use config' },
+    { names: /^config\.file$/, because: 'this class generates that file', fix: 'use config' },
     {
       names: /^storage\.tsdb\.retention\./,
-      because: 'the configuration file wins over it',
+      because: 'the configuration file overrides it',
       fix: 'use retention, or storage.tsdb.retention.size in config',
     },
     { names: /^(storage\.tsdb\.path|agent)$/, because: 'a replica would not find its samples' },
@@ -74,9 +79,10 @@ const DEFINITION: ServerDefinition = {
 };
 
 /**
- * Prometheus: replicas that all scrape the same targets, each into its own volume.
+ * A group of Prometheus replicas that all scrape the same targets and store the samples on their own volumes.
  *
- * It deletes old samples before the volume is full, and loads a changed configuration without a restart. See docs/software/prometheus.md.
+ * Prometheus deletes old samples before the volume is full, and reloads a changed configuration without a restart. See
+ * docs/software/prometheus.md.
  */
 export class Prometheus extends StatefulServer {
   /** @internal */
@@ -85,7 +91,7 @@ export class Prometheus extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: PrometheusProps) {
     super(scope, id);
@@ -166,7 +172,7 @@ export class Prometheus extends StatefulServer {
     if (retention && given?.time !== undefined) {
       this._set.report({
         field: 'retention',
-        message: 'config has storage.tsdb.retention.time too, and only one can hold',
+        message: 'config also sets storage.tsdb.retention.time, and only one of the two can apply',
         fix: 'leave one of them out',
       });
     }
@@ -189,14 +195,14 @@ function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<
   if (typeof config !== 'object' || config === null || Array.isArray(config)) {
     yield {
       field: 'config',
-      message: 'it is not an object',
+      message: 'expected an object',
       fix: 'write { scrape_configs: [...] }, or Yaml.load(file)[0] for a file',
     };
     return;
   }
   for (const key of Object.keys(config).filter((each) => /[A-Z]/.test(each))) {
-    const fix = `write ${key.replace(/\B[A-Z]/g, '_$&').toLowerCase()}, and all names as in prometheus.yml`;
-    yield { field: `config.${key}`, message: 'Prometheus does not start with a name that it does not know', fix };
+    const fix = `write ${key.replace(/\B[A-Z]/g, '_$&').toLowerCase()}, and spell all other keys as in prometheus.yml`;
+    yield { field: `config.${key}`, message: 'Prometheus does not start if its configuration has an unknown key', fix };
   }
   const lists = {
     'config.scrape_configs': config.scrape_configs,
@@ -206,7 +212,7 @@ function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<
   };
   for (const [field, list] of Object.entries(lists)) {
     if (list !== undefined && !Array.isArray(list)) {
-      yield { field, message: 'it is not a list', fix: 'write [...] with its entries, or leave it out' };
+      yield { field, message: 'expected a list', fix: 'write the entries as [...], or leave it out' };
     }
   }
 }

@@ -24,11 +24,13 @@ import { Corrections } from '../corrections';
 import { Members } from '../members';
 import type { Problem } from '../private/validation/problem';
 
-/** Settings of `Redis.cache()`. A cache has one member, and always has the corrections of `Corrections.V1`. */
+/** Properties for `Redis.cache()`. A cache has one pod, and always includes `Corrections.V1`. */
 export interface RedisCacheProps extends StatefulServerProps {
   /**
-   * The memory request and the memory limit of the container, at least 64 MiB. Keys get half of what is left after 32 MiB for the program,
-   * because memory that evicted keys have freed cannot always be used again. `settings: { maxmemory }` changes that share.
+   * The memory request and limit of the container. Must be at least 64 MiB.
+   *
+   * 32 MiB are reserved for the process, and half of the rest is available for keys, because memory freed by evictions
+   * cannot always be reused. To change the amount for keys, use `settings: { maxmemory }`.
    */
   readonly memory: Size;
 
@@ -36,14 +38,14 @@ export interface RedisCacheProps extends StatefulServerProps {
   readonly credentials: Credentials;
 
   /**
-   * Whether Redis or Valkey runs.
+   * Whether to run Redis or Valkey.
    *
    * @default RedisEngine.REDIS
    */
   readonly engine?: RedisEngine;
 
   /**
-   * Encrypts the connections of clients.
+   * Encrypts client connections.
    *
    * @default - no encryption
    */
@@ -64,10 +66,10 @@ const BESIDES_KEYS = 32;
 
 const USE_REDIS = 'leave it out, or declare a Redis with storage';
 const REFUSED_SETTINGS: readonly RefusedSetting[] = [
-  { names: /^(appendonly|dir|dbfilename)$/, because: 'a cache has no PVC, and keeps no files', fix: USE_REDIS },
+  { names: /^(appendonly|dir|dbfilename)$/, because: 'a cache has no PVC and stores no files', fix: USE_REDIS },
   {
     names: /^(requirepass|aclfile)$/,
-    because: 'the probe logs in with the password of the class',
+    because: 'the readiness probe logs in with the password from credentials',
     fix: 'use credentials',
   },
   { names: /^((replica|slave)of|cluster-enabled)$/, because: 'a cache is a single server', fix: USE_REDIS },
@@ -75,9 +77,10 @@ const REFUSED_SETTINGS: readonly RefusedSetting[] = [
 ];
 
 /**
- * Redis or Valkey as a cache: one pod without a PVC, which evicts the least recently used keys when it is full, and is empty after each restart.
+ * A Redis or Valkey cache that runs in one pod without a PVC.
  *
- * Declare it with `Redis.cache()`. See docs/software/redis.md.
+ * It evicts the least recently used keys when it is full, and is empty after each restart. Create it with
+ * `Redis.cache()`. See docs/software/redis.md.
  */
 export class RedisCache extends StatefulServer {
   /** @internal */
@@ -86,7 +89,7 @@ export class RedisCache extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the cache
+   * @param props properties of the cache
    */
   public constructor(scope: Construct, id: string, props: RedisCacheProps) {
     super(scope, id);
@@ -162,14 +165,15 @@ function* cacheProblems({ memory, replicas = 1, resources }: RedisCacheProps): I
   if (!memory || mebibytes(memory) < SMALLEST_MEMORY) {
     yield {
       field: 'memory',
-      message: `a cache needs at least ${SMALLEST_MEMORY} MiB, and ${memory ? `${mebibytes(memory)} MiB leave too little room for keys` : 'none is given'}`,
+      message: `a cache needs at least ${SMALLEST_MEMORY} MiB, but ${memory ? `${mebibytes(memory)} MiB leaves too little room for keys` : 'memory is not set'}`,
       fix: `write memory: Size.mebibytes(${SMALLEST_MEMORY}) or more`,
     };
   }
   if (resources && 'memory' in resources) {
     yield {
       field: 'resources.memory',
-      message: 'the cache would not evict in time for another limit than memory',
+      message:
+        'the eviction threshold is derived from memory, so with a different limit the cache might not evict keys in time',
       fix: 'leave it out: memory sets both the request and the limit',
     };
   }

@@ -1,4 +1,4 @@
-/** The servers that the class `Redis` runs. */
+/** The servers that the `Redis` class can run. */
 export enum RedisEngine {
   /** Redis 7.2, 7.4 or 8, from the image `redis`. */
   REDIS = 'redis',

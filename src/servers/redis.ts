@@ -25,42 +25,46 @@ import { StatefulServer } from './stateful-server';
 import { Members } from '../members';
 import { redis } from '../software/redis';
 
-/** Options of failover by Sentinel. */
+/** Options for failover with Redis Sentinel. */
 export interface RedisSentinelOptions {
   /**
-   * The name by which clients ask the Sentinels for the primary. Choose it before the first start.
+   * The master name that clients use to ask the Sentinels for the primary. Set this before the first start.
    *
    * @default - the name of the server
    */
   readonly masterName?: string;
 
   /**
-   * How long the primary must be silent before a replica takes over.
+   * How long the primary must be unreachable before a replica takes over.
    *
    * @default Duration.seconds(5)
    */
   readonly downAfter?: Duration;
 
   /**
-   * Requests and limits of the container of each Sentinel. `cpu` and `memory` each replace their default.
+   * Resource requests and limits of each Sentinel container. `cpu` and `memory` each replace their default.
    *
    * @default - requests of 100m CPU and 64Mi memory, and no limits
    */
   readonly resources?: kplus.ContainerResources;
 }
 
-/** Settings of `Redis`. */
+/** Properties for `Redis`. */
 export interface RedisProps extends DataServerProps, BackupProps {
   /**
-   * Whether Redis or Valkey runs. Choose it before the first start: neither reads the newer files of the other.
+   * Whether to run Redis or Valkey.
+   *
+   * Set this before the first start, because neither can read the data files of the other's recent versions.
    *
    * @default RedisEngine.REDIS
    */
   readonly engine?: RedisEngine;
 
   /**
-   * Runs a Sentinel in each pod, so that a replica takes over when the primary fails; `{}` takes the defaults. `endpoint` is then the
-   * address of the Sentinels, which your clients must support. Needs three members or more. Choose it before the first start.
+   * Runs a Sentinel in each pod, so that a replica takes over when the primary fails.
+   *
+   * Pass `{}` to use the defaults. `endpoint` is then the address of the Sentinels, so your clients must support
+   * Sentinel. Requires at least three members. Set this before the first start.
    *
    * @default - no failover: the first pod is always the primary
    */
@@ -75,40 +79,44 @@ const SCRIPTS = ['lib', 'history', 'start', 'clock', 'guard', 'ready', 'recover'
 const REFUSED_SETTINGS: RefusedSetting[] = [
   {
     names: /^appendonly$/,
-    because: 'without its log, a primary that has crashed takes confirmed writes from its replicas too',
+    because:
+      'without the append-only file, a primary that crashes loses acknowledged writes, and its replicas then lose them too',
     fix: "leave it out; appendfsync: 'everysec' makes writes faster",
   },
   { names: /^(dir|dbfilename|appenddirname|appendfilename)$/, because: 'a member would not find its data' },
   {
     names: /^(requirepass|(master|primary)(auth|user)|aclfile)$/,
-    because: 'the members log in to each other with the password of the class',
+    because: 'the members log in to each other with the password from credentials',
     fix: 'use credentials',
   },
   {
     names: /^((replica|slave)(of|-announce-ip|-announce-port|-priority)|cluster-enabled)$/,
-    because: 'the class decides who follows whom',
+    because: 'this class configures replication',
   },
   ...ALWAYS_REFUSED,
 ];
 
 /**
- * Redis or Valkey: a primary with read-only replicas, and failover by Sentinel if you want it.
+ * A Redis or Valkey server with a primary, read-only replicas and optional failover with Sentinel.
  *
- * A write is on the primary's disk before it is confirmed, and a member that has lost its disk, or has an older one, never erases the others. See docs/software/redis.md.
+ * A write is stored on the primary's disk before it is acknowledged. A member whose disk is empty or out of date never
+ * erases the data of the other members. See docs/software/redis.md.
  */
 export class Redis extends StatefulServer {
   /**
-   * Declares a cache: one pod without a PVC, which evicts the least recently used keys when it is full, and is empty after each restart.
+   * Creates a cache that runs in one pod without a PVC.
+   *
+   * The cache evicts the least recently used keys when it is full, and is empty after each restart.
    *
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the cache
+   * @param props properties of the cache
    */
   public static cache(scope: Construct, id: string, props: RedisCacheProps): RedisCache {
     return new RedisCache(scope, id, props);
   }
 
-  /** The name by which clients ask the Sentinels for the primary, or undefined without `sentinel`. */
+  /** The master name that clients use to ask the Sentinels for the primary. Undefined unless `sentinel` is set. */
   public readonly masterName?: string;
   /** @internal */
   protected readonly _set: ServerSet;
@@ -117,7 +125,7 @@ export class Redis extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: RedisProps) {
     super(scope, id);
@@ -165,7 +173,7 @@ export class Redis extends StatefulServer {
     for (const name of ['min-replicas-to-write', 'min-slaves-to-write']) {
       const needed = set.props.settings?.[name];
       if (!(Number(needed) >= replicas)) continue;
-      const message = `the primary is one of the ${replicas} members, so it would never have ${needed} replicas, and refuse all writes`;
+      const message = `the primary is one of the ${replicas} members, so it would never have ${needed} replicas and would reject all writes`;
       set.report({ field: `settings["${name}"]`, message, fix: `write at most '${replicas - 1}', or raise replicas` });
     }
   }
@@ -193,7 +201,7 @@ export class Redis extends StatefulServer {
     if (set.workload.replicas < FEWEST_SENTINELS) {
       set.report({
         field: 'sentinel',
-        message: `with replicas: ${set.workload.replicas}, no majority of Sentinels is left when one pod fails`,
+        message: `with replicas: ${set.workload.replicas}, the Sentinels lose their majority when one pod fails`,
         fix: 'write replicas: 3, or leave sentinel out',
       });
     }

@@ -2,20 +2,20 @@ import * as kplus from 'cdk8s-plus-28';
 import { Bucket, BucketRestoreOptions } from './bucket';
 import { Credentials } from './credentials';
 
-/** A running server, and how to read it. */
+/** Options for copying data from a running server. */
 export interface SourceServerOptions {
-  /** The DNS name or the address of its primary, such as `old-postgresql`. */
+  /** The DNS name or IP address of the source's primary, such as `old-postgresql`. */
   readonly host: string;
 
   /**
-   * Its port.
+   * The port of the source server.
    *
    * @default - 5432, 3306 or 6379
    */
   readonly port?: number;
 
   /**
-   * A user that may read all the data. It need not be an administrator.
+   * A user who can read all the data. The user does not have to be an administrator.
    *
    * @default - `postgres`, `root`, or the default user of Redis
    */
@@ -25,72 +25,81 @@ export interface SourceServerOptions {
   readonly credentials: Credentials;
 
   /**
-   * The databases to copy, which keep their names. Redis always copies all.
+   * The databases to copy. They keep their names. Redis always copies all databases.
    *
-   * @default - all, except those of the system
+   * @default - all databases except the system databases
    */
   readonly databases?: string[];
 
   /**
-   * Demands an encrypted connection. The certificate is checked only with `caSecretName`.
+   * Whether to require an encrypted connection. The certificate is verified only if you set `caSecretName`.
    *
-   * @default - true with `caSecretName`. Otherwise Postgres and MySQL encrypt if the source can, and Redis does not
+   * @default - true if `caSecretName` is set. Otherwise, Postgres and MySQL use TLS if the source supports it, and
+   * Redis does not use TLS
    */
   readonly tls?: boolean;
 
   /**
-   * The name of a Secret whose key `ca.crt` has the authority of the source's certificate.
+   * Name of a Secret whose `ca.crt` key contains the CA certificate for the source server.
    *
-   * @default - the certificate is not checked
+   * @default - the certificate is not verified
    */
   readonly caSecretName?: string;
 
   /**
-   * Copies at once, even if the source has other clients that could write. What they write after the copy has begun is missing
-   * from the new server, so this is for a rehearsal, or for a client that you know does not write.
+   * Starts the copy immediately, even if clients that can write are still connected to the source.
    *
-   * @default false - the copy waits until they are gone
+   * Anything that they write after the copy starts is missing from the new server. Use this only for a rehearsal, or if
+   * you know that the clients do not write.
+   *
+   * @default false - the copy waits until those clients have disconnected
    */
   readonly allowWriters?: boolean;
 }
 
-/** The data that a new server starts with. */
+/** The source of the initial data for a new server. */
 export class RestoreSource {
   /**
-   * A backup on a claim in the namespace of the server.
+   * Restores a backup from a PVC in the server's namespace.
    *
-   * @param claimName for example `orders-backup`
-   * @param file name of the backup; the newest one by default
+   * @param claimName name of the PVC, for example `orders-backup`
+   * @param file name of the backup file; the newest backup by default
    */
   public static fromClaim(claimName: string, file: string = 'latest'): RestoreSource {
     return new RestoreSource({ claimName, file, isRepeatable: true });
   }
 
   /**
-   * A backup that a container of yours downloads.
+   * Restores a backup that your own container downloads.
    *
-   * @param download writes the backup to `$BACKUP_FILE`, as the user of the server
-   * @param serviceAccount for example one that may read your bucket; that of the server by default
+   * @param download a container that writes the backup to `$BACKUP_FILE`; it runs as the same user as the server
+   * @param serviceAccount a ServiceAccount for the download, for example one that can read your bucket; the server's
+   * ServiceAccount by default
    */
   public static fromContainer(download: kplus.ContainerProps, serviceAccount?: kplus.IServiceAccount): RestoreSource {
     return new RestoreSource({ download, serviceAccount, file: 'download', isRepeatable: true });
   }
 
   /**
-   * A copy of a running server of the same kind and of the same or an older version, for `Postgres`, `MySql` and `Redis`. The source is only read.
-   * The copy waits until no other client could write there, and the new server takes no client before it is complete. See docs/guides/copying.md.
+   * Copies the data of a running server into a new `Postgres`, `MySql` or `Redis`.
    *
-   * @param options the source, and the login there
+   * The source must run the same software, in the same or an older version. It is only read. The copy waits until no
+   * client that can write is connected to the source, and the new server accepts no clients until the copy is complete.
+   * See docs/guides/copying.md.
+   *
+   * @param options the address of the source and its credentials
    */
   public static fromServer(options: SourceServerOptions): RestoreSource {
     return new RestoreSource({ server: options, file: 'copy' });
   }
 
   /**
-   * A backup that `backup.bucket` has put into a bucket. By default it is the newest one of the server with the same name and namespace.
+   * Restores a backup that `backup.bucket` uploaded to a bucket.
    *
-   * @param bucket with the same prefix as in `backup`
-   * @param options another server, or another file
+   * By default, this is the newest backup of the server with the same name and namespace.
+   *
+   * @param bucket the bucket, with the same prefix as in `backup`
+   * @param options selects the backup of a different server, or a specific file
    */
   public static fromBucket(bucket: Bucket, options: BucketRestoreOptions = {}): RestoreSource {
     return new RestoreSource({ inBucket: { bucket, options }, file: 'download' });

@@ -7,93 +7,110 @@ import { Corrections } from '../corrections';
 import { Disruption } from '../disruption';
 import { StatefulWorkloadProps } from '../stateful-workload-props';
 
-/** Settings that every server has. */
+/** Properties that all server classes have. */
 export interface StatefulServerProps {
   /**
-   * Version of the server, as in the tag of its image. The page of the server lists the versions that it can run.
-   * The digest of the image may follow, as Renovate writes it: `17.10@sha256:…`.
+   * Version of the server, as it appears in the image tag.
+   *
+   * The server's page in docs/software lists the supported versions. You can append the image digest, as Renovate does:
+   * `17.10@sha256:…`.
    */
   readonly version: string;
 
   /**
-   * The set of corrections that the pods get. Write the newest one for anything new. Adding or raising it later restarts the pods once.
+   * The set of corrections to apply to the pod template.
    *
-   * @default - none: the pods stay as earlier releases rendered them, and a warning names the faults that they keep
+   * Use the newest set for a new server. Adding this property or changing it to a newer set restarts the pods once.
+   *
+   * @default - none: the pod template stays as earlier releases rendered it, and a warning lists its known problems
    */
   readonly corrections?: Corrections;
 
   /**
-   * Number of members. A single one is unavailable while its pod is replaced, for example when its node is drained.
+   * Number of members.
+   *
+   * A server with a single member is unavailable while its pod is replaced, for example during a node drain.
    *
    * @default - 3, and 1 for a Redis cache
    */
   readonly replicas?: number;
 
   /**
-   * Requests and limits of the server's container. Each resource that you name replaces the default for it.
+   * Resource requests and limits of the server's container. Each resource that you set replaces the default for that
+   * resource.
    *
-   * @default - the requests on the page of the server, no limits
+   * @default - the requests listed on the server's page in docs/software, and no limits
    */
   readonly resources?: kplus.ContainerResources;
 
   /**
-   * Settings of the server itself, by the names in its manual. They win over the defaults of the class; those that would break it are refused.
-   * A change restarts the pods. They are written into the manifest, so put no secret here.
+   * Configuration settings of the server, with the names that its own documentation uses.
+   *
+   * They override the defaults of the class. A setting that would break the class fails the synth. Changing a setting
+   * restarts the pods. The settings appear in the manifest, so do not put secrets in them.
    *
    * @default - none
    */
   readonly settings?: { [name: string]: string };
 
   /**
-   * A mirror from which all default images are pulled, for example `registry.example.com/mirror`. It replaces their registry:
-   * `redis` becomes `registry.example.com/mirror/library/redis`, and `quay.io/prometheus/prometheus` becomes
-   * `registry.example.com/mirror/prometheus/prometheus`. If the mirror serves only Docker Hub, name the images of quay.io and gcr.io in `image`
-   * and in the `image` of `Metrics`.
+   * A registry mirror from which to pull all default images, for example `registry.example.com/mirror`.
+   *
+   * The mirror replaces the registry in each image name: `redis` becomes `registry.example.com/mirror/library/redis`,
+   * and `quay.io/prometheus/prometheus` becomes `registry.example.com/mirror/prometheus/prometheus`. If the mirror
+   * serves only Docker Hub, set images from quay.io and gcr.io explicitly, with `image` and with the `image` option of
+   * `Metrics`.
    *
    * @default - the registries in which the images are published
    */
   readonly registry?: string;
 
   /**
-   * Another image of the server, built on the default one. Without a tag or digest, it gets the tag of `version`.
+   * A custom server image that is built on the default image. If it has no tag or digest, the tag is derived from
+   * `version`.
    *
    * @default - the official image
    */
   readonly image?: string;
 
   /**
-   * Leave user, group and `fsGroup` to the platform, as OpenShift demands. Elsewhere the pods do not start with it.
+   * Whether to let the platform assign the user, group and `fsGroup`, as OpenShift requires.
    *
-   * @default false - the user that the image is made for
+   * On other platforms, the pods do not start with this option.
+   *
+   * @default false - the pods run as the user that the image is built for
    */
   readonly arbitraryUser?: boolean;
 
   /**
-   * How many members may be missing at the same time while nodes are drained.
+   * How many members can be unavailable at the same time during node drains.
    *
-   * @default - Disruption.oneAtATime(), which lets a drain stop a single member
+   * @default - Disruption.oneAtATime(), which also allows a drain to evict the pod of a single-member server
    */
   readonly disruption?: Disruption;
 
   /**
-   * Further settings of the `StatefulWorkload`, such as `metadata`, `nodeSelector`, `spread` and `deletionProtection`.
+   * Additional properties for the `StatefulWorkload`, such as `metadata`, `nodeSelector`, `spread` and
+   * `deletionProtection`.
    *
-   * @default - as the server needs them
+   * @default - the values that the server needs
    */
   readonly workload?: StatefulWorkloadProps;
 }
 
-/** Settings of a server with a volume for each member. */
+/** Properties of a server that has a persistent volume for each member. */
 export interface StorageProps {
-  /** Size of each member's volume. It cannot be changed later: for larger volumes, add `growTo`. */
+  /** Size of each member's volume. You cannot change it later. To grow the volumes, add `growTo`. */
   readonly storage: Size;
 
   /**
-   * A larger size for the volumes of an existing server. Each member's PVC is rendered with this size, and no pod restarts. The StorageClass
-   * must allow volume expansion. Range: from `storage` on. You can raise it again, but never lower it.
+   * A larger size for the volumes of an existing server.
    *
-   * Read docs/guides/growing-a-volume.md first if you use `kubectl apply --prune`, Flux's `force`, or Argo CD's `Replace` or `Force`: these can
-   * delete a PVC that is in the manifests.
+   * Each member's PVC is added to the manifests with this size, and no pod restarts. The StorageClass must allow volume
+   * expansion. The size must be at least `storage`. You can increase it again later, but you cannot decrease it.
+   *
+   * If you use `kubectl apply --prune`, Flux's `force`, or Argo CD's `Replace` or `Force`, read
+   * docs/guides/growing-a-volume.md first. These options can delete a PVC that is in the manifests.
    *
    * @default - the volumes have the size `storage`, and their PVCs are not in the manifests
    */
@@ -102,18 +119,18 @@ export interface StorageProps {
   /**
    * Name of the StorageClass of the volumes.
    *
-   * @default - the default class of the cluster
+   * @default - the cluster's default StorageClass
    */
   readonly storageClassName?: string;
 }
 
-/** Settings that Redis, Postgres, MySQL, etcd, Kafka and ZooKeeper share. */
+/** Properties that Redis, Postgres, MySQL, etcd, Kafka and ZooKeeper share. */
 export interface DataServerProps extends StatefulServerProps, StorageProps {
   /** The password of the administrator, or `Credentials.none()`. */
   readonly credentials: Credentials;
 
   /**
-   * Encrypts the connections of clients and between the members. Choose it before the first start.
+   * Encrypts client connections and connections between members. Set this before the first start.
    *
    * @default - no encryption
    */
@@ -127,41 +144,46 @@ export interface DataServerProps extends StatefulServerProps, StorageProps {
   readonly metrics?: Metrics;
 }
 
-/** Options of `StatefulServer.connect`. */
+/** Options for `StatefulServer.connect`. */
 export interface ConnectOptions {
   /**
-   * What the names of the variables begin with, for example `CACHE_` for `CACHE_HOST`.
+   * Prefix for the names of the environment variables. For example, `CACHE_` gives `CACHE_HOST`.
    *
-   * @default - see the page of the server
+   * @default - see the server's page in docs/software
    */
   readonly prefix?: string;
 
   /**
-   * Name of a further variable that gets the URL of the server, for example `DATABASE_URL`. For Postgres, MySQL, and Redis without Sentinel.
+   * Name of an additional environment variable that contains the connection URL, for example `DATABASE_URL`.
    *
-   * Kubernetes puts the password into the URL as it is, so it may have only letters, digits and `-._~=!*'()`. An init container stops the pod
-   * if it has other characters. For such a password, pass `encodedPassword`.
+   * Supported for Postgres, MySQL, and Redis without Sentinel.
+   *
+   * Kubernetes inserts the password into the URL without encoding it, so the password can contain only letters, digits
+   * and `-._~=!*'()`. If it contains other characters, an init container stops the pod from starting. For such a
+   * password, set `encodedPassword`.
    *
    * @default - no URL
    */
   readonly url?: string;
 
   /**
-   * A percent-encoded copy of the password, which `url` then contains. With it, any password works. The init container checks that the two agree.
+   * A percent-encoded copy of the password to use in `url`, which allows any characters in the password.
+   *
+   * The init container checks that the copy matches the password.
    *
    * @default - the URL contains the password itself
    */
   readonly encodedPassword?: Credentials;
 
   /**
-   * The containers that get the variables. They can be of any line of cdk8s-plus.
+   * The containers that get the environment variables. They can come from any version of cdk8s-plus.
    *
    * @default - all containers and init containers that the client has at the time of the call
    */
   readonly containers?: any[];
 
   /**
-   * A copy of the password, for a client in another namespace: a pod can only read Secrets of its own.
+   * A copy of the password for a client in another namespace. A pod can read only the Secrets in its own namespace.
    *
    * @default - the Secret of the server
    */
@@ -170,7 +192,7 @@ export interface ConnectOptions {
   /**
    * A Secret with a copy of `ca.crt`, for a client in another namespace.
    *
-   * @default - the Secret of the server, of which the client gets only that key
+   * @default - the server's TLS Secret, from which the client gets only `ca.crt`
    */
   readonly caSecret?: kplus.ISecret;
 }

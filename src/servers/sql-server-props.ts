@@ -3,29 +3,33 @@ import { Credentials } from './credentials';
 import { DatabaseJobOptions } from './database';
 import { DataServerProps } from './server-props';
 
-/** The database of an application, and the user who may do everything in it and nothing else. */
+/** A database for an application, and a user who has full access to that database only. */
 export interface DatabaseOptions {
-  /** Name of the database: lower-case letters, digits and underscores, with no digit first. */
+  /**
+   * Name of the database. It can contain lowercase letters, digits and underscores, and must not start with a digit.
+   */
   readonly name: string;
 
   /**
-   * Name of the user, made of the same characters.
+   * Name of the user. The same rules apply as for the name of the database.
    *
    * @default - the name of the database
    */
   readonly user?: string;
 
-  /** The password of the user. Keep it apart from the administrator's, since clients get it. */
+  /** The user's password. Use a different password from the administrator's, because clients receive this one. */
   readonly credentials: Credentials;
 }
 
-/** Settings that Postgres and MySQL share. */
+/** Properties that Postgres and MySQL share. */
 export interface SqlServerProps extends DataServerProps, BackupProps {
   /**
-   * A database and a user for your application. `connect()` gives clients this user. Adding it to a running server restarts the
-   * members, which `addDatabase()` does not.
+   * A database and a user for your application.
    *
-   * @default - none: `connect()` gives clients the administrator
+   * `connect()` configures clients to log in as this user. Adding this property to a running server restarts its pods.
+   * To avoid the restart, use `addDatabase()`.
+   *
+   * @default - none: `connect()` configures clients to log in as the administrator
    */
   readonly database?: DatabaseOptions;
 
@@ -37,9 +41,11 @@ export interface SqlServerProps extends DataServerProps, BackupProps {
   readonly databaseJobs?: DatabaseJobOptions;
 
   /**
-   * Texts of `.sql` and `.sh` files by file name, for example `{ '01-schema.sql': 'CREATE TABLE …' }`. They run in the order of their names when
-   * the primary starts for the first time, and not after a restore. If one fails, the next start begins anew. They are written into the manifest,
-   * so put no secret here.
+   * The contents of `.sql` and `.sh` files by file name, for example `{ '01-schema.sql': 'CREATE TABLE …' }`.
+   *
+   * The scripts run in the order of their names when the primary starts for the first time. They do not run after a
+   * restore. If a script fails, initialization starts over at the next start. The scripts appear in the manifest, so do
+   * not put secrets in them.
    *
    * @default - none
    */

@@ -9,49 +9,53 @@ import { StatefulWorkload } from '../stateful-workload';
 // The client of connect() has the type `any`. The classes of two lines of cdk8s-plus have no common type, and a union with a structural one
 // would break programs that implement IStatefulServer and pass the client on. connectClient() checks it instead.
 
-/** What clients need of a server. Implement it for one that runs elsewhere, and their code stays the same. */
+/**
+ * A server that clients can connect to.
+ *
+ * Implement this interface for a server that runs elsewhere, so that the code of its clients can stay the same.
+ */
 export interface IStatefulServer {
-  /** Where clients connect to write. */
+  /** The address for clients that write. */
   readonly endpoint: Endpoint;
 
-  /** Where clients connect that only read. */
+  /** The address for clients that only read. */
   readonly readEndpoint: Endpoint;
 
   /**
-   * Gives a client what it needs to connect.
+   * Configures a client to connect to the server.
    *
-   * @param client a Deployment, Job or other workload of any line of cdk8s-plus
-   * @param options names of the variables, and who gets them
+   * @param client a Deployment, Job or other workload from any version of cdk8s-plus
+   * @param options the names of the environment variables, and the containers that get them
    */
   connect(client: any, options?: ConnectOptions): void;
 }
 
-/** What the server classes of this library have in common. For a server of your own, use `StatefulWorkload`. */
+/** The base class of the server classes in this library. To run other software, use `StatefulWorkload`. */
 export abstract class StatefulServer extends Construct implements IStatefulServer {
   /** @internal */
   protected abstract readonly _set: ServerSet;
 
-  /** The StatefulSet and what belongs to it. Use it to add a network policy, a sidecar or a patch. */
+  /** The StatefulSet and its related objects. Use it to add a NetworkPolicy, a sidecar or a patch. */
   public get workload(): StatefulWorkload {
     return this._set.workload;
   }
 
-  /** The container of the server, for further variables and mounts. */
+  /** The server's container. Use it to add environment variables and volume mounts. */
   public get container(): kplus.Container {
     return this.workload.containers[0];
   }
 
-  /** Where clients connect to write. */
+  /** The address for clients that write. */
   public get endpoint(): Endpoint {
     return this._set.access.endpoint;
   }
 
-  /** Where clients connect that only read: any ready member. A replica can lag behind. */
+  /** The address for clients that only read. It leads to any ready member, and a replica can lag behind the primary. */
   public get readEndpoint(): Endpoint {
     return this._set.access.readEndpoint ?? this.endpoint;
   }
 
-  /** The address of each member, by ascending ordinal. */
+  /** The address of each member, ordered by ordinal. */
   public get memberEndpoints(): Endpoint[] {
     return this.workload.identity.pods.map((pod) => new Endpoint(pod.fqdn, this.readEndpoint.port));
   }
@@ -62,12 +66,15 @@ export abstract class StatefulServer extends Construct implements IStatefulServe
   }
 
   /**
-   * Gives a client the address and the password as environment variables, and the CA as a file. The page of the server lists the variables.
+   * Gives a client the server's address and password as environment variables, and the CA certificate as a file.
    *
-   * If the server has a network policy (`workload.addNetworkPolicy()`, before or after this call), the client is admitted. No policy is created.
+   * The server's page in docs/software lists the environment variables.
    *
-   * @param client a Deployment, Job or other workload of any line of cdk8s-plus, with its containers
-   * @param options names of the variables, and who gets them
+   * If the server has a NetworkPolicy, the client is added to it. You can call `workload.addNetworkPolicy()` before or
+   * after this method. This method does not create a NetworkPolicy.
+   *
+   * @param client a Deployment, Job or other workload from any version of cdk8s-plus, with its containers already added
+   * @param options the names of the environment variables, and the containers that get them
    */
   public connect(client: any, options: ConnectOptions = {}): void {
     connectClient(this._set, this._set.access, client, options);

@@ -1,10 +1,10 @@
 import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 
-/** Options of a certificate that cert-manager issues. */
+/** Options for a certificate that cert-manager issues. */
 export interface TlsIssuerOptions {
   /**
-   * Kind of the issuer: `ClusterIssuer`, `Issuer`, or that of an external one.
+   * Kind of the issuer: `ClusterIssuer`, `Issuer`, or the kind of an external issuer.
    *
    * @default 'ClusterIssuer'
    */
@@ -18,7 +18,7 @@ export interface TlsIssuerOptions {
   readonly group?: string;
 
   /**
-   * DNS names to add to those of the server's pods and Services.
+   * DNS names to include in addition to the names of the server's pods and Services.
    *
    * @default - none
    */
@@ -32,10 +32,12 @@ export interface TlsIssuerOptions {
   readonly duration?: Duration;
 }
 
-/** The certificate with which a server encrypts the connections of clients and between its members. */
+/** The certificate that a server uses to encrypt client connections and connections between its members. */
 export class Tls {
   /**
-   * Uses a Secret with the keys `tls.crt`, `tls.key` and `ca.crt`. The certificate needs the server's `tlsNames()`.
+   * Uses a Secret with the keys `tls.crt`, `tls.key` and `ca.crt`.
+   *
+   * The certificate must include the names that the server's `tlsNames()` returns.
    *
    * @param secret the Secret, in the namespace of the server
    */
@@ -44,7 +46,7 @@ export class Tls {
   }
 
   /**
-   * Like `fromSecret()`, for a Secret that you know by its name.
+   * Like `fromSecret()`, but takes the name of the Secret.
    *
    * @param name name of the Secret
    */
@@ -53,12 +55,13 @@ export class Tls {
   }
 
   /**
-   * Adds a `Certificate` of cert-manager with all names of the server. Its Secret is called `<server>-tls`.
+   * Adds a cert-manager `Certificate` for all DNS names of the server. Its Secret is named `<server>-tls`.
    *
-   * A change of `ca.crt` interrupts the service, so the CA should last for years, and a SelfSigned issuer is not suitable. See docs/guides/tls.md.
+   * Changing `ca.crt` causes downtime, so use a CA that is valid for years. A SelfSigned issuer is not suitable. See
+   * docs/guides/tls.md.
    *
    * @param name name of an issuer that fills in `ca.crt`, such as a CA issuer
-   * @param options kind of the issuer, and further names
+   * @param options the kind of the issuer, and additional DNS names
    */
   public static fromIssuer(name: string, options: TlsIssuerOptions = {}): Tls {
     return new Tls(name, options);

@@ -10,7 +10,7 @@ import { StatefulServer } from './stateful-server';
 import { Members } from '../members';
 import { zookeeper } from '../software/zookeeper';
 
-/** Settings of `ZooKeeper`. */
+/** Properties for `ZooKeeper`. */
 export interface ZooKeeperProps extends DataServerProps {}
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
@@ -47,7 +47,7 @@ const DEFINITION: ServerDefinition = {
     { names: /^data(Log)?Dir$/, because: 'a member would not find its data' },
     {
       names: /^(server\..*|group.*|weight.*|peerType|oraclePath|dynamicConfigFile|(standalone|reconfig)Enabled)$/,
-      because: 'the class keeps the list of members',
+      because: 'this class manages the list of members',
       fix: 'use replicas',
     },
     {
@@ -61,13 +61,13 @@ const DEFINITION: ServerDefinition = {
     {
       names:
         /^(sslQuorum|(client\.)?portUnification|ssl\.(quorum\.)?(key|trust)Store\..*|ssl\.quorum\.clientHostnameVerification)$/,
-      because: 'members and clients must agree with it',
+      because: 'the members and clients must all use the same TLS settings',
       fix: 'use tls',
     },
     {
       names:
         /^(quorum\.auth\..*|enforce\.auth\..*|sessionRequireClientSASLAuth|authProvider\.sasl|superUser|fips-mode)$/,
-      because: 'members, scripts and clients log in with it',
+      because: 'the members, scripts and clients depend on it to log in',
       fix: 'use credentials',
     },
     {
@@ -77,11 +77,11 @@ const DEFINITION: ServerDefinition = {
     },
     {
       names: /^ZOO_/,
-      because: 'it is a variable of the image, and ZooKeeper would ignore it',
-      fix: 'write the name of zoo.cfg, such as tickTime',
+      because: 'it is an environment variable of the image, and ZooKeeper would ignore it as a setting',
+      fix: 'use the name from zoo.cfg, such as tickTime',
     },
-    { names: /^forceSync$/, because: 'a power cut would lose confirmed writes' },
-    { names: /^readonlymode\.enabled$/, because: 'a member without a majority would be ready, and serve old data' },
+    { names: /^forceSync$/, because: 'a power failure would lose acknowledged writes' },
+    { names: /^readonlymode\.enabled$/, because: 'a member without a quorum would be ready and serve stale data' },
   ],
 };
 
@@ -131,10 +131,10 @@ const WITH_METRICS: Settings = {
 };
 
 /**
- * Apache ZooKeeper: a store for coordination whose members decide by majority.
+ * An Apache ZooKeeper ensemble: a coordination service that needs a quorum of its members.
  *
- * A member that has lost its disk has no vote until it has copied the data, so empty members never elect a leader that erases the others.
- * See docs/software/zookeeper.md.
+ * A member that has lost its disk cannot vote until it has copied the data. Empty members therefore never elect a
+ * leader that erases the data of the others. See docs/software/zookeeper.md.
  */
 export class ZooKeeper extends StatefulServer {
   /** @internal */
@@ -143,7 +143,7 @@ export class ZooKeeper extends StatefulServer {
   /**
    * @param scope the chart, or a construct in it
    * @param id name of the construct, and of the StatefulSet
-   * @param props settings of the server
+   * @param props properties of the server
    */
   public constructor(scope: Construct, id: string, props: ZooKeeperProps) {
     super(scope, id);
@@ -174,7 +174,7 @@ export class ZooKeeper extends StatefulServer {
     if (!tls || !/^3\.9\.[0-3](?!\d)/.test(version)) return;
     this._set.report({
       field: 'version',
-      message: `with tls, ZooKeeper ${version} refuses members whose address DNS does not lead back to their name`,
+      message: `with tls, ZooKeeper ${version} rejects a member if a reverse DNS lookup of its address does not return its name`,
       fix: 'write 3.9.4 or later',
     });
   }
@@ -221,7 +221,7 @@ export class ZooKeeper extends StatefulServer {
     if (heap >= LEAST_HEAP_MEBIBYTES) return heap;
     this._set.report({
       field: 'resources.memory',
-      message: `${memory}Mi leave no room for the heap of ZooKeeper`,
+      message: `${memory}Mi of memory leaves too little room for ZooKeeper's heap`,
       fix: `request at least ${OFF_HEAP_MEBIBYTES + LEAST_HEAP_MEBIBYTES}Mi`,
     });
     return LEAST_HEAP_MEBIBYTES;

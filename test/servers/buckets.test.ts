@@ -226,24 +226,24 @@ describe('a trial restore', () => {
 describe('mistakes', () => {
   const serviceAccount = { name: 'other' } as kplus.IServiceAccount;
   test.each<[string, Partial<BackupOptions>]>([
-    ['the backups have no place to go', {}],
-    ['this is not a Bucket', { bucket: 'backups' as any }],
-    ['"s3://backups" is not the name of a bucket', { bucket: s3({ name: 's3://backups' }) }],
-    ['"../other" is not a folder in a bucket', { bucket: s3({ prefix: '../other' }) }],
-    ['"/prod" is not a folder in a bucket', { bucket: s3({ prefix: '/prod' }) }],
-    ['this is not the URL of a store', { bucket: s3({ endpoint: 's3.example.com' }) }],
-    ['would not be encrypted', { bucket: s3({ endpoint: 'http://s3.example.com', caSecretName: 'ca' }) }],
+    ['neither bucket nor storage is set, so there is nowhere to store the backups', {}],
+    ['expected a Bucket', { bucket: 'backups' as any }],
+    ['"s3://backups" is not a valid bucket name', { bucket: s3({ name: 's3://backups' }) }],
+    ['"../other" is not a valid prefix', { bucket: s3({ prefix: '../other' }) }],
+    ['"/prod" is not a valid prefix', { bucket: s3({ prefix: '/prod' }) }],
+    ['expected the HTTP or HTTPS URL of an object store', { bucket: s3({ endpoint: 's3.example.com' }) }],
+    ['would be sent unencrypted', { bucket: s3({ endpoint: 'http://s3.example.com', caSecretName: 'ca' }) }],
     ['a bucket needs an access key or a cloud identity', { bucket: s3({ credentials: COMMON.credentials as any }) }],
     ['env_auth cannot be set here', { bucket: s3({ settings: { env_auth: 'true' } }) }],
-    ['not the name of an option of rclone', { bucket: s3({ settings: { '--s3-acl': 'private' } }) }],
+    ['not a valid name for an rclone option', { bucket: s3({ settings: { '--s3-acl': 'private' } }) }],
     [
-      'the bucket needs mine',
+      'the bucket credentials already use mine',
       { bucket: s3({ credentials: BucketCredentials.fromServiceAccountName('mine') }), serviceAccount },
     ],
     ['starts a trial restore every minute', { bucket: s3(), verify: Cron.schedule({ weekDay: '0' }) }],
-    ['the schedule is not a Cron', { bucket: s3(), verify: true as any }],
-    ['there is no trial restore that these options could apply to', { bucket: s3(), verifyPod: {} }],
-    ['the size is not a Size', { bucket: s3(), scratchStorage: '1Gi' as any }],
+    ['expected a cdk8s Cron', { bucket: s3(), verify: true as any }],
+    ['these options have no effect, because verify is not set', { bucket: s3(), verifyPod: {} }],
+    ['expected a cdk8s Size', { bucket: s3(), scratchStorage: '1Gi' as any }],
   ])('the synth fails with: %s', (message, backup) => {
     expect(() => withBackup(backup)).toThrow(message);
   });
@@ -253,7 +253,7 @@ describe('mistakes', () => {
       file: 'prod/db/x',
     });
     const synth = () => postgres({ restoreFrom });
-    expect(synth).toThrow(/a login in the URL[^]*"prod\/db\/x" is not the name of a file/);
+    expect(synth).toThrow(/credentials in the URL[^]*"prod\/db\/x" is not a valid backup file name/);
     expect(synth).not.toThrow('hunter2');
   });
 });

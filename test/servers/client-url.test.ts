@@ -142,12 +142,12 @@ describe('the option url', () => {
   });
 
   test.each<[string, Declare, ConnectOptions]>([
-    ['only Postgres, MySQL and Redis without Sentinel have a URL', redis({ sentinel: {} }), { url: 'URL' }],
-    ['only Postgres, MySQL and Redis without Sentinel have a URL', etcd, { url: 'URL' }],
-    ['the option url is not the name of a variable', postgres(), { url: 'postgres://shop:hunter2@db' }],
+    ['URL is available only for Postgres, MySQL and Redis without Sentinel', redis({ sentinel: {} }), { url: 'URL' }],
+    ['URL is available only for Postgres, MySQL and Redis without Sentinel', etcd, { url: 'URL' }],
+    ['the url option must be the name of an environment variable', postgres(), { url: 'postgres://shop:hunter2@db' }],
     ['connect() already sets PGHOST', postgres(), { url: 'PGHOST' }],
     ['encodedPassword has no effect', postgres(), { encodedPassword: ENCODED }],
-    ['not a container of cdk8s-plus', postgres(), { containers: ['main'] }],
+    ['not a cdk8s-plus container', postgres(), { containers: ['main'] }],
   ])('the synth says: %s', (message, declare, options) => {
     expect(() => clientOf({}, [declare, options])).toThrow(message);
     expect(() => clientOf({}, [declare, options])).not.toThrow('hunter2');
@@ -155,7 +155,7 @@ describe('the option url', () => {
 
   test('a client that is no workload is refused', () => {
     expect(() => rendered((chart) => postgres()(chart).connect(new kplus.ConfigMap(chart, 'shop')))).toThrow(
-      'the client is not a workload of cdk8s-plus',
+      'the client is not a cdk8s-plus workload',
     );
   });
 

@@ -7,7 +7,7 @@ const script = (text: string) => ({ initScripts: { 'a.sql': text } });
 test('the API server refuses a ConfigMap of more than 1 MiB', () => {
   expect(warningsOf('Prometheus', rules(1024 * KIB))).toEqual([
     expect.stringMatching(
-      /^server-config-map-size: ConfigMap db-config: it has 104\d{4} bytes of data, and the API server refuses more than 1048576; move a part/,
+      /^server-config-map-size: ConfigMap db-config: the ConfigMap has 104\d{4} bytes of data, and the API server rejects more than 1048576; move part/,
     ),
   ]);
 });
@@ -18,7 +18,9 @@ test.each<[ServerName, string, object]>([
   ['MySql', 'db-init', script('x'.repeat(256 * KIB))],
 ])('%s warns that %s of more than 256 KiB needs a server-side apply', (name, configMap, props) => {
   expect(warningsOf(name, props)).toEqual([
-    expect.stringMatching(`ConfigMap ${configMap}: a client-side apply copies it .* use kubectl apply --server-side`),
+    expect.stringMatching(
+      `ConfigMap ${configMap}: a client-side apply copies the ConfigMap .* use kubectl apply --server-side`,
+    ),
   ]);
 });
 

@@ -79,17 +79,17 @@ describe('the copy of a running server', () => {
   );
 
   test.each<[Partial<SourceServerOptions>, string]>([
-    [{ host: 'postgres://old/shop' }, 'write the host alone'],
-    [{ host: 'old:5432' }, 'write the host alone'],
-    [{ host: '' }, 'write the host alone'],
+    [{ host: 'postgres://old/shop' }, 'write only the host'],
+    [{ host: 'old:5432' }, 'write only the host'],
+    [{ host: '' }, 'write only the host'],
     [{ host: 'db' }, 'a copy of itself'],
     [{ host: 'db-primary.prod.svc' }, 'a copy of itself'],
-    [{ port: 0 }, '0 is not a port'],
-    [{ credentials: undefined }, 'no password for the source'],
+    [{ port: 0 }, '0 is not a valid port number'],
+    [{ credentials: undefined }, 'no password is given for the source'],
     [{ tls: false, caSecretName: 'ca' }, 'but tls is false'],
-    [{ databases: [] }, 'not a list of names'],
-    [{ databases: ['a\nb'] }, 'not a list of names'],
-    [{ databases: ['a', 'a'] }, 'named twice'],
+    [{ databases: [] }, 'expected a list of database names'],
+    [{ databases: ['a\nb'] }, 'expected a list of database names'],
+    [{ databases: ['a', 'a'] }, 'listed twice'],
   ])('the options %j are refused, with the reason', (options, reason) => {
     expect(() => postgres(from(options))).toThrow(reason);
   });
@@ -97,7 +97,7 @@ describe('the copy of a running server', () => {
   test('Redis refuses a choice of databases, and etcd the copy itself', () => {
     const props = { ...DATA, ...from({ databases: ['0'] }) };
     expect(() => rendered((chart) => new Redis(chart, 'db', { version: '8.8.0', ...props }))).toThrow(
-      'Redis copies all databases',
+      'Redis always copies all databases',
     );
     expect(() => rendered((chart) => new Etcd(chart, 'db', { version: '3.6.16', ...props }))).toThrow(
       'etcd cannot copy a running server',
@@ -166,6 +166,6 @@ describe('the receipt of a restore', () => {
   });
 
   test.each([0, 1.5, NaN])('restoreAttempt: %s is refused', (restoreAttempt) => {
-    expect(() => postgres({ restoreFrom, restoreAttempt })).toThrow('is not the number of an attempt');
+    expect(() => postgres({ restoreFrom, restoreAttempt })).toThrow('is not a valid attempt number');
   });
 });

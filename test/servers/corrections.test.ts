@@ -52,7 +52,7 @@ describe('a server without the corrections', () => {
         ruleId: 'corrections-missing',
         severity: 'warning',
         message:
-          'the pods are rendered as in earlier releases, with known faults: image names have no registry, which CRI-O 1.34 can refuse, as on OpenShift and OKE; ' +
+          'the pods are rendered as in earlier releases, with these known problems: image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE; ' +
           'a member that loses its disk while restoreFrom is set silently loads the old backup again',
         fix: expect.stringContaining('write corrections: Corrections.V1, which restarts running pods once'),
       }),
@@ -74,9 +74,11 @@ describe('a server without the corrections', () => {
 });
 
 test('a set of corrections that this release does not have is refused', () => {
-  expect(() => redis({ corrections: 'v9' as Corrections })).toThrow('"v9" is not a set of corrections');
+  expect(() => redis({ corrections: 'v9' as Corrections })).toThrow('"v9" is not a valid value for corrections');
 });
 
 test('the corrections of a server cannot be chosen in workload', () => {
-  expect(() => redis({ workload: { corrections: Corrections.V1 } })).toThrow('write corrections beside version');
+  expect(() => redis({ workload: { corrections: Corrections.V1 } })).toThrow(
+    'set corrections on the server, next to version',
+  );
 });

@@ -131,20 +131,20 @@ test('MySQL has the same Job with its own script, and no extensions', () => {
 
 test.each<[string, (db: Postgres) => unknown, Partial<PostgresProps>?, string?]>([
   ['"Shop; DROP" is not a name', (db) => db.addDatabase('Shop; DROP', secret('a'))],
-  ['needs the name template1', (db) => db.addDatabase('template1', secret('a'))],
-  ['needs the name postgres', (db) => db.addDatabase('shop', { ...secret('a'), user: 'postgres' })],
-  ['needs the name replication', (db) => addShop(db).addReadOnlyUser('replication', secret('a'))],
+  ['the name template1 is reserved', (db) => db.addDatabase('template1', secret('a'))],
+  ['the name postgres is reserved', (db) => db.addDatabase('shop', { ...secret('a'), user: 'postgres' })],
+  ['the name replication is reserved', (db) => addShop(db).addReadOnlyUser('replication', secret('a'))],
   ['this user could not log in', (db) => db.addDatabase('shop', undefined as any)],
   ['this password protects nothing', addShop, { credentials: Credentials.none('a test') }],
   ['the database shop is added twice', (db) => [addShop(db), addShop(db)]],
   ['shop is already a user of the database shop', (db) => addShop(db).addReadOnlyUser('shop', secret('shop'))],
   [
-    'of the Secret shop, and can have only one',
+    'of the Secret shop, and a user can have only one',
     (db) => [addShop(db), db.addDatabase('b', { ...secret('b'), user: 'shop' })],
   ],
-  ['of the Secret old, and can have only one', addShop, { database: { name: 'shop', ...secret('old') } }],
-  ['gives shop to the user app', addShop, { database: { name: 'shop', user: 'app', ...secret('a') } }],
-  ['"a b" is not the name of an extension', (db) => db.addDatabase('shop', { ...secret('a'), extensions: ['a b'] })],
+  ['of the Secret old, and a user can have only one', addShop, { database: { name: 'shop', ...secret('old') } }],
+  ['makes app the owner of shop', addShop, { database: { name: 'shop', user: 'app', ...secret('a') } }],
+  ['"a b" is not a valid extension name', (db) => db.addDatabase('shop', { ...secret('a'), extensions: ['a b'] })],
   ['databaseJobs.schedule', addShop, { databaseJobs: { schedule: Cron.schedule({ minute: '61' }) } }],
   ['give the server a shorter name', addShop, {}, 'a'.repeat(43)],
 ])('the synth says: %s', (message, ...args) => {
@@ -154,6 +154,6 @@ test.each<[string, (db: Postgres) => unknown, Partial<PostgresProps>?, string?]>
 test('beside restoreFrom, a refused name comes with the warning that another one gives an empty database', () => {
   const restoreFrom = RestoreSource.fromServer({ host: 'old', ...secret('old') });
   expect(() => postgres((db) => db.addDatabase('my-app', secret('shop')), { restoreFrom })).toThrow(
-    'if the old database has this name, another name gives an empty database, so bring the data with a dump',
+    'if the old database has this name, a different name gives an empty database, so migrate the data with a dump',
   );
 });

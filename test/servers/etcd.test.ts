@@ -140,7 +140,7 @@ test.each([
 
 test.each([
   ['3.5.21', 'cannot run etcd 3.5.21'],
-  ['3.6', 'not a full version'],
+  ['3.6', 'not a full etcd version'],
   ['v3.6.16', "write '3.6.16'"],
 ])('the version %s is refused', (version, message) => {
   expect(() => etcd({ version })).toThrow(message);

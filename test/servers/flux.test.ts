@@ -69,8 +69,8 @@ describe('a dollar sign in a setting', () => {
   });
 
   test('the warning names Flux only if the corrections would change the argument', () => {
-    expect(faultsOf({ settings: { cluster_name: '${NAME}' } })).toContain('replaces no ${VARIABLE}');
-    expect(faultsOf({ settings: { cluster_name: '$(POD_NAME)' } })).not.toContain('replaces no ${VARIABLE}');
+    expect(faultsOf({ settings: { cluster_name: '${NAME}' } })).toContain('does not substitute ${VARIABLE}');
+    expect(faultsOf({ settings: { cluster_name: '$(POD_NAME)' } })).not.toContain('does not substitute ${VARIABLE}');
   });
 });
 

@@ -14,26 +14,26 @@ describe('an image that contradicts the declaration', () => {
       'is an image of Valkey, but the pods are set up for Redis; write engine: RedisEngine.VALKEY',
     ],
     ['Valkey', 'redis', 'is an image of Redis, but the pods are set up for Valkey; write engine: RedisEngine.REDIS'],
-    ['Kafka', 'confluentinc/cp-kafka:8.1.0', 'is another build of'],
-    ['ZooKeeper', 'confluentinc/cp-zookeeper:7.9.0', 'is another build of'],
+    ['Kafka', 'confluentinc/cp-kafka:8.1.0', 'is a different build of'],
+    ['ZooKeeper', 'confluentinc/cp-zookeeper:7.9.0', 'is a different build of'],
     ['Memcached', 'redis:8.8.0', 'is an image of Redis, but the pods are set up for Memcached'],
     [
       'Postgres',
       'pgvector/pgvector:pg16',
-      'has Postgres 16, but the pods are set up for version 17.10; use an image of Postgres 17, or correct version',
+      'contains Postgres 16, but the pods are set up for version 17.10; use an image of Postgres 17, or correct version',
     ],
-    ['Postgres', 'pgvector/pgvector:0.8.1-pg18-trixie', 'has Postgres 18,'],
-    ['Postgres', 'postgis/postgis:16-3.5', 'has Postgres 16,'],
-    ['Postgres', 'example.com/postgres:18.1', 'has Postgres 18.1,'],
+    ['Postgres', 'pgvector/pgvector:0.8.1-pg18-trixie', 'contains Postgres 18,'],
+    ['Postgres', 'postgis/postgis:16-3.5', 'contains Postgres 16,'],
+    ['Postgres', 'example.com/postgres:18.1', 'contains Postgres 18.1,'],
     ['Postgres', 'example.com/postgresql:17.6.0-debian-12-r4', "is Bitnami's build"],
-    ['MySql', 'example.com/mysql:8.0.40', 'has MySQL 8.0.40,'],
-    ['Redis', 'redis/redis-stack-server:7.4.0-v3', 'has Redis 7.4.0,'],
-    ['Valkey', 'example.com/valkey:8.1.1', 'has Valkey 8.1.1,'],
-    ['Etcd', 'quay.io/coreos/etcd:v3.5.21', 'has etcd 3.5.21,'],
-    ['Kafka', 'example.com/hub/apache/kafka:3.9.1', 'has Kafka 3.9.1,'],
-    ['ZooKeeper', 'example.com/library/zookeeper:3.8.4', 'has ZooKeeper 3.8.4,'],
-    ['Prometheus', 'prom/prometheus:v2.55.1', 'has Prometheus 2.55.1,'],
-    ['Nats', 'example.com/library/nats:2.14.5', 'is not the variant alpine'],
+    ['MySql', 'example.com/mysql:8.0.40', 'contains MySQL 8.0.40,'],
+    ['Redis', 'redis/redis-stack-server:7.4.0-v3', 'contains Redis 7.4.0,'],
+    ['Valkey', 'example.com/valkey:8.1.1', 'contains Valkey 8.1.1,'],
+    ['Etcd', 'quay.io/coreos/etcd:v3.5.21', 'contains etcd 3.5.21,'],
+    ['Kafka', 'example.com/hub/apache/kafka:3.9.1', 'contains Kafka 3.9.1,'],
+    ['ZooKeeper', 'example.com/library/zookeeper:3.8.4', 'contains ZooKeeper 3.8.4,'],
+    ['Prometheus', 'prom/prometheus:v2.55.1', 'contains Prometheus 2.55.1,'],
+    ['Nats', 'example.com/library/nats:2.14.5', 'is not the alpine variant'],
   ])('%s warns about %s', (name, image, message) => {
     expect(warningsOf(name, { image })).toEqual([
       expect.stringContaining(`server-image-mismatch: image: ${image} ${message}`),
@@ -76,17 +76,17 @@ describe('an image that does not exist', () => {
     ['timescale/timescaledb', '<version of TimescaleDB>-pg17'],
   ])('%s needs one of its own tags', (image, tag) => {
     expect(warningsOf('Postgres', { image })).toEqual([
-      `server-image-not-found: image: ${image} has no tag, so it gets the tag 17.10, which its makers do not publish; write one of its own tags, such as ${image}:${tag}`,
+      `server-image-not-found: image: ${image} has no tag, so the tag 17.10 is used, which its maintainers do not publish; write one of its own tags, such as ${image}:${tag}`,
     ]);
   });
 
   test.each<[ServerName, string, string]>([
-    ['Postgres', '17.10.0', "have 2 numbers; write '17.10'"],
-    ['Postgres', '17.10.0-trixie', "have 2 numbers; write '17.10-trixie'"],
-    ['Kafka', '4.3.1.0', "have 3 numbers; write '4.3.1'"],
+    ['Postgres', '17.10.0', "have 2 parts; write '17.10'"],
+    ['Postgres', '17.10.0-trixie', "have 2 parts; write '17.10-trixie'"],
+    ['Kafka', '4.3.1.0', "have 3 parts; write '4.3.1'"],
   ])('%s has no version %s', (name, version, ending) => {
     expect(warningsOf(name, { version })).toEqual([
-      `server-image-not-found: version: the official image has no tag ${version}, since its versions ${ending}`,
+      `server-image-not-found: version: the official image has no tag ${version}, because its version numbers ${ending}`,
     ]);
   });
 
@@ -98,8 +98,8 @@ describe('an image that does not exist', () => {
     'the registry %s does not have the images of other registries',
     (registry) => {
       expect(warningsOf('Etcd', { registry })).toEqual([
-        `server-image-not-found: registry: ${registry} seems to serve only Docker Hub, but gcr.io/etcd-development/etcd:v3.6.16 is pulled from there too, ` +
-          'so the pods would not start; name a copy of that image in image, or in the image of Metrics if it is an exporter; or use a mirror that also serves gcr.io',
+        `server-image-not-found: registry: ${registry} appears to mirror only Docker Hub, but gcr.io/etcd-development/etcd:v3.6.16 would be pulled from it too, ` +
+          'so the pods would not start; set image to a copy of that image (for an exporter, the image option of Metrics); or use a mirror that also serves gcr.io',
       ]);
     },
   );

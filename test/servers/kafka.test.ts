@@ -130,17 +130,17 @@ describe('settings that take the place of what the class needs', () => {
   test('without the corrections super.users stays as it is, and a warning says what it lacks', () => {
     expect(superUsers('User:ops', { corrections: undefined })).toBe('--super.users=User:ops');
     expect(warningsOf({ corrections: undefined, settings: { 'super.users': 'User:ops' } })).toEqual([
-      expect.stringMatching(/^warning corrections-missing: .*super.users lacks User:admin/),
+      expect.stringMatching(/^warning corrections-missing: .*super.users does not include User:admin/),
     ]);
   });
 
   const AUTHORIZER = { 'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer' };
 
   test.each<[Record<string, string>, Partial<KafkaProps>, string]>([
-    [{ 'listener.name.sasl_plaintext.sasl.enabled.mechanisms': 'SCRAM-SHA-512' }, {}, 'lacks PLAIN'],
-    [{ 'listener.name.controller.ssl.keystore.location': '/own.pem' }, EVERYTHING, 'changes the login'],
-    [{ 'listener.name.sasl_ssl.ssl.client.auth': 'required' }, EVERYTHING, 'changes the login'],
-    [{ 'metric.reporters': 'com.example.Reporter' }, EVERYTHING, "the place of Kafka's JmxReporter"],
+    [{ 'listener.name.sasl_plaintext.sasl.enabled.mechanisms': 'SCRAM-SHA-512' }, {}, 'does not include PLAIN'],
+    [{ 'listener.name.controller.ssl.keystore.location': '/own.pem' }, EVERYTHING, 'changes the authentication'],
+    [{ 'listener.name.sasl_ssl.ssl.client.auth': 'required' }, EVERYTHING, 'changes the authentication'],
+    [{ 'metric.reporters': 'com.example.Reporter' }, EVERYTHING, "replaces Kafka's JmxReporter"],
     [AUTHORIZER, OPEN, 'the members connect as User:ANONYMOUS'],
   ])('%j is a warning', (settings, props, message) => {
     expect(warningsOf({ settings, ...props })).toEqual([
@@ -260,14 +260,14 @@ test.each([
 test.each<[Partial<KafkaProps>, string]>([
   [{ version: '3.9.1' }, 'cannot run Kafka 3.9.1'],
   [{ controllers: 2 }, '2 of 3 members cannot be the controllers'],
-  [{ controllers: 5 }, '5 of 3 members cannot be the controllers: each needs a pod'],
-  [{ settings: { KAFKA_NUM_PARTITIONS: '6' } }, 'write the name of server.properties'],
-  [{ settings: { 'default.replication.factor': '5' } }, '3 brokers cannot hold 5 copies'],
-  [{ ...EVERYTHING, ...OPEN }, 'whoever reaches the addresses'],
+  [{ controllers: 5 }, '5 of 3 members cannot be the controllers: each controller needs its own pod'],
+  [{ settings: { KAFKA_NUM_PARTITIONS: '6' } }, 'use the name from server.properties'],
+  [{ settings: { 'default.replication.factor': '5' } }, '3 brokers cannot hold 5 replicas'],
+  [{ ...EVERYTHING, ...OPEN }, 'anyone who can reach the external addresses'],
   [{ ...EVERYTHING, tls: undefined }, 'the password would leave the cluster unencrypted'],
-  [{ ...EVERYTHING, external: { host: 'kafka.example.com' } }, 'all pods would be called kafka.example.com'],
+  [{ ...EVERYTHING, external: { host: 'kafka.example.com' } }, 'all pods would have the host name kafka.example.com'],
   [{ ...EVERYTHING, external: { host: 'kafka-{ordinal+1}.example.com' } }, 'use {ordinal} without an offset'],
-  [{ rackFromZone: true, workload: { automountServiceAccountToken: false } }, 'cannot read its node'],
+  [{ rackFromZone: true, workload: { automountServiceAccountToken: false } }, 'need a ServiceAccount token'],
 ])('mistake %# is refused', (props, message) => {
   expect(() => kafka(props)).toThrow(message);
 });

@@ -62,8 +62,8 @@ test.each<[Partial<MemcachedProps>, string]>([
 test.each([
   ['33m', 64, 'write at most 32m, or raise cacheSize'],
   ['1025m', 4096, 'write at most 1024m'],
-  ['5MB', 64, 'no unit but k and m'],
-  ['1g', 4096, 'no unit but k and m'],
+  ['5MB', 64, 'the only valid units are k and m'],
+  ['1g', 4096, 'the only valid units are k and m'],
   ['2000000', 64, 'multiple of 512k'],
   ['256k', 64, 'multiple of 512k'],
 ])('a max-item-size of %s is refused for a cache of %d MiB', (size, cache, message) => {

@@ -101,7 +101,7 @@ describe('the pods of backups and restores', () => {
   test('labels that would send clients to the pod are refused', () => {
     const podMetadata = { labels: { 'app.kubernetes.io/name': 'cache', 'cdk8s-stateful.dev/set': 'cache' } };
     expect(() => redis({ backup: { ...BACKUP, podMetadata } })).toThrow(
-      'these labels match the selector of the members',
+      "these labels match the selector of the server's pods",
     );
   });
 });

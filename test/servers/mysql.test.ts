@@ -125,11 +125,11 @@ test.each(['log_bin_trust_function_creators', 'plugin_load_add', 'performance_sc
 test.each<[Partial<MySqlProps>, string]>([
   [{ version: '8.0.40' }, 'this class cannot run MySQL 8.0.40'],
   [{ version: '9.6.0' }, 'this class cannot run MySQL 9.6.0'],
-  [{ version: '8.4' }, 'not a full version'],
-  [{ database: { ...DATABASE, name: 'mysql' } }, 'needs the name mysql for itself'],
-  [{ database: { ...DATABASE, user: 'root' } }, 'needs the name root for itself'],
-  [{ database: { ...DATABASE, user: 'cdk8s_replica' } }, 'needs the name cdk8s_replica for itself'],
-  [{ database: { ...DATABASE, name: 'x'.repeat(33) } }, 'write up to 32'],
+  [{ version: '8.4' }, 'not a full MySQL version'],
+  [{ database: { ...DATABASE, name: 'mysql' } }, 'the name mysql is reserved'],
+  [{ database: { ...DATABASE, user: 'root' } }, 'the name root is reserved'],
+  [{ database: { ...DATABASE, user: 'cdk8s_replica' } }, 'the name cdk8s_replica is reserved'],
+  [{ database: { ...DATABASE, name: 'x'.repeat(33) } }, 'use up to 32'],
 ])('declaration %# is refused', (props, message) => {
   expect(() => mysql(props)).toThrow(message);
 });

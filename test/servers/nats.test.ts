@@ -49,7 +49,7 @@ test.each([OPEN, TLS])('pod template %# stays the same, since a change would res
 
 test('the official image without a shell is refused', () => {
   expect(() => nats({ image: 'nats:2.14.5' })).toThrow(
-    'nats:2.14.5 is not the variant alpine, which the start script needs',
+    'nats:2.14.5 is not the alpine variant, which the start script needs',
   );
   expect(nats({ image: 'nats:2.14.5-alpine3.22' }).pod.containers[0].image).toBe('nats:2.14.5-alpine3.22');
 });

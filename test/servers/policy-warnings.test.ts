@@ -19,8 +19,8 @@ describe('metrics behind a network policy', () => {
     ['ZooKeeper', 7000],
   ])('%s warns that no scraper reaches port %i', (name, port) => {
     expect(warningsOf(name, { metrics }, close)).toEqual([
-      `server-metrics-blocked: metrics: the NetworkPolicy of the server admits no scraper to port ${port}, so Prometheus cannot read the metrics; ` +
-        "name the pods or the namespace of Prometheus, as in Metrics.podMonitor({ scrapers: [kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })] })",
+      `server-metrics-blocked: metrics: the server's NetworkPolicy allows no scraper to reach port ${port}, so Prometheus cannot read the metrics; ` +
+        "list the pods or the namespace of Prometheus, as in Metrics.podMonitor({ scrapers: [kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })] })",
     ]);
   });
 
@@ -70,8 +70,8 @@ describe('a server whose egress is restricted', () => {
   ])('Prometheus warns that it cannot reach what %j names', (config) => {
     expect(warningsOf('Prometheus', { config, ...ISOLATED })).toEqual([
       'server-egress-blocked: config: the pods need the targets of config, but their NetworkPolicy only lets them connect to each other and to DNS, ' +
-        'so Prometheus reaches none of them; name the targets of config in workload.addNetworkPolicy({ restrictEgress: true, upstreams: [...] }), ' +
-        'which also takes the place of isolate',
+        'so Prometheus reaches none of them; list the targets of config in workload.addNetworkPolicy({ restrictEgress: true, upstreams: [...] }), ' +
+        'which also replaces isolate',
     ]);
   });
 

@@ -108,11 +108,11 @@ test.each<[Partial<PrometheusProps>, string]>([
     { retention: Duration.days(1), config: { storage: { tsdb: { retention: { time: '1y' } } } } },
     'leave one of them out',
   ],
-  [{ config: 'scrape_configs: []' as any }, 'config: it is not an object'],
+  [{ config: 'scrape_configs: []' as any }, 'config: expected an object'],
   [{ config: { scrapeConfigs: [SHOP] } }, 'write scrape_configs,'],
-  [{ config: { scrape_configs: SHOP } }, 'config.scrape_configs: it is not a list'],
-  [{ config: { rule_files: '/more/*.yml' } }, 'config.rule_files: it is not a list'],
-  [{ ruleGroups: { groups: [] } as any }, 'ruleGroups: it is not a list'],
+  [{ config: { scrape_configs: SHOP } }, 'config.scrape_configs: expected a list'],
+  [{ config: { rule_files: '/more/*.yml' } }, 'config.rule_files: expected a list'],
+  [{ ruleGroups: { groups: [] } as any }, 'ruleGroups: expected a list'],
   [{ version: '2.55.1' }, 'cannot run Prometheus 2.55.1'],
 ])('a declaration that cannot work is refused (%#)', (props, message) => {
   expect(() => prometheus(props)).toThrow(message);

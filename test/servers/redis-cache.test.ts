@@ -64,8 +64,8 @@ test('a client of a cache gets the variables of Redis', () => {
 });
 
 test.each<[Partial<RedisCacheProps>, string]>([
-  [{ memory: Size.mebibytes(63) }, 'a cache needs at least 64 MiB, and 63 MiB leave too little room for keys'],
-  [{ memory: undefined }, 'a cache needs at least 64 MiB, and none is given'],
+  [{ memory: Size.mebibytes(63) }, 'a cache needs at least 64 MiB, but 63 MiB leaves too little room for keys'],
+  [{ memory: undefined }, 'a cache needs at least 64 MiB, but memory is not set'],
   [{ replicas: 3 }, 'a cache has one member, not 3'],
   [{ resources: { memory: { limit: Size.gibibytes(1) } } }, 'memory sets both the request and the limit'],
   [{ settings: { appendonly: 'yes' } }, 'a cache has no PVC'],

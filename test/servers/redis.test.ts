@@ -118,19 +118,21 @@ test('the resources of the Sentinel replace its defaults, and leave the server a
 });
 
 test('a primary cannot wait for more replicas than it has', () => {
-  expect(() => redis({ settings: { 'min-replicas-to-write': '3' } })).toThrow("refuse all writes; write at most '2'");
-  expect(() => redis({ settings: { 'min-slaves-to-write': '3' } })).toThrow("refuse all writes; write at most '2'");
+  expect(() => redis({ settings: { 'min-replicas-to-write': '3' } })).toThrow("reject all writes; write at most '2'");
+  expect(() => redis({ settings: { 'min-slaves-to-write': '3' } })).toThrow("reject all writes; write at most '2'");
   expect(() => redis({ settings: { 'min-replicas-to-write': '2' } })).not.toThrow();
 });
 
 test('Sentinel needs three members and a plain name', () => {
   expect(() => redis({ replicas: 2, sentinel: { masterName: 'my master' } })).toThrow(
-    /no majority of Sentinels[^]*does not accept the name/,
+    /the Sentinels lose their majority[^]*does not accept the name/,
   );
 });
 
 test('Sentinel with two members is refused without a word of props that the class sets', () => {
-  expect(() => redis({ replicas: 2, sentinel: {} })).toThrow(/^(?![^]*bootstrapSize)[^]*no majority of Sentinels/);
+  expect(() => redis({ replicas: 2, sentinel: {} })).toThrow(
+    /^(?![^]*bootstrapSize)[^]*the Sentinels lose their majority/,
+  );
 });
 
 test.each<[string, Partial<RedisProps>, Partial<RedisProps>, string]>([

@@ -73,7 +73,9 @@ describe('a name that the server does not know', () => {
     [['Redis', 'max-memory', '1gb'], 'write maxmemory'],
     [['Valkey', 'search-timeout', '500'], 'leave it out, or write a name from its manual'],
   ])('%j gets the advice: %s', (given, fix) => {
-    expect(about(given)).toEqual([expect.stringContaining(`has no setting of that name, and does not start; ${fix}`)]);
+    expect(about(given)).toEqual([
+      expect.stringContaining(`has no setting with this name, so the server does not start; ${fix}`),
+    ]);
   });
 });
 

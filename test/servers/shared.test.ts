@@ -13,44 +13,47 @@ const names = (items: any[]) => items.map(({ name }) => name);
 
 describe('props', () => {
   test.each<[Partial<RedisProps>, string]>([
-    [{ version: 'latest' }, '"latest" is not a full version of Redis'],
-    [{ version: '8' }, '"8" is not a full version of Redis'],
-    [{ version: undefined }, 'undefined is not a full version'],
+    [{ version: 'latest' }, '"latest" is not a full Redis version'],
+    [{ version: '8' }, '"8" is not a full Redis version'],
+    [{ version: undefined }, 'undefined is not a full Redis version'],
     [{ version: 'v8.8.0' }, "begins with a v; write '8.8.0'"],
     [{ version: '80.1.0' }, 'cannot run Redis 80.1.0'],
     [{ credentials: undefined }, 'neither a password nor a reason'],
     [{ credentials: Credentials.none(' ') }, 'neither a password nor a reason'],
-    [{ image: 'bitnami/redis' }, 'another entry point'],
+    [{ image: 'bitnami/redis' }, 'a different entrypoint'],
     [{ image: 'redis:6.2.0' }, 'redis:6.2.0 is not version 8.8.0'],
     [
       { image: 'docker.io/library/redis:7.0.0' },
-      'redis:7.0.0 is not version 8.8.0, for which the pods are set up; leave out image: version chooses the tag',
+      'redis:7.0.0 is not version 8.8.0, which the pods are set up for; leave out image, because the tag is derived from version',
     ],
     [{ image: 'index.docker.io/library/redis:7.0.0' }, 'redis:7.0.0 is not version 8.8.0'],
     [{ image: 'redis:latest' }, 'redis:latest is not version 8.8.0'],
-    [{ registry: 'https://example.com' }, 'cannot begin the name of an image'],
+    [{ registry: 'https://example.com' }, 'is not a valid registry'],
     [{ settings: { AppendOnly: 'no' } }, 'AppendOnly cannot be set here'],
-    [{ settings: { '--hz': '5' } }, 'not the name of a setting'],
-    [{ settings: { hz: '5\ndir /tmp' } }, 'not one line of text'],
-    [{ settings: { hz: 5 as any } }, "5 is not a text; write '5'"],
+    [{ settings: { '--hz': '5' } }, 'not a valid setting name'],
+    [{ settings: { hz: '5\ndir /tmp' } }, 'expected a single-line string'],
+    [{ settings: { hz: 5 as any } }, "expected a string, got 5; write '5'"],
     [{ settings: { 'rename-command': 'FLUSHALL x' } }, 'rename-command cannot be set here'],
     [{ settings: { include: '/etc/more.conf' } }, 'include cannot be set here'],
-    [{ workload: { replicas: 5 } }, 'write replicas beside version'],
-    [{ backup: { ...BACKUP, keep: 0 } }, '0 is not a number of backups'],
+    [{ workload: { replicas: 5 } }, 'set replicas on the server, next to version'],
+    [{ backup: { ...BACKUP, keep: 0 } }, '0 is not a valid number of backups'],
     [{ backup: { ...BACKUP, schedule: Cron.schedule({ hour: '3' }) } }, '"* 3 * * *" starts a backup every minute'],
     [
       { backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', hour: '1,25' }) } },
-      'refuses 25 as hour; write a number from 0 to 23',
+      'rejects 25 in the hour field; write a number from 0 to 23',
     ],
-    [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', weekDay: '7' }) } }, 'refuses 7 as weekDay'],
+    [
+      { backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', weekDay: '7' }) } },
+      'rejects 7 in the weekDay field',
+    ],
     [
       { backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0', hour: '22-2' }) } },
-      'refuses the range 22-2, which goes backwards',
+      'rejects the range 22-2, because it ends before it starts',
     ],
     [{ backup: { ...BACKUP, schedule: Cron.schedule({ minute: '0 3' }) } }, '"0 3 * * * *" has a space within a field'],
-    [{ backup: { ...BACKUP, timeZone: 'europe/berlin' } }, '"europe/berlin" is not the name of a time zone'],
-    [{ backup: { ...BACKUP, timeZone: 'Berlin' } }, '"Berlin" is not the name of a time zone'],
-    [{ backup: BACKUP, workload: { metadata: { name: 'x'.repeat(46) } } }, 'more than 52 characters'],
+    [{ backup: { ...BACKUP, timeZone: 'europe/berlin' } }, '"europe/berlin" is not a valid time zone name'],
+    [{ backup: { ...BACKUP, timeZone: 'Berlin' } }, '"Berlin" is not a valid time zone name'],
+    [{ backup: BACKUP, workload: { metadata: { name: 'x'.repeat(46) } } }, 'longer than 52 characters'],
   ])('mistake %# fails the synth with its reason', (props, message) => {
     expect(() => server(props)).toThrow(message);
   });
@@ -73,7 +76,7 @@ describe('props', () => {
 
   test('a server without members is one mistake, with the way to park it', () => {
     expect(() => server({ replicas: 0 })).toThrow(
-      /errors:\n.*replicas: Redis has no members.*scale its StatefulSet to 0.*$/,
+      /errors:\n.*replicas: Redis would have no pods.*scale its StatefulSet to 0.*$/,
     );
   });
 
@@ -193,7 +196,7 @@ describe('connect()', () => {
   });
 
   test('a client in another namespace needs copies of the Secrets', () => {
-    expect(() => connected('web')).toThrow(/option credentials[^]*option caSecret/);
+    expect(() => connected('web')).toThrow(/credentials option[^]*caSecret option/);
     const { object } = connected('web', (chart) => ({
       prefix: 'C_',
       credentials: Credentials.fromSecretName('copy'),
@@ -212,7 +215,7 @@ describe('connect()', () => {
         declare(chart).connect(client);
         new Redis(chart, 'queue', BASE).connect(client);
       }),
-    ).toThrow('already has the variable REDIS_HOST');
+    ).toThrow('already has the environment variable REDIS_HOST');
   });
 
   test.each(['before', 'after'])(

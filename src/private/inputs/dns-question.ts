@@ -73,7 +73,7 @@ class Reader {
       this.refusals.push({
         code: 'service-name',
         where,
-        message: `"${text}" names no Service`,
+        message: `"${text}" is not a valid Service name`,
         fix: 'write <service>.<namespace>',
       });
     }
@@ -88,7 +88,7 @@ class Reader {
         code: 'services-file',
         where: path,
         message: `it cannot be read: ${(e as Error).message.split(',')[0]}`,
-        fix: 'give the path of a file with one <service>.<namespace> a line',
+        fix: 'give the path of a file with one <service>.<namespace> per line',
       });
       return [];
     }
@@ -108,8 +108,8 @@ export function dnsQuestion(scope: IConstruct, props: CoreDnsPatchProps): DnsQue
     reader.refusals.push({
       code: 'key',
       where: 'key',
-      message: `"${key}" is not a key of a ConfigMap`,
-      fix: 'write letters, digits, "-", "_" and "."',
+      message: `"${key}" is not a valid ConfigMap key`,
+      fix: 'use letters, digits, "-", "_" and "."',
     });
   }
   const version = kubernetesVersion ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION);

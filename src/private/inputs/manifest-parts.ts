@@ -32,7 +32,7 @@ function gather(items: any[], list: string, parts: Parts): void {
     if (item instanceof App) return void parts.apps.push(item);
     const objects = objectsOf(item);
     if (objects?.length === 0) {
-      return void parts.problems.push(`${name} is ${describeArgument(item)}, in which there is no object`);
+      return void parts.problems.push(`${name} is ${describeArgument(item)}, which contains no objects`);
     }
     const isManifest = Chart.isChart(item) || objects?.every(({ kind }) => typeof kind === 'string' && kind !== '');
     if (objects === undefined || !isManifest) {

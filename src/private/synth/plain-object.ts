@@ -81,7 +81,7 @@ export class PlainObject extends ApiObject {
       return JsonPatch.apply(json, op);
     } catch (e) {
       throw new Error(
-        `the JSON patch ${JSON.stringify(maskedPatch(op._toJson()))} does not fit: ${(e as Error).message.split('\n')[0]}`,
+        `the JSON patch ${JSON.stringify(maskedPatch(op._toJson()))} cannot be applied: ${(e as Error).message.split('\n')[0]}`,
       );
     }
   }
@@ -93,8 +93,8 @@ const BUILT_IN_RESOLVERS = 3;
 const PORTS: PropertyDescriptor = {
   get(this: PlainObject) {
     throw new Error(
-      `Service ${JSON.stringify(this.name)} is an API object, and cdk8s-plus needs a Service of its own here; ` +
-        'write exposeViaService() of the workload, which gives one, or exposeViaIngress(path), which makes the Ingress too',
+      `Service ${JSON.stringify(this.name)} is a plain API object, but cdk8s-plus needs one of its own Service constructs here; ` +
+        'call exposeViaService() on the workload, which returns one, or exposeViaIngress(path), which also creates the Ingress',
     );
   },
 };

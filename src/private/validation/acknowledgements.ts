@@ -16,8 +16,8 @@ export function acknowledgementProblems(reasons: ReadonlyArray<readonly [ruleId:
     if (isForeign(ruleId) || OF_DECLARATIONS.includes(ruleId) || RULES.some((rule) => rule.id === ruleId)) return [];
     return {
       ...where,
-      message: 'there is no rule with this id: the acknowledgement does nothing',
-      fix: 'write the id as the finding prints it',
+      message: 'there is no rule with this id, so the acknowledgement has no effect',
+      fix: 'write the id exactly as the finding shows it',
     };
   });
 }

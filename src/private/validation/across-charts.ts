@@ -39,9 +39,9 @@ export function acrossCharts(
         ruleId: RULE,
         severity: 'warning',
         message:
-          `the charts ${charts} both declare StatefulSet ${JSON.stringify(name)} of namespace ${JSON.stringify(namespace)}: ` +
-          'in one cluster an apply of the second silently overwrites the first',
-        fix: 'give one of them another name or namespace; or, if the charts go to different clusters, give them different names of ClusterContext.CLUSTER, or acknowledge it with these',
+          `the charts ${charts} both declare StatefulSet ${JSON.stringify(name)} in namespace ${JSON.stringify(namespace)}: ` +
+          'if both are applied to one cluster, the second silently overwrites the first',
+        fix: 'give one of them another name or namespace; or, if the charts are for different clusters, set ClusterContext.CLUSTER to a different name on each chart, or acknowledge this finding',
         apiVersion: json.apiVersion,
         kind: json.kind,
         namespace,

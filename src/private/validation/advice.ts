@@ -24,19 +24,18 @@ const BY_RULE: Readonly<Record<string, Advice>> = {
   'pdb-no-protection': { write: `disruption: Disruption.oneAtATime(), or ${ALLOW}`, accepts: true },
   'pdb-never-evictable': { write: `disruption: Disruption.oneAtATime(), or ${BLOCK}`, accepts: true },
   'ordered-ready-bootstrap-deadlock': {
-    write: 'members: Members.quorum({ bootstrapTogether: true }), and no podManagementPolicy beside it',
+    write: 'members: Members.quorum({ bootstrapTogether: true }), without podManagementPolicy',
   },
   'publish-not-ready-addresses': {
-    write:
-      'members: Members.quorum({ bootstrapTogether: true }), and no headlessService.publishNotReadyAddresses beside it',
+    write: 'members: Members.quorum({ bootstrapTogether: true }), without headlessService.publishNotReadyAddresses',
   },
   'parallel-update-at-once': { write: 'no minReady, or updatePolicy: UpdatePolicy.rolling({ fromOrdinal })' },
   'member-setting-shared': {
-    write: 'self() of the workload, by which each pod fills in its own name or ordinal; selfShell() in a script',
+    write: 'self() of the workload, which gives each pod its own name or ordinal; selfShell() in a script',
   },
-  'network-policy-admits-clients': { write: 'clients of addNetworkPolicy(), which also takes the place of isolate' },
+  'network-policy-admits-clients': { write: 'clients of addNetworkPolicy(), which also replaces isolate' },
   'readiness-probe-present': { write: 'readiness of addContainer()' },
-  'vct-unmounted': { write: 'mount() of the claim' },
+  'vct-unmounted': { write: 'mount() on the result of claim()' },
 };
 
 /** By field of the manifest; the first one that fits. */
@@ -50,7 +49,7 @@ const BY_FIELD_OF_SERVER: ByField = [
   [
     'StatefulSet',
     /^spec\.template\.spec\.(?:init)?[cC]ontainers\[\d+\]\.env\b/,
-    'credentials, or a variable that you have added',
+    'credentials, or an environment variable that you have added',
   ],
   ['StatefulSet', /^spec\.volumeClaimTemplates\[0\]\.spec\.resources/, 'storage'],
   ['StatefulSet', /^spec\.volumeClaimTemplates\[0\]\.spec\.storageClassName/, 'storageClassName'],
@@ -84,7 +83,7 @@ const BY_FIELD: ByField = [
   [
     'StatefulSet',
     /^spec\.template\.spec\.(?:init)?[cC]ontainers\[\d+\]\.(?:volumeMounts|volumeDevices)/,
-    'mount() or attach() of the claim',
+    'mount() or attach() on the result of claim()',
   ],
   [
     'StatefulSet',

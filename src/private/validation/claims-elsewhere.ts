@@ -28,10 +28,10 @@ export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly 
         .map((container) => ({
           field: `claim(${JSON.stringify(volume.name)}).mount`,
           message:
-            `container ${JSON.stringify(container.name)} of ${pod.node.path} mounts the claim ${JSON.stringify(volume.name)} of another workload, ${path}: ` +
-            'each pod would get an empty directory in its place',
+            `container ${JSON.stringify(container.name)} of ${pod.node.path} mounts the volume claim template ${JSON.stringify(volume.name)} of another workload, ${path}: ` +
+            'each pod would get an empty directory instead',
           subjects: { foreignClaim: { name: volume.name, owner: path } },
-          fix: `mount it in a container of ${path}; for the volume of one member, name its PersistentVolumeClaim there: ${claimPrefix(volume.name, owner.name)}-<ordinal>`,
+          fix: `mount it in a container of ${path}; to use the volume of one member, refer to its PVC by name: ${claimPrefix(volume.name, owner.name)}-<ordinal>`,
         })),
     ),
   );

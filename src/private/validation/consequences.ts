@@ -35,8 +35,8 @@ function missingUser(
   const isOfPod = finding.path.startsWith('spec.template.spec.securityContext');
   const prop = isOfPod ? `runAs: ${runAs}` : `securityContext: { user: ${runAs} } in addContainer()`;
   const message = causing(
-    `${image} runs as user ${runAs}, and the declaration names none`,
-    'the kubelet does not start a container that may be root',
+    `${image} runs as user ${runAs}, but your code sets no user`,
+    'the kubelet does not start a container that might run as root',
   );
   return { ...finding, ...messageFields(message), fix: `write ${prop}${andVariables(variables)}` };
 }
@@ -46,7 +46,7 @@ function duplicateWorkload(finding: DetailedFinding): DetailedFinding {
   if (!paths) return finding;
   const message = causing(
     `${paths.join(' and ')} both declare the workload ${JSON.stringify(finding.name)}`,
-    'an apply silently overwrites the first with the last',
+    'when they are applied, the last one silently overwrites the first',
   );
   return { ...finding, ...messageFields(message), fix: 'give one of them another name or namespace' };
 }

@@ -69,7 +69,7 @@ export class Declaration {
     const disruption = props.disruption;
     const { majority, everyMember, minAvailable, maxUnavailable } = disruption?._intent ?? {};
     if (majority || everyMember || minAvailable !== undefined || typeof maxUnavailable === 'string') {
-      this.use.fromReplicas.push('the budget');
+      this.use.fromReplicas.push('the PodDisruptionBudget');
     }
     if (disruption?._reason !== undefined) {
       for (const ruleId of disruption._acknowledges) this.acknowledge(ruleId, disruption._reason);
@@ -89,8 +89,8 @@ export class Declaration {
     if (typeof known === 'string') return known;
     this.report({
       field: call,
-      message: `the name is ${describeArgument(known)}: that is not a valid name`,
-      fix: 'write the name as text',
+      message: `expected a string as the name, got ${describeArgument(known)}`,
+      fix: 'write the name as a string',
     });
     return `${call}-${this.nameless++}`;
   }
@@ -154,9 +154,9 @@ export class Declaration {
             acknowledgeable: true,
             field: 'autoscale',
             message:
-              `${autoscale.min} to ${autoscale.max} replicas are declared and no HorizontalPodAutoscaler of the chart targets the set: ` +
-              'spec.replicas is left out, so the API server starts the set with 1 replica, and 1 it stays',
-            fix: `add a HorizontalPodAutoscaler that targets the workload; or, where it is made elsewhere, acknowledge('${AUTOSCALER_MISSING}', '<where>')`,
+              `${autoscale.min} to ${autoscale.max} replicas are declared, but no HorizontalPodAutoscaler in the chart targets the StatefulSet: ` +
+              'spec.replicas is omitted, so the StatefulSet starts with 1 replica and stays at 1',
+            fix: `add a HorizontalPodAutoscaler that targets the workload; or, if it is created elsewhere, acknowledge('${AUTOSCALER_MISSING}', '<where>')`,
           },
         ]);
   }
@@ -199,9 +199,9 @@ export class Declaration {
         acknowledgeable: true,
         field: 'members.bootstrapSize',
         message:
-          `${replicas} members are in the list for the first start, but bootstrapSize is not set: ` +
-          'a list that grows with the set restarts every member, and members with different lists may form two clusters',
-        fix: `write bootstrapSize: ${replicas} for a new set, or the number of members with which the set was first started`,
+          `the list of initial members has ${replicas} entries, but bootstrapSize is not set: ` +
+          'the list would change when you scale up, which restarts every member, and members with different lists can form two clusters',
+        fix: `write bootstrapSize: ${replicas} for a new StatefulSet, or the number of members that it was first started with`,
       });
     }
     if (autoscaled && !props.autoscale && use.fromReplicas.length > 0) {
@@ -209,8 +209,8 @@ export class Declaration {
         ruleId: AUTOSCALER_DERIVED,
         acknowledgeable: true,
         field: 'replicas',
-        message: `an autoscaler changes the number of pods, but ${[...new Set(use.fromReplicas)].join(', ')} is derived from ${replicas}: both would soon disagree`,
-        fix: 'give autoscale: { min, max } in place of replicas, or remove the autoscaler',
+        message: `an autoscaler changes the number of pods, but ${[...new Set(use.fromReplicas)].join(', ')} is computed for a fixed number (${replicas}), and would be wrong after scaling`,
+        fix: 'write autoscale: { min, max } instead of replicas, or remove the autoscaler',
       });
     }
     // What an autoscaler makes of an unstated number is not known.

@@ -53,8 +53,8 @@ function unsetVariables({ name: container, env }: kplus.Container): Problem[] {
     .map(([name]) => ({
       ...RULE,
       field: `envVariables[${JSON.stringify(name)}]`,
-      message: `variable ${JSON.stringify(name)} of container ${JSON.stringify(container)} has no value: the server would find an empty string there`,
-      fix: "give EnvValue.fromValue() a text, '' where an empty one is meant; or leave the variable out",
+      message: `environment variable ${JSON.stringify(name)} of container ${JSON.stringify(container)} has no value: the server would get an empty string`,
+      fix: "pass a string to EnvValue.fromValue(), using '' for an empty value; or leave the variable out",
     }));
 }
 
@@ -65,7 +65,7 @@ export function entriesWithoutValue(field: string, entries: object | undefined):
     .map(([key]) => ({
       ...RULE,
       field: `${field}[${JSON.stringify(key)}]`,
-      message: `${JSON.stringify(key)} has no value: it would be left out without warning`,
+      message: `${JSON.stringify(key)} has no value: it would be silently omitted`,
       fix: 'give it a value, or leave the key out',
     }));
 }

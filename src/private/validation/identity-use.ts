@@ -72,7 +72,7 @@ export class IdentityUse implements IdentityWatch {
     this.report({
       field: 'identity.tlsNames',
       message:
-        'the names of a certificate were taken before addExternalServices(): it lacks the hosts, so clients outside the cluster refuse it',
+        'tlsNames() was called before addExternalServices(): the certificate would lack the external host names, so clients outside the cluster would reject it',
       fix: 'call addExternalServices() before tlsNames()',
     });
   }
@@ -101,7 +101,7 @@ export class IdentityUse implements IdentityWatch {
         {
           field: 'addPeerServices',
           message: `${named}: no peer Services are declared, so the name never resolves and the members never find each other`,
-          fix: 'call addPeerServices() on the workload, before or after; or name the pods themselves by {fqdn}',
+          fix: 'call addPeerServices() on the workload, before or after this call; or use {fqdn} to refer to the pods directly',
         },
       ];
     }
@@ -110,7 +110,7 @@ export class IdentityUse implements IdentityWatch {
         {
           field: 'identity.tlsNames',
           message:
-            'the names of a certificate were taken before addPeerServices(): it lacks those of the peer Services, so a member that is reached by one of them is refused',
+            'tlsNames() was called before addPeerServices(): the certificate would lack the names of the peer Services, so connections to those names would fail verification',
           fix: 'call addPeerServices() before tlsNames()',
         },
       ];
@@ -123,8 +123,8 @@ export class IdentityUse implements IdentityWatch {
         acknowledgeable: true,
         field: 'addPeerServices',
         message:
-          'nothing asks for the names of the peer Services, so the members still know each other by names whose address changes',
-        fix: `name the members by {peer} or {peerFqdn} in their templates, or by peerFqdn(); or, if the names are used elsewhere, acknowledge('${PEER_SERVICES_UNUSED}', '<where>')`,
+          'nothing uses the names of the peer Services, so the members still find each other by pod DNS names, whose addresses change',
+        fix: `refer to the members with {peer} or {peerFqdn} in templates, or with peerFqdn(); or, if the names are used elsewhere, acknowledge('${PEER_SERVICES_UNUSED}', '<where>')`,
       },
     ];
   }
@@ -140,7 +140,7 @@ export class IdentityUse implements IdentityWatch {
       .map(({ port, protocol }) => ({
         field: `identity.srv(${JSON.stringify(port)})`,
         message: `no container has a ${protocol.toUpperCase()} port named ${JSON.stringify(port)}: the headless Service has no such SRV record, and the name never resolves`,
-        fix: `name a port of the containers; there are ${known.map(({ name, protocol: of }) => `${name} (${of})`).join(', ') || 'none'}`,
+        fix: `use the name of a container port: ${known.map(({ name, protocol: of }) => `${name} (${of})`).join(', ') || 'none'}`,
       }));
   }
 }

@@ -11,8 +11,8 @@ export function labelProblems(
       ruleId: 'selector-matches-template',
       field: `podMetadata.labels[${JSON.stringify(key)}]`,
       message:
-        `the pods would carry ${JSON.stringify(podLabels[key])} and the selector asks for ${JSON.stringify(selector[key])}: ` +
-        'the API server refuses the set, and its Service and budget select no pod',
-      fix: 'leave the label out here, or say it in selector or app',
+        `the pod label would be ${JSON.stringify(podLabels[key])}, but the selector requires ${JSON.stringify(selector[key])}: ` +
+        'the API server rejects the StatefulSet, and its Service and PodDisruptionBudget select no pods',
+      fix: 'leave the label out here, or set it in selector or app',
     }));
 }

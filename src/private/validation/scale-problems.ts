@@ -38,7 +38,7 @@ function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Problem[
     found.push({
       ruleId: 'replicas-or-autoscale',
       field: 'replicas',
-      message: 'replicas and autoscale are both given: the rendering would fight the autoscaler',
+      message: 'replicas and autoscale are both set: each apply would override the autoscaler',
       fix: 'leave out replicas',
     });
   }
@@ -46,8 +46,8 @@ function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Problem[
     found.push({
       ruleId: 'replicas-or-autoscale',
       field: 'autoscale',
-      message: `{ min: ${autoscale.min}, max: ${autoscale.max} } is not a range of whole numbers: no autoscaler can hold it`,
-      fix: 'write min from 1 on, and max from min on',
+      message: `{ min: ${autoscale.min}, max: ${autoscale.max} } is not a valid range of replicas`,
+      fix: 'write integers, with min at least 1 and max at least min',
     });
   }
   return found;
@@ -63,8 +63,8 @@ function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Memb
     {
       ruleId: 'bootstrap-size',
       field: 'members.bootstrapSize',
-      message: `${bootstrapSize} of ${replicas} replicas: the list would name members that do not exist, or none`,
-      fix: `write how many members there were at the first start, 1 to ${replicas}`,
+      message: `bootstrapSize is ${bootstrapSize} with ${replicas} replicas: the list of initial members would be empty or include members that do not exist`,
+      fix: `write the number of members that the StatefulSet was first started with, from 1 to ${replicas}`,
     },
   ];
 }
@@ -81,7 +81,7 @@ function updateProblems(props: StatefulWorkloadProps): Problem[] {
       {
         ruleId: 'update-strategy-valid',
         field: 'updatePolicy.fromOrdinal',
-        message: `fromOrdinal is ${from} and the lowest ordinal is ${start}: as partition it would be ${partitionOffset(from, start)}, and the API server refuses the set`,
+        message: `fromOrdinal is ${from}, but the lowest ordinal is ${start}: the partition would be ${partitionOffset(from, start)}, and the API server rejects the StatefulSet`,
         fix: `write an ordinal from ${start} to ${last}, or leave it out to update every pod`,
       },
     ];
@@ -93,7 +93,7 @@ function updateProblems(props: StatefulWorkloadProps): Problem[] {
         severity: 'warning',
         acknowledgeable: true,
         field: 'updatePolicy.fromOrdinal',
-        message: `fromOrdinal is ${from} and the highest ordinal is ${last}: no pod is ever updated, and a deleted pod comes back on the old revision`,
+        message: `fromOrdinal is ${from}, but the highest ordinal is ${last}: no pod is ever updated, and a deleted pod is recreated from the old revision`,
         fix: `write an ordinal from ${start} to ${last}, or acknowledge that updates are held back`,
       },
     ];
@@ -110,7 +110,7 @@ function durationProblems({ minReady, terminationGracePeriod }: StatefulWorkload
     .filter(([, , value]) => value !== undefined && !Number.isInteger(value.toSeconds({ integral: false })))
     .map(([prop, field, value]) => ({
       field: prop,
-      message: `${value!.toSeconds({ integral: false })} seconds: ${field} counts whole seconds, and the API server cannot read anything else`,
+      message: `${value!.toSeconds({ integral: false })} seconds is not a whole number: the API server accepts only an integer for ${field}`,
       fix: `write Duration.seconds(${wholeSeconds(value)!.toSeconds()})`,
     }));
 }

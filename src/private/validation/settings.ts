@@ -37,8 +37,8 @@ function read(wantedVersion: unknown, wantedDomain: unknown): Settings {
     problems.push({
       field: 'kubernetesVersion',
       value: JSON.stringify(wantedVersion),
-      breaks: 'the rules cannot know what that API server accepts',
-      fix: 'write 1.27 or a later 1.x, as text',
+      breaks: 'the rules cannot tell what the API server of that version accepts',
+      fix: 'write 1.27 or a later 1.x version, as a string',
     });
   }
   const clusterDomain = parseDomain(wantedDomain);
@@ -46,7 +46,7 @@ function read(wantedVersion: unknown, wantedDomain: unknown): Settings {
     problems.push({
       field: 'clusterDomain',
       value: JSON.stringify(wantedDomain),
-      breaks: 'no name under it can resolve',
+      breaks: 'no name in that domain can resolve',
       fix: "write the kubelet's --cluster-domain, for example cluster.local",
     });
   }

@@ -182,7 +182,7 @@ function unrendered(construct: CheckedConstruct, object: JudgedObject, error: Er
     ruleId: 'renders',
     field: '',
     message: `${what} cannot be rendered: ${error.message.replace(/\.$/, '')}`,
-    fix: 'correct what the message names',
+    fix: 'correct the error that this message describes',
   });
 }
 

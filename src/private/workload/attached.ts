@@ -15,8 +15,8 @@ export function attachedProblems(attached: readonly kplus.Container[]): Problem[
             severity: 'warning' as const,
             acknowledgeable: true,
             field: `attachContainer(${JSON.stringify(container.name)})`,
-            message: `the container has defaults of cdk8s-plus: ${defaults.join(', ')}; with these, a database can be killed at the limit, restarted during recovery, or unable to write`,
-            fix: 'use addContainer() with the same props, which writes only the fields that you set',
+            message: `the container has these cdk8s-plus defaults: ${defaults.join(', ')}; with them, a database can be killed at its memory limit, restarted during recovery, or unable to write`,
+            fix: 'use addContainer() with the same props, which renders only the fields that you set',
           },
         ];
   });
@@ -34,7 +34,9 @@ function defaultsOf(container: kplus.Container): string[] {
   return [
     ...(equal((json) => json.resources) ? [`limits of ${cpu} CPU and ${memory} memory`] : []),
     ...(equal((json) => json.imagePullPolicy) ? [`imagePullPolicy ${assumed.imagePullPolicy}`] : []),
-    ...(equal((json) => json.securityContext?.readOnlyRootFilesystem || undefined) ? ['a read-only root'] : []),
+    ...(equal((json) => json.securityContext?.readOnlyRootFilesystem || undefined)
+      ? ['a read-only root filesystem']
+      : []),
     ...(equal((json) => json.startupProbe)
       ? [`a startup probe on port ${portNumber} that gives up after ${failureThreshold * periodSeconds} seconds`]
       : []),

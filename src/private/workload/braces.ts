@@ -4,7 +4,7 @@ import { Corrections } from '../../corrections';
 import { NEVER_SUBSTITUTED } from '../../identity/labels';
 import { containerWithoutBraces } from '../../manifests/without-braces';
 
-const REPLACED_BY_FLUX = "a shell script finds the pod's name or ordinal with ${…}, which Flux's postBuild replaces";
+const REPLACED_BY_FLUX = "a shell script reads the pod's name or ordinal with ${…}, which Flux's postBuild substitutes";
 
 /** Protects what `byOrdinal()` and `selfShell()` write into a pod template from Flux, which replaces every `${…}`. */
 export class Braces {

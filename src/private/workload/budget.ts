@@ -54,8 +54,8 @@ export function singleReplica({
       ruleId: 'pdb-single-replica',
       acknowledgeable: true,
       field,
-      message: `${cause}, and disruption does not say whether a drain may stop the only pod: this budget allows it, so each drained node is an outage`,
-      fix: 'run two replicas or more, or choose',
+      message: `${cause}, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, so draining the pod's node causes an outage`,
+      fix: 'run two replicas or more, or choose what a drain does',
     },
   ];
 }

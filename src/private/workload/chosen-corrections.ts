@@ -31,7 +31,7 @@ export class ChosenCorrections {
   public problems(): Problem[] {
     const newest = `corrections: Corrections.${SETS[SETS.length - 1].toUpperCase()}`;
     if (this.chosen !== undefined && !SETS.includes(this.chosen)) {
-      const message = `${JSON.stringify(this.chosen)} is not a set of corrections that this release has`;
+      const message = `${JSON.stringify(this.chosen)} is not a valid value for corrections in this release`;
       return [{ field: 'corrections', message, fix: `write ${newest}` }];
     }
     if (this.keptFaults.size === 0) return [];
@@ -41,7 +41,7 @@ export class ChosenCorrections {
         severity: 'warning',
         acknowledgeable: true,
         field: 'corrections',
-        message: `the pods are rendered as in earlier releases, with known faults: ${[...this.keptFaults].join('; ')}`,
+        message: `the pods are rendered as in earlier releases, with these known problems: ${[...this.keptFaults].join('; ')}`,
         fix: `write ${newest}, which restarts running pods once; or acknowledge('${CORRECTIONS_MISSING}', '<why>')`,
       },
     ];

@@ -11,8 +11,8 @@ const KIBI_OF_MEBI = 1024;
 
 /** The problem of a size that is NaN. */
 export const MISSING_SIZE = {
-  message: 'the size is NaN: the number that it is computed from was missing',
-  fix: 'see which number it is, or write for example Size.gibibytes(10)',
+  message: 'the size is NaN: a number that it is computed from is missing',
+  fix: 'check the values that it is computed from, or write for example Size.gibibytes(10)',
 };
 
 export function isMissingSize(size: Size): boolean {
@@ -33,8 +33,8 @@ export function claimProblems(name: string, options: ClaimOptions): Problem[] {
           {
             field: `${call}.dataSourceRef`,
             message:
-              'dataSource and dataSourceRef are both given: the API server fills in the one that is missing, and refuses two that differ',
-            fix: 'keep dataSourceRef, which takes every kind of object',
+              'dataSource and dataSourceRef are both set: the API server copies one to the other, and rejects the PVC if they differ',
+            fix: 'keep only dataSourceRef, which supports every kind of object',
           },
         ]
       : []),
@@ -53,8 +53,8 @@ function placeholderProblem(field: string, source: unknown): Problem[] {
       severity: 'warning',
       acknowledgeable: true,
       field,
-      message: `${JSON.stringify(source)} is the same text for all pods, since nothing fills in a claim template: no object has that name, so new claims stay Pending`,
-      fix: `for a snapshot of each pod, leave it out and call restoreClaims() with snapshot: ${JSON.stringify(source)}`,
+      message: `${JSON.stringify(source)} is the same for all pods, because placeholders are not replaced in a volume claim template: no object has that name, so new PVCs stay Pending`,
+      fix: `to restore each pod from its own snapshot, leave it out and call restoreClaims() with snapshot: ${JSON.stringify(source)}`,
     },
   ];
 }
@@ -65,8 +65,8 @@ export function duplicateClaim(name: string): Problem {
   return {
     ruleId: 'vct-duplicate-name',
     field: `claim(${quotedName})`,
-    message: `two claim templates are called ${quotedName}: the API server keeps the last one without warning`,
-    fix: 'give each claim a unique name',
+    message: `two volume claim templates are called ${quotedName}: the API server silently keeps only the last one`,
+    fix: 'give each volume claim template a unique name',
   };
 }
 
@@ -84,7 +84,7 @@ export function sizeFault(
   const size = resolvedValue(storage) as Size | undefined;
   if (typeof size?.toKibibytes !== 'function') {
     return {
-      message: `${JSON.stringify(size) ?? 'nothing'} is given: a claim without a size is refused by the API server`,
+      message: `expected a Size, got ${JSON.stringify(size) ?? 'nothing'}: the API server rejects a PVC without a size`,
       fix: `write a Size, for example ${prop}: Size.gibibytes(10)`,
     };
   }
@@ -94,7 +94,7 @@ export function sizeFault(
   return Number.isInteger(kibibytes)
     ? undefined
     : {
-        message: `${kibibytes} KiB is not a whole number: the size would be rounded by somebody else, and differ from what was declared`,
+        message: `${kibibytes} KiB is not a whole number: the size would be rounded, and would differ from the size that you declared`,
         fix: `write a whole number of a smaller unit, for example Size.mebibytes(${Math.ceil(kibibytes / KIBI_OF_MEBI)})`,
       };
 }

@@ -17,8 +17,8 @@ export class Configuration {
       return [
         {
           field: CALL,
-          message: 'no ConfigMap or Secret is named, so no change would restart the pods',
-          fix: `name them: ${CALL}(config, secret)`,
+          message: 'no ConfigMap or Secret is passed, so no change would restart the pods',
+          fix: `pass them as arguments: ${CALL}(config, secret)`,
         },
       ];
     }
@@ -80,10 +80,10 @@ function refused(source: IConstruct, object: ApiObject | undefined): Problem {
   return {
     field: CALL,
     message: imported
-      ? `${JSON.stringify(source.resourceName)} is imported from the cluster: its data is not known here, so a change would not be noticed`
-      : `${object ? `the ${object.kind} ${JSON.stringify(object.name)}` : describeArgument(source)} is given: only a ConfigMap or a Secret holds data that pods are started with`,
+      ? `${JSON.stringify(source.resourceName)} is imported from the cluster, so its data is unknown during the synth and a change would not be detected`
+      : `expected a ConfigMap or a Secret, got ${object ? `the ${object.kind} ${JSON.stringify(object.name)}` : describeArgument(source)}`,
     fix: imported
-      ? 'pass the construct that creates it; or, if it is created elsewhere, restart the pods after a change: kubectl rollout restart'
-      : 'give a ConfigMap or a Secret of cdk8s-plus, or an ApiObject of that kind',
+      ? 'pass the construct that creates it; or, if it is created elsewhere, run kubectl rollout restart after each change'
+      : 'pass a cdk8s-plus ConfigMap or Secret, or an ApiObject of one of these kinds',
   };
 }

@@ -35,14 +35,17 @@ export function usableSizes(
 function faultOf(size: Size | undefined, part: (typeof PARTS)[number]): Fault | undefined {
   if (!size || spellingOf(size) !== undefined) return undefined;
   if (typeof size.toKibibytes !== 'function') {
-    return { message: `${describeArgument(size)} is no Size`, fix: 'write a Size, for example Size.gibibytes(1)' };
+    return {
+      message: `expected a Size, got ${describeArgument(size)}`,
+      fix: 'write a Size, for example Size.gibibytes(1)',
+    };
   }
   if (isMissingSize(size)) return MISSING_SIZE;
   const whole = attempt(() => (part === 'memory' ? size.toMebibytes() : size.toGibibytes()));
   return whole !== undefined
     ? undefined
     : {
-        message: `${size.asString()} is not a whole number of ${UNITS[part]}, which cdk8s-plus writes`,
+        message: `${size.asString()} is not a whole number of ${UNITS[part]}, the unit that cdk8s-plus renders`,
         fix: `write a whole number of ${UNITS[part]}`,
       };
 }

@@ -33,14 +33,14 @@ export function protect(
     problems.push({
       field: FIELD,
       message:
-        'the set has no namespace: the policy applies to the whole cluster, and would also protect sets of the same name in other namespaces',
-      fix: 'write namespace in the props of the chart, or metadata.namespace',
+        'the StatefulSet has no namespace: the policy is cluster-scoped, so it would also protect StatefulSets with the same name in other namespaces',
+      fix: 'set namespace in the props of the chart, or set metadata.namespace',
     });
   }
   if (minor < PROTECTION_MINOR) {
     problems.push({
       field: FIELD,
-      message: `Kubernetes 1.${minor} has no ValidatingAdmissionPolicy of version v1: nothing would protect the set`,
+      message: `Kubernetes 1.${minor} has no v1 ValidatingAdmissionPolicy, so nothing would protect the StatefulSet`,
       fix: `leave ${FIELD} out before Kubernetes 1.${PROTECTION_MINOR}`,
     });
   }

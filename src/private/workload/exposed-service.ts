@@ -67,20 +67,20 @@ export class ExposedService extends kplus.Service {
     const [here, there] = [this, ingress].map(({ metadata }) => JSON.stringify(metadata.namespace ?? 'default'));
     if (here !== there) {
       return {
-        message: `the Ingress is in namespace ${there} and the Service in ${here}: an Ingress leads to Services of its own namespace alone`,
-        fix: 'declare the Ingress in the namespace of the set',
+        message: `the Ingress is in namespace ${there} and the Service in ${here}: an Ingress can route only to Services in its own namespace`,
+        fix: 'declare the Ingress in the namespace of the StatefulSet',
       };
     }
     const { ports } = this;
     if (ports.length === 1) return undefined;
     return ports.length === 0
       ? {
-          message: 'no container has declared a port so far, and an Ingress leads to the number of one',
-          fix: 'call addContainer() with its ports before, or say ports: [{ port: 8080 }]',
+          message: 'no container has declared a port yet, and an Ingress needs a port number',
+          fix: 'call addContainer() with its ports first, or pass ports: [{ port: 8080 }]',
         }
       : {
-          message: `the Service has the ports ${ports.map(({ name, port }) => (name ? `${port} (${name})` : port)).join(', ')}, and an Ingress leads to one`,
-          fix: `expose the one that speaks HTTP alone, for example exposeViaIngress(${JSON.stringify(path)}, { ports: [{ port: ${ports[0].port} }] }) of the workload`,
+          message: `the Service has the ports ${ports.map(({ name, port }) => (name ? `${port} (${name})` : port)).join(', ')}, but an Ingress routes to only one`,
+          fix: `expose only the HTTP port, for example with exposeViaIngress(${JSON.stringify(path)}, { ports: [{ port: ${ports[0].port} }] }) on the workload`,
         };
   }
 

@@ -25,14 +25,14 @@ const SERVICE_FIELDS = 'service-type-fields';
 
 export const CLIENTS_WITHOUT_PORT = {
   ruleId: SERVICE_FIELDS,
-  message: 'no container declares a port, and a Service for clients needs one: the API server refuses it',
-  fix: 'give the port that clients use to a container',
+  message: 'no container declares a port, and the API server rejects a client Service without one',
+  fix: 'declare the port that clients use on a container',
 };
 
 export const PEERS_WITHOUT_PORT = {
   ruleId: SERVICE_FIELDS,
-  message: 'no container declares a port: the API server refuses a Service that has an address and no port',
-  fix: 'give the ports that members use to the containers',
+  message: 'no container declares a port, and the API server rejects a Service that has a cluster IP and no port',
+  fix: 'declare the ports that the members use on the containers',
 };
 
 /** Fields of a Service for clients that do not fit its type. */
@@ -46,7 +46,7 @@ export function clientServiceProblems(
         ruleId: SERVICE_FIELDS,
         field: `${call}.type`,
         message:
-          'ExternalName has no pods behind it and needs the name of another host: the API server refuses it without one',
+          'a Service of type ExternalName points to an external host instead of pods, and the API server rejects it without a host name',
         fix: 'choose CLUSTER_IP, NODE_PORT or LOAD_BALANCER',
       },
     ];
@@ -60,8 +60,8 @@ export function clientServiceProblems(
           ruleId: SERVICE_FIELDS,
           field: call,
           message:
-            'externalTrafficPolicy or loadBalancerClass is set on a type that has none: the API server refuses the Service',
-          fix: 'choose type LOAD_BALANCER, or NODE_PORT for externalTrafficPolicy alone',
+            'the type of this Service does not support externalTrafficPolicy or loadBalancerClass: the API server rejects the Service',
+          fix: 'choose type LOAD_BALANCER, or NODE_PORT if you set only externalTrafficPolicy',
         },
       ];
 }
@@ -71,7 +71,7 @@ export function governingName(field: string, name: string): Problem {
   return {
     ruleId: 'duplicate-object',
     field,
-    message: `${JSON.stringify(name)} is the headless Service of the set: one of the two would replace the other, and the members lose their names or the clients their address`,
+    message: `${JSON.stringify(name)} is the name of the headless Service: one Service would overwrite the other, so either the pods lose their DNS names or the clients lose their address`,
     fix: 'leave the name out, or choose another one',
   };
 }
@@ -91,22 +91,22 @@ export function exposureProblems(exposure: Exposure, published: readonly Service
       .map((name) => ({
         field: `${field}.${list}`,
         message: `${missing}: no container has a port named ${JSON.stringify(name)}`,
-        fix: `there are ${portNames}: name one of them, or give the port to a container`,
+        fix: `use one of the container ports (${portNames}), or add the port to a container`,
       })),
     ...numbers
       .filter((number) => !published.some((port) => port.number === number))
       .map((number) => ({
         field: `${field}.${list}`,
         message: `${missing}: no container has the port ${number}`,
-        fix: `there are ${published.map((port) => `${port.number} (${port.name})`).join(', ')}: lead to one of them by targetPort, or give the port to a container`,
+        fix: `set targetPort to one of the container ports, which are ${published.map((port) => `${port.number} (${port.name})`).join(', ')}; or add the port to a container`,
       })),
     ...(ports?.length === 0 && portless
       ? [
           {
             ruleId: SERVICE_FIELDS,
             field: `${field}.${list}`,
-            message: 'the list is empty: the API server refuses a Service without a port',
-            fix: `name ports of the containers (${portNames}), or leave the list out for all of them`,
+            message: 'the list is empty: the API server rejects a Service without a port',
+            fix: `list some of the container ports (${portNames}), or leave the list out to expose all of them`,
           },
         ]
       : []),
@@ -115,8 +115,8 @@ export function exposureProblems(exposure: Exposure, published: readonly Service
       : [
           {
             field,
-            message: `appProtocols names ${unknownNames.join(', ')}, but no container port has that name: nothing would be rendered`,
-            fix: `name ports of the containers: ${portNames}`,
+            message: `appProtocols has an entry for ${unknownNames.join(', ')}, but no container port has that name, so the entry has no effect`,
+            fix: `use the names of the container ports: ${portNames}`,
           },
         ]),
   ];

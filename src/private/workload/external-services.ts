@@ -23,7 +23,7 @@ export function externalProblems(
     return [
       {
         field: CALL,
-        message: `the pods already have the hosts ${earlier}, and each has one such Service`,
+        message: `the pods already have external Services with the hosts ${earlier}, and each pod can have only one`,
         fix: 'call it once',
       },
     ];
@@ -40,13 +40,13 @@ function* hostProblems({ host, nodePortBase }: ExternalAddressOptions, identity:
     (name) => name.length > MAX_NAME || isIP(name) || !name.split('.').every((label) => DNS_LABEL.test(label)),
   );
   if (invalid !== undefined) {
-    const fix = "write a name in lower case, without scheme or port, such as 'db-{ordinal}.example.com'";
-    yield { field, message: `${JSON.stringify(invalid)} is not a DNS name that a certificate can have`, fix };
+    const fix = "write a lowercase name without a scheme or port, such as 'db-{ordinal}.example.com'";
+    yield { field, message: `${JSON.stringify(invalid)} is not a valid DNS name for a certificate`, fix };
   } else if (nodePortBase === undefined && new Set(hosts).size < hosts.length) {
     yield {
       field,
-      message: `all pods would be called ${hosts[0]}: a client that needs one of them reaches any`,
-      fix: 'put {ordinal} or {name} into it',
+      message: `all pods would have the host name ${hosts[0]}, so a client could not reach a specific pod`,
+      fix: 'include {ordinal} or {name} in the host',
     };
   }
 }
@@ -64,12 +64,13 @@ function* nodePortProblems(
   ) {
     yield {
       field,
-      message: `${nodePortBase} plus an ordinal is not a port`,
+      message: `${nodePortBase} plus the pod's ordinal is not a valid port number`,
       fix: "write a number in the cluster's range of node ports, such as 30090",
     };
   }
   if (sourceRanges !== undefined || loadBalancerClass !== undefined) {
-    const message = 'node ports have neither sourceRanges nor loadBalancerClass: the API server refuses the Services';
+    const message =
+      'sourceRanges and loadBalancerClass do not apply to node ports: the API server rejects the Services';
     yield { field, message, fix: 'leave them out and use a firewall, or leave nodePortBase out' };
   }
 }
@@ -77,14 +78,14 @@ function* nodePortProblems(
 function* rangeProblems({ sourceRanges }: ExternalAddressOptions): Iterable<Problem> {
   const field = `${CALL}.sourceRanges`;
   if (sourceRanges?.length === 0) {
-    yield { field, message: 'an empty list admits everybody', fix: 'name a range, or leave the list out' };
+    yield { field, message: 'an empty list allows all addresses', fix: 'add a range, or leave the list out' };
   }
   for (const range of sourceRanges ?? []) {
     const [, address = '', bits] = /^(.+)\/(\d{1,3})$/.exec(range) ?? [];
     if (isIP(address) && Number(bits) <= (isIP(address) === 4 ? 32 : 128)) continue;
     yield {
       field,
-      message: `${JSON.stringify(range)} is not a range of addresses: the API server refuses the Services`,
+      message: `${JSON.stringify(range)} is not a valid CIDR range: the API server rejects the Services`,
       fix: "write for example '203.0.113.0/24'",
     };
   }

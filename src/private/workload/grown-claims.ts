@@ -28,8 +28,8 @@ function growthFault({ spec }: Json, growTo: Size): Pick<Problem, 'message' | 'f
   const { storage } = spec.resources.requests;
   if (growTo.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024 < parseQuantity(storage)!) {
     return {
-      message: `${writtenSize(growTo)} is less than the ${storage} of storage, and a volume cannot shrink`,
-      fix: `write the whole new size, at least ${storage}, or leave growTo out`,
+      message: `${writtenSize(growTo)} is less than storage, which is ${storage}, and a volume cannot shrink`,
+      fix: `write the new total size, at least ${storage}, or leave growTo out`,
     };
   }
   if (spec.storageClassName === '') {
@@ -48,8 +48,8 @@ function pendingClaims(field: string, most: number): Problem {
     acknowledgeable: true,
     field,
     message:
-      `PVCs are rendered for all ${most} pods that the autoscaler may start. With most storage classes, a PVC is Pending until its pod ` +
+      `PVCs are rendered for all ${most} pods that the autoscaler may start. With most StorageClasses, a PVC is Pending until its pod ` +
       'has run: Flux and Argo CD wait for it, and the API server refuses to resize it again',
-    fix: `leave growTo out, and resize the existing PVCs in the cluster; or, if all pods have run or the class binds at once, acknowledge('${GROWTH_AUTOSCALED}', '<why>')`,
+    fix: `leave growTo out, and resize the existing PVCs in the cluster; or, if all pods have run or the StorageClass binds immediately, acknowledge('${GROWTH_AUTOSCALED}', '<why>')`,
   };
 }

@@ -11,8 +11,8 @@ export function ignoredOptions({ podMetadata, headlessService, budget, disruptio
     severity: 'warning',
     acknowledgeable: true,
     field: `podMetadata.${key}`,
-    message: 'the field is not rendered: podMetadata gives the pods only labels and annotations',
-    fix: `leave it out; if the pod template of a running set has it, keep it with ${key === 'name' ? 'podTemplateName' : 'a JSON patch'}`,
+    message: 'this field is not rendered, because podMetadata sets only the labels and annotations of the pods',
+    fix: `leave it out; if the pod template of a running StatefulSet has it, keep it with ${key === 'name' ? 'podTemplateName' : 'a JSON patch'}`,
   }));
   if (headlessService?.create === false) {
     for (const key of givenExcept(headlessService, ['name', 'create'])) {
@@ -26,7 +26,7 @@ export function ignoredOptions({ podMetadata, headlessService, budget, disruptio
   if (budget && disruption && !disruption._intent) {
     problems.push({
       field: 'budget',
-      message: 'Disruption.none() creates no budget, so these options have no effect',
+      message: 'Disruption.none() creates no PodDisruptionBudget, so these options have no effect',
       fix: 'leave them out, or choose another Disruption',
     });
   }
@@ -48,7 +48,7 @@ export function servicePortProblems(
     if (targetPort === undefined || targetPortName === undefined) continue;
     problems.push({
       field: `${field}.servicePorts[${i}]`,
-      message: 'targetPort and targetPortName are both given: a port has one target',
+      message: 'targetPort and targetPortName are both set, but a port can have only one target',
       fix: 'keep one of the two',
     });
   }

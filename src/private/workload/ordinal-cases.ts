@@ -17,18 +17,18 @@ export function ordinalCases(
   const problem = (message: string, fix: string) => problems.push({ field: 'byOrdinal', message, fix });
   for (const { ordinal } of single.filter((one) => !identity._has(one.ordinal))) {
     problem(
-      `the set has no ordinal ${ordinal}: its command would never run`,
-      'name ordinals of the set, as whole numbers',
+      `the StatefulSet has no pod with ordinal ${ordinal}, so that command would never run`,
+      'use the ordinals of existing pods, as integers',
     );
   }
   if (said.size < cases.length) {
     problem(
       'an ordinal has two commands: the second one would never run',
-      `say the command of ordinal ${identity._start} by first, or by ordinals`,
+      `set the command for ordinal ${identity._start} in either first or ordinals`,
     );
   }
   if ([...cases, { command: others ?? ['-'] }].some(({ command }) => command.length === 0)) {
-    problem('a command is empty: the container would run its args', 'give every command at least its program');
+    problem('a command is empty: the container would run its args', 'start every command with the program to run');
   }
   if ([...cases, { command: others ?? [] }].some(({ command }) => command.some((word) => typeof word !== 'string'))) {
     problem(
@@ -40,7 +40,7 @@ export function ordinalCases(
   if (without !== undefined) {
     problem(
       `no command is given for ordinal ${without}: the container would exit at each start`,
-      'give others the command of every ordinal that has none of its own',
+      'set others to the command for all remaining pods',
     );
   }
   return { cases, problems };

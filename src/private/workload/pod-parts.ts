@@ -23,8 +23,8 @@ export function podProblems(parts: PodParts): Problem[] {
             ruleId: 'container-present',
             field: 'addContainer',
             message:
-              'no container is declared: no pod can be created from the template, and before 1.34 the API server accepts the set all the same',
-            fix: 'call addContainer() with an image, or give containers',
+              'no container is declared: no pod can be created from the template, although before Kubernetes 1.34 the API server accepts the StatefulSet',
+            fix: 'call addContainer() with an image, or set containers',
           },
         ];
   return [...none, ...foreignParts(parts), ...clashes(parts)];
@@ -43,17 +43,17 @@ function foreignParts({ containers, initContainers, claims, extended }: PodParts
   const problem = (message: string): Problem => ({
     field: 'spec.template.spec',
     message,
-    fix: 'use claims and containers of the same workload',
+    fix: 'use only volume claim templates and containers from this workload',
   });
   return [
     ...[...new Set(mounted)].map((volume) => ({
       field: `claim(${JSON.stringify(volume.name)}).mount`,
-      message: `container ${JSON.stringify(mountedIn(volume).name)} mounts the claim ${JSON.stringify(volume.name)} of another workload, ${ownerOf(volume)}: each pod would get an empty directory in its place`,
+      message: `container ${JSON.stringify(mountedIn(volume).name)} mounts the volume claim template ${JSON.stringify(volume.name)} of another workload, ${ownerOf(volume)}: each pod would get an empty directory instead`,
       subjects: { foreignClaim: { name: volume.name, owner: ownerOf(volume) } },
       fix: `mount it in a container of ${ownerOf(volume)}, or call claim() on this workload too`,
     })),
     ...others.map((c) =>
-      problem(`container ${JSON.stringify(c.name)} is not one of this workload: nothing would be rendered`),
+      problem(`container ${JSON.stringify(c.name)} does not belong to this workload, so the call has no effect`),
     ),
   ];
 }
@@ -84,8 +84,8 @@ function clash(name: string, withClaim: boolean): Problem {
     ? {
         ruleId: 'vct-shadows-volume',
         field: `claim(${quotedName})`,
-        message: `a volume of the pod is called ${quotedName} as well: the controller puts the claim in its place, so what the volume holds never reaches a container`,
-        fix: 'rename the volume, or the claim before the first apply',
+        message: `the pod also has a volume called ${quotedName}: the StatefulSet controller replaces it with the PVC, so no container sees the content of that volume`,
+        fix: 'rename the volume, or rename the volume claim template before the first apply',
       }
     : {
         ruleId: 'volume-name-unique',

@@ -18,7 +18,7 @@ export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadPro
   const missing = (field: string, message: string, fix: string) => tokens.push(() => [{ field, message, fix }]);
   const named = <T extends { readonly name?: string } | undefined>(of: T, field: string, otherwise: string): T => {
     if (of?.name !== '') return of;
-    missing(field, 'the name is "": that is not a valid name', `write the name, or leave it out: ${otherwise}`);
+    missing(field, 'the name is an empty string', `write the name, or leave it out: ${otherwise}`);
     return { ...of, name: undefined };
   };
   const counted = <T extends Record<string, any>>(of: T): T => {
@@ -26,8 +26,8 @@ export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadPro
     for (const field of none) {
       missing(
         field,
-        'the number is NaN: a value that it is computed from was missing',
-        'see which value it is: a variable that is not set, or a misspelt name',
+        'the number is NaN: a value that it is computed from is missing',
+        'check for a variable that is not set, or a misspelled name',
       );
     }
     return none.length === 0
@@ -49,12 +49,12 @@ export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadPro
     metadata: named(
       known(metadata, 'metadata.', ['name']),
       'metadata.name',
-      'the set is then named after the construct',
+      'the StatefulSet is then named after the construct',
     ),
     headlessService: named(
       known(headlessService, 'headlessService.', ['name']),
       'headlessService.name',
-      'the Service is then named after the set',
+      'the Service is then named after the StatefulSet',
     ),
     autoscale: known(autoscale, 'autoscale.', ['min', 'max']),
     app: known(app, 'app.', ['name', 'instance', 'component', 'partOf']),
@@ -82,9 +82,9 @@ export function changed(field: string, before: unknown, after: unknown): Problem
         field,
         message:
           after === undefined
-            ? 'the Lazy has no value: the objects would be made without it'
-            : 'the value is known only later, and the names of the set are needed now: they would be made without it',
-        fix: 'give the value itself, or a Lazy that has it when the workload is declared',
+            ? 'the Lazy has no value, so the objects would be created without it'
+            : 'the value is not known yet, but the names of the StatefulSet and its pods are computed now and would not include it',
+        fix: 'pass the value directly, or a Lazy that has its value when the workload is declared',
       },
     ];
   }
@@ -93,8 +93,8 @@ export function changed(field: string, before: unknown, after: unknown): Problem
     : [
         {
           field,
-          message: `the value was ${JSON.stringify(before)} when names were made of it, and is ${JSON.stringify(after) ?? 'nothing'} now: both would appear in the manifests`,
-          fix: 'give the final value before the workload is declared',
+          message: `the value was ${JSON.stringify(before)} when names were computed from it, and is ${JSON.stringify(after) ?? 'nothing'} now: both would appear in the manifests`,
+          fix: 'set the final value before the workload is declared',
         },
       ];
 }
@@ -121,8 +121,8 @@ export class NamespaceToken {
         {
           field,
           message:
-            'the namespace is "": the objects would go wherever kubectl points, and the names of the members to another place',
-          fix: 'write the namespace; where kubectl or the platform chooses it, leave it out',
+            "the namespace is an empty string: the objects would go to kubectl's current namespace, and the DNS names of the pods might point to a different one",
+          fix: 'write the namespace, or leave it out if kubectl or the platform chooses it',
         },
       ];
     }

@@ -38,14 +38,15 @@ function* templateProblems(field: string, template: Json | undefined): Iterable<
   if (!template) {
     yield {
       field,
-      message: 'the set has no claim template of that name',
-      fix: 'write the name that you give to claim(), and call that first',
+      message: 'the StatefulSet has no volume claim template with that name',
+      fix: 'call claim() first, and use the same name here',
     };
   } else if (template.spec.selector || template.spec.storageClassName === '') {
     yield {
       field,
-      message: 'the template takes only volumes that exist, so no driver would make one from the snapshot',
-      fix: 'name a storage class in claim(), without volumeLabels and volumeLabelExpressions',
+      message:
+        'the volume claim template binds only to existing volumes, so no volume would be provisioned from the snapshot',
+      fix: 'set a StorageClass in claim(), and leave out volumeLabels and volumeLabelExpressions',
     };
   }
 }
@@ -60,7 +61,7 @@ function* ordinalProblems(
   if (!Array.isArray(ordinals) || ordinals.length === 0) {
     yield {
       field,
-      message: 'no pod is named, so nothing would be restored',
+      message: 'no ordinals are listed, so nothing would be restored',
       fix: `list the pods that have a snapshot, such as [${identity._start}]`,
     };
     return;
@@ -68,15 +69,19 @@ function* ordinalProblems(
   const seen = new Set<number>();
   for (const ordinal of ordinals) {
     if (!identity._has(ordinal)) {
-      const message = `the set has no pod of ordinal ${JSON.stringify(ordinal)}, so nobody would use its claim`;
+      const message = `the StatefulSet has no pod with ordinal ${JSON.stringify(ordinal)}, so no pod would use that PVC`;
       yield {
         ruleId: 'ordinal-unknown',
         field,
         message,
-        fix: `write ordinals of the set, which begin at ${identity._start}`,
+        fix: `use the ordinals of existing pods, which start at ${identity._start}`,
       };
     } else if (seen.has(ordinal) || claims.isRestored(claim, ordinal)) {
-      yield { field, message: `ordinal ${ordinal} is named twice, and a claim has one source`, fix: 'name it once' };
+      yield {
+        field,
+        message: `ordinal ${ordinal} is listed twice, but a PVC can have only one source`,
+        fix: 'list it once',
+      };
     }
     seen.add(ordinal);
   }
@@ -87,14 +92,14 @@ function* snapshotProblems(field: string, snapshots: readonly string[]): Iterabl
   if (invalid !== undefined) {
     yield {
       field,
-      message: `no VolumeSnapshot can be called ${JSON.stringify(invalid)}, so the claim would stay Pending`,
-      fix: 'write a DNS name in lower case',
+      message: `${JSON.stringify(invalid)} is not a valid VolumeSnapshot name, so the PVC would stay Pending`,
+      fix: 'write a lowercase DNS name',
     };
   } else if (new Set(snapshots).size < snapshots.length) {
     yield {
       field,
-      message: `several pods would get the snapshot ${snapshots[0]}, and with it the identity that one member has stored`,
-      fix: 'put {ordinal} or {name} into it; or, if they are to be copies, call restoreClaims() once for each',
+      message: `several pods would be restored from the snapshot ${snapshots[0]}, so they would all have the member identity that is stored in it`,
+      fix: 'include {ordinal} or {name} in the name; or, if you want identical copies, call restoreClaims() once for each pod',
     };
   }
 }

@@ -79,7 +79,7 @@ function unknown({ software, server }: StatefulWorkloadProps): Problem[] {
     return [
       {
         field: 'software',
-        message: `${JSON.stringify(software)} is not a software that this library knows`,
+        message: `${JSON.stringify(software)} is not a supported value for software`,
         fix: `write one of ${Object.keys(RECIPES).join(', ')}, or add a container`,
       },
     ];
@@ -108,7 +108,7 @@ function withoutPassword(
         {
           field: 'server.passwordSecret',
           message: `${software} has no password, and does not create its database without one`,
-          fix: `write server: { passwordSecret: '<name>' }, the name of a Secret that has it under the key ${KEY}`,
+          fix: `write server: { passwordSecret: '<name>' } with the name of a Secret that has the password in the key ${KEY}`,
         },
       ];
 }
@@ -123,15 +123,15 @@ function ignoredOptions(
   if (claim && !data) {
     problems.push({
       field: 'server.claim',
-      message: `${software} keeps no data: the claim is not rendered`,
+      message: `${software} stores no data, so no volume claim template is rendered`,
       fix: 'leave it out',
     });
   }
   if (passwordSecret !== undefined && !password) {
     problems.push({
       field: 'server.passwordSecret',
-      message: `${software} does not get a password from this library: the Secret is not used`,
-      fix: 'leave it out, and say with args or envVariables what the server needs',
+      message: `this library does not configure a password for ${software}, so the Secret is not used`,
+      fix: 'leave it out, and configure the server with args or envVariables',
     });
   }
   return problems;

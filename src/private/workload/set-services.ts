@@ -95,7 +95,7 @@ export class SetServices {
     if (!options.servicePorts) {
       this.exposures.push({
         field,
-        missing: 'the Service would lead nowhere',
+        missing: 'the Service would have no target',
         portless: CLIENTS_WITHOUT_PORT,
         ports,
         appProtocols,
@@ -135,7 +135,7 @@ export class SetServices {
     declaration.report(...typed, ...named);
     this.exposures.push({
       field,
-      missing: 'the Service would lead nowhere',
+      missing: 'the Service would have no target',
       portless: CLIENTS_WITHOUT_PORT,
       numbers: ports?.map(({ port, targetPort = port }) => targetPort),
     });
@@ -155,7 +155,7 @@ export class SetServices {
       declaration.report({
         field: 'addPeerServices',
         message:
-          'the peer Services are declared twice: each pod has one, and the options of the second call would be lost',
+          'addPeerServices() is called twice: each pod has only one peer Service, so the options of the second call would be lost',
         fix: 'call addPeerServices() once, with all options',
       });
       return [...this.peers];
@@ -192,7 +192,7 @@ export class SetServices {
     this.exposures.push({
       field: 'addExternalServices',
       list: 'port',
-      missing: 'the Services would lead nowhere',
+      missing: 'the Services would have no target',
       ports,
     });
     // Load balancers and kube-proxy often replace the client's address, so a policy cannot tell who it is.
@@ -210,7 +210,7 @@ export class SetServices {
     this.exposures.push({
       field: `addNetworkPolicy(${JSON.stringify(name)})`,
       list: 'clientPorts',
-      missing: 'the policy would open nothing',
+      missing: 'the NetworkPolicy would allow no traffic',
       ports: clientPorts,
     });
     return this.make(this.freeId('NetworkPolicy'), 'networking.k8s.io/v1', 'NetworkPolicy', { name }, () =>

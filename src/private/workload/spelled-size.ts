@@ -19,7 +19,7 @@ export function spelledSize(quantity: string): Size {
   const bytes = parseQuantity(quantity);
   if (bytes === undefined || bytes < 0) {
     throw new Error(
-      `ExactSize.of(${JSON.stringify(quantity)}): Kubernetes does not read this as a size; write for example '8G', '1500M' or '50Mi'`,
+      `ExactSize.of(${JSON.stringify(quantity)}): this is not a valid Kubernetes quantity; write for example '8G', '1500M' or '50Mi'`,
     );
   }
   const size = Size.kibibytes(bytes / 1024);

@@ -30,8 +30,8 @@ export function tolerantly(
   } catch (e) {
     problems.push({
       field,
-      message: `cdk8s-plus refuses the container: ${(e as Error).message}`,
-      fix: 'correct what the message names',
+      message: `cdk8s-plus rejects the container: ${(e as Error).message}`,
+      fix: 'correct the error that this message describes',
     });
     return { ...bare(props, build), problems };
   }
@@ -54,8 +54,8 @@ function withoutInitProbes(field: string, props: kplus.ContainerProps, problems:
     if (!probe) continue;
     problems.push({
       field: `${field}.${kind}`,
-      message: `an init container with a ${kind} probe: it runs to its end before the others start, and the API server refuses a probe on it`,
-      fix: 'leave the probe out, or make a sidecar of it with restartPolicy: ContainerRestartPolicy.ALWAYS',
+      message: `an init container cannot have a ${kind} probe, because it runs to completion before the other containers start: the API server rejects the pod`,
+      fix: 'leave the probe out, or make the container a sidecar with restartPolicy: ContainerRestartPolicy.ALWAYS',
     });
   }
   return rest;
@@ -72,13 +72,13 @@ function withoutDuplicatePorts(field: string, props: kplus.ContainerProps, probl
     const number = numberAndProtocol(port);
     if (port.name && names.has(port.name)) {
       duplicates.set(port.name, {
-        message: `two ports are called ${JSON.stringify(port.name)}: the API server refuses the pod`,
-        fix: 'give each port a unique name, also where the protocols differ',
+        message: `two ports are called ${JSON.stringify(port.name)}: the API server rejects the pod`,
+        fix: 'give each port a unique name, even if the protocols differ',
       });
     } else if (numbers.has(number)) {
       duplicates.set(number, {
-        message: `port ${number} is declared twice: only one of the names would lead to it`,
-        fix: 'declare each number once for each protocol; portNumber is a port as well',
+        message: `port ${number} is declared twice: only one of its names would work`,
+        fix: 'declare each number only once per protocol; portNumber also counts as a port',
       });
     } else {
       names.add(port.name);

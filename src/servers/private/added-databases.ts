@@ -67,7 +67,7 @@ export class AddedDatabases {
   /** A copied database keeps its name, so another name would give the application an empty one. */
   private withRestoreAdvice(problem: Problem | undefined): Problem | undefined {
     if (!problem || !this.props.restoreFrom) return problem;
-    const advice = `another name gives an empty database, so bring the data with a dump: see ${manualPage('guides/databases-and-users.md')}`;
+    const advice = `a different name gives an empty database, so migrate the data with a dump: see ${manualPage('guides/databases-and-users.md')}`;
     return { ...problem, fix: `${problem.fix}; if the old database has this name, ${advice}` };
   }
 
@@ -102,7 +102,7 @@ export class AddedDatabases {
     if (owner === user) return undefined;
     return {
       field: `${field}.user`,
-      message: `the prop database gives ${database} to the user ${owner}, who would lose it to ${user}`,
+      message: `the database prop makes ${owner} the owner of ${database}, and this call would transfer it to ${user}`,
       fix: `write user: '${owner}'`,
     };
   }
@@ -115,13 +115,13 @@ export class AddedDatabases {
     const { name, key } = first.valueFrom.secretKeyRef;
     return {
       field,
-      message: `the user ${user} already has the password in the key ${key} of the Secret ${name}, and can have only one`,
+      message: `the user ${user} already has a password, in the key ${key} of the Secret ${name}, and a user can have only one`,
       fix: 'pass the same credentials, or choose another user',
     };
   }
 
   private extensionProblems(field: string, extensions: readonly string[]): Problem[] {
-    if (!Array.isArray(extensions)) return [{ field, message: 'this is not a list', fix: "write ['<name>']" }];
+    if (!Array.isArray(extensions)) return [{ field, message: 'expected a list', fix: "write ['<name>']" }];
     if (extensions.length > 0 && !this.server.hasExtensions) {
       return [{ field, message: 'only Postgres has extensions', fix: 'leave them out' }];
     }
@@ -129,7 +129,7 @@ export class AddedDatabases {
       .filter((name) => typeof name !== 'string' || !EXTENSION.test(name))
       .map((name) => ({
         field,
-        message: `${JSON.stringify(name)} is not the name of an extension`,
+        message: `${JSON.stringify(name)} is not a valid extension name`,
         fix: "write one name for each entry, without quotes or a version, for example 'uuid-ossp'",
       }));
   }

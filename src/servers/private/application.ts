@@ -70,14 +70,14 @@ export function passwordProblem(field: string, ofUser?: Credentials, ofServer?: 
   if (ofServer?.password && !ofUser?.password) {
     return {
       field,
-      message: 'the server asks everybody for a password, so this user could not log in',
+      message: 'the server requires a password from every user, so this user could not log in',
       fix: "write Credentials.fromSecretName('<name>')",
     };
   }
   if (!ofServer?.password && ofUser?.password) {
     return {
       field,
-      message: 'this password protects nothing, since the administrator has none',
+      message: 'this password protects nothing, because the administrator has no password',
       fix: 'give the server credentials too, or write Credentials.none() for both',
     };
   }
@@ -86,15 +86,15 @@ export function passwordProblem(field: string, ofUser?: Credentials, ofServer?: 
 
 export function nameProblem(field: string, name: string, { longest, reserved }: NameLimits): Problem | undefined {
   if (typeof name !== 'string' || !/^[a-z_][a-z0-9_]*$/.test(name) || name.length > longest) {
-    const fix = `write up to ${longest} lower-case letters, digits and underscores, with no digit first`;
+    const fix = `use up to ${longest} lowercase letters, digits and underscores, and do not start with a digit`;
     return {
       field,
-      message: `${JSON.stringify(name)} is not a name that the server and its clients take as it is`,
+      message: `${JSON.stringify(name)} is not a name that this class accepts`,
       fix,
     };
   }
   return reserved.test(name)
-    ? { field, message: `the server needs the name ${name} for itself`, fix: 'choose another one' }
+    ? { field, message: `the name ${name} is reserved by the server`, fix: 'choose another name' }
     : undefined;
 }
 
@@ -104,13 +104,13 @@ function* scriptProblems(scripts: Readonly<Record<string, string>>): Iterable<Pr
     if (!/^\w[\w.-]{0,240}\.(sql|sh)$/.test(name)) {
       yield {
         field,
-        message: 'a file of this name would not be run',
-        fix: 'use letters, digits, dots, dashes and underscores, and end it with .sql or .sh',
+        message: 'a file with this name would not be run',
+        fix: 'use letters, digits, dots, dashes and underscores, and end the name with .sql or .sh',
       };
     } else if (typeof text !== 'string') {
       yield {
         field,
-        message: 'the script is not a text',
+        message: 'expected the content of the script as a string',
         fix: "write a string, such as readFileSync('schema.sql', 'utf8')",
       };
     }
@@ -119,7 +119,7 @@ function* scriptProblems(scripts: Readonly<Record<string, string>>): Iterable<Pr
   if (bytes > MOST_DATA_BYTES) {
     yield {
       field: 'initScripts',
-      message: `the scripts have ${bytes} bytes, and a ConfigMap holds ${MOST_DATA_BYTES}`,
+      message: `the scripts total ${bytes} bytes, but a ConfigMap can hold only ${MOST_DATA_BYTES}`,
       fix: 'load the data with a Job, or with restoreFrom',
     };
   }

@@ -19,14 +19,14 @@ export function* backupProblems(name: string, backup: BackupOptions, canVerify: 
   if (keep !== undefined && !(Number.isInteger(keep) && keep >= 1)) {
     yield {
       field: 'backup.keep',
-      message: `${keep} is not a number of backups to keep`,
-      fix: 'write a whole number from 1 on',
+      message: `${keep} is not a valid number of backups to keep`,
+      fix: 'write an integer of at least 1',
     };
   }
   if (name.length > LONGEST_CRON_JOB_NAME) {
     yield {
       field: 'backup',
-      message: `the API server refuses the CronJob ${name}: its name has more than ${LONGEST_CRON_JOB_NAME} characters`,
+      message: `the API server rejects the CronJob ${name}: its name is longer than ${LONGEST_CRON_JOB_NAME} characters`,
       fix: 'give the server a shorter name',
     };
   }
@@ -37,15 +37,15 @@ function* placeProblems({ storage, scratchStorage, bucket, serviceAccount }: Bac
   if (storage === undefined && bucket === undefined) {
     yield {
       field: 'backup',
-      message: 'the backups have no place to go',
-      fix: 'add bucket: Bucket.s3({ … }), or for a PVC storage: Size.gibibytes(100)',
+      message: 'neither bucket nor storage is set, so there is nowhere to store the backups',
+      fix: 'add bucket: Bucket.s3({ … }), or storage: Size.gibibytes(100) for a PVC',
     };
   }
   for (const [name, size] of Object.entries({ storage, scratchStorage })) {
     if (size === undefined || typeof size?.toKibibytes === 'function') continue;
     yield {
       field: `backup.${name}`,
-      message: 'the size is not a Size of cdk8s',
+      message: 'expected a cdk8s Size',
       fix: 'write for example Size.gibibytes(100)',
     };
   }
@@ -55,7 +55,7 @@ function* placeProblems({ storage, scratchStorage, bucket, serviceAccount }: Bac
   if (identity !== undefined && serviceAccount !== undefined && serviceAccount.name !== identity) {
     yield {
       field: 'backup.serviceAccount',
-      message: `a pod has one ServiceAccount, and the bucket needs ${identity}`,
+      message: `a pod can have only one ServiceAccount, and the bucket credentials already use ${identity}`,
       fix: 'leave it out',
     };
   }
@@ -66,16 +66,16 @@ function* trialProblems({ verify, verifyPod }: BackupOptions, canVerify: boolean
     if (verifyPod === undefined) return;
     yield {
       field: 'backup.verifyPod',
-      message: 'there is no trial restore that these options could apply to',
+      message: 'these options have no effect, because verify is not set',
       fix: 'add verify: Cron.weekly(), or leave them out',
     };
   } else if (!canVerify) {
     yield {
       field: 'backup.verify',
-      message: 'this server has no scheduled trial restore',
-      fix: 'leave it out; to try a backup, declare a second server with restoreFrom, check its data, and remove it',
+      message: 'this server class does not support scheduled trial restores',
+      fix: 'leave it out; to test a backup, declare a second server with restoreFrom, check its data, and remove it',
     };
   } else {
-    yield* cronProblems('backup.verify', verify, 'a trial restore every minute of that time');
+    yield* cronProblems('backup.verify', verify, 'a trial restore every minute during that period');
   }
 }

@@ -10,17 +10,21 @@ const SECRET_KEY = /^[\w.-]+$/;
 
 /** Options of rclone that `settings` must not have. */
 const REFUSED_SETTINGS: ReadonlyArray<readonly [names: RegExp, because: string, fix: string]> = [
-  [/^(access_key_id|secret_access_key|session_token|env_auth)$/, 'credentials says how to log in', 'use credentials'],
+  [
+    /^(access_key_id|secret_access_key|session_token|env_auth)$/,
+    'authentication is configured by credentials',
+    'use credentials',
+  ],
   [/^(sse_customer_key\w*|ibm_api_key)$/, 'the key would be written into the manifest', 'leave it out'],
-  [/^(endpoint|region)$/, 'the bucket has an option for it', 'write it beside name'],
-  [/^(versions|version_at|decompress)$/, 'the backups would not be found as they were written', 'leave it out'],
+  [/^(endpoint|region)$/, 'the bucket has an option for it', 'set it in Bucket.s3(), next to name'],
+  [/^(versions|version_at|decompress)$/, 'the backups could not be read back as they were written', 'leave it out'],
 ];
 
 /** What is wrong with a bucket in the prop `field`. */
 export function* bucketProblems(field: string, bucket: Bucket): Iterable<Problem> {
   const options = bucket?._options;
   if (!options) {
-    yield { field, message: 'this is not a Bucket', fix: "write Bucket.s3({ name: '<name>', credentials })" };
+    yield { field, message: 'expected a Bucket', fix: "write Bucket.s3({ name: '<name>', credentials })" };
     return;
   }
   for (const find of [placeProblems, endpointProblems, loginProblems, settingsProblems]) {
@@ -36,8 +40,8 @@ export function* bucketRestoreProblems({ server, namespace, file }: BucketRestor
   if (file !== undefined && !matches(PATH_SEGMENT, file)) {
     yield {
       field: 'restoreFrom.file',
-      message: `${JSON.stringify(file)} is not the name of a file in the folder of a server`,
-      fix: 'write the name without folders; the prefix of the bucket, namespace and server choose the folder',
+      message: `${JSON.stringify(file)} is not a valid backup file name`,
+      fix: "write only the file name; the folder is determined by the bucket's prefix and by the namespace and server options",
     };
   }
 }
@@ -50,8 +54,8 @@ function* nameProblems(field: string, kind: string, name: string): Iterable<Prob
   if (matches(OBJECT_NAME, name)) return;
   yield {
     field,
-    message: `${typeof name === 'string' ? JSON.stringify(name) : 'this'} is not the name of a ${kind}`,
-    fix: 'write a name of lower-case letters, digits and dashes',
+    message: `${typeof name === 'string' ? JSON.stringify(name) : 'this'} is not a valid ${kind} name`,
+    fix: 'use lowercase letters, digits and dashes',
   };
 }
 
@@ -59,22 +63,22 @@ function* placeProblems({ name, prefix, region }: S3BucketOptions): Iterable<Pro
   if (!matches(BUCKET_NAME, name)) {
     yield {
       field: 'name',
-      message: `${JSON.stringify(name)} is not the name of a bucket`,
-      fix: "write the name alone, such as 'backups'; a folder goes into prefix, and a host into endpoint",
+      message: `${JSON.stringify(name)} is not a valid bucket name`,
+      fix: "write only the name, such as 'backups'; put a folder in prefix, and a host in endpoint",
     };
   }
   const isPath = (text: string) => text.split('/').every((segment) => matches(PATH_SEGMENT, segment));
   if (prefix !== undefined && !(typeof prefix === 'string' && isPath(prefix.replace(/\/$/, '')))) {
     yield {
       field: 'prefix',
-      message: `${JSON.stringify(prefix)} is not a folder in a bucket`,
-      fix: "write names of letters, digits, dots, dashes and underscores with slashes between them, such as 'clusters/prod'",
+      message: `${JSON.stringify(prefix)} is not a valid prefix`,
+      fix: "use letters, digits, dots, dashes and underscores, with slashes between folders, such as 'clusters/prod'",
     };
   }
   if (region !== undefined && !matches(/^[\w-]+$/, region)) {
     yield {
       field: 'region',
-      message: `${JSON.stringify(region)} is not the name of a region`,
+      message: `${JSON.stringify(region)} is not a valid region name`,
       fix: "write one such as 'eu-central-1'",
     };
   }
@@ -86,13 +90,17 @@ function* endpointProblems({ endpoint, caSecretName }: S3BucketOptions): Iterabl
   if (endpoint === undefined) return;
   const field = 'endpoint';
   if (matches(/@/, endpoint)) {
-    yield { field, message: 'a login in the URL would be written into the manifest', fix: 'use credentials' };
+    yield { field, message: 'credentials in the URL would be written into the manifest', fix: 'use credentials' };
   } else if (!matches(/^https?:\/\/[^\s/?#]+(\/[^\s?#]*)?$/, endpoint) && !/^\$\{[^}]+\}$/.test(endpoint)) {
-    yield { field, message: 'this is not the URL of a store', fix: "write one such as 'https://s3.example.com'" };
+    yield {
+      field,
+      message: 'expected the HTTP or HTTPS URL of an object store',
+      fix: "write one such as 'https://s3.example.com'",
+    };
   } else if (caSecretName !== undefined && endpoint.startsWith('http:')) {
     yield {
       field,
-      message: 'the URL begins with http, so the backups would not be encrypted in spite of caSecretName',
+      message: 'the URL uses http, so the backups would be sent unencrypted even though caSecretName is set',
       fix: 'write https, or leave out caSecretName',
     };
   }
@@ -108,7 +116,7 @@ function* loginProblems({ credentials }: S3BucketOptions): Iterable<Problem> {
     if (!matches(SECRET_KEY, accessKeyIdKey) || !matches(SECRET_KEY, secretAccessKeyKey)) {
       yield {
         field,
-        message: 'a Secret cannot have a key of such a name',
+        message: 'accessKeyIdKey or secretAccessKeyKey is not a valid Secret key',
         fix: 'write the names of the keys in the Secret, and not their values',
       };
     }
@@ -128,13 +136,13 @@ function* settingsProblems({ settings = {} }: S3BucketOptions): Iterable<Problem
     if (!/^[a-z][a-z0-9_]*$/.test(name)) {
       yield {
         field,
-        message: 'that is not the name of an option of rclone',
-        fix: 'write it as in the configuration file of rclone, such as storage_class',
+        message: 'this is not a valid name for an rclone option',
+        fix: "use the name from rclone's configuration file, such as storage_class",
       };
     } else if (refused) {
       yield { field, message: `${name} cannot be set here: ${refused[1]}`, fix: refused[2] };
     } else if (typeof value !== 'string') {
-      yield { field, message: 'the value is not a text', fix: `write '${value}'` };
+      yield { field, message: `expected a string, got ${value}`, fix: `write '${value}'` };
     }
   }
 }

@@ -46,13 +46,16 @@ export function urlProblem(
   if (url === undefined) return undefined;
   if (!access.url) {
     return {
-      message: 'only Postgres, MySQL and Redis without Sentinel have a URL that clients agree on',
+      message: 'a connection URL is available only for Postgres, MySQL and Redis without Sentinel',
       fix: `leave url out, and use ${others.join(', ')}`,
     };
   }
   if (typeof url !== 'string' || !/^[A-Za-z_][\w.-]*$/.test(url)) {
     // The value may be a URL with a password, so it is not repeated.
-    return { message: 'the option url is not the name of a variable', fix: "write for example url: 'DATABASE_URL'" };
+    return {
+      message: 'the url option must be the name of an environment variable',
+      fix: "write for example url: 'DATABASE_URL'",
+    };
   }
   if (others.includes(url)) {
     return { message: `connect() already sets ${url} to another value`, fix: 'choose another name for url' };

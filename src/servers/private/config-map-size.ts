@@ -18,10 +18,10 @@ interface ConfigMap {
 
 export function* configMapWarnings(configMap: ConfigMap): Iterable<Problem> {
   const field = `ConfigMap ${configMap.metadata.name}`;
-  const smaller = 'move a part of it into a ConfigMap of your own that you mount, or into an image';
+  const smaller = 'move part of the data into your own ConfigMap and mount it, or into an image';
   const dataBytes = Buffer.byteLength(Object.values(configMap.data ?? {}).join(''));
   if (dataBytes > MOST_DATA_BYTES) {
-    const message = `it has ${dataBytes} bytes of data, and the API server refuses more than ${MOST_DATA_BYTES}`;
+    const message = `the ConfigMap has ${dataBytes} bytes of data, and the API server rejects more than ${MOST_DATA_BYTES}`;
     yield warning(CONFIG_MAP_SIZE, { field, message, fix: smaller });
     return;
   }
@@ -29,7 +29,7 @@ export function* configMapWarnings(configMap: ConfigMap): Iterable<Problem> {
   if (annotationBytes <= MOST_ANNOTATION_BYTES) return;
   yield warning(CONFIG_MAP_SIZE, {
     field,
-    message: `a client-side apply copies it into annotations of ${annotationBytes} bytes, and the API server refuses more than ${MOST_ANNOTATION_BYTES}`,
+    message: `a client-side apply copies the ConfigMap into an annotation, which brings its annotations to ${annotationBytes} bytes, and the API server rejects more than ${MOST_ANNOTATION_BYTES}`,
     fix: `use kubectl apply --server-side, or ServerSideApply=true in Argo CD; or ${smaller}`,
   });
 }

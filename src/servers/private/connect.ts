@@ -53,14 +53,14 @@ export function connectClient(
 function typeProblem(client: kplus.AbstractPod, { containers = [] }: ConnectOptions): Refusal | undefined {
   if (typeof client?.addInitContainer !== 'function') {
     return {
-      message: 'the client is not a workload of cdk8s-plus',
-      fix: 'pass a Deployment, Job or other workload of any line of cdk8s-plus; for other objects, use endpoint',
+      message: 'the client is not a cdk8s-plus workload',
+      fix: 'pass a Deployment, Job or other workload from any version of cdk8s-plus; for other objects, use endpoint',
     };
   }
   if (containers.some((container) => typeof container?.env?.addVariable !== 'function')) {
     return {
-      message: 'the option containers has an entry that is not a container of cdk8s-plus',
-      fix: 'pass what addContainer() has returned, or entries of the containers of the client',
+      message: 'the containers option has an entry that is not a cdk8s-plus container',
+      fix: "pass the result of addContainer(), or entries from the client's containers",
     };
   }
   return undefined;
@@ -73,7 +73,7 @@ function* containerProblems(
 ): Iterable<Refusal> {
   if (containers.length === 0) {
     yield {
-      message: 'the client has no container that could get the variables',
+      message: 'the client has no container to add the environment variables to',
       fix: 'call connect() after addContainer()',
     };
   }
@@ -85,7 +85,7 @@ function* containerProblems(
     );
     if (taken === undefined) continue;
     yield {
-      message: `container ${container.name} already has the variable ${taken}, which would be overwritten`,
+      message: `container ${container.name} already has the environment variable ${taken}, which would be overwritten`,
       fix: taken in prefixed ? 'pass another prefix' : 'remove that variable, or pass another name as url',
     };
   }
@@ -102,11 +102,11 @@ function* namespaceProblems(
   if (password && !options.credentials) {
     yield {
       message: `${where} with the password`,
-      fix: 'copy the password there, and pass it as the option credentials',
+      fix: 'copy the password to that namespace, and pass it in the credentials option',
     };
   }
   if (set.tlsSecret && !options.caSecret) {
-    yield { message: `${where} with the CA`, fix: 'copy ca.crt there, and pass it as the option caSecret' };
+    yield { message: `${where} with the CA`, fix: 'copy ca.crt to that namespace, and pass it in the caSecret option' };
   }
 }
 

@@ -60,7 +60,7 @@ function packageRoot(folder: string): string {
   if (existsSync(join(folder, 'assets', 'common', 'backup-files.sh'))) return folder;
   if (dirname(folder) === folder) {
     throw new Error(
-      'the folder assets of cdk8s-stateful is missing; if you bundle your app, mark this package as external',
+      'the assets directory of cdk8s-stateful is missing; if you bundle your app, mark this package as external',
     );
   }
   return packageRoot(dirname(folder));

@@ -81,7 +81,7 @@ function reportProblems(set: ServerSet, name: string, { schedule }: DatabaseJobO
   if (name.length > LONGEST_CRON_JOB_NAME) {
     set.report({
       field: 'addDatabase',
-      message: `the API server refuses the CronJob ${name}: its name has more than ${LONGEST_CRON_JOB_NAME} characters`,
+      message: `the API server rejects the CronJob ${name}: its name is longer than ${LONGEST_CRON_JOB_NAME} characters`,
       fix: 'give the server a shorter name',
     });
   }

@@ -76,14 +76,14 @@ function* labelProblems(set: ServerSet, { role, options, field: prop }: HelperPo
   const own = helperLabels(set, role);
   for (const [key, value] of Object.entries(own)) {
     if (labels[key] === undefined || labels[key] === value) continue;
-    const message = `${key} must be ${JSON.stringify(value)}, since Services and network policies find the pod by it`;
+    const message = `${key} must be ${JSON.stringify(value)}, because Services and NetworkPolicies select the pod by this label`;
     yield { field, message, fix: 'leave that label out' };
   }
   const selector = Object.entries(set.workload.matchLabels);
   if (selector.every(([key, value]) => (own[key] ?? labels[key]) === value) && Object.keys(labels).length > 0) {
     yield {
       field,
-      message: 'these labels match the selector of the members, so clients would be sent to this pod',
+      message: "these labels match the selector of the server's pods, so client traffic would be sent to this pod",
       fix: `leave out ${selector.map(([key]) => key).join(' or ')}`,
     };
   }

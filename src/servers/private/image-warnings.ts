@@ -41,8 +41,8 @@ export function* mirrorWarnings(image: string, mirror: string): Iterable<Problem
   if (registry === '' || !(DOCKER_HUB.includes(mirror) || CACHE_OF_DOCKER_HUB.test(mirror))) return;
   yield warning(IMAGE_NOT_FOUND, {
     field: 'registry',
-    message: `${mirror} seems to serve only Docker Hub, but ${image} is pulled from there too, so the pods would not start`,
-    fix: `name a copy of that image in image, or in the image of Metrics if it is an exporter; or use a mirror that also serves ${registry}`,
+    message: `${mirror} appears to mirror only Docker Hub, but ${image} would be pulled from it too, so the pods would not start`,
+    fix: `set image to a copy of that image (for an exporter, the image option of Metrics); or use a mirror that also serves ${registry}`,
   });
 }
 
@@ -54,13 +54,13 @@ function* missingTagWarnings(image: string | undefined, version: string, { versi
   if (ownTag) {
     yield warning(IMAGE_NOT_FOUND, {
       field: 'image',
-      message: `${image} has no tag, so it gets the tag ${version}, which its makers do not publish`,
+      message: `${image} has no tag, so the tag ${version} is used, which its maintainers do not publish`,
       fix: `write one of its own tags, such as ${image}:${ownTag(numbers[0])}`,
     });
   } else if (numbers.length > usualLength && (image === undefined || softwareOf(image)?.original)) {
     yield warning(IMAGE_NOT_FOUND, {
       field: 'version',
-      message: `the official image has no tag ${version}, since its versions have ${usualLength} numbers`,
+      message: `the official image has no tag ${version}, because its version numbers have ${usualLength} parts`,
       fix: `write '${version.replace(/^[\d.]+/, numbers.slice(0, usualLength).join('.'))}'`,
     });
   }
@@ -80,7 +80,7 @@ function mismatchOf(
     return {
       message:
         other.title === title
-          ? `${image} is another build of ${title}, which has other paths and another entry point`
+          ? `${image} is a different build of ${title}, with different paths and a different entrypoint`
           : `${image} is an image of ${other.title}, but the pods are set up for ${title}`,
       fix: isOtherEngine
         ? `write engine: RedisEngine.${other.id.toUpperCase()} and a version of ${other.title}, or ${builtOnOfficial}`
@@ -89,7 +89,7 @@ function mismatchOf(
   }
   if (release.maker === 'bitnami') {
     return {
-      message: `${image} is Bitnami's build, which has other paths and another entry point`,
+      message: `${image} is Bitnami's build, with different paths and a different entrypoint`,
       fix: builtOnOfficial,
     };
   }
@@ -97,15 +97,15 @@ function mismatchOf(
   const tagged = showsVersion(image, release, serverClass) ? release.version! : [];
   if (line.split('.').some((number, i) => i < tagged.length && tagged[i] !== Number(number))) {
     return {
-      message: `${image} has ${title} ${tagged.join('.')}, but the pods are set up for version ${version}`,
+      message: `${image} contains ${title} ${tagged.join('.')}, but the pods are set up for version ${version}`,
       fix: `use an image of ${title} ${line}, or correct version`,
     };
   }
   const { tag } = parseImage(image);
   if (serverClass.variant && tagged.length > 0 && isCopy(image) && /^[\d.]+(-(scratch|linux))?$/.test(tag)) {
     return {
-      message: `${image} is not the variant ${serverClass.variant}, which the start script needs`,
-      fix: 'leave out the tag: version chooses it',
+      message: `${image} is not the ${serverClass.variant} variant, which the start script needs`,
+      fix: 'leave out the tag, which is derived from version',
     };
   }
   return undefined;

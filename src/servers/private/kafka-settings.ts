@@ -8,7 +8,7 @@ import { SETTING_OVERRIDES } from '../../rules/rule';
 export const ADMIN = 'User:admin';
 const ANONYMOUS = 'User:ANONYMOUS';
 const JMX_REPORTER = 'org.apache.kafka.common.metrics.JmxReporter';
-const ADMIN_DROPPED = `super.users lacks ${ADMIN}, as whom the members log in, so an authorizer refuses them`;
+const ADMIN_DROPPED = `super.users does not include ${ADMIN}, the user that the members log in as, so an authorizer rejects them`;
 /** A setting of one of the listeners through which members and scripts connect. */
 const OF_INNER_LISTENER = /^listener\.name\.(?:(?:sasl_)?(?:ssl|plaintext)|controller|local)\.(.+)$/;
 const LOGIN_OR_CERTIFICATE =
@@ -39,13 +39,13 @@ function ofListener({ password }: ServerSet, name: string, value: string): Overr
   const setting = OF_INNER_LISTENER.exec(name)?.[1] ?? '';
   if (password && setting === 'sasl.enabled.mechanisms' && !entriesOf(value, ',').includes('PLAIN')) {
     return {
-      message: `${JSON.stringify(value)} lacks PLAIN, with which members and scripts log in at this listener`,
+      message: `${JSON.stringify(value)} does not include PLAIN, which the members and scripts use to log in on this listener`,
       fix: `write 'PLAIN,${value}'`,
     };
   }
   if (LOGIN_OR_CERTIFICATE.test(setting) || (setting === 'ssl.client.auth' && value === 'required')) {
     return {
-      message: `${name} changes the login or the certificates of a listener that members and scripts use, so they may be refused`,
+      message: `${name} changes the authentication or certificates of a listener that the members and scripts use, so their connections may be rejected`,
       fix: 'leave it out, and use credentials and tls',
     };
   }
@@ -56,13 +56,13 @@ function ofServer({ password, props, settings }: ServerSet, name: string, value:
   const admitsAnonymous = entriesOf(settings['super.users'], ';').includes(ANONYMOUS);
   if (name === 'authorizer.class.name' && value !== '' && !password && !admitsAnonymous) {
     return {
-      message: `without a password the members connect as ${ANONYMOUS}, which is not in super.users, so the authorizer refuses them`,
+      message: `without a password, the members connect as ${ANONYMOUS}, which is not in super.users, so the authorizer rejects them`,
       fix: "write credentials: Credentials.fromSecretName('<name>')",
     };
   }
   if (name === 'metric.reporters' && props.metrics && !entriesOf(value, ',').includes(JMX_REPORTER)) {
     return {
-      message: `${JSON.stringify(value)} takes the place of Kafka's JmxReporter, so the metrics of the controllers' quorum are missing`,
+      message: `${JSON.stringify(value)} replaces Kafka's JmxReporter, so the metrics of the controller quorum are missing`,
       fix: `add ${JMX_REPORTER} to the list`,
     };
   }

@@ -15,8 +15,8 @@ export function blockedScrape({ _discovery }: Metrics, port: number): PolicyChec
     return [
       warning(METRICS_BLOCKED, {
         field: 'metrics',
-        message: `the NetworkPolicy of the server admits no scraper to port ${port}, so Prometheus cannot read the metrics`,
-        fix: `name the pods or the namespace of Prometheus, as in Metrics.${_discovery}({ scrapers: [${MONITORING}] })`,
+        message: `the server's NetworkPolicy allows no scraper to reach port ${port}, so Prometheus cannot read the metrics`,
+        fix: `list the pods or the namespace of Prometheus, as in Metrics.${_discovery}({ scrapers: [${MONITORING}] })`,
       }),
     ];
   };
@@ -36,7 +36,7 @@ export function blockedEgress(field: string, upstream: string, consequence: stri
       warning(EGRESS_BLOCKED, {
         field,
         message: `the pods need ${upstream}, but their NetworkPolicy only lets them connect to each other and to DNS, so ${consequence}`,
-        fix: `name ${upstream} in workload.addNetworkPolicy({ restrictEgress: true, upstreams: [...] }), which also takes the place of isolate`,
+        fix: `list ${upstream} in workload.addNetworkPolicy({ restrictEgress: true, upstreams: [...] }), which also replaces isolate`,
       }),
     ];
   };

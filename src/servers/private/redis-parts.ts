@@ -17,18 +17,21 @@ export const RUN = '/run/redis';
 export const ALWAYS_REFUSED: readonly RefusedSetting[] = [
   {
     names: /^tls-(port|replication|auth-clients|(ca-cert|cert|key)-file)$/,
-    because: 'probes, backups and clients must agree with it',
+    because: 'the probes, backups and clients must all use the same TLS settings',
     fix: 'use tls',
   },
   {
     names: /^(port|bind|unixsocket|daemonize|protected-mode)$/,
     because: 'probes and Services would not reach the server',
   },
-  { names: /^(user|rename-command)$/, because: 'the server would get all its words as one, and not start' },
+  {
+    names: /^(user|rename-command)$/,
+    because: 'the server would receive its whole value as one argument, and would not start',
+  },
   {
     names: /^include$/,
-    because: 'that file could undo what the class sets',
-    fix: 'write each of its lines into settings',
+    because: 'that file could override the settings of this class',
+    fix: 'put each line of the file in settings',
   },
 ];
 

@@ -76,8 +76,8 @@ function* attemptProblems({ props: { restoreAttempt }, definition }: ServerSet):
   } else if (!(Number.isSafeInteger(restoreAttempt) && restoreAttempt >= 1)) {
     yield {
       field,
-      message: `${restoreAttempt} is not the number of an attempt`,
-      fix: 'write a whole number from 1 on',
+      message: `${restoreAttempt} is not a valid attempt number`,
+      fix: 'write an integer of at least 1',
     };
   }
 }

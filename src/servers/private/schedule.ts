@@ -19,21 +19,21 @@ export function* scheduleProblems({
   if (timeZone !== undefined && !isTimeZone(timeZone)) {
     yield {
       field: 'backup.timeZone',
-      message: `${JSON.stringify(timeZone)} is not the name of a time zone`,
+      message: `${JSON.stringify(timeZone)} is not a valid time zone name`,
       fix: "write one such as 'Europe/Berlin' or 'Etc/UTC'",
     };
   }
   yield* cronProblems(
     'backup.schedule',
     schedule,
-    'a backup every minute of that time, and these replace all older ones',
+    'a backup every minute during that period, and those backups replace all older ones',
   );
 }
 
 /** @param tooOften what the schedule starts if it has no minute */
 export function* cronProblems(field: string, schedule: Cron, tooOften: string): Iterable<Problem> {
   if (!schedule?.expressionString) {
-    yield { field, message: 'the schedule is not a Cron of cdk8s', fix: 'write for example Cron.daily()' };
+    yield { field, message: 'expected a cdk8s Cron', fix: 'write for example Cron.daily()' };
     return;
   }
   const values = schedule.expressionString.split(' ');
@@ -41,7 +41,7 @@ export function* cronProblems(field: string, schedule: Cron, tooOften: string): 
     yield {
       field,
       message: `"${schedule.expressionString}" has a space within a field`,
-      fix: "separate values by commas, as in hour: '3,15'",
+      fix: "separate values with commas, as in hour: '3,15'",
     };
     return;
   }
@@ -49,8 +49,8 @@ export function* cronProblems(field: string, schedule: Cron, tooOften: string): 
     if (Number(from) > Number(to)) {
       yield {
         field,
-        message: `the API server refuses the range ${range}, which goes backwards`,
-        fix: "write two, as in hour: '22-23,0-2'",
+        message: `the API server rejects the range ${range}, because it ends before it starts`,
+        fix: "split it into two ranges, as in hour: '22-23,0-2'",
       };
     }
   }
@@ -59,7 +59,7 @@ export function* cronProblems(field: string, schedule: Cron, tooOften: string): 
     if (wrong !== undefined) {
       yield {
         field,
-        message: `the API server refuses ${wrong} as ${name}`,
+        message: `the API server rejects ${wrong} in the ${name} field`,
         fix: `write a number from ${least} to ${most}`,
       };
     }

@@ -52,18 +52,22 @@ function* addressProblems(set: ServerSet, { host, port }: SourceServerOptions): 
   if (typeof host !== 'string' || !HOST.test(host)) {
     yield {
       field: 'restoreFrom.host',
-      message: `${JSON.stringify(host)} is not the name or the address of a server`,
-      fix: "write the host alone, such as 'old-postgresql', and use the options port and user for the rest",
+      message: `${JSON.stringify(host)} is not a valid host name or IP address`,
+      fix: "write only the host, such as 'old-postgresql', and use the port and user options for the rest",
     };
   } else if (isOwnHost(set, host)) {
     yield {
       field: 'restoreFrom.host',
-      message: `${host} is a Service of this new server, which would wait for a copy of itself`,
-      fix: 'give the new server another name than the old one',
+      message: `${host} is a Service of the new server, so the server would wait for a copy of itself`,
+      fix: 'give the new server a different name from the old one',
     };
   }
   if (port !== undefined && !(Number.isInteger(port) && port >= 1 && port <= LAST_PORT)) {
-    yield { field: 'restoreFrom.port', message: `${port} is not a port`, fix: `write a number from 1 to ${LAST_PORT}` };
+    yield {
+      field: 'restoreFrom.port',
+      message: `${port} is not a valid port number`,
+      fix: `write a number from 1 to ${LAST_PORT}`,
+    };
   }
 }
 
@@ -76,14 +80,14 @@ function* loginProblems({ credentials, tls, caSecretName }: SourceServerOptions)
   if (!credentials?.password?.valueFrom && credentials?._reason === undefined) {
     yield {
       field: 'restoreFrom.credentials',
-      message: 'the copy has no password for the source',
-      fix: "write Credentials.fromSecretName('<name>'), or Credentials.none('<why>') if the source asks for none",
+      message: 'no password is given for the source server',
+      fix: "write Credentials.fromSecretName('<name>'), or Credentials.none('<why>') if the source needs no password",
     };
   }
   if (tls === false && caSecretName !== undefined) {
     yield {
       field: 'restoreFrom.tls',
-      message: 'caSecretName checks the certificate of an encrypted connection, but tls is false',
+      message: 'caSecretName is only used for an encrypted connection, but tls is false',
       fix: 'leave out one of them',
     };
   }
@@ -105,14 +109,14 @@ function* contentProblems(
   } else if (databases === undefined) {
     return;
   } else if (isWhole) {
-    yield { field, message: `${software.title} copies all databases of the source`, fix: 'leave it out' };
+    yield { field, message: `${software.title} always copies all databases of the source`, fix: 'leave it out' };
   } else if (!Array.isArray(databases) || databases.length === 0 || !databases.every(isName)) {
     yield {
       field,
-      message: `${JSON.stringify(databases)} is not a list of names of databases`,
+      message: `expected a list of database names, got ${JSON.stringify(databases)}`,
       fix: "write for example ['shop'], or leave it out to copy all",
     };
   } else if (new Set(databases).size < databases.length) {
-    yield { field, message: 'a database is named twice, and cannot be created twice', fix: 'name each one once' };
+    yield { field, message: 'a database is listed twice', fix: 'list each database once' };
   }
 }

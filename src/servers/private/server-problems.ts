@@ -7,14 +7,14 @@ import type { StatefulWorkloadProps } from '../../stateful-workload-props';
 
 /** Props of the workload that a class decides, each with what to write instead. */
 export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, string>> = {
-  replicas: 'write replicas beside version',
-  corrections: 'write corrections beside version',
-  autoscale: 'write a fixed number of replicas beside version',
+  replicas: 'set replicas on the server, next to version',
+  corrections: 'set corrections on the server, next to version',
+  autoscale: 'set a fixed number of replicas on the server, next to version',
   software: 'leave it out',
   server: 'use image, resources and settings',
   members: 'leave it out',
   podManagementPolicy: 'leave it out',
-  podDefaults: 'override single defaults by their props',
+  podDefaults: 'override individual defaults with their own props',
 };
 
 const VERSION = /^(\d+(?:\.\d+)*)(?:-[\w.-]+)?$/;
@@ -43,19 +43,19 @@ export function* digestProblems(
   if (!DIGEST.test(digest)) {
     yield {
       field: 'version',
-      message: `${JSON.stringify(digest)} is not the digest of an image, so the image could not be pulled`,
-      fix: `write '${version}@sha256:' followed by 64 hexadecimal digits in lower case, or '${version}' alone`,
+      message: `${JSON.stringify(digest)} is not a valid image digest, so the image could not be pulled`,
+      fix: `write '${version}@sha256:' followed by 64 lowercase hexadecimal digits, or just '${version}'`,
     };
   } else if (own?.tag || own?.digest) {
     yield {
       field: 'version',
-      message: `its digest would have no effect, because ${image} names its own tag or digest`,
+      message: `the digest would have no effect, because ${image} has its own tag or digest`,
       fix: `write '${version}', and pin the digest in image`,
     };
   } else if (serverClass.variant && !version.includes('-')) {
     yield {
       field: 'version',
-      message: `the digest of the tag ${version} is not that of the variant ${serverClass.variant}, which the start script needs`,
+      message: `the digest of the tag ${version} does not identify the ${serverClass.variant} variant, which the start script needs`,
       fix: `write '${version}-${serverClass.variant}@' followed by the digest of that tag`,
     };
   }
@@ -77,13 +77,13 @@ function* versionProblems(
   } else if (numbers === undefined || numbers.split('.').length < example.split('.').length) {
     yield {
       field: 'version',
-      message: `${JSON.stringify(version)} is not a full version of ${title}: members could come to run different ones`,
+      message: `${JSON.stringify(version)} is not a full ${title} version, so the members could end up running different versions`,
       fix,
     };
   } else if (!lines.some((line) => `${numbers}.`.startsWith(`${line}.`))) {
     yield {
       field: 'version',
-      message: `this class cannot run ${title} ${version}: it is made for ${lines.map((line) => `${line}.x`).join(', ')}`,
+      message: `this class cannot run ${title} ${version}: it supports ${lines.map((line) => `${line}.x`).join(', ')}`,
       fix,
     };
   }
@@ -96,22 +96,22 @@ function* imageProblems(
   if (image !== undefined && /(^|\/)bitnami\w*\//.test(parseImage(image).repository)) {
     yield {
       field: 'image',
-      message: `${image} has other paths and another entry point than this class uses`,
+      message: `${image} has different paths and a different entrypoint from those that this class uses`,
       fix: `use an image that is built on ${serverClass.repository}`,
     };
   }
   if (registry !== undefined && !/^[\w.-]+(:\d+)?(\/[\w.-]+)*$/.test(registry)) {
     yield {
       field: 'registry',
-      message: `${JSON.stringify(registry)} cannot begin the name of an image`,
+      message: `${JSON.stringify(registry)} is not a valid registry`,
       fix: 'write a host with an optional path, such as registry.example.com/hub',
     };
   }
   if (arbitraryUser && needsItsUser) {
     yield {
       field: 'arbitraryUser',
-      message: `${title} does not start as another user: ${needsItsUser}`,
-      fix: 'leave it out, and allow the pods their user',
+      message: `${title} does not start as an arbitrary user: ${needsItsUser}`,
+      fix: "leave it out, and allow the pods to run as the image's user",
     };
   }
 }
@@ -123,11 +123,11 @@ function* tagProblems({ image, version }: AnyServerProps, { software }: ServerDe
   const { tag } = parseImage(image);
   if (tag === '') return;
   const numbersOf = (text: string) => VERSION.exec(text)?.[1];
-  const fix = 'leave out image: version chooses the tag';
+  const fix = 'leave out image, because the tag is derived from version';
   if (numbersOf(tag.slice(tagPrefix.length)) !== numbersOf(version)) {
-    yield { field: 'image', message: `${image} is not version ${version}, for which the pods are set up`, fix };
+    yield { field: 'image', message: `${image} is not version ${version}, which the pods are set up for`, fix };
   } else if (variant && !tag.includes(`-${variant}`)) {
-    yield { field: 'image', message: `${image} is not the variant ${variant}, which the start script needs`, fix };
+    yield { field: 'image', message: `${image} is not the ${variant} variant, which the start script needs`, fix };
   }
 }
 
@@ -145,7 +145,7 @@ function* credentialsProblems(
   if (credentials?.password?.valueFrom || credentials?._reason?.trim()) return;
   yield {
     field: 'credentials',
-    message: `${title} has neither a password nor a reason to run without one: whoever can connect could read and delete all data`,
+    message: `${title} has neither a password nor a reason to run without one: anyone who can connect could read and delete all data`,
     fix: "write Credentials.fromSecretName('<name>'), or Credentials.none('<why>')",
   };
 }
@@ -159,15 +159,15 @@ function* settingsProblems(props: AnyServerProps, definition: ServerDefinition):
     if (!/^\w[\w.-]*$/.test(name)) {
       yield {
         field,
-        message: `that is not the name of a setting of ${software.title}`,
-        fix: 'write the name alone, without dashes before it',
+        message: `this is not a valid setting name for ${software.title}`,
+        fix: 'write only the name, without leading dashes',
       };
     } else if (refused) {
       yield { field, message: `${name} cannot be set here: ${refused.because}`, fix: refused.fix ?? 'leave it out' };
     } else if (typeof value === 'number') {
-      yield { field, message: `${value} is not a text`, fix: `write '${value}'` };
+      yield { field, message: `expected a string, got ${value}`, fix: `write '${value}'` };
     } else if (typeof value !== 'string' || /[\0\r\n]/.test(value)) {
-      yield { field, message: 'the value is not one line of text', fix: 'write it as a string without line breaks' };
+      yield { field, message: 'expected a single-line string', fix: 'write it as a string without line breaks' };
     } else {
       yield* settingWarnings(props, definition, { field, name, value });
     }
@@ -180,12 +180,12 @@ function* workloadProblems(
 ): Iterable<Problem> {
   if (replicas === 0) {
     const fix =
-      'write 1 or more; to park the server, scale its StatefulSet to 0 in the cluster and leave its declaration';
-    yield { field: 'replicas', message: `${title} has no members, so its addresses would lead nowhere`, fix };
+      'write 1 or more; to stop the server temporarily, scale its StatefulSet to 0 in the cluster and leave your code as it is';
+    yield { field: 'replicas', message: `${title} would have no pods, so clients could not connect to it`, fix };
   }
   for (const [name, fix] of Object.entries(OWN_WORKLOAD_PROPS)) {
     if (workload[name as keyof StatefulWorkloadProps] !== undefined) {
-      yield { field: `workload.${name}`, message: `the class sets this as ${title} needs it`, fix };
+      yield { field: `workload.${name}`, message: `the server class sets this to the value that ${title} needs`, fix };
     }
   }
 }

@@ -21,7 +21,7 @@ import { StatefulWorkload } from '../../stateful-workload';
 import type { StatefulWorkloadProps } from '../../stateful-workload-props';
 import { Endpoint } from '../endpoint';
 
-const SHORT_IMAGE_NAMES = 'image names have no registry, which CRI-O 1.34 can refuse, as on OpenShift and OKE';
+const SHORT_IMAGE_NAMES = 'image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE';
 const ONLY_MEMBER = 'the server has one member, which a drain has to stop';
 
 /** A container whose image is that of the server unless it names another. */

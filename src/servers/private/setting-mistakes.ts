@@ -38,8 +38,8 @@ function nameMistake(target: SettingTarget, known: KnownSettings, name: string):
   if (known.foreign.test(name)) return undefined;
   const names = [...known.settings.keys()];
   const message = known.earlierPatch
-    ? `${target.title} ${known.earlierPatch} has no setting of that name; unless ${target.version} has added it, the server does not start`
-    : `${target.title} ${target.version} has no setting of that name, and does not start`;
+    ? `${target.title} ${known.earlierPatch} has no setting with this name; unless it was added by ${target.version}, the server does not start`
+    : `${target.title} ${target.version} has no setting with this name, so the server does not start`;
   const isCertain = known.isSameLine && !target.isExtended;
   const [otherVersion] = known.versionsWith(name);
   if (otherVersion !== undefined) {

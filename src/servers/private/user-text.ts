@@ -3,7 +3,7 @@ import { Corrections } from '../../corrections';
 import type { ChosenCorrections } from '../../private/workload/chosen-corrections';
 
 const DOUBLED_DOLLARS =
-  "each $ of a setting is doubled, so Flux's postBuild rewrites it and replaces no ${VARIABLE} there";
+  "each $ in a setting is doubled, so Flux's postBuild rewrites the setting and does not substitute ${VARIABLE} in it";
 
 /**
  * What has to be doubled for the kubelet: `$$`, and a `$` before `(`. The kubelet also garbles a character outside ASCII that follows a `$`.

@@ -224,7 +224,7 @@ describe('refusals', () => {
       readiness: probe,
     });
     expect(refusal(scope)).toContain(
-      'cannot be rendered: NaN must be a whole number of seconds; correct what the message names',
+      'cannot be rendered: NaN must be a whole number of seconds; correct the error that this message describes',
     );
   });
 });

@@ -439,7 +439,9 @@ describe('plain object', () => {
   test('fails a patch that does not fit, and shows it', () => {
     const it = object(() => ({}));
     it.addJsonPatch(JsonPatch.remove('/spec/none/of/it'));
-    expect(() => it.toJson()).toThrow(/^the JSON patch \{"op":"remove","path":"\/spec\/none\/of\/it"\} does not fit: /);
+    expect(() => it.toJson()).toThrow(
+      /^the JSON patch \{"op":"remove","path":"\/spec\/none\/of\/it"\} cannot be applied: /,
+    );
   });
 
   test("a resolver of the user's own sees every value", () => {
@@ -456,9 +458,9 @@ describe('plain object', () => {
     const { workload } = db();
     const lead = (service: any) => kplus.IngressBackend.fromService(service);
     expect(() => lead(workload.addClientService())).toThrow(
-      'Service "db-client" is an API object, and cdk8s-plus needs a Service of its own here; write exposeViaService() of the workload',
+      'Service "db-client" is a plain API object, but cdk8s-plus needs one of its own Service constructs here; call exposeViaService() on the workload',
     );
-    expect(() => lead(workload.service)).toThrow('write exposeViaService()');
+    expect(() => lead(workload.service)).toThrow('call exposeViaService()');
     expect(lead(workload.exposeViaService({ name: 'web' }))).toBeInstanceOf(kplus.IngressBackend);
   });
 });
@@ -565,11 +567,11 @@ describe('tokens', () => {
     const { workload } = db({}, scope);
     workload.peers('{fqdn}');
     namespace = 'two';
-    expect(refusal(scope)).toContain('the value was "one" when names were made of it, and is "two" now');
+    expect(refusal(scope)).toContain('the value was "one" when names were computed from it, and is "two" now');
   });
 
   test('fails an empty namespace, and accepts none', () => {
-    expect(refusal(db({}, inNamespace('')).chart)).toContain('the namespace is ""');
+    expect(refusal(db({}, inNamespace('')).chart)).toContain('the namespace is an empty string');
     expect(ruleIds(db({}, inNamespace(undefined)).workload)).toEqual([]);
   });
 
@@ -596,7 +598,7 @@ describe('tokens', () => {
 
   test('fails a Lazy that never has a value in these words', () => {
     expect(refusal(db({ replicas: lazy(() => undefined) as any }).chart)).toContain(
-      'replicas: the Lazy has no value: the objects would be made without it',
+      'replicas: the Lazy has no value, so the objects would be created without it',
     );
   });
 });

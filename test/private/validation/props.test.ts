@@ -177,8 +177,8 @@ describe('label problems', () => {
       [
         'selector-matches-template',
         'podMetadata.labels["app.kubernetes.io/name"]',
-        'the pods would carry "x" and the selector asks for "db": the API server refuses the set, and its Service and budget select no pod',
-        'leave the label out here, or say it in selector or app',
+        'the pod label would be "x", but the selector requires "db": the API server rejects the StatefulSet, and its Service and PodDisruptionBudget select no pods',
+        'leave the label out here, or set it in selector or app',
       ],
     ]);
   });
@@ -212,7 +212,7 @@ describe('scale problems', () => {
         'error',
         'update-strategy-valid',
         'updatePolicy.fromOrdinal',
-        'fromOrdinal is 2 and the lowest ordinal is 5: as partition it would be -3, and the API server refuses the set',
+        'fromOrdinal is 2, but the lowest ordinal is 5: the partition would be -3, and the API server rejects the StatefulSet',
         'write an ordinal from 5 to 7, or leave it out to update every pod',
       ],
     ]);
@@ -227,7 +227,7 @@ describe('scale problems', () => {
         'warning',
         'partition-below-replicas',
         'updatePolicy.fromOrdinal',
-        `fromOrdinal is ${from} and the highest ordinal is ${last}: no pod is ever updated, and a deleted pod comes back on the old revision`,
+        `fromOrdinal is ${from}, but the highest ordinal is ${last}: no pod is ever updated, and a deleted pod is recreated from the old revision`,
         `write an ordinal from ${first} to ${last}, or acknowledge that updates are held back`,
       ],
     ]);
@@ -259,8 +259,8 @@ describe('scale problems', () => {
         'error',
         'replicas-or-autoscale',
         'autoscale',
-        `{ min: ${min}, max: ${max} } is not a range of whole numbers: no autoscaler can hold it`,
-        'write min from 1 on, and max from min on',
+        `{ min: ${min}, max: ${max} } is not a valid range of replicas`,
+        'write integers, with min at least 1 and max at least min',
       ],
     ]);
   });
@@ -279,14 +279,14 @@ describe('scale problems', () => {
         'error',
         'declaration',
         'minReady',
-        '1.5 seconds: minReadySeconds counts whole seconds, and the API server cannot read anything else',
+        '1.5 seconds is not a whole number: the API server accepts only an integer for minReadySeconds',
         'write Duration.seconds(2)',
       ],
       [
         'error',
         'declaration',
         'terminationGracePeriod',
-        '0.5 seconds: terminationGracePeriodSeconds counts whole seconds, and the API server cannot read anything else',
+        '0.5 seconds is not a whole number: the API server accepts only an integer for terminationGracePeriodSeconds',
         'write Duration.seconds(1)',
       ],
     ]);

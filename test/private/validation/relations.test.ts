@@ -27,8 +27,8 @@ describe('across charts', () => {
       },
     ]);
     expect(second[0].message).toBe(
-      'the charts "chart-0" and "chart-1" both declare StatefulSet "db" of namespace "prod": ' +
-        'in one cluster an apply of the second silently overwrites the first',
+      'the charts "chart-0" and "chart-1" both declare StatefulSet "db" in namespace "prod": ' +
+        'if both are applied to one cluster, the second silently overwrites the first',
     );
   });
 
@@ -92,8 +92,8 @@ describe('claims elsewhere', () => {
       .mount(container, '/wal')
       .mount(make(scope).containers[0], '/wal');
     expect(refusal(scope).split('\n').slice(1)).toEqual([
-      '  [test/db] declaration: StatefulSet prod/db claim("wal").mount: container "tool" of test/other mounts the claim "wal" of another workload, test/db: ' +
-        'each pod would get an empty directory in its place; mount it in a container of test/db; for the volume of one member, name its PersistentVolumeClaim there: wal-db-<ordinal>',
+      '  [test/db] declaration: StatefulSet prod/db claim("wal").mount: container "tool" of test/other mounts the volume claim template "wal" of another workload, test/db: ' +
+        'each pod would get an empty directory instead; mount it in a container of test/db; to use the volume of one member, refer to its PVC by name: wal-db-<ordinal>',
     ]);
   });
 
@@ -164,7 +164,7 @@ describe('identity use', () => {
 
   describe('what has no answer is reported with everything else', () => {
     const missing = (what: string) =>
-      `StatefulSet db has no pod of ordinal ${what}: it has ordinals 0 to 2, so the name never resolves`;
+      `StatefulSet db has no pod with ordinal ${what}: it has ordinals 0 to 2, so the name never resolves`;
 
     test('fails ordinals that the set does not have, by the call that asked', () => {
       expect(
@@ -203,7 +203,7 @@ describe('identity use', () => {
           .map(({ severity, path, message }) => `${severity} ${path}: ${message}`);
       };
       expect(found(() => {})).toEqual([
-        'warning addPeerServices: nothing asks for the names of the peer Services, so the members still know each other by names whose address changes',
+        'warning addPeerServices: nothing uses the names of the peer Services, so the members still find each other by pod DNS names, whose addresses change',
       ]);
       expect(found((workload) => workload.peers('{fqdn}'))).toHaveLength(1);
       for (const use of [
@@ -257,11 +257,7 @@ describe('identity use', () => {
       }
       expect(errors(some(PeerSelection.others(9))).map(([ruleId]) => ruleId)).toEqual(['ordinal-unknown']);
       expect(errors((workload) => workload.peers('{name}'), { replicas: 0 })).toEqual([
-        [
-          'peer-list-empty',
-          'peers',
-          'StatefulSet db has no pods: the list would be empty, and whoever reads it finds no peer',
-        ],
+        ['peer-list-empty', 'peers', 'StatefulSet db has no pods, so the peer list would be empty'],
       ]);
     });
   });
@@ -513,8 +509,8 @@ describe('scale targets', () => {
   const missing = [
     [
       'autoscaler-missing',
-      '3 to 5 replicas are declared and no HorizontalPodAutoscaler of the chart targets the set: ' +
-        'spec.replicas is left out, so the API server starts the set with 1 replica, and 1 it stays',
+      '3 to 5 replicas are declared, but no HorizontalPodAutoscaler in the chart targets the StatefulSet: ' +
+        'spec.replicas is omitted, so the StatefulSet starts with 1 replica and stays at 1',
     ],
   ];
 

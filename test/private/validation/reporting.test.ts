@@ -55,7 +55,7 @@ describe('advice', () => {
       ['db', [{ ...finding({ ruleId: 'run-as-user-known', severity: 'warning', path }), subjects }]],
     ]);
     causesOnly(findings);
-    expect(findingLine(findings.get('db')![0], 'workload').split('may be root; ')[1]).toBe(`write ${prop}`);
+    expect(findingLine(findings.get('db')![0], 'workload').split('might run as root; ')[1]).toBe(`write ${prop}`);
   });
 
   test('says how to accept an error that can be accepted, and nothing of the kind for others', () => {
@@ -76,7 +76,7 @@ describe('advice', () => {
   test('fails a budget that stands alone without naming what it does not have', () => {
     const scope = chart();
     new PodDisruptionBudget(scope, 'web', { replicas: 1, selector: { app: 'web' } });
-    expect(refusal(scope)).not.toMatch(/in the declaration|acknowledge\(/);
+    expect(refusal(scope)).not.toMatch(/in your code|acknowledge\(/);
   });
 });
 
@@ -135,7 +135,7 @@ describe('consequences', () => {
       });
       if (containers === 2) workload.addContainer({ name: 'exporter', image: 'example/exporter:1' });
       expect(mistakes(workload).map((finding) => findingLine(finding).split('.runAsUser: ')[1])).toEqual([
-        `redis:8.2 runs as user 999, and the declaration names none: the kubelet does not start a container that may be root; ${line}`,
+        `redis:8.2 runs as user 999, but your code sets no user: the kubelet does not start a container that might run as root; ${line}`,
       ]);
     },
   );

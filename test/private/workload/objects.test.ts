@@ -31,9 +31,9 @@ describe('attached', () => {
         path: 'attachContainer("two")',
         acknowledgeable: true,
         message:
-          'the container has defaults of cdk8s-plus: limits of 1500m CPU and 2048Mi memory, imagePullPolicy Always, a read-only root, ' +
-          'a startup probe on port 8080 that gives up after 30 seconds; with these, a database can be killed at the limit, restarted during recovery, or unable to write',
-        fix: 'use addContainer() with the same props, which writes only the fields that you set',
+          'the container has these cdk8s-plus defaults: limits of 1500m CPU and 2048Mi memory, imagePullPolicy Always, a read-only root filesystem, ' +
+          'a startup probe on port 8080 that gives up after 30 seconds; with them, a database can be killed at its memory limit, restarted during recovery, or unable to write',
+        fix: 'use addContainer() with the same props, which renders only the fields that you set',
       },
     ]);
   });
@@ -45,9 +45,7 @@ describe('attached', () => {
       resources: { memory: { limit: Size.gibibytes(4) } },
       securityContext: { readOnlyRootFilesystem: false },
     };
-    expect(warnings(new kplus.Container(props))[0].message).toContain(
-      'defaults of cdk8s-plus: imagePullPolicy Always; ',
-    );
+    expect(warnings(new kplus.Container(props))[0].message).toContain('cdk8s-plus defaults: imagePullPolicy Always; ');
     expect(warnings(new kplus.Container({ ...props, imagePullPolicy: kplus.ImagePullPolicy.IF_NOT_PRESENT }))).toEqual(
       [],
     );
@@ -117,7 +115,7 @@ describe('claim options', () => {
     expect(duplicateClaim('data')).toMatchObject({
       ruleId: 'vct-duplicate-name',
       field: 'claim("data")',
-      fix: 'give each claim a unique name',
+      fix: 'give each volume claim template a unique name',
     });
   });
 
@@ -126,7 +124,7 @@ describe('claim options', () => {
     expect(fields({ storage })).toEqual([]);
     expect(usableOptions({ storage }).storage.toGibibytes()).toBe(2);
     expect(claimProblems('data', { storage: Size.gibibytes(NaN) })).toMatchObject([
-      { field: 'claim("data").storage', message: 'the size is NaN: the number that it is computed from was missing' },
+      { field: 'claim("data").storage', message: 'the size is NaN: a number that it is computed from is missing' },
     ]);
   });
 });
@@ -176,9 +174,9 @@ describe('deletion protection', () => {
 
   test('without a namespace, or before Kubernetes 1.30, protection is refused in one go', () => {
     expect(of({ deletionProtection: true, kubernetesVersion: '1.29' }).problems).toEqual([
-      'deletionProtection: the set has no namespace: the policy applies to the whole cluster, and would also protect sets of the same name in other namespaces; ' +
-        'write namespace in the props of the chart, or metadata.namespace',
-      'deletionProtection: Kubernetes 1.29 has no ValidatingAdmissionPolicy of version v1: nothing would protect the set; leave deletionProtection out before Kubernetes 1.30',
+      'deletionProtection: the StatefulSet has no namespace: the policy is cluster-scoped, so it would also protect StatefulSets with the same name in other namespaces; ' +
+        'set namespace in the props of the chart, or set metadata.namespace',
+      'deletionProtection: Kubernetes 1.29 has no v1 ValidatingAdmissionPolicy, so nothing would protect the StatefulSet; leave deletionProtection out before Kubernetes 1.30',
     ]);
     expect(of({ deletionProtection: true, kubernetesVersion: '1.30' }, 'cache').problems).toEqual([]);
   });
@@ -312,8 +310,8 @@ describe('exposed service', () => {
     const it = db();
     it.workload.exposeViaService({ name: 'db' });
     expect(refused(it.chart)).toBe(
-      '[test/db] duplicate-object: StatefulSet prod/db exposeViaService("db"): "db" is the headless Service of the set: ' +
-        'one of the two would replace the other, and the members lose their names or the clients their address; leave the name out, or choose another one',
+      '[test/db] duplicate-object: StatefulSet prod/db exposeViaService("db"): "db" is the name of the headless Service: ' +
+        'one Service would overwrite the other, so either the pods lose their DNS names or the clients lose their address; leave the name out, or choose another one',
     );
     const sound = db();
     sound.workload.exposeViaService();
@@ -326,7 +324,7 @@ describe('exposed service', () => {
     several.workload.exposeViaIngress('/x');
     expect(refused(several.chart)).toBe(
       '[test/db] declaration: StatefulSet prod/db exposeViaIngress("/x"): the Service has the ports 5432 (sql), 9100 (metrics), ' +
-        'and an Ingress leads to one; expose the one that speaks HTTP alone, for example exposeViaIngress("/x", { ports: [{ port: 5432 }] }) of the workload',
+        'but an Ingress routes to only one; expose only the HTTP port, for example with exposeViaIngress("/x", { ports: [{ port: 5432 }] }) on the workload',
     );
   });
 
@@ -340,8 +338,8 @@ describe('exposed service', () => {
       readiness: kplus.Probe.fromTcpSocket({ port: 80 }),
     });
     expect(refused(scope)).toBe(
-      '[test/db] declaration: StatefulSet prod/db exposeViaIngress("/"): no container has declared a port so far, ' +
-        'and an Ingress leads to the number of one; call addContainer() with its ports before, or say ports: [{ port: 8080 }]',
+      '[test/db] declaration: StatefulSet prod/db exposeViaIngress("/"): no container has declared a port yet, ' +
+        'and an Ingress needs a port number; call addContainer() with its ports first, or pass ports: [{ port: 8080 }]',
     );
   });
 
@@ -356,13 +354,13 @@ describe('exposed service', () => {
     const unknown = db();
     unknown.workload.exposeViaService({ ports: [{ port: 80 }] });
     expect(refused(unknown.chart)).toBe(
-      '[test/db] declaration: StatefulSet prod/db exposeViaService("db-client").ports: the Service would lead nowhere: ' +
-        'no container has the port 80; there are 5432 (sql): lead to one of them by targetPort, or give the port to a container',
+      '[test/db] declaration: StatefulSet prod/db exposeViaService("db-client").ports: the Service would have no target: ' +
+        'no container has the port 80; set targetPort to one of the container ports, which are 5432 (sql); or add the port to a container',
     );
     const external = db();
     external.workload.exposeViaService({ serviceType: kplus.ServiceType.EXTERNAL_NAME });
     expect(refused(external.chart)).toMatch(
-      /^\[test\/db\] service-type-fields: StatefulSet prod\/db exposeViaService\("db-client"\)\.type: ExternalName has no pods behind it/,
+      /^\[test\/db\] service-type-fields: StatefulSet prod\/db exposeViaService\("db-client"\)\.type: a Service of type ExternalName points to an external host/,
     );
   });
 });
@@ -381,8 +379,8 @@ describe('exposure', () => {
       [
         'declaration',
         'addClientService("web").ports',
-        'the Service would lead nowhere: no container has a port named "http"',
-        'there are sql: name one of them, or give the port to a container',
+        'the Service would have no target: no container has a port named "http"',
+        'use one of the container ports (sql), or add the port to a container',
       ],
     ]);
   });
@@ -392,8 +390,8 @@ describe('exposure', () => {
       [
         'declaration',
         'addNetworkPolicy("db").clientPorts',
-        'the policy would open nothing: no container has a port named "http"',
-        'there are sql: name one of them, or give the port to a container',
+        'the NetworkPolicy would allow no traffic: no container has a port named "http"',
+        'use one of the container ports (sql), or add the port to a container',
       ],
     ]);
   });
@@ -403,8 +401,8 @@ describe('exposure', () => {
       [
         'service-type-fields',
         'addClientService("db-client").ports',
-        'the list is empty: the API server refuses a Service without a port',
-        'name ports of the containers (sql), or leave the list out for all of them',
+        'the list is empty: the API server rejects a Service without a port',
+        'list some of the container ports (sql), or leave the list out to expose all of them',
       ],
     ]);
   });
@@ -422,7 +420,7 @@ describe('exposure', () => {
     ).toEqual(
       ['headlessService', 'addClientService("db-client")', 'addPeerServices'].map((path) => [
         path,
-        'appProtocols names zz, but no container port has that name: nothing would be rendered',
+        'appProtocols has an entry for zz, but no container port has that name, so the entry has no effect',
       ]),
     );
   });
@@ -441,7 +439,7 @@ describe('exposure', () => {
       [
         'service-type-fields',
         'addClientService.type',
-        'ExternalName has no pods behind it and needs the name of another host: the API server refuses it without one',
+        'a Service of type ExternalName points to an external host instead of pods, and the API server rejects it without a host name',
         'choose CLUSTER_IP, NODE_PORT or LOAD_BALANCER',
       ],
     ]);
@@ -588,7 +586,7 @@ describe('server', () => {
   test('fails MySQL without a password, and says the line that is missing', () => {
     const { problems, scope } = of({ software: Software.MYSQL });
     expect(problems).toEqual([
-      "server.passwordSecret: mysql has no password, and does not create its database without one; write server: { passwordSecret: '<name>' }, the name of a Secret that has it under the key password",
+      "server.passwordSecret: mysql has no password, and does not create its database without one; write server: { passwordSecret: '<name>' } with the name of a Secret that has the password in the key password",
     ]);
     expect(refusal(scope)).toContain('server.passwordSecret');
     expect(
@@ -601,14 +599,14 @@ describe('server', () => {
 
   test('fails a name that there is not, and options of a server that nobody names', () => {
     expect(of({ software: 'oracle' as Software }).problems[0]).toMatch(
-      /^software: "oracle" is not a software that this library knows; write one of zookeeper, kafka, /,
+      /^software: "oracle" is not a supported value for software; write one of zookeeper, kafka, /,
     );
     expect(of({ server: { image: 'x:1' } }).problems[0]).toMatch(/^server: software is not set/);
   });
 
   test('fails a Secret that the server is not told of', () => {
     expect(of({ software: Software.ETCD, server: { passwordSecret: 'etcd' } }).problems[0]).toMatch(
-      /^server\.passwordSecret: etcd does not get a password/,
+      /^server\.passwordSecret: this library does not configure a password for etcd/,
     );
   });
 

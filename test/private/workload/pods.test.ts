@@ -212,22 +212,22 @@ describe('configuration', () => {
     [
       'a ConfigMap of the cluster',
       ({ chart }: WorkloadUnderTest) => [kplus.ConfigMap.fromConfigMapName(chart, 'theirs', 'theirs')],
-      '"theirs" is imported from the cluster: its data is not known here, so a change would not be noticed; pass the construct that creates it; or, if it is created elsewhere, restart the pods after a change: kubectl rollout restart',
+      '"theirs" is imported from the cluster, so its data is unknown during the synth and a change would not be detected; pass the construct that creates it; or, if it is created elsewhere, run kubectl rollout restart after each change',
     ],
     [
       'a workload',
       ({ workload }: WorkloadUnderTest) => [workload],
-      'the StatefulSet "db" is given: only a ConfigMap or a Secret holds data that pods are started with; give a ConfigMap or a Secret of cdk8s-plus, or an ApiObject of that kind',
+      'expected a ConfigMap or a Secret, got the StatefulSet "db"; pass a cdk8s-plus ConfigMap or Secret, or an ApiObject of one of these kinds',
     ],
     [
       'a value that is missing',
       () => [undefined as any],
-      'undefined is given: only a ConfigMap or a Secret holds data that pods are started with; give a ConfigMap or a Secret of cdk8s-plus, or an ApiObject of that kind',
+      'expected a ConfigMap or a Secret, got undefined; pass a cdk8s-plus ConfigMap or Secret, or an ApiObject of one of these kinds',
     ],
     [
       'nothing',
       () => [],
-      'no ConfigMap or Secret is named, so no change would restart the pods; name them: restartOnChange(config, secret)',
+      'no ConfigMap or Secret is passed, so no change would restart the pods; pass them as arguments: restartOnChange(config, secret)',
     ],
   ])('fails %s', (_, sources, message) => {
     const it = db();
@@ -244,7 +244,7 @@ describe('container sizes', () => {
     workload.addContainer({ name: 'two', image: 'example/two:1', resources });
     return mistakes(workload).map(({ path, message }) => [path, message]);
   };
-  const MISSING = 'the size is NaN: the number that it is computed from was missing';
+  const MISSING = 'the size is NaN: a number that it is computed from is missing';
 
   test('fails each size that was missing by its prop, and nothing else', () => {
     const missing = Size.gibibytes(NaN);
@@ -262,14 +262,17 @@ describe('container sizes', () => {
 
   test('fails what cdk8s-plus cannot write, with the unit that it writes', () => {
     expect(found({ memory: { limit: Size.kibibytes(1) }, ephemeralStorage: { limit: Size.mebibytes(500) } })).toEqual([
-      ['addContainer("two").resources.memory.limit', '1Ki is not a whole number of mebibytes, which cdk8s-plus writes'],
+      [
+        'addContainer("two").resources.memory.limit',
+        '1Ki is not a whole number of mebibytes, the unit that cdk8s-plus renders',
+      ],
       [
         'addContainer("two").resources.ephemeralStorage.limit',
-        '500Mi is not a whole number of gibibytes, which cdk8s-plus writes',
+        '500Mi is not a whole number of gibibytes, the unit that cdk8s-plus renders',
       ],
     ]);
     expect(found({ memory: { request: 512 as any } })).toEqual([
-      ['addContainer("two").resources.memory.request', '512 is no Size'],
+      ['addContainer("two").resources.memory.request', 'expected a Size, got 512'],
     ]);
   });
 
@@ -356,7 +359,7 @@ describe('pod parts', () => {
     }).addClientService();
     expect(refusal(scope).split('\n').slice(1)).toEqual([
       '  [test/empty] container-present: StatefulSet prod/empty addContainer: no container is declared: no pod can be created from the template, ' +
-        'and before 1.34 the API server accepts the set all the same; call addContainer() with an image, or give containers',
+        'although before Kubernetes 1.34 the API server accepts the StatefulSet; call addContainer() with an image, or set containers',
     ]);
   });
 
@@ -367,7 +370,7 @@ describe('pod parts', () => {
     added.workload.addVolume(empty(added, 'data'));
     for (const it of [mounted, added]) expect(errors(it)).toEqual([['vct-shadows-volume', 'claim("data")']]);
     expect(mounted.workload.findings[0].message).toBe(
-      'a volume of the pod is called "data" as well: the controller puts the claim in its place, so what the volume holds never reaches a container',
+      'the pod also has a volume called "data": the StatefulSet controller replaces it with the PVC, so no container sees the content of that volume',
     );
   });
 
@@ -636,7 +639,7 @@ describe('tolerant container', () => {
     expect(it.errors).toEqual(
       ['readiness', 'startup'].map((kind) => [
         `addInitContainer("wait").${kind}`,
-        `an init container with a ${kind} probe: it runs to its end before the others start, and the API server refuses a probe on it`,
+        `an init container cannot have a ${kind} probe, because it runs to completion before the other containers start: the API server rejects the pod`,
       ]),
     );
     expect(refusal(it.chart)).toContain(
@@ -666,9 +669,9 @@ describe('tolerant container', () => {
       ],
     });
     expect(it.errors).toEqual([
-      ['addContainer("two").ports', 'two ports are called "dns": the API server refuses the pod'],
-      ['addContainer("two").ports', 'port 80 (TCP) is declared twice: only one of the names would lead to it'],
-      ['addContainer("two").ports', 'port 7 (TCP) is declared twice: only one of the names would lead to it'],
+      ['addContainer("two").ports', 'two ports are called "dns": the API server rejects the pod'],
+      ['addContainer("two").ports', 'port 80 (TCP) is declared twice: only one of its names would work'],
+      ['addContainer("two").ports', 'port 7 (TCP) is declared twice: only one of its names would work'],
     ]);
     expect(it.container.ports.map((port) => [port.name, port.number])).toEqual([
       [undefined, 80],
@@ -682,7 +685,7 @@ describe('tolerant container', () => {
     expect(errors({ restartPolicy: kplus.ContainerRestartPolicy.ALWAYS }).errors).toEqual([
       [
         'addContainer("two").restartPolicy',
-        'Always on a regular container: only an init container takes it, and the API server refuses the pod',
+        'restartPolicy Always is allowed only on an init container: the API server rejects the pod',
       ],
     ]);
   });
@@ -700,8 +703,8 @@ describe('tolerant container', () => {
     expect(problems).toEqual([
       {
         field: 'addContainer("x")',
-        message: 'cdk8s-plus refuses the container: Boom',
-        fix: 'correct what the message names',
+        message: 'cdk8s-plus rejects the container: Boom',
+        fix: 'correct the error that this message describes',
       },
     ]);
   });
@@ -719,7 +722,7 @@ describe('tolerant container', () => {
     expect(problems).toMatchObject([
       {
         field: 'addContainer',
-        message: 'cdk8s-plus refuses the container: Init containers must not have a readiness probe',
+        message: 'cdk8s-plus rejects the container: Init containers must not have a readiness probe',
       },
     ]);
   });
