@@ -204,7 +204,7 @@ describe('manifest assertions', () => {
     expect(changed('db:1.2.3', 'db:1.2.4')).not.toThrow();
     expect(changed('serviceName: db', 'serviceName: x')).toThrow(
       new Error(
-        'the manifests have 1 change to review before applying:\n  rejected diff-service-name: StatefulSet prod/db spec.serviceName: the API server refuses the whole set: spec.serviceName: Invalid value: "x": field is immutable',
+        'the manifests have 1 change to review before applying:\n  rejected diff-service-name: StatefulSet prod/db spec.serviceName: the API server rejects the whole StatefulSet: spec.serviceName: Invalid value: "x": field is immutable',
       ),
     );
     expect(changed('replicas: 3', 'replicas: 2')).toThrow('hazard diff-replicas-down');
@@ -476,7 +476,7 @@ describe('manifest diff', () => {
     expect(() => diff.compareObjects([], {} as any)).toThrow(
       'compareObjects() was given {}, which is not a list of objects',
     );
-    expect(() => diff.compareYaml(manifest(), 'a: b: c')).toThrow('the new rendering, -:1:5: ');
+    expect(() => diff.compareYaml(manifest(), 'a: b: c')).toThrow('the new manifests, -:1:5: ');
     expect(() => diff.compareYaml('', manifest())).toThrow('the text holds no object of Kubernetes');
     expect(() => diff.compareObjects([], [{ kind: 'A' }])).toThrow('the old manifests contain no objects');
   });

@@ -815,7 +815,7 @@ required-setting-present:
   Bitnami's replica set:
     broken: { image: 'bitnamilegacy/mongodb:8.0', env: { MONGODB_REPLICA_SET_MODE: primary, MONGODB_ROOT_PASSWORD: *secret } }
     fix: { env: { MONGODB_REPLICA_SET_MODE: primary, MONGODB_ROOT_PASSWORD: *secret, MONGODB_REPLICA_SET_KEY: *secret } }
-    says: 'has no key for the members'
+    says: 'has no replica set key'
   Cassandra without seeds:
     broken: { image: 'cassandra:5', replicas: 3 }
     fix: { replicas: 1 }
@@ -827,7 +827,7 @@ required-setting-present:
   ZooKeeper without its members:
     broken: { image: 'zookeeper:3.9', replicas: 3 }
     fix: { files: { /conf/zoo.cfg: 'server.1=db-0.db:2888:3888' } }
-    says: 'each pod runs a server of its own'
+    says: 'each pod runs a separate server'
   Bitnami's ZooKeeper:
     broken: { image: 'bitnamilegacy/zookeeper:3.9' }
     fix: { env: { ALLOW_ANONYMOUS_LOGIN: 'yes' } }
@@ -835,7 +835,7 @@ required-setting-present:
   Confluent's ZooKeeper:
     broken: { image: 'confluentinc/cp-zookeeper:7.9.0', env: { ZOOKEEPER_CLIENT_PORT: '2181', ZOOKEEPER_SERVERS: 'db-0.db:2888:3888' } }
     fix: { command: [sh, -c, 'export ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)); exec /etc/confluent/docker/run'] }
-    says: 'has no id'
+    says: 'has no server ID'
   Kafka without voters:
     broken: { image: 'apache/kafka:4.1.0', env: { KAFKA_PROCESS_ROLES: controller, KAFKA_NODE_ID: '0', KAFKA_CONTROLLER_LISTENER_NAMES: C } }
     fix: { files: { /mnt/shared/config/server.properties: 'controller.quorum.bootstrap.servers=db-0.db:9093' } }
@@ -849,7 +849,7 @@ required-setting-present:
       image: 'confluentinc/cp-kafka:8.0.0'
       env: { KAFKA_PROCESS_ROLES: controller, KAFKA_NODE_ID: '0', KAFKA_CONTROLLER_LISTENER_NAMES: C, KAFKA_CONTROLLER_QUORUM_VOTERS: '0@db-0.db:9093' }
     fix: { envFrom: [{ configMapRef: { name: elsewhere } }] }
-    says: 'has no cluster id'
+    says: 'has no cluster ID'
   etcd that advertises nothing:
     broken: { image: 'quay.io/coreos/etcd:v3.6.5', command: [etcd, '--listen-client-urls=http://0.0.0.0:2379'] }
     fix: { env: { ETCD_ADVERTISE_CLIENT_URLS: 'http://db-0.db:2379' } }

@@ -37,12 +37,14 @@ export class Acceptances {
     if (accepted) return { accepted };
     if (isForEarlierChange) {
       this.remarks.add(
-        `the annotation for ${id} is in the old manifests too, so it is for an earlier change; write a new reason`,
+        `the annotation for ${id} is also in the old manifests, so it accepts an earlier change; write a new reason to accept this one`,
       );
     } else if (reasons.some((reason) => reason !== undefined)) {
-      this.remarks.add(`${id} is not accepted without a reason`);
+      this.remarks.add(`${id} is not accepted, because no reason is given`);
     } else if (this.settings.has(id)) {
-      this.remarks.add(`only an annotation accepts ${id}: the setting would accept the next change too`);
+      this.remarks.add(
+        `${id} can only be accepted with an annotation, because an entry in acceptedHazards would also accept later changes`,
+      );
     }
     const line = `${id}: "${PLACEHOLDER}"`;
     return { accept: { ...(isRendered && { annotation: PREFIX + line }), ...(values && { setting: line }) } };
@@ -55,7 +57,9 @@ export class Acceptances {
     return [
       ...this.remarks,
       ...(unused.length > 0
-        ? [`accepted, but no hazard of this change: ${unused.join(', ')}; remove what has been applied`]
+        ? [
+            `these accepted hazards do not occur in this change: ${unused.join(', ')}; remove each one once its change has been applied`,
+          ]
         : []),
     ];
   }

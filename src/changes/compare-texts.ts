@@ -75,7 +75,7 @@ function refuseHugeSets(which: string, objects: readonly Json[]): void {
   );
   if (huge === undefined) return;
   throw new Error(
-    `the ${which} rendering gives StatefulSet ${JSON.stringify(huge.metadata?.name ?? '')} ${Number(huge.spec.replicas)} replicas, ` +
-      `and a cluster runs at most ${PODS_OF_A_CLUSTER} pods; write a smaller number`,
+    `StatefulSet ${JSON.stringify(huge.metadata?.name ?? '')} has ${Number(huge.spec.replicas)} replicas in the ` +
+      `${which} manifests, but a cluster runs at most ${PODS_OF_A_CLUSTER} pods; write a smaller number`,
   );
 }

@@ -45,7 +45,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
 function reportDuplicates({ paired }: Renderings, results: Results): void {
   const verdict = none(
     'diff-duplicate',
-    'the new rendering holds this object twice: the last one is applied last, and is the one that is compared',
+    'the new manifests contain this object twice: only the last one is compared, because it is applied last',
   );
   for (const object of paired.repeated) results.add(object, ofWholeObject({ ...verdict, severity: 'warning' }));
 }

@@ -49,10 +49,12 @@ export function generatedValueHint(old: SetView, next: SetView, value: string, a
     if (kind !== 'Secret' || !from || !to || ![to, next.object].some(isFromChart)) continue;
     const key = generatedKeys(from, to).find((each) => value.includes(entriesOf(to).get(each)!.content.trim()));
     if (key === undefined) continue;
-    const cause = `; the chart seems to generate key ${key} of Secret ${name} anew in each run of helm template`;
+    const cause = `; the chart seems to generate a new value for key ${key} of Secret ${name} each time helm template runs`;
     return appliedBy === undefined
-      ? `${cause}: Argo CD applies the new value, and helm upgrade keeps the old one; if Helm applies these manifests, set appliedBy: helm in .cdk8s-stateful.yaml`
-      : `${cause}, and by the setting appliedBy, ${APPLIED_BY[appliedBy]} applies the new value; give the chart a fixed value or an existing Secret`;
+      ? `${cause}: Argo CD applies the new value, while helm upgrade keeps the old one; ` +
+          'if Helm applies these manifests, set appliedBy: helm in .cdk8s-stateful.yaml'
+      : `${cause}, and ${APPLIED_BY[appliedBy]} (your appliedBy setting) applies the new value; ` +
+          'give the chart a fixed value or an existing Secret';
   }
   return '';
 }

@@ -49,7 +49,8 @@ function aboutIncompleteRenderings({ live, paired: { pairs }, before, after }: R
   const note = (lacking: string, whole: string, all: number, change: string): string[] =>
     all - inBoth >= MANY && inBoth * 2 < all
       ? [
-          `the ${lacking} rendering holds ${inBoth} of the ${all} objects of the ${whole} one: if it is incomplete, the others only seem to be ${change}`,
+          `the ${lacking} manifests contain only ${inBoth} of the ${all} objects in the ${whole} ones: ` +
+            `if they are incomplete, the other objects only appear to be ${change}`,
         ]
       : [];
   return [...note('new', 'old', inOld, 'removed'), ...note('old', 'new', inNew, 'new')];
@@ -59,28 +60,32 @@ function aboutUnfetchedKinds(renderings: Renderings): string[] {
   const kinds = [...unfetchedKindsOf(renderings)].sort();
   if (kinds.length === 0) return [];
   return [
-    `the old objects are from a cluster, and hold no ${kinds.join(', no ')}: those of the new rendering are not compared`,
+    `the old objects were read from a cluster and include no ${kinds.join(', no ')}, so new objects of these kinds are not compared`,
   ];
 }
 
 function aboutRepeatedObjects({ paired: { repeatedBefore } }: Renderings): string[] {
   if (repeatedBefore.length === 0) return [];
   const titles = [...new Set(repeatedBefore.map(titleOf))].sort();
-  return [`the old rendering holds ${titles.join(', ')} twice: the last one was applied last, and is compared`];
+  return [
+    `the old manifests contain ${titles.join(', ')} twice: only the last one is compared, because it was applied last`,
+  ];
 }
 
 function aboutReplacedServers({ paired: { pairs }, live }: Renderings): string[] {
   const titles = replacedByClass(pairs, live).map(titleOf).sort();
   if (titles.length === 0) return [];
   return [
-    `a server class takes the place of ${titles.join(', ')}: to bring the data along, keep the old server running and copy it by the steps in ${COPYING_PAGE}`,
+    `a server class replaces ${titles.join(', ')}: to keep the data, ` +
+      `leave the old server running and copy the data as described in ${COPYING_PAGE}`,
   ];
 }
 
 function aboutKeptKeys({ keptKeys }: Renderings): string[] {
   if (keptKeys.length === 0) return [];
   return [
-    `generated values count as unchanged because Helm applies the manifests, which holds only if the chart looks them up: ${keptKeys.join(', ')}`,
+    'these generated values are treated as unchanged because Helm applies the manifests, ' +
+      `which is only correct if the chart looks up the existing values: ${keptKeys.join(', ')}`,
   ];
 }
 
@@ -95,7 +100,9 @@ function aboutOtherObjects(renderings: Renderings, isReported: (object: Json) =>
     return fields.length === 0 ? [] : `${titleOf(object)} (${listed(fields, MOST_FIELDS)})`;
   });
   if (entries.length === 0) return [];
-  return [`not compared, though ${entries.length === 1 ? 'it differs' : 'they differ'}: ${entries.sort().join(', ')}`];
+  return [
+    `not compared, although ${entries.length === 1 ? 'it differs' : 'they differ'}: ${entries.sort().join(', ')}`,
+  ];
 }
 
 /** The changed fields of an object, without the labels and annotations that nothing reads. */

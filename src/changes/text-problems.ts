@@ -35,7 +35,7 @@ export function problemsOf(which: string, all: Texts, command: string, mayBeEmpt
     const place = ruleId === 'input-unreadable' ? file : `${file}:${at}:${column}`;
     const problem =
       ruleId === 'input-without-objects' ? `${partsOf(messageOf(finding)).what}: there is nothing to compare` : message;
-    return `the ${which} rendering, ${place}: ${problem}; ${fix}`.replace(CHECK_STDIN, `cdk8s-stateful ${command}`);
+    return `the ${which} manifests, ${place}: ${problem}; ${fix}`.replace(CHECK_STDIN, `cdk8s-stateful ${command}`);
   };
   // An object without a kind cannot be applied, and would be reported as removed.
   const broken = withoutPatches(

@@ -38,8 +38,8 @@ export const cassandra: Software = {
     {
       settings: ['CASSANDRA_BROADCAST_ADDRESS', 'CASSANDRA_LISTEN_ADDRESS'],
       free: /^auto$/,
-      shared: 'the ring knows each node by this address, so they form no cluster',
-      cure: 'leave it out: the image takes the address of the pod',
+      shared: 'the ring identifies each node by this address, so the nodes do not form a cluster',
+      cure: 'remove the setting, so that the image uses the IP address of the pod',
       source: 'docker-library/cassandra docker-entrypoint.sh@0e270a9',
     },
   ],
@@ -60,7 +60,7 @@ export const cassandra: Software = {
         settings: ['CASSANDRA_RPC_ADDRESS'],
         keys: ['rpc_address'],
         overriddenBy: { keys: ['rpc_interface'] },
-        loopback: { withoutEntryPoint: true, fix: 'write args in place of command' },
+        loopback: { withoutEntryPoint: true, fix: 'use args instead of command' },
         source: ENTRY_POINT,
       },
       { port: 7000, settings: ['CASSANDRA_LISTEN_ADDRESS'], keys: ['listen_address'], source: ENTRY_POINT },
@@ -85,7 +85,7 @@ export const cassandra: Software = {
         unless: /^CASSANDRA_SEEDS=/,
         verb: 'get',
         resource: 'endpoints',
-        outcome: 'no member finds the others',
+        outcome: 'the members cannot find each other',
         source: 'kubernetes/examples cassandra/java/src/main/java/io/k8s/cassandra/KubernetesSeedProvider.java',
       },
     ],
@@ -102,7 +102,7 @@ export const cassandra: Software = {
         anyOf: [{ settings: ['CASSANDRA_SEEDS', 'CASSANDRA_NAME'] }],
         mentioned: /(?<!Simple)SeedProvider/,
         outcome: `the image makes each pod its own seed, so ${SEPARATE_SERVERS}`,
-        fix: 'set the variable CASSANDRA_SEEDS to the DNS names of the first two pods',
+        fix: 'set the environment variable CASSANDRA_SEEDS to the DNS names of the first two pods',
         source: 'docker-library/cassandra docker-entrypoint.sh@7b9da8f',
       },
     ],
@@ -112,7 +112,7 @@ export const cassandra: Software = {
 };
 
 const CASSANDRA_CHECKS = {
-  outcome: 'a node does not start if this differs from what it has stored',
+  outcome: 'a node does not start if this differs from the value that it has stored',
   source: 'apache/cassandra StartupChecks.java; k8ssandra/k8ssandra issue 1029, k8ssandra-operator issue 1110',
 };
 const CASSANDRA_UPGRADE = 'apache/cassandra NEWS.txt';
@@ -122,14 +122,14 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: skips('3', '4'),
-        outcome: 'this skips a major version; upgrade to each in turn',
+        outcome: 'this skips a major version; upgrade one major version at a time',
         source: CASSANDRA_UPGRADE,
       },
       noDowngrade(CASSANDRA_UPGRADE),
       {
         step: upAcross('4'),
         unless: /num_tokens/i,
-        outcome: 'the default of num_tokens goes from 256 to 16, and the node does not start; set it to 256',
+        outcome: 'the default of num_tokens changes from 256 to 16, so the node does not start; set it to 256',
         source: 'k8ssandra/k8ssandra issue 1029',
       },
     ],
@@ -178,7 +178,7 @@ function upgrades(): Upgrades {
     ],
     membership: [
       {
-        shrinks: 'they still own their part of the ring; run nodetool decommission on each first',
+        shrinks: 'the removed nodes still own their token ranges; run nodetool decommission on each one first',
         source: 'Cassandra documentation, Removing nodes',
       },
     ],

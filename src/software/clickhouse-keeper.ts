@@ -35,8 +35,8 @@ export const clickhouseKeeper: Software = {
     {
       keys: ['server_id'],
       listed: true,
-      shared: 'all of them take the same place in raft_configuration, and no majority forms',
-      cure: 'write it for each pod in an init container, from the number at the end of its name',
+      shared: 'they all claim the same entry in raft_configuration, so no quorum forms',
+      cure: 'set it for each pod in an init container, from the ordinal at the end of the pod name',
       source: 'Altinity/clickhouse-operator pkg/model/chk/config/generator.go',
     },
   ],
@@ -69,13 +69,18 @@ function upgrades(): Upgrades {
     layout: { offsets: { log_storage_path: '../..', storage_path: '..' } },
     dropsRoot: true,
     stored: [
-      { what: "a member's id", keys: ['server_id'], outcome: 'the others know it by the old one', source: KEEPER },
+      {
+        what: "a member's id",
+        keys: ['server_id'],
+        outcome: 'the other members know it by the old ID',
+        source: KEEPER,
+      },
       peerTls({ pattern: /<raft_configuration>\s*<secure>(\w+)/ }, KEEPER),
     ],
     membership: [
       {
-        shrinks: 'they keep their votes until a majority has removed them; remove one at a time',
-        grows: 'several new members can elect a leader without the data; add one at a time',
+        shrinks: 'the removed members count toward the quorum until a majority has removed them; remove one at a time',
+        grows: 'several new members can elect a leader that does not have the data; add one at a time',
         joins: /start_as_follower/,
         voters: { keys: ['hostname'] },
         source: KEEPER,

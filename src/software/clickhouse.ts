@@ -52,7 +52,7 @@ export const clickhouse: Software = {
       matches: /<macros>/,
       // Replicas of different shards may have one name.
       unless: /<shard\s+from_env/,
-      shared: 'a replicated table takes the name of a replica once',
+      shared: 'a replicated table accepts each replica name only once',
       cure: 'write <replica from_env="HOSTNAME"/>',
       bearable: true,
       source: 'ClickHouse/ClickHouse docs/en/engines/table-engines/mergetree-family/replication.md',
@@ -121,7 +121,7 @@ function upgrades(): Upgrades {
       what: `the macro {${macro}}`,
       keys: [macro],
       matches: /macros/,
-      outcome: 'replicated tables are registered under the old value, and become read-only',
+      outcome: 'replicated tables are registered under the old value, so they become read-only',
       source: REPLICATION,
     })),
   };

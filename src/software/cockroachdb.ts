@@ -56,7 +56,7 @@ export const cockroachdb: Software = {
       settings: ['--advertise-addr', '--advertise-host'],
       matches: /--join/,
       free: /^:/,
-      shared: 'the others use it to reach this very node, and get any',
+      shared: 'the other nodes use it to reach this specific node, but reach an arbitrary one',
       cure: OWN_HOST,
       source: 'cockroachdb/helm-charts cockroachdb/templates/statefulset.yaml',
     },
@@ -123,12 +123,12 @@ function upgrades(): Upgrades {
           '25.4',
           '26.2',
         ),
-        outcome: 'this skips a regular release; upgrade to each in turn, and let it finalize',
+        outcome: 'this skips a regular release; upgrade one release at a time, and let each upgrade finalize',
         source: COCKROACH_UPGRADE,
       },
       {
         step: olderMinor,
-        outcome: 'a downgrade works only while the upgrade is not finalized',
+        outcome: 'a downgrade only works until the upgrade is finalized',
         source: COCKROACH_UPGRADE,
       },
     ],
@@ -147,7 +147,8 @@ function upgrades(): Upgrades {
     membership: [
       {
         matches: /--join/,
-        shrinks: 'ranges with most of their copies there become unavailable; run cockroach node decommission first',
+        shrinks:
+          'ranges with most of their replicas on the removed nodes become unavailable; run cockroach node decommission first',
         voters: { settings: ['--join'] },
         source: 'CockroachDB documentation, Node Shutdown',
       },

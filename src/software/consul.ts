@@ -56,8 +56,8 @@ export const consul: Software = {
     {
       settings: ['-node'],
       keys: ['node_name'],
-      shared: 'a cluster takes a node name once, and refuses the others',
-      cure: 'leave it out: the default is the name of the pod',
+      shared: 'a cluster accepts each node name only once, and rejects the other members',
+      cure: 'remove the setting, because the default is the pod name',
       source: 'hashicorp/consul issue 3070',
     },
   ],
@@ -101,7 +101,7 @@ export const consul: Software = {
         unless: /kubeconfig/i,
         verb: 'list',
         resource: 'pods',
-        outcome: 'no member finds the others',
+        outcome: 'the members cannot find each other',
         source: 'hashicorp/consul pull request 6902',
       },
     ],
@@ -137,7 +137,7 @@ export const consul: Software = {
     ],
     memberList: {
       ...MEMBER_LIST,
-      onlyOne: { outcome: 'when that pod restarts, it has nobody to join and stays outside the cluster' },
+      onlyOne: { outcome: 'when that pod restarts, it has no other member to join and stays outside the cluster' },
       source: 'bitnami/charts issue 3626',
     },
   },
@@ -151,7 +151,7 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: moreMinorsThan(2),
-        outcome: 'this skips too many releases; go at most two further in one upgrade',
+        outcome: 'this skips too many releases; upgrade by at most two releases at a time',
         source: 'Consul documentation, Upgrade instructions',
       },
     ],
@@ -173,7 +173,7 @@ function upgrades(): Upgrades {
         settings: ['-node', 'CONSUL_NODE_NAME'],
         keys: ['node_name'],
         otherwise: '$HOSTNAME',
-        outcome: 'the others know its stored id under the old name, and refuse it',
+        outcome: 'the other members know its stored ID under the old name, and reject it',
         source: 'hashicorp/consul agent/consul/merge.go',
       },
       {
@@ -184,7 +184,7 @@ function upgrades(): Upgrades {
         unless: /encrypt_verify_outgoing\W+false/,
         secret: true,
         betweenMembers: true,
-        outcome: 'members with different keys cannot talk to each other; rotate it with consul keyring first',
+        outcome: 'members with different keys cannot communicate; rotate the key with consul keyring first',
         source: GOSSIP,
       },
       peerTls(
@@ -195,7 +195,8 @@ function upgrades(): Upgrades {
     membership: [
       {
         matches: /bootstrap[-_]expect|\s-server\b|\bserver\W+true/i,
-        shrinks: 'they keep their votes, so the rest may have no leader; run consul leave in each first, one at a time',
+        shrinks:
+          'the removed members still count toward the quorum, so the rest may have no leader; run consul leave in each one first, one at a time',
         voters: { settings: ['-retry-join', 'CONSUL_RETRY_JOIN'], keys: ['retry_join'] },
         source: 'helm/charts issue 965',
       },

@@ -29,7 +29,7 @@ export const cpKafka: Software = {
       directory: '/var/lib/kafka/data',
       volume: '/var/lib/kafka/data',
       settings: ['KAFKA_LOG_DIRS', 'KAFKA_LOG_DIR'],
-      refuses: { says: 'Kafka takes it for a partition and exits', below: 'logs' },
+      refuses: { says: 'Kafka mistakes it for a partition and exits', below: 'logs' },
       source:
         'confluentinc/kafka-images kafka/Dockerfile.ubi9, kafka/include/etc/confluent/docker/configure@f8e3015; run of kafka 4.1.0 at the root of an ext4 volume',
     },
@@ -42,7 +42,7 @@ export const cpKafka: Software = {
   misreads: [
     {
       variables: /^KAFKA_PORT$/,
-      outcome: 'it says "port is deprecated" and exits',
+      outcome: 'it logs "port is deprecated" and exits',
       source: 'confluentinc/kafka-images kafka/include/etc/confluent/docker/configure@f8e3015',
     },
   ],
@@ -64,15 +64,15 @@ export const cpKafka: Software = {
         ...BY_IMAGE,
         what: 'process.roles and no ZooKeeper',
         anyOf: [{ settings: ['KAFKA_PROCESS_ROLES', 'KAFKA_ZOOKEEPER_CONNECT'] }],
-        fix: 'set the variable KAFKA_PROCESS_ROLES; before version 8, KAFKA_ZOOKEEPER_CONNECT works too',
+        fix: 'set the environment variable KAFKA_PROCESS_ROLES; before version 8, KAFKA_ZOOKEEPER_CONNECT also works',
       },
       {
         ...BY_IMAGE,
-        what: 'cluster id',
+        what: 'cluster ID',
         tag: /^(?![3-6]\b|7\.[0-3]\b)/,
         given: [{ settings: ['KAFKA_PROCESS_ROLES'] }],
         anyOf: [{ settings: ['CLUSTER_ID'] }],
-        fix: 'set the variable CLUSTER_ID to the output of kafka-storage random-uuid, and never change it',
+        fix: 'set the environment variable CLUSTER_ID to the output of kafka-storage random-uuid, and never change it',
       },
       {
         ...BY_IMAGE,
@@ -81,7 +81,7 @@ export const cpKafka: Software = {
           { settings: ['KAFKA_ADVERTISED_LISTENERS'] },
           { settings: ['KAFKA_PROCESS_ROLES'], value: /^controller$/ },
         ],
-        fix: 'set the variable KAFKA_ADVERTISED_LISTENERS to the address of each pod below the governing Service',
+        fix: 'set the environment variable KAFKA_ADVERTISED_LISTENERS to the DNS name of each pod in the headless Service',
       },
     ],
   },

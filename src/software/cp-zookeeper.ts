@@ -6,7 +6,8 @@ import { RECONFIGURATION, needsSnapshot, zookeeper } from './zookeeper';
 const IMAGE = 'confluentinc/kafka-images zookeeper/Dockerfile.ubi8@01863fa';
 const CONFIGURE = 'confluentinc/kafka-images zookeeper/include/etc/confluent/docker/configure@8b85247';
 const OWN_ID =
-  "set it before the start, as in command: [sh, -c, 'ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)) exec /etc/confluent/docker/run']";
+  'set it before the server starts, as in command: [sh, -c, ' +
+  "'ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)) exec /etc/confluent/docker/run']";
 
 export const cpZookeeper: Software = {
   id: 'cp-zookeeper',
@@ -26,7 +27,7 @@ export const cpZookeeper: Software = {
     {
       settings: ['ZOOKEEPER_SERVER_ID'],
       listed: true,
-      shared: 'all of them take the same place in the list, and no majority forms',
+      shared: 'they all claim the same entry in the server list, so no quorum forms',
       cure: OWN_ID,
       source: CONFIGURE,
     },
@@ -47,11 +48,11 @@ export const cpZookeeper: Software = {
         by: 'entry point',
         anyOf: [{ settings: ['ZOOKEEPER_CLIENT_PORT', 'ZOOKEEPER_SECURE_CLIENT_PORT'] }],
         outcome: EXITS,
-        fix: 'set the variable ZOOKEEPER_CLIENT_PORT to "2181"',
+        fix: 'set the environment variable ZOOKEEPER_CLIENT_PORT to "2181"',
         source: CONFIGURE,
       },
       {
-        what: 'id, although it has a list of members',
+        what: 'server ID, although it has a list of members',
         by: 'entry point',
         given: [{ settings: ['ZOOKEEPER_SERVERS'] }],
         anyOf: [{ settings: ['ZOOKEEPER_SERVER_ID'] }],

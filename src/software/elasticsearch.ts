@@ -94,8 +94,8 @@ export const elasticsearch: Software = {
       keys: ['node.name'],
       listed: FOUNDERS,
       expands: true,
-      shared: 'the first start waits for nodes with the names in the list of founders, so no cluster forms',
-      cure: 'leave it out: the default is the name of the pod',
+      shared: 'a new cluster waits for nodes with the names in its list of initial master nodes, so it never forms',
+      cure: 'remove the setting, because the default is the pod name',
       source:
         'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java',
     },
@@ -217,7 +217,7 @@ export const DATA_ROLE: StoredSetting = {
   ...searchSetting('node.roles', 'NODE_ROLES'),
   otherwise: 'master,data',
   hurts: (from, to) => from.includes('data') && !to.includes('data'),
-  outcome: 'a node without the data role does not start while it has shards; move them away first',
+  outcome: 'a node without the data role does not start while it has shards; move them to other nodes first',
   source: 'Elasticsearch Guide, Changing the role of a node',
 };
 
@@ -225,7 +225,7 @@ export const MASTER_ROLE: StoredSetting = {
   ...DATA_ROLE,
   hurts: (from, to) => /master|manager/.test(from) && !/master|manager/.test(to),
   uncertain: true,
-  outcome: 'these nodes no longer vote, so the cluster needs others that do',
+  outcome: 'these nodes no longer vote, so the cluster needs other nodes that do',
 };
 
 function upgrades(): Upgrades {
@@ -278,14 +278,16 @@ function upgrades(): Upgrades {
     membership: [
       {
         unless: /single-node|node[._]master\W+false|node[._]roles *[=:](?!.*(\n *- .*)*(master|manager))/i,
-        shrinks: 'their shards and votes go with them; move the shards away and exclude them from voting first',
+        shrinks:
+          'the cluster loses the shards and votes of the removed nodes; ' +
+          'first move the shards to other nodes and exclude the removed nodes from voting',
         voters: searchSetting('discovery.seed_hosts', 'CLUSTER_HOSTS'),
         name: CLUSTER_NAME,
         source: NODES,
       },
       {
         matches: /node[._]data\W+true|node[._]roles.*data/i,
-        shrinks: 'shards without a copy elsewhere are lost; move the shards away first',
+        shrinks: 'shards that have no copy on another node are lost; move the shards to other nodes first',
         source: NODES,
       },
     ],

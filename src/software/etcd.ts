@@ -80,15 +80,15 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
       // Otherwise: "couldn't find local name".
       keyIn: { list: /initial[-_]cluster/i, separator: '=' },
       listed: true,
-      shared: 'the list has one address for it, so all but one exit',
-      cure: 'write $(POD_NAME), with POD_NAME from the field metadata.name',
+      shared: 'the member list has only one address for this name, so all members but one exit',
+      cure: 'use $(POD_NAME), and set POD_NAME from the field metadata.name',
       source: 'run of etcd 3.6.16: --initial-cluster has a=… but missing from --initial-advertise-peer-urls',
     },
     {
       settings: ['--initial-advertise-peer-urls', 'ETCD_INITIAL_ADVERTISE_PEER_URLS'],
       keys: ['initial-advertise-peer-urls'],
       listed: true,
-      shared: 'it is not what the list has for them, so all but one exit',
+      shared: 'it differs from their addresses in the member list, so all members but one exit',
       cure: OWN_HOST,
       source: 'run of etcd 3.6.16: --initial-cluster has b=… but missing from --initial-advertise-peer-urls',
     },
@@ -140,7 +140,7 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
         atFirstStart: true,
         anyOf: ['initial-cluster', 'discovery', 'discovery-srv', 'discovery-endpoints'].map(option),
         outcome: SEPARATE_SERVERS,
-        fix: 'set --initial-cluster to an entry NAME=PEER_URL for each pod',
+        fix: 'set --initial-cluster to one NAME=PEER_URL entry for each pod',
         source: 'etcd-io/etcd server/embed/config.go@c34dc7e (InitialClusterFromName)',
       },
       bitnamiPassword(
@@ -189,14 +189,14 @@ const STEPS: MemberSteps = {
   unless: /https:|ROOT_PASSWORD|ETCD_ON_K8S/,
   leave: (member) => [
     {
-      what: `take ${member.pod} out of etcd`,
+      what: `remove ${member.pod} from the etcd cluster`,
       command: retried(`${member.exec} etcdctl member remove ${idOf(member)}`),
       ...counted(member),
     },
   ],
   announce: (member) => [
     {
-      what: `add ${member.pod} to etcd as a learner, which has no vote yet`,
+      what: `add ${member.pod} to the etcd cluster as a learner, which does not vote yet`,
       command: retried(
         `${member.exec} etcdctl member add ${member.pod} --learner --peer-urls=${member.setting(PEER_URL)}`,
       ),
@@ -210,7 +210,7 @@ const STEPS: MemberSteps = {
   ],
   join: (member) => [
     {
-      what: `give ${member.pod} its vote once it has caught up`,
+      what: `promote ${member.pod} to a voting member once it has caught up`,
       command: retried(`${member.exec} etcdctl member promote ${idOf(member)}`),
       check: `${lineOf(member)} | grep -c ' started, .* false$'`,
       prints: '1',
@@ -230,8 +230,9 @@ const CLASS_STEPS: MemberSteps = {
 
 const MEMBERSHIP = {
   shrinks:
-    'they keep their votes, so the next restart may stop all writes; take each out with etcdctl member remove first',
-  grows: 'they do not join by themselves; each needs etcdctl member add first',
+    'the removed members still count toward the quorum, so the next restart may stop all writes; ' +
+    'remove each one with etcdctl member remove first',
+  grows: 'new members do not join automatically; run etcdctl member add for each one first',
   voters: MEMBERS,
   source: UPGRADE_TEST,
 };
@@ -246,7 +247,7 @@ function upgrades(): Upgrades {
       },
       {
         step: (from, to) => otherMajor(from, to) || moreMinorsThan(1)(from, to),
-        outcome: 'this skips a minor version; upgrade to each in turn',
+        outcome: 'this skips a minor version; upgrade one minor version at a time',
         source: UPGRADE_TEST,
       },
     ],
@@ -269,12 +270,13 @@ function upgrades(): Upgrades {
     destructive: [
       {
         id: 'force-new-cluster',
-        what: '--force-new-cluster is switched on',
+        what: '--force-new-cluster is enabled',
         names: option('force-new-cluster'),
         value: SWITCHED_ON,
         withoutVolume: true,
         outcome:
-          'at every start, each member removes all others and goes on alone, so their data drifts apart; use it once, on one member, to recover',
+          'at every start, each member removes all the others and continues alone, so their data diverges; ' +
+          'use it only once, on one member, for a recovery',
         source: 'etcd --help of 3.6.16',
       },
     ],
@@ -285,19 +287,19 @@ function upgrades(): Upgrades {
         ...PEER_URL,
         betweenMembers: true,
         outcome:
-          'the members have stored the old addresses, with or without TLS, and go on using them; change each with etcdctl member update, ' +
-          'or restore a backup into a new cluster',
+          'the members have stored the old addresses, including whether they use TLS, and keep using them; ' +
+          'change each one with etcdctl member update, or restore a backup into a new cluster',
         source: UPGRADE_TEST,
       },
       {
-        what: 'the login',
+        what: 'authentication',
         settings: ['ETCDCTL_USER'],
         presence: true,
         otherwise: 'off',
         matches: OUR_CLASS,
         hurts: (_, to) => to === 'off',
         outcome:
-          'the cluster goes on demanding the password, which clients, backups and new members no longer get; keep it',
+          'the cluster still requires the password, but clients, backups and new members no longer get it; keep authentication enabled',
         source: 'assets/etcd/start.sh',
       },
       peerTls(
@@ -314,7 +316,7 @@ function upgrades(): Upgrades {
         what: "a member's name",
         ...option('name'),
         unless: /data[-_]dir/i,
-        outcome: 'without --data-dir its directory is called after it, so it starts empty',
+        outcome: 'without --data-dir, the data directory is named after the member, so the member starts empty',
         source: UPGRADE_TEST,
       },
       firstPassword('the password of root', ['ETCD_ROOT_PASSWORD'], bitnamiReadme('etcd')),

@@ -33,7 +33,7 @@ function upgrades(): Upgrades {
       {
         step: otherMajor,
         uncertain: true,
-        outcome: 'it must support the op-version that the pool has stored',
+        outcome: 'the older version must support the op-version that the pool has stored',
         source: 'GlusterFS documentation, Features/Opversion',
       },
     ],
@@ -48,8 +48,8 @@ function upgrades(): Upgrades {
     ],
     membership: [
       {
-        shrinks: 'their bricks go with them; run gluster volume remove-brick first',
-        grows: 'they hold nothing until somebody adds them and their bricks',
+        shrinks: 'the pool loses the bricks of the removed pods; run gluster volume remove-brick first',
+        grows: 'new pods store nothing until you add them and their bricks to the pool',
         joins: /peer probe/,
         source: GLUSTER,
       },

@@ -48,7 +48,7 @@ function upgrades(): Upgrades {
         keys: ['secret_key'],
         otherwise: '',
         secret: true,
-        outcome: 'the stored passwords of data sources are encrypted with the old one',
+        outcome: 'the stored passwords of data sources are encrypted with the old key',
         source: GRAFANA_SETTINGS,
       },
     ],

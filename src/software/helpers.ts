@@ -22,7 +22,8 @@ export const WEB_SERVER = /(^|\/)(nginx|httpd|caddy|lighttpd)(-slim|-unprivilege
  */
 export const NAMELESS = /(^|\/)(nginx|httpd|caddy|lighttpd|stolon|patroni|spilo)(-slim|-unprivileged|-\d+)?(?=[:@]|$)/i;
 /** How a member gets an address of its own that outlives its pod. */
-export const OWN_HOST = 'put $(POD_NAME). before the governing Service, with POD_NAME from the field metadata.name';
+export const OWN_HOST =
+  'put $(POD_NAME). in front of the name of the headless Service, and set POD_NAME from the field metadata.name';
 
 /** Settings of Elasticsearch and OpenSearch, which their images also read from variables. */
 export function dotted(...keys: string[]): { readonly keys: string[]; readonly settings: string[] } {

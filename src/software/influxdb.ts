@@ -78,7 +78,7 @@ export const influxdb: Software = {
       given: [{ settings: ['DOCKER_INFLUXDB_INIT_MODE'] }],
       anyOf: [variableOrFile(`DOCKER_INFLUXDB_INIT_${part}`)],
       outcome: EXITS_WHILE_EMPTY,
-      fix: `set the variable DOCKER_INFLUXDB_INIT_${part}`,
+      fix: `set the environment variable DOCKER_INFLUXDB_INIT_${part}`,
       source: 'influxdata/influxdata-docker influxdb/2.9/entrypoint.sh@d457cb9 (ensure_init_vars_set)',
     })),
   },
@@ -91,7 +91,7 @@ function upgrades(): Upgrades {
       {
         step: otherMajor,
         unless: /INIT_MODE=upgrade/,
-        outcome: 'each major version has a storage of its own, so it starts without the old data',
+        outcome: 'each major version has its own storage format, so the server starts without the old data',
         source: imageDocs('influxdb'),
       },
     ],
@@ -111,7 +111,7 @@ function upgrades(): Upgrades {
       {
         what: 'the node id',
         settings: ['--node-id', 'INFLUXDB_NODE_ID'],
-        outcome: 'its files lie under the old id, so it starts empty',
+        outcome: 'its files are stored under the old ID, so the server starts empty',
         source: imageDocs('influxdb'),
       },
     ],

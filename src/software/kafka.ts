@@ -14,7 +14,7 @@ const OWN: readonly OwnSetting[] = [
     // Without a host it is the name of the pod.
     free: /:\/\/:/,
     shared:
-      'where ZooKeeper keeps the brokers the second one is refused and exits, and elsewhere clients that need one broker reach any',
+      'with ZooKeeper, the second broker is rejected and exits, and without it, clients that need a specific broker reach an arbitrary one',
     cure: OWN_HOST,
     source: 'apache/kafka core/src/main/scala/kafka/server/KafkaServer.scala (createBrokerInfo)',
   },
@@ -23,8 +23,8 @@ const OWN: readonly OwnSetting[] = [
     free: /^-1$/,
     // KafkaConfig.scala: "must be included in the set of voters".
     keyIn: { list: /quorum[._]voters/i, separator: '@' },
-    shared: 'an id is taken by one broker, and the others are refused',
-    cure: "take it from the label of the pod: valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
+    shared: 'only one broker can have this ID, so the others are rejected',
+    cure: "take it from the pod's index label: valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
     source: 'apache/kafka core/src/main/scala/kafka/zk/KafkaZkClient.scala (registerBroker)@00864f4',
   },
 ];
@@ -49,17 +49,17 @@ export const KRAFT_REQUIRES: readonly Requirement[] = [
     ...IN_KRAFT,
     what: 'list of controllers',
     anyOf: [VOTER_LIST, BOOTSTRAP_LIST],
-    fix: 'set controller.quorum.voters (KAFKA_CONTROLLER_QUORUM_VOTERS) to an entry ID@HOST:PORT for each controller',
+    fix: 'set controller.quorum.voters (KAFKA_CONTROLLER_QUORUM_VOTERS) to one ID@HOST:PORT entry for each controller',
   },
   {
     ...IN_KRAFT,
-    what: 'name for the listener of the controllers',
+    what: 'controller listener name',
     anyOf: [property('controller.listener.names')],
     fix: 'set controller.listener.names (KAFKA_CONTROLLER_LISTENER_NAMES), usually to CONTROLLER',
   },
   {
     ...IN_KRAFT,
-    what: 'node id',
+    what: 'node ID',
     anyOf: [property('node.id'), property('broker.id')],
     fix: "set KAFKA_NODE_ID with valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
   },
@@ -95,7 +95,7 @@ export const kafka: SoftwareWithClass<keyof typeof PORTS> = {
       directory: '/tmp/kraft-combined-logs',
       volume: '/var/lib/kafka/data',
       settings: ['KAFKA_LOG_DIRS', 'KAFKA_LOG_DIR'],
-      refuses: { says: 'Kafka takes it for a partition and exits', below: 'logs' },
+      refuses: { says: 'Kafka mistakes it for a partition and exits', below: 'logs' },
       source:
         'apache/kafka docker/server.properties (log.dirs)@4a814a6, docker/jvm/Dockerfile; run of kafka 4.1.0 at the root of an ext4 volume',
     },
@@ -119,7 +119,7 @@ export const kafka: SoftwareWithClass<keyof typeof PORTS> = {
   misreads: [
     {
       variables: /^KAFKA_JMX_PORT$/,
-      outcome: 'its JVM gets an address where the port of JMX belongs, and does not start',
+      outcome: 'its JVM gets an address instead of the JMX port number, and does not start',
       source: 'apache/kafka docker/jvm/launch@0623435',
     },
   ],
@@ -154,17 +154,17 @@ export const kafka: SoftwareWithClass<keyof typeof PORTS> = {
     memberCounts: [
       {
         ...property('offsets.topic.replication.factor'),
-        outcome: 'the topic of the offsets is never created, so no consumer group works',
+        outcome: 'the offsets topic is never created, so no consumer group works',
         source: 'confluentinc/cp-helm-charts issue 236',
       },
       {
         ...property('transaction.state.log.replication.factor'),
-        outcome: 'the topic of the transactions is never created, so no transactional producer works',
+        outcome: 'the transaction state topic is never created, so no transactional producer works',
         source: 'confluentinc/cp-helm-charts issue 478',
       },
       {
         ...property('default.replication.factor'),
-        outcome: 'no topic can be created with the default',
+        outcome: 'no topic can be created with the default replication factor',
         source: 'dpkp/kafka-python issue 784: a factor above the number of brokers is refused',
       },
     ],
@@ -181,8 +181,8 @@ export const kafka: SoftwareWithClass<keyof typeof PORTS> = {
         by: 'entry point',
         given: [{ settings: ['KAFKA_NODE_ID', 'KAFKA_LISTENERS', 'KAFKA_ADVERTISED_LISTENERS'] }],
         anyOf: [property('process.roles'), property('zookeeper.connect')],
-        outcome: `one setting in a variable replaces the whole default configuration of the image, so ${EXITS}`,
-        fix: 'set the variable KAFKA_PROCESS_ROLES to broker,controller, and the other settings of a KRaft server',
+        outcome: `any setting in an environment variable replaces the whole default configuration of the image, so ${EXITS}`,
+        fix: 'set the environment variable KAFKA_PROCESS_ROLES to broker,controller, and add the other settings of a KRaft server',
         source: 'apache/kafka core/src/main/scala/kafka/docker/KafkaDockerWrapper.scala@1eb7644 (prepareServerConfigs)',
       },
     ],
@@ -212,7 +212,7 @@ function anyOfProperties(...keys: string[]): Names {
 export const KAFKA_UPGRADE = 'Kafka documentation, Upgrading to 4.0.0';
 const KAFKA_SECURITY = 'Kafka documentation, Incorporating Security Features in a Running Cluster';
 const META = {
-  outcome: 'meta.properties on the volumes has the old one, and the server does not start; keep the old value',
+  outcome: 'meta.properties on the volumes has the old value, so the server does not start; keep the old value',
   source: 'bitnami/bitnami-docker-kafka issue 205; getsentry/snuba issue 6562; mlrun/ce issue 307',
 };
 const WITH_ZOOKEEPER = /zookeeper[._]connect\b/i;
@@ -302,7 +302,7 @@ function upgrades(): Upgrades {
         hurts: (from, to) => from !== '-1' && to !== '-1',
         ...META,
       },
-      { what: 'the first id', settings: ['KAFKA_MIN_ID'], ...META },
+      { what: 'the first node ID', settings: ['KAFKA_MIN_ID'], ...META },
       {
         what: 'the path in ZooKeeper, and with it the cluster id,',
         pattern: /zookeeper[._]connect *= *[^\s/]+(\/\S*)/i,
@@ -317,7 +317,7 @@ function upgrades(): Upgrades {
         unless: /process[._]roles/i,
         hurts: (from, to) => !sharesEntry(from.split(','), to.split(',')),
         uncertain: true,
-        outcome: 'another ensemble has another cluster id, with which the server does not start',
+        outcome: 'a different ZooKeeper ensemble has a different cluster ID, with which the server does not start',
         source: META.source,
       },
       {
@@ -345,14 +345,15 @@ function upgrades(): Upgrades {
         ...CLASS_CONTROLLERS,
         matches: OUR_CLASS,
         hurts: losesEntry,
-        outcome: 'those that are left out keep their votes, so the quorum can lose its majority; keep them',
+        outcome:
+          'controllers that are left out still count toward the quorum, so it can be lost; keep them in the list',
         source: 'KIP-853',
       },
       {
         what: 'min.insync.replicas',
         settings: ['--min.insync.replicas'],
         matches: OUR_CLASS,
-        outcome: `the cluster has stored the value of its first start, and goes on confirming writes by that one; see ${manualPage('software/kafka.md')}`,
+        outcome: `the cluster has stored the value from its first start, and keeps using it to acknowledge writes; see ${manualPage('software/kafka.md')}`,
         source: 'Kafka documentation, Eligible Leader Replicas',
       },
       peerTls(
@@ -361,7 +362,7 @@ function upgrades(): Upgrades {
           pattern: /\b((?:CONTROLLER|INTERNAL):(?:SASL_)?(?:PLAINTEXT|SSL))\b/,
           otherwise: undefined,
           hurts: losesEntry,
-          page: { matches: OUR_CLASS, section: 'kafka.md#switch-credentials-or-tls' },
+          page: { matches: OUR_CLASS, section: 'software/kafka.md#switch-credentials-or-tls' },
         },
         KAFKA_SECURITY,
       ),
@@ -394,7 +395,7 @@ function upgrades(): Upgrades {
         secret: true,
         betweenMembers: true,
         outcome: SPLIT,
-        page: { matches: OUR_CLASS, section: 'kafka.md#change-the-password' },
+        page: { matches: OUR_CLASS, section: 'software/kafka.md#change-the-password' },
         source: KAFKA_SECURITY,
       },
     ],
@@ -402,8 +403,9 @@ function upgrades(): Upgrades {
       {
         matches: /process[._]roles.*controller/i,
         unless: OUR_CLASS,
-        shrinks: 'their partitions and votes go with them; reassign the partitions first, and keep the voters',
-        grows: 'new controllers do not become voters by themselves',
+        shrinks:
+          'the cluster loses the partitions and votes of the removed pods; reassign the partitions first, and keep the voters',
+        grows: 'new controllers do not become voters automatically',
         // Only some pods are controllers, or the quorum takes new ones.
         joins: /process[._]roles\W+broker(?!\s*,)|auto[._]join[._]enable\W+true|add-controller/i,
         voters: anyOfProperties('controller.quorum.voters', 'controller.quorum.bootstrap.servers'),
@@ -411,12 +413,12 @@ function upgrades(): Upgrades {
       },
       {
         matches: OUR_CLASS,
-        shrinks: 'their partitions go with them; move the partitions first',
+        shrinks: 'the cluster loses the partitions of the removed brokers; move the partitions first',
         steps: [CLASS_STEPS],
         source: CLASS_STEPS.source,
       },
       {
-        shrinks: 'their partitions go with them; reassign the partitions first',
+        shrinks: 'the cluster loses the partitions of the removed brokers; reassign the partitions first',
         source: 'Kafka documentation, Decommissioning brokers',
       },
     ],

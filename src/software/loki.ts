@@ -40,7 +40,7 @@ export const loki: Software = {
         keys: ['common.replication_factor', 'ingester.lifecycler.ring.replication_factor'],
         unless: /-target=(?!all|write|ingester)/,
         needs: (factor) => Math.floor(factor / 2) + 1,
-        outcome: 'every write is refused',
+        outcome: 'every write is rejected',
         source: 'grafana/dskit ring/replication_strategy.go',
       },
     ],
@@ -89,7 +89,8 @@ function upgrades(): Upgrades {
         pattern: new RegExp(`\\b${key}"?: *["']?(${value})`),
         matches: /schema_config/,
         hurts: losesEntry,
-        outcome: 'logs of that period can no longer be read; keep it, and add a period that begins in the future',
+        outcome:
+          'logs of that period can no longer be read; keep the old value, and add a period that begins in the future',
         source: 'Loki documentation, Storage schema',
       })),
     ],

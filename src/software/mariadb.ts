@@ -54,7 +54,7 @@ export const mariadb: Software = {
     {
       variables: /^MARIADB_MASTER_PORT$/,
       beside: 'MARIADB_MASTER_HOST',
-      outcome: 'it gives replicas an address where the port of their master belongs',
+      outcome: 'replicas get an address instead of the port number of their primary',
       source: 'MariaDB/mariadb-docker 11.8/docker-entrypoint.sh',
     },
   ],

@@ -85,7 +85,8 @@ function upgrades(): Upgrades {
         otherwise: 'one drive',
         hurts: losesEntry,
         outcome:
-          'each drive has stored the number of drives, and the server does not start with another; keep the pool, and add a second one',
+          'each drive has stored the number of drives, and the server does not start with a different number; ' +
+          'keep the pool, and add a second one',
         source: DRIVES,
       },
       {
@@ -108,7 +109,7 @@ function upgrades(): Upgrades {
         what: 'the encryption key',
         settings: ['MINIO_KMS_SECRET_KEY', 'MINIO_KMS_KES_KEY_NAME'],
         secret: true,
-        outcome: 'its configuration, users and encrypted objects can be read only with the old one',
+        outcome: 'its configuration, users and encrypted objects can only be read with the old key',
         source: 'minio/minio pull requests 12190 and 16549',
       },
       peerTls(
@@ -119,15 +120,17 @@ function upgrades(): Upgrades {
     membership: [
       {
         matches: /:\/\/[\w.-]*(\{\d|-\d+\.)|DISTRIBUTED_NODES/,
-        shrinks: 'a pool cannot shrink, and their drives count as failed',
-        grows: 'a pool cannot grow; list them as a second pool',
+        shrinks: 'a pool cannot shrink, so the drives of the removed pods count as failed',
+        grows: 'a pool cannot grow; list the new pods as a second pool',
         joins: /\.\.\.\d+\}\S*[\s,\\]+\S*\{[1-9]\d*\.\.\./,
         source: DRIVES,
       },
       {
         matches: /\bserver\s+\//,
-        shrinks: 'each is a server of its own, and its objects go with it',
-        grows: 'each is a server of its own, without the objects of the others; copy the objects to a distributed set',
+        shrinks: 'each pod is a separate server, so the objects of the removed pods are no longer available',
+        grows:
+          'each new pod is a separate server, without the objects of the others; ' +
+          'copy the objects to a StatefulSet that runs MinIO in distributed mode',
         source: 'minio/minio issue 18293',
       },
     ],

@@ -144,7 +144,7 @@ export const mongo: Software = {
       { ...KEY_FILE, by: 'entry point', given: [REPLICA_SET_OPTION, variableOrFile('MONGO_INITDB_ROOT_USERNAME')] },
       { ...bitnamiPassword(['MONGODB_ROOT_PASSWORD'], BITNAMI), given: [replicaSetMode(/^primary$/)] },
       {
-        what: 'key for the members of its replica set',
+        what: 'replica set key',
         by: 'bitnami',
         given: [replicaSetMode(/./), variableOrFile('MONGODB_ROOT_PASSWORD', 'MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD')],
         anyOf: [variableOrFile('MONGODB_REPLICA_SET_KEY')],
@@ -182,18 +182,19 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: skips('3.2', '3.4', '3.6', '4.0', '4.2', '4.4', '5.0', '6.0', '7.0', '8.0'),
-        outcome: 'this skips a release; upgrade to each in turn, and raise featureCompatibilityVersion after each',
+        outcome:
+          'this skips a release; upgrade one release at a time, and raise featureCompatibilityVersion after each upgrade',
         source: MONGO_UPGRADE,
       },
       {
         step: olderMinor,
-        outcome: 'a downgrade needs featureCompatibilityVersion lowered first',
+        outcome: 'a downgrade only works if featureCompatibilityVersion is lowered first',
         source: MONGO_UPGRADE,
       },
       {
         step: otherMinor,
         uncertain: true,
-        outcome: 'it starts only if featureCompatibilityVersion was raised to the old release',
+        outcome: 'the server only starts if featureCompatibilityVersion has been raised to the old release',
         source: MONGO_UPGRADE,
       },
     ],
@@ -224,7 +225,7 @@ function upgrades(): Upgrades {
         matches: /^(?![^]*(--auth\b|keyFile|authorization\W+enabled))/,
         hurts: (from) => from === 'off',
         outcome:
-          'the image then demands a password, but creates the user at the first start only; create it in the server first',
+          'the image then requires a password, but only creates the user at the first start; create the user in the server first',
         source: MONGO_IMAGE,
       },
       {
@@ -241,7 +242,7 @@ function upgrades(): Upgrades {
         otherwise: 'none',
         hurts: (from) => from === 'none',
         uncertain: true,
-        outcome: 'the server takes no writes until something runs rs.initiate()',
+        outcome: 'the server accepts no writes until rs.initiate() is run',
         source: 'MongoDB manual, Convert a Standalone mongod to a Replica Set',
       },
       {
@@ -267,14 +268,14 @@ function upgrades(): Upgrades {
         pattern: /(--directoryperdb)/,
         otherwise: 'off',
         hurts: (from, to) => from === 'off' || to === 'off',
-        outcome: 'it is fixed when the data is created, and the server does not start with another value',
+        outcome: 'it is fixed when the data is created, and the server does not start with a different value',
         source: 'mongodb/mongo storage_engine_metadata.cpp',
       },
       {
         what: 'the storage engine',
         settings: ['--storageEngine'],
         keys: ['storage.engine'],
-        outcome: 'it is fixed when the data is created, and the server does not start with another one',
+        outcome: 'it is fixed when the data is created, and the server does not start with a different engine',
         source: 'mongodb/mongo, error 28662',
       },
       {
@@ -294,7 +295,7 @@ function upgrades(): Upgrades {
         matches: /^(?![^]*transitionToAuth)[^]*replSet/,
         unless: /transitionToAuth/,
         betweenMembers: true,
-        outcome: `${SPLIT}; go through --transitionToAuth`,
+        outcome: `${SPLIT}; use --transitionToAuth as an intermediate step`,
         source: 'MongoDB manual, Update Replica Set to Keyfile Authentication (No Downtime)',
       },
       peerTls(
@@ -305,7 +306,7 @@ function upgrades(): Upgrades {
             const modes = ['off', 'allow', 'prefer', 'require'];
             return Math.abs(modes.indexOf(from) - modes.indexOf(to)) > 1;
           },
-          outcome: `${SPLIT}; go through allowTLS and preferTLS, one update each`,
+          outcome: `${SPLIT}; use allowTLS and then preferTLS as intermediate steps, each in its own update`,
         },
         'MongoDB manual, Upgrade a Cluster to Use TLS/SSL',
       ),
@@ -313,8 +314,8 @@ function upgrades(): Upgrades {
     membership: [
       {
         matches: REPLICA_SET,
-        shrinks: 'they keep their votes; take them out with rs.remove() first',
-        grows: 'they are no members until somebody runs rs.add()',
+        shrinks: 'the removed members still count toward the quorum; remove them with rs.remove() first',
+        grows: 'new pods are not members until you run rs.add()',
         joins: /rs\.(add|reconfig)|replSetReconfig|MONGODB_INITIAL_PRIMARY_HOST|MONGO_SIDECAR/,
         voters: { settings: ['MONGODB_INITIAL_PRIMARY_HOST'], pattern: /(?<![\w.-])([\w.-]+):27017/ },
         name: REPLICA_SET_NAME,

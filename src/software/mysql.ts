@@ -63,7 +63,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
       volume: '/var/lib/mysql',
       settings: ['--datadir'],
       keys: ['datadir'],
-      refuses: { says: 'mysqld --initialize refuses a directory that is not empty', below: 'mysql' },
+      refuses: { says: 'mysqld --initialize rejects a directory that is not empty', below: 'mysql' },
       source:
         'run of mysqld 8.0.15 at the root of an ext4 volume; percona/percona-server sql/sql_initialize.cc: later ones look past lost+found',
     },
@@ -80,7 +80,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
   misreads: [
     {
       variables: /^MYSQL_TCP_PORT$/,
-      outcome: 'it listens on port 0, so nobody can connect',
+      outcome: 'it listens on port 0, so no client can connect',
       source: 'run of mysqld 8.0.15',
     },
   ],
@@ -97,7 +97,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
       keys: ['server-id', 'server_id'],
       // Members of a Galera cluster may share one.
       unless: /wsrep|galera/i,
-      shared: 'a replica refuses to copy from a source with its own id',
+      shared: 'a replica does not replicate from a source that has the same ID',
       cure: 'pass it from a shell instead: --server-id=$((100 + ${HOSTNAME##*-}))',
       bearable: true,
       source: 'run of mysqld 8.4.2: "source and replica have equal MySQL server ids"',
@@ -205,14 +205,14 @@ function fixedAtFirstStart(name: string): StoredSetting {
     what: name,
     settings: [`--${dashed}`, `--${name}`],
     keys: [name, dashed],
-    outcome: 'it is fixed when the data is created, and the server does not start with another value',
+    outcome: 'it is fixed when the data is created, and the server does not start with a different value',
     source: UPGRADE_TEST,
   };
 }
 
 export const GALERA: Membership = {
   matches: /gcomm:\/\/|group[-_]replication[-_]group[-_]seeds/,
-  shrinks: 'members that stop without leaving still count for the majority; remove one at a time',
+  shrinks: 'members that stop without leaving the cluster still count toward the quorum; remove one at a time',
   voters: {
     settings: ['--wsrep-cluster-address', 'MARIADB_GALERA_CLUSTER_ADDRESS'],
     keys: ['wsrep_cluster_address', 'group_replication_group_seeds'],
@@ -231,7 +231,7 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: (from, to) => skips('5.7', '8.4')(from, to) || needs('8.1', '8.0')(from, to),
-        outcome: 'this skips a release; upgrade through each of 5.7, 8.0 and 8.4',
+        outcome: 'this skips a release; upgrade through 5.7, 8.0 and 8.4 in turn',
         source: MYSQL_PATHS,
       },
       noDowngrade(
@@ -274,7 +274,7 @@ function upgrades(): Upgrades {
         ...IN_MYSQL_CLASS,
         what: 'the database',
         settings: ['APP_DATABASE'],
-        outcome: 'clients get a new, empty one; keep the name, or copy the tables first',
+        outcome: 'clients get a new, empty database; keep the name, or copy the tables first',
       },
       peerTls(
         {
@@ -282,7 +282,8 @@ function upgrades(): Upgrades {
           settings: ['TLS_DIR'],
           hurts: (from) => from === 'off',
           outcome:
-            'replicas restart first and refuse a primary without the certificate, so the update gets stuck; restore a backup into a new server instead',
+            'replicas restart first and reject a primary without the certificate, so the update gets stuck; ' +
+            'restore a backup into a new server instead',
         },
         IN_MYSQL_CLASS.source,
       ),

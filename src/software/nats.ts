@@ -67,8 +67,8 @@ export const nats: SoftwareWithClass<keyof typeof PORTS> = {
       keys: ['server_name'],
       matches: JETSTREAM,
       listed: true,
-      shared: 'JetStream tells its servers apart by this name, so they form no cluster',
-      cure: 'pass --name=$(POD_NAME) instead, with POD_NAME from the field metadata.name',
+      shared: 'JetStream identifies its servers by this name, so they do not form a cluster',
+      cure: 'pass --name=$(POD_NAME) instead, and set POD_NAME from the field metadata.name',
       source:
         'nats-io/nats.docs running-a-nats-service/configuration/clustering/jetstream_clustering/README.md; run of nats-server 2.9.10: three of one name are not healthy',
     },
@@ -116,7 +116,7 @@ export const nats: SoftwareWithClass<keyof typeof PORTS> = {
       inJetStreamCluster(
         'server name',
         { settings: ['-n', '-name', '-server_name'], keys: ['server_name'] },
-        'pass --name=$(POD_NAME), with POD_NAME from the field metadata.name',
+        'pass --name=$(POD_NAME), and set POD_NAME from the field metadata.name',
       ),
       inJetStreamCluster(
         'cluster name',
@@ -162,11 +162,11 @@ function upgrades(): Upgrades {
     destructive: [
       {
         id: 'jetstream',
-        what: 'JetStream is switched off',
+        what: 'JetStream is disabled',
         matches: new RegExp(`^(?![^]*(?:${JETSTREAM.source}))`, 'i'),
         // The file that switches it on may be one that is included.
         unless: /store_dir *[:=]/,
-        outcome: 'the streams on its volume are no longer served, and new messages are not stored; keep it on',
+        outcome: 'the streams on its volume are no longer served, and new messages are not stored; keep it enabled',
         source: 'nats-server --help (JetStream Options)',
       },
     ],
@@ -185,21 +185,21 @@ function upgrades(): Upgrades {
       ),
       peerLogin(
         { settings: ['PASSWORD'], presence: true },
-        { ...CLASS_CLUSTER, section: 'nats.md#change-the-password' },
+        { ...CLASS_CLUSTER, section: 'software/nats.md#change-the-password' },
         'assets/nats/start.sh',
       ),
       {
-        what: 'whether it is a cluster',
+        what: 'cluster mode',
         settings: ['NATS_CLUSTERED'],
-        outcome: 'the first member does not start with its disk; restore a backup into a new server',
+        outcome: 'the first member does not start with its existing data; restore a backup into a new server',
         source: 'assets/nats/start.sh',
       },
     ],
     membership: [
       {
         matches: JETSTREAM_CLUSTER,
-        shrinks: 'they keep their votes and streams until they are removed with peer-remove; remove one at a time',
-        page: { ...CLASS_CLUSTER, section: 'nats.md#scale-and-update' },
+        shrinks: 'the removed members keep their votes and streams until you run peer-remove; remove one at a time',
+        page: { ...CLASS_CLUSTER, section: 'software/nats.md#scale-and-update' },
         voters: { pattern: /(?:nats|tls|nats-route):\/\/([^\s",]+):6222/ },
         source: 'nats-io/nats-server issue 3665',
       },

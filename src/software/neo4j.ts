@@ -29,7 +29,7 @@ function listener(connector: string, port: number) {
     ),
     port,
     ofPort: setting(`server.${connector}.listen_address`, `dbms.connector.${connector}.listen_address`),
-    loopback: { withoutEntryPoint: true, fix: 'write args in place of command' },
+    loopback: { withoutEntryPoint: true, fix: 'use args instead of command' },
     source: 'neo4j/docker-neo4j docker-entrypoint.sh (add_docker_default_to_conf)',
   };
 }
@@ -72,7 +72,7 @@ export const neo4j: Software = {
       // 4 says that it does not know them, and goes on.
       tag: /^(?![34]\b)/,
       variables: /^NEO4J_/,
-      outcome: 'it writes that to its configuration, does not know it there and does not start',
+      outcome: 'it writes the variable to its configuration as an unknown setting, and does not start',
       source:
         'neo4j/docker-neo4j-publish 2026.06.0/ubi10/community/local-package/docker-entrypoint.sh; run of neo4j-configuration 5.3.0, 5.26.0 and 2025.11.2: Unrecognized setting',
     },
@@ -89,7 +89,7 @@ export const neo4j: Software = {
       settings: ['NEO4J_server_cluster_advertised__address', 'NEO4J_server_default__advertised__address'],
       listed: ENDPOINTS,
       free: /^:/,
-      shared: 'the others use it to reach this very server, and get any',
+      shared: 'the other servers use it to reach this specific server, but reach an arbitrary one',
       cure: OWN_HOST,
       bearable: true,
       source: CLUSTERING,
@@ -135,7 +135,7 @@ export const neo4j: Software = {
         verb: 'list',
         resource: 'services',
         ownNamespace: true,
-        outcome: 'no member finds the others',
+        outcome: 'the members cannot find each other',
         source: 'neo4j/helm-charts neo4j/templates/neo4j-service-account.yaml',
       },
     ],
@@ -164,7 +164,9 @@ export const neo4j: Software = {
         by: 'entry point',
         anyOf: [{ settings: ['NEO4J_ACCEPT_LICENSE_AGREEMENT'], value: /^(yes|eval)$/ }],
         outcome: EXITS,
-        fix: 'if you accept the agreement, set the variable NEO4J_ACCEPT_LICENSE_AGREEMENT to "yes"; otherwise use the community edition',
+        fix:
+          'if you accept the agreement, set the environment variable NEO4J_ACCEPT_LICENSE_AGREEMENT to "yes"; ' +
+          'otherwise use the community edition',
         source: 'neo4j/docker-neo4j docker-image-src/5/coredb/docker-entrypoint.sh@9df98ef',
       },
     ],
@@ -191,8 +193,8 @@ function upgrades(): Upgrades {
     membership: [
       {
         matches: /cluster[._](discovery[._](v2[._])?)?endpoints/,
-        shrinks: 'they still host their databases; deallocate and drop the servers first',
-        grows: 'they host nothing until somebody runs ENABLE SERVER',
+        shrinks: 'the removed servers still host their databases; deallocate and drop them first',
+        grows: 'new servers host nothing until you run ENABLE SERVER',
         joins: /automatically_+enable_+free_+servers\W+true/,
         voters: { pattern: /cluster[._](?:discovery[._](?:v2[._])?)?endpoints\W+(\S+)/ },
         source: 'neo4j/docs-operations modules/ROOT/pages/clustering/servers.adoc',

@@ -162,7 +162,7 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: (from, to) => to[0] - from[0] > 1,
-        outcome: 'this skips a major version; upgrade to each in turn',
+        outcome: 'this skips a major version; upgrade one major version at a time',
         source: 'opensearch-project/documentation-website pull request 2564',
       },
       NO_NODE_DOWNGRADE,
@@ -185,7 +185,7 @@ function upgrades(): Upgrades {
       ),
       peerTls(
         {
-          what: 'the switch that disables TLS between members',
+          what: 'the setting that disables TLS between members',
           settings: ['DISABLE_SECURITY_PLUGIN', 'plugins.security.disabled'],
           keys: ['plugins.security.disabled'],
         },

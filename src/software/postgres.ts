@@ -14,12 +14,12 @@ import {
 import type { Upgrades } from './upgrades/upgrades';
 import { otherMajor, otherMinor, upAcross } from './upgrades/version';
 
-const REFUSES = { says: 'initdb refuses a directory that is not empty', below: 'pgdata' };
+const REFUSES = { says: 'initdb rejects a directory that is not empty', below: 'pgdata' };
 const RUN = 'run of postgres 15';
 const PATRONI = {
   matches: /^(PATRONI_KUBERNETES_LABELS=|DCS_ENABLE_KUBERNETES_API=.)/,
   ownNamespace: true,
-  outcome: 'Patroni forms no cluster',
+  outcome: 'Patroni cannot form a cluster',
   source: 'patroni/patroni kubernetes/patroni_k8s.yaml',
 };
 
@@ -142,7 +142,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       {
         settings: ['POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS', 'POSTGRES_NUM_SYNCHRONOUS_REPLICAS'],
         needs: (standbys) => standbys + 1,
-        outcome: 'every commit waits for ever',
+        outcome: 'every commit waits forever',
         source: 'bitnami/charts bitnami/postgresql/values.yaml (numSynchronousReplicas)',
       },
     ],
@@ -204,28 +204,30 @@ function upgrades(): Upgrades {
         step: upAcross('16', '17', '18'),
         matches: OUR_CLASS,
         unless: UPGRADES_ITSELF,
+        cannotOpen: true,
         outcome:
-          'it does not open the data of another major version; keep the version, or copy the data into a new server with RestoreSource.fromServer()',
-        page: { matches: OUR_CLASS, section: 'postgres.md#scale-and-update' },
+          'each major version has its own data format; keep the version, or copy the data into a new server with RestoreSource.fromServer()',
+        page: { matches: OUR_CLASS, section: 'guides/major-version.md#postgres' },
         source: 'the fault next-major of the class Postgres',
       },
       {
         // Before 10 a major version had two numbers.
         step: (from, to) => otherMajor(from, to) || (from[0] < 10 && otherMinor(from, to)),
         unless: UPGRADES_ITSELF,
-        outcome: `it does not open the data of another major version; keep the version, run pg_upgrade, or copy the data into a new server by the steps in ${manualPage('guides/copying.md')}`,
+        cannotOpen: true,
+        outcome: `each major version has its own data format; keep the version, run pg_upgrade, or copy the data into a new server as described in ${manualPage('guides/copying.md')}`,
         source: UPGRADE_TEST,
       },
     ],
     builds: [
       {
         image: /bitnami/,
-        outcome: `Bitnami's image keeps postgresql.conf outside the data directory, and the official one inside; copy the data into a new server by the steps in ${manualPage('guides/copying.md')}`,
+        outcome: `Bitnami's image keeps postgresql.conf outside the data directory, while the official image keeps it inside; copy the data into a new server as described in ${manualPage('guides/copying.md')}`,
         source: 'cloudfoundry/cf-for-k8s issue 212',
       },
       {
         image: /alpine|timescaledb:/,
-        outcome: `Alpine and Debian sort text differently, so indexes on text no longer fit; keep the variant, or copy the data into a new server by the steps in ${manualPage('guides/copying.md')}`,
+        outcome: `Alpine and Debian sort text differently, so indexes on text columns become invalid; keep the image variant, or copy the data into a new server as described in ${manualPage('guides/copying.md')}`,
         source: 'docker-library/postgres issues 327 and 1288',
       },
       ...[/buster|debian-10/, /bullseye|debian-11/, /bookworm|debian-12/, /trixie|debian-13/].map(
@@ -234,7 +236,7 @@ function upgrades(): Upgrades {
             image,
             uncertain: true,
             outcome:
-              'another release of Debian may sort text differently; if Postgres warns of a collation version mismatch, rebuild the indexes',
+              'a different Debian release may sort text differently; if Postgres warns of a collation version mismatch, rebuild the indexes',
             source: 'docker-library/postgres issues 582, 1099 and 1356',
           }) as const,
       ),
@@ -254,10 +256,10 @@ function upgrades(): Upgrades {
     destructive: [
       {
         id: 'fsync',
-        what: 'fsync is switched off',
+        what: 'fsync is disabled',
         names: { settings: ['--fsync', 'POSTGRESQL_FSYNC'], keys: ['fsync'] },
         value: /^(off|false|no|0)$/i,
-        outcome: 'a crash of the node can then corrupt the database; keep it on',
+        outcome: 'a node crash can then corrupt the database; keep fsync enabled',
         source: 'postgres/postgres src/backend/utils/misc/postgresql.conf.sample (fsync), as installed with 17.10',
       },
     ],
@@ -297,20 +299,21 @@ function upgrades(): Upgrades {
         secret: true,
         betweenMembers: true,
         outcome:
-          'standbys restart first and cannot log in with another one, so the update gets stuck; keep it, or change it in the server first',
-        page: { matches: OUR_CLASS, section: 'postgres.md#change-a-password' },
+          'standbys restart first and cannot log in with the new password, so the update gets stuck; ' +
+          'keep the password, or change it in the server first',
+        page: { matches: OUR_CLASS, section: 'software/postgres.md#change-a-password' },
       },
       {
         ...IN_POSTGRES_CLASS,
         what: 'the database',
         settings: ['POSTGRES_DB'],
-        outcome: 'clients get a new, empty one; keep the name, or rename it in the server first',
+        outcome: 'clients get a new, empty database; keep the name, or rename the database in the server first',
       },
       {
         ...IN_POSTGRES_CLASS,
         what: 'the user',
         settings: ['APP_USER'],
-        outcome: 'the new one has no rights to the tables; keep the name, or rename it in the server first',
+        outcome: 'the new user has no privileges on the tables; keep the name, or rename the user in the server first',
       },
       peerTls({ matches: OUR_CLASS, settings: ['TLS_DIR'] }, IN_POSTGRES_CLASS.source),
       {
@@ -323,7 +326,7 @@ function upgrades(): Upgrades {
         betweenMembers: true,
         hurts: (from, to) => Number(to) < Number(from),
         outcome:
-          'a standby exits if its limit is below that of the primary, and standbys restart first; lower it on the primary first',
+          "a standby exits if its limit is lower than the primary's, and standbys restart first; lower it on the primary first",
         source: 'run of postgres 17.10 with a standby',
       },
     ],

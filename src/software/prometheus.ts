@@ -85,10 +85,10 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: (from, to) => olderMajor(from, to) && isBefore(to, '2.55'),
-        outcome: 'a downgrade below 2.55 cannot read the data',
+        outcome: 'versions before 2.55 cannot read the newer data',
         source: MIGRATION,
       },
-      { step: upAcross('2'), outcome: 'it does not read the data of version 1', source: MIGRATION },
+      { step: upAcross('2'), outcome: 'it cannot read the data format of version 1', source: MIGRATION },
     ],
     removed: [
       {

@@ -62,7 +62,7 @@ export const qdrant: Software = {
         atFirstStart: true,
         given: [{ settings: ['QDRANT__CLUSTER__ENABLED'], keys: ['cluster.enabled'], value: /^true$/i }],
         anyOf: [{ settings: ['--uri', '--bootstrap', 'QDRANT_URI', 'QDRANT_BOOTSTRAP'] }],
-        outcome: 'it exits instead of founding the cluster',
+        outcome: 'it exits instead of creating the cluster',
         fix: 'pass --uri with the address of each pod, and --bootstrap with that of the first pod to all others',
         source: 'qdrant/qdrant src/consensus.rs@74f3e85: "First peer should specify its uri"',
       },
@@ -78,7 +78,7 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: moreMinorsThan(1),
-        outcome: 'this skips a minor version and its migrations; upgrade to each in turn',
+        outcome: 'this skips a minor version and its migrations; upgrade one minor version at a time',
         source: QDRANT_UPGRADE,
       },
       noDowngrade('Qdrant documentation, FAQ'),
@@ -93,7 +93,8 @@ function upgrades(): Upgrades {
     membership: [
       {
         matches: /--bootstrap|CLUSTER__ENABLED=true/,
-        shrinks: 'their shards and votes go with them; move the shards and remove the peers first',
+        shrinks:
+          'the cluster loses the shards and votes of the removed pods; move the shards and remove the peers first',
         source: 'Qdrant documentation, Distributed deployment',
       },
     ],

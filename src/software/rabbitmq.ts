@@ -49,9 +49,12 @@ export const rabbitmq: Software = {
   own: [
     {
       settings: ['RABBITMQ_NODENAME'],
-      shared: 'a cluster takes a name once, so each member stays alone with messages of its own',
-      changes: 'RabbitMQ keeps its data under this name, so the new pod starts empty and is unknown to the others',
-      cure: 'write rabbit@$(POD_NAME) with the governing Service behind it, POD_NAME from the field metadata.name, and RABBITMQ_USE_LONGNAME: "true"',
+      shared: 'a cluster accepts each node name only once, so each member runs alone with its own messages',
+      changes:
+        'RabbitMQ stores its data under this name, so the new pod starts empty and is unknown to the other members',
+      cure:
+        'use rabbit@$(POD_NAME) followed by the domain of the headless Service, ' +
+        'set POD_NAME from the field metadata.name, and set RABBITMQ_USE_LONGNAME: "true"',
       bearable: true,
       source:
         'rabbitmq/rabbitmq-website docs/clustering.md; rabbitmq/cluster-operator internal/resource/statefulset.go',
@@ -60,7 +63,7 @@ export const rabbitmq: Software = {
   misreads: [
     {
       variables: /^RABBITMQ_NODE_PORT$/,
-      outcome: 'it finds an address where its port belongs and does not start',
+      outcome: 'it gets an address instead of its port number, and does not start',
       source: 'run of rabbitmq-server 3.10.8',
     },
   ],
@@ -120,7 +123,7 @@ export const rabbitmq: Software = {
         verb: 'get',
         resource: 'endpoints',
         ownNamespace: true,
-        outcome: 'no member finds the others',
+        outcome: 'the members cannot find each other',
         source: 'rabbitmq/rabbitmq-server pull request 13050: from 4.1 on it does not ask the API',
       },
     ],
@@ -138,7 +141,7 @@ export const rabbitmq: Software = {
         atFirstStart: true,
         anyOf: [{ settings: ['RABBITMQ_ERLANG_COOKIE'] }],
         mentioned: /cookie/i,
-        outcome: 'each pod generates its own, so the members refuse each other and form no cluster',
+        outcome: 'each pod generates its own, so the members reject each other and do not form a cluster',
         fix: fromSecret('RABBITMQ_ERLANG_COOKIE'),
         source: 'rabbitmq/rabbitmq-website docs/clustering.md@0acf2a4 (Cookie File Locations)',
       },
@@ -151,7 +154,8 @@ export const rabbitmq: Software = {
 const RABBIT_UPGRADE = 'rabbitmq/rabbitmq-website docs/upgrade.md, docs/feature-flags';
 const RABBIT_IMAGE = `${imageDocs('rabbitmq')}; ${bitnamiReadme('rabbitmq')}`;
 const NODE_NAME = {
-  outcome: 'its data lies under the old node name, so it starts empty and is unknown to the others; keep the name',
+  outcome:
+    'its data is stored under the old node name, so it starts empty and is unknown to the other members; keep the name',
   source: RABBIT_IMAGE,
 };
 
@@ -160,14 +164,14 @@ function upgrades(): Upgrades {
     versions: [
       {
         step: skips('3.8', '3.9', '3.10', '3.11', '3.12', '3.13', '4.2'),
-        outcome: 'this skips a release; upgrade to each in turn, and enable all feature flags after each',
+        outcome: 'this skips a release; upgrade one release at a time, and enable all feature flags after each upgrade',
         source: RABBIT_UPGRADE,
       },
       noDowngrade(RABBIT_UPGRADE),
       {
         step: otherMinor,
         uncertain: true,
-        outcome: 'it starts only if the feature flags of the old release are enabled',
+        outcome: 'the server only starts if the feature flags of the old release are enabled',
         source: RABBIT_UPGRADE,
       },
     ],
@@ -228,7 +232,8 @@ function upgrades(): Upgrades {
     membership: [
       {
         matches: /cluster_formation/,
-        shrinks: 'they stay members, with their queues; they must be removed with rabbitmqctl forget_cluster_node',
+        shrinks:
+          'the removed nodes remain members, with their queues; remove them with rabbitmqctl forget_cluster_node',
         voters: {},
         source: bitnamiReadme('rabbitmq'),
       },

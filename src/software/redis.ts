@@ -54,8 +54,9 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
       keys: ['replica-announce-ip', 'cluster-announce-ip'],
       // Behind one address members can differ by port.
       unless: /announce-port/,
-      shared: 'all are announced under one address, so a client that is sent to one member reaches any',
-      cure: 'pass it as an argument that is made of the name or the address of the pod',
+      shared:
+        'they all announce the same address, so a client that is redirected to a specific member reaches an arbitrary one',
+      cure: 'pass it as an argument that is built from the name or IP address of the pod',
       bearable: true,
       source: 'run of redis-server 7.0.15: ROLE of the primary gives the announced address for each replica',
     },
@@ -91,7 +92,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
         settings: ['--min-replicas-to-write', '--min-slaves-to-write'],
         keys: ['min-replicas-to-write', 'min-slaves-to-write'],
         needs: (replicas) => replicas + 1,
-        outcome: 'every write is refused',
+        outcome: 'every write is rejected',
         source: RUN,
       },
       {
@@ -136,7 +137,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
 const REDIS_COPIES =
   /replicaof|slaveof|masterauth|primaryauth|REPLICATION_MODE|sentinel|cluster-enabled\W+yes|(REDIS|VALKEY)_NODES/;
 export const OLDER_FORMAT =
-  'after this downgrade it cannot read the newer format of its files, and exits; keep the version';
+  'after this downgrade, the server cannot read the newer file format and exits; keep the version';
 
 function redisOption(name: string, variable?: string): Pick<StoredSetting, 'what' | 'settings' | 'keys'> {
   const variables = variable === undefined ? [] : [`REDIS_${variable}`, `VALKEY_${variable}`];
@@ -146,7 +147,7 @@ function redisOption(name: string, variable?: string): Pick<StoredSetting, 'what
 const OTHER_FILE = { outcome: 'it looks for its data under the new name, and starts empty', source: UPGRADE_TEST };
 /** Our class `Redis`, whose start script writes the configuration from variables. */
 const IN_REDIS_CLASS = { matches: OUR_CLASS, source: 'assets/redis' };
-const REDIS_PASSWORD = { matches: OUR_CLASS, section: 'redis.md#change-the-password' };
+const REDIS_PASSWORD = { matches: OUR_CLASS, section: 'software/redis.md#change-the-password' };
 const LOG_ON = /appendonly\W+yes/;
 const NO_SNAPSHOTS = /\bsave +(""|'')|RDB_POLICY_DISABLED=yes/;
 const SAVES = /appendonly\W+yes|AOF_ENABLED=yes|\bsave +["']?\d/;
@@ -163,7 +164,7 @@ function upgrades(): Upgrades {
       {
         step: (from, to) => from[0] >= 8 && olderMinor(from, to),
         uncertain: true,
-        outcome: 'the older version may not read the newer files',
+        outcome: 'the older version may not be able to read the newer files',
         source: 'leonchen83/redis-rdb-cli issue 123',
       },
     ],
@@ -176,11 +177,12 @@ function upgrades(): Upgrades {
     destructive: [
       {
         id: 'save',
-        what: 'snapshots are switched off, and there is no append-only file',
+        what: 'snapshots are disabled, and there is no append-only file',
         matches: NO_SNAPSHOTS,
         unless: SAVES,
         outcome:
-          'it no longer saves anything, so each restart loses what was written since; keep one of the two, or accept this for a cache',
+          'it no longer saves anything, so each restart loses what was written since the last save; ' +
+          'keep one of the two, or accept this hazard for a cache',
         source: 'run of redis-server 8.8.0',
       },
     ],
@@ -201,7 +203,8 @@ function upgrades(): Upgrades {
         unless: /\b(cp|ln|mv) .*dump\.rdb.*appendonly/,
         hurts: (_, to) => to === 'on',
         outcome:
-          'it then ignores dump.rdb and starts empty; first run CONFIG SET appendonly yes on every member, and wait until the rewrite has ended',
+          'it then ignores dump.rdb and starts empty; first run CONFIG SET appendonly yes on every member, ' +
+          'and wait until the rewrite has finished',
         source: UPGRADE_TEST,
       },
       {
@@ -210,7 +213,7 @@ function upgrades(): Upgrades {
         inBitnami: 'on',
         matches: /\bsave +(""|'')/,
         hurts: (_, to) => to === 'off',
-        outcome: 'it then ignores its log, has made no snapshots, and starts empty',
+        outcome: 'it then ignores its append-only file and has no snapshots, so it starts empty',
         source: UPGRADE_TEST,
       },
       { ...redisOption('dbfilename'), otherwise: 'dump.rdb', unless: LOG_ON, ...OTHER_FILE },
@@ -221,7 +224,7 @@ function upgrades(): Upgrades {
         otherwise: 'off',
         hurts: (_, to) => to === 'on',
         outcome:
-          'it answers CLUSTERDOWN until all slots are assigned; create the cluster as a new set, and copy the keys',
+          'it answers CLUSTERDOWN until all slots are assigned; create the cluster as a new StatefulSet, and copy the keys',
         source: UPGRADE_TEST,
       },
       {
@@ -232,7 +235,7 @@ function upgrades(): Upgrades {
         betweenMembers: true,
         matches: REDIS_COPIES,
         outcome:
-          'a restarted replica cannot log in to its master; first add the new password on every member with ACL SETUSER',
+          'a restarted replica cannot log in to its primary; first add the new password on every member with ACL SETUSER',
         source: 'run of redis-server 8.8.0 with two replicas',
       },
       peerTls(
@@ -252,7 +255,8 @@ function upgrades(): Upgrades {
         secret: true,
         betweenMembers: true,
         outcome:
-          'a restarted replica cannot log in to the primary with another one, so the update gets stuck; keep it, or change it in the server first',
+          'a restarted replica cannot log in to the primary with the new password, so the update gets stuck; ' +
+          'keep the password, or change it in the server first',
         page: REDIS_PASSWORD,
       },
       {
@@ -261,14 +265,15 @@ function upgrades(): Upgrades {
         settings: ['MASTER_NAME'],
         otherwise: '',
         outcome:
-          'restarted members may take another one for the primary than the rest do, and writes get lost; restore a backup into a new server instead',
+          'restarted members may disagree with the others about which one is the primary, so writes get lost; ' +
+          'restore a backup into a new server instead',
       },
     ],
     membership: [
       {
         matches: /cluster-enabled\W+yes|(REDIS|VALKEY)_NODES=/,
-        shrinks: 'the slots of masters among them are no longer served; move the slots and remove the nodes first',
-        grows: 'they stay outside the cluster, without slots, until somebody adds them',
+        shrinks: 'the slots of removed primaries are no longer served; move the slots and remove the nodes first',
+        grows: 'new pods stay outside the cluster, without slots, until you add them',
         joins: /add-node|cluster meet/i,
         source: bitnamiReadme('redis-cluster'),
       },

@@ -29,8 +29,8 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
         settings: ['ZOO_SERVER_ID'],
         listed: true,
         otherwise: '1',
-        shared: 'all of them take the same place in the list, and no majority forms',
-        cure: 'set it in a command before the entry point of the image: export ZOO_SERVER_ID=$((${HOSTNAME##*-} + 1))',
+        shared: 'they all claim the same entry in the server list, so no quorum forms',
+        cure: 'set it in a command that runs before the entrypoint of the image: export ZOO_SERVER_ID=$((${HOSTNAME##*-} + 1))',
         source:
           'bitnami/containers bitnami/zookeeper/3.9/debian-12/rootfs/opt/bitnami/scripts/zookeeper-env.sh@2d4af38',
       },
@@ -78,8 +78,10 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
       settings: ['ZOO_MY_ID'],
       listed: true,
       otherwise: '1',
-      shared: 'all of them are the first one of the list, and no majority forms',
-      cure: "set it before the start, as in command: [sh, -c, 'ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground']",
+      shared: 'they all claim the first entry in the server list, so no quorum forms',
+      cure:
+        'set it before the server starts, as in command: [sh, -c, ' +
+        "'ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground']",
       source: '31z4/zookeeper-docker 3.9.4/docker-entrypoint.sh; run of zookeeper 3.9.4',
     },
   ],
@@ -136,7 +138,7 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
         anyOf: [MEMBER_LIST, { keys: ['dynamicConfigFile'] }],
         mentioned: /server\.(\d|\$)/,
         outcome: SEPARATE_SERVERS,
-        fix: 'set the variable ZOO_SERVERS to an entry server.ID=HOST:2888:3888;2181 for each pod',
+        fix: 'set the environment variable ZOO_SERVERS to one server.ID=HOST:2888:3888;2181 entry for each pod',
         source: '31z4/zookeeper-docker docker-entrypoint.sh: the default is one server at localhost',
       },
       {
@@ -144,7 +146,7 @@ export const zookeeper: SoftwareWithClass<keyof typeof PORTS> = {
         by: 'bitnami',
         anyOf: ['ZOO_ENABLE_AUTH', 'ALLOW_ANONYMOUS_LOGIN'].map((name) => ({ settings: [name], value: YES })),
         outcome: EXITS,
-        fix: 'set the variable ZOO_ENABLE_AUTH to "yes" with users and passwords, or ALLOW_ANONYMOUS_LOGIN to "yes"',
+        fix: 'set the environment variable ZOO_ENABLE_AUTH to "yes" with users and passwords, or ALLOW_ANONYMOUS_LOGIN to "yes"',
         source: 'bitnami/bitnami-docker-zookeeper libzookeeper.sh@4d742c2',
       },
     ],
@@ -166,12 +168,12 @@ export function needsSnapshot(version: string): VersionLimit {
   return {
     step: upAcross(version),
     unless: /snapshot[._]trust[._]empty/i,
-    outcome: 'it does not start on a log without a snapshot; set snapshot.trust.empty for this upgrade',
+    outcome: 'it does not start with a transaction log that has no snapshot; set snapshot.trust.empty for this upgrade',
     source: 'apache/zookeeper FileTxnSnapLog.java (ZOOKEEPER-3056)',
   };
 }
 
-const SWITCHING = { matches: OUR_CLASS, section: 'zookeeper.md#switch-credentials-or-tls' };
+const SWITCHING = { matches: OUR_CLASS, section: 'software/zookeeper.md#switch-credentials-or-tls' };
 
 function reconfigured(what: string, change: string, { exec, pod, size }: Joiner): ServerStep[] {
   const script = `${exec} /scripts/member.sh`;
@@ -180,8 +182,8 @@ function reconfigured(what: string, change: string, { exec, pod, size }: Joiner)
 
 /** In the class `ZooKeeper`, a new pod follows without a vote, and is not ready until it has one. */
 const CLASS_STEPS: MemberSteps = {
-  leave: (member) => reconfigured(`take the vote of ${member.pod}`, 'leave', member),
-  join: (member) => reconfigured(`give ${member.pod} its vote once it has the data`, 'join', member),
+  leave: (member) => reconfigured(`remove ${member.pod} from the voting members`, 'leave', member),
+  join: (member) => reconfigured(`make ${member.pod} a voting member once it has the data`, 'join', member),
   source: 'the fault scale of the class ZooKeeper',
 };
 
@@ -199,7 +201,7 @@ function upgrades(): Upgrades {
       {
         what: "a member's id",
         settings: ['ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID'],
-        outcome: 'the file myid on its volume has the old one',
+        outcome: 'the file myid on its volume has the old ID',
         source: imageDocs('zookeeper'),
       },
       peerTls(
@@ -221,15 +223,17 @@ function upgrades(): Upgrades {
       {
         matches: OUR_CLASS,
         shrinks:
-          'they keep their votes, so the next restart may stop the ensemble; take each out with /scripts/member.sh leave first',
-        grows: 'they have no vote and are not ready until /scripts/member.sh join has run in each',
+          'the removed members still count toward the quorum, so the next restart may stop the ensemble; ' +
+          'run /scripts/member.sh leave in each one first',
+        grows: 'new members do not vote and are not ready until you run /scripts/member.sh join in each one',
         steps: [CLASS_STEPS],
         source: RECONFIGURATION,
       },
       {
-        shrinks: 'members that have not restarted yet still count their votes; remove one at a time',
+        shrinks:
+          'members that have not restarted yet still count the removed ones toward the quorum; remove one at a time',
         grows:
-          'members with the old and with the new list count different majorities, which can lose writes; add one at a time',
+          'members with the old list and members with the new list need different majorities, which can lose writes; add one at a time',
         joins: /reconfig -add|:observer/,
         voters: { pattern: /(?<![\w.-])([\w.-]+):2888/ },
         source: RECONFIGURATION,

@@ -124,8 +124,8 @@ describe('compare', () => {
       minor: 37,
     });
     expect(changes.map(({ effect, message }) => `${effect}: ${message}`)).toEqual([
-      'rejected: the API server refuses the whole set: spec.serviceName: Invalid value: "other": field is immutable',
-      'rolling-restart: pods restart in this order: db-2, db-1, db-0 (only once the API server accepts the set)',
+      'rejected: the API server rejects the whole StatefulSet: spec.serviceName: Invalid value: "other": field is immutable',
+      'rolling-restart: pods restart in this order: db-2, db-1, db-0 (only once the API server accepts the StatefulSet)',
     ]);
     expect(forecasts[0].restarts).toBe('none');
   });
@@ -147,7 +147,9 @@ describe('compare', () => {
     ]);
     const [renamed] = compare([set()], [set({}, { name: 'store' })], { minor: 37 }).changes;
     expect(renamed.message).toBe(
-      'to keep the running set, set metadata.name to "db"; otherwise this is a new set, with new pods and new names; pruning deletes the old one; its claims stay behind (data-db-0, …), and the new ones start empty',
+      'to keep the running StatefulSet, set metadata.name to "db"; otherwise this is a new StatefulSet, ' +
+        'with new pods and new names; pruning deletes the old one; its PVCs are left behind (data-db-0, …), ' +
+        'and the new PVCs start empty',
     );
   });
 
@@ -324,10 +326,11 @@ describe('notices', () => {
 
   test('half a rendering is told, a few objects that are gone are not', () => {
     expect(lines(sets(8), sets(2))).toEqual([
-      'the new rendering holds 2 of the 8 objects of the old one: if it is incomplete, the others only seem to be removed',
+      'the new manifests contain only 2 of the 8 objects in the old ones: if they are incomplete, ' +
+        'the other objects only appear to be removed',
     ]);
     expect(lines(sets(2), sets(8))).toEqual([
-      'the old rendering holds 2 of the 8 objects of the new one: if it is incomplete, the others only seem to be new',
+      'the old manifests contain only 2 of the 8 objects in the new ones: if they are incomplete, the other objects only appear to be new',
     ]);
     expect([lines(sets(8), sets(4)), lines(sets(2), sets(0))]).toEqual([[], []]);
   });
@@ -339,7 +342,7 @@ describe('notices', () => {
     });
     expect(lines([kafka(1)], [kafka(1, { ready: true })])).toEqual([]);
     expect(lines([kafka(1), object('ConfigMap', 'a')], [kafka(2)])).toEqual([
-      'not compared, though they differ: ConfigMap prod/a (removed), Kafka prod/k (spec.replicas)',
+      'not compared, although they differ: ConfigMap prod/a (removed), Kafka prod/k (spec.replicas)',
     ]);
   });
 
@@ -355,7 +358,9 @@ describe('notices', () => {
         ],
         [...sets(1), map({}), object('Service', 'db0')],
       ),
-    ).toEqual(['the old objects are from a cluster, and hold no Service: those of the new rendering are not compared']);
+    ).toEqual([
+      'the old objects were read from a cluster and include no Service, so new objects of these kinds are not compared',
+    ]);
   });
 
   test('a kind of another API group is named with the group, where its name alone means another one', () => {
@@ -364,14 +369,14 @@ describe('notices', () => {
       apiVersion: 'apps.kruise.io/v1beta1',
     });
     expect(lines([kruise(1)], [kruise(2)])).toEqual([
-      'not compared, though it differs: StatefulSet.apps.kruise.io prod/db (spec.replicas)',
+      'not compared, although it differs: StatefulSet.apps.kruise.io prod/db (spec.replicas)',
     ]);
   });
 
   test('an object that the old rendering holds twice is named', () => {
     const [one] = sets(1);
     expect(lines([one, one], [one])).toEqual([
-      'the old rendering holds StatefulSet prod/db0 twice: the last one was applied last, and is compared',
+      'the old manifests contain StatefulSet prod/db0 twice: only the last one is compared, because it was applied last',
     ]);
   });
 });
@@ -540,7 +545,7 @@ describe('text problems', () => {
 
   test('a text that cannot be read, or holds nothing, makes a rendering unusable', () => {
     expect(problems('kind: A\n---\na: b: c\n').unusable).toEqual([
-      expect.stringMatching(/^the new rendering, a\.yaml:3:\d+: /),
+      expect.stringMatching(/^the new manifests, a\.yaml:3:\d+: /),
     ]);
     expect(problems('# nothing\n').unusable).toEqual([expect.stringMatching(/there is nothing to compare; /)]);
     expect(problems('kind: {{ .x }}\n').unusable).toEqual([expect.stringMatching(/cdk8s-stateful diff OLD -$/)]);

@@ -590,7 +590,7 @@ describe('stored settings', () => {
     });
     expect([changes.filter(needsManualSteps), notJudged.map(({ message }) => message)]).toEqual([
       [],
-      ['whether a stored setting in ConfigMap db changes: only the new manifests have it'],
+      ['a setting that the server has stored may change: ConfigMap db is only in the new manifests'],
     ]);
   });
 
@@ -834,7 +834,7 @@ describe('accepting a hazard', () => {
     const other = compared(POSTGRES, { image: 'postgres:15.1' }, `acceptedHazards: {${ID}: migrated}`);
     expect([other.changes.some(needsManualSteps), other.notices]).toEqual([
       true,
-      [expect.stringContaining(`no hazard of this change: ${ID}`)],
+      [expect.stringContaining(`do not occur in this change: ${ID}`)],
     ]);
   });
 
@@ -868,6 +868,6 @@ describe('accepting a hazard', () => {
     expect(update(annotated(ID, 'migrated'))).not.toThrow();
     expect(
       new ManifestDiff().compareObjects(rendering({}), rendering({ image: 'example.org/db:2' })).notJudged,
-    ).toEqual([expect.stringMatching(/^prod\/db: container server, image: whether/)]);
+    ).toEqual([expect.stringMatching(/^prod\/db: container server, image: \S+ may not be able to open data/)]);
   });
 });

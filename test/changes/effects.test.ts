@@ -36,7 +36,7 @@ describe('neighbour changes', () => {
     const [{ effect, message }] = changesOfService(change('Service', { clusterIP: '10.0.0.1' }, { clusterIP: 'None' }));
     expect([effect, message]).toEqual([
       'rejected',
-      'the API server refuses the Service: spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set',
+      'the API server rejects the Service: spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set',
     ]);
   });
 
@@ -321,7 +321,7 @@ describe('set changes', () => {
     expect(said(set({ template: template('db:2') }))).toEqual(['pods restart in this order: db-2, db-1, db-0']);
     const staged = { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 2 } } };
     expect(said(set({ ...staged, template: template('db:2') }), 36, set(staged))).toEqual([
-      'pods restart in this order: db-2; the partition keeps 2 on the old template',
+      'pods restart in this order: db-2; the partition keeps 2 of the pods on the old template',
     ]);
     const manual = { updateStrategy: { type: 'OnDelete' } };
     expect(told(set({ ...manual, template: template('db:2') }), 36, set(manual))).toEqual(['in-place diff-template']);
@@ -353,17 +353,17 @@ describe('set changes', () => {
 
   test('fewer replicas take the highest ordinals, and whenScaled decides about the data', () => {
     expect(said(set({ replicas: 1 }))).toEqual([
-      'removes db-1, db-2; their claims stay (data-db-1, data-db-2), and a later scale-up brings the old data back',
+      'removes db-1, db-2; their PVCs are kept (data-db-1, data-db-2), so scaling up later brings the old data back',
     ]);
     const policy = { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } };
     expect(said(set({ ...policy, replicas: 2 }), 36, set(policy))).toEqual([
-      'removes db-2; whenScaled deletes their claims with the data (data-db-2)',
+      'removes db-2; their PVCs are deleted with the data, because whenScaled is Delete (data-db-2)',
     ]);
   });
 
   test('replicas that are no longer written scale the set to 1', () => {
     expect(said(set({ replicas: undefined }), 36, set(), true)[0]).toMatch(
-      /^without spec\.replicas the API server scales the set to 1: this removes db-1, db-2/,
+      /^without spec\.replicas, the API server scales the StatefulSet to 1, which removes db-1, db-2/,
     );
   });
 
@@ -392,11 +392,11 @@ describe('set changes', () => {
 
   test('what becomes of the claims of a set that goes', () => {
     expect(setRemoved('db', set()).message).toBe(
-      'the set is no longer rendered: pruning deletes its pods; its claims stay behind (data-db-0, …)',
+      'the StatefulSet is removed from the manifests: pruning deletes its pods; its PVCs are left behind (data-db-0, …)',
     );
     expect(
       setRenamed('db', set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }), false).message,
-    ).toContain('whenDeleted deletes its claims with the data');
+    ).toContain('its PVCs are deleted with their data, because whenDeleted is Delete');
   });
 
   test('whenScaled: Delete warns of a scale-down, and whenDeleted: Delete of a deletion', () => {
@@ -405,20 +405,22 @@ describe('set changes', () => {
         said(set({ persistentVolumeClaimRetentionPolicy: { [when]: 'Delete' } })),
       ),
     ).toEqual([
-      'a scale-down deletes the claims of the pods that go, with their data',
-      'deleting the set deletes its claims, with their data',
+      'scaling down deletes the PVCs of the removed pods, with their data',
+      'deleting the StatefulSet deletes its PVCs, with their data',
     ]);
   });
 
   test('a lower partition and the end of OnDelete name the pods that may restart, and a higher partition names none', () => {
     const held = set({ updateStrategy: { rollingUpdate: { partition: 2 } } });
     expect(said(set(), 36, held)).toEqual([
-      'these pods are no longer held, and restart if they still run an earlier template: db-1, db-0',
+      'these pods are no longer held back, and restart if they still run an earlier template: db-1, db-0',
     ]);
     expect(said(set(), 36, set({ updateStrategy: { type: 'OnDelete' } }))[0]).toMatch(
       /earlier template: db-2, db-1, db-0$/,
     );
-    expect(said(held)).toEqual(['applies to the next new template, and for one that still waits at a partition']);
+    expect(said(held)).toEqual([
+      'applies to the next change of the pod template, and to one that a partition still holds back',
+    ]);
   });
 
   const votes = (image: string, env: Record<string, string> = {}) =>

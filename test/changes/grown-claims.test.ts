@@ -57,7 +57,7 @@ describe('diff of growTo', () => {
     expect(changes({ growTo: 30 }, { growTo: 20 })[0]).toMatchObject({
       effect: 'rejected',
       ruleId: 'diff-claim-size',
-      message: expect.stringContaining('a forced sync of Flux or Argo CD would delete it with its data'),
+      message: expect.stringContaining('a forced sync by Flux or Argo CD would delete it with its data'),
     });
   });
 

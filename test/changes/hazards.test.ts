@@ -277,9 +277,9 @@ describe('a password that a chart generates', () => {
   test('is a hazard that names its cause and the setting, with one id whatever applies it', () => {
     const [[unknown], [argo]] = ['', 'appliedBy: argo-cd'].map((settings) => hazardsOf(old, next, settings));
     expect(unknown.message).toMatch(
-      /generate key password of Secret auth anew in each run of helm template: .*set appliedBy: helm/,
+      /generate a new value for key password of Secret auth each time helm template runs: .*set appliedBy: helm/,
     );
-    expect(argo.message).toContain('by the setting appliedBy, Argo CD applies the new value');
+    expect(argo.message).toContain('Argo CD (your appliedBy setting) applies the new value');
     expect(argo.accept).toEqual(unknown.accept);
   });
 
@@ -287,7 +287,9 @@ describe('a password that a chart generates', () => {
     expect(new ManifestDiff({ appliedBy: 'helm' }).compareObjects(old, next)).toEqual({
       changes: [],
       forecasts: [],
-      notices: [expect.stringMatching(/only if the chart looks them up: Secret auth \(password, url\)$/)],
+      notices: [
+        expect.stringMatching(/only correct if the chart looks up the existing values: Secret auth \(password, url\)$/),
+      ],
     });
   });
 

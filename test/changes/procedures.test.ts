@@ -7,13 +7,13 @@ describe('grown claims', () => {
   test('claims grow before their template does, and the class must allow it', () => {
     const way = wayOf(set(), set({ volumeClaimTemplates: [claim('2048Mi')] }));
     expect(way?.before[way.before.length - 1]).toEqual({
-      what: 'the class of data-db-0 lets volumes grow',
+      what: 'the StorageClass of data-db-0 allows volume expansion',
       command:
         "kubectl get storageclass \"$(kubectl get pvc data-db-0 -n prod -o jsonpath='{.spec.storageClassName}')\" -o jsonpath='{.allowVolumeExpansion}'",
       prints: 'true',
     });
     expect(way?.steps[2]).toEqual({
-      what: 'let the claims grow; they never shrink again',
+      what: 'expand the PVCs; this cannot be undone',
       command:
         'kubectl patch pvc data-db-0 data-db-1 data-db-2 -n prod -p \'{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}\'',
       check:
@@ -34,7 +34,7 @@ describe('grown claims', () => {
   test('a smaller template leaves the claims as they are', () => {
     const way = wayOf(set(), set({ volumeClaimTemplates: [claim('512Mi')] }));
     expect(way?.steps).toHaveLength(4);
-    expect(way?.steps[3].what).toContain('claims that exist stay as they are');
+    expect(way?.steps[3].what).toContain('existing PVCs stay as they are');
   });
 });
 
@@ -81,13 +81,13 @@ describe('recreated', () => {
     const way = wayOf(set(), set({ ...parallel, template: template('db:2') }));
     expect(commandsOf(way)?.[1]).toMatch(/^kubectl get pvc\/data-db-0 pvc\/data-db-1 pvc\/data-db-2 -n prod /);
     expect(way?.steps[3].what).toBe(
-      'make the new set: this applies everything in the file; the new template restarts the pods',
+      'create the new StatefulSet; this applies everything in the file; the new template restarts the pods',
     );
   });
 
   test('a pod keeps its name in the old Service, and a template that changes with the Service was not tried', () => {
     expect(wayOf(set(), set({ serviceName: 'peers' }))?.steps[3].what).toContain(
-      'each pod keeps its name in Service db until it is replaced, so both Services stay until then',
+      'each pod keeps its DNS name in Service db until it is replaced, so keep both Services until then',
     );
     expect(wayOf(set(), set({ serviceName: 'peers', template: template('db:2') }))).toBeUndefined();
   });

@@ -46,16 +46,16 @@ describe('markdown', () => {
         compared({ 'db:1.2.3': 'db:1.2.4', 'replicas: 3': 'replicas: 2', 'port: 5432}\n---': 'port: 5433}\n---' }),
       ),
     ).toBe(`${MARKER}
-**0 refusals, 1 hazard, 1 rolling restart**: 1 of 1 StatefulSet changes, checked for Kubernetes 1.37
+**0 rejected changes, 1 hazard, 1 rolling restart**: 1 of 1 StatefulSet changes, checked for Kubernetes 1.37
 
-**Before it is applied**
+**Needs action before it is applied**
 
-- StatefulSet \`prod/db\`: removes db-2; their claims stay (data-db-2), and a later scale-up brings the old data back; no procedure was tried (\`diff-replicas-down\`)
+- StatefulSet \`prod/db\`: removes db-2; their PVCs are kept (data-db-2), so scaling up later brings the old data back; there are no tested steps for this change (\`diff-replicas-down\`)
   - \`spec.replicas\`: \`3 → 2\` (\`new.yaml:22\`)
-  - to accept it, add to the annotations of the StatefulSet: \`accept.cdk8s-stateful.dev/diff-replicas-down-9d2ae564: "<reason>"\`
-  - or to acceptedHazards in .cdk8s-stateful.yaml: \`diff-replicas-down-9d2ae564: "<reason>"\`
+  - to accept it, add this to the annotations of the StatefulSet: \`accept.cdk8s-stateful.dev/diff-replicas-down-9d2ae564: "<reason>"\`
+  - or add this to acceptedHazards in .cdk8s-stateful.yaml: \`diff-replicas-down-9d2ae564: "<reason>"\`
 
-**Not judged, to be reviewed**
+**Changes to review**
 
 - StatefulSet \`prod/db\`
   - \`Service db, spec.ports\`: port 5432 changes or is removed; clients and peers that use its old number or name no longer reach the pods
@@ -65,9 +65,9 @@ describe('markdown', () => {
 - StatefulSet \`prod/db\`: pods restart in this order: db-1, db-0 (\`diff-template\`)
   - \`container db, image\`: \`"example.org/db:1.2.3" → "example.org/db:1.2.4"\` (\`new.yaml:31\`)
 
-<details><summary>Without a restart: 1</summary>
+<details><summary>Changes without a restart: 1</summary>
 
-- StatefulSet \`prod/db\`: takes effect at once; no pod restarts (\`diff-service\`)
+- StatefulSet \`prod/db\`: takes effect immediately; no pod restarts (\`diff-service\`)
   - \`Service spec.ports[sql].port\`: \`5432 → 5433\` (\`new.yaml:12\`)
 
 </details>
@@ -88,7 +88,7 @@ describe('markdown', () => {
     expect(text.length).toBeGreaterThan(64000);
     expect(text.match(/prod\/s199\d`/g)).toHaveLength(10);
     expect(text).toMatch(
-      /<\/details>\n\n\d+ more changes did not fit into a comment; `cdk8s-stateful diff` without `--format markdown` lists everything\.\n$/,
+      /<\/details>\n\n\d+ more changes did not fit into this comment\. Run `cdk8s-stateful diff` without `--format markdown` to see everything\.\n$/,
     );
   });
 
@@ -101,7 +101,7 @@ describe('markdown', () => {
   test('a procedure is folded below the changes that need it, in a block that can be copied', () => {
     const text = markdownChanges(compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }));
     expect(text).toMatch(
-      /\n\n<details><summary>StatefulSet prod\/db: procedure, run in tests from the old state to the new one and back<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/,
+      /\n\n<details><summary>StatefulSet prod\/db: manual steps \(tested from the old state to the new one and back\)<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/,
     );
   });
 
@@ -115,7 +115,7 @@ describe('markdown', () => {
     });
     expect(text.match(/^- StatefulSet /gm)).toHaveLength(60);
     expect(text.length).toBeLessThanOrEqual(65536);
-    expect(text).toContain(`\n${60 - text.match(/^```sh$/gm)!.length} more procedures did not fit into a comment;`);
+    expect(text).toContain(`\n${60 - text.match(/^```sh$/gm)!.length} more scripts did not fit into this comment.`);
   });
 });
 
@@ -172,7 +172,7 @@ describe('report', () => {
   test('totals count refusals, hazards and sets whose pods restart', () => {
     const report = compared({ 'replicas: 3': 'replicas: 2', 'db:1.2.3': 'db:1.2.4' }, {}, ['db', 'es']);
     expect(totalsOf(report, partsOf(report))).toEqual({
-      counts: '0 refusals, 2 hazards, 2 rolling restarts',
+      counts: '0 rejected changes, 2 hazards, 2 rolling restarts',
       seen: '2 of 2 StatefulSets change',
     });
   });
@@ -234,16 +234,16 @@ describe('script', () => {
 describe('text', () => {
   test('totals first, then each set with its forecast, and what needs a person before what does not', () => {
     expect(textChanges(compared({ 'db:1.2.3': 'db:1.2.4', 'replicas: 3': 'replicas: 2' }, { notices: ['half of it'] })))
-      .toBe(`0 refusals, 1 hazard, 1 rolling restart: 1 of 1 StatefulSet changes
+      .toBe(`0 rejected changes, 1 hazard, 1 rolling restart: 1 of 1 StatefulSet changes
 checked for Kubernetes 1.37
 note: half of it
 
 StatefulSet prod/db, restarts db-1, db-0
-  hazard diff-replicas-down: removes db-2; their claims stay (data-db-2), and a later scale-up brings the old data back; no procedure was tried
+  hazard diff-replicas-down: removes db-2; their PVCs are kept (data-db-2), so scaling up later brings the old data back; there are no tested steps for this change
     new.yaml:22:13 spec.replicas: 3 → 2
-    to accept it, add to the annotations of the StatefulSet:
+    to accept it, add this to the annotations of the StatefulSet:
       accept.cdk8s-stateful.dev/diff-replicas-down-9d2ae564: "<reason>"
-    or to acceptedHazards in .cdk8s-stateful.yaml:
+    or add this to acceptedHazards in .cdk8s-stateful.yaml:
       diff-replicas-down-9d2ae564: "<reason>"
   rolling-restart diff-template: pods restart in this order: db-1, db-0
     new.yaml:31:18 container db, image: "example.org/db:1.2.3" → "example.org/db:1.2.4"
@@ -252,7 +252,7 @@ StatefulSet prod/db, restarts db-1, db-0
 
   test('without a change there are the totals, and how to name a version', () => {
     expect(textChanges(compared({}, { isChosen: false }))).toBe(
-      '0 refusals, 0 hazards, 0 rolling restarts: 0 of 1 StatefulSet change\nno hazard found\nchecked for Kubernetes 1.37; --kubernetes-version names another\n',
+      '0 rejected changes, 0 hazards, 0 rolling restarts: 0 of 1 StatefulSet change\nno hazard found\nchecked for Kubernetes 1.37 (set another version with --kubernetes-version)\n',
     );
   });
 
@@ -265,7 +265,7 @@ StatefulSet prod/db, restarts db-1, db-0
     expect(prose.every((line) => line.length <= 70)).toBe(true);
     expect(text).toContain('\u001b[31mrejected\u001b[0m diff-service-name');
     expect(text.replace(/\n +/g, ' ')).toContain(
-      'the same for 19 more: prod/s1, prod/s2, prod/s3, prod/s4, prod/s5, prod/s6, prod/s7, prod/s8, … and 11 more; --format json lists all of them',
+      'the same applies to 19 more: prod/s1, prod/s2, prod/s3, prod/s4, prod/s5, prod/s6, prod/s7, prod/s8, … and 11 more; --format json lists all of them',
     );
   });
 
@@ -280,11 +280,12 @@ StatefulSet prod/db, restarts db-1, db-0
         { minor: 28 },
       ),
     );
-    expect(text.match(/procedure, run in tests from the old state to the new one and back:\n/g)).toHaveLength(1);
+    expect(text.match(/manual steps \(tested from the old state to the new one and back\):\n/g)).toHaveLength(1);
     expect(text).toContain(
-      '\n    # 3. delete the set, and not its pods\n    kubectl delete statefulset db -n prod --cascade=orphan --ignore-not-found\n',
+      '\n    # 3. delete the StatefulSet but keep its pods running\n' +
+        '    kubectl delete statefulset db -n prod --cascade=orphan --ignore-not-found\n',
     );
-    expect(text).not.toContain('no procedure was tried');
+    expect(text).not.toContain('there are no tested steps for this change');
   });
 });
 
@@ -338,7 +339,7 @@ describe('for a reviewer', () => {
         changes: [{ ...hazard, accepted: 'restored' }],
         notJudged: [{ namespace: 'prod', name: 'db', topic: 'version', field: 'image', message: 'no version' }],
       });
-      expect(text).toContain('no hazard found beyond 1 accepted, but 1 change not judged');
+      expect(text).toContain('no hazard found other than 1 accepted, but 1 change to review');
       expect(text).toContain('reason: restored');
       expect(text).toMatch(/prod\/db`?\n[ -]+`?image`?: no version/);
     });

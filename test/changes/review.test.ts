@@ -268,7 +268,7 @@ describe('a field of the StatefulSet', () => {
 
   test('a major version of an unknown image is told apart from a minor one', () => {
     expect(messageOf({}, { image: 'example.org/db:2.0.0' })).toContain('this is a new major version');
-    expect(messageOf({}, { image: 'example.org/db:1.1.0' })).toContain('this is a minor version');
+    expect(messageOf({}, { image: 'example.org/db:1.1.0' })).toContain('this is a new minor version');
   });
 
   test('a field that has a hazard is not listed as well', () => {
@@ -568,7 +568,7 @@ describe('an object that the StatefulSet uses', () => {
       other('b', {}, `${n}`),
     ]);
     expect(compare(old, next, { minor: 37 }).notices).toEqual([
-      'not compared, though it differs: ConfigMap prod/a (data.size)',
+      'not compared, although it differs: ConfigMap prod/a (data.size)',
     ]);
   });
 });
@@ -583,9 +583,9 @@ describe('the report', () => {
 
   test('says each sentence once, for all fields and all StatefulSets', () => {
     const sets = (env: Record<string, string>) => ['a', 'b'].flatMap((name) => rendering({ name, env }));
-    expect(textChanges(reportOf(sets({}), sets({ ONE: '1', TWO: '2' })))).toContain(`not judged, to be reviewed
+    expect(textChanges(reportOf(sets({}), sets({ ONE: '1', TWO: '2' })))).toContain(`changes to review
   StatefulSet prod/a, StatefulSet prod/b
-    container server, variable ONE, variable TWO: is added; the program may refuse it`);
+    container server, variable ONE, variable TWO: is added; the program may reject it`);
   });
 
   test('does not mention a StatefulSet in which only labels differ', () => {
@@ -599,7 +599,7 @@ describe('the report', () => {
   test('does not say that no pod restarts when OnDelete is left', () => {
     const report = reportOf(rendering({ spec: { updateStrategy: { type: 'OnDelete' } } }), rendering({}));
     expect(textChanges(report)).toMatch(
-      /^0 refusals, 0 hazards, 0 rolling restarts and 1 possible[^]*\nStatefulSet prod\/db, may restart db-2, db-1, db-0\n/,
+      /^0 rejected changes, 0 hazards, 0 rolling restarts and 1 possible[^]*\nStatefulSet prod\/db, may restart db-2, db-1, db-0\n/,
     );
     expect(markdownChanges(report)).toMatch(/\*\*Possible restarts\*\*(?![^]*Without a restart)/);
   });

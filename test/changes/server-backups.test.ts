@@ -41,14 +41,16 @@ test('diff warns that a server is no longer backed up', () => {
 
 test('diff names the folder that backups have left', () => {
   expect(warningsOf(backupIn('one'), backupIn('two'))).toEqual([
-    'warning diff-backups-moved: backups no longer go to backups/one; those that are there are no longer pruned, and a restore of them needs the old bucket and prefix',
+    'warning diff-backups-moved: backups no longer go to backups/one, so the backups there are no longer pruned, ' +
+      'and restoring one of them needs the old bucket and prefix',
   ]);
 });
 
 test('diff warns that restoreFrom loads nothing into a running server', () => {
   expect(warningsOf({}, RESTORE)).toEqual([
-    'warning diff-restore-not-loaded: restoreFrom loads nothing into a server that has already started, even if its database is empty; ' +
-      'the steps are in node_modules/cdk8s-stateful/docs/guides/backups.md#if-the-server-has-started-empty',
+    'warning diff-restore-not-loaded: restoreFrom has no effect on a server that has already started, ' +
+      'even if its database is empty; the steps are in ' +
+      'node_modules/cdk8s-stateful/docs/guides/backups.md#if-the-server-has-started-empty',
   ]);
 });
 

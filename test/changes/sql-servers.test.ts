@@ -18,7 +18,7 @@ const SHOP = postgres((db) => db.addDatabase('shop', { credentials }));
 
 test('an added database restarts no pod', () => {
   expect(changesOf(NOTHING, SHOP)).toEqual([
-    'info in-place diff-database-added: a Job sets up the database shop, the owner shop of shop, without a restart of the members',
+    'info in-place diff-database-added: a Job sets up the database shop, the owner shop of shop without restarting any pod',
   ]);
 });
 
@@ -41,7 +41,7 @@ test('a removed reader and a removed extension are named', () => {
 test('an edited or added init script gets a warning that it will not run, and a removed one does not', () => {
   const old = withScripts({ 'a.sql': 'SELECT 1', 'b.sql': 'SELECT 2', 'c.sql': 'SELECT 3' });
   expect(changesOf(old, withScripts({ 'a.sql': 'SELECT 1', 'b.sql': 'SELECT 4', 'd.sh': 'true' }))).toEqual([
-    expect.stringMatching(/^warning none diff-init-scripts: .* will not run the new text of b\.sql, d\.sh;/),
+    expect.stringMatching(/^warning none diff-init-scripts: .* will not run the new content of b\.sql, d\.sh;/),
   ]);
   expect(changesOf(old, withScripts({ 'a.sql': 'SELECT 1' }))).toEqual([]);
 });

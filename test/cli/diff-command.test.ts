@@ -188,7 +188,7 @@ describe('run diff', () => {
     const huge = manifest({ 'replicas: 3': 'replicas: 2000000000' });
     write(manifest(), huge);
     await expect(run()).rejects.toThrow(
-      'the new rendering gives StatefulSet "db" 2000000000 replicas, and a cluster runs at most 150000 pods',
+      'StatefulSet "db" has 2000000000 replicas in the new manifests, but a cluster runs at most 150000 pods',
     );
     write(huge, manifest());
     await expect(run()).rejects.toThrow('the old rendering gives');
@@ -214,10 +214,10 @@ describe('run diff', () => {
 
   test('a rendering that cannot be read as a whole is not compared: what is not read would be told as removed', async () => {
     write(manifest(), `${manifest()}---\na: b: c\n`);
-    await expect(run()).rejects.toThrow(/^the new rendering, new\.yaml:\d+:\d+: /);
+    await expect(run()).rejects.toThrow(/^the new manifests, new\.yaml:\d+:\d+: /);
     write(manifest(), '# nothing\n');
     await expect(run()).rejects.toThrow(
-      'the new rendering, new.yaml:1:1: the text holds no object of Kubernetes, with apiVersion and kind: there is nothing to compare',
+      'the new manifests, new.yaml:1:1: the text holds no object of Kubernetes, with apiVersion and kind: there is nothing to compare',
     );
     await expect(run({ paths: ['gone.yaml', 'old.yaml'] })).rejects.toThrow(
       'the old rendering, gone.yaml: there is no such file or folder',
@@ -268,7 +268,7 @@ describe('run diff', () => {
       ['it has no kind', 'app.yaml', 'apiVersion: v1\nknd: Service\nmetadata: { name: a }\n'],
       ['it had objects before', 'db.yaml', 'Error: the chart: is missing\n'],
     ])('ends the run if %s', async (_, name, text) => {
-      await expect(compareFolders(name, text)).rejects.toThrow(`the new rendering, new/${name}:`);
+      await expect(compareFolders(name, text)).rejects.toThrow(`the new manifests, new/${name}:`);
     });
 
     test('ends the run if the folder has nothing else', async () => {
@@ -305,7 +305,7 @@ describe('run diff', () => {
       expect([code, changes.map(({ ruleId }: any) => ruleId)]).toEqual([1, ['diff-removed', 'diff-sts-removed']]);
       expect(notices).toEqual([
         expect.stringContaining('everything that it had is removed'),
-        'not compared, though it differs: ConfigMap prod/db (removed)',
+        'not compared, although it differs: ConfigMap prod/db (removed)',
       ]);
     });
 
@@ -380,7 +380,7 @@ describe('run diff', () => {
     const { notices } = await run({ paths: ['old.yaml', 'k'] });
     expect(notices).toEqual([
       expect.stringMatching(
-        /^the new rendering, k\/kustomization\.yaml:1:1: .*; use what is applied: kustomize build k \| cdk8s-stateful diff OLD -$/,
+        /^the new manifests, k\/kustomization\.yaml:1:1: .*; use what is applied: kustomize build k \| cdk8s-stateful diff OLD -$/,
       ),
     ]);
   });

@@ -5,22 +5,22 @@ import { type DiffArguments, runDiff } from '../../src/cli/run-diff';
 
 const REASONS: Record<string, RegExp> = {
   'claim-to-emptydir': /diff-data-moved .* is now on an emptyDir/,
-  'consul-ten-to-five': /diff-replicas-down .* a majority of the 10 members goes at once/,
+  'consul-ten-to-five': /diff-replicas-down .* a majority of the 10 members is removed at once/,
   'dgraph-selects-chart': /diff-service-selector/,
   'galera-set-renamed': /diff-sts-rename .* start empty/,
   'kafka-cluster-id': /diff-stored-setting Kafka: the cluster id/,
   'kafka-voters-grow': /a static quorum cannot change its voters/,
   'kuma-deployment-to-set': /diff-claim-removed/,
-  'loki-scaled-to-zero': /whenScaled deletes their claims/,
+  'loki-scaled-to-zero': /their PVCs are deleted with the data, because whenScaled/,
   'mariadb-user-changed': /diff-data-owner .* runs as user 1000/,
-  'mount-removed': /diff-data-moved .* is now on no volume/,
-  'mysql-removed-option': /diff-setting-removed MySQL 8.4 has removed default-authentication-plugin/,
+  'mount-removed': /diff-data-moved .* is now on the container's own file system/,
+  'mysql-removed-option': /diff-setting-removed MySQL 8.4 no longer supports default-authentication-plugin/,
   'named-etcd-grows': /diff-replicas-up .* member add/,
-  'named-etcd-shrinks': /diff-replicas-down .* keep their votes/,
+  'named-etcd-shrinks': /diff-replicas-down .* still count toward the quorum/,
   'named-kafka-renamed': /diff-stored-setting Kafka: the cluster id/,
   'postgres-leaves-bitnami': /diff-data-format .* postgresql\.conf/,
-  'postgres-major': /diff-data-format .* another major version/,
-  'postgres-mount-moved': /diff-data-moved .* the image's own volume/,
+  'postgres-major': /diff-data-format .* each major version has its own data format/,
+  'postgres-mount-moved': /diff-data-moved .* the temporary volume that the image declares/,
   'postgres-password-regenerated': /diff-stored-setting Postgres: the password/,
   'postgres-pgdata-set': /diff-data-moved .* \/18\/docker/,
   'prometheus-retention-changed': /diff-data-ephemeral .* Prometheus, because \/prometheus is an emptyDir/,
@@ -42,6 +42,18 @@ test.each(Object.entries(REASONS))('%s is stopped for its real reason', (name, r
       .map(({ ruleId, message }) => `${ruleId} ${message}`)
       .join('\n'),
   ).toMatch(reason);
+});
+
+// These ids are made from words for volumes, which are easily mistaken for parts of a message.
+test.each([
+  ['claim-to-emptydir', 'diff-data-moved-d8dcec46'],
+  ['mariadb-user-changed', 'diff-data-owner-f3a223f9'],
+  ['mount-removed', 'diff-data-moved-37c1adda'],
+  ['postgres-mount-moved', 'diff-data-moved-31e787e3'],
+])('the hazard of %s keeps the id with which users have accepted it', (name, id) => {
+  expect(stoppers(`${name}.new.yaml`).map(({ acceptAnnotation }) => acceptAnnotation)).toEqual([
+    `accept.cdk8s-stateful.dev/${id}: "<reason>"`,
+  ]);
 });
 
 test.each([

@@ -181,7 +181,7 @@ describe('diff in the guides', () => {
     test('and fails with a comment for an immutable field', () => {
       expect(pullRequest(steps, cloneOptions, { 'serviceName: db': 'serviceName: other' })).toEqual({
         status: 1,
-        comment: expect.stringContaining(`${MARKER}\n**1 refusal, `),
+        comment: expect.stringContaining(`${MARKER}\n**1 rejected change, `),
       });
     });
   });

@@ -124,7 +124,7 @@ describe('the advice to copy', () => {
     ['old', 'bitnamilegacy/postgresql:16.4.0'],
   ])('diff gives it when Postgres takes the place of the StatefulSet %s with %s', (name, image) => {
     expect(advice([byHand(name, image)], postgres().objects)).toEqual([
-      expect.stringMatching(new RegExp(`takes the place of StatefulSet prod/${name}: .* keep the old server running`)),
+      expect.stringMatching(new RegExp(`replaces StatefulSet prod/${name}: .* leave the old server running`)),
     ]);
   });
 

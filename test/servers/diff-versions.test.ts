@@ -27,7 +27,7 @@ function compared(old: any[], now: any[]) {
   return {
     changes,
     hazards,
-    // What is before the first colon: "Postgres 18.6 meets the data of 17.10".
+    // What is before the first colon: "Postgres 18.6 cannot open data written by 17.10".
     subjects: hazards.map(({ message }) => message.split(': ')[0]),
     notes: notJudged.map((note) => note.replace(/^.*?: .*?: /, '')),
   };
@@ -41,21 +41,21 @@ function expectHarmless(old: any[], now: any[]): void {
 describe('a class with an image that shows neither its server nor its version', () => {
   describe.each([OWN_IMAGE, NEXT_IMAGE])('going to %s', (image) => {
     test.each([
-      ['postgres', '17.10', '18.6', 'Postgres 18.6 meets the data of 17.10'],
-      ['postgres', '18.6', '17.10', 'Postgres 17.10 meets the data of 18.6'],
-      ['redis', '8.8.0', '8.4.0', 'Redis 8.4.0 meets the data of 8.8.0'],
-      ['valkey', '9.1.0', '8.1.0', 'Valkey 8.1.0 meets the data of 9.1.0'],
+      ['postgres', '17.10', '18.6', 'Postgres 18.6 cannot open data written by 17.10'],
+      ['postgres', '18.6', '17.10', 'Postgres 17.10 cannot open data written by 18.6'],
+      ['redis', '8.8.0', '8.4.0', 'Redis 8.4.0 would have to open data written by 8.8.0'],
+      ['valkey', '9.1.0', '8.1.0', 'Valkey 8.1.0 would have to open data written by 9.1.0'],
     ])('%s is stopped from %s to %s', (name, from, to, subject) => {
       expect(compared(today(name, { version: from }), today(name, { version: to, image })).subjects).toEqual([subject]);
     });
 
     // These classes run one release line, so another one can come only from another release of the library.
     test.each([
-      ['etcd', '3.4.30', 'etcd 3.6.16 meets the data of 3.4.30'],
-      ['kafka', '4.4.0', 'Kafka 4.3.1 meets the data of 4.4.0'],
-      ['mysql', '9.7.0', 'MySQL 8.4.10 meets the data of 9.7.0'],
-      ['prometheus', '1.8.2', 'Prometheus 3.13.2 meets the data of 1.8.2'],
-      ['zookeeper', '3.4.14', 'ZooKeeper 3.9.5 meets the data of 3.4.14'],
+      ['etcd', '3.4.30', 'etcd 3.6.16 would have to open data written by 3.4.30'],
+      ['kafka', '4.4.0', 'Kafka 4.3.1 would have to open data written by 4.4.0'],
+      ['mysql', '9.7.0', 'MySQL 8.4.10 would have to open data written by 9.7.0'],
+      ['prometheus', '1.8.2', 'Prometheus 3.13.2 would have to open data written by 1.8.2'],
+      ['zookeeper', '3.4.14', 'ZooKeeper 3.9.5 would have to open data written by 3.4.14'],
     ])('%s is stopped on the data of %s', (name, version, subject) => {
       expect(compared(patched(today(name), { version }), today(name, { image })).subjects).toEqual([subject]);
     });
@@ -79,9 +79,7 @@ describe('a class with an image that shows neither its server nor its version', 
   test('the hazard of Postgres 18 points to the version, and to the steps of the class', () => {
     const [{ ruleId, path, message }] = compared(postgres('17.10'), postgres('18.6')).hazards;
     expect([ruleId, path]).toEqual(['diff-data-format', 'metadata.annotations["cdk8s-stateful.dev/version"]']);
-    expect(message).toMatch(
-      /the steps are in node_modules\/cdk8s-stateful\/docs\/software\/postgres.md#scale-and-update$/,
-    );
+    expect(message).toMatch(/the steps are in node_modules\/cdk8s-stateful\/docs\/guides\/major-version.md#postgres$/);
   });
 
   test('accepting one step between versions does not accept another one under the same image', () => {
@@ -97,7 +95,7 @@ describe('a class with an image that shows neither its server nor its version', 
 
   test('another engine of Redis is another server', () => {
     expect(compared(today('redis'), today('valkey')).hazards[0].message).toMatch(
-      /^Valkey 9.1.0 cannot open the data of Redis 8.8.0/,
+      /^Valkey 9.1.0 cannot open data written by Redis 8.8.0/,
     );
   });
 
@@ -113,7 +111,7 @@ describe('a class with an image that shows neither its server nor its version', 
     ['of the release', released],
   ])('from a set %s', (_, old) => {
     test.each([
-      ['etcd', OPEN, /^etcd: the login/],
+      ['etcd', OPEN, /^etcd: authentication/],
       ['kafka', { settings: { 'min.insync.replicas': '1' } }, /^Kafka: min.insync.replicas/],
       ['mysql', TLS, /^MySQL: TLS between members/],
       ['nats', OPEN, /^NATS: the login between members/],
@@ -139,7 +137,7 @@ function expectOnlyNote(old: any[], now: any[], image: string): void {
   const { subjects, notes } = compared(old, now);
   expect(subjects).toEqual([]);
   expect(notes).toEqual([
-    `whether ${image} still contains version 17.10: the image changes, but the version of the server does not`,
+    `${image} may no longer contain version 17.10: the image changes, but the declared version of the server does not`,
   ]);
 }
 
@@ -169,10 +167,14 @@ describe('a set of a release that wrote no annotations', () => {
   });
 
   test('Postgres is stopped from 17 to 18 and back, since its pod shows the major version', () => {
-    expect(compared(released('postgres'), postgres('18.6')).subjects).toEqual(['Postgres 18.6 meets the data of 17']);
-    expect(compared(postgres('18.6'), released('postgres')).subjects).toEqual(['Postgres 17 meets the data of 18.6']);
+    expect(compared(released('postgres'), postgres('18.6')).subjects).toEqual([
+      'Postgres 18.6 cannot open data written by 17',
+    ]);
+    expect(compared(postgres('18.6'), released('postgres')).subjects).toEqual([
+      'Postgres 17 cannot open data written by 18.6',
+    ]);
     expect(compared(released('postgres'), released('postgres-18')).subjects).toEqual([
-      'Postgres 18 meets the data of 17',
+      'Postgres 18 cannot open data written by 17',
     ]);
   });
 
@@ -189,7 +191,7 @@ describe('a set of a release that wrote no annotations', () => {
     const { subjects, notes } = compared(released('redis'), today('redis', { image: NEXT_IMAGE }));
     expect(subjects).toEqual([]);
     expect(notes).toEqual([
-      `whether ${NEXT_IMAGE} opens the data of ${OWN_IMAGE}: the tag of ${OWN_IMAGE} names no version`,
+      `${NEXT_IMAGE} may not be able to open data written by ${OWN_IMAGE}: the tag of ${OWN_IMAGE} has no version`,
     ]);
   });
 
@@ -203,7 +205,7 @@ describe('a set of a release that wrote no annotations', () => {
       return objects;
     };
     expect(compared(foreign('17.10'), foreign('18.6')).hazards[0].message).toMatch(
-      /run pg_upgrade, or copy the data into a new server by the steps in node_modules\/cdk8s-stateful\/docs\/guides\/copying.md$/,
+      /run pg_upgrade, or copy the data into a new server as described in node_modules\/cdk8s-stateful\/docs\/guides\/copying.md$/,
     );
   });
 });
@@ -217,9 +219,9 @@ describe('a tag that disagrees with the annotation', () => {
   ])('wins in %s:%s, and the report says so', (repository, tag) => {
     const old = () => postgres('17.10', `${repository}:17.10`);
     const { subjects, notes } = compared(old(), patched(old(), { image: `${repository}:${tag}` }));
-    expect(subjects).toContain(`Postgres ${tag} meets the data of 17.10`);
+    expect(subjects).toContain(`Postgres ${tag} cannot open data written by 17.10`);
     expect(notes).toEqual([
-      `whether ${repository}:${tag} works in pods that are set up for version 17.10; the data is judged by the tag`,
+      `${repository}:${tag} may not work in pods that are configured for version 17.10; the data hazards are based on the image tag`,
     ]);
   });
 
@@ -231,14 +233,14 @@ describe('a tag that disagrees with the annotation', () => {
     const [old, now] = [from, to].map((tag) => `registry.example.com/postgres:${tag}`);
     expectOnlyNote(postgres('17.10', old), postgres('17.10', now), now);
     expect(compared(postgres('17.10', old), postgres('18.6', now)).subjects).toEqual([
-      'Postgres 18.6 meets the data of 17.10',
+      'Postgres 18.6 cannot open data written by 17.10',
     ]);
   });
 
   test('loses if it names only the major version', () => {
     const image = 'registry.example.com/redis:8';
     expect(compared(today('redis', { image }), today('redis', { image, version: '8.4.0' })).subjects).toEqual([
-      'Redis 8.4.0 meets the data of 8.8.0',
+      'Redis 8.4.0 would have to open data written by 8.8.0',
     ]);
   });
 

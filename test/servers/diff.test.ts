@@ -61,22 +61,22 @@ const hazardLines = (old: Declare, now: Declare) =>
     .filter((line) => line.startsWith('  hazard '));
 
 test.each<[string, string, string, Declare, Declare]>([
-  ['TLS', 'kafka.md', 'switch-credentials-or-tls', kafka(), kafka(TLS)],
-  ['a first password', 'kafka.md', 'switch-credentials-or-tls', kafka(OPEN), kafka()],
-  ['another password', 'kafka.md', 'change-the-password', kafka(), kafka({}, 'second-password')],
-  ['the next major version', 'postgres.md', 'scale-and-update', postgres(), postgres({ version: '18.6' })],
-  ['another password', 'postgres.md', 'change-a-password', postgres(), postgres({}, 'second-password')],
-  ['a first password', 'redis.md', 'change-the-password', redis(OPEN), redis()],
-  ['another password', 'redis.md', 'change-the-password', redis(), redis({}, 'second-password')],
-  ['TLS', 'zookeeper.md', 'switch-credentials-or-tls', zooKeeper(), zooKeeper(TLS)],
-  ['a first password', 'zookeeper.md', 'switch-credentials-or-tls', zooKeeper(OPEN), zooKeeper()],
-  ['a first password', 'nats.md', 'change-the-password', nats(OPEN), nats()],
-  ['fewer members', 'nats.md', 'scale-and-update', nats({ replicas: 5 }), nats()],
+  ['TLS', 'software/kafka.md', 'switch-credentials-or-tls', kafka(), kafka(TLS)],
+  ['a first password', 'software/kafka.md', 'switch-credentials-or-tls', kafka(OPEN), kafka()],
+  ['another password', 'software/kafka.md', 'change-the-password', kafka(), kafka({}, 'second-password')],
+  ['the next major version', 'guides/major-version.md', 'postgres', postgres(), postgres({ version: '18.6' })],
+  ['another password', 'software/postgres.md', 'change-a-password', postgres(), postgres({}, 'second-password')],
+  ['a first password', 'software/redis.md', 'change-the-password', redis(OPEN), redis()],
+  ['another password', 'software/redis.md', 'change-the-password', redis(), redis({}, 'second-password')],
+  ['TLS', 'software/zookeeper.md', 'switch-credentials-or-tls', zooKeeper(), zooKeeper(TLS)],
+  ['a first password', 'software/zookeeper.md', 'switch-credentials-or-tls', zooKeeper(OPEN), zooKeeper()],
+  ['a first password', 'software/nats.md', 'change-the-password', nats(OPEN), nats()],
+  ['fewer members', 'software/nats.md', 'scale-and-update', nats({ replicas: 5 }), nats()],
 ])('the hazard of %s ends with a section of %s that exists', (_, page, section, old, now) => {
   expect(hazardLines(old, now).map((line) => line.split('; ').at(-1))).toEqual([
-    `the steps are in node_modules/cdk8s-stateful/docs/software/${page}#${section}`,
+    `the steps are in node_modules/cdk8s-stateful/docs/${page}#${section}`,
   ]);
-  const headings = readFileSync(join(__dirname, '../../docs/software', page), 'utf8').match(/(?<=^#+ ).*/gm)!;
+  const headings = readFileSync(join(__dirname, '../../docs', page), 'utf8').match(/(?<=^#+ ).*/gm)!;
   expect(headings.map((heading) => heading.toLowerCase().replaceAll(' ', '-'))).toContain(section);
 });
 
@@ -91,7 +91,7 @@ test.each<[string, Declare, Declare]>([
   ['a move to the class Kafka that adds a password at once', bySoftware(Software.KAFKA), kafka()],
 ])('no procedure was tried for %s', (_, old, now) => {
   expect(new Set(hazardLines(old, now).map((line) => line.split('; ').at(-1)))).toEqual(
-    new Set(['no procedure was tried']),
+    new Set(['there are no tested steps for this change']),
   );
 });
 
@@ -110,5 +110,5 @@ test('a hazard with steps on a page has the usual fields in JSON and in Manifest
 
 test('another Secret for NATS is not passed over, although it has a password before and after', () => {
   const { notJudged } = report(nats(), nats({ credentials: Credentials.fromSecretName('other') }));
-  expect(JSON.stringify(notJudged)).toContain('has stored the old value of PASSWORD');
+  expect(JSON.stringify(notJudged)).toContain('may have stored the old value of PASSWORD');
 });

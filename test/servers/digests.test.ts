@@ -46,16 +46,16 @@ test.each<[ServerName, string, string, string[]]>([
   ['Postgres', '17.10', `17.10@${A}`, []],
   ['Postgres', `17.10@${A}`, `17.10@${B}`, []],
   ['Postgres', `17.9@${A}`, `17.10@${B}`, []],
-  ['Postgres', `17.10@${A}`, `18.6@${B}`, ['Postgres 18.6 meets the data of 17.10']],
+  ['Postgres', `17.10@${A}`, `18.6@${B}`, ['Postgres 18.6 cannot open data written by 17.10']],
   ['Redis', `7.2.11@${A}`, `7.4.7@${B}`, []],
-  ['Redis', `7.4.7@${A}`, `7.2.11@${B}`, ['Redis 7.2.11 meets the data of 7.4.7']],
+  ['Redis', `7.4.7@${A}`, `7.2.11@${B}`, ['Redis 7.2.11 would have to open data written by 7.4.7']],
 ])('diff reads the versions of %s in a change from %s to %s', (name, from, to, expected) => {
   for (const image of [undefined, `example.com/${name.toLowerCase()}`]) {
     const [before, after] = [from, to].map((version) => renderedServer(name, { version, image }).yaml);
     const hazards = new ManifestDiff().compareYaml(before, after).changes.filter(({ effect }) => effect === 'hazard');
     expect(
       JSON.stringify(hazards)
-        .match(/\w+ [\d.]+ meets the data of [\d.]+\d/)
+        .match(/\w+ [\d.]+ (?:cannot|would have to) open data written by [\d.]+\d/)
         ?.slice(0, 1) ?? hazards,
     ).toEqual(expected);
   }

@@ -178,7 +178,7 @@ describe('diff', () => {
   test('a password can be added, but not removed', () => {
     const open = etcd({ credentials: Credentials.none('a test') });
     expect(hazards(open, etcd())).toEqual([]);
-    expect(hazards(etcd(), open)).toEqual([expect.stringContaining('goes on demanding the password')]);
+    expect(hazards(etcd(), open)).toEqual([expect.stringContaining('still requires the password')]);
   });
 
   test('the move from Software.ETCD is no hazard', () => {

@@ -94,7 +94,7 @@ describe('a budget for brokers of which only some are controllers', () => {
 
   test('diff calls the change to such a budget a hazard', () => {
     expect(hazards(budgeted({}), budgeted({ disruption: Disruption.atMost(2) }))).toEqual([
-      'evictions may take so many of the 5 members that no majority is left',
+      'the PDB allows so many of the 5 members to be evicted that the quorum is lost',
     ]);
   });
 
@@ -400,7 +400,7 @@ describe('diff', () => {
     [
       'more copies that confirm a write',
       { settings: { 'min.insync.replicas': '3' } },
-      'stored the value of its first start',
+      'stored the value from its first start',
     ],
     ['fewer controllers', { controllers: 1 }, 'the list of controllers'],
   ])('%s is not a plain restart', (_, props, message) => {

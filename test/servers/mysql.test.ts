@@ -163,7 +163,7 @@ describe('diff', () => {
       .compareYaml(mysql({ database: DATABASE }).yaml, after.yaml)
       .changes.filter(({ effect }) => effect === 'hazard');
     expect(hazards.map(({ message }) => message)).toEqual([
-      expect.stringContaining('a new, empty one'),
+      expect.stringContaining('a new, empty database'),
       expect.stringContaining('the update gets stuck'),
     ]);
   });

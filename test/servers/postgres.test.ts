@@ -151,11 +151,11 @@ test.each<[Partial<PostgresProps>, string]>([
 
 describe('diff', () => {
   test.each<[string, Partial<PostgresProps>, RegExp]>([
-    ['another major version', { version: '18.6' }, /another major version/],
+    ['another major version', { version: '18.6' }, /each major version has its own data format/],
     ['Alpine', { version: '17.10-alpine', workload: { runAs: 70 } }, /sort text differently/],
     ['TLS', { tls: Tls.fromIssuer('ca') }, /TLS between members/],
     ['another database', { database: { ...SHOP, name: 'store', user: 'shop' } }, /the database.*empty/],
-    ['another user', { database: { ...SHOP, user: 'clerk' } }, /the user.*no rights/],
+    ['another user', { database: { ...SHOP, user: 'clerk' } }, /the user.*no privileges/],
   ])('sees the hazard of %s', (_, props, message) => {
     expect(hazards({ database: SHOP }, { database: SHOP, ...props })).toContainEqual(expect.stringMatching(message));
   });

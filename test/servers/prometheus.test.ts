@@ -131,7 +131,7 @@ test('a client gets the URL', () => {
 
 test('diff sees a version that cannot read the samples and another size of the volumes, and no hazard in the move from Software.PROMETHEUS', () => {
   expect(hazards(prometheus(), prometheus({ image: 'example.com/prometheus/prometheus:v2.54.0' }))).toEqual([
-    expect.stringContaining('cannot read the data'),
+    expect.stringContaining('cannot read the newer data'),
   ]);
   expect(hazards(prometheus(), prometheus({ storage: Size.gibibytes(50) }))).toHaveLength(1);
   expect(hazards(byName(), prometheus())).toEqual([]);

@@ -177,8 +177,8 @@ describe('diff', () => {
     expect(hazards(zooKeeper(), zooKeeper({ tls: EVERYTHING.tls }))).toEqual([
       expect.stringContaining('TLS between members'),
     ]);
-    expect(hazards(zooKeeper(OPEN), zooKeeper())).toEqual([expect.stringContaining('restart all at once')]);
-    expect(hazards(zooKeeper(), zooKeeper(OPEN))).toEqual([expect.stringContaining('restart all at once')]);
+    expect(hazards(zooKeeper(OPEN), zooKeeper())).toEqual([expect.stringContaining('restart all members at once')]);
+    expect(hazards(zooKeeper(), zooKeeper(OPEN))).toEqual([expect.stringContaining('restart all members at once')]);
   });
 
   test('the move from Software.ZOOKEEPER is no hazard', () => {

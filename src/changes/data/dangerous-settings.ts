@@ -12,8 +12,8 @@ export function compareRemovedSettings(old: ComparedContainer, next: ComparedCon
     const known = new Set(found.length === 0 ? [] : removedSettingsIn(old, fact).map(nameOf));
     for (const setting of found.filter((each) => !known.has(nameOf(each)))) {
       const message =
-        `${next.release!.software.title} ${fact.since} has removed ${nameOf(setting)}, so the server does not start with it; ` +
-        'remove the setting, or replace it as the release notes say';
+        `${next.release!.software.title} ${fact.since} no longer supports ${nameOf(setting)}, ` +
+        'so the server does not start; remove the setting, or replace it as the release notes describe';
       outcome.hazard('diff-setting-removed', setting.origin, message, { what: nameOf(setting), values: [fact.since] });
     }
   }
@@ -27,7 +27,7 @@ export function compareDestructiveSettings(old: ComparedContainer, next: Compare
     const message = `${next.release!.software.title}: ${fact.what}: ${fact.outcome}`;
     const source = old.unreadSource(next) ?? next.unreadSource(old);
     if (source !== undefined) {
-      outcome.review(`container ${next.name}`, `${message}; ${source} is not in the manifests, and may say otherwise`);
+      outcome.review(`container ${next.name}`, `${message}; ${source} is not in the manifests and may override this`);
     } else {
       const path = fact.names === undefined ? next.holder.path : next.ownValuesOf(fact.names)[0].origin;
       outcome.hazard('diff-destructive-setting', path, message, { what: fact.id, values: [] });

@@ -37,7 +37,7 @@ function judgeServer(container: ComparedContainer, next: SetView, outcome: Outco
   for (const directory of dataDirectoriesOf(container)) {
     const mount = mountOf(container, directory);
     if (mount === undefined && !keepsData(container.set)) {
-      const message = `${directory} is on no volume; the restart deletes what ${software.title} has written there`;
+      const message = `${directory} is not on a volume, so the restart deletes what ${software.title} has written there`;
       outcome.review(`container ${container.name}, volumeMounts`, message);
     }
     if (mount === undefined || !isEphemeral(mount, container.set) || hasClaimBelow(container, directory)) continue;
@@ -45,10 +45,10 @@ function judgeServer(container: ComparedContainer, next: SetView, outcome: Outco
     if (mayHaveCopies(container)) {
       outcome.review(
         fieldOf(container, mount),
-        `${loss}; make sure that it is a cache, or that each pod gets it back before the next one stops`,
+        `${loss}; make sure that the data is only a cache, or that each pod recovers it before the next pod stops`,
       );
     } else {
-      const remedy = `back it up first and move it to a PVC, or acknowledge ${DISPOSABLE_BY_INTENT} if it may be lost`;
+      const remedy = `back it up first and move it to a PVC, or acknowledge ${DISPOSABLE_BY_INTENT} if losing it is acceptable`;
       const identity = { what: mount.at, values: [] };
       outcome.hazard(RULE, next.podPath(), `${loss} and holds the only copy; ${remedy}`, identity);
     }
@@ -61,7 +61,7 @@ function judgeUnknownSoftware(container: ComparedContainer, outcome: Outcome): v
     if (mount.volume !== EMPTY_DIR || !(DATA_VOLUME.test(mount.name) || DATA_VOLUME.test(mount.at))) continue;
     outcome.review(
       fieldOf(container, mount),
-      'is an emptyDir; the restart deletes it, and it may hold the only copy of data',
+      'is an emptyDir, which the restart deletes; it may hold the only copy of some data',
     );
   }
 }

@@ -15,13 +15,15 @@ const LEADING_NUMBERS = /^v?[\d.]*\d/;
 /** What could go wrong in each step, for software about which nothing else is known. */
 export const STEP_RISKS: Readonly<Record<Exclude<ImageStep, 'patch'>, string>> = {
   major:
-    'this is a new major version, which may convert the data for good or refuse the old settings; read its release notes and make a backup first',
-  minor: 'this is a minor version, which usually keeps the data format, but may change defaults',
-  floating: 'a tag names only the major version, so this may be another minor version, which may change defaults',
-  older: 'this is an older version, which may not read what the newer one has written',
-  variant: 'this is another variant of the image, which may have another user, other paths or other libraries',
-  unversioned: 'a tag names no version, so the step may be of any size',
-  other: 'this is another image, which may have another user, other paths and other settings',
+    'this is a new major version, which may convert the data irreversibly or reject the old settings; ' +
+    'read its release notes and make a backup first',
+  minor: 'this is a new minor version, which usually keeps the data format but may change defaults',
+  floating:
+    'one of the tags has only a major version, so this may be a different minor version with different defaults',
+  older: 'this is an older version, which may not be able to read what the newer one has written',
+  variant: 'this is a different variant of the image, which may have a different user, paths or libraries',
+  unversioned: 'one of the tags has no version, so this could be any upgrade or downgrade',
+  other: 'this is a different image, which may have a different user, paths and settings',
 };
 
 export function imageStep(old: ComparedContainer, next: ComparedContainer): ImageStep {

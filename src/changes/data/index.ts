@@ -71,7 +71,7 @@ function isSameReleaseLine(old: ComparedContainer, next: ComparedContainer): boo
 function reportRemovedServer(container: ComparedContainer, next: SetView, outcome: Outcome): void {
   const [mount] = dataMounts(container);
   if (mount === undefined) return;
-  const message = `container ${container.name} is gone, and no other one mounts its data on ${mount.volume}`;
+  const message = `container "${container.name}" is removed, and no other container mounts its data on ${mount.title}`;
   outcome.hazard('diff-data-moved', next.podPath('containers'), message, { what: mount.volume, values: [] });
 }
 
@@ -81,7 +81,7 @@ function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, o
     if (from === undefined ? to === undefined : to !== undefined || !live) continue;
     outcome.review(
       title,
-      `whether a stored setting in ${title} changes: only the ${from ? 'old' : 'new'} manifests have it`,
+      `a setting that the server has stored may change: ${title} is only in the ${from ? 'old' : 'new'} manifests`,
     );
   }
 }

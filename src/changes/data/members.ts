@@ -75,7 +75,8 @@ export function restartingTogether(
     );
     found.set(
       restarting[0],
-      `the sets ${names} form one quorum and restart at the same time: ${down} of ${voters} members are down, and no majority is left; update one set after the other`,
+      `the StatefulSets ${names} form one quorum and restart at the same time, ` +
+        `so ${down} of ${voters} members are down and the quorum is lost; update one StatefulSet at a time`,
     );
   }
   return found;

@@ -21,7 +21,8 @@ export function compareOwners(old: ComparedContainer, next: ComparedContainer, o
     if (!isMirror) {
       outcome.review(
         `container ${next.name}, ${userField(next).at(-1)}`,
-        `whether container ${next.name} may still write its files: the user of ${owner === undefined ? old.image : next.image} is not known`,
+        `container "${next.name}" may no longer be able to write its files: ` +
+          `the user that ${owner === undefined ? old.image : next.image} runs as is not known`,
         userField(next),
       );
     }
@@ -29,10 +30,10 @@ export function compareOwners(old: ComparedContainer, next: ComparedContainer, o
   }
   const cure = next.release?.upgrades.mustOwn
     ? `${next.release.software.title} must own them, so fsGroup is not enough`
-    : 'nothing hands them over';
+    : 'nothing changes their owner';
   const message =
-    `container ${next.name} runs as user ${user}, but its files on ${mount.volume} belong to user ${owner}, and ${cure}; ` +
-    `keep the user, or add an init container that runs chown -R ${user} ${mount.at} as root`;
+    `container "${next.name}" runs as user ${user}, but its files on ${mount.title} belong to user ${owner}, ` +
+    `and ${cure}; keep the old user, or add an init container that runs chown -R ${user} ${mount.at} as root`;
   outcome.hazard('diff-data-owner', userField(next), message, { what: mount.volume, values: [owner, user] });
 }
 

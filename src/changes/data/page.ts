@@ -8,5 +8,5 @@ export function pageFor(
   old: ComparedContainer,
   next: ComparedContainer | undefined,
 ): string | undefined {
-  return page && old.meets(page) && next?.meets(page) ? manualPage(`software/${page.section}`) : undefined;
+  return page && old.meets(page) && next?.meets(page) ? manualPage(page.section) : undefined;
 }

@@ -81,7 +81,7 @@ class Places {
       }
       this.outcome.review(
         `container ${next.name}, mount ${mount.at}`,
-        `whether container ${next.name} has data in ${mount.at}: ${mount.volume} now hides that folder of ${outer.volume}`,
+        `container "${next.name}" may have data in ${mount.at}: ${mount.title} now hides that directory of ${outer.title}`,
         mount.path,
       );
     }
@@ -95,7 +95,7 @@ class Places {
         this.outcome.hazard(
           RULE,
           next.holder.path,
-          `container ${next.name} no longer has ${dropped.name}, which said where its data lies; it starts without the data`,
+          `container "${next.name}" no longer sets ${dropped.name}, which pointed to its data directory, so it starts without the data`,
           { what: dropped.name },
         );
       }
@@ -108,7 +108,7 @@ class Places {
       if (before[0]?.value !== after[0].value) {
         this.outcome.review(
           `container ${next.name}, ${after[0].name || before[0]?.name || 'volumeMounts'}`,
-          `the data directory of container ${next.name} may change; the manifests do not show its value`,
+          `the data directory of container "${next.name}" may change, but the manifests do not show its value`,
         );
       }
       return;
@@ -155,7 +155,8 @@ class Places {
     if (elsewhere && [...paths.values()].some(({ value }) => mountOf(next, value) === elsewhere)) {
       this.outcome.review(
         `container ${next.name}, mount ${elsewhere.at}`,
-        `${mount.volume} moves from ${mount.at} to ${elsewhere.at}, which a new setting names; whether the data was in that folder is not known`,
+        `the mount of ${mount.title} moves from ${mount.at} to ${elsewhere.at}, which a new setting points to; ` +
+          'check that the data was in that directory',
         elsewhere.path,
       );
       return;
@@ -169,7 +170,7 @@ class Places {
       this.outcome.hazard(
         RULE,
         mount.path,
-        `container ${this.next.name} can no longer write its data: ${mount.at} is mounted read-only`,
+        `container "${this.next.name}" can no longer write its data: ${mount.at} is mounted read-only`,
         { what: 'readOnly', values: [mount.at] },
       );
     }
@@ -191,7 +192,7 @@ class Places {
     if (mover && proposed.keptBy) {
       outcome.review(
         `container ${next.name}, ${directory.name || 'volumeMounts'}`,
-        `container ${next.name} looks for its data in another place; whether init container ${mover.name} moves it there is not known`,
+        `container "${next.name}" looks for its data in a different location; check that init container "${mover.name}" moves it there`,
       );
       return;
     }
@@ -199,12 +200,12 @@ class Places {
     const path = directory.name === '' ? (mount?.path ?? next.holder.path) : directory.origin;
     const named = directory.name === '' ? directory.value : `${directory.value} (${directory.name})`;
     const where = directory.secret
-      ? `is not where ${directory.name || 'the default'} points now`
-      : `lies ${described(previous)}, but ${named} is now ${described(proposed)}`;
+      ? `in a location that ${directory.name || 'the default'} no longer points to`
+      : `${described(previous)}, but ${named} is now ${described(proposed)}`;
     const effect = proposed.keptBy
-      ? 'it starts empty or not at all'
-      : 'it starts empty, and loses what it writes with the pod';
-    const message = `the data of container ${next.name} ${where}: ${effect}; keep the place, or move the data first`;
+      ? 'the container starts without its data, or fails to start'
+      : 'the container starts without its data, and loses what it writes when the pod is deleted';
+    const message = `container "${next.name}" stores its data ${where}: ${effect}; keep the old location, or move the data first`;
     outcome.hazard(RULE, path, message, {
       what: previous.volume,
       values: directory.secret ? undefined : [previous.folder, proposed.volume, proposed.folder],

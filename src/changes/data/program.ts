@@ -19,7 +19,8 @@ export function comparePrograms(old: ComparedContainer, next: ComparedContainer,
   if (next.release?.overruled !== undefined) {
     outcome.review(
       `container ${next.name}, image`,
-      `whether ${next.image} works in pods that are set up for version ${next.release.overruled}; the data is judged by the tag`,
+      `${next.image} may not work in pods that are configured for version ${next.release.overruled}; ` +
+        'the data hazards are based on the image tag',
       [...next.holder.path, 'image'],
     );
   }
@@ -75,7 +76,7 @@ function ofUnchangedVersion(old: ComparedContainer, next: ComparedContainer): Ob
   if (!isUnchanged || isLaterPatch(old, next)) return undefined;
   return {
     uncertain: true,
-    message: `whether ${next.image} still contains version ${declared}: the image changes, but the version of the server does not`,
+    message: `${next.image} may no longer contain version ${declared}: the image changes, but the declared version of the server does not`,
   };
 }
 
@@ -88,7 +89,10 @@ function isLaterPatch(old: ComparedContainer, next: ComparedContainer): boolean 
 function ofUnknown(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
   const step = imageStep(old, next);
   if (step === 'patch') return undefined;
-  return { uncertain: true, message: `whether ${next.image} opens the data of ${old.image}: ${STEP_RISKS[step]}` };
+  return {
+    uncertain: true,
+    message: `${next.image} may not be able to open data written by ${old.image}: ${STEP_RISKS[step]}`,
+  };
 }
 
 function titled({ software, version }: Release): string {
@@ -101,13 +105,13 @@ function ofOtherServer(previous: Release, proposed: Release): Objection | undefi
     if (!known.step || !previous.version || !proposed.version) {
       return {
         uncertain: true,
-        message: `whether ${titled(proposed)} opens the data of another maker's ${titled(previous)}`,
+        message: `${titled(proposed)} may not be able to open data written by ${titled(previous)}, which is a different product`,
       };
     }
     if (known.step(previous.version, proposed.version)) return undefined;
   }
   return {
-    message: `${titled(proposed)} cannot open the data of ${titled(previous)}; copy the data into a new set instead`,
+    message: `${titled(proposed)} cannot open data written by ${titled(previous)}; copy the data into a new StatefulSet instead`,
   };
 }
 
@@ -129,12 +133,15 @@ function ofBuilds(
     proposed.version &&
     proposed.upgrades.builds?.find(({ image }) => image.test(before) !== image.test(after));
   if (build) {
-    return { message: `${next.image} meets the data of ${old.image}: ${build.outcome}`, uncertain: build.uncertain };
+    return {
+      message: `${next.image} would have to open data written by ${old.image}: ${build.outcome}`,
+      uncertain: build.uncertain,
+    };
   }
   if (isSameName && (!isComparable || previous.maker === proposed.maker)) return undefined;
   return {
     uncertain: true,
-    message: `whether ${next.image} reads the same settings as ${old.image}, and has the same extensions`,
+    message: `${next.image} may not read the same settings or have the same extensions as ${old.image}`,
   };
 }
 
@@ -148,25 +155,26 @@ function ofVersions(
   if (!from || !to) {
     return {
       uncertain: true,
-      message: `whether ${next.image} opens the data of ${old.image}: the tag of ${from ? next.image : old.image} names no version`,
+      message: `${next.image} may not be able to open data written by ${old.image}: the tag of ${from ? next.image : old.image} has no version`,
     };
   }
-  const step = `${titled(proposed)} meets the data of ${from.join('.')}`;
+  const step = `${titled(proposed)} would have to open data written by ${from.join('.')}`;
   const limit = proposed.upgrades.versions.find(
     (each) => each.step(from, to) && old.meets({ matches: each.matches }) && next.meets({ unless: each.unless }),
   );
   if (limit) {
-    return { message: `${step}: ${limit.outcome}`, uncertain: limit.uncertain, page: pageFor(limit.page, old, next) };
+    const what = limit.cannotOpen ? `${titled(proposed)} cannot open data written by ${from.join('.')}` : step;
+    return { message: `${what}: ${limit.outcome}`, uncertain: limit.uncertain, page: pageFor(limit.page, old, next) };
   }
   if (otherMajor(from, to)) {
-    return { uncertain: true, message: `${step}: this is another major version; read its release notes` };
+    return { uncertain: true, message: `${step}: this is a different major version; read its release notes` };
   }
   const hasMinors = !proposed.upgrades.noMinors;
   if (hasMinors && olderMinor(from, to)) {
-    return { uncertain: true, message: `${step}: nothing is known about this downgrade` };
+    return { uncertain: true, message: `${step}: it is not known whether this downgrade works` };
   }
   if (hasMinors && from.length !== to.length && Math.min(from.length, to.length) === 1) {
-    return { uncertain: true, message: `${step}: one of the tags names no minor version` };
+    return { uncertain: true, message: `${step}: one of the tags has no minor version` };
   }
   return undefined;
 }

@@ -37,7 +37,7 @@ export function compareStored(
   for (const variable of changed) {
     outcome.review(
       `container ${next.name}, variable ${variable.name}`,
-      `whether ${next.image} has stored the old value of ${variable.name}`,
+      `${next.image} may have stored the old value of ${variable.name} with its data`,
       variable.origin,
     );
   }
@@ -68,20 +68,23 @@ function compareSetting(
   const field = `container ${next.name}, ${setting || fact.what}`;
   if (!proposed) {
     if (fact.betweenMembers) {
-      outcome.review(field, `${subject} is no longer set; the manifests do not show what the members will use instead`);
+      outcome.review(
+        field,
+        `${subject} is no longer set, and the manifests do not show what the members will use instead`,
+      );
     }
     return;
   }
   if (!previous) {
     outcome.review(
       field,
-      `${subject} is set for the first time; the manifests do not show what the server has used so far`,
+      `${subject} is set for the first time, and the manifests do not show what the server has used so far`,
       proposed.origin,
     );
     return;
   }
   if (previous.unknown || proposed.unknown) {
-    outcome.review(field, `${subject} may change; the manifests do not show both values`, proposed.origin);
+    outcome.review(field, `${subject} may change, but the manifests do not show both values`, proposed.origin);
     return;
   }
   if (fact.hurts && !fact.hurts(previous.value, proposed.value)) return;

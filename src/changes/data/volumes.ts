@@ -6,8 +6,10 @@ import type { FieldPath } from '../../rules/rule';
 
 /** A folder on a volume. */
 export interface Location {
-  /** The volume as a message calls it, whatever its name in the pod. */
+  /** Identifies the volume, whatever its name in the pod. Hazard ids are made from it, so its wording must not change. */
   readonly volume: string;
+  /** The volume as a message calls it. */
+  readonly title: string;
   readonly folder: string;
   /** What keeps it when the pod is replaced; undefined if nothing does. */
   readonly keptBy?: 'template' | 'claim' | 'node' | 'server';
@@ -21,21 +23,29 @@ export interface Mount extends Location {
 }
 
 export const EMPTY_DIR = 'an emptyDir';
-const NO_VOLUME: Location = { volume: 'no volume', folder: '/' };
+const NO_VOLUME: Location = { volume: 'no volume', title: "the container's own file system", folder: '/' };
 /** What pods mount of a node for other reasons than to keep data. */
 const SYSTEM_PATH = /^\/(sys|proc|dev|etc|run|lib|usr|var\/(run|log))(\/|$)/;
 
 function volumeOf(set: SetView, name: string): Location {
-  if (claimNames(set).has(name)) return { volume: `claim template ${name}`, folder: '/', keptBy: 'template' };
+  if (claimNames(set).has(name)) {
+    return { volume: `claim template ${name}`, title: `the volume "${name}"`, folder: '/', keptBy: 'template' };
+  }
   const { persistentVolumeClaim, hostPath, nfs, emptyDir } = set.volumes.find((volume) => volume.name === name) ?? {};
   if (persistentVolumeClaim) {
-    return { volume: `claim ${scalar(persistentVolumeClaim.claimName)}`, folder: '/', keptBy: 'claim' };
+    const claim = scalar(persistentVolumeClaim.claimName);
+    return { volume: `claim ${claim}`, title: `the PVC "${claim}"`, folder: '/', keptBy: 'claim' };
   }
   if (hostPath && !SYSTEM_PATH.test(scalar(hostPath.path))) {
-    return { volume: 'the node', folder: scalar(hostPath.path), keptBy: 'node' };
+    return { volume: 'the node', title: "the node's file system", folder: scalar(hostPath.path), keptBy: 'node' };
   }
-  if (nfs) return { volume: `NFS server ${scalar(nfs.server)}`, folder: scalar(nfs.path), keptBy: 'server' };
-  return { volume: emptyDir ? EMPTY_DIR : `volume ${name}`, folder: '/' };
+  if (nfs) {
+    const volume = `NFS server ${scalar(nfs.server)}`;
+    return { volume, title: `the ${volume}`, folder: scalar(nfs.path), keptBy: 'server' };
+  }
+  return emptyDir
+    ? { volume: EMPTY_DIR, title: EMPTY_DIR, folder: '/' }
+    : { volume: `volume ${name}`, title: `the pod's volume "${name}"`, folder: '/' };
 }
 
 /** Whether the pods of a set have a volume that outlives them. */
@@ -50,12 +60,13 @@ export function mounts(container: ComparedContainer): readonly Mount[] {
   if (!read.has(container)) {
     const found = [...mountsOf(container.holder), ...devicesOf(container.holder)].map(
       ({ name, at, mount, path }): Mount => {
-        const { volume, folder, keptBy } = volumeOf(container.set, name);
+        const { volume, title, folder, keptBy } = volumeOf(container.set, name);
         const expanded = container.expanded(scalar(mount.subPathExpr));
         const below = scalar(mount.subPath) || (expanded.secret ? mount.subPathExpr : expanded.value);
         return {
           name,
           volume,
+          title,
           keptBy,
           path,
           folder: normalPath(`${folder}/${below}`),
@@ -86,10 +97,11 @@ export function locationOf(container: ComparedContainer, directory: string, imag
   const mount = mountOf(container, directory);
   if (mount === undefined) return NO_VOLUME;
   if (imageVolume !== undefined && isWithin(directory, imageVolume) && !isWithin(mount.at, imageVolume)) {
-    return { ...NO_VOLUME, volume: "the image's own volume" };
+    return { ...NO_VOLUME, volume: "the image's own volume", title: 'the temporary volume that the image declares' };
   }
   return {
     volume: mount.volume,
+    title: mount.title,
     keptBy: mount.keptBy,
     folder: normalPath(`${mount.folder}/${normalPath(directory).slice(mount.at.length)}`),
   };
@@ -99,7 +111,6 @@ export function isSameLocation(one: Location, other: Location): boolean {
   return one.volume === other.volume && one.folder === other.folder;
 }
 
-export function described({ volume, folder, keptBy }: Location): string {
-  if (!keptBy) return `on ${volume}`;
-  return folder === '/' ? `at the root of ${volume}` : `in ${folder} of ${volume}`;
+export function described({ title, folder, keptBy }: Location): string {
+  return !keptBy || folder === '/' ? `on ${title}` : `in the directory ${folder} of ${title}`;
 }

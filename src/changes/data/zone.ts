@@ -22,13 +22,15 @@ export function compareZones(old: SetView, next: SetView, outcome: Outcome): voi
     if (!isNarrowed || (what === 'node' && !hasLocalVolumes(old))) {
       outcome.review(
         field,
-        `the pods are sent to certain ${what}s; the manifests do not show whether their volumes can be used there`,
+        `the pods are now restricted to certain ${what}s, and the manifests do not show whether their volumes are available there`,
         next.podPath(field),
       );
       continue;
     }
-    const left = lost ? `${what} ${lost.join(', ')}` : `all ${what}s that they are spread over`;
-    const message = `the pods may no longer run in ${left}, but their volumes do not move: a pod whose volume is there cannot start on its data; keep the ${what}, or move the data first`;
+    const left = lost ? `${what} ${lost.join(', ')}` : `some of the ${what}s that they are spread over`;
+    const message =
+      `the pods are no longer allowed to run in ${left}, but volumes do not move, ` +
+      `so a pod whose volume is there cannot start with its data; keep the ${what}, or move the data first`;
     outcome.hazard('diff-data-zone', next.podPath(field), message, { what, values: [possible, namedIn(after)] });
   }
 }

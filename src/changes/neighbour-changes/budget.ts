@@ -17,23 +17,23 @@ export function changesOfBudget(change: NeighbourChange): FieldChange[] {
 }
 
 function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Difference): Verdict {
-  if (top === 'metadata') return none('diff-metadata', 'labels and annotations of a budget protect nothing');
+  if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PDB do not affect evictions');
   const protectedSets = sets.filter((set) => selects(old.spec?.selector, podLabelsOf(set)));
   const isStillSelected = (set: Json): boolean => selects(next.spec?.selector, podLabelsOf(set));
   if (field === 'selector' && protectedSets.length > 0 && !protectedSets.some(isStillSelected)) {
     return hazard(
       'diff-pdb-selector',
-      'no running pod has these labels: a drain may evict all members at once until pods with a new template run',
+      'no running pod has these labels, so a node drain may evict all pods at once until they have been replaced with the new template',
     );
   }
   const endangered = protectedSets.find((set) => isQuorum(set) && keepsMajority(old, set) && !keepsMajority(next, set));
   if (endangered !== undefined) {
     return hazard(
       'diff-pdb-quorum',
-      `evictions may take so many of the ${endangered.spec.replicas} members that no majority is left`,
+      `the PDB allows so many of the ${endangered.spec.replicas} members to be evicted that the quorum is lost`,
     );
   }
-  return inPlace('diff-pdb-mutable', 'applies to the next eviction; no pod restarts');
+  return inPlace('diff-pdb-mutable', 'applies from the next eviction on; no pod restarts');
 }
 
 function keepsMajority(budget: Json, set: Json): boolean {

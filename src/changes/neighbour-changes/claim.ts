@@ -9,11 +9,11 @@ import { LAST_APPLIED } from '../filled-in';
 import { amountOf } from '../quantity';
 
 /** The refusal of a field makes these tools delete the object and create it again. */
-const REFUSED = 'the API server refuses the claim, and a forced sync of Flux or Argo CD would delete it with its data';
+const REFUSED = 'the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data';
 
 const ENTERS_MANIFESTS =
-  "the PVC is in the manifests from now on, where kubectl apply --prune, Flux's force, and Argo CD's Replace and Force can delete it or fail " +
-  `the sync; if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
+  "the PVC is now part of the manifests, so kubectl apply --prune, Flux's force option and Argo CD's Replace and Force options " +
+  `can delete it or fail the sync; if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
 
 /** Whether the object is a PVC that `growTo` renders. */
 export function isGrown(object: Json): boolean {
@@ -27,14 +27,17 @@ export function isGrown(object: Json): boolean {
  */
 export function claimRemoved(claim: Json): Verdict {
   if (map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT) {
-    return inPlace('diff-removed', 'the record of a restore is no longer rendered: it holds none of your data');
+    return inPlace(
+      'diff-removed',
+      'the PVC that only records a restore is removed from the manifests; it holds none of your data',
+    );
   }
   const annotations = map(claim.metadata?.annotations);
   const isKept = Object.entries(NEVER_PRUNED).every(([key, value]) => annotations[key] === value);
   const outcome = isKept
     ? `Argo CD, Flux and Helm keep it, but kubectl apply --prune deletes it with its data unless you first remove its annotation ${LAST_APPLIED}`
-    : 'pruning deletes it, with its data where the volume is not retained';
-  return hazard('diff-claim-removed', `the claim is no longer rendered: ${outcome}`);
+    : 'pruning deletes it, and also its data unless the volume is retained';
+  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${outcome}`);
 }
 
 /** The effect of each changed field of a PVC. */
@@ -54,8 +57,10 @@ function withKeptSource(old: Json, next: Json): Json {
 function judge({ path, from, to }: Difference): Verdict {
   const [top, field] = path;
   if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
-  if (top === 'metadata') return none('diff-metadata', 'labels and annotations of a claim change no volume');
-  if (field === 'volumeAttributesClassName') return inPlace('diff-claim-attributes', 'the driver changes the volume');
+  if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PVC do not affect its volume');
+  if (field === 'volumeAttributesClassName') {
+    return inPlace('diff-claim-attributes', 'the CSI driver modifies the volume');
+  }
   if (path.slice(1, 4).join('.') !== 'resources.requests.storage') {
     return rejected(
       'diff-claim',
@@ -63,7 +68,7 @@ function judge({ path, from, to }: Difference): Verdict {
     );
   }
   return Number(amountOf(to)) >= Number(amountOf(from))
-    ? inPlace('diff-claim-size', 'the volume grows, where its class allows that')
+    ? inPlace('diff-claim-size', 'the volume is expanded if its StorageClass allows volume expansion')
     : rejected(
         'diff-claim-size',
         `${REFUSED}: spec.resources.requests.storage: Forbidden: field can not be less than …`,

@@ -5,7 +5,7 @@ import { mapSelects } from '../../rules/values/selector';
 import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../change';
 import { type Difference, differences } from '../differences';
 
-const IMMEDIATE = 'takes effect at once; no pod restarts';
+const IMMEDIATE = 'takes effect immediately; no pod restarts';
 
 /** The effect of each changed field of a Service. */
 export function changesOfService(change: NeighbourChange): FieldChange[] {
@@ -22,13 +22,16 @@ function removalOfNone(): FieldChange {
   const path = ['spec', 'clusterIP'];
   const verdict = none(
     'diff-service-none-removed',
-    'the API server puts None back; in a new cluster the Service gets an address, and its pods lose their names',
+    'the API server keeps clusterIP: None for the existing Service, ' +
+      'but in a new cluster the Service gets a cluster IP and its pods lose their DNS names',
   );
   return { path, before: path, from: 'None', to: undefined, ...verdict, severity: 'warning' };
 }
 
 function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Verdict {
-  if (top === 'metadata') return none('diff-metadata', 'labels and annotations of a Service change no address');
+  if (top === 'metadata') {
+    return none('diff-metadata', 'the labels and annotations of a Service do not affect its addresses');
+  }
   const bothSpecs: Json[] = [change.old.spec, change.next.spec];
   switch (field) {
     case 'clusterIP':
@@ -53,7 +56,7 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
       return from === true && change.isGoverning
         ? inPlace(
             'diff-service-publish-not-ready',
-            'members that are not ready have no name from now on, also during a rolling restart',
+            'pods that are not ready no longer have a DNS name, even during a rolling restart',
             'warning',
           )
         : inPlace('diff-service-publish-not-ready', IMMEDIATE);
@@ -64,7 +67,9 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
 
 function judgeClusterIp({ next, minor }: NeighbourChange): Verdict {
   const { type, clusterIP, clusterIPs } = next.spec;
-  if (type === 'ExternalName') return inPlace('diff-service-cluster-ip', 'an ExternalName has no address');
+  if (type === 'ExternalName') {
+    return inPlace('diff-service-cluster-ip', 'a Service of type ExternalName has no cluster IP');
+  }
   const value = minor < 36 ? '…' : JSON.stringify(list(clusterIPs).length > 0 ? clusterIPs : [clusterIP]);
   return refusal('diff-service-cluster-ip', `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`);
 }
@@ -77,7 +82,7 @@ function judgeType({ next, isGoverning }: NeighbourChange, type: string): Verdic
     );
   }
   return isGoverning && type === 'ExternalName'
-    ? hazard('diff-service-type', 'the pods of the set lose their names')
+    ? hazard('diff-service-type', 'the pods of the StatefulSet lose their DNS names')
     : inPlace('diff-service-type', IMMEDIATE);
 }
 
@@ -88,10 +93,10 @@ function judgeSelector({ old, next, sets }: NeighbourChange): Verdict {
   }
   return hazard(
     'diff-service-selector',
-    'no running pod has these labels: the Service is empty until pods with a new template run',
+    'no running pod has these labels, so the Service has no endpoints until pods with the new template run',
   );
 }
 
 function refusal(ruleId: string, messageOfServer: string): Verdict {
-  return rejected(ruleId, `the API server refuses the Service: ${messageOfServer}`);
+  return rejected(ruleId, `the API server rejects the Service: ${messageOfServer}`);
 }

@@ -21,13 +21,14 @@ export function reportAdded(
   const ofGrownClaim = judgeGrownClaim(object, renderings);
   if (restoresIntoExistingClaim(object, renderings)) {
     const message =
-      'a pod of the old set has this claim already, and the API server refuses to give it a source; restore into a set with another name, ' +
-      'or accept this once the set and that claim are deleted';
+      'this PVC already exists for a pod of the old StatefulSet, ' +
+      'and the API server rejects adding a data source to it; restore into a StatefulSet with a different name, ' +
+      'or accept this hazard once the old StatefulSet and this PVC are deleted';
     results.add(object, ofWholeObject(hazard('diff-claim-exists', message)));
   } else if (ofGrownClaim !== undefined) {
     results.addAll(object, ofGrownClaim);
   } else if (object.kind !== 'Deployment' && !unfetchedKinds.has(object.kind)) {
-    const message = object.kind === 'StatefulSet' ? 'this set is new' : 'this object is new';
+    const message = object.kind === 'StatefulSet' ? 'this StatefulSet is new' : 'this object is new';
     results.add(object, ofWholeObject(inPlace('diff-added', message)));
   }
 }

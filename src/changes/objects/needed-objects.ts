@@ -10,8 +10,8 @@ import type { Results } from '../results';
 
 /** What happens to the pods without an object of each kind. A removed PVC has a hazard of its own, and bound PVCs need no StorageClass. */
 const OUTCOMES: Partial<Record<Reference['kind'], string>> = {
-  ConfigMap: 'a pod that restarts does not start again',
-  Secret: 'a pod that restarts does not start again',
+  ConfigMap: 'a pod that restarts cannot start again',
+  Secret: 'a pod that restarts cannot start again',
   ServiceAccount: 'the tokens of the running pods stop working, and no new pod can be created',
   PriorityClass: 'no new pod can be created',
   RuntimeClass: 'no new pod can be created',
@@ -37,11 +37,11 @@ export function reportRemovedDependencies(renderings: Renderings, results: Resul
       const needed = `${reference.kind} ${reference.name}`;
       const what =
         source.kind === reference.kind
-          ? `the ${source.kind} is no longer rendered`
+          ? `the ${source.kind} is removed from the manifests`
           : `${needed} is no longer created from this ${source.kind}`;
       const message =
-        `${what}, but StatefulSet ${set.name} still needs it: once it is pruned, ${outcome}; ` +
-        'keep it, or accept this if something else creates it';
+        `${what}, but StatefulSet ${set.name} still needs it: once it is pruned, ${outcome}; keep it, ` +
+        'or accept this hazard if something else creates it';
       const object = renderings.successorOf(source) ?? source;
       const identity = { what: needed, values: [] };
       results.add(object, { ...ofWholeObject(hazard('diff-object-removed', message)), identity });
@@ -58,7 +58,7 @@ export function reportRemovedVolumes({ objectChanges }: Renderings, results: Res
       map(old.spec).persistentVolumeReclaimPolicy === 'Delete'
         ? 'its reclaim policy then deletes the data'
         : 'the data stays in the storage, but no PVC can be bound to it';
-    const message = `the PersistentVolume is no longer rendered: pruning deletes it as soon as no PVC uses it, and ${data}`;
+    const message = `the PersistentVolume is removed from the manifests: pruning deletes it as soon as no PVC uses it, and ${data}`;
     results.add(old, ofWholeObject(hazard('diff-volume-removed', message)));
   }
 }

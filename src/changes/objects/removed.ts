@@ -29,7 +29,8 @@ export function reportRemovedNamespaces({ live, before, paired }: Renderings, re
   ]);
   const verdict = hazard(
     'diff-namespace-removed',
-    'the Namespace is no longer rendered: pruning deletes it with every set and claim in it, whatever their retention policy',
+    'the Namespace is removed from the manifests: pruning deletes it with every StatefulSet and PVC in it, ' +
+      'regardless of their retention policy',
   );
   for (const { old, next } of paired.others) {
     if (next !== undefined || old.kind !== 'Namespace') continue;
@@ -40,14 +41,14 @@ export function reportRemovedNamespaces({ live, before, paired }: Renderings, re
 
 /** A StatefulSet becomes a Deployment with the same name, or the other way round. */
 function judgeOtherKind(old: Json, next: Json, renderings: Renderings, results: Results): Verdict {
-  const what = `this ${old.kind} is a ${next.kind} now`;
+  const what = `this ${old.kind} becomes a ${next.kind}`;
   if (!keepsClaims(renderings.before.viewOf(old), renderings.after.viewOf(next))) {
-    return hazard('diff-kind-changed', `${what}: its claims and their data are not carried over`);
+    return hazard('diff-kind-changed', `${what}: its PVCs and their data are not carried over`);
   }
   results.addAll(next, judgeData(old, next, renderings, results));
   return inPlace(
     'diff-kind-changed',
-    `${what}, on the same claims; stop the old one first, so that they do not both write`,
+    `${what} that uses the same PVCs; stop the old one first, so that they do not both write`,
     'warning',
   );
 }
@@ -80,7 +81,7 @@ function judgeLiveObject(old: Json, { before }: Renderings): Verdict | undefined
   if (old.kind === 'PersistentVolumeClaim' && before.of(old) !== undefined) return undefined;
   return none(
     'diff-not-rendered',
-    'runs in the cluster, and is not in the new rendering: an apply leaves it there, and pruning may delete it',
+    'exists in the cluster but not in the new manifests: kubectl apply leaves it there, but pruning may delete it',
   );
 }
 
@@ -88,12 +89,12 @@ function judgeRemovedService(service: Json, renderings: Renderings): Verdict {
   if (renderings.remaining(renderings.before.namedBy(service)).length > 0) {
     return hazard(
       'diff-prune-order',
-      'a remaining set gets its DNS names from this Service: pruning takes them away at once',
+      'a StatefulSet that remains gets the DNS names of its pods from this Service, and pruning removes them immediately',
     );
   }
   return inPlace(
     'diff-removed',
-    'the Service is no longer rendered: pruning deletes it, and clients that use it find nothing',
+    'the Service is removed from the manifests: pruning deletes it, and clients that use it can no longer connect',
   );
 }
 
@@ -106,11 +107,11 @@ function judgeRemovedBudget(budget: Json, renderings: Renderings): Verdict {
     .remaining(renderings.before.selectedBy(budget).filter(hasNoBudgetLeft))
     .find(({ spec }) => spec.replicas > 1);
   if (unprotected === undefined) {
-    return inPlace('diff-removed', 'the budget is no longer rendered, and no set needs it');
+    return inPlace('diff-removed', 'the PDB is removed from the manifests, and no StatefulSet needs it');
   }
   return hazard(
     'diff-pdb-removed',
-    `no budget is left: a drain may evict all ${unprotected.spec.replicas} members at once`,
+    `no PDB is left, so a node drain may evict all ${unprotected.spec.replicas} pods at once`,
     'warning',
   );
 }

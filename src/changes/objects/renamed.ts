@@ -33,7 +33,7 @@ export function reportRenamed(
   const verdict =
     next.kind === 'StatefulSet'
       ? setRenamed(nameOf(old), filledIn(old), isMoved, otherChangedFields(old, next))
-      : inPlace('diff-renamed', 'goes with its set');
+      : inPlace('diff-renamed', 'changes together with its StatefulSet');
 
   const needsProcedure = allowsProcedure && results.newErrors.of(next).length === 0;
   const procedure = needsProcedure ? procedureToMoveVolumes(old, next, renderings) : undefined;

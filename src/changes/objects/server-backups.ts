@@ -31,13 +31,15 @@ function* backupVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
   }
   const [oldFolder, newFolder] = [bucketFolderOf(old), bucketFolderOf(next)];
   if (oldFolder === undefined || oldFolder === newFolder) return;
-  const message = `backups no longer go to ${oldFolder}; those that are there are no longer pruned, and a restore of them needs the old bucket and prefix`;
+  const message =
+    `backups no longer go to ${oldFolder}, so the backups there are no longer pruned, ` +
+    'and restoring one of them needs the old bucket and prefix';
   yield warning('diff-backups-moved', message);
 }
 
 function* restoreVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
   if (hasRestore(before) || !hasRestore(after)) return;
-  const message = 'restoreFrom loads nothing into a server that has already started, even if its database is empty';
+  const message = 'restoreFrom has no effect on a server that has already started, even if its database is empty';
   yield { ...warning('diff-restore-not-loaded', message), page: `${PAGE}#if-the-server-has-started-empty` };
 }
 

@@ -37,7 +37,7 @@ function* grantVerdicts(before: SetView, after: SetView, live: boolean): Iterabl
   const added = [...next].filter((each) => !old.has(each));
   // The CronJob may not have been fetched from the cluster.
   if (added.length > 0 && !(live && old.size === 0)) {
-    yield inPlace('diff-database-added', `a Job sets up ${added.join(', ')}, without a restart of the members`);
+    yield inPlace('diff-database-added', `a Job sets up ${added.join(', ')} without restarting any pod`);
   }
 }
 
@@ -64,8 +64,9 @@ function* initScriptVerdicts(before: SetView, after: SetView): Iterable<Verdict>
   const changed = Object.keys(next).filter((file) => old[file] !== next[file]);
   if (changed.length === 0) return;
   const message =
-    `initScripts run only at the first start, so this server will not run the new text of ${abridged(changed)}; ` +
-    'use addDatabase() for databases, users and extensions, and the migrations of your application for tables';
+    'initScripts only run at the first start, so this server will not run the new content of ' +
+    `${abridged(changed)}; use addDatabase() for databases, users and extensions, ` +
+    "and your application's migrations for tables";
   yield { ...none('diff-init-scripts', message), severity: 'warning' };
 }
 

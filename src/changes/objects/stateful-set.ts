@@ -77,7 +77,7 @@ function scalingOf(old: Json, next: Json, { before, after }: Renderings): Scalin
 /** The API server refuses an object as a whole, so its other changes do not take effect either. */
 function asBlockedByRefusal(fieldChange: FieldChange): FieldChange {
   if (fieldChange.effect === 'rejected') return fieldChange;
-  return { ...fieldChange, message: `${fieldChange.message} (only once the API server accepts the set)` };
+  return { ...fieldChange, message: `${fieldChange.message} (only once the API server accepts the StatefulSet)` };
 }
 
 /** The differences in fields that this version of the API server does not store. */
@@ -85,7 +85,7 @@ function droppedFields({ old, next, oldStored, newStored, hasDroppedFields }: Up
   if (!hasDroppedFields) return [];
   const fieldOf = ({ path, before }: Difference): string => formatPath([...before, ...path]);
   const stored = new Set(differences(oldStored, newStored).map(fieldOf));
-  const verdict = none('diff-unknown-field', `the API server of Kubernetes 1.${minor} does not keep this field`);
+  const verdict = none('diff-unknown-field', `the API server of Kubernetes 1.${minor} drops this field`);
   return differences(filledIn(old), filledIn(withKept(old, next)))
     .filter((difference) => !stored.has(fieldOf(difference)))
     .map((difference) => ({ ...difference, ...verdict, severity: 'warning' }));

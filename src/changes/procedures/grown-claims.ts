@@ -16,7 +16,7 @@ export interface Growth {
 }
 
 const GROW_TO: Condition = {
-  what: `you do not want growTo instead: for a StatefulWorkload or a server class, it grows the volumes with a merge alone and leaves storage as it is; see ${manualPage('guides/growing-a-volume.md')}`,
+  what: `you have considered growTo: for a StatefulWorkload or a server class, it expands the volumes without manual steps if you leave storage unchanged; see ${manualPage('guides/growing-a-volume.md')}`,
 };
 
 const storageOf = (claim: Json) => claim?.spec?.resources?.requests?.storage;
@@ -35,12 +35,12 @@ export function grownClaims({ name, old, declared, oldClaimSize }: Transition, t
   return {
     alternative: larger.length > 0 ? [GROW_TO] : [],
     before: larger.map(({ claims: [first] }) => ({
-      what: `the class of ${first} lets volumes grow`,
+      what: `the StorageClass of ${first} allows volume expansion`,
       command: `kubectl get storageclass "$(kubectl get pvc ${first}${target.at} -o jsonpath='{.spec.storageClassName}')" -o jsonpath='{.allowVolumeExpansion}'`,
       prints: 'true',
     })),
     steps: larger.map(({ claims, storage }) => ({
-      what: 'let the claims grow; they never shrink again',
+      what: 'expand the PVCs; this cannot be undone',
       command: `kubectl patch pvc ${claims.join(' ')}${target.at} -p ${quoted(JSON.stringify({ spec: { resources: { requests: { storage } } } }))}`,
       check: `kubectl wait pvc ${claims.join(' ')}${target.at} --for=jsonpath='{.status.capacity.storage}'=${storage} --timeout=10m`,
       prints: `persistentvolumeclaim/${claims[claims.length - 1]} condition met`,

@@ -70,7 +70,7 @@ class MemberWriter {
     }
     return {
       before: [PAUSED, commands.ready],
-      steps: [...steps, { what: 'apply the file', command: commands.apply, ...this.rolledOut }],
+      steps: [...steps, { what: 'apply the manifests', command: commands.apply, ...this.rolledOut }],
     };
   }
 
@@ -90,14 +90,14 @@ class MemberWriter {
       steps.push(...(server.announce?.(member) ?? []), this.start(member), ...(server.join?.(member) ?? []));
     }
     const unused = {
-      what: 'the new pods have no claims yet; delete those that removed members have left, which cannot join again',
+      what: 'the new pods have no PVCs yet; delete any PVCs left by removed members, because those members cannot rejoin',
       command: `found=$(kubectl get pvc ${claims.join(' ')}${commands.at} --ignore-not-found -o name) && echo "\${found:-none}"`,
       prints: 'none',
     };
     const ready = this.counts('readyReplicas', next.spec.replicas).check;
     const release = `kubectl patch statefulset ${commands.set} -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'`;
     const apply = {
-      what: 'once all are ready, apply the file to all members',
+      what: 'once all pods are ready, roll the new manifests out to all of them',
       command: [ready, commands.apply, ...(server.startWith ? [release] : [])].join(' && '),
       ...this.rolledOut,
     };

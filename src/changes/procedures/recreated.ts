@@ -27,7 +27,9 @@ const MAY_ACCOMPANY = new Set([
 ]);
 
 const MOVES_NO_DATA: Condition = {
-  what: `you want the new storage class only for PVCs that are created later: these steps move no data, and the existing PVCs keep their class. To move the data of Postgres, MySQL or Redis, see ${COPYING_PAGE}`,
+  what:
+    'you want the new StorageClass only for PVCs that are created later: these steps move no data, ' +
+    `and the existing PVCs keep their class. To move the data of Postgres, MySQL or Redis, see ${COPYING_PAGE}`,
 };
 
 /**
@@ -58,14 +60,14 @@ export function recreated(transition: Transition): ManualSteps | undefined {
   const members = target.members(restarts ? { pods: [] } : {});
   const settled = target.settled(members);
   const effects = [
-    'make the new set: this applies everything in the file',
+    'create the new StatefulSet; this applies everything in the file',
     ...(restarts ? ['the new template restarts the pods'] : []),
     ...(growth.steps.length === 0 && fieldChanges.some(({ ruleId }) => ruleId.startsWith('diff-vct-'))
-      ? ['claims that exist stay as they are']
+      ? ['existing PVCs stay as they are']
       : []),
     ...(isMoved
       ? [
-          `each pod keeps its name in Service ${old.spec.serviceName} until it is replaced, so both Services stay until then`,
+          `each pod keeps its DNS name in Service ${old.spec.serviceName} until it is replaced, so keep both Services until then`,
         ]
       : []),
   ];
@@ -86,7 +88,7 @@ export function recreated(transition: Transition): ManualSteps | undefined {
     ],
     back: [
       remove(target),
-      { what: 'make the old set again', command: `kubectl create -f ${target.manifest}`, ...settled },
+      { what: 'recreate the old StatefulSet', command: `kubectl create -f ${target.manifest}`, ...settled },
     ],
   };
 }
@@ -102,7 +104,7 @@ function before({ old }: Transition, target: SetCommands): Condition[] {
     target.retains('whenDeleted'),
     target.ready,
     {
-      what: 'no ReplicaSet or DaemonSet takes the pods over: what this prints selects other labels',
+      what: 'no ReplicaSet or DaemonSet would adopt the pods: none of the selectors that this command prints may match their labels',
       command: `kubectl get replicasets,daemonsets${target.at} -o jsonpath='{range .items[*]}{.metadata.name} {.spec.selector}{"\\n"}{end}' | sed /pod-template-hash/d`,
     },
   ];
@@ -110,7 +112,7 @@ function before({ old }: Transition, target: SetCommands): Condition[] {
 
 function remove(target: SetCommands): Step {
   return {
-    what: 'delete the set, and not its pods',
+    what: 'delete the StatefulSet but keep its pods running',
     command: `kubectl delete statefulset ${target.set} --cascade=orphan --ignore-not-found`,
     check: `kubectl wait pod ${target.pods.join(' ')}${target.at} --for=condition=Ready`,
     prints: `pod/${target.pods[target.pods.length - 1]} condition met`,

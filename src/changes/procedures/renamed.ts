@@ -40,9 +40,9 @@ export function renamed(
     before: [
       PAUSED,
       ...notTrackedByLabel(old, next),
-      { what: `${to.set} is meant to get the data of ${from.set}: diff has only seen that they are alike` },
+      { what: `${to.set} is meant to take over the data of ${from.set}: diff only knows that the two look alike` },
       {
-        what: 'you have a backup, all pods may be down for a while, and the software starts on its data under new host names',
+        what: 'you have a backup, downtime of all pods is acceptable, and the software can start on its data under new host names',
       },
       ...(previous.namespace === transition.namespace
         ? []
@@ -53,7 +53,7 @@ export function renamed(
               prints: `namespace/${transition.namespace}`,
             },
           ]),
-      { what: 'the new set has no claims yet', command: none('pvc', to.claims, to), prints: 'none' },
+      { what: 'the new StatefulSet has no PVCs yet', command: none('pvc', to.claims, to), prints: 'none' },
       from.retains('whenDeleted'),
       from.ready,
     ],
@@ -64,7 +64,7 @@ export function renamed(
       volumes.released(from, 'old'),
       volumes.reserved(to, transition.namespace, `\${claim%-${previous.name}-*}-${transition.name}-\${claim##*-}`),
       {
-        what: 'make the new set: this applies everything in the file, so bring other renamed sets in it to this step first',
+        what: 'create the new StatefulSet; this applies everything in the file, so first bring any other renamed StatefulSet in it to this step',
         command: to.apply,
         ...volumes.usedBy(to),
       },
@@ -75,7 +75,7 @@ export function renamed(
       volumes.released(to, 'new'),
       volumes.reserved(from, '', '$claim'),
       {
-        what: 'make the old set again; apply its Services too if they were pruned',
+        what: 'recreate the old StatefulSet; also apply its Services if they were pruned',
         command: `kubectl get statefulset ${from.set} || kubectl create -f ${from.manifest}`,
         ...volumes.usedBy(from),
       },
@@ -103,7 +103,7 @@ class Volumes {
     const { notes, claims } = this.from;
     const columns = `.metadata.name,:${POLICY},:.spec.claimRef.namespace,:.spec.claimRef.name`;
     return {
-      what: 'note the volumes; up to here there is nothing to undo',
+      what: 'record the volumes in a file; up to here there is nothing to undo',
       command: `(set -C; volumes=$(${volumesOf(this.from)}) && ${column('echo $volumes', columns)} > ${notes})`,
       check: `[ "$(${volumesOf(this.from)})" = "$(${this.names})" ] && grep -c . ${notes}`,
       prints: String(claims.length),
@@ -112,7 +112,7 @@ class Volumes {
 
   get retained(): Step {
     return {
-      what: 'let the volumes outlive their claims',
+      what: 'set the reclaim policy of the volumes to Retain, so that they outlive their PVCs',
       command: `kubectl patch pv $(${this.names}) ${RETAIN}`,
       check: `${this.policies} | sort -u | xargs`,
       prints: 'Retain',
@@ -121,7 +121,7 @@ class Volumes {
 
   get restored(): Step {
     return {
-      what: 'give the volumes their old reclaim policy, if they are bound',
+      what: 'restore the old reclaim policy of the volumes, if they are bound',
       // A released volume with the policy Delete is deleted at once.
       command: `[ "$(${column(this.names, '.status.phase')} | sort -u)" = Bound ] && ${this.each('kubectl patch pv "$volume" -p "spec: {persistentVolumeReclaimPolicy: $policy}"')}`,
       check: `[ "$(${this.policies})" = "$(awk '{print $2}' ${this.from.notes})" ] && echo same`,
@@ -135,7 +135,7 @@ class Volumes {
     const volumes = `kubectl get pvc ${claims.join(' ')}${at} --ignore-not-found -o jsonpath='{..volumeName}'`;
     const retained = `volumes=$(${volumes}) && { [ -z "$volumes" ] || [ "$(${column('echo $volumes', POLICY)} | sort -u)" = Retain ]; }`;
     return {
-      what: `stop the ${which} set and delete its claims, if all their volumes are retained`,
+      what: `delete the ${which} StatefulSet and its PVCs, if all their volumes are retained`,
       command: `${retained} && kubectl delete statefulset ${set} --cascade=foreground --ignore-not-found && kubectl delete pvc ${claims.join(' ')}${at} --ignore-not-found`,
       check: none('pvc', claims, target),
       prints: 'none',
@@ -152,7 +152,7 @@ class Volumes {
     const where = namespace || '$namespace';
     const patch = `spec: {claimRef: {namespace: '${where}', name: '${name}', uid: null, resourceVersion: null}}`;
     return {
-      what: `reserve the volumes for ${claims[0]} and the other claims`,
+      what: `reserve the volumes for ${claims[0]} and the other PVCs`,
       command: this.each(
         `kubectl get pvc "${name}" -n "${where}" 2>/dev/null || kubectl patch pv "$volume" -p "${patch}"`,
       ),

@@ -33,8 +33,10 @@ export function scaledDown(transition: Transition, fieldChanges: readonly FieldC
         check: `kubectl wait statefulset/${target.set} --for=jsonpath='{.status.replicas}'=${to} --timeout=10m`,
         prints: `statefulset.apps/${transition.name} condition met`,
       },
-      { what: 'apply the file', command: target.apply, ...target.settled(staying) },
+      { what: 'apply the manifests', command: target.apply, ...target.settled(staying) },
     ],
-    back: [{ what: 'start them again with the data that they had', command: scale(from), ...target.settled(staying) }],
+    back: [
+      { what: 'start the removed pods again with their old data', command: scale(from), ...target.settled(staying) },
+    ],
   };
 }

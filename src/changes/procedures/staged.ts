@@ -35,13 +35,13 @@ export function staged(transition: Transition, fieldChanges: readonly FieldChang
   const partition = `kubectl get statefulset ${target.set} -o jsonpath='{.spec.updateStrategy.rollingUpdate.partition}'`;
   const revision = `kubectl get statefulset ${target.set} -o jsonpath='{.status.updateRevision}'`;
   const hold: Step = {
-    what: 'hold all members back',
+    what: 'set the partition so that no pod is updated',
     command: move(target, count),
     check: partition,
     prints: String(count),
   };
   const members = target.pods.map((_, i): Step => ({
-    what: `replace ${target.pods[count - 1 - i]}; then ask the system itself whether all members are well, before the next one`,
+    what: `replace ${target.pods[count - 1 - i]}; before the next pod, check in the software itself that all members are healthy`,
     command: move(target, count - 1 - i),
     check: `kubectl rollout status statefulset/${target.set} && echo ready`,
     prints: 'ready',
@@ -52,27 +52,32 @@ export function staged(transition: Transition, fieldChanges: readonly FieldChang
       PAUSED,
       target.ready,
       {
-        what: 'each has been ready for minReadySeconds',
+        what: 'every pod has been ready for minReadySeconds',
         command: `kubectl wait statefulset/${target.set} --for=jsonpath='{.status.availableReplicas}'=${count}`,
         prints: `statefulset.apps/${transition.name} condition met`,
       },
     ],
     steps: [
       {
-        what: 'note the old template; a file that is there already stays as it is',
+        what: 'record the current revision in a file; an existing file is not overwritten',
         command: `(set -C; ${revision} > ${target.notes})`,
         check: `${revision} | diff ${target.notes} - && echo same`,
         prints: 'same',
       },
       {
         ...hold,
-        what: 'hold all members back, and see that the file leaves it so',
+        what: 'set the partition so that no pod is updated, and check that the manifests do not reset it',
         check: `${target.apply} --dry-run=server -o yaml | grep -c 'partition: ${count}$'`,
         prints: '1',
       },
-      { what: 'apply the file: no pod restarts yet', command: target.apply, check: partition, prints: String(count) },
       {
-        what: 'remove from the template what the file no longer has: an apply leaves it if Flux wrote it',
+        what: 'apply the manifests; no pod restarts yet',
+        command: target.apply,
+        check: partition,
+        prints: String(count),
+      },
+      {
+        what: 'remove the fields that the new pod template no longer has, because kubectl apply keeps fields that Flux wrote',
         command: replaceTemplate(transition, target),
         check: partition,
         prints: String(count),
@@ -82,7 +87,7 @@ export function staged(transition: Transition, fieldChanges: readonly FieldChang
     back: [
       hold,
       {
-        what: 'go back to the old template',
+        what: 'roll back to the old pod template',
         // By its name: the one before is another one where nothing was applied yet.
         command: `kubectl rollout undo statefulset/${target.set} --to-revision="$(kubectl get controllerrevision "$(cat ${target.notes})"${target.at} -o jsonpath='{.revision}')"`,
         check: partition,

@@ -31,7 +31,9 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
 
 /** A controller that heals would undo the steps, or make the whole change at once. */
 export const PAUSED: Condition = {
-  what: 'nothing else applies the set meanwhile: pause Argo CD, Flux and operators before the merge, and resume them after the last step',
+  what:
+    'nothing else applies the StatefulSet during these steps: pause Argo CD, ' +
+    'Flux and operators before the merge, and resume them after the last step',
 };
 
 /** The label by which Argo CD may take pods and claims for its own. */
@@ -43,7 +45,10 @@ export function notTrackedByLabel(...sets: readonly Json[]): Condition[] {
   return labels.some((each) => INSTANCE in map(each))
     ? [
         {
-          what: 'Argo CD, where it runs, does not track by label, which deletes pods and claims with their data even after a pause; from 3.0 on an empty answer is right too',
+          what:
+            'if you use Argo CD, it does not track resources by label, ' +
+            'because it would then delete pods and PVCs with their data even after a pause; from Argo CD 3.0 on, ' +
+            'empty output is also correct',
           command: TRACKING,
           prints: 'annotation',
         },
@@ -119,7 +124,7 @@ export class SetCommands {
   get kept(): Step {
     const { set, manifest } = this;
     return {
-      what: 'keep the old set; a file that is there already stays as it is',
+      what: 'save the old StatefulSet to a file; an existing file is not overwritten',
       command: `(set -C; kubectl get statefulset ${set} -o yaml > ${manifest})`,
       check: `grep -c "uid: $(kubectl get statefulset ${set} -o jsonpath='{.metadata.uid}')" ${manifest}`,
       prints: '1',
@@ -128,7 +133,10 @@ export class SetCommands {
 
   retains(when: 'whenDeleted' | 'whenScaled'): Condition {
     return {
-      what: when === 'whenDeleted' ? 'deleting the set keeps its claims' : 'claims stay when their pods go',
+      what:
+        when === 'whenDeleted'
+          ? 'the PVCs are retained when the StatefulSet is deleted'
+          : 'the PVCs are retained when the StatefulSet is scaled down',
       command: `kubectl get statefulset ${this.set} -o jsonpath='{.spec.persistentVolumeClaimRetentionPolicy.${when}}'`,
       prints: 'Retain',
     };
@@ -145,7 +153,11 @@ export class SetCommands {
 
   /** Writes down what `members` prints. */
   noted(members: string): Step {
-    return { what: 'note who is there', command: `${members} > ${this.notes}`, ...this.same(members) };
+    return {
+      what: 'record the names and UIDs of the existing objects in a file',
+      command: `${members} > ${this.notes}`,
+      ...this.same(members),
+    };
   }
 
   /** Whether the controller has nothing left to do, and the noted ones are still there. */

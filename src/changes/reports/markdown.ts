@@ -32,8 +32,8 @@ export function markdownChanges(fullReport: ChangesReport): string {
   const isQuiet = (entry: Entry, part: Part) => ['in-place', 'none'].includes(entry.effect) && !mayRestart(entry, part);
   const page = new Page();
   page.add(headOf(report, parts));
-  page.section('Before it is applied', items(needsManualSteps));
-  page.section('Not judged, to be reviewed', reviewsOf(report.notJudged).map(reviewItem));
+  page.section('Needs action before it is applied', items(needsManualSteps));
+  page.section('Changes to review', reviewsOf(report.notJudged).map(reviewItem));
   page.section(
     'Accepted hazards',
     items(({ accepted }) => accepted !== undefined),
@@ -48,9 +48,9 @@ export function markdownChanges(fullReport: ChangesReport): string {
     items((entry, part) => isQuiet(entry, part) && hasImage(entry)),
   );
   // Behind all that is shown unfolded: a procedure is as long as ten changes.
-  for (const { procedure } of parts) if (procedure !== undefined) page.add(script(procedure), 'more procedure');
+  for (const { procedure } of parts) if (procedure !== undefined) page.add(script(procedure), 'more script');
   page.foldedSection(
-    'Without a restart',
+    'Changes without a restart',
     items((entry, part) => isQuiet(entry, part) && !hasImage(entry)),
   );
   return page.text();
@@ -99,7 +99,8 @@ class Page {
     const left = [...this.left].map(([what, count]) => counted(count, what)).join(' and ');
     return left === ''
       ? this.written
-      : `${this.written}\n${left} did not fit into a comment; \`cdk8s-stateful diff\` without \`--format markdown\` lists everything.\n`;
+      : `${this.written}\n${left} did not fit into this comment. Run \`cdk8s-stateful diff\` without \`--format ` +
+          'markdown` to see everything.\n';
   }
 }
 

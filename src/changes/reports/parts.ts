@@ -35,7 +35,7 @@ type Compared = Pick<ComparedTexts, 'changes' | 'forecasts' | 'procedures' | 'se
 const EFFECTS: readonly Effect[] = ['rejected', 'hazard', 'rolling-restart', 'in-place', 'none'];
 const SEVERITIES = ['error', 'warning', 'info'];
 /** One message for all kinds, since a new version of a chart changes a label of every object. */
-const METADATA = 'metadata of the objects themselves reaches no pod';
+const METADATA = 'the metadata of the objects themselves does not affect any pod';
 
 /** Groups what is printed together, the worst first. */
 export function partsOf(compared: Compared): Part[] {

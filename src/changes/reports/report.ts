@@ -41,22 +41,22 @@ export function totalsOf({ changes, forecasts, sets }: ChangesReport, parts: rea
     changes.filter(({ kind }) => kind === 'StatefulSet').map(({ namespace, name }) => `${namespace}/${name}`),
   ).size;
   return {
-    counts: `${counted(count('rejected'), 'refusal')}, ${counted(count('hazard'), 'hazard')}, ${counted(restarting, 'rolling restart')}${possible === 0 ? '' : ` and ${possible} possible`}`,
+    counts: `${counted(count('rejected'), 'rejected change')}, ${counted(count('hazard'), 'hazard')}, ${counted(restarting, 'rolling restart')}${possible === 0 ? '' : ` and ${possible} possible`}`,
     seen: `${changing} of ${counted(sets, 'StatefulSet')} ${changing === 1 ? 'changes' : 'change'}`,
   };
 }
 
 /** The message of an entry. */
 export function messageOf({ message, lacksProcedure }: Entry): string {
-  return shortenDigests(lacksProcedure ? `${message}; no procedure was tried` : message);
+  return shortenDigests(lacksProcedure ? `${message}; there are no tested steps for this change` : message);
 }
 
 /** What exit code 0 means here; undefined if something needs manual steps. It is never "safe": manifests do not show everything. */
 export function verdictOf({ changes, notJudged }: ChangesReport, parts: readonly Part[]): string | undefined {
   if (changes.some(needsManualSteps)) return undefined;
   const accepted = countEntries(parts, (entry) => entry.accepted !== undefined);
-  const beyond = accepted === 0 ? '' : ` beyond ${accepted} accepted`;
-  const open = notJudged.length === 0 ? '' : `, but ${counted(notJudged.length, 'change')} not judged`;
+  const beyond = accepted === 0 ? '' : ` other than ${accepted} accepted`;
+  const open = notJudged.length === 0 ? '' : `, but ${counted(notJudged.length, 'change')} to review`;
   return `no hazard found${beyond}${open}`;
 }
 
@@ -64,11 +64,14 @@ export function verdictOf({ changes, notJudged }: ChangesReport, parts: readonly
 export function acceptLines({ accept, changes }: Entry): Array<{ readonly where: string; readonly line: string }> {
   const lines = [];
   if (accept?.annotation !== undefined) {
-    lines.push({ where: `to accept it, add to the annotations of the ${changes[0].kind}`, line: accept.annotation });
+    lines.push({
+      where: `to accept it, add this to the annotations of the ${changes[0].kind}`,
+      line: accept.annotation,
+    });
   }
   if (accept?.setting !== undefined) {
     lines.push({
-      where: `${lines.length > 0 ? 'or' : 'to accept it, add'} to acceptedHazards in .cdk8s-stateful.yaml`,
+      where: `${lines.length > 0 ? 'or add this' : 'to accept it, add this'} to acceptedHazards in .cdk8s-stateful.yaml`,
       line: accept.setting,
     });
   }

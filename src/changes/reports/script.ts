@@ -2,9 +2,12 @@ import { oneLine } from '../../text/printable';
 import type { Procedure, Step } from '../procedures';
 
 /** Above a procedure. */
-export const TRIED = 'procedure, run in tests from the old state to the new one and back';
+export const TRIED = 'manual steps (tested from the old state to the new one and back)';
 
-/** A procedure as lines for a shell: each command with a comment that says what it is for, and what it must print. */
+/**
+ * A procedure as lines for a shell: each command with a comment that says what it is for, and what it must print. Users' scripts may find
+ * its parts by `# before:`, `# check;` and `# the way back`, so keep these markers.
+ */
 export function scriptOf({ before, steps, back }: Procedure): string[] {
   const lines = [
     ...before.flatMap(({ what, command = [], prints }) =>

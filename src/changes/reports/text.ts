@@ -30,7 +30,7 @@ export function textChanges(fullReport: ChangesReport): string {
   const parts = partsOf(report);
   const { counts, seen } = totalsOf(report, parts);
   const page = new Page(report);
-  const version = `checked for Kubernetes 1.${report.minor}${report.isChosen ? '' : '; --kubernetes-version names another'}`;
+  const version = `checked for Kubernetes 1.${report.minor}${report.isChosen ? '' : ' (set another version with --kubernetes-version)'}`;
   const head = [
     `${counts}: ${seen}`,
     verdictOf(report, parts) ?? [],
@@ -68,10 +68,10 @@ class Page {
     return [
       this.paint('bold', logged(`${title}${forecastOf(part)}`)),
       ...entries.flatMap((entry) => this.entry(entry, name)),
-      ...(procedure === undefined ? [] : this.prose('a procedure for this set follows below', 1)),
+      ...(procedure === undefined ? [] : this.prose('the manual steps for this StatefulSet follow below', 1)),
       ...(sameChanges.length === 0
         ? []
-        : this.prose(`the same for ${sameChanges.length} more: ${this.few(others).join(', ')}`, 1)),
+        : this.prose(`the same applies to ${sameChanges.length} more: ${this.few(others).join(', ')}`, 1)),
     ];
   }
 
@@ -80,7 +80,7 @@ class Page {
       ...this.prose(this.few(review.titles).join(', '), 1),
       ...review.lines.flatMap(({ fields, message }) => this.prose(`${fields}: ${message}`, 2)),
     ]);
-    return lines.length === 0 ? [] : [this.paint('warning', 'not judged, to be reviewed'), ...lines];
+    return lines.length === 0 ? [] : [this.paint('warning', 'changes to review'), ...lines];
   }
 
   procedure(procedure: Procedure): string[] {

@@ -18,7 +18,7 @@ const CONTEXT = 20;
 export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChanges = false): string {
   if (from === null && to === null) return '';
   if (from === null) return `new: ${summary(to)}`;
-  if (to === null) return `gone: ${summary(from)}`;
+  if (to === null) return `removed: ${summary(from)}`;
   const [old, next] = withShortDigests(withoutCommonItems(from, to).map((value) => JSON.stringify(value)));
   if (old === next && old.includes(HIDDEN)) {
     const marker = old.indexOf(HIDDEN);

@@ -34,11 +34,11 @@ export function reviewCommand(old: ContainerSide, next: ContainerSide): Concern[
   const fields = ['command', 'args'].filter((field) => !isSame(old.container[field], next.container[field]));
   const field = `${next.title}, ${fields.join(' and ')}`;
   const names = changed.filter((name) => name !== '');
-  const where = changed.length === 0 ? 'the order, grouping or spacing of its words' : listed(names);
+  const where = changed.length === 0 ? 'the order, grouping or spacing of its arguments' : listed(names);
   const what = where === '' ? 'changes' : `changes in ${where}`;
   const isScript = fields.some((each) => [old, next].some(({ container }) => list(container[each]).some(hasSpaces)));
   if (!changed.includes('') && !isScript) {
-    const risk = 'the program may refuse an option, or treat its data or its clients differently';
+    const risk = 'the program may reject an option, or treat its data or its clients differently';
     return [{ topic: 'settings', field, message: `${what}; ${risk}` }];
   }
   const risk =

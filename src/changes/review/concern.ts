@@ -40,7 +40,7 @@ export function review(topic: Topic, risk: string): Classifier {
 /** The class of a field that another step compares as part of something larger, such as `env` with `envFrom`. */
 export const comparedElsewhere: Classifier = () => [];
 
-const unknownField = review('other', 'nothing is known about this field');
+const unknownField = review('other', 'diff does not know what this field does');
 
 /**
  * Classifies each field in which two mappings differ. A field without a class is to be reviewed.

@@ -25,7 +25,7 @@ import { dataMounts } from '../data/volumes';
 import { isSame } from '../differences';
 
 const declaredPorts = ports('Services, probes and peers may still use its old number or name');
-const restart = review('rollout', 'the container is started or restarted at other times, and may block the pod');
+const restart = review('rollout', 'the container is started or restarted at different times, and may block the pod');
 
 /** The class of each field of a container. A test fails if our description of the API has a field that is missing here. */
 export const CONTAINER_FIELDS: Classes = {
@@ -37,7 +37,8 @@ export const CONTAINER_FIELDS: Classes = {
   imagePullPolicy: comparedElsewhere,
   lifecycle: review(
     'command',
-    'a hook runs with access to the data; a failing postStart kills the container, and without its preStop a server may not hand over',
+    'a hook runs with access to the data; a failing postStart hook kills the container, ' +
+      'and without its preStop hook a server may not hand over its role',
   ),
   livenessProbe: classifyLivenessProbe,
   name: review('other', 'Jobs, policies and commands that name the container no longer find it'),
@@ -56,7 +57,7 @@ export const CONTAINER_FIELDS: Classes = {
   tty: () => harmless('diagnostics'),
   volumeDevices: comparedElsewhere,
   volumeMounts: comparedElsewhere,
-  workingDir: review('settings', 'relative paths, such as that of a data directory, lead to another place'),
+  workingDir: review('settings', 'relative paths, such as that of a data directory, point to a different location'),
 };
 
 /** Reviews the containers and the init containers of a StatefulSet. */
@@ -120,7 +121,7 @@ function reviewHostPorts({ field, from, to }: ChangedValue): Concern[] {
     .map((port) => ({
       topic: 'network',
       field,
-      message: `hostPort ${port} is added; it may be taken on the node that has the volume`,
+      message: `hostPort ${port} is added; it may already be in use on the node that has the volume`,
     }));
 }
 
@@ -132,7 +133,7 @@ function reviewPullPolicy(old: ContainerSide, next: ContainerSide): Concern[] {
   const risk =
     to === 'Never'
       ? 'a node that does not have the image cannot start the pod'
-      : 'each restart may bring another version under the same tag';
+      : 'each restart may pull a different version under the same tag';
   return review('version', risk)({ field: `${next.title}, imagePullPolicy`, from, to });
 }
 
@@ -147,8 +148,8 @@ function reviewAdded(added: ContainerSide): Concern {
 
 function reviewRemoved({ title, isInit }: ContainerSide): Concern {
   const risk = isInit
-    ? 'the server may depend on what it prepared, such as owners of files or a configuration'
-    : 'what it did, such as backups, failover or a proxy, stops';
+    ? 'the server may depend on what it prepared, such as file ownership or a configuration file'
+    : 'whatever it provided stops, such as backups, failover or a proxy';
   return { topic: 'command', field: title, message: `is removed; ${risk}` };
 }
 
@@ -161,6 +162,6 @@ function reviewInitOrder(
     .filter((next) => next.isInit && predecessors.has(next))
     .map((next) => before.indexOf(predecessors.get(next)!));
   if (oldPositions.every((position, i) => i === 0 || oldPositions[i - 1] < position)) return [];
-  const message = 'run in another order; one may depend on what another one has prepared';
+  const message = 'run in a different order; one may depend on what another has prepared';
   return [{ topic: 'command', field: 'initContainers', message }];
 }

@@ -41,13 +41,13 @@ function reviewFile(from: MountedFile | undefined, to: MountedFile | undefined, 
   if (from && to && isSame(significantParts(from), significantParts(to))) return harmless('sameResult');
   if (isScript(file) || (from && isScript(from))) {
     const access = dataMounts(container.config).length > 0 ? ' with write access to the data' : '';
-    return [{ topic: 'command', field, message: `${what}; other commands run${access}` }];
+    return [{ topic: 'command', field, message: `${what}; different commands run${access}` }];
   }
 
   if (from && to && hasOnlyLogChanges(from, to)) return harmless('diagnostics');
   const settings = from && to ? changedSettings(from, to, container.config) : [];
   const where = settings.length === 0 ? '' : ` in ${listed(settings)}`;
-  const risk = 'the program may refuse the file, or treat its data or its clients differently';
+  const risk = 'the program may reject the file, or treat its data or its clients differently';
   return [{ topic: 'settings', field, message: `${what}${where}; ${risk}` }];
 }
 

@@ -21,13 +21,15 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
   const isCompatible = step === 'patch' || ((step === 'minor' || step === 'floating') && isStableHelper(next));
   if (!isCompatible) return concern(step === 'minor' && isOneWay(old, next) ? ONE_WAY : STEP_RISKS[step]);
   if (repositoryOf(from) !== repositoryOf(to)) {
-    return concern('it comes from another repository; the nodes must be able to pull it, and it may be another build');
+    return concern(
+      'it comes from a different repository, so the nodes must be able to pull it, and it may be a different build',
+    );
   }
   return harmless(step === 'patch' ? 'patchRelease' : 'helperRelease');
 }
 
 const ONE_WAY =
-  'this is a minor version that may change defaults, and there is no way back on the same data; make a backup first';
+  'this is a new minor version, which may change defaults and cannot be rolled back on the same data; make a backup first';
 
 /** Before 1.0, a minor version may break anything. */
 function isStableHelper({ isMain, config }: ContainerSide): boolean {

@@ -57,8 +57,8 @@ function reviewLabel(key: string, { kind, prefix, from, to }: MetadataChange, se
   if (selector === undefined && !CONTROLLING_LABEL.test(key)) return harmless('description');
   const risk =
     selector === undefined
-      ? 'admission, sidecar injection or another controller reads it, and may refuse or change the pods'
-      : `${selector.kind} ${nameOf(selector)} selects by it, and may then match other objects, or none`;
+      ? 'an admission controller, a sidecar injector or another controller reads it, and may reject or change the pods'
+      : `${selector.kind} ${nameOf(selector)} uses it in a selector, and may now match different objects or none`;
   const message = `${describeChange(values[0], values[1])}; ${risk}`;
   return [{ topic: 'metadata', field: `${prefix}label ${key}`, message }];
 }
@@ -69,7 +69,7 @@ function reviewAnnotation(key: string, { prefix, from, to }: MetadataChange): Co
   const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];
   const what = old === undefined ? 'is added' : next === undefined ? 'is removed' : 'changes';
   const risk = APPLYING_ANNOTATION.test(key)
-    ? 'it decides when the object is applied, replaced or deleted'
+    ? 'it controls when the object is applied, replaced or deleted'
     : 'a controller may read it, for example to inject a sidecar, grant an identity, make backups or set up a load balancer';
   return [{ topic: 'metadata', field: `${prefix}annotation ${key}`, message: `${what}; ${risk}` }];
 }

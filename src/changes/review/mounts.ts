@@ -19,8 +19,8 @@ interface MountedVolume {
 
 const SOURCE_RISKS: Readonly<Record<string, string>> = {
   sizeLimit: 'the pod is evicted, or its writes fail, if it needs more',
-  medium: 'files in memory count towards the memory limit, and files on disk are slower',
-  defaultMode: 'the server may not be able to read or run the files, or may refuse a key that others can read',
+  medium: 'files in memory count toward the memory limit, and files on disk are slower',
+  defaultMode: 'the server may not be able to read or run the files, or may reject a key that other users can read',
 };
 
 /** Reviews what a container finds at each mount path, whatever the volumes are called. */
@@ -31,7 +31,9 @@ export function reviewMounts(old: ContainerSide, next: ContainerSide): Concern[]
     const field = `${next.title}, mount ${at}`;
     const concern = (message: string): Concern => ({ topic: 'volumes', field, path: to?.path, message });
     if (from === undefined) {
-      return concern(`is added from volume ${to!.name}; it hides what was there, and may bring other settings`);
+      return concern(
+        `is added from volume ${to!.name}; it hides the files that were there, and may contain different settings`,
+      );
     }
     if (to === undefined) {
       return concern(
@@ -47,7 +49,8 @@ function reviewOptions(from: MountedVolume, to: MountedVolume, field: string): C
     if (key === 'readOnly' && to.options.readOnly !== true) return harmless('moreAccess');
     // The kubelet always mounts these read-only.
     if (key === 'readOnly' && referencesIn(to.source).length > 0) return harmless('sameResult');
-    const risk = key === 'readOnly' ? 'the container can no longer write there' : 'the container may see other files';
+    const risk =
+      key === 'readOnly' ? 'the container can no longer write there' : 'the container may see different files';
     const message = `${key} ${describeChange(from.options[key], to.options[key])}; ${risk}`;
     return [{ topic: 'volumes', field, path: to.path, message }];
   });
@@ -56,13 +59,15 @@ function reviewOptions(from: MountedVolume, to: MountedVolume, field: string): C
 function reviewSource(from: MountedVolume, to: MountedVolume, field: string): Concern[] {
   const [oldType, newType] = [from, to].map(({ source }) => Object.keys(source).join());
   if (oldType !== newType) {
-    const message = `the volume changes from ${oldType} to ${newType}; the container finds other files, or none`;
+    const message = `the volume changes from ${oldType} to ${newType}; the container finds different files or none`;
     return [{ topic: 'volumes', field, path: to.path, message }];
   }
   if (isSame(from.source, to.source)) return harmless('sameResult');
   return differences(from.source, to.source).map((difference): Concern => {
     const key = String(difference.path.at(-1));
-    const risk = Object.hasOwn(SOURCE_RISKS, key) ? SOURCE_RISKS[key] : 'the container may find other files, or none';
+    const risk = Object.hasOwn(SOURCE_RISKS, key)
+      ? SOURCE_RISKS[key]
+      : 'the container may find different files or none';
     // The options of a storage driver may hold credentials.
     const what = ['csi', 'flexVolume'].includes(newType) ? 'changes' : describeChange(difference.from, difference.to);
     const message = `${difference.path.join('.')} of volume ${to.name} ${what}; ${risk}`;

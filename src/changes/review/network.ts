@@ -31,7 +31,9 @@ export function reviewNetworkAccess(old: SetView, next: SetView): Concern[] {
     if (lost.length === 0) return harmless('moreAccess');
     const isFirst = oldPolicies.length === 0;
     const names = isFirst ? newPolicies.map(nameOf) : [...new Set(lost.map(({ policy }) => policy!))];
-    const what = isFirst ? 'restricts the pods for the first time' : 'no longer allows all that it did';
+    const what = isFirst
+      ? 'restricts the pods for the first time'
+      : 'no longer allows all the traffic that it allowed before';
     const field = `NetworkPolicy ${listed(names)}, spec.${direction}`;
     return [{ topic: 'network', field, message: `${what}; ${RISKS[direction]}` }];
   });

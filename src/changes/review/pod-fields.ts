@@ -10,16 +10,19 @@ const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 const placement = review(
   'scheduling',
-  'a pod stays Pending if no allowed node can reach its volume, and members may end up on one node',
+  'a pod stays Pending if no allowed node can reach its volume, and several pods may end up on one node',
 );
 const priority = review('scheduling', 'the pods may be preempted or evicted sooner, or may preempt others');
 const gate = review('scheduling', 'the pods wait until another controller releases them');
 const hostName = review(
   'network',
-  'the pods get other host names, under which a server may not find its data or its peers',
+  'the pods get different host names, under which a server may not find its data or its peers',
 );
 const resolver = review('network', 'the pods may no longer resolve the names of their peers or of other Services');
-const hostNamespace = review('privileges', 'the processes are isolated differently, and admission may refuse the pod');
+const hostNamespace = review(
+  'privileges',
+  'the processes are isolated differently, and an admission controller may reject the pod',
+);
 const account = review(
   'privileges',
   'the pods lose the permissions, the cloud identity and the pull secrets of the old ServiceAccount',
@@ -57,25 +60,25 @@ export const POD_FIELDS: Classes = {
       ? harmless('moreAccess')
       : review(
           'privileges',
-          'a container that asks the Kubernetes API, for example for its peers, may have no token',
+          'a container that calls the Kubernetes API, for example to find its peers, may have no token',
         )(change),
   containers: comparedElsewhere,
   dnsConfig: resolver,
   dnsPolicy: resolver,
   enableServiceLinks: review(
     'settings',
-    'the containers gain or lose variables for each Service, which some read as settings',
+    'the containers gain or lose the environment variables for each Service, which some programs read as settings',
   ),
-  ephemeralContainers: review('command', 'another program runs in the pod'),
-  evictionResponders: review('rollout', 'other controllers decide how the pods are evicted'),
+  ephemeralContainers: review('command', 'a different program runs in the pod'),
+  evictionResponders: review('rollout', 'different controllers decide how the pods are evicted'),
   hostAliases: resolver,
   hostIPC: hostNamespace,
   hostNetwork: review(
     'network',
-    'the pods get other addresses and host names, and their ports may be taken on the node',
+    'the pods get different IP addresses and host names, and their ports may already be in use on the node',
   ),
   hostPID: hostNamespace,
-  hostUsers: review('ownership', 'user ids are mapped differently, and not every volume supports that'),
+  hostUsers: review('ownership', 'user IDs are mapped differently, and not every volume supports that'),
   hostname: hostName,
   hostnameOverride: hostName,
   imagePullSecrets: harmlessIfAdded(review('privileges', 'the nodes may no longer be able to pull the images')),
@@ -83,23 +86,29 @@ export const POD_FIELDS: Classes = {
   nodeName: placement,
   nodeSelector: placement,
   os: placement,
-  overhead: review('resources', 'admission refuses a pod whose overhead is not that of its RuntimeClass'),
+  overhead: review('resources', 'a pod is rejected if its overhead differs from that of its RuntimeClass'),
   preemptionPolicy: priority,
   priority,
   priorityClassName: priority,
-  readinessGates: review('probes', 'a pod is not ready until another controller says so'),
+  readinessGates: review('probes', 'a pod is not ready until another controller marks it as ready'),
   resourceClaims: review('resources', 'the pod may lose a device, or wait for one'),
   resources: classifyResources,
   restartPolicy: review('rollout', 'a container that exits may not be started again'),
-  runtimeClassName: review('privileges', 'another runtime may lack system calls or volume types that the server uses'),
-  schedulerName: review('scheduling', 'the pods stay Pending if that scheduler does not run'),
+  runtimeClassName: review(
+    'privileges',
+    'a different runtime may lack system calls or volume types that the server uses',
+  ),
+  schedulerName: review('scheduling', 'the pods stay Pending if that scheduler is not running'),
   schedulingGates: gate,
   schedulingGroup: gate,
   securityContext: ({ from, to }) => reviewPodSecurity(from, to),
   serviceAccount: account,
   serviceAccountName: account,
   setHostnameAsFQDN: hostName,
-  shareProcessNamespace: review('privileges', 'the server gets another process id, and containers see other processes'),
+  shareProcessNamespace: review(
+    'privileges',
+    'the server gets a different process ID, and the containers see different processes',
+  ),
   subdomain: hostName,
   terminationGracePeriodSeconds: (change) =>
     change.to >= change.from

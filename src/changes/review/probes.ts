@@ -30,7 +30,7 @@ function probe(failure: string, classifyRemoval: Classifier): Classifier {
   };
 }
 
-export const classifyLivenessProbe = probe('the container is killed, also in the middle of a recovery', () =>
+export const classifyLivenessProbe = probe('the container is killed, even in the middle of a recovery', () =>
   harmless('moreTime'),
 );
 
@@ -41,5 +41,5 @@ export const classifyStartupProbe = probe(
 
 export const classifyReadinessProbe = probe(
   'the pod gets no traffic and the rollout stops',
-  review('probes', 'a rollout no longer waits for a pod to serve before it stops the next one'),
+  review('probes', 'a rollout no longer waits until a pod can serve before it stops the next one'),
 );

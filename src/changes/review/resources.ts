@@ -5,7 +5,7 @@ import { type Json, map } from '../../rules/values/json';
 import { amountOf } from '../quantity';
 
 const LIMIT_RISKS: Readonly<Record<string, string>> = {
-  'memory': 'the container is killed if it needs more, also while it recovers its data',
+  'memory': 'the container is killed if it needs more, even while it recovers its data',
   'cpu': 'the container is throttled, so it may start too slowly for its probes',
   'ephemeral-storage': 'the pod is evicted if it writes more',
 };

@@ -11,10 +11,10 @@ const INHERITED_FIELDS: Classes = {
     'ownership',
     'the existing files belong to the old user, and the new one may not read or write them',
   ),
-  runAsGroup: review('ownership', 'the existing files belong to the old group, and new ones get another'),
+  runAsGroup: review('ownership', 'the existing files belong to the old group, and new files get a different one'),
   runAsNonRoot: review(
     'privileges',
-    'the kubelet does not start an image that runs as root, or admission refuses the pod',
+    'the kubelet does not start an image that runs as root, or an admission controller rejects the pod',
   ),
   appArmorProfile: confinement,
   seLinuxOptions: confinement,
@@ -24,12 +24,18 @@ const INHERITED_FIELDS: Classes = {
 
 export const CONTAINER_SECURITY_FIELDS: Classes = {
   ...INHERITED_FIELDS,
-  allowPrivilegeEscalation: review('privileges', 'programs such as sudo may fail, or admission may refuse the pod'),
+  allowPrivilegeEscalation: review(
+    'privileges',
+    'programs such as sudo may fail, or an admission controller may reject the pod',
+  ),
   capabilities: review(
     'privileges',
-    'an entry point that changes owners, switches users or locks memory may fail, or admission may refuse the pod',
+    'an entrypoint that changes file owners, switches users or locks memory may fail, or an admission controller may reject the pod',
   ),
-  privileged: review('privileges', 'the container may lose access to devices and sysctls, or admission may refuse it'),
+  privileged: review(
+    'privileges',
+    'the container may lose access to devices and sysctls, or an admission controller may reject the pod',
+  ),
   procMount: confinement,
   readOnlyRootFilesystem: (change) =>
     change.to === true
@@ -43,19 +49,20 @@ export const POD_SECURITY_FIELDS: Classes = {
   ...INHERITED_FIELDS,
   fsGroup: review(
     'ownership',
-    'the kubelet changes the group and the mode of all files on the volumes, or stops doing so; some servers then refuse their files, and a large volume takes long',
+    'the kubelet starts or stops changing the group and mode of all files on the volumes; ' +
+      'some servers then reject their files, and the change is slow on a large volume',
   ),
   fsGroupChangePolicy: review(
     'ownership',
-    'files may keep a wrong group, or each start may take long on a large volume',
+    'files may keep the wrong group, or each start may be slow on a large volume',
   ),
   seLinuxChangePolicy: review(
     'ownership',
-    'the volumes get their SELinux labels in another way, and may not be readable',
+    'the volumes get their SELinux labels in a different way, and may not be readable',
   ),
   supplementalGroups: groups,
   supplementalGroupsPolicy: groups,
-  sysctls: review('privileges', 'the server may lose a kernel setting that it needs, or the node may refuse the pod'),
+  sysctls: review('privileges', 'the server may lose a kernel setting that it needs, or the node may reject the pod'),
 };
 
 /** Values that mean the same as leaving the field out. */

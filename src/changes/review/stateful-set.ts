@@ -32,7 +32,7 @@ export const SET_FIELDS: Classes = {
   template: comparedElsewhere,
   updateStrategy: review(
     'rollout',
-    'pods that were held on an earlier template may restart now, or later updates may not reach all pods',
+    'pods that were kept on an earlier template may restart now, or later updates may not reach all pods',
   ),
   volumeClaimTemplates: alwaysStopped,
 };

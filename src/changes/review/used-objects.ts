@@ -20,7 +20,7 @@ import { isSame } from '../differences';
 import type { ObjectChange } from '../object-changes';
 import { nameOf } from '../object-names';
 
-const exposure = review('network', 'clients may lose their way to the pods, or others may get one');
+const exposure = review('network', 'clients may no longer reach the pods, or the pods may be exposed to new clients');
 
 const SERVICE_FIELDS: Classes = {
   // The API server refuses another address.
@@ -40,19 +40,19 @@ interface Risk {
 }
 
 const RISKS: Readonly<Record<string, Risk>> = {
-  ConfigMap: { topic: 'settings', risk: 'the API server refuses changes of an immutable ConfigMap' },
-  Secret: { topic: 'credentials', risk: 'the API server refuses another type, and changes of an immutable Secret' },
-  LimitRange: { topic: 'resources', risk: 'new pods may get other limits, or be refused' },
-  ResourceQuota: { topic: 'resources', risk: 'a pod that is deleted may not be created again' },
-  PersistentVolume: { topic: 'volumes', risk: 'the volume may point to other data, or be deleted with its PVC' },
+  ConfigMap: { topic: 'settings', risk: 'the API server rejects changes to an immutable ConfigMap' },
+  Secret: { topic: 'credentials', risk: 'the API server rejects a change of type, and changes to an immutable Secret' },
+  LimitRange: { topic: 'resources', risk: 'new pods may get different limits, or be rejected' },
+  ResourceQuota: { topic: 'resources', risk: 'a deleted pod may not be recreated' },
+  PersistentVolume: { topic: 'volumes', risk: 'the volume may point to different data, or be deleted with its PVC' },
   PersistentVolumeClaim: { topic: 'volumes', risk: 'the volume may become slower or unavailable while it is changed' },
   StorageClass: {
     topic: 'volumes',
-    risk: 'the API server refuses most changes of a StorageClass, and new PVCs may get other volumes, or none',
+    risk: 'the API server rejects most changes to a StorageClass, and new PVCs may get different volumes or none',
   },
-  PodDisruptionBudget: { topic: 'rollout', risk: 'a drain may evict more pods at once, or be blocked' },
+  PodDisruptionBudget: { topic: 'rollout', risk: 'a node drain may evict more pods at once, or be blocked' },
   PriorityClass: { topic: 'scheduling', risk: 'the pods may be preempted sooner' },
-  RuntimeClass: { topic: 'scheduling', risk: 'the pods may get another runtime or other nodes' },
+  RuntimeClass: { topic: 'scheduling', risk: 'the pods may get a different runtime or different nodes' },
   ServiceAccount: { topic: 'privileges', risk: 'the pods may lose their token or their pull secrets' },
   Namespace: { topic: 'other', risk: 'it applies to all pods in the namespace' },
 };
@@ -90,11 +90,9 @@ export function reviewUsedObject(change: ObjectChange, selected: SelectedLabels)
 
 function reviewRemoval(kind: string, title: string): Concern[] {
   if (RUNS_PODS.has(kind)) {
-    return [
-      { topic: 'command', field: title, message: 'is removed; what it did with the data, such as backups, stops' },
-    ];
+    return [{ topic: 'command', field: title, message: 'is removed; its work on the data stops, such as backups' }];
   }
-  const message = 'is removed; the pods, their clients or their operation may still depend on it';
+  const message = 'is removed; the pods, their clients or your operations may still depend on it';
   return [{ topic: riskOf(kind).topic, field: title, message }];
 }
 
@@ -142,13 +140,16 @@ function concernOf(kind: string, field: string, what: string): Concern {
 function riskOf(kind: string): Risk {
   if (Object.hasOwn(RISKS, kind)) return RISKS[kind];
   if (kind === 'Service' || TRAFFIC_POLICY.test(kind)) {
-    return { topic: 'network', risk: 'clients or peers may no longer reach the pods, or others may now' };
+    return {
+      topic: 'network',
+      risk: 'clients or peers may no longer reach the pods, or the pods may be exposed to new clients',
+    };
   }
   if (AUTOSCALER.test(kind)) {
     return { topic: 'rollout', risk: 'the autoscaler may remove, add or restart pods without regard to their data' };
   }
   return {
     topic: 'credentials',
-    risk: `the Secret or ConfigMap that is created from it may get other values; ${CREDENTIAL_RISK}`,
+    risk: `the Secret or ConfigMap that is created from it may get different values; ${CREDENTIAL_RISK}`,
   };
 }

@@ -25,7 +25,7 @@ export function isLogSetting(name: string, value = ''): boolean {
 
 /** The end of a message about a ConfigMap or Secret that changes without a restart. */
 export function delayOf({ restarts }: SetUpdate): string {
-  return restarts ? '' : '; no pod restarts now, so a mistake may show only at the next restart';
+  return restarts ? '' : '; no pod restarts now, so a mistake may only show at the next restart';
 }
 
 /** Reviews the variables that a container gets from `env` and `envFrom`, by their values. It names variables, and never their values. */
@@ -54,7 +54,7 @@ function reviewVariable(
   const isCredential = isSecretName(name) || from?.secret || to?.secret;
   const risk = isCredential
     ? CREDENTIAL_RISK
-    : 'the program may refuse it, or treat its data or its clients differently';
+    : 'the program may reject it, or treat its data or its clients differently';
   return [
     {
       topic: isCredential ? 'credentials' : 'settings',
@@ -69,7 +69,7 @@ function reviewVariable(
 function whatHappens(from: Value | undefined, to: Value | undefined): string {
   if (from === undefined) return 'is added';
   if (to === undefined) return 'is removed';
-  return from.unknown || to.unknown ? 'comes from another source, whose value the manifests do not show' : 'changes';
+  return from.unknown || to.unknown ? 'comes from a different source, whose value is not in the manifests' : 'changes';
 }
 
 /** A ConfigMap or Secret that is not in the manifests may set any variable. */
@@ -83,6 +83,6 @@ function reviewUnreadSources(old: ContainerSide, next: ContainerSide): Concern[]
   if (isSame(from, to)) return [];
   const changed = [...from, ...to].filter((name) => from.includes(name) !== to.includes(name));
   const what = changed.length === 0 ? 'changes its order' : `gains or loses ${listed(changed)}`;
-  const message = `${what}; the manifests do not show its variables, so any setting or password may change`;
+  const message = `${what}; the manifests do not show its environment variables, so any setting or password may change`;
   return [{ topic: 'settings', field: `${next.title}, envFrom`, message }];
 }

@@ -41,18 +41,20 @@ function judgeRefusal(
   if (top === 'metadata') return undefined;
   if (refused.has(field)) {
     const ruleId = field === 'volumeClaimTemplates' ? claimTemplateRule(difference) : IMMUTABLE_FIELD_RULES[field];
-    return rejected(ruleId, `the API server refuses the whole set: ${refused.get(field)}`);
+    return rejected(ruleId, `the API server rejects the whole StatefulSet: ${refused.get(field)}`);
   }
   const isPodLabel = field === 'template' && rest[0] === 'metadata' && rest[1] === 'labels';
   const mismatch = isPodLabel ? selectorMismatch(next.spec) : undefined;
   return mismatch === undefined
     ? undefined
-    : rejected('diff-template-labels', `the API server refuses the whole set: ${mismatch}`);
+    : rejected('diff-template-labels', `the API server rejects the whole StatefulSet: ${mismatch}`);
 }
 
 function judgeField(change: SetChange, difference: Difference): Verdict {
   const [top, field] = difference.path;
-  if (top === 'metadata') return none('diff-metadata', 'labels and annotations of the set itself reach no pod');
+  if (top === 'metadata') {
+    return none('diff-metadata', 'the labels and annotations of the StatefulSet itself do not affect its pods');
+  }
   switch (field) {
     case 'template':
       return judgeTemplate(change);
@@ -63,9 +65,9 @@ function judgeField(change: SetChange, difference: Difference): Verdict {
     case 'updateStrategy':
       return judgeUpdateStrategy(change, difference);
     case 'minReadySeconds':
-      return inPlace('diff-min-ready-seconds', 'takes effect at once, and restarts no pod');
+      return inPlace('diff-min-ready-seconds', 'takes effect immediately; no pod restarts');
     case 'revisionHistoryLimit':
-      return inPlace('diff-revision-history-limit', 'old revisions are kept or removed; no pod restarts');
+      return inPlace('diff-revision-history-limit', 'changes how many old revisions are kept; no pod restarts');
     case 'persistentVolumeClaimRetentionPolicy':
       return judgeRetentionPolicy(difference);
     default:
@@ -74,10 +76,10 @@ function judgeField(change: SetChange, difference: Difference): Verdict {
 }
 
 function judgeRetentionPolicy({ path, to }: Difference): Verdict {
-  if (to !== 'Delete') return inPlace('diff-retention', 'the claims are kept from now on');
+  if (to !== 'Delete') return inPlace('diff-retention', 'the PVCs are retained from now on');
   const message =
     path[2] === 'whenScaled'
-      ? 'a scale-down deletes the claims of the pods that go, with their data'
-      : 'deleting the set deletes its claims, with their data';
+      ? 'scaling down deletes the PVCs of the removed pods, with their data'
+      : 'deleting the StatefulSet deletes its PVCs, with their data';
   return hazard('diff-retention-to-delete', message, 'warning');
 }

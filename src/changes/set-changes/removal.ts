@@ -9,18 +9,20 @@ export function setRemoved(name: string, old: Json): Verdict {
   const claims = fateOfClaims(name, old);
   return hazard(
     'diff-sts-removed',
-    `the set is no longer rendered: pruning deletes its pods${claims && `; ${claims}`}`,
+    `the StatefulSet is removed from the manifests: pruning deletes its pods${claims && `; ${claims}`}`,
   );
 }
 
 /** The effect of another name or namespace: to the API server, one StatefulSet is removed and another one is added. */
 export function setRenamed(name: string, old: Json, isMoved: boolean, otherFields: readonly string[] = []): Verdict {
   const claims = fateOfClaims(name, old);
-  const remedy = isMoved ? '' : `to keep the running set, set metadata.name to ${JSON.stringify(name)}; otherwise `;
+  const remedy = isMoved
+    ? ''
+    : `to keep the running StatefulSet, set metadata.name to ${JSON.stringify(name)}; otherwise `;
   const sentences = [
-    `${remedy}this is a new set, with new pods and new names`,
+    `${remedy}this is a new StatefulSet, with new pods and new names`,
     'pruning deletes the old one',
-    ...(claims === '' ? [] : [`${claims}, and the new ones start empty`]),
+    ...(claims === '' ? [] : [`${claims}, and the new PVCs start empty`]),
     ...(otherFields.length === 0 ? [] : [`it also differs in ${otherFields.join(', ')}`]),
   ];
   return hazard(isMoved ? 'diff-namespace' : 'diff-sts-rename', sentences.join('; '));
@@ -35,6 +37,6 @@ function fateOfClaims(name: string, { spec }: Json): string {
   );
   if (claims === undefined) return '';
   return spec.persistentVolumeClaimRetentionPolicy.whenDeleted === 'Delete'
-    ? `whenDeleted deletes its claims with the data (${claims}, …)`
-    : `its claims stay behind (${claims}, …)`;
+    ? `its PVCs are deleted with their data, because whenDeleted is Delete (${claims}, …)`
+    : `its PVCs are left behind (${claims}, …)`;
 }

@@ -21,7 +21,8 @@ export function judgeOrdinals(change: SetChange): Verdict {
   const [added, removed] = [ordinalsOnlyIn(next.spec, old.spec), ordinalsOnlyIn(old.spec, next.spec)];
   return hazard(
     'diff-ordinals-start',
-    `members are replaced by others that start empty: new ${podNames(name, added) ?? 'none'}, gone ${podNames(name, removed) ?? 'none'}${fateOfClaims(change, removed)}`,
+    `pods are replaced by new ones that start empty (added: ${podNames(name, added) ?? 'none'}; removed: ` +
+      `${podNames(name, removed) ?? 'none'})${fateOfClaims(change, removed)}`,
   );
 }
 
@@ -37,17 +38,20 @@ function judgeScaleDown(change: SetChange, from: number, to: number): Verdict {
   const removed = ordinalsOnlyIn(old.spec, next.spec);
   const what = `removes ${podNames(name, removed) ?? 'pods'}${fateOfClaims(change, removed)}`;
   if (dropsReplicas) {
-    return hazard('diff-replicas-removed', `without spec.replicas the API server scales the set to 1: this ${what}`);
+    return hazard(
+      'diff-replicas-removed',
+      `without spec.replicas, the API server scales the StatefulSet to 1, which ${what}`,
+    );
   }
 
   const podsVote = (isQuorum(next) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
   const keepsPods = to > 0;
   if (isStateless && !podsVote && !members && keepsPods) {
-    return inPlace('diff-replicas-down', `${what}; the set keeps no data`);
+    return inPlace('diff-replicas-down', `${what}; the StatefulSet stores no data`);
   }
 
   const losesMajority = podsVote && from > 1 && removed.length > tolerated(from);
-  const loss = losesMajority ? `${what}; a majority of the ${from} members goes at once` : what;
+  const loss = losesMajority ? `${what}; a majority of the ${from} members is removed at once` : what;
   if (members && keepsPods) {
     const { shrinks, page } = members.membership;
     return {
@@ -56,9 +60,12 @@ function judgeScaleDown(change: SetChange, from: number, to: number): Verdict {
     };
   }
   if (losesMajority) {
-    return hazard('diff-replicas-down', keepsPods ? `${loss}: take them out of the cluster first` : loss);
+    return hazard('diff-replicas-down', keepsPods ? `${loss}: remove them from the cluster's membership first` : loss);
   }
-  const advice = podsVote && keepsPods ? '; they may keep their votes: take them out of the cluster first' : '';
+  const advice =
+    podsVote && keepsPods
+      ? "; they may still count toward the quorum, so remove them from the cluster's membership first"
+      : '';
   return hazard('diff-replicas-down', what + advice, 'warning');
 }
 
@@ -80,6 +87,6 @@ function fateOfClaims({ name, old, next }: SetChange, ordinals: readonly number[
     (ordinal) => claimName(String(template.metadata?.name), name, ordinal),
   );
   return next.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete'
-    ? `; whenScaled deletes their claims with the data (${names})`
-    : `; their claims stay (${names}), and a later scale-up brings the old data back`;
+    ? `; their PVCs are deleted with the data, because whenScaled is Delete (${names})`
+    : `; their PVCs are kept (${names}), so scaling up later brings the old data back`;
 }

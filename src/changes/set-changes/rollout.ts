@@ -20,14 +20,14 @@ export function judgeTemplate(change: SetChange): Verdict {
   const lossOfMajority = hasQuorum ? whyMajorityIsLost(change, batches) : undefined;
   if (lossOfMajority !== undefined) return hazard('diff-template', `${order}; ${lossOfMajority}`);
   if (heldPods > 0) {
-    const message = `${order}; the partition keeps ${heldPods} on the old template`;
+    const message = `${order}; the partition keeps ${heldPods} of the pods on the old template`;
     return rollingRestart('diff-partition-left', message, 'warning');
   }
   if (!hasQuorum || next.spec.podManagementPolicy !== 'Parallel') return rollingRestart('diff-template', order);
   const caveat =
     minor < UNAVAILABLE_COUNTS
-      ? 'it does not wait for a member that was not ready before'
-      : 'members that are not available go first, all at once';
+      ? 'the rollout does not wait for a member that was already not ready'
+      : 'members that are not available are restarted first, all at once';
   return rollingRestart('diff-template', `${order}; ${caveat}`);
 }
 
@@ -44,12 +44,12 @@ export function judgeUpdateStrategy(change: SetChange, { path }: Difference): Ve
   if (released.length === 0) {
     return inPlace(
       'diff-update-strategy',
-      'applies to the next new template, and for one that still waits at a partition',
+      'applies to the next change of the pod template, and to one that a partition still holds back',
     );
   }
   return inPlace(
     'diff-update-strategy',
-    `these pods are no longer held, and restart if they still run an earlier template: ${byPodName(name, released.join(', '))}`,
+    `these pods are no longer held back, and restart if they still run an earlier template: ${byPodName(name, released.join(', '))}`,
     'warning',
   );
 }
@@ -68,10 +68,13 @@ export function releasedPods({ old, next, minor }: SetChange): number[] {
 function judgeWithoutRestart({ next }: SetChange, heldPods: number): Verdict {
   const severity = heldPods > 0 ? 'warning' : 'info';
   if (next.spec.updateStrategy.type === 'OnDelete') {
-    const message = 'no pod restarts: with OnDelete each gets the new template when somebody deletes it';
+    const message = 'no pod restarts: with OnDelete, each pod gets the new template only when it is deleted';
     return inPlace('diff-template', message, severity);
   }
-  const message = heldPods > 0 ? 'no pod restarts: the partition is above all of them' : 'there is no pod to restart';
+  const message =
+    heldPods > 0
+      ? 'no pod restarts: the partition is higher than the ordinal of every pod'
+      : 'there is no pod to restart';
   return inPlace('diff-template', message, severity);
 }
 
@@ -83,12 +86,15 @@ function whyMajorityIsLost({ next, minor }: SetChange, batches: readonly number[
   const mayBeDown = tolerated(votersOf(next));
   const downAtOnce = batches[0].length;
   if (downAtOnce > mayBeDown) {
-    return `${downAtOnce} of ${replicas} members are down at once, and no majority is left; with maxUnavailable: 1 they go one after the other`;
+    return `${downAtOnce} of ${replicas} members are down at once, so the quorum is lost; set maxUnavailable: 1 to restart one at a time`;
   }
   const replacesYoungPodsAtOnce =
     minor >= UNAVAILABLE_COUNTS && podManagementPolicy === 'Parallel' && minReadySeconds > 0;
   if (replacesYoungPodsAtOnce && batches.flat().length > mayBeDown && !acknowledged(next, parallelUpdateAtOnce.id)) {
-    return `but members that have been ready for less than minReadySeconds (${minReadySeconds}) go first, all at once: soon after a start that is the majority`;
+    return (
+      `but members that have been ready for less than minReadySeconds (${minReadySeconds}) are restarted first, ` +
+      'all at once, which loses the quorum if most of them started recently'
+    );
   }
   return undefined;
 }

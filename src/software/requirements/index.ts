@@ -50,7 +50,7 @@ export interface StoredAddresses extends Condition, Sourced {
 
 export const EXITS = 'it exits at every start';
 export const EXITS_WHILE_EMPTY = 'the image exits instead of creating the database';
-export const SEPARATE_SERVERS = 'each pod runs a server of its own, with its own data';
+export const SEPARATE_SERVERS = 'each pod runs a separate server with its own data';
 /** The source for a list of members on loopback, which needs no fact about the server. */
 export const LOOPBACK_IS_THE_POD =
   'kubernetes.io/docs/concepts/workloads/pods, Pod networking: localhost is the pod itself';
@@ -66,7 +66,7 @@ export function variableOrFile(...names: string[]): Present {
 
 /** How to give a variable a password. */
 export function fromSecret(name: string): string {
-  return `set the variable ${name} with valueFrom.secretKeyRef`;
+  return `set the environment variable ${name} with valueFrom.secretKeyRef`;
 }
 
 /** Two variables that are only accepted together. */

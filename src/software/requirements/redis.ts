@@ -12,10 +12,10 @@ const TLS_PORT = { ...directive('tls-port'), value: /^[1-9]/ };
 /** Valkey has the same directives. */
 export const REDIS_REQUIRES: readonly Requirement[] = [
   {
-    what: 'password for its primary, although it demands one itself',
+    what: 'password for its primary, although it requires a password itself',
     given: [REPLICA, directive('requirepass')],
     anyOf: [directive('masterauth', 'primaryauth')],
-    outcome: 'a primary that demands a password too answers NOAUTH, and the replica never gets the data',
+    outcome: 'a primary that also requires a password answers NOAUTH, so the replica never gets the data',
     fix: 'set masterauth to the password of the primary',
     source: RUN,
   },
@@ -28,7 +28,7 @@ export const REDIS_REQUIRES: readonly Requirement[] = [
     source: RUN,
   },
   {
-    what: 'TLS for replication, although it accepts nothing else itself',
+    what: 'TLS for replication, although it only accepts TLS itself',
     given: [REPLICA, TLS_PORT, { ...directive('port'), value: /^0$/ }],
     anyOf: [{ ...directive('tls-replication'), value: /^yes$/i }],
     outcome: 'it connects to its primary without TLS, and a primary that accepts only TLS never sends the data',

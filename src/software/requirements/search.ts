@@ -23,7 +23,9 @@ export const DISCOVERY: Requirement = {
     dotted('discovery.seed_providers', 'discovery.zen.ping.unicast.hosts', 'discovery.zen.hosts_provider'),
   ],
   outcome: FAILS_CHECK,
-  fix: 'for one pod, set discovery.type to single-node; for a cluster, set discovery.seed_hosts to the headless Service and list the pods as its first voters',
+  fix:
+    'for one pod, set discovery.type to single-node; for a cluster, ' +
+    'set discovery.seed_hosts to the headless Service and list the pods as its initial master nodes',
   source: `${BOOTSTRAP} (discoveryIsConfigured); OpenSearch documentation, "the default discovery settings are unsuitable for production use"`,
 };
 

@@ -26,7 +26,7 @@ const HEXADECIMAL_FRACTION = /^[ \t]*[+-]?0x[\da-f]*[.p]/i;
 export const readPostgresValue: ValueReader = (setting, value) => {
   switch (setting.kind) {
     case 'read-only':
-      return { expected: 'no value, since it only reports this one' };
+      return { expected: 'no value, because this setting is read-only' };
     case 'switch':
       return SWITCH.test(value) ? undefined : { expected: 'on or off', respellings: synonymsOf(value) };
     case 'choice':

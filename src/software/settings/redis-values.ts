@@ -99,7 +99,7 @@ function bufferLimitRefusal(words: readonly string[]): Refusal | undefined {
   const isSize = (index: number) => index % 4 === 1 || index % 4 === 2;
   if (words.length % 4 === 0 && words.every((word, i) => !isSize(i) || bytesOf(word) !== undefined)) return undefined;
   return {
-    expected: "a class of clients, two sizes and seconds, such as 'replica 256mb 64mb 60'",
+    expected: "a client class, two sizes and a number of seconds, such as 'replica 256mb 64mb 60'",
     respellings: [words.map((word, i) => (isSize(i) ? respelled(word) : word)).join(' ')],
   };
 }

@@ -36,9 +36,7 @@ const mysql: SizeReader = (_name, value) => {
 const nats: SizeReader = (_name, value) => {
   const size = /^\d+[KMGT]i?B?$|\d[kmgt]$/.test(value) ? undefined : quantityOf(value);
   const units = { K: 'KB', M: 'MB', G: 'GB', T: 'TB' };
-  return (
-    size && { outcome: NO_START, expected: 'a whole number with a unit in capitals', meant: withUnit(size, units) }
-  );
+  return size && { outcome: NO_START, expected: 'a whole number with an uppercase unit', meant: withUnit(size, units) };
 };
 
 const prometheus: SizeReader = (name, value) => {
@@ -55,7 +53,7 @@ const memcached: SizeReader = (name, value) => {
   // The class checks this one, which has units.
   if (name === 'max-item-size') return undefined;
   if (name !== 'extended') return plainNumber(value, 'reads only the digits');
-  const expected = 'sizes as memcached --help describes them, and none with Ki, Mi or Gi';
+  const expected = 'sizes as memcached --help describes them, without Ki, Mi or Gi';
   return /[=:]\d+[KMGT]i(,|$)/.test(value) ? { outcome: NO_START, expected } : undefined;
 };
 

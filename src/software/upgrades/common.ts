@@ -8,12 +8,13 @@ export const UPGRADE_TEST = 'npm run test:all -- upgrades';
 export const OUR_CLASS: Sign = 'server class';
 
 export const SPLIT =
-  'restarted members cannot talk to the others, so a rolling update splits the cluster or gets stuck';
+  'restarted members cannot communicate with the others, so a rolling update splits the cluster or gets stuck';
 
 /** A password that the image reads only when it finds no data. */
 export function firstPassword(what: string, settings: readonly string[], source: string): StoredSetting {
   const outcome =
-    'it is read at the first start only, so the server keeps the old one and refuses whoever uses the new one; keep it, or change it in the server first';
+    'it is only read at the first start, so the server keeps the old value and rejects clients that use the new ' +
+    'one; keep the old value, or change it in the server first';
   return { what, settings, secret: true, outcome, source };
 }
 
@@ -22,7 +23,7 @@ export function firstName(what: string, settings: readonly string[], source: str
   return {
     what,
     settings,
-    outcome: 'it is created at the first start only, so the new one does not exist; create it in the server first',
+    outcome: 'it is only created at the first start, so the new one does not exist; create it in the server first',
     source,
   };
 }
@@ -30,7 +31,8 @@ export function firstName(what: string, settings: readonly string[], source: str
 export function noDowngrade(source: string, step: VersionTest = olderMinor): VersionLimit {
   return {
     step,
-    outcome: 'a downgrade on the same data is not supported; keep the version, or restore a backup of the older one',
+    outcome:
+      'a downgrade on the same data is not supported; keep the version, or restore a backup made with the older version',
     source,
   };
 }
@@ -41,7 +43,7 @@ export function peerTls(names: Partial<StoredSetting>, source: string): StoredSe
 
 /** Whether the members of a server class log in to each other. */
 export function peerLogin(names: Partial<StoredSetting>, page: Page, source: string): StoredSetting {
-  const outcome = 'a restarted member and the others refuse each other; restart all at once';
+  const outcome = 'restarted members and the others reject each other; restart all members at once';
   return {
     what: 'the login between members',
     otherwise: 'off',

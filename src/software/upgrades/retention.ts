@@ -32,7 +32,7 @@ export function retention(
     what,
     hurts: (from, to) => limitOf(to) < limitOf(from),
     outcome:
-      'the server deletes the data beyond the new limit, and a rollback does not bring it back; keep the limit, or make a backup first',
+      'the server deletes the data that exceeds the new limit, and a rollback does not bring it back; keep the limit, or make a backup first',
     ...names,
     source,
   };

@@ -15,13 +15,15 @@ export interface Configured {
 /** A section of our pages with the steps for a change to a server class. Its conditions are tested on both containers. */
 export interface Page extends Configured {
   readonly matches: Sign;
-  /** Below docs/software. */
+  /** Below docs. */
   readonly section: string;
 }
 
 /** A step between versions that does not work on the same data. `matches` is tested on the old container, `unless` on the new one. */
 export interface VersionLimit extends Sourced, Configured {
   readonly step: VersionTest;
+  /** Set if the new version cannot open the data at all. The message then begins by saying so. */
+  readonly cannotOpen?: true;
   /** What happens, and what to do instead. */
   readonly outcome: string;
   readonly page?: Page;
@@ -38,7 +40,7 @@ export interface Names extends SettingNames {
 
 /** A setting that cannot simply be changed. `matches` is tested on the old container, `unless` on the new one. */
 export interface StoredSetting extends Sourced, Names, Configured {
-  /** What a message calls it. */
+  /** What a message calls it. Without `settings`, hazard ids are made from it, so its wording must not change. */
   readonly what: string;
   /** What happens, and what to do instead. */
   readonly outcome: string;

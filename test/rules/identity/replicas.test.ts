@@ -175,9 +175,10 @@ describe('member-setting-shared', () => {
         severity: 'error',
         path: 'spec.template.spec.containers[0].env[2].value',
         message:
-          'KAFKA_ADVERTISED_LISTENERS of container "web" is "PLAINTEXT://kafka:9092" for each of the 3 members; where ZooKeeper keeps the brokers the second one is refused ' +
-          'and exits, and elsewhere clients that need one broker reach any',
-        fix: 'put $(POD_NAME). before the governing Service, with POD_NAME from the field metadata.name',
+          'KAFKA_ADVERTISED_LISTENERS of container "web" is "PLAINTEXT://kafka:9092" for each of the 3 members; ' +
+          'with ZooKeeper, the second broker is rejected and exits, and without it, clients that need a specific ' +
+          'broker reach an arbitrary one',
+        fix: 'put $(POD_NAME). in front of the name of the headless Service, and set POD_NAME from the field metadata.name',
       },
     ]);
   });
@@ -212,7 +213,7 @@ describe('member-setting-shared', () => {
       {
         path: 'spec.template.spec.containers[0].env',
         message:
-          'container "web" has no ZOO_MY_ID, which makes it 1 for each of the 3 members; all of them are the first one of the list, and no majority forms',
+          'container "web" has no ZOO_MY_ID, which makes it 1 for each of the 3 members; they all claim the first entry in the server list, so no quorum forms',
       },
     ]);
     expect([found('zookeeper:3.9', SERVERS, { command: ['/start.sh'] }), found('zookeeper:3.9', {})]).toEqual([[], []]);
@@ -244,8 +245,9 @@ describe('member-setting-shared', () => {
     expect(node('rabbit@$(POD_IP)')).toEqual([
       [
         'warning',
-        'RABBITMQ_NODENAME of container "web" contains the IP address of the pod, which changes whenever the pod is replaced; ' +
-          'RabbitMQ keeps its data under this name, so the new pod starts empty and is unknown to the others',
+        'RABBITMQ_NODENAME of container "web" contains the IP address of the pod, which changes whenever the pod is ' +
+          'replaced; RabbitMQ stores its data under this name, so the new pod starts empty and is unknown to the other ' +
+          'members',
       ],
     ]);
     expect([node('rabbit@$(POD_IP)', { volumeMounts: [] }), node('rabbit@$(POD_NAME).web')]).toEqual([[], []]);

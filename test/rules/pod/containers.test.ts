@@ -616,8 +616,9 @@ describe('service-links-misread', () => {
         name: 'web',
         path: 'spec.template.spec.enableServiceLinks',
         message:
-          'Service "neo4j" gives each container in the namespace the environment variable NEO4J_PORT, which image "neo4j:5.26" misreads as one of its settings; ' +
-          'it writes that to its configuration, does not know it there and does not start',
+          'Service "neo4j" gives each container in the namespace the environment variable NEO4J_PORT, ' +
+          'which image "neo4j:5.26" misreads as one of its settings; it writes the variable to its configuration as an ' +
+          'unknown setting, and does not start',
         fix: 'write enableServiceLinks: false',
       },
     ]);
