@@ -350,7 +350,7 @@ describe('manifest checker', () => {
   test.each([
     [
       { kubernetesVersion: '2' },
-      'kubernetesVersion "2" is not a version of Kubernetes from 1.27 on, so nobody knows what its API server accepts; write for example \'1.31\'',
+      'kubernetesVersion "2" is not a Kubernetes version of 1.27 or later; write a version such as \'1.31\'',
     ],
     [
       { closedworld: true } as any,
@@ -358,9 +358,9 @@ describe('manifest checker', () => {
     ],
     [
       { clusterDomain: 'a b' },
-      'clusterDomain "a b" is not a domain, and no name under it can resolve; write it as the kubelet has it, for example cluster.local',
+      'clusterDomain "a b" is not a valid domain, so no name under it can resolve; write the cluster domain of the kubelet, for example cluster.local',
     ],
-    [{ disable: ['pdb-presnt'] }, 'disable names pdb-presnt: there is no such rule, for example pdb-present'],
+    [{ disable: ['pdb-presnt'] }, 'disable lists pdb-presnt: there is no such rule, for example pdb-present'],
     [
       { disable: 'pdb-present' as any, closedWorld: 1 as any },
       'disable "pdb-present" is not a list of rule ids; write them in a list, for example [pdb-present]\nclosedWorld 1 is neither true nor false; write true or false',
@@ -385,7 +385,7 @@ describe('manifest checker', () => {
 
   test('fails on a file of rules that cannot be used, and on rules of it that do not exist', () => {
     expect(() => new ManifestChecker({ rules: ['gone.js'], disable: ['acme/x'] })).toThrow(
-      /^rules\[0\] gone\.js: there is no such file: .*gone\.js; correct its path\ndisable names acme\/x: there is no such rule/,
+      /^rules\[0\] gone\.js: there is no such file: .*gone\.js; correct its path\ndisable lists acme\/x: there is no such rule/,
     );
     expect(() => new ManifestChecker({ rules: 'gone.js' as any })).toThrow(
       'rules "gone.js" is not a list of files; write their paths in a list, for example [rules/acme.js]',
@@ -477,7 +477,7 @@ describe('manifest diff', () => {
       'compareObjects() was given {}, which is not a list of objects',
     );
     expect(() => diff.compareYaml(manifest(), 'a: b: c')).toThrow('the new manifests, -:1:5: ');
-    expect(() => diff.compareYaml('', manifest())).toThrow('the text holds no object of Kubernetes');
+    expect(() => diff.compareYaml('', manifest())).toThrow('the input contains no Kubernetes object');
     expect(() => diff.compareObjects([], [{ kind: 'A' }])).toThrow('the old manifests contain no objects');
   });
 });
@@ -570,15 +570,15 @@ describe('manifest validation', () => {
         [
           'the properties of ManifestValidation cannot be used:',
           '  there is no property "kubernetesversion", for example kubernetesVersion; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules',
-          "  kubernetesVersion 1.3 is not a version of Kubernetes from 1.27 on, so nobody knows what its API server accepts; write for example '1.31'",
+          "  kubernetesVersion 1.3 is not a Kubernetes version of 1.27 or later; write a version such as '1.31'",
           '  closedWorld "yes" is neither true nor false; write true or false',
-          '  clusterDomain 5 is not a string; write it as the kubelet has it, for example cluster.local',
+          '  clusterDomain 5 is not a string; write the cluster domain of the kubelet, for example cluster.local',
           '  disable "pdb-present" is not a list of rule ids; write them in a list, for example [pdb-present]',
         ].join('\n'),
       ),
     );
     expect(() => new ManifestValidation(['1.31'] as any)).toThrow(
-      '["1.31"] are no properties; write kubernetesVersion, clusterDomain, closedWorld, disable, rules with a value each',
+      'expected a mapping of properties, got ["1.31"]; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, each with a value',
     );
     expect(() => new ManifestValidation(null as any)).not.toThrow();
   });
@@ -594,7 +594,7 @@ describe('manifest validation', () => {
     );
     expect(written).toEqual([
       expect.stringMatching(
-        /^info input-version: 1\.40 is newer than .+ it is assumed to reject what 1\.37 rejects.+\n$/,
+        /^info input-version: Kubernetes 1\.40 is newer than .+ it is assumed to reject what 1\.37 rejects.+\n$/,
       ),
     ]);
     expect(report.success).toBe(true);

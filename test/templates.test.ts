@@ -58,7 +58,7 @@ export class MyChart extends Chart {
   }
 }
 
-// Nothing but manifests in dist/, which is applied as a whole.
+// Write only manifests to dist/, because the whole directory is applied.
 const app = new App({ recordConstructMetadata: false });
 new MyChart(app, 'my-app');
 app.synth();

@@ -134,12 +134,7 @@ function main(): number {
       'chart/templates/db.yaml:4:9 error yaml-template',
       'helm template RELEASE chart | cdk8s-stateful check -',
     );
-    expect(
-      'a renderer that fails',
-      'helm template r gone | npx cdk8s-stateful check -',
-      2,
-      'nothing came through stdin',
-    );
+    expect('a renderer that fails', 'helm template r gone | npx cdk8s-stateful check -', 2, 'stdin is empty');
     expect(
       'an overlay keeps the Service of its set',
       'kustomize build overlays/prod | npx cdk8s-stateful check - --closed-world --min-severity error',
@@ -169,7 +164,7 @@ function main(): number {
       'npx cdk8s-stateful check twice/x.yaml',
       0,
       'yaml-duplicate-key',
-      'Kustomize refuses the file',
+      'Kustomize rejects the file',
     );
 
     for (const guide of GUIDES) for (const line of commands(guide)) expect(guide, line, 0);

@@ -25,16 +25,16 @@ const TAKEN: Readonly<Record<string, string>> = {
 const CHOICES: Readonly<
   Record<string, Pick<Server, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'> & { variant?: string }>
 > = {
-  etcd: { about: 'etcd 3.6, as a quorum', gibibytes: 20 },
+  etcd: { about: 'etcd 3.6, as a cluster of three pods', gibibytes: 20 },
   kafka: { about: 'Kafka 4.3 without ZooKeeper (KRaft)', gibibytes: 20 },
-  memcached: { about: 'Memcached 1.6, whose pods store nothing on disk and do not know each other' },
+  memcached: { about: 'Memcached 1.6, as independent pods that store nothing on disk' },
   mysql: {
     about: 'MySQL 8.4, as one pod with a database for your application',
     replicas: 1,
     hasDatabase: true,
     gibibytes: 20,
   },
-  nats: { about: 'NATS 2.14 with JetStream, as a quorum', gibibytes: 10 },
+  nats: { about: 'NATS 2.14 with JetStream, as a cluster of three pods', gibibytes: 10 },
   // A bare tag can move to another release of Debian, whose C library sorts text differently.
   postgres: {
     about: 'Postgres 17, as one pod with a database for your application',
@@ -45,7 +45,7 @@ const CHOICES: Readonly<
   },
   prometheus: { about: 'Prometheus 3, whose replicas each scrape all targets', gibibytes: 20 },
   redis: { about: 'Redis 8, as one pod that keeps its data on a volume', replicas: 1, gibibytes: 10 },
-  zookeeper: { about: 'ZooKeeper 3.9, as a quorum', gibibytes: 10 },
+  zookeeper: { about: 'ZooKeeper 3.9, as a cluster of three pods', gibibytes: 10 },
 };
 
 const read = (file: string) => readFileSync(file, 'utf8');

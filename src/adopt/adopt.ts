@@ -123,7 +123,7 @@ function rendering<T>(step: () => T): T {
   try {
     return step();
   } catch (error) {
-    throw new Refusal([`the program cannot be rendered: ${(error as Error).message.replace(/\n\s*/g, ' ')}`]);
+    throw new Refusal([`the generated code fails to synthesize: ${(error as Error).message.replace(/\n\s*/g, ' ')}`]);
   }
 }
 
@@ -145,7 +145,8 @@ function rejections(objects: readonly Json[], target: Target): string[] {
   if (everywhere.length > 0 || target.older === undefined) return everywhere;
   return rejectionsOf(objects, { ...target, older: undefined }).map(
     (finding) =>
-      `${rejectionLine(finding)}; Kubernetes 1.${target.minor} rejects this: if your cluster is older, name it with --kubernetes-version`,
+      `${rejectionLine(finding)}; Kubernetes 1.${target.minor} rejects this, so if your cluster is older, ` +
+      'pass its version with --kubernetes-version',
   );
 }
 

@@ -1,13 +1,13 @@
 import type { Finding } from '../rules/finding';
 
-const RESTART = 'the cure restarts the pods';
-const MAYBE_RESTART = 'the cure restarts the pods if it changes their template';
-const IN_PLACE = 'the cure restarts no pod';
-const NEW_SET = 'the cure changes an immutable field, and may restart the pods';
-const NEW_SERVICE = 'the cure recreates the Service, and restarts no pod';
-const NEXT_START = 'the cure takes effect when the pods restart';
+const RESTART = 'the fix restarts the pods';
+const MAYBE_RESTART = 'the fix restarts the pods if it changes their template';
+const IN_PLACE = 'the fix restarts no pod';
+const NEW_SET = 'the fix changes an immutable field, and may restart the pods';
+const NEW_SERVICE = 'the fix recreates the Service, and restarts no pod';
+const NEXT_START = 'the fix takes effect when the pods restart';
 const EDIT_FIRST =
-  'the cure scales the set to 1, unless you first remove replicas with kubectl apply edit-last-applied';
+  'the fix scales the StatefulSet to 1, unless you first remove replicas with kubectl apply edit-last-applied';
 
 const IMMUTABLE = /^(metadata\.name|spec\.(selector|serviceName|podManagementPolicy|volumeClaimTemplates))/;
 

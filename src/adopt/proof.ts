@@ -21,7 +21,7 @@ export function disproofs(originals: readonly Json[], rendered: readonly Json[],
   );
   const lines = effects.map(
     ({ kind, namespace, name, path, effect }) =>
-      `${titleOf({ kind, metadata: { namespace, name } })}: ${path}: the program would change this field (${effect})`,
+      `${titleOf({ kind, metadata: { namespace, name } })}: ${path}: the generated code would change this field (${effect})`,
   );
   if (lines.length > 0) return lines;
 
@@ -30,18 +30,18 @@ export function disproofs(originals: readonly Json[], rendered: readonly Json[],
     const twin = unmatched.get(keyOf(original));
     unmatched.delete(keyOf(original));
     if (twin === undefined) {
-      lines.push(`${titleOf(original)}: the program would lose this object`);
+      lines.push(`${titleOf(original)}: the generated code would lose this object`);
     } else {
       lines.push(
         ...missingFrom(twin, original).map(
-          ({ path }) => `${titleOf(original)}: ${formatPath(path)}: the program would change or lose this field`,
+          ({ path }) => `${titleOf(original)}: ${formatPath(path)}: the generated code would change or lose this field`,
         ),
       );
     }
   }
   return [
     ...lines,
-    ...[...unmatched.values()].map((object) => `${titleOf(object)}: the program would add this object`),
+    ...[...unmatched.values()].map((object) => `${titleOf(object)}: the generated code would add this object`),
   ];
 }
 

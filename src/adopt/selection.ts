@@ -90,11 +90,14 @@ function whyRefused(object: Json, twin: Json): string | undefined {
   if (typeof name !== 'string' || name === '') {
     return 'metadata.name: the object has no name, so it cannot be applied; name it, or leave it out of the input';
   }
-  if (twin !== undefined) return 'the input has two different versions of it; pass only the one that runs';
+  if (twin !== undefined) {
+    return 'the input has two different versions of this object; pass only the one that is running';
+  }
   if (!isStatefulSet(object) || !owner) return undefined;
   return (
-    `metadata.ownerReferences: ${owner.kind} ${owner.name} owns the set, and its operator would undo what you apply; ` +
-    `declare the ${owner.kind} instead, and leave the set out of the input`
+    `metadata.ownerReferences: ${owner.kind} ${owner.name} owns the StatefulSet, ` +
+    `and its operator would undo what you apply; declare the ${owner.kind} instead, ` +
+    'and leave the StatefulSet out of the input'
   );
 }
 

@@ -40,7 +40,7 @@ function verdict({ sets, selection: { kept } }: Adoption): string[] {
   }
   if (!kept.filter(isStatefulSet).every(isLive)) {
     lines.push(
-      'That holds if the input is what runs. Before you apply, compare with the cluster: kubectl diff -f dist/',
+      'This is only true if the input matches what is running. Before you apply, compare with the cluster: kubectl diff -f dist/',
     );
   }
   return lines;
@@ -56,48 +56,49 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
   return [
     section(
       titles(secrets),
-      'warning: these Secrets are left out of the code and the proof. Keep managing them elsewhere:',
-      'a tool that prunes (Argo CD, Flux, kubectl apply --prune) deletes what is no longer rendered.',
+      'warning: these Secrets are left out of the code and were not compared. Keep managing them elsewhere:',
+      'a tool that prunes (Argo CD, Flux, kubectl apply --prune) deletes objects that are no longer in the manifests.',
     ),
     section(
       [...new Set(passwords)],
-      'warning: these fields seem to hold a literal password, which is now in the code. Look before you commit it.',
-      'Moving one from a pod template into a Secret restarts the pods.',
+      'warning: these fields seem to contain a literal password, which is now in the code. Check them before you commit.',
+      'Moving a password from a pod template into a Secret restarts the pods.',
     ),
     section(
       titles(sets.filter(isOfHelm)),
-      'warning: Helm manages these sets, and helm uninstall would delete them.',
+      'warning: Helm manages these StatefulSets, and helm uninstall would delete them.',
       `See ${manualPage('guides/leaving-helm.md')}.`,
     ),
     section(
       titles(sets.filter(({ metadata }) => /operator/i.test(metadata.labels?.[MANAGED_BY] ?? ''))),
-      `warning: the label ${MANAGED_BY} of these sets names an operator. If it still runs, it will undo what you apply.`,
+      `warning: the label ${MANAGED_BY} of these StatefulSets names an operator. If it is still running, it will undo what you apply.`,
     ),
     section(
       titles(sets.filter((set) => hasForeignReplicas(set) && set.spec.replicas !== 1)),
-      'warning: something else has scaled these sets, and every apply would set replicas back to the number of today.',
-      'If it is an autoscaler, adopt it with them: kubectl get sts,svc,pdb,hpa',
+      'warning: something else has scaled these StatefulSets, and every apply would reset replicas to the current number.',
+      'If an autoscaler did this, adopt it too: kubectl get sts,svc,pdb,hpa',
     ),
     section(
       titles(kept.filter(({ metadata }) => metadata.annotations?.[HELM_HOOK])),
-      'warning: these Helm hooks are ordinary objects now, and an apply starts them. Remove those that must not run again.',
+      'warning: these Helm hooks are now ordinary objects, so applying the manifests runs them. Remove any that must not run again.',
     ),
     section(
       titles(sets.filter(({ spec }) => spec.template.metadata?.annotations?.[RESTARTED_AT])),
-      `warning: the code keeps the annotation ${RESTARTED_AT} of these sets.`,
-      'After another kubectl rollout restart, an apply would restart the pods again: change the value in the code instead.',
+      `warning: the code keeps the annotation ${RESTARTED_AT} of these StatefulSets.`,
+      'After another kubectl rollout restart, the next apply would restart the pods again. To restart them, ' +
+        'change the value in the code instead.',
     ),
     section(
       titles(sets.filter(hasChecksum)),
-      'warning: a checksum annotation of these pods is a constant now, so a new ConfigMap or Secret no longer restarts them.',
+      'warning: a checksum annotation of these pods is now a constant, so changing a ConfigMap or Secret no longer restarts them.',
       'Change the annotation together with the configuration.',
     ),
     section(
       titles(sets.filter((set) => classThatCopiesSet(set) !== undefined)),
       `A server class could run these instead, with backups and metrics. To copy their data into one, see ${COPYING_PAGE}:`,
     ),
-    section(titles(hooks), 'Left out, since Helm runs them only for a test, rollback or uninstall:'),
-    section(countsByKind(generated), 'Left out, since the cluster or a controller makes them:'),
+    section(titles(hooks), 'Left out, because Helm only runs them for a test, rollback or uninstall:'),
+    section(countsByKind(generated), 'Left out, because the cluster or a controller creates them:'),
   ];
 }
 
@@ -120,7 +121,7 @@ function nextSteps(findings: readonly Finding[]): string[][] {
   ]);
   return [
     [
-      'Next steps: the code acknowledges these findings, each with a TODO. For the cure: cdk8s-stateful check --explain RULE',
+      'Next steps: the code acknowledges these findings, each with a TODO. To see how to fix one: cdk8s-stateful check --explain RULE',
       ...steps.flat(),
     ],
   ];

@@ -66,7 +66,7 @@ function problemsOf(
           `${key} is ${JSON.stringify(value)}, which is not a valid value`,
           'the members are treated as independent',
         ),
-        fix: `write ${QUORUM}, or take the annotation out`,
+        fix: `write ${QUORUM}, or remove the annotation`,
       },
     ];
   }
@@ -83,8 +83,8 @@ function lineProblems(line: string, known: ReadonlySet<string>): Array<Omit<Ackn
   ];
   if (isUnknown(id, known)) {
     return problem(
-      causing(NO_RULE, 'the acknowledgement does nothing'),
-      `write the id as the finding prints it${nearest(id, known)}`,
+      causing(NO_RULE, 'the acknowledgement has no effect'),
+      `write the id exactly as the finding shows it${nearest(id, known)}`,
     );
   }
   if (!reason) return problem(NO_REASON, `write "${id}: why it is acceptable here"`);
@@ -95,7 +95,7 @@ function lineProblems(line: string, known: ReadonlySet<string>): Array<Omit<Ackn
     ? []
     : problem(
         `the reason contains the acknowledgement of ${swallowed}, which has no effect there`,
-        'write each rule on a separate line, below "|-", which keeps lines where ">-" joins them',
+        'write each rule on its own line, and use "|-" instead of ">-", which joins the lines',
         'warning',
       );
 }

@@ -28,7 +28,7 @@ const NOTE =
   'Findings that cdk8s-stateful check does not tell again. Where two branches changed this file, keep the lines of both.';
 const PARTS = ['file', 'rule', 'object', 'field'] as const;
 const CONFLICT = /^(<{7}|\|{7}|={7}|>{7})(\s|$)/;
-const AGAIN = 'delete the file and record again';
+const AGAIN = 'delete the file and run --record-baseline again';
 
 /** A field path with the names of list items instead of their indices, where they have names, so that it survives reordering. */
 export function stableField(object: Json, path: FieldPath): string {
@@ -65,20 +65,27 @@ export class Baseline {
       if (row === undefined) {
         throw fail(
           CONFLICT.test(line)
-            ? 'this is a merge conflict marker; keep the lines of both sides, and delete this one'
+            ? 'this is a merge conflict marker; keep the lines of both sides, and delete this line'
             : `this line is not a JSON object; ${AGAIN}`,
         );
       }
       if (row.version > VERSION) {
-        throw fail(`a later release wrote this baseline, and this one reads version ${VERSION}; install the later one`);
+        throw fail(
+          'a later release of cdk8s-stateful wrote this baseline, ' +
+            `and this release only reads format version ${VERSION}; install the later release`,
+        );
       }
       if (row.version === VERSION) {
         isBegun = true;
         return;
       }
-      if (!isBegun) throw fail(`this is not a baseline, which begins with its version; name another file, or ${AGAIN}`);
+      if (!isBegun) {
+        throw fail(
+          `this file is not a baseline, because it does not begin with a version; pass a different file, or ${AGAIN}`,
+        );
+      }
       if (PARTS.some((part) => typeof row[part] !== 'string')) {
-        throw fail(`a finding has ${PARTS.join(', ')}, each a text; ${AGAIN}`);
+        throw fail(`expected a finding with the strings ${PARTS.join(', ')}; ${AGAIN}`);
       }
       const key = keyOf(row);
       counts.set(key, Math.max(counts.get(key) ?? 0, Number.isInteger(row.count) ? row.count : 1));

@@ -21,8 +21,9 @@ const OF_ACKNOWLEDGEMENTS: Described = {
   id: ACKNOWLEDGEMENT,
   severity: 'error',
   title:
-    'an acknowledgement names a rule that exists, gives a reason, and is not about what the API server rejects; every cdk8s-stateful.dev annotation is a known one',
-  source: 'nothing else says that a line of it does nothing',
+    'every acknowledgement names an existing rule, gives a reason, ' +
+    'and is not for something that the API server rejects; every cdk8s-stateful.dev annotation is a known one',
+  source: 'no other tool reports an acknowledgement that has no effect',
 };
 
 /** Ids of findings that do not come from a manifest rule. */

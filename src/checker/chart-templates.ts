@@ -25,7 +25,12 @@ function ofChart(chart: string, all: readonly Located[]): Located['problem'] {
   const more = files > 0 ? `, and so ${files === 1 ? 'is 1 more file' : `are ${files} more files`} of the chart` : '';
   return {
     ...all[0].problem,
-    message: causing(`this is a template, not the YAML that is applied${more}`, 'names and numbers are not known yet'),
-    fix: `render the chart first: helm template RELEASE ${chart} | ${CHECK_STDIN}; with --api-versions GROUP/VERSION for each API that the cluster has and Helm does not know of`,
+    message: causing(
+      `this is a template, not the YAML that is applied${more}`,
+      'its names and values are not known yet',
+    ),
+    fix:
+      `render the chart first: helm template RELEASE ${chart} | ${CHECK_STDIN}; ` +
+      'add --api-versions GROUP/VERSION for each API that your cluster has and Helm does not know',
   };
 }

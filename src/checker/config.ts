@@ -71,15 +71,15 @@ class ConfigReader {
       if (unread !== undefined) {
         this.problemAt(
           unread,
-          'another document begins here, and only one is read; write all settings in one document, without --- between them',
+          'a second YAML document begins here, but only one is read; put all settings in one document, without --- between them',
         );
       }
       for (const { key, offset } of duplicates) {
-        this.problemAt(offset, `${JSON.stringify(key)} appears twice, and only one is read; take one out`);
+        this.problemAt(offset, `${JSON.stringify(key)} appears twice, but only one is read; remove one of them`);
       }
       if (value === null) return {};
       if (typeof value === 'object' && !Array.isArray(value)) return value;
-      this.problem([], 'the file holds no mapping', `write ${FIELDS.join(', ')}`);
+      this.problem([], 'expected a mapping of settings', `write any of ${FIELDS.join(', ')}`);
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       this.problemAt(error.problem.offset ?? 0, partsOf(error.problem.message).what);
@@ -103,7 +103,7 @@ class ConfigReader {
       // 1.30 without quotes is the number 1.3.
       this.problem(
         ['kubernetesVersion'],
-        `${JSON.stringify(kubernetesVersion)} is not a version of Kubernetes from 1.27 on`,
+        `${JSON.stringify(kubernetesVersion)} is not a Kubernetes version of 1.27 or later`,
         "write it in quotes, for example '1.31'",
       );
     }
@@ -113,11 +113,13 @@ class ConfigReader {
     const domain = typeof clusterDomain === 'string' ? parseDomain(clusterDomain) : undefined;
     if (clusterDomain !== undefined && domain === undefined) {
       const what =
-        typeof clusterDomain === 'string' ? 'is not a domain, and no name under it can resolve' : 'is not a string';
+        typeof clusterDomain === 'string'
+          ? 'is not a valid domain, so no name under it can resolve'
+          : 'is not a string';
       this.problem(
         ['clusterDomain'],
         `${JSON.stringify(clusterDomain)} ${what}`,
-        'write it as the kubelet has it, for example cluster.local',
+        'write the cluster domain of the kubelet, for example cluster.local',
       );
     }
     const { target } = DEFAULT_SETTINGS;
@@ -151,8 +153,8 @@ class ConfigReader {
     if (typeof setting !== 'object' || Array.isArray(setting)) {
       this.problem(
         ['acceptedHazards'],
-        'this is not a mapping of hazards to reasons',
-        'write the line that diff prints, without a dash',
+        'expected a mapping of hazard ids to reasons',
+        'copy the line that diff prints, without a leading dash',
       );
       return undefined;
     }
@@ -167,7 +169,7 @@ class ConfigReader {
   private ownRules(setting: Json): readonly ForeignRule[] | undefined {
     if (setting === undefined || setting === null) return undefined;
     if (!Array.isArray(setting) || setting.some((file) => typeof file !== 'string' || file === '')) {
-      this.problem(['rules'], 'this is not a list of files', 'write one path per line, each after a dash');
+      this.problem(['rules'], 'expected a list of files', 'write one path per line, each after a dash');
       return undefined;
     }
     if (this.load === undefined) return undefined;
@@ -179,7 +181,7 @@ class ConfigReader {
   private disabled(setting: Json): Map<string, SettingPlace> {
     if (setting === undefined || setting === null) return new Map();
     if (!Array.isArray(setting) || setting.some((id) => typeof id !== 'string')) {
-      this.problem(['disable'], 'this is not a list of rule ids', 'write one id per line, each after a dash');
+      this.problem(['disable'], 'expected a list of rule ids', 'write one id per line, each after a dash');
       return new Map();
     }
     setting.forEach((id, i) => {
@@ -187,8 +189,8 @@ class ConfigReader {
       if (setting.indexOf(id) < i) {
         this.problem(
           ['disable', i],
-          `${JSON.stringify(id)} is in the list already`,
-          'remove one of the two, or write the id that was meant',
+          `${JSON.stringify(id)} is already in the list`,
+          'remove one of the two, or correct the id',
         );
       }
     });
@@ -198,7 +200,7 @@ class ConfigReader {
   private severities(setting: Json): Map<string, Severity> {
     if (setting === undefined || setting === null) return new Map();
     if (typeof setting !== 'object' || Array.isArray(setting)) {
-      this.problem(['severities'], 'this is not a mapping of rule ids', 'write "rule-id: warning"');
+      this.problem(['severities'], 'expected a mapping of rule ids to severities', 'write "rule-id: warning"');
       return new Map();
     }
     for (const [id, severity] of Object.entries(setting)) {
@@ -206,8 +208,8 @@ class ConfigReader {
       if (!SEVERITIES.includes(severity as Severity)) {
         this.problem(
           ['severities', id],
-          `${JSON.stringify(severity)} is no severity`,
-          `write ${SEVERITIES.join(', ')}`,
+          `${JSON.stringify(severity)} is not a severity`,
+          `write one of ${SEVERITIES.join(', ')}`,
         );
       }
     }
@@ -217,7 +219,7 @@ class ConfigReader {
   private suppressions(setting: Json): Suppression[] {
     if (setting === undefined || setting === null) return [];
     if (Array.isArray(setting)) return setting.flatMap((one, i) => this.suppression(one, ['suppressions', i]) ?? []);
-    this.problem(['suppressions'], 'this is not a list', 'write "- rule: …" and "reason: …" below it');
+    this.problem(['suppressions'], 'expected a list', 'write "- rule: …" and "reason: …" below it');
     return [];
   }
 
@@ -234,7 +236,7 @@ class ConfigReader {
       );
     }
     if (typeof rule !== 'string') {
-      this.problem(path, 'this suppression names no rule', 'write "rule: <id>" as the finding prints it');
+      this.problem(path, 'this suppression names no rule', 'write "rule: <id>" with the id that the finding shows');
       return undefined;
     }
     if (!this.requireRule(rule, [...path, 'rule'])) return undefined;
@@ -258,8 +260,8 @@ class ConfigReader {
     this.findings.push(
       settingsFinding(
         this.at(path),
-        `${JSON.stringify(id)}: ${NO_RULE}: the setting does nothing`,
-        `write the id as the finding prints it${nearest(id, known)}`,
+        `${JSON.stringify(id)}: ${NO_RULE}, so the setting has no effect`,
+        `write the id exactly as the finding shows it${nearest(id, known)}`,
       ),
     );
     return false;

@@ -33,7 +33,7 @@ export function foreignRules(files: readonly string[], load: LoadModule): Foreig
   files.forEach((file, index) => {
     const tell = (message: string) => problems.push({ index, message: `${file}: ${message}` });
     if (files.indexOf(file) < index) {
-      tell('the file is in the list already; remove one of the two');
+      tell('the file is already in the list; remove one of the two');
       return;
     }
     const loaded = load(file);
@@ -52,7 +52,7 @@ export function foreignRules(files: readonly string[], load: LoadModule): Foreig
       const known = rules.find(({ id }) => id === name);
       if (known) {
         tell(
-          `${name}: ${known.file === file ? 'the file' : known.file} exports a rule of this id already; give one of them another`,
+          `${name}: ${known.file === file ? 'the file' : known.file} already exports a rule with this id; give one of them a different id`,
         );
       } else {
         rules.push(ruleOf(rule as ManifestRule, file));
@@ -84,15 +84,18 @@ function problemsOf(rule: unknown): string[] {
       .map((name) => `${name} is ${shown(rule[name])}; write ${what}, or leave it out`);
   return [
     ...idProblems(id),
-    ...(SEVERITIES.includes(severity) ? [] : [`severity is ${stated(severity)}; write ${SEVERITIES.join(', ')}`]),
+    ...(SEVERITIES.includes(severity)
+      ? []
+      : [`severity is ${stated(severity)}; write one of ${SEVERITIES.join(', ')}`]),
     ...(typeof title === 'string' && title.trim() !== ''
       ? []
-      : [`title is ${stated(title)}; write one sentence that is true when all is well`]),
-    ...ofType(TEXTS, 'string', 'a text'),
+      : [`title is ${stated(title)}; write one sentence that is true when the rule passes`]),
+    ...ofType(TEXTS, 'string', 'a string'),
     ...ofType(FUNCTIONS, 'function', 'a function'),
     ...(set === undefined && all === undefined
       ? [
-          'it checks nothing; write set: (set, report) => { … } for each StatefulSet, or all: ({ objects }, report) => { … } for every object',
+          'the rule checks nothing; write set: (set, report) => { … } to check each StatefulSet, or all: ({ objects }, ' +
+            'report) => { … } to check all objects',
         ]
       : []),
   ];
@@ -101,19 +104,19 @@ function problemsOf(rule: unknown): string[] {
 function idProblems(id: unknown): string[] {
   if (typeof id !== 'string') {
     return [
-      `id is ${stated(id)}; write the name of your organisation and one of the rule, for example 'acme/storage-class'`,
+      `id is ${stated(id)}; write the name of your organisation, a slash and the name of the rule, for example 'acme/storage-class'`,
     ];
   }
   if (ID.test(id)) return [];
   if (isForeign(id) || !ID.test(`acme/${id}`)) {
     return [
-      `${shown(id)} is not an id; write lower-case letters, digits and - on both sides of one /, for example 'acme/storage-class'`,
+      `${shown(id)} is not a valid id; write lower-case letters, digits and - on both sides of one /, for example 'acme/storage-class'`,
     ];
   }
   const taken = RULES.some((rule) => rule.id === id)
-    ? 'is a rule of cdk8s-stateful already'
-    : 'could be the name of a rule that a later release of cdk8s-stateful brings';
-  return [`${shown(id)} ${taken}; write the name of your organisation in front, for example 'acme/${id}'`];
+    ? 'is already a rule of cdk8s-stateful'
+    : 'could clash with a rule in a later release of cdk8s-stateful';
+  return [`${shown(id)} ${taken}; prefix it with the name of your organisation, for example 'acme/${id}'`];
 }
 
 /** Copies only the public keys: a custom rule must not set the runner's internal options. */

@@ -65,14 +65,14 @@ export class GuardedRules {
       (answer as Json).then(undefined, () => undefined);
       this.fail(
         rule,
-        'it is asynchronous, and what it reports comes too late',
-        'take out async; what the rule needs to know can be read when its file is loaded',
+        'it is asynchronous, so its findings arrive too late',
+        'remove async, and read any data that the rule needs when its file is loaded',
       );
     } catch (error) {
       const fix =
         error instanceof TypeError
-          ? 'a manifest may lack any field: read it with ?.; if none is missing, correct the rule'
-          : 'correct the rule, or take its file out of rules';
+          ? 'any field of a manifest may be missing, so read fields with ?.; if that is not the cause, correct the rule'
+          : 'correct the rule, or remove its file from the rules setting';
       const where = object === undefined ? '' : ` for ${subject(named(object))}`;
       this.fail(rule, `it throws${where}: ${whatOf(error, rule.file)}`, fix, String(error));
     }
@@ -106,7 +106,7 @@ export class GuardedRules {
     if (!this.known.has(object)) {
       return [
         `whose object is ${isMap(object) ? 'not among the checked objects' : shown(object)}`,
-        'give the object as the rule got it, not a copy or a part: set.object, or one of objects',
+        'pass the object that the rule received (set.object, or one of objects), not a copy or a part of it',
       ];
     }
     if (!Array.isArray(path) || path.some((part) => typeof part !== 'string' && !Number.isInteger(part))) {
@@ -114,12 +114,12 @@ export class GuardedRules {
     }
     for (const [name, value] of Object.entries({ message, fix })) {
       if (typeof value !== 'string' || value.trim() === '') {
-        return [`whose ${name} is ${stated(value)}`, `write a text for ${name}`];
+        return [`whose ${name} is ${stated(value)}`, `write a string for ${name}`];
       }
     }
     return severity === undefined || SEVERITIES.includes(severity)
       ? undefined
-      : [`whose severity is ${stated(severity)}`, `write ${SEVERITIES.join(', ')}`];
+      : [`whose severity is ${stated(severity)}`, `write one of ${SEVERITIES.join(', ')}`];
   }
 
   private fail(rule: ForeignRule, message: string, fix: string, cause = message): void {

@@ -15,14 +15,14 @@ export const INPUT_RULES: readonly InputRule[] = [
   {
     id: 'input-unreadable',
     severity: 'error',
-    title: 'every file that is named exists and can be read',
+    title: 'every input file exists and can be read',
     source: 'open(2)',
     unusable: true,
   },
   {
     id: 'input-not-text',
     severity: 'error',
-    title: 'a manifest is text in UTF-8',
+    title: 'every manifest is UTF-8 text',
     source:
       'k8s.io/apimachinery v0.36.3 pkg/util/yaml/decoder.go (YAMLReader.Read): lines and separators are looked for as bytes',
     unusable: true,
@@ -30,7 +30,7 @@ export const INPUT_RULES: readonly InputRule[] = [
   {
     id: 'yaml-syntax',
     severity: 'error',
-    title: 'every document is YAML that kubectl reads',
+    title: 'every document is YAML that kubectl can read',
     source: 'sigs.k8s.io/yaml v1.6.0 yaml.go (YAMLToJSON)',
     unusable: true,
   },

@@ -41,10 +41,10 @@ export function kustomized(sources: readonly Source[]): Kustomized {
   const patches = new Set(sources.filter(({ file }) => patching.has(normal(file)) && !applied.has(normal(file))));
   // What another one builds upon is a base.
   const top = found.find(({ folder }) => !applied.has(folder)) ?? found[0];
-  const folders = found.length > 1 ? `this folder and ${found.length - 1} more hold` : 'this folder holds';
+  const folders = found.length > 1 ? `this directory and ${found.length - 1} more contain` : 'this directory contains';
   const without =
     patches.size > 0
-      ? `, without ${patches.size === 1 ? 'the patch that is' : `the ${patches.size} patches that are`} named there`
+      ? `, without ${patches.size === 1 ? 'the patch that is' : `the ${patches.size} patches that are`} listed there`
       : '';
   return {
     patches,
@@ -54,10 +54,10 @@ export function kustomized(sources: readonly Source[]): Kustomized {
       problem: {
         id: KUSTOMIZED,
         message: causing(
-          `${folders} sources of Kustomize, which are taken as written${without}`,
-          'what is applied may have other names, namespaces, labels and numbers',
+          `${folders} Kustomize sources, which are read as they are written${without}`,
+          'the manifests that are applied may have different names, namespaces, labels and values',
         ),
-        fix: `use what is applied: kustomize build ${argument(top.folder)} | ${CHECK_STDIN}`,
+        fix: `pass the output of Kustomize instead: kustomize build ${argument(top.folder)} | ${CHECK_STDIN}`,
       },
     },
   };

@@ -160,9 +160,9 @@ function* documentProblems({ value, duplicates, unread }: YamlDocument, text: st
         : {
             message: causing(
               'this is another document, but kubectl never reads it',
-              'it sees a --- only after a line feed (LF)',
+              'it only recognises --- after a line feed (LF)',
             ),
-            fix: 'save the file with the line ends of Unix or Windows',
+            fix: 'save the file with Unix or Windows line endings',
           }),
     };
   }
@@ -170,8 +170,8 @@ function* documentProblems({ value, duplicates, unread }: YamlDocument, text: st
     yield {
       id: 'yaml-syntax',
       offset: 0,
-      message: explained('this document is a single value, not a Kubernetes object', 'kubectl refuses it'),
-      fix: 'check what wrote this text, or leave the file out',
+      message: explained('this document is a single value, not a Kubernetes object', 'kubectl rejects it'),
+      fix: 'check the program that wrote this file, or leave the file out',
     };
   }
 }

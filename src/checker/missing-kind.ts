@@ -44,8 +44,11 @@ export function* kindProblems(value: Json, path: FieldPath = []): Generator<Kind
     yield {
       object: value,
       path,
-      message: explained('the objects are in a list, and a document is one object', 'kubectl refuses all of them'),
-      fix: 'write --- in place of each dash, or the list below kind: List and items:',
+      message: explained(
+        'this document is a list of objects, but a document must be a single object',
+        'kubectl rejects all of them',
+      ),
+      fix: 'replace each dash with ---, or put the list under items: in an object with kind: List',
     };
   }
   if (!isMap(value)) return;
@@ -57,7 +60,7 @@ export function* kindProblems(value: Json, path: FieldPath = []): Generator<Kind
       path: [...path, 'kind'],
       message: explained(
         `kind is ${JSON.stringify(kind)}, which the API does not have`,
-        'kubectl refuses the list, and nothing in it is applied',
+        'kubectl rejects the list, and nothing in it is applied',
       ),
       fix: 'write kind: List',
     };
@@ -67,8 +70,8 @@ export function* kindProblems(value: Json, path: FieldPath = []): Generator<Kind
     yield {
       object: value,
       path: items === undefined ? path : [...path, 'items'],
-      message: explained(what, 'nothing of it is applied'),
-      fix: 'write the objects below items:, each after a dash',
+      message: explained(what, 'nothing in it is applied'),
+      fix: 'write the objects under items:, each after a dash',
     };
   }
   if (isMissing(kind) && (path.length > 0 || isObject(value))) yield missing(value, path);
@@ -103,11 +106,11 @@ function missing(value: Json, path: FieldPath): KindProblem {
   return {
     object: value,
     path: near === undefined ? path : [...path, near],
-    message: explained(what, 'kubectl refuses it, and nothing is created'),
+    message: explained(what, 'kubectl rejects it, and nothing is created'),
     fix: isSet(value.spec)
       ? 'write kind: StatefulSet'
       : Array.isArray(value.items)
         ? 'write kind: List'
-        : 'write kind: and what it is, below apiVersion',
+        : 'add a kind field after apiVersion',
   };
 }

@@ -31,9 +31,9 @@ export function placeholderProblem(paths: readonly FieldPath[]): InputProblem {
   return {
     id: PLACEHOLDER,
     message: causing(
-      `${named} ${fields.length === 1 ? 'holds a placeholder' : 'hold placeholders'}`,
+      `${named} ${fields.length === 1 ? 'contains a placeholder' : 'contain placeholders'}`,
       'the final value is not checked, and no API server accepts the placeholder',
     ),
-    fix: 'check what is applied, for example: envsubst < FILE | cdk8s-stateful check -',
+    fix: 'check the manifests after substitution, for example: envsubst < FILE | cdk8s-stateful check -',
   };
 }

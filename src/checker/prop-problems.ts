@@ -36,7 +36,9 @@ function isFiles(value: unknown): value is string[] {
 export function propProblems(props: unknown, load?: LoadModule): string[] {
   if (props === undefined || props === null) return [];
   if (typeof props !== 'object' || Array.isArray(props)) {
-    return [`${written(props)} are no properties; write ${[...PROPS.keys()].join(', ')} with a value each`];
+    return [
+      `expected a mapping of properties, got ${written(props)}; write any of ${[...PROPS.keys()].join(', ')}, each with a value`,
+    ];
   }
   const { rules, problems } = load ? ownRules(props, load) : { rules: [], problems: [] };
   const messages = problems.map(({ index, message }) => `rules[${index}] ${message}`);
@@ -49,7 +51,7 @@ export function propProblems(props: unknown, load?: LoadModule): string[] {
         ];
       }
       const wrong = value === undefined || value === null ? undefined : problem(value, rules);
-      return wrong === undefined ? [] : [`${name} ${wrong.startsWith('names ') ? '' : `${written(value)} `}${wrong}`];
+      return wrong === undefined ? [] : [`${name} ${wrong.startsWith('lists ') ? '' : `${written(value)} `}${wrong}`];
     }),
   );
 }
@@ -65,14 +67,14 @@ function written(value: unknown): string {
 
 function version(value: unknown): Problem {
   return parseMinor(value) === undefined
-    ? "is not a version of Kubernetes from 1.27 on, so nobody knows what its API server accepts; write for example '1.31'"
+    ? "is not a Kubernetes version of 1.27 or later; write a version such as '1.31'"
     : undefined;
 }
 
 function domain(value: unknown): Problem {
   const known = typeof value === 'string' && parseDomain(value) !== undefined;
-  const what = typeof value === 'string' ? 'is not a domain, and no name under it can resolve' : 'is not a string';
-  return known ? undefined : `${what}; write it as the kubelet has it, for example cluster.local`;
+  const what = typeof value === 'string' ? 'is not a valid domain, so no name under it can resolve' : 'is not a string';
+  return known ? undefined : `${what}; write the cluster domain of the kubelet, for example cluster.local`;
 }
 
 function disable(value: unknown, others: readonly ForeignRule[]): Problem {
@@ -83,9 +85,9 @@ function disable(value: unknown, others: readonly ForeignRule[]): Problem {
   const unknown = value.filter((id) => !known.has(id));
   const twice = value.find((id, i) => value.indexOf(id) < i);
   if (unknown.length === 0 && twice !== undefined) {
-    return `names ${twice} twice: remove one of the two, or write the id that was meant`;
+    return `lists ${twice} twice: remove one of the two, or correct the id`;
   }
   return unknown.length > 0
-    ? `names ${unknown.join(', ')}: there is no such rule${nearest(unknown[0], known)}`
+    ? `lists ${unknown.join(', ')}: there is no such rule${nearest(unknown[0], known)}`
     : undefined;
 }

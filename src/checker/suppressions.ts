@@ -49,8 +49,8 @@ export class Suppressor {
       ...[...this.futile].map(([at, rule]) =>
         settingsFinding(
           at,
-          `${rule} reports what cannot be applied to 1.${minor} as it stands: accepting the finding cannot make it work`,
-          `correct what ${rule} names, and take it out of ${at.path}`,
+          `${rule} reports something that cannot be applied to Kubernetes 1.${minor}, so suppressing the finding does not help`,
+          `fix what ${rule} reports, and remove the rule from ${at.path}`,
         ),
       ),
       ...this.settings.suppressions
@@ -58,8 +58,8 @@ export class Suppressor {
         .map(({ at, rule }) =>
           settingsFinding(
             at,
-            `no finding of ${rule} matches this suppression: it hides nothing`,
-            'take it out, or correct kind, namespace, name and file',
+            `no finding of ${rule} matches this suppression, so it has no effect`,
+            'remove it, or correct its kind, namespace, name and file',
             'info',
           ),
         ),

@@ -13,7 +13,7 @@ export function templateProblem(text: string): InputProblem | undefined {
     : {
         id: 'yaml-template',
         offset: found.index,
-        message: causing('this is a template, not the YAML that is applied', 'its names and numbers are not known yet'),
+        message: causing('this is a template, not the YAML that is applied', 'its names and values are not known yet'),
         fix: `render it first: helm template RELEASE CHART | ${CHECK_STDIN}`,
       };
 }

@@ -84,14 +84,14 @@ export class Texts {
     }
     const what =
       this.sources.length === 1
-        ? 'the text holds no object'
-        : `none of the ${this.sources.length} texts holds an object`;
+        ? 'the input contains no Kubernetes object'
+        : `none of the ${this.sources.length} inputs contains a Kubernetes object`;
     this.problems.push({
       source,
       problem: {
         id: 'input-without-objects',
-        message: causing(`${what} of Kubernetes, with apiVersion and kind`, 'nothing was checked'),
-        fix: 'name the manifests that are applied, or render them first',
+        message: causing(`${what} (with apiVersion and kind)`, 'nothing was checked'),
+        fix: 'pass the manifests that are applied, or render them first',
       },
     });
   }

@@ -29,7 +29,7 @@ export function unseenCauses(
     if (RANK[worst.severity] < RANK[letter.severity]) continue;
     changed.set(letter, undefined).set(worst, {
       ...worst,
-      fix: `take the ${invisible.character} out of ${invisible.text}: it is invisible, but Kubernetes reads it`,
+      fix: `remove the ${invisible.character} from ${invisible.text}: it is invisible, but Kubernetes reads it`,
       correction: undefined,
     });
   }

@@ -12,17 +12,19 @@ export function versionNotice(minor: number): Finding[] {
   const known = minor < first ? first : last;
   const [than, unknown] =
     minor < first
-      ? ['older', 'what it lacks may go unreported']
+      ? ['older', 'features that it lacks may not be reported']
       : [
           'newer',
-          'anything else that it rejects may go unreported; every finding can be acknowledged, since it may accept what was refused before',
+          'anything else that it rejects may not be reported; every finding can be acknowledged, ' +
+            'because this version may accept what earlier ones rejected',
         ];
   return [
     {
       ...settingsFinding(
         { path: 'kubernetesVersion' },
-        `1.${minor} is ${than} than the versions whose API server the rules were tested against, 1.${first} to 1.${last}: it is assumed to reject what 1.${known} rejects, and ${unknown}`,
-        `apply to a test cluster of 1.${minor} too, for example with kubectl apply --dry-run=server`,
+        `Kubernetes 1.${minor} is ${than} than the versions that the rules were tested against (1.${first} to ` +
+          `1.${last}): it is assumed to reject what 1.${known} rejects, and ${unknown}`,
+        `also apply the manifests to a test cluster with Kubernetes 1.${minor}, for example with kubectl apply --dry-run=server`,
         'info',
       ),
       ruleId: ID,

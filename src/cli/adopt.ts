@@ -3,10 +3,10 @@ import { Exit, Terminal } from './output';
 import type * as running from './run-adopt';
 
 const EXAMPLES = `
-The program goes to stdout, and the report to stderr. adopt needs cdk8s, cdk8s-plus and constructs installed.
+The code goes to stdout, and the report to stderr. adopt needs cdk8s, cdk8s-plus and constructs to be installed.
 
-Exit code: 0 if the program is proved to render the input, 1 if anything would restart, be rejected or be lost
-(nothing is written then), 2 for unusable input or arguments.
+Exit code: 0 if the generated code reproduces the input, 1 if a pod would restart or anything would be rejected
+or lost (nothing is written then), 2 for invalid input or arguments.
 
 Examples:
   kubectl get sts,svc,pdb -n prod -o yaml | cdk8s-stateful adopt - > main.ts
@@ -16,12 +16,12 @@ Examples:
 export function addAdopt(program: Command, terminal: Terminal, ended: (exit: number) => void): void {
   const command = program
     .command('adopt')
-    .description('write a TypeScript program for existing StatefulSets, and prove that it restarts no pod')
-    .argument('<paths...>', 'the manifests: files, folders or globs, or - for stdin')
-    .option('--out <folder>', 'write a whole app into this folder, as init does')
+    .description('generate TypeScript code for existing StatefulSets, and verify that applying it restarts no pod')
+    .argument('<paths...>', 'the manifests: files, directories or globs, or - for stdin')
+    .option('--out <directory>', 'write a complete app to this directory, as init does')
     .option(
       '--kubernetes-version <version>',
-      'version of your cluster, from 1.27 on (default: the one in the settings, or all supported versions)',
+      'Kubernetes version of your cluster, 1.27 or later (default: the one in the settings, or all supported versions)',
     )
     .option('--config <file>', 'settings file (default: .cdk8s-stateful.yaml in the working directory or above it)')
     .addHelpText('after', EXAMPLES);

@@ -3,13 +3,13 @@ export type Attempt<T> =
   { readonly value: T; readonly problem?: undefined } | { readonly value?: undefined; readonly problem: string };
 
 /** Of links that lead to each other, so that nothing was ever behind them. */
-export const CIRCLE = 'its links lead in a circle';
+export const CIRCLE = 'its symbolic links form a loop';
 
 /** What the system means, by the code of its error. */
 const WORDS: ReadonlyMap<string | undefined, string> = new Map([
-  ['ENOENT', 'there is no such file or folder'],
-  ['EACCES', 'it may not be read: permission denied'],
-  ['EISDIR', 'it is a folder, where a file is wanted'],
+  ['ENOENT', 'there is no such file or directory'],
+  ['EACCES', 'it cannot be read: permission denied'],
+  ['EISDIR', 'expected a file, got a directory'],
   ['ELOOP', CIRCLE],
 ]);
 

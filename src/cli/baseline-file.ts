@@ -60,7 +60,7 @@ export function openBaseline(args: BaselineArguments): BaselineFile | undefined 
     '--record-rule': recordRule,
     '--prune-baseline': pruneBaseline,
   }).flatMap(([name, value]) => (value ? name : []));
-  if (flags.length > 1) throw new UsageError(`${flags.join(' and ')} exclude each other; write one of them`);
+  if (flags.length > 1) throw new UsageError(`${flags.join(' and ')} cannot be used together; pass only one of them`);
   if (baseline === false) return undefined;
   const file = baseline ?? findAbove(process.cwd(), NAME);
   if (file !== undefined && existsSync(file)) return new BaselineFile(file, read(file), args);
@@ -70,7 +70,7 @@ export function openBaseline(args: BaselineArguments): BaselineFile | undefined 
   }
   if (file !== undefined || pruneBaseline) {
     throw new UsageError(
-      `${file === undefined ? '--prune-baseline' : `--baseline ${file}`}: there is no such file yet; --record-baseline writes it`,
+      `${file === undefined ? '--prune-baseline' : `--baseline ${file}`}: the baseline file does not exist; create it with --record-baseline`,
     );
   }
   return undefined;
@@ -137,7 +137,7 @@ export class BaselineFile {
   private changed(found: readonly Found[], { unusable }: CheckResult, isJudged: Holds): Changed {
     const { recordBaseline, recordRule, pruneBaseline } = this.args;
     if (!recordBaseline && !recordRule && !pruneBaseline) return {};
-    if (unusable) return { said: `${this.file}: nothing was written, since not all of the input could be read` };
+    if (unusable) return { said: `${this.file}: nothing was written, because some of the input could not be read` };
     if (pruneBaseline) {
       const gone = this.before.compare(found).gone.where(isJudged);
       const baseline = this.written(this.before.without(gone));
@@ -151,7 +151,7 @@ export class BaselineFile {
   }
 
   private sizes({ size }: Baseline): string {
-    return `${this.file}: written, with ${counted(size, 'finding')}; ${this.before.size} before`;
+    return `${this.file}: written with ${counted(size, 'finding')} (previously ${this.before.size})`;
   }
 
   private written(baseline: Baseline): Baseline {
@@ -185,6 +185,6 @@ export class BaselineFile {
     const what = [`${rule}${object && ` of ${object}`}`, corrected.size > 1 ? `${corrected.size - 1} more` : '']
       .filter(Boolean)
       .join(' and ');
-    return `${this.file}: ${what} ${corrected.size > 1 ? 'are' : 'is'} corrected; --prune-baseline takes ${corrected.size > 1 ? 'them' : 'it'} out`;
+    return `${this.file}: ${what} ${corrected.size > 1 ? 'are' : 'is'} fixed; remove ${corrected.size > 1 ? 'them' : 'it'} with --prune-baseline`;
   }
 }

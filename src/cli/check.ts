@@ -3,7 +3,8 @@ import { Exit } from './output';
 import type * as running from './run-check';
 
 const EXAMPLES = `
-Exit code: 0 without errors, 1 with errors or too many warnings (--max-warnings), 2 for unusable input or arguments.
+Exit code: 0 if there are no errors, 1 if there are errors or too many warnings (--max-warnings),
+2 for invalid input or arguments.
 
 Examples:
   cdk8s-stateful check dist/
@@ -25,15 +26,15 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
   const command = program
     .command('check')
     .description('find mistakes in StatefulSets and the objects around them')
-    .argument('[paths...]', 'files, folders, globs, or - for stdin; all of them are checked together')
+    .argument('[paths...]', 'files, directories, globs, or - for stdin; all of them are checked together')
     .option('--format <format>', 'output format: text, json, sarif, github or junit', 'text')
     .option(
       '--kubernetes-version <version>',
-      'version of your cluster, from 1.27 on (default: all versions that are supported upstream)',
+      'Kubernetes version of your cluster, 1.27 or later (default: all versions that are supported upstream)',
     )
     .option(
       '--closed-world',
-      'report every object that the manifests use but do not contain as an error, because nothing else is in the cluster',
+      'assume that the cluster has no other objects: report an error for every object that the manifests use but do not contain',
     )
     .option('--config <file>', 'settings file (default: .cdk8s-stateful.yaml in the working directory or above it)')
     .option('--disable <id>', 'turn off a rule; repeatable', listed)
@@ -47,7 +48,7 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
       '--baseline <file>',
       'file of known findings, which are not reported again (default: .cdk8s-stateful-baseline.jsonl in the working directory or above it)',
     )
-    .option('--no-baseline', 'report known findings, too')
+    .option('--no-baseline', 'also report known findings')
     .option('--record-baseline', 'save the findings of this run as known findings')
     .option('--record-rule <id>', 'save only the findings of this rule; repeatable', listed)
     .option('--prune-baseline', 'remove findings that have been fixed from the baseline')

@@ -6,8 +6,7 @@ import { ALL_FORMATS, formatsOf } from '../cluster-dns/deliver';
 import { PLATFORMS } from '../cluster-dns/platforms';
 import { SCOPES } from '../cluster-dns/service-name';
 
-const FILE =
-  'a Corefile, or its ConfigMap as `kubectl -n kube-system get configmap coredns -o yaml` prints it; - for stdin';
+const FILE = 'a Corefile, or its ConfigMap from `kubectl -n kube-system get configmap coredns -o yaml`, or - for stdin';
 
 function collected(value: string, before: readonly string[]): string[] {
   return [...before, value];
@@ -19,12 +18,13 @@ function withCluster(command: Command): Command {
     .option('--platform <name>', 'where your cluster runs: a name from the list below')
     .option(
       '--kubernetes-version <version>',
-      'for example 1.31; on some platforms this also determines the version of CoreDNS',
+      'Kubernetes version of your cluster, such as 1.31; on some platforms it also determines the CoreDNS version',
     )
-    .option('--coredns-version <version>', 'for example 1.11.3: the image tag of your CoreDNS pods')
+    .option('--coredns-version <version>', 'CoreDNS version, such as 1.11.3: the image tag of your CoreDNS pods')
     .option(
       '--cluster-domain <domain>',
-      'for example cluster.local (default: the domain of the kubernetes plugin in the Corefile; if there are several, the most likely one)',
+      'cluster domain, such as cluster.local (default: the domain of the kubernetes plugin in the Corefile; ' +
+        'if there are several, the most likely one)',
     )
     .option(
       '--for <service.namespace>',
@@ -32,14 +32,14 @@ function withCluster(command: Command): Command {
       collected,
       [],
     )
-    .option('--for-file <file>', 'a file with one such name per line; repeatable', collected, [])
+    .option('--for-file <file>', 'a file that lists such Services, one per line; repeatable', collected, [])
     .option('--node-local-dns <file>', 'the Corefile or ConfigMap of your NodeLocal DNSCache, which adds its own delay')
-    .option('--no-node-local-dns', 'there is no such cache, although the platform runs one by default')
+    .option('--no-node-local-dns', 'your cluster has no NodeLocal DNSCache, although the platform runs one by default')
     .option(
       '--node-local-coredns-version <version>',
-      'the version of CoreDNS in the node cache, or the tag of its image, such as 1.22.13',
+      'the CoreDNS version in NodeLocal DNSCache, or the tag of its image, such as 1.22.13',
     )
-    .option('--gardener-version <version>', 'for example 1.145: see status.gardener.version of the Shoot')
+    .option('--gardener-version <version>', 'Gardener version, such as 1.145: see status.gardener.version of the Shoot')
     .addOption(
       command
         .createOption(
@@ -49,11 +49,15 @@ function withCluster(command: Command): Command {
         .choices(SCOPES)
         .default('service'),
     )
-    .option('--denial-only', 'keep caching addresses, and stop caching only "this name does not exist"', false)
+    .option(
+      '--denial-only',
+      'keep caching addresses, and only stop caching negative answers ("this name does not exist")',
+      false,
+    )
     .option('--about-to-upgrade', 'prepare for an upgrade with kubeadm or kubespray', false)
     .option(
       '--key <name>',
-      'your own key in the ConfigMap coredns-custom, without .server; also use it as field manager (default: the first Service)',
+      'your own key in the ConfigMap coredns-custom, without .server; also use it as the field manager (default: the first Service)',
     );
 }
 
@@ -66,13 +70,13 @@ function platformList(): string {
 }
 
 const EXITS =
-  '\nExit code: 0 if done or nothing to do, 1 if the change is refused (nothing is written), 2 for unusable input.\n';
+  '\nExit code: 0 on success or if there is nothing to do, 1 if the change is refused (nothing is written), 2 for invalid input.\n';
 
 /** Gives the command its own ones: `corefile explain` and `corefile patch`. */
 export function addCorefile(command: Command, terminal: Terminal, ended: (exit: Exit) => void): void {
   const explain = withCluster(command.command('explain'))
-    .description('show how long pods wait for each other with your Corefile, and what would help')
-    .argument('[file]', `${FILE}; optional on platforms that need none`)
+    .description('show how long DNS caching makes pods wait for each other, and what would help')
+    .argument('[file]', `${FILE}; optional on platforms that do not need it`)
     .option('--json', 'print JSON', false)
     .addHelpText(
       'after',
@@ -84,14 +88,14 @@ ${EXITS}`,
     );
   explain.action(async (file, options) => ended(await corefileExplain(terminal, file, options)));
   const patch = withCluster(command.command('patch'))
-    .description('write the change of the Corefile in the format of your platform')
-    .argument('[file]', `${FILE}; optional on platforms that need none`)
+    .description('write the Corefile change in the format that your platform accepts')
+    .argument('[file]', `${FILE}; optional on platforms that do not need it`)
     .addOption(
       command
-        .createOption('--format <format>', 'format of the change (default: the first one of your platform)')
+        .createOption('--format <format>', 'format of the change (default: the first one listed for your platform)')
         .choices(ALL_FORMATS),
     )
-    .option('--out <folder>', 'write files into this folder instead of stdout')
+    .option('--out <directory>', 'write files to this directory instead of stdout')
     .addHelpText(
       'after',
       `${platformList()}

@@ -28,9 +28,11 @@ export interface ExplainOptions extends CorefileOptions {
 /** Used where no Service is named: any name of the domain that no narrower server block answers for. */
 const ANY = { service: 'any', namespace: 'default' };
 const CLIENTS =
-  "not counted are the caches of the clients, such as the JVM's, which keeps a negative answer 10 s unless configured otherwise (networkaddress.cache.negative.ttl)";
+  'these times do not include the caches of clients; for example, ' +
+  'the JVM caches a negative answer for 10 s by default (networkaddress.cache.negative.ttl)';
 const CUSTOMISED =
-  'kubeadm from 1.32 on writes a Corefile with both caches switched off for the cluster domain; an upgrade keeps a text that was customised, so the Corefile counts';
+  'kubeadm 1.32 and later writes a Corefile that disables both caches for the cluster domain, ' +
+  'but an upgrade keeps a customised Corefile, so only your Corefile shows what applies';
 const NOTHING_READ: Explanation = { services: [], sentences: [] };
 
 /** What is to be said of a Corefile. */
@@ -48,7 +50,9 @@ function versionNotes(platform: Platform | undefined, kubernetesVersion: string 
   const minor = kubernetesVersion === undefined ? undefined : kubernetesMinor(kubernetesVersion);
   if (!platform?.bundle || minor === undefined) return [];
   const bundled = bundledCoreDns(platform.bundle, minor);
-  const comes = bundled ? [`Kubernetes 1.${minor} comes with CoreDNS ${versionText(bundled)} or later there`] : [];
+  const comes = bundled
+    ? [`on this platform, Kubernetes 1.${minor} comes with CoreDNS ${versionText(bundled)} or later`]
+    : [];
   return platform.bundle === 'kubeadm' && minor >= 32 ? [...comes, CUSTOMISED] : comes;
 }
 
@@ -58,7 +62,7 @@ function further({ platform, services }: CorefileInput): string {
     ...(platform ? [] : ['--platform <name>']),
     ...(services.length > 0 ? [] : ['--for <service>.<namespace>']),
   ];
-  return `not known: with ${missing.join(' and ')}, the possible changes are shown too`;
+  return `unknown; pass ${missing.join(' and ')} to see the possible changes`;
 }
 
 /** Without a platform or a Service, only the Corefile is explained. One that does nothing gets no times. */
@@ -94,7 +98,7 @@ function read(input: CorefileInput, options: ExplainOptions): Explained {
   return {
     ...(refusals.length === 0 && {
       answer: {
-        today: current ? found(today) : (platform?.found ?? 'not known without the present Corefile'),
+        today: current ? found(today) : (platform?.found ?? 'unknown without the current Corefile'),
         afterwards: further(input),
       },
     }),
@@ -159,7 +163,7 @@ export async function corefileExplain(
         report('danger', advice?.dangers ?? []),
         report('why', sentences),
         report('then', then),
-        report('way', reasons),
+        report('approach', reasons),
         report('cost', costs),
         report('note', notes),
       ].join(''),

@@ -18,8 +18,8 @@ function chosen({ platform }: Advice, wish: Format | undefined): Format | undefi
   if (wish === undefined || formats.includes(wish)) return wish ?? formats[0];
   throw new UnusableInput(
     '--format',
-    `${platform.title} takes no ${wish}`,
-    formats.length > 0 ? `write one of ${formats.join(', ')}` : 'there is nothing that it takes',
+    `${platform.title} does not accept the format ${wish}`,
+    formats.length > 0 ? `write one of ${formats.join(', ')}` : 'this platform accepts no change of the Corefile',
   );
 }
 
@@ -28,8 +28,8 @@ function asOne(files: readonly Rendered[]): string {
   if (files.length > 1 && !files.every(({ object }) => object)) {
     throw new UnusableInput(
       '--format',
-      `the change is ${files.length} files that cannot be one: ${files.map(({ fileName }) => fileName).join(', ')}`,
-      'name a folder for them with --out',
+      `the change consists of ${files.length} separate files: ${files.map(({ fileName }) => fileName).join(', ')}`,
+      'pass a directory for them with --out',
     );
   }
   return files.map(({ text }) => text).join('---\n');
@@ -42,15 +42,15 @@ function write(terminal: Terminal, files: readonly Rendered[], out: string | und
   if (lost !== undefined) {
     throw new UnusableInput(
       '--out',
-      `${lost} was read, and would be overwritten: it is the way back`,
-      'name another folder',
+      `${lost} is an input file and would be overwritten, but you need it to roll back`,
+      'pass a different directory',
     );
   }
   let paths: string[];
   try {
     paths = terminal.writeFiles(out, files);
   } catch (e) {
-    throw new UnusableInput('--out', (e as Error).message, 'name a folder that can be written');
+    throw new UnusableInput('--out', (e as Error).message, 'pass a writable directory');
   }
   return terminal.err(report('written', paths));
 }
@@ -74,14 +74,14 @@ export async function corefilePatch(
   if (!asked) {
     throw new UnusableInput(
       '--platform',
-      'it is not given, and a change that fits one platform is undone or harmful on another',
+      'this option is required, because a change for one platform is reverted or harmful on another',
       `write one of ${PLATFORMS.map(({ id }) => id).join(', ')}`,
     );
   }
   if (input.services.length === 0) {
     throw new UnusableInput(
       '--for',
-      'no Service is named',
+      'no Service is given',
       'write --for <service>.<namespace>, once for each headless Service',
     );
   }
@@ -104,7 +104,7 @@ export async function corefilePatch(
   terminal.err(
     [
       report('today', advice.before?.sentences ?? []),
-      report('way', advice.reasons),
+      report('approach', advice.reasons),
       report('afterwards', advice.kind === 'nothing' ? [] : (advice.after?.sentences ?? [])),
       report('cost', advice.costs),
       report('note', advice.notes),

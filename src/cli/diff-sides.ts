@@ -20,12 +20,10 @@ export interface Sides {
 export function sides(paths: readonly string[], revision?: string): Sides {
   if (revision !== undefined) return gitSides(paths, revision);
   if (paths.length !== 2) {
-    throw new UsageError(
-      `two renderings are compared, and ${paths.length} path${paths.length === 1 ? ' is' : 's are'} given; write diff OLD NEW, or diff --git main dist/`,
-    );
+    throw new UsageError(`diff needs two paths, but got ${paths.length}; write diff OLD NEW, or diff --git main dist/`);
   }
   if (paths.every((path) => path === '-')) {
-    throw new UsageError('stdin can be read once; give the old or the new rendering as a path');
+    throw new UsageError('stdin can only be read once; pass either the old or the new manifests as a path');
   }
   const [old, next] = paths.map((path) => inputs([path]));
   return { old, next, found: [...foundBelow(paths[0], old), ...foundBelow(paths[1], next)] };
@@ -48,8 +46,8 @@ function inputsUnlessRemoved(path: string): Input[] {
 }
 
 function gitSides(paths: readonly string[], revision: string): Sides {
-  const quoteIt = `name a folder, or put a glob in quotes: diff --git ${revision} 'dist/*.yaml'`;
-  const miscounted = `--git compares a path with itself at a revision, and ${paths.length} paths are given`;
+  const quoteIt = `pass a directory, or put a glob in quotes: diff --git ${revision} 'dist/*.yaml'`;
+  const miscounted = `--git compares a path with the same path at a revision, but got ${paths.length} paths`;
   if (paths.length === 0) throw new UsageError(`${miscounted}; write diff --git ${revision} dist/`);
   if (paths.length > 2) throw new UsageError(`${miscounted}; ${quoteIt}`);
 
@@ -63,11 +61,11 @@ function gitSides(paths: readonly string[], revision: string): Sides {
   if (!mayBeExpandedGlob) return result;
   if (wasFile(revision, from) && wasFile(revision, to)) {
     throw new UsageError(
-      `two paths after --git mean that ${from} has moved to ${to}, but both files exist in ${revision} and ${from} still does; ${quoteIt}`,
+      `two paths after --git mean that ${from} has moved to ${to}, but both files exist in ${revision} and ${from} still exists; ${quoteIt}`,
     );
   }
   return {
     ...result,
-    notes: [`${from} of ${revision} is compared with ${to}; to compare each with itself, ${quoteIt}`],
+    notes: [`${from} in ${revision} is compared with ${to}; to compare each file with its own old version, ${quoteIt}`],
   };
 }

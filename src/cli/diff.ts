@@ -3,9 +3,9 @@ import { Exit } from './output';
 import type * as running from './run-diff';
 
 const EXAMPLES = `
-Exit code: 0 for no hazard found (pods may restart), 1 if the API server would reject a change, or if data,
-names or a majority are at risk, 2 for unusable input or arguments. Changes that are neither hazards nor
-known to be harmless are listed for review; they give 1 only with --fail-on-review.
+Exit code: 0 if no hazard is found (pods may still restart), 1 if the API server would reject a change, or if data,
+pod names or a quorum are at risk, 2 for invalid input or arguments. Changes that are neither hazards nor known
+to be harmless are listed for review. They only cause exit code 1 with --fail-on-review.
 
 Examples:
   cdk8s-stateful diff old/ dist/
@@ -20,21 +20,21 @@ export function addDiff(program: Command, out: (text: string) => void, ended: (e
     .description('show what an update does to running StatefulSets: restarts, rejected changes, data at risk')
     .argument(
       '[paths...]',
-      'the old and the new manifests: files, folders or globs, or - for stdin; with --git only the new ones',
+      'the old and the new manifests: files, directories or globs, or - for stdin; with --git, only the new ones',
     )
     .option(
       '--git <revision>',
-      'read the old manifests from this git revision: the same path there, or the first path if you give two',
+      'read the old manifests from this git revision, at the same path, or at the first path if you pass two',
     )
     .option('--format <format>', 'output format: text, markdown (for a pull request comment) or json', 'text')
     .option(
       '--kubernetes-version <version>',
-      'version of your cluster, from 1.27 on (default: the one in the settings, or the newest known version)',
+      'Kubernetes version of your cluster, 1.27 or later (default: the one in the settings, or the newest known version)',
     )
-    .option('--fail-on-review', 'exit with 1 also if a change is listed for review')
+    .option('--fail-on-review', 'also exit with 1 if a change is listed for review')
     .option(
       '--applied-by <tool>',
-      'what applies the manifests: helm, argo-cd, flux or kubectl (default: appliedBy in the settings)',
+      'the tool that applies the manifests: helm, argo-cd, flux or kubectl (default: appliedBy in the settings)',
     )
     .option('--config <file>', 'settings file (default: .cdk8s-stateful.yaml in the working directory or above it)')
     .addHelpText('after', EXAMPLES);

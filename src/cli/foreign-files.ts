@@ -42,7 +42,7 @@ export class ManifestsOnly {
 
   notes(): string[] {
     if (this.skipped.length === 0) return [];
-    const reason = this.skipped.length === 1 ? 'it holds' : 'they hold';
+    const reason = this.skipped.length === 1 ? 'it contains' : 'they contain';
     return [`skipped, because ${reason} no Kubernetes object: ${listed(this.skipped, 3)}`];
   }
 

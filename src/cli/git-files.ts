@@ -17,7 +17,7 @@ interface GitObject {
 export function gitInputs(revision: string, path: string): Input[] {
   if (path === '-') {
     throw new UsageError(
-      '--git takes the old rendering out of a revision, where stdin is not; name a file or a folder',
+      '--git reads the old manifests from a revision, so it cannot be used with stdin; pass a file or a directory',
     );
   }
   requireRevision(revision);
@@ -27,15 +27,16 @@ export function gitInputs(revision: string, path: string): Input[] {
 
   const refuse = (what: string): never => {
     throw new UsageError(
-      `${path} ${what} in ${revision}; if it is rendered and not committed, render ${revision} into a folder of its own and write diff OLD NEW`,
+      `${path} ${what} in ${revision}; if the manifests are generated and not committed, ` +
+        `render ${revision} into a separate directory and run diff OLD NEW`,
     );
   };
   if (object !== undefined) {
     const manifests = readFolder(revision, place, isManifestName);
-    return manifests.length > 0 ? manifests : refuse('holds no .yaml, .yml or .json file');
+    return manifests.length > 0 ? manifests : refuse('contains no .yaml, .yml or .json file');
   }
   const { isGlob, base, glob } = picomatch.scan(path);
-  if (!isGlob) return refuse('is not there');
+  if (!isGlob) return refuse('does not exist');
   const matches = picomatch(glob);
   const matched = readFolder(revision, fromHere(base), (name) => matches(name));
   return matched.length > 0 ? matched : refuse('matches no file');
@@ -69,7 +70,7 @@ function requireRevision(revision: string): void {
     git(['rev-parse', '--verify', '--quiet', `${revision}^{tree}`], revision).status !== 0
   ) {
     throw new UsageError(
-      `--git ${revision}: there is no such revision here; a shallow clone lacks most of them, and git fetch brings one`,
+      `--git ${revision}: there is no such revision in this repository; if this is a shallow clone, get the revision with git fetch`,
     );
   }
 }
@@ -87,7 +88,7 @@ function readFolder(revision: string, folder: string, isWanted: (name: string) =
   const files = entries.map(({ path }) => path).filter(wants);
   const found = lookUp(revision, files).flatMap((object, i): Input[] => {
     const file = `${revision}:${files[i]}`;
-    if (object === undefined) return [{ file, problem: 'the link leads to no file there' }];
+    if (object === undefined) return [{ file, problem: 'the symbolic link points to no file in that revision' }];
     return isManifestText(file, object.content) ? [{ file, read: () => object.content }] : [];
   });
   // If these were skipped, the sets in them would count as new, whatever has changed.
@@ -95,7 +96,7 @@ function readFolder(revision: string, folder: string, isWanted: (name: string) =
     inputs([path]).some(({ file, read }) => read !== undefined && wants(fromHere(file)));
   const unknown = entries.filter(({ path, isOutside }) => isOutside && !wants(path) && holdsManifests(path));
   const problem =
-    'it is a submodule or a link to a folder that is not committed here, so its old manifests are unknown';
+    'it is a submodule, or a symbolic link to a directory that is not committed in this repository, so its old manifests are unknown';
   return [...found, ...unknown.map(({ path }) => ({ file: `${revision}:${path}`, problem }))];
 }
 
@@ -159,6 +160,6 @@ function git(args: readonly string[], revision: string, input?: string): SpawnSy
     );
   }
   const said = done.stderr.toString().trim().split('\n')[0];
-  if (done.status === 128 && said !== '') throw refuse(`git says ${said}`);
+  if (done.status === 128 && said !== '') throw refuse(`git failed: ${said}`);
   return done;
 }

@@ -3,7 +3,7 @@ import { Exit } from './output';
 import type * as running from './run-init';
 
 const EXAMPLES = `
-init never overwrites a file. If one is in the way, it creates nothing and exits with 2.
+init never overwrites a file. If one of its files already exists, it creates nothing and exits with 2.
 
 Examples:
   cdk8s-stateful init
@@ -16,7 +16,7 @@ export function addInit(program: Command, out: (text: string) => void): void {
     .command('init')
     .description('create a cdk8s app for a server such as ZooKeeper or Postgres')
     .argument('[software]', 'name of the server; leave it out to list all of them')
-    .option('--out <folder>', 'folder for the app', '.')
+    .option('--out <directory>', 'directory for the app', '.')
     .addHelpText('after', EXAMPLES);
   command.action((software: string | undefined, { out: folder }: { readonly out: string }) => {
     try {

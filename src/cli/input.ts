@@ -77,7 +77,7 @@ async function read(terminal: Terminal, path: string): Promise<string> {
     throw new UnusableInput(
       path === STDIN ? 'standard input' : path,
       'it is not UTF-8 text',
-      'give the text itself, unpacked, saved as UTF-8',
+      'pass an uncompressed text file, saved as UTF-8',
     );
   }
   return text;
@@ -91,7 +91,7 @@ async function rawText(terminal: Terminal, path: string): Promise<string> {
     throw new UnusableInput(
       path,
       `it cannot be read: ${(e as Error).message.split(',')[0]}`,
-      'give the path of a file, or - for the standard input',
+      'pass the path of a file, or - for stdin',
     );
   }
 }
@@ -99,7 +99,7 @@ async function rawText(terminal: Terminal, path: string): Promise<string> {
 /** What may be the cause and is seen by nobody. */
 function hidden(text: string): string {
   const at = invisibleAt(text);
-  return at < 0 ? '' : `; line ${text.slice(0, at).split('\n').length} has a ${nameOf(text[at])}, which nobody sees`;
+  return at < 0 ? '' : `; line ${text.slice(0, at).split('\n').length} has a ${nameOf(text[at])}, which is invisible`;
 }
 
 async function corefile(terminal: Terminal, path: string): Promise<Current> {
@@ -118,7 +118,7 @@ function platform(id: string | undefined): Platform | undefined {
   if (!found) {
     throw new UnusableInput(
       '--platform',
-      `"${id}" is not known`,
+      `"${id}" is not a known platform`,
       `write one of ${PLATFORMS.map((each) => each.id).join(', ')}`,
     );
   }
@@ -127,7 +127,7 @@ function platform(id: string | undefined): Platform | undefined {
 
 function version(flag: string, stated: string | undefined, parsed: (text: string) => unknown, example: string): void {
   if (stated !== undefined && parsed(stated) === undefined) {
-    throw new UnusableInput(flag, `"${stated}" is not a version`, `write one such as ${example}`);
+    throw new UnusableInput(flag, `"${stated}" is not a version`, `write a version such as ${example}`);
   }
 }
 
@@ -147,7 +147,7 @@ async function services(
     if (!service) {
       throw new UnusableInput(
         where,
-        `"${text}" names no Service`,
+        `"${text}" is not the name of a Service`,
         `write ${/^([^.]+\.[^.]+)\.svc(\.|$)/.exec(text)?.[1] ?? '<service>.<namespace>'}`,
       );
     }
@@ -171,7 +171,7 @@ export async function readInput(
   const nodeLocalPath = options.nodeLocalDns || undefined;
   const inputs = [path, nodeLocalPath, ...options.forFile].filter((each) => each === STDIN);
   if (inputs.length > 1) {
-    throw new UnusableInput(STDIN, 'the standard input can be read once', 'give the others as files');
+    throw new UnusableInput(STDIN, 'stdin can only be read once', 'pass the other inputs as files');
   }
   const current = path === undefined ? undefined : await corefile(terminal, path);
   const nodeLocal = nodeLocalPath === undefined ? undefined : await corefile(terminal, nodeLocalPath);

@@ -43,14 +43,16 @@ function named(path: string): Input[] {
       {
         file: path,
         problem:
-          'this is an address, and nothing is read from the web; pipe it in: curl -fsS … | cdk8s-stateful check -',
+          'this is a URL, and cdk8s-stateful does not download files; pipe it in: curl -fsS … | cdk8s-stateful check -',
       },
     ];
   }
-  if (path.trim() === '') return [{ file: path, problem: 'the path is empty; a variable may hold nothing' }];
+  if (path.trim() === '') {
+    return [{ file: path, problem: 'the path is empty, perhaps because a shell variable is not set' }];
+  }
   return picomatch.scan(path).isGlob
     ? glob(path)
-    : [{ file: path, problem: isLink(path) ? 'the link leads to no file' : problem }];
+    : [{ file: path, problem: isLink(path) ? 'the symbolic link points to no file' : problem }];
 }
 
 function isLink(path: string | Buffer): boolean {
@@ -71,7 +73,7 @@ function folder(path: string): Input[] {
   const found = [...walk({ name: path, path }, new Set())]
     .filter(({ name, isFolder }) => isFolder || MANIFEST.test(name))
     .flatMap((each) => (isManifest(each) ? [regular(each)] : []));
-  return found.length > 0 ? found : [{ file: path, problem: 'the folder holds no .yaml, .yml or .json file' }];
+  return found.length > 0 ? found : [{ file: path, problem: 'the directory contains no .yaml, .yml or .json file' }];
 }
 
 function glob(pattern: string): Input[] {
@@ -79,7 +81,7 @@ function glob(pattern: string): Input[] {
   const { base } = picomatch.scan(pattern);
   const top = base || '.';
   if (!statsOf(top).value) {
-    return [{ file: pattern, problem: `the pattern matches no file: there is no folder ${base}` }];
+    return [{ file: pattern, problem: `the pattern matches no file: there is no directory ${base}` }];
   }
   const found = [...walk({ name: top, path: top }, new Set())]
     .filter(({ name, isFolder }) =>
@@ -129,11 +131,11 @@ function* walk(folderEntry: Entry, entered: Set<string>): Generator<Found> {
     } else if (stats?.isFile()) {
       yield { ...entry, stats };
     } else if (unknown === undefined) {
-      yield { ...entry, problem: 'it is neither a file nor a folder' };
+      yield { ...entry, problem: 'it is neither a file nor a directory' };
     } else {
       yield {
         ...entry,
-        problem: isLink(entry.path) ? 'the link leads to no file' : unknown,
+        problem: isLink(entry.path) ? 'the symbolic link points to no file' : unknown,
         isFolder: !basename(entry.name).includes('.') && unknown !== CIRCLE,
       };
     }
@@ -162,7 +164,7 @@ export function isManifestText(name: string, bytes: Buffer | undefined): boolean
 function regular({ name, path, stats, problem }: Found): Input {
   if (problem !== undefined) return { file: name, problem };
   if (stats?.isFile() && stats.size > LARGEST) {
-    return { file: name, problem: `the file has ${stats.size} bytes, and ${LARGEST} can be read at once; split it` };
+    return { file: name, problem: `the file has ${stats.size} bytes, but at most ${LARGEST} can be read; split it` };
   }
   // A file that has disappeared is reported when it is read.
   return { file: name, read: () => readFileSync(path), real: attempt(() => realpathSync.native(path, 'latin1')).value };

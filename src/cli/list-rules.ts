@@ -7,7 +7,7 @@ export function listRules(format: string, version: string | undefined, config?: 
   const minor = version === undefined ? DEFAULT_SETTINGS.target.minor : parseMinor(version);
   if (minor === undefined) {
     throw new UsageError(
-      `--kubernetes-version ${version} is not a version of Kubernetes from 1.27 on; write for example 1.31`,
+      `--kubernetes-version ${version} is not a Kubernetes version of 1.27 or later; write a version such as 1.31`,
     );
   }
   if (format !== 'text' && format !== 'json') throw new UsageError(`--format ${format} is neither text nor json`);
@@ -18,11 +18,11 @@ export function listRules(format: string, version: string | undefined, config?: 
     ({ id, severity, title, rejected }) =>
       `${id.padEnd(width)}  ${severity.padEnd(7)}  ${title}${rejected ? ' *' : ''}`,
   );
-  return `${rows.join('\n')}\n\n${rules.length} rules; * is what the API server of 1.${minor} rejects by itself${reservation(minor)}\n`;
+  return `${rows.join('\n')}\n\n${rules.length} rules; * marks what the API server of Kubernetes 1.${minor} also rejects${reservation(minor)}\n`;
 }
 
 /** Said of a version whose API server nobody has asked. */
 export function reservation(minor: number): string {
   const [first, last] = PROVED_MINORS;
-  return minor < first || minor > last ? `, as far as is known of 1.${first} to 1.${last}` : '';
+  return minor < first || minor > last ? `, based on tests with 1.${first} to 1.${last}` : '';
 }

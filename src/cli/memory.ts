@@ -37,8 +37,9 @@ export function requireMemory(texts: readonly string[], heap = heapLimit(), cost
   if (needed <= heap) return;
   const mib = (bytes: number) => Math.ceil(bytes / MIB);
   throw new UsageError(
-    `${mib(length)} MiB of manifests need about ${mib(needed)} MiB of memory, and Node may use ${mib(heap)} MiB; ` +
-      `pass fewer at a time, or set NODE_OPTIONS=--max-old-space-size=${mib(needed * 1.5)}`,
+    `${mib(length)} MiB of manifests need about ${mib(needed)} MiB of memory, ` +
+      `but Node.js is limited to ${mib(heap)} MiB; pass fewer files at a time, ` +
+      `or set NODE_OPTIONS=--max-old-space-size=${mib(needed * 1.5)}`,
   );
 }
 

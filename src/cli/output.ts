@@ -32,13 +32,13 @@ export class UnusableInput extends Error {
   }
 }
 
-export const FILE_FIX = 'give the path of the Corefile or of its ConfigMap, or - for the standard input';
+export const FILE_FIX = 'pass the path of the Corefile or of its ConfigMap, or - for stdin';
 
 /** Ends a command that was given no Corefile where the platform needs one. */
 export function needsFile({ current }: { readonly current?: unknown }, { refusals, platform }: Advice): void {
   const needed = current === undefined ? refusals.find(({ code }) => code === 'corefile-needed') : undefined;
   if (needed) {
-    throw new UnusableInput('FILE', needed.message, platform.firstText ? `${needed.fix}, and give its path` : FILE_FIX);
+    throw new UnusableInput('FILE', needed.message, platform.firstText ? `${needed.fix}, and pass its path` : FILE_FIX);
   }
 }
 

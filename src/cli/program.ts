@@ -29,9 +29,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
     exit = status;
   };
   const program = new Command('cdk8s-stateful')
-    .description(
-      'find mistakes in StatefulSets, see what an update does to them, and make their pods findable in cluster DNS',
-    )
+    .description('find mistakes in StatefulSets, see what an update does to them, and fix slow DNS for their pods')
     .version(version(), '--version', 'print the version');
   addInit(program, terminal.out);
   addAdopt(program, terminal, ended);
@@ -40,7 +38,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   addRules(program, terminal.out);
   const command = program
     .command('corefile')
-    .description('see how long cluster DNS hides new and restarted pods, and fix it');
+    .description('see how long cluster DNS takes to resolve new and restarted pods, and shorten that time');
   if (args.includes(command.name())) {
     // Loaded here: its options name every platform, and nobody who asks for something else waits for them.
     // eslint-disable-next-line @typescript-eslint/no-require-imports

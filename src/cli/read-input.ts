@@ -32,14 +32,14 @@ export async function read(readings: readonly Reading[], progress?: Progress, co
 async function textOf(input: Input): Promise<string | InputProblem> {
   const { value: bytes, problem } = await bytesOf(input);
   if (bytes === undefined) {
-    return { id: 'input-unreadable', message: problem, fix: 'name a file that is there and can be read' };
+    return { id: 'input-unreadable', message: problem, fix: 'pass a file that exists and can be read' };
   }
   const text = decode(bytes);
   if (input.read === undefined && typeof text === 'string' && text.trim() === '') {
     return {
       id: 'input-unreadable',
-      message: 'nothing came through stdin; what is piped in may have failed',
-      fix: 'run the command before the pipe alone, and use pipefail',
+      message: 'stdin is empty, so the command before the pipe may have failed',
+      fix: 'run that command on its own, and use set -o pipefail',
     };
   }
   return text;

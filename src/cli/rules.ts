@@ -16,11 +16,11 @@ export function addRules(program: Command, out: (text: string) => void): void {
     .option('--format <format>', 'output format: text or json', 'text')
     .option(
       '--kubernetes-version <version>',
-      'mark what the API server of this version rejects, from 1.27 on (default: the newest known version)',
+      'mark what the API server of this Kubernetes version rejects, 1.27 or later (default: the newest known version)',
     )
     .option(
       '--config <file>',
-      'settings file, which names rules of your own (default: .cdk8s-stateful.yaml in the working directory or above it)',
+      'settings file that lists your own rules (default: .cdk8s-stateful.yaml in the working directory or above it)',
     );
   command.action((options: RulesOptions) => {
     try {

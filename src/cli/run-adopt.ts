@@ -39,7 +39,7 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
   const sets = objects.filter(isStatefulSet);
   if (sets.length === 0) {
     throw new UsageError(
-      'the input holds no StatefulSet; pass for example the output of kubectl get sts,svc,pdb -n NAMESPACE -o yaml',
+      'the input contains no StatefulSet; pass, for example, the output of kubectl get sts,svc,pdb -n NAMESPACE -o yaml',
     );
   }
 
@@ -75,7 +75,7 @@ function writeApp(folder: string, name: string, ours: Library, adoption: adoptin
   const there = present(folder, fileNames);
   if (there.length > 0) {
     throw new UsageError(
-      `${folder} already contains ${there.join(', ')}, and adopt never overwrites a file; name another folder with --out`,
+      `${folder} already contains ${there.join(', ')}, and adopt never overwrites a file; pass a different directory with --out`,
     );
   }
   writeNew(resolve(folder), files);
@@ -112,7 +112,7 @@ async function objectsIn(paths: readonly string[], err: Terminal['err']): Promis
       'warning',
       doubtful.map(
         ({ file, line, ruleId }) =>
-          `${file}:${line}: ${ruleId}: adopted as kubectl reads it; cdk8s-stateful check tells more`,
+          `${file}:${line}: ${ruleId}: adopted the way kubectl reads it; run cdk8s-stateful check for details`,
       ),
     ),
   );
@@ -122,7 +122,8 @@ async function objectsIn(paths: readonly string[], err: Terminal['err']): Promis
 function unusableLine({ ruleId, file, line, column, message, fix }: Finding): string {
   if (ruleId === 'input-kustomization') {
     return oneLine(
-      `${file}: kustomize changes these files before they are applied; adopt its output: kubectl kustomize FOLDER | cdk8s-stateful adopt -`,
+      `${file}: Kustomize changes these files before they are applied; adopt its output instead: ` +
+        'kubectl kustomize DIRECTORY | cdk8s-stateful adopt -',
     );
   }
   const place = ruleId === 'input-unreadable' ? file : `${file}:${line}:${column}`;
@@ -138,7 +139,8 @@ function loadAdopt({ peerDependencies }: Library): typeof adopting {
     if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
     const [cause] = (error as Error).message.split('\n');
     throw new UsageError(
-      `${cause}: adopt runs the program that it writes; install what it imports: npm install ${Object.keys(peerDependencies).join(' ')}`,
+      `${cause}: adopt runs the code that it generates, so install the packages that this code imports: ` +
+        `npm install ${Object.keys(peerDependencies).join(' ')}`,
     );
   }
 }

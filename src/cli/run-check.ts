@@ -43,12 +43,12 @@ export interface CheckArguments extends BaselineArguments {
 export async function runCheck(args: CheckArguments, out: (text: string) => void): Promise<number> {
   const { paths, format, minSeverity } = args;
   if (REPORTS[format] === undefined) {
-    throw new UsageError(`--format ${format} is none of ${Object.keys(REPORTS).join(', ')}`);
+    throw new UsageError(`--format ${format} is not one of ${Object.keys(REPORTS).join(', ')}`);
   }
   const least = SEVERITIES.findIndex((severity) => severity === minSeverity);
-  if (least < 0) throw new UsageError(`--min-severity ${minSeverity} is none of ${SEVERITIES.join(', ')}`);
+  if (least < 0) throw new UsageError(`--min-severity ${minSeverity} is not one of ${SEVERITIES.join(', ')}`);
   const most = mostWarnings(args.maxWarnings);
-  if (paths.length === 0) throw new UsageError('nothing to check: name files, folders or globs, or - for stdin');
+  if (paths.length === 0) throw new UsageError('nothing to check: pass files, directories or globs, or - for stdin');
   const config = args.config ?? findConfig(process.cwd());
   const wanted = settings(args, config);
   const baseline = openBaseline(args);
@@ -74,7 +74,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   for (const line of [left, said]) if (line !== undefined) process.stderr.write(`${line}\n`);
   const isOver = result.summary.warnings > most;
   if (isOver && exitCode(result) === 0) {
-    process.stderr.write(`too many warnings: ${result.summary.warnings}, and --max-warnings allows ${most}\n`);
+    process.stderr.write(`too many warnings: found ${result.summary.warnings}, but --max-warnings allows ${most}\n`);
   }
   return exitCode(result) || Number(isOver);
 }
@@ -96,9 +96,9 @@ export function explain(
   }
   // What is about a text, or about an acknowledgement, no API server sees.
   const verdict = rule.docsUrl?.includes('/docs/rules/')
-    ? `; the API server of 1.${minor} ${rule.rejected ? 'rejects' : 'accepts'} a violation${reservation(minor)}`
+    ? `; the API server of 1.${minor} ${rule.rejected ? 'rejects' : 'accepts'} a manifest that breaks this rule${reservation(minor)}`
     : rule.rejected
-      ? '; the cluster rejects a violation'
+      ? '; the cluster rejects a manifest that breaks this rule'
       : '';
   const address = rule.docsUrl === undefined ? '' : `page:   ${rule.docsUrl}\n`;
   out(

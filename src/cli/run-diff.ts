@@ -31,7 +31,7 @@ export interface DiffArguments {
 export async function runDiff(args: DiffArguments, out: (text: string) => void): Promise<number> {
   const { format, kubernetesVersion } = args;
   if (CHANGE_REPORTS[format] === undefined) {
-    throw new UsageError(`--format ${format} is none of ${Object.keys(CHANGE_REPORTS).join(', ')}`);
+    throw new UsageError(`--format ${format} is not one of ${Object.keys(CHANGE_REPORTS).join(', ')}`);
   }
   const inputs = sides(args.paths, args.git);
   const settings = settingsOf(args);
@@ -93,12 +93,14 @@ async function readRenderings(inputs: Sides, progress: Progress): Promise<ReadRe
     ...(hadObjects
       ? []
       : [
-          'the path had no Kubernetes object in that revision, so everything in it is new; if it is rendered and not committed, render that revision too and write diff OLD NEW',
+          'the path had no Kubernetes object in that revision, so everything in it counts as new; ' +
+            'if the manifests are generated and not committed, render that revision too and run diff OLD NEW',
         ]),
     ...(hasObjects
       ? []
       : [
-          'the path has no Kubernetes object any more, so everything that it had is removed; if it has moved, give the old and the new path',
+          'the path no longer has any Kubernetes object, so everything that it had counts as removed; if it has moved, ' +
+            'pass the old and the new path',
         ]),
     ...(newFilter.notes().length > 0 ? newFilter : oldFilter).notes(),
     ...found.flatMap((each) => each.notes),
@@ -110,6 +112,8 @@ function problemsIn(which: string, texts: Texts, mayBeEmpty: boolean, command: s
   texts.settle(mayBeEmpty);
   const { unusable, notes } = problemsOf(which, texts, command, mayBeEmpty);
   if (texts.unusable || texts.loaded.length > 0 || mayBeEmpty) return { unusable, notes };
-  const withoutObjects = `the ${which} rendering: no file holds an object of Kubernetes, with apiVersion and kind: there is nothing to compare; name the manifests that are applied, or render them first`;
+  const withoutObjects =
+    `the ${which} manifests: no file contains a Kubernetes object (with apiVersion and kind): ` +
+    'there is nothing to compare; pass the manifests that are applied, or render them first';
   return { unusable: unusable.length > 0 ? unusable : [withoutObjects], notes };
 }

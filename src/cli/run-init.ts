@@ -13,7 +13,8 @@ const width = Math.max(...SERVERS.map(({ id }) => id.length));
 /** Every server that there is an app for, a line each. */
 export function listServers(): string {
   return `${SERVERS.map(({ id, about }) => `${id.padEnd(width)}  ${about}\n`).join('')}
-To create an app for one of them in this folder, add its name: init ${SERVERS[0].id}\n`;
+To create an app for one of them in this directory, add its name: init ${SERVERS[0].id}
+`;
 }
 
 /** Writes the app of a server into a folder, and tells what to type next. */
@@ -33,7 +34,8 @@ export function runInit(software: string, out: string): string {
   );
   if (there.length > 0) {
     throw new UsageError(
-      `${isHere ? 'this folder' : out} already contains ${there.join(', ')}, and init never overwrites a file; use another folder: init ${server.id} --out ${isHere ? `my-${server.id}` : 'FOLDER'}`,
+      `${isHere ? 'this directory' : out} already contains ${there.join(', ')}, and init never overwrites a file; ` +
+        `use a different directory: init ${server.id} --out ${isHere ? `my-${server.id}` : 'DIRECTORY'}`,
     );
   }
   writeNew(folder, files);
@@ -44,7 +46,7 @@ export function runInit(software: string, out: string): string {
 function tarballNote(from: string, folder: string): string {
   if (!from.startsWith('file:')) return '';
   if (existsSync(resolve(folder, from.slice('file:'.length)))) return '; CI needs that file too';
-  return '. Put that file there first: npm pack makes it in a clone of the library';
+  return '. Put that file there first: run npm pack in a clone of the library to create it';
 }
 
 /** Whether the settings of npm, which people have before anything else, hold this line. */
@@ -57,5 +59,5 @@ function unknown(software: string): string {
   const ids = SERVERS.map(({ id }) => id);
   const near = nearest(software.toLowerCase(), ids).replace(/^.* /, '');
   const hint = near === '' ? '' : ` (did you mean ${near}?)`;
-  return `init does not know ${JSON.stringify(software)}${hint}; it knows ${ids.join(', ')}`;
+  return `init does not know the server ${JSON.stringify(software)}${hint}; choose one of ${ids.join(', ')}`;
 }

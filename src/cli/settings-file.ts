@@ -33,7 +33,7 @@ export function minorOf(wanted: string | undefined): number | undefined {
   const minor = wanted === undefined ? undefined : parseMinor(wanted);
   if (wanted !== undefined && minor === undefined) {
     throw new UsageError(
-      `--kubernetes-version ${wanted} is not a version of Kubernetes from 1.27 on; write for example 1.31`,
+      `--kubernetes-version ${wanted} is not a Kubernetes version of 1.27 or later; write a version such as 1.31`,
     );
   }
   return minor;

@@ -28,7 +28,7 @@ export function provideTarball(library: Library, source: string, folder: string,
   }
   return existsSync(target)
     ? '; commit that file with the app'
-    : '. Put that file there first: npm pack makes it in a clone of the library';
+    : '. Put that file there first: run npm pack in a clone of the library to create it';
 }
 
 function pack(root: string, folder: string): void {

@@ -12,7 +12,7 @@ async function readStdin(): Promise<string> {
 /** What the system means, by the code of its error. */
 const WORDS: Readonly<Record<string, string>> = {
   ENOSPC: 'no space is left on the device',
-  EDQUOT: 'the quota of the disk is used up',
+  EDQUOT: 'the disk quota is exceeded',
   EFBIG: 'the file would be too large',
 };
 
@@ -21,7 +21,7 @@ export function processTerminal(): Terminal {
   process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
     if (code === 'EPIPE') return;
     process.stderr.write(
-      `error: the output cannot be written: ${WORDS[code ?? ''] ?? message}; what was written of it is incomplete\n`,
+      `error: the output cannot be written: ${WORDS[code ?? ''] ?? message}; the output so far is incomplete\n`,
     );
     process.exit(Exit.UNUSABLE);
   });

@@ -10,10 +10,10 @@ export interface AdoptedProgram {
 
 export const STEPS_AFTER_ADOPTING = `\
   npm install              installs cdk8s, jest and the library
-  npm test                 compares pod names, volume claims and start order with the snapshot
+  npm test                 compares pod names, PVCs and start order with the snapshot
   npm run synth            checks the manifests and writes them to dist/
-  kubectl diff -f dist/    must show nothing below spec.template
-  kubectl apply -f dist/   takes the objects over
+  kubectl diff -f dist/    must show no change under spec.template
+  kubectl apply -f dist/   takes over the existing objects
 `;
 
 /** The app of `init`, with the program, snapshots and next steps of an adoption in place of those of a server. */

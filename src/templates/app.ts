@@ -29,8 +29,9 @@ export interface AppPlan {
 /** What npm 12 installs only where it is told to. */
 const FROM_GIT = /^(git[+:@]|github:|gitlab:|bitbucket:|ssh:|[\w-]+\/[\w.-]+(#|$))|\.git(#|$)/;
 
-const TEST = 'pod names, volume claims, disruption budget and start order stay the same';
-const CLAIMS_TEST = 'size and class of the claims stay the same, since Kubernetes rejects a change of them';
+const TEST = 'pod names, PVCs, PodDisruptionBudget and start order stay the same';
+const CLAIMS_TEST =
+  'size and StorageClass of the volume claim templates stay the same, because Kubernetes rejects changes to them';
 
 const TEST_OUTDIR = `// Importing main.ts synthesizes the app. In a test, that must not overwrite dist/.
 process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
@@ -60,7 +61,7 @@ function main({ name, server, library }: AppPlan): string {
   const page = manualPage(`software/${server.id}.md`);
   const comment = `/**\n * ${server.about}.\n *\n * All settings, and how to change them: ${page}\n */\n`;
   const module = chartModule(server, { packageName: library.name, cdk8s: 'App, Chart', comment });
-  return `${module}\n// Nothing but manifests in dist/, which is applied as a whole.\nconst app = new App({ recordConstructMetadata: false });\nnew MyChart(app, '${name}');\napp.synth();\n`;
+  return `${module}\n// Write only manifests to dist/, because the whole directory is applied.\nconst app = new App({ recordConstructMetadata: false });\nnew MyChart(app, '${name}');\napp.synth();\n`;
 }
 
 function test(packageName: string): string {
@@ -137,10 +138,10 @@ export function nextSteps({ name, server, from }: AppPlan): string {
     [
       'npm install',
       FROM_GIT.test(from)
-        ? 'takes a few minutes, since npm builds the library from git'
+        ? 'takes a few minutes, because npm builds the library from git'
         : 'installs cdk8s, jest and the library',
     ],
-    ['npm test', 'compares pod names, volume claims and start order with the snapshot'],
+    ['npm test', 'compares pod names, PVCs and start order with the snapshot'],
     ['npm run synth', `checks the manifests and writes dist/${name}.k8s.yaml; commit that too`],
     [`kubectl create namespace ${NAMESPACE}`, 'if it does not exist yet'],
     ...(createSecret === undefined ? [] : [[createSecret, ''] as const]),

@@ -6,7 +6,7 @@ export const SERVERS: readonly Server[] = [
   {
     id: 'zookeeper',
     title: 'ZooKeeper',
-    about: 'ZooKeeper 3.9, as a quorum',
+    about: 'ZooKeeper 3.9, as a cluster of three pods',
     className: 'ZooKeeper',
     version: '3.9.5',
     claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"10Gi"}},"volumeMode":"Filesystem"}]',
@@ -97,7 +97,7 @@ export const SERVERS: readonly Server[] = [
   {
     id: 'etcd',
     title: 'etcd',
-    about: 'etcd 3.6, as a quorum',
+    about: 'etcd 3.6, as a cluster of three pods',
     className: 'Etcd',
     version: '3.6.16',
     claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
@@ -143,7 +143,7 @@ export const SERVERS: readonly Server[] = [
   {
     id: 'nats',
     title: 'NATS',
-    about: 'NATS 2.14 with JetStream, as a quorum',
+    about: 'NATS 2.14 with JetStream, as a cluster of three pods',
     className: 'Nats',
     version: '2.14.5',
     claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"10Gi"}},"volumeMode":"Filesystem"}]',
@@ -189,7 +189,7 @@ export const SERVERS: readonly Server[] = [
   {
     id: 'memcached',
     title: 'Memcached',
-    about: 'Memcached 1.6, whose pods store nothing on disk and do not know each other',
+    about: 'Memcached 1.6, as independent pods that store nothing on disk',
     className: 'Memcached',
     version: '1.6.45',
     claims: '[]',

@@ -54,9 +54,9 @@ function* separated(text: string): Generator<Chunk> {
             offset: at,
             message: explained(
               `${JSON.stringify(text.slice(at, start).trim().slice(0, 60))} is a document separator with more text after it`,
-              'kubectl refuses the whole file',
+              'kubectl rejects the whole file',
             ),
-            fix: 'write --- alone on its line',
+            fix: 'put --- on a line of its own',
           };
   }
   yield { text: text.slice(start), start, problem };

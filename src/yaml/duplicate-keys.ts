@@ -20,7 +20,7 @@ function repeatedKey({ key, offset }: DuplicateKey): InputProblem {
     offset,
     message: explained(
       `the key ${JSON.stringify(key)} appears twice in one mapping`,
-      'kubectl and Helm apply this value and drop the one before it, Kustomize refuses the file',
+      'kubectl and Helm apply this value and drop the earlier one, and Kustomize rejects the file',
     ),
     fix: 'remove one of the two',
   };

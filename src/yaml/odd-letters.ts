@@ -50,7 +50,7 @@ function lostLetter(raw: string, at: number, start: number): InputProblem {
     offset: start + at,
     message: explained(
       `${quoted(raw, at)} has a character that is invalid in the encoding of the file`,
-      `what is applied has ${LOST} in its place`,
+      `the applied value has ${LOST} in its place`,
     ),
     fix: 'type the character again, and save the file as UTF-8',
   };
@@ -60,7 +60,9 @@ function invisibleLetter(raw: string, at: number, start: number, isKey: boolean)
   return {
     id: 'yaml-odd-letter',
     offset: start + at,
-    message: `${quoted(raw, at)} holds a ${nameOf(raw[at])}, which is invisible and which Kubernetes reads as part of the ${isKey ? 'key' : 'value'}`,
+    message:
+      `${quoted(raw, at)} contains a ${nameOf(raw[at])}, which is invisible but which Kubernetes reads as part of ` +
+      `the ${isKey ? 'key' : 'value'}`,
     fix: 'delete it, or type a space in its place',
     subjects: { invisible: { character: nameOf(raw[at]), text: quoted(raw, at) } },
   };
@@ -70,8 +72,8 @@ function typesetLetter(raw: string, start: number): InputProblem {
   return {
     id: 'yaml-odd-letter',
     offset: start,
-    message: `${quoted(raw, 0)} has the ${/^[\u2013\u2014]/.test(raw) ? 'dash' : 'quotes'} of a word processor, which Kubernetes reads as part of the value`,
-    fix: 'type it again on the keyboard',
+    message: `${quoted(raw, 0)} has ${/^[\u2013\u2014]/.test(raw) ? 'a typographic dash' : 'typographic quotes'}, which Kubernetes reads as part of the value`,
+    fix: 'retype it with plain ASCII characters',
   };
 }
 

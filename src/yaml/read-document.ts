@@ -116,7 +116,7 @@ class Reader {
     if (found === null || /^\s*\{/.test(this.text)) return;
     throw this.refusal(
       event,
-      explained(`the escape ${found[1]} is not valid in the YAML that kubectl reads`, 'it refuses the whole file'),
+      explained(`the escape ${found[1]} is not valid in the YAML that kubectl reads`, 'kubectl rejects the whole file'),
       'write the character itself',
     );
   }
@@ -169,8 +169,8 @@ class Reader {
     }
     throw this.refusal(
       event,
-      explained('"<<" takes a mapping or a list of mappings', 'kubectl refuses the whole file'),
-      'let it name an anchor of a mapping',
+      explained('"<<" takes a mapping or a list of mappings', 'kubectl rejects the whole file'),
+      'point it to the anchor of a mapping',
     );
   }
 
@@ -182,8 +182,8 @@ class Reader {
     if (typeof value === 'number') return keyOfNumber(value);
     throw this.refusal(
       event,
-      explained('a key that is null, a list or a mapping is not valid in JSON', 'kubectl refuses the whole file'),
-      'quote the key, or the value if braces or brackets are meant as text',
+      explained('a key that is null, a list or a mapping is not valid in JSON', 'kubectl rejects the whole file'),
+      'quote the key, or quote the value if its braces or brackets are part of a string',
     );
   }
 
@@ -195,16 +195,16 @@ class Reader {
       throw this.refusal(
         event,
         explained(
-          `*${name} ${this.anchors.has(name) ? 'is inside the value that it refers to' : 'names no anchor before it'}`,
-          'kubectl refuses the whole file',
+          `*${name} ${this.anchors.has(name) ? 'is inside the value that it refers to' : 'refers to an anchor that is not defined before it'}`,
+          'kubectl rejects the whole file',
         ),
-        `write &${name} before the value that is meant, or quote the text`,
+        `write &${name} before the value that it should refer to, or quote it if it is a string`,
       );
     }
     if (!this.budget.spend(name)) {
       throw this.refusal(
         event,
-        explained('aliases blow this document up to many times its size', 'kubectl refuses the whole file'),
+        explained('aliases expand this document to many times its size', 'kubectl rejects the whole file'),
         'write the values out, or split the document',
       );
     }
@@ -249,7 +249,7 @@ function finite(value: Scalar, offset: number): Scalar {
   throw new Unreadable({
     id: 'yaml-syntax',
     offset,
-    message: explained(`${value} is not a JSON number`, 'kubectl refuses the whole file'),
-    fix: 'quote it if text is meant',
+    message: explained(`${value} is not a JSON number`, 'kubectl rejects the whole file'),
+    fix: 'quote it if it is a string',
   });
 }

@@ -26,9 +26,9 @@ export function taggedScalar(tag: string, text: string, offset: number): Scalar 
     offset,
     message: explained(
       `${JSON.stringify(text.slice(0, 40))} is tagged ${tag} but is not of that type`,
-      'kubectl refuses the whole file',
+      'kubectl rejects the whole file',
     ),
-    fix: 'take the tag out',
+    fix: 'remove the tag',
   });
 }
 
@@ -39,8 +39,8 @@ function decoded(text: string, offset: number): string {
     throw new Unreadable({
       id: 'yaml-syntax',
       offset,
-      message: explained('the value is tagged !!binary and is not valid base64', 'kubectl refuses the whole file'),
-      fix: 'encode the value, or take the tag out',
+      message: explained('the value is tagged !!binary and is not valid base64', 'kubectl rejects the whole file'),
+      fix: 'encode the value, or remove the tag',
     });
   }
 }

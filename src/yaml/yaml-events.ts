@@ -117,10 +117,10 @@ function wideColon(error: unknown, text: string): Unreadable['problem'] | undefi
     id: 'yaml-syntax',
     offset,
     message: explained(
-      'a full-width colon (U+FF1A) is here, and YAML reads it as ordinary text',
-      'kubectl refuses the whole file',
+      'there is a full-width colon (U+FF1A) here, which YAML reads as ordinary text',
+      'kubectl rejects the whole file',
     ),
-    fix: 'type : and a space in its place',
+    fix: 'replace it with : and a space',
   };
 }
 
@@ -129,12 +129,12 @@ function invisible(text: string, offset: number): Unreadable['problem'] {
     id: 'yaml-syntax',
     offset,
     message: explained(
-      `a ${nameOf(text[offset])} is here, which is invisible and which YAML reads as text`,
-      'kubectl refuses the whole file',
+      `there is a ${nameOf(text[offset])} here, which is invisible and which YAML reads as text`,
+      'kubectl rejects the whole file',
     ),
     fix:
       text[offset] === '\ufeff'
-        ? 'delete it; where files are joined, each brings its own'
+        ? 'delete it; concatenated files can each start with one'
         : 'delete it, or type a space in its place',
   };
 }
@@ -161,7 +161,10 @@ function problemOf(error: unknown, text: string): Unreadable['problem'] {
     return {
       id: 'yaml-syntax',
       offset,
-      message: explained(`the document is nested more than ${MAX_DEPTH} deep`, 'no object of Kubernetes is'),
+      message: explained(
+        `the document is nested more than ${MAX_DEPTH} levels deep`,
+        'no Kubernetes object is that deep',
+      ),
       fix: 'look for brackets that are never closed',
     };
   }
@@ -170,7 +173,7 @@ function problemOf(error: unknown, text: string): Unreadable['problem'] {
     return {
       id: 'yaml-syntax',
       offset,
-      message: explained(`the control character U+${code} is not allowed in YAML`, 'kubectl refuses the whole file'),
+      message: explained(`the control character U+${code} is not allowed in YAML`, 'kubectl rejects the whole file'),
       fix: 'delete it, or write it as an escape in double quotes',
     };
   }
@@ -179,7 +182,7 @@ function problemOf(error: unknown, text: string): Unreadable['problem'] {
     return {
       id: 'yaml-syntax',
       offset: fence.index,
-      message: explained('a Markdown code fence is not valid YAML', 'kubectl refuses the whole file'),
+      message: explained('a Markdown code fence is not valid YAML', 'kubectl rejects the whole file'),
       fix: 'delete the lines that begin with ```',
     };
   }
@@ -187,8 +190,10 @@ function problemOf(error: unknown, text: string): Unreadable['problem'] {
   return {
     id: 'yaml-syntax',
     offset,
-    message: explained(`this is not valid YAML: ${reason}`, 'kubectl refuses the whole file'),
-    fix: tab ? 'indent with spaces: YAML allows no tab there' : 'correct the line, or quote the value if it is text',
+    message: explained(`this is not valid YAML: ${reason}`, 'kubectl rejects the whole file'),
+    fix: tab
+      ? 'indent with spaces, because YAML does not allow tabs there'
+      : 'correct the line, or quote the value if it is a string',
   };
 }
 

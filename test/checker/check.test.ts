@@ -143,7 +143,7 @@ describe('acknowledgements in the annotation', () => {
     const found = check(ignoring('governing-service-headles: typo')).findings.find(
       ({ ruleId }) => ruleId === 'acknowledgement',
     )!;
-    expect(found.fix).toBe('write the id as the finding prints it, for example governing-service-headless');
+    expect(found.fix).toBe('write the id exactly as the finding shows it, for example governing-service-headless');
   });
 
   test('fail for what the API server rejects', () => {
@@ -206,7 +206,12 @@ test('a run without any object says so, and one with an object beside other text
       .map(({ severity, file, line: number, message }) => [severity, file, number, message]);
   for (const text of ['', '# later\n', 'replicas: 3\n', '{"kind":}']) {
     expect(said(text)).toEqual([
-      ['warning', 'x.yaml', 1, 'the text holds no object of Kubernetes, with apiVersion and kind: nothing was checked'],
+      [
+        'warning',
+        'x.yaml',
+        1,
+        'the input contains no Kubernetes object (with apiVersion and kind): nothing was checked',
+      ],
     ]);
   }
   expect(said({ 'a.yaml': '', 'b.yaml': 'a: 1\n' })).toEqual([
@@ -214,7 +219,7 @@ test('a run without any object says so, and one with an object beside other text
       'warning',
       'a.yaml',
       1,
-      'none of the 2 texts holds an object of Kubernetes, with apiVersion and kind: nothing was checked',
+      'none of the 2 inputs contains a Kubernetes object (with apiVersion and kind): nothing was checked',
     ],
   ]);
   expect([said({ 'a.yaml': '', 'b.yaml': manifest() }), said('a: b: c\n')]).toEqual([[], []]);
@@ -298,7 +303,7 @@ describe('a folder of Kustomize', () => {
     const result = judged(KUSTOMIZATION);
     expect(told(result)).toEqual(['k8s/kustomization.yaml:1:1 info input-kustomization Kustomization']);
     expect(result.findings.find(({ ruleId }) => ruleId === 'input-kustomization')!.fix).toBe(
-      'use what is applied: kustomize build k8s | cdk8s-stateful check -',
+      'pass the output of Kustomize instead: kustomize build k8s | cdk8s-stateful check -',
     );
     expect(result.summary).toMatchObject({ statefulSets: 1, files: 3 });
   });

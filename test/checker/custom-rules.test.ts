@@ -90,27 +90,27 @@ describe('foreign rules', () => {
   test.each([
     [
       { id: 'pdb-present' },
-      '"pdb-present" is a rule of cdk8s-stateful already; write the name of your organisation in front, for example \'acme/pdb-present\'',
+      '"pdb-present" is already a rule of cdk8s-stateful; prefix it with the name of your organisation, for example \'acme/pdb-present\'',
     ],
     [
       { id: 'team' },
-      '"team" could be the name of a rule that a later release of cdk8s-stateful brings; write the name of your organisation in front, for example \'acme/team\'',
+      '"team" could clash with a rule in a later release of cdk8s-stateful; prefix it with the name of your organisation, for example \'acme/team\'',
     ],
     [
       { id: '../x' },
-      '"../x" is not an id; write lower-case letters, digits and - on both sides of one /, for example \'acme/storage-class\'',
+      '"../x" is not a valid id; write lower-case letters, digits and - on both sides of one /, for example \'acme/storage-class\'',
     ],
     [
       { id: undefined },
-      "id is not set; write the name of your organisation and one of the rule, for example 'acme/storage-class'",
+      "id is not set; write the name of your organisation, a slash and the name of the rule, for example 'acme/storage-class'",
     ],
-    [{ severity: 'fatal' }, 'severity is "fatal"; write error, warning, info'],
-    [{ title: ' ' }, 'title is " "; write one sentence that is true when all is well'],
-    [{ help: 3 }, 'help is 3; write a text, or leave it out'],
+    [{ severity: 'fatal' }, 'severity is "fatal"; write one of error, warning, info'],
+    [{ title: ' ' }, 'title is " "; write one sentence that is true when the rule passes'],
+    [{ help: 3 }, 'help is 3; write a string, or leave it out'],
     [{ set: 'x' }, 'set is "x"; write a function, or leave it out'],
     [
       { set: undefined },
-      'it checks nothing; write set: (set, report) => { … } for each StatefulSet, or all: ({ objects }, report) => { … } for every object',
+      'the rule checks nothing; write set: (set, report) => { … } to check each StatefulSet, or all: ({ objects }, report) => { … } to check all objects',
     ],
   ])('fails on a rule with %j', (change, message) => {
     expect(messages([{ ...RULE, ...change }])).toEqual([expect.stringContaining(message)]);
@@ -130,10 +130,10 @@ describe('foreign rules', () => {
     expect(problems.map(({ index, message }) => `${index} ${message.split(';')[0]}`)).toEqual([
       '1 b.js: acme/team: severity is "x"',
       '1 b.js: acme/team: title is 3',
-      '1 b.js: acme/team: a.js exports a rule of this id already',
+      '1 b.js: acme/team: a.js already exports a rule with this id',
       '1 b.js: rule 3 of 3: this is 7, not a rule',
       '2 gone.js: there is no such file',
-      '3 a.js: the file is in the list already',
+      '3 a.js: the file is already in the list',
       '4 none.js: it exports helper, and no rule',
     ]);
   });
@@ -196,7 +196,7 @@ describe('guarded rules', () => {
   test.each<[Partial<ManifestRule>, string]>([
     [
       { set: ({ object }) => object.metadata.gone.team },
-      "acme.js: acme/x: it throws for StatefulSet prod/db: Cannot read properties of undefined (reading 'team'); a manifest may lack any field: read it with ?.",
+      "acme.js: acme/x: it throws for StatefulSet prod/db: Cannot read properties of undefined (reading 'team'); any field of a manifest may be missing, so read fields with ?.",
     ],
     [
       {
@@ -204,7 +204,7 @@ describe('guarded rules', () => {
           throw new Error('no budget');
         },
       },
-      'acme.js: acme/x: it throws: no budget; correct the rule, or take its file out of rules',
+      'acme.js: acme/x: it throws: no budget; correct the rule, or remove its file from the rules setting',
     ],
     [
       {
@@ -220,7 +220,7 @@ describe('guarded rules', () => {
           throw new Error('late');
         },
       },
-      'acme.js: acme/x: it is asynchronous, and what it reports comes too late; take out async',
+      'acme.js: acme/x: it is asynchronous, so its findings arrive too late; remove async',
     ],
     [
       { all: (_, report) => report('x' as any) },
@@ -228,7 +228,7 @@ describe('guarded rules', () => {
     ],
     [
       { all: ({ objects }, report) => objects.forEach((object) => report(problem({ ...object }))) },
-      'it reports a problem whose object is not among the checked objects, and 1 more time; give the object as the rule got it',
+      'it reports a problem whose object is not among the checked objects, and 1 more time; pass the object that the rule received',
     ],
     [
       { set: ({ object }, report) => report({ ...problem(object), path: 'spec.replicas' as any }) },
@@ -236,11 +236,11 @@ describe('guarded rules', () => {
     ],
     [
       { set: ({ object }, report) => report({ ...problem(object), fix: undefined as any }) },
-      'it reports a problem whose fix is not set; write a text for fix',
+      'it reports a problem whose fix is not set; write a string for fix',
     ],
     [
       { set: ({ object }, report) => report({ ...problem(object), severity: 'fatal' as any }) },
-      'it reports a problem whose severity is "fatal"; write error, warning, info',
+      'it reports a problem whose severity is "fatal"; write one of error, warning, info',
     ],
   ])('fails on %o', (rest, message) => {
     expect(() => check(rule('acme/x', rest))).toThrow(message);

@@ -135,7 +135,7 @@ describe('unseen causes', () => {
       [
         'error',
         'integer-fields',
-        'take the no-break space (U+00A0) out of "3\\u00a0": it is invisible, but Kubernetes reads it',
+        'remove the no-break space (U+00A0) from "3\\u00a0": it is invisible, but Kubernetes reads it',
       ],
     ]);
   });
@@ -145,7 +145,7 @@ describe('unseen causes', () => {
       [
         'error',
         'api-version-served',
-        'take the zero-width space (U+200B) out of "StatefulSet\\u200b": it is invisible, but Kubernetes reads it',
+        'remove the zero-width space (U+200B) from "StatefulSet\\u200b": it is invisible, but Kubernetes reads it',
       ],
     ]);
   });
@@ -166,9 +166,10 @@ describe('version notice', () => {
     expect(
       [27, 38].flatMap(versionNotice).map(({ severity, ruleId, message }) => `${severity} ${ruleId}: ${message}`),
     ).toEqual([
-      'info input-version: 1.27 is older than the versions whose API server the rules were tested against, 1.28 to 1.37: it is assumed to reject what 1.28 rejects, and what it lacks may go unreported',
-      'info input-version: 1.38 is newer than the versions whose API server the rules were tested against, 1.28 to 1.37: it is assumed to reject what 1.37 rejects, ' +
-        'and anything else that it rejects may go unreported; every finding can be acknowledged, since it may accept what was refused before',
+      'info input-version: Kubernetes 1.27 is older than the versions that the rules were tested against (1.28 to 1.37): it is assumed to reject what 1.28 rejects, and features that it lacks may not be reported',
+      'info input-version: Kubernetes 1.38 is newer than the versions that the rules were tested against (1.28 to ' +
+        '1.37): it is assumed to reject what 1.37 rejects, and anything else that it rejects may not be reported; ' +
+        'every finding can be acknowledged, because this version may accept what earlier ones rejected',
     ]);
   });
 

@@ -83,8 +83,8 @@ describe('kustomization', () => {
       left: ['k8s/a.yaml', 'k8s/b.yaml', 'k8s/c.yaml', 'k8s/d.yaml'],
       at: 'k8s/kustomization.yaml',
       message:
-        'this folder holds sources of Kustomize, which are taken as written, without the 4 patches that are named there: what is applied may have other names, namespaces, labels and numbers',
-      fix: 'use what is applied: kustomize build k8s | cdk8s-stateful check -',
+        'this directory contains Kustomize sources, which are read as they are written, without the 4 patches that are listed there: the manifests that are applied may have different names, namespaces, labels and values',
+      fix: 'pass the output of Kustomize instead: kustomize build k8s | cdk8s-stateful check -',
     });
   });
 
@@ -94,7 +94,7 @@ describe('kustomization', () => {
       expect(ask({ [file]: 'patches: [{path: a.yaml}]\n', 'a.yaml': '' })).toMatchObject({
         left: ['a.yaml'],
         at: file,
-        fix: 'use what is applied: kustomize build . | cdk8s-stateful check -',
+        fix: 'pass the output of Kustomize instead: kustomize build . | cdk8s-stateful check -',
       });
     },
   );
@@ -129,8 +129,8 @@ describe('kustomization', () => {
       left: ['app/parts/p.yaml'],
       at: 'app/prod x/kustomization.yaml',
       message:
-        'this folder and 2 more hold sources of Kustomize, which are taken as written, without the patch that is named there: what is applied may have other names, namespaces, labels and numbers',
-      fix: "use what is applied: kustomize build 'app/prod x' | cdk8s-stateful check -",
+        'this directory and 2 more contain Kustomize sources, which are read as they are written, without the patch that is listed there: the manifests that are applied may have different names, namespaces, labels and values',
+      fix: "pass the output of Kustomize instead: kustomize build 'app/prod x' | cdk8s-stateful check -",
     });
   });
 
@@ -173,7 +173,7 @@ describe('kustomization', () => {
     ['a b', "'a b'"],
   ])('the folder %s is named as a shell reads it', (folder, expected) => {
     expect(ask({ [`${folder}/kustomization.yaml`]: 'patches: []\n' }).fix).toBe(
-      `use what is applied: kustomize build ${expected} | cdk8s-stateful check -`,
+      `pass the output of Kustomize instead: kustomize build ${expected} | cdk8s-stateful check -`,
     );
   });
 
@@ -311,7 +311,7 @@ spec:
 
   test('values that are filled in before the file is applied are told of once, and not as an error each', () => {
     expect(found(set({ name: '${NAME}', replicas: '${REPLICAS}', size: '${SIZE:-10Gi}', app: '${NAME}' }))).toEqual([
-      `4 input-placeholder: app, name, replicas, … hold placeholders: ${SAID}`,
+      `4 input-placeholder: app, name, replicas, … contain placeholders: ${SAID}`,
     ]);
   });
 
@@ -325,7 +325,7 @@ spec:
     '${{REPLICAS}}',
     'YOUR_REPLICAS',
   ])('%s is a placeholder', (replicas) => {
-    expect(found(set({ replicas }))).toEqual([`11 input-placeholder: replicas holds a placeholder: ${SAID}`]);
+    expect(found(set({ replicas }))).toEqual([`11 input-placeholder: replicas contains a placeholder: ${SAID}`]);
   });
 
   test.each(['three', 'MY_REPLICAS', '<nil>', '"<no value>"'])('%s is a mistake', (replicas) => {
@@ -341,7 +341,7 @@ spec:
         ),
       );
     expect([secret('CA_BUNDLE'), secret('${CA_BUNDLE}')]).toEqual(
-      Array(2).fill([`25 input-placeholder: tls.crt holds a placeholder: ${SAID}`]),
+      Array(2).fill([`25 input-placeholder: tls.crt contains a placeholder: ${SAID}`]),
     );
     expect(secret('my password!')).toEqual([
       '25 field-types: tls.crt has a value that is not shown here, which the API server cannot read; it rejects the Secret',

@@ -161,7 +161,7 @@ describe('missing kind', () => {
   test('an object that lost its kind is told, with the kind where its fields say it', () => {
     expect(told(SET)).toEqual([': this looks like a Kubernetes object but has no kind; write kind: StatefulSet']);
     expect(told({ apiVersion: 'v1', metadata: { name: 'a' }, data: {} })).toEqual([
-      ': this looks like a Kubernetes object but has no kind; write kind: and what it is, below apiVersion',
+      ': this looks like a Kubernetes object but has no kind; add a kind field after apiVersion',
     ]);
     expect(told({ ...SET, kind: '' })).toHaveLength(1);
     expect(told({ ...SET, apiVersion: undefined })).toHaveLength(1);
@@ -191,13 +191,13 @@ describe('missing kind', () => {
       'kind: kind is "Lists", which the API does not have; write kind: List',
     ]);
     expect(told([set])).toEqual([
-      ': the objects are in a list, and a document is one object; write --- in place of each dash, or the list below kind: List and items:',
+      ': this document is a list of objects, but a document must be a single object; replace each dash with ---, or put the list under items: in an object with kind: List',
     ]);
     expect(told({ apiVersion: 'v1', kind: 'List', items: set })).toEqual([
-      'items: items of the List is not a list; write the objects below items:, each after a dash',
+      'items: items of the List is not a list; write the objects under items:, each after a dash',
     ]);
     expect(told({ apiVersion: 'v1', kind: 'List', item: [set] })).toEqual([
-      ': the List has no items; write the objects below items:, each after a dash',
+      ': the List has no items; write the objects under items:, each after a dash',
     ]);
     expect(told({ apiVersion: 'v1', kind: 'List', items: null })).toEqual([]);
   });

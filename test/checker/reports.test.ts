@@ -171,7 +171,9 @@ describe('github', () => {
   });
 
   test('what is said of the settings stands in no file', () => {
-    expect(written('github', SOUND, false, UNKNOWN_VERSION)).toMatch(/^::notice title=input-version::1\.40 is newer /);
+    expect(written('github', SOUND, false, UNKNOWN_VERSION)).toMatch(
+      /^::notice title=input-version::Kubernetes 1\.40 is newer /,
+    );
   });
 });
 
@@ -231,7 +233,7 @@ describe('junit', () => {
   test('what is said of the settings stands in no file', () => {
     const text = written('junit', SOUND, false, UNKNOWN_VERSION);
     expect(text).toContain('<testsuite name="settings" tests="1" failures="0" errors="0" skipped="1">');
-    expect(text).toContain('<skipped>info: kubernetesVersion&#10;1.40 is newer ');
+    expect(text).toContain('<skipped>info: kubernetesVersion&#10;Kubernetes 1.40 is newer ');
     expect(text).not.toContain('undefined');
   });
 
@@ -416,7 +418,7 @@ describe('sarif', () => {
       5000,
       'error',
       expect.stringMatching(
-        /^code scanning shows 5000 results of a run, so these are the worst of 510\d; left out: 10\d warnings, \d infos?$/,
+        /^code scanning only shows 5000 results of a run, so these are the most severe of 510\d; left out: 10\d warnings, \d infos?$/,
       ),
     ]);
     expect(leftOut([])).toBeUndefined();
@@ -497,7 +499,7 @@ describe('text', () => {
   test('findings that say the same are told once, and each further place in a line that begins as any finding does', () => {
     const lines = written('text', gadgets(30)).split('\n');
     expect(lines.filter((line) => line.startsWith('  fix: '))).toEqual(['  fix: remove one of the two']);
-    expect(lines).toContain('  the same at 29 more places:');
+    expect(lines).toContain('  also at 29 more places:');
     expect(lines.flatMap((line) => PLACE.exec(line)?.[2] ?? [])).toEqual(
       Array.from({ length: 30 }, () => 'the key "a" appears twice in one mapping'),
     );
@@ -616,7 +618,7 @@ describe('text', () => {
 
   test('what is said of the settings stands in no file', () => {
     expect(written('text', SOUND, false, UNKNOWN_VERSION)).toMatch(
-      /^kubernetesVersion info input-version: 1\.40 is newer /,
+      /^kubernetesVersion info input-version: Kubernetes 1\.40 is newer /,
     );
   });
 
@@ -625,7 +627,7 @@ describe('text', () => {
     expect([0, 1, 2].map(counts)).toEqual(
       ['', '; 1 more finding in the baseline', '; 2 more findings in the baseline'].map(
         (more) =>
-          `2 errors, 1 warning, 0 infos: 0 StatefulSets among 1 object in 2 files${more}; not all of it could be read`,
+          `2 errors, 1 warning, 0 infos: 0 StatefulSets among 1 object in 2 files${more}; some of the input could not be read`,
       ),
     );
   });

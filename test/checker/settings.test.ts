@@ -37,8 +37,8 @@ describe('acknowledgements', () => {
   test.each([
     ['pdb-present', '"pdb-present": an acknowledgement without a reason has no effect'],
     ['pdb-present:  ', '"pdb-present": an acknowledgement without a reason has no effect'],
-    ['pdb-presnt: x', '"pdb-presnt": there is no rule with this id: the acknowledgement does nothing'],
-    [': x', '"": there is no rule with this id: the acknowledgement does nothing'],
+    ['pdb-presnt: x', '"pdb-presnt": there is no rule with this id: the acknowledgement has no effect'],
+    [': x', '"": there is no rule with this id: the acknowledgement has no effect'],
   ])('fails on the line %j', (line, message) => {
     expect(problems(line)).toEqual([message]);
   });
@@ -184,23 +184,23 @@ describe('baseline', () => {
   });
 
   test.each([
-    ['', 'b.jsonl:1:1 the file is empty; delete the file and record again'],
-    ['kind: Service\n', 'b.jsonl:1:1 this line is not a JSON object; delete the file and record again'],
+    ['', 'b.jsonl:1:1 the file is empty; delete the file and run --record-baseline again'],
+    ['kind: Service\n', 'b.jsonl:1:1 this line is not a JSON object; delete the file and run --record-baseline again'],
     [
       '{"findings":[]}\n',
-      'b.jsonl:1:1 this is not a baseline, which begins with its version; name another file, or delete the file and record again',
+      'b.jsonl:1:1 this file is not a baseline, because it does not begin with a version; pass a different file, or delete the file and run --record-baseline again',
     ],
     [
       '{"version":2}\n',
-      'b.jsonl:1:1 a later release wrote this baseline, and this one reads version 1; install the later one',
+      'b.jsonl:1:1 a later release of cdk8s-stateful wrote this baseline, and this release only reads format version 1; install the later release',
     ],
     [
       `${Baseline.of([A])}<<<<<<< HEAD\n`,
-      'b.jsonl:3:1 this is a merge conflict marker; keep the lines of both sides, and delete this one',
+      'b.jsonl:3:1 this is a merge conflict marker; keep the lines of both sides, and delete this line',
     ],
     [
       `${Baseline.of([])}{"file":"a","rule":1}\n`,
-      'b.jsonl:2:1 a finding has file, rule, object, field, each a text; delete the file and record again',
+      'b.jsonl:2:1 expected a finding with the strings file, rule, object, field; delete the file and run --record-baseline again',
     ],
   ])('fails on %j', (text, message) => {
     expect(() => read(text)).toThrow(message);
@@ -323,7 +323,7 @@ suppressions:
     run.add({ file: 'x.yaml', text: BROKEN });
     const about = run.run().findings.filter(({ ruleId }) => ruleId === 'acknowledgement');
     expect(about.map(({ severity, line, message }) => [severity, line, message])).toEqual([
-      ['info', 4, 'no finding of governing-service-headless matches this suppression: it hides nothing'],
+      ['info', 4, 'no finding of governing-service-headless matches this suppression, so it has no effect'],
     ]);
   });
 
@@ -342,11 +342,11 @@ suppressions:
       new ConfigError(
         [
           `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, acceptedHazards, appliedBy`,
-          `${FILE}:1:20 kubernetesVersion: 1.3 is not a version of Kubernetes from 1.27 on; write it in quotes, for example '1.31'`,
+          `${FILE}:1:20 kubernetesVersion: 1.3 is not a Kubernetes version of 1.27 or later; write it in quotes, for example '1.31'`,
           `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
-          `${FILE}:4:10 disable: this is not a list of rule ids; write one id per line, each after a dash`,
-          `${FILE}:5:29 severities["replicas-zero"]: "fatal" is no severity; write error, warning, info`,
-          `${FILE}:7:3 suppressions[0]: this suppression names no rule; write "rule: <id>" as the finding prints it`,
+          `${FILE}:4:10 disable: expected a list of rule ids; write one id per line, each after a dash`,
+          `${FILE}:5:29 severities["replicas-zero"]: "fatal" is not a severity; write one of error, warning, info`,
+          `${FILE}:7:3 suppressions[0]: this suppression names no rule; write "rule: <id>" with the id that the finding shows`,
           `${FILE}:8:40 suppressions[1].path: "path" is not a known filter, or its value is not a string; write rule, reason, and any of kind, namespace, name, file`,
         ].join('\n'),
       ),
@@ -355,7 +355,7 @@ suppressions:
 
   test.each([
     ['a: b: c\n', /:1:5 this is not valid YAML: bad indentation of a mapping entry$/],
-    ['- a\n', /the file holds no mapping/],
+    ['- a\n', /expected a mapping of settings/],
   ])('fails on %j', (config, message) => {
     expect(() => readConfig(FILE, config)).toThrow(message);
   });
@@ -365,7 +365,7 @@ suppressions:
     (domain) => {
       expect(() => readConfig(FILE, `clusterDomain: ${JSON.stringify(domain)}\n`)).toThrow(
         new ConfigError(
-          `${FILE}:1:16 clusterDomain: ${JSON.stringify(domain)} is not a domain, and no name under it can resolve; write it as the kubelet has it, for example cluster.local`,
+          `${FILE}:1:16 clusterDomain: ${JSON.stringify(domain)} is not a valid domain, so no name under it can resolve; write the cluster domain of the kubelet, for example cluster.local`,
         ),
       );
     },
@@ -378,7 +378,7 @@ suppressions:
   test('fails on one id twice in the list of disabled rules, since another may have been meant', () => {
     expect(() => readConfig(FILE, 'disable:\n- pdb-present\n- quorum-size\n- pdb-present\n')).toThrow(
       new ConfigError(
-        `${FILE}:4:3 disable[2]: "pdb-present" is in the list already; remove one of the two, or write the id that was meant`,
+        `${FILE}:4:3 disable[2]: "pdb-present" is already in the list; remove one of the two, or correct the id`,
       ),
     );
   });
@@ -389,7 +389,7 @@ suppressions:
       const first = `# ours\n---\nclosedWorld: true\n${between}\n`;
       expect(() => readConfig(FILE, `${first}disable: [pdb-present]\n`)).toThrow(
         new RegExp(
-          `^${FILE}:\\d+:1 another document begins here, and only one is read; write all settings in one document, without --- between them$`,
+          `^${FILE}:\\d+:1 a second YAML document begins here, but only one is read; put all settings in one document, without --- between them$`,
         ),
       );
       expect(readConfig(FILE, `${first}# nothing\n`).target.closedWorld).toBe(true);
@@ -398,7 +398,7 @@ suppressions:
 
   test('fails on a setting that appears twice, since one of the two would not be read', () => {
     expect(() => readConfig(FILE, 'disable: [pdb-present]\nclosedWorld: true\ndisable: [quorum-size]\n')).toThrow(
-      new ConfigError(`${FILE}:3:1 "disable" appears twice, and only one is read; take one out`),
+      new ConfigError(`${FILE}:3:1 "disable" appears twice, but only one is read; remove one of them`),
     );
   });
 });
@@ -429,7 +429,7 @@ describe('prop problems', () => {
 
   test('fails on texts and lists in place of props, and names what can be said', () => {
     expect(propProblems('1.31')).toEqual([
-      '"1.31" are no properties; write kubernetesVersion, clusterDomain, closedWorld, disable, rules with a value each',
+      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, each with a value',
     ]);
     expect(propProblems({ disable: [3] })).toEqual([
       'disable [3] is not a list of rule ids; write them in a list, for example [pdb-present]',
@@ -438,7 +438,7 @@ describe('prop problems', () => {
 
   test('fails on one id twice, since another may have been meant', () => {
     expect(propProblems({ disable: ['pdb-present', 'quorum-size', 'pdb-present'] })).toEqual([
-      'disable names pdb-present twice: remove one of the two, or write the id that was meant',
+      'disable lists pdb-present twice: remove one of the two, or correct the id',
     ]);
   });
 

@@ -49,7 +49,7 @@ test('a set becomes typed props, with its findings acknowledged and listed', asy
   expect(out).toContain('args: [`--primary=${db.fqdn(0)}:5432`],');
   expect(out).toContain("db.acknowledge('spread-present', 'already so when adopted');");
   expect(err).toContain('no pod restarts, 0 JSON patches');
-  expect(err).toContain('spread-present (warning; the cure restarts the pods)');
+  expect(err).toContain('spread-present (warning; the fix restarts the pods)');
 });
 
 test('the summary points to the steps of a copy for a server that has a class, and for no other', async () => {
@@ -124,7 +124,7 @@ test.each<[string, string, string | undefined]>([
 
 test('the comment of a patch tells an empty field from one that has no prop', () => {
   expect(adopted(release(({ container }) => (container.lifecycle = {}))).program).toContain(
-    '// Empty, but removing lifecycle would restart the pods.',
+    '// This is empty, but removing lifecycle would restart the pods.',
   );
 });
 
@@ -158,7 +158,7 @@ describe('the dump of a set that was scaled to 3', () => {
   test('keeps replicas if the last apply held them, and warns of the cure', async () => {
     const { out, err } = await adoptAfter({ replicas: 2 }, autoscaler);
     expect(out).toContain('replicas: 3,');
-    expect(err).toContain('hpa-owns-replicas (warning; the cure scales the set to 1, unless');
+    expect(err).toContain('hpa-owns-replicas (warning; the fix scales the StatefulSet to 1, unless');
   });
 
   test('keeps replicas with a warning if the input lacks what scaled it', async () => {
@@ -257,8 +257,8 @@ test('a checksum of a chart gets a comment and a warning, and is no password', a
   const { out, err } = await adopt(
     ({ set }) => (set.spec.template.metadata.annotations = { 'checksum/secret': 'ab12'.repeat(16) }),
   );
-  expect(out).toMatch(/\/\/ A chart computed this checksum[^']*'checksum\/secret'/);
-  expect(err).toContain('a checksum annotation of these pods is a constant now');
+  expect(out).toMatch(/\/\/ A Helm chart computed this checksum[^']*'checksum\/secret'/);
+  expect(err).toContain('a checksum annotation of these pods is now a constant');
   expect(err).not.toContain('literal password');
 });
 
@@ -283,18 +283,18 @@ test('the app gets a copy of the tarball that the library was installed from, or
 
 test.each<[string, Change]>([
   [
-    'Cluster main owns the set',
+    'Cluster main owns the StatefulSet',
     ({ set }) =>
       (set.metadata.ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Cluster', name: 'main', uid: '1' }]),
   ],
   ['spec.selector', ({ set }) => (set.spec.selector.matchLabels.app = 'other')],
   [
-    'data.blank: the program would change or lose',
+    'data.blank: the generated code would change or lose',
     ({ objects }) =>
       objects.push({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' }, data: { blank: ' \n' } }),
   ],
   [
-    'spec.volumeClaimTemplates[0].spec.accessModes: claim template',
+    'spec.volumeClaimTemplates[0].spec.accessModes: volume claim template',
     ({ set }) => delete set.spec.volumeClaimTemplates[0].spec.accessModes,
   ],
   ['two different versions', ({ set, objects }) => objects.push({ ...set, spec: { ...set.spec, replicas: 5 } })],
@@ -309,7 +309,7 @@ test.each<[string, Change]>([
 
 test.each<[string, Change]>([
   [
-    'containers[0].image: the program would change this field (rolling-restart)',
+    'containers[0].image: the generated code would change this field (rolling-restart)',
     ({ container }) => (container.image = 'example/server:2'),
   ],
   ['Service prod/db: metadata.labels', ({ objects }) => (objects[1].metadata.labels = { more: 'yes' })],

@@ -27,7 +27,7 @@ describe('check', () => {
       '--record-rule',
       '--prune-baseline',
       '--explain',
-      'Exit code: 0 without errors, 1 with errors or too many warnings (--max-warnings), 2 for',
+      'Exit code: 0 if there are no errors, 1 if there are errors or too many warnings (--max-warnings),\n2 for',
       'Examples:\n',
     ]) {
       expect(out).toContain(text);
@@ -38,7 +38,7 @@ describe('check', () => {
     const { status, out, err } = await ran(`check ${CHART} --min-severity error`);
     expect([status, err]).toEqual([0, '']);
     expect(out).toMatch(
-      /^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\nchecked for Kubernetes 1\.35 to 1\.37; --kubernetes-version names another\n$/,
+      /^0 errors, .* 1 StatefulSet among \d+ objects in 1 file\nchecked for Kubernetes 1\.35 to 1\.37 \(set another version with --kubernetes-version\)\n$/,
     );
   });
 
@@ -62,8 +62,8 @@ describe('check', () => {
   });
 
   test.each([
-    ['check', 'error: nothing to check: name files, folders or globs, or - for stdin\n'],
-    ['check --format xml x', 'error: --format xml is none of text, json, sarif, github, junit\n'],
+    ['check', 'error: nothing to check: pass files, directories or globs, or - for stdin\n'],
+    ['check --format xml x', 'error: --format xml is not one of text, json, sarif, github, junit\n'],
     ['check --bogus', "error: unknown option '--bogus'\n"],
     [
       'check --explain pdb-hp',
@@ -210,8 +210,8 @@ describe('run check', () => {
       expect([await code(`${warnings}`), await code('-1'), said]).toEqual([0, 0, []]);
       expect([await code(`${warnings - 1}`), await code('0', 'error')]).toEqual([1, 1]);
       expect(said).toEqual([
-        `too many warnings: ${warnings}, and --max-warnings allows ${warnings - 1}\n`,
-        `too many warnings: ${warnings}, and --max-warnings allows 0\n`,
+        `too many warnings: found ${warnings}, but --max-warnings allows ${warnings - 1}\n`,
+        `too many warnings: found ${warnings}, but --max-warnings allows 0\n`,
       ]);
     } finally {
       stderr.mockRestore();
@@ -236,8 +236,8 @@ describe('run check', () => {
     expect(findings[0]).toMatchObject({
       path: '--disable',
       message:
-        'sts-name-dns-label reports what cannot be applied to 1.37 as it stands: accepting the finding cannot make it work',
-      fix: 'correct what sts-name-dns-label names, and take it out of --disable',
+        'sts-name-dns-label reports something that cannot be applied to Kubernetes 1.37, so suppressing the finding does not help',
+      fix: 'fix what sts-name-dns-label reports, and remove the rule from --disable',
     });
   });
 
@@ -315,20 +315,20 @@ describe('run check', () => {
   });
 
   test.each<[Partial<CheckArguments>, string]>([
-    [{ paths: [] }, 'nothing to check: name files, folders or globs, or - for stdin'],
-    [{ format: 'xml' }, '--format xml is none of text, json, sarif, github, junit'],
-    [{ minSeverity: 'fatal' }, '--min-severity fatal is none of error, warning, info'],
+    [{ paths: [] }, 'nothing to check: pass files, directories or globs, or - for stdin'],
+    [{ format: 'xml' }, '--format xml is not one of text, json, sarif, github, junit'],
+    [{ minSeverity: 'fatal' }, '--min-severity fatal is not one of error, warning, info'],
     [{ maxWarnings: 'few' }, '--max-warnings few is not a whole number; write 0 to fail on any warning'],
     [
       { kubernetesVersion: '2.0' },
-      '--kubernetes-version 2.0 is not a version of Kubernetes from 1.27 on; write for example 1.31',
+      '--kubernetes-version 2.0 is not a Kubernetes version of 1.27 or later; write a version such as 1.31',
     ],
     [
       { disable: ['pdb-presnt'] },
       '--disable pdb-presnt: there is no such rule, for example pdb-present; cdk8s-stateful rules lists all of them',
     ],
-    [{ config: 'gone' }, '--config gone: there is no such file or folder'],
-    [{ config: '.' }, '--config .: it is a folder, where a file is wanted'],
+    [{ config: 'gone' }, '--config gone: there is no such file or directory'],
+    [{ config: '.' }, '--config .: expected a file, got a directory'],
   ])('fails on %j, and writes nothing', async (args, message) => {
     file('x.yaml', BROKEN);
     await expect(run(args)).rejects.toThrow(message);
@@ -346,7 +346,7 @@ describe('run check', () => {
   test('a rule is explained with severity, verdict of the API server, invariant, its page, source and address', () => {
     expect(explain('mount-volume-exists', '1.34', out)).toBe(0);
     const parts = [
-      'mount-volume-exists (error; the API server of 1.34 rejects a violation)\n\nevery volume mount and volume device names a pod volume or a volume claim template\n\n## Why\n\n',
+      'mount-volume-exists (error; the API server of 1.34 rejects a manifest that breaks this rule)\n\nevery volume mount and volume device names a pod volume or a volume claim template\n\n## Why\n\n',
       '\n## Incorrect\n\n```yaml\n',
       '\n## Correct\n\n```yaml\n',
       '\n## When to turn it off\n',
@@ -367,7 +367,7 @@ describe('run check', () => {
 
   test('of what is about a text the API server has no verdict', () => {
     explain('yaml-syntax', undefined, out);
-    expect(written).toContain('yaml-syntax (error)\n\nevery document is YAML that kubectl reads\n\nsource:');
+    expect(written).toContain('yaml-syntax (error)\n\nevery document is YAML that kubectl can read\n\nsource:');
   });
 
   test('fails to explain a rule that does not exist, and names the nearest one', () => {

@@ -26,10 +26,10 @@ describe('corefile explain', () => {
     expect([status, err]).toEqual([0, '']);
     expect(out.split('\n')).toEqual([
       'today: a peer that was looked up too early and one that restarted are both found up to 30 s late',
-      'after the change: not known: with --platform <name> and --for <service>.<namespace>, the possible changes are shown too',
+      'after the change: unknown; pass --platform <name> and --for <service>.<namespace> to see the possible changes',
       'why: a peer looked up too early stays invisible for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
       'why: the address of a restarted member is still answered for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
-      "note: not counted are the caches of the clients, such as the JVM's, which keeps a negative answer 10 s unless configured otherwise (networkaddress.cache.negative.ttl)",
+      'note: these times do not include the caches of clients; for example, the JVM caches a negative answer for 10 s by default (networkaddress.cache.negative.ttl)',
       '',
     ]);
   });
@@ -37,8 +37,8 @@ describe('corefile explain', () => {
   test('what is missing for an advice is named', async () => {
     const second = async (line: string) => (await ran(`corefile explain ${line} Corefile`, files)).out.split('\n')[1];
     expect([await second('--platform kubeadm'), await second('--for redis.prod')]).toEqual([
-      'after the change: not known: with --for <service>.<namespace>, the possible changes are shown too',
-      'after the change: not known: with --platform <name>, the possible changes are shown too',
+      'after the change: unknown; pass --for <service>.<namespace> to see the possible changes',
+      'after the change: unknown; pass --platform <name> to see the possible changes',
     ]);
   });
 
@@ -59,10 +59,10 @@ describe('corefile explain', () => {
       'after the change: a peer that was looked up too early and one that restarted are both found at once',
     ]);
     expect(out).toContain(
-      'way: CoreDNS 1.11.1 or later, which comes with Kubernetes 1.31 there, knows disable (since 1.9.4)',
+      'approach: CoreDNS 1.11.1 or later, which comes with Kubernetes 1.31 there, knows disable (since 1.9.4)',
     );
     expect(out).toContain('cost: kubeadm up to 1.32 does not know disable');
-    expect(out).toContain('note: Kubernetes 1.31 comes with CoreDNS 1.11.1 or later there');
+    expect(out).toContain('note: on this platform, Kubernetes 1.31 comes with CoreDNS 1.11.1 or later');
   });
 
   test('a version alone only informs', async () => {
@@ -71,9 +71,9 @@ describe('corefile explain', () => {
       files,
     );
     expect(out).toContain('why: a peer looked up too early stays invisible for up to 30 s');
-    expect(out).toContain('note: kubeadm from 1.32 on writes a Corefile with both caches switched off');
+    expect(out).toContain('note: kubeadm 1.32 and later writes a Corefile that disables both caches');
     expect((await ran('corefile explain --platform kubeadm --for redis.prod fixed', files)).out).toContain(
-      'way: CoreDNS expires these names soon enough already',
+      'approach: CoreDNS expires these names soon enough already',
     );
   });
 
@@ -89,7 +89,7 @@ describe('corefile explain', () => {
       0,
       [
         'after the change: the same: there is nothing to change',
-        'way: kube-dns has no Corefile, and its dnsmasq runs with --no-negcache: it keeps no negative answer itself',
+        'approach: kube-dns has no Corefile, and its dnsmasq runs with --no-negcache: it keeps no negative answer itself',
       ],
     ]);
     expect(await ran('corefile explain --platform aks')).toMatchObject({
@@ -106,7 +106,7 @@ describe('corefile explain', () => {
       status: 2,
       out: '',
       err: expect.stringMatching(
-        /^unusable: FILE: .*; give the path of the Corefile or of its ConfigMap, or - for the standard input\n$/,
+        /^unusable: FILE: .*; pass the path of the Corefile or of its ConfigMap, or - for stdin\n$/,
       ),
     });
   });
@@ -287,8 +287,8 @@ describe('corefile patch', () => {
     expect(err.split('\n').map((line) => line.split(':')[0])).toEqual([
       'today',
       'today',
-      'way',
-      'way',
+      'approach',
+      'approach',
       'afterwards',
       'afterwards',
       'cost',
@@ -350,7 +350,7 @@ describe('corefile patch', () => {
     expect([
       status,
       out,
-      err.includes('way: CoreDNS expires these names soon enough already: nothing to change in its Corefile\n'),
+      err.includes('approach: CoreDNS expires these names soon enough already: nothing to change in its Corefile\n'),
     ]).toEqual([0, '', true]);
     expect((await ran(`corefile patch ${known} --for redis.prod --format corefile fixed`, files)).out).toBe(
       files.fixed,
@@ -417,23 +417,23 @@ describe('corefile patch', () => {
   });
 
   test.each<[string, string, string]>([
-    ['no platform', '--for redis.prod Corefile', 'unusable: --platform: it is not given'],
+    ['no platform', '--for redis.prod Corefile', 'unusable: --platform: this option is required'],
     [
       'an unknown platform',
       '--platform nomad --for redis.prod Corefile',
-      'unusable: --platform: "nomad" is not known; write one of kubeadm, kind',
+      'unusable: --platform: "nomad" is not a known platform; write one of kubeadm, kind',
     ],
-    ['no Service', `${known} Corefile`, 'unusable: --for: no Service is named'],
-    ['half a Service', `${known} --for redis Corefile`, 'unusable: --for: "redis" names no Service'],
+    ['no Service', `${known} Corefile`, 'unusable: --for: no Service is given'],
+    ['half a Service', `${known} --for redis Corefile`, 'unusable: --for: "redis" is not the name of a Service'],
     [
       'a whole name',
       `${known} --for redis.prod.svc.cluster.local Corefile`,
-      'unusable: --for: "redis.prod.svc.cluster.local" names no Service; write redis.prod\n',
+      'unusable: --for: "redis.prod.svc.cluster.local" is not the name of a Service; write redis.prod\n',
     ],
     [
       'a file of half a Service',
       `${known} --for-file wrong-names Corefile`,
-      'unusable: wrong-names line 1: "redis" names no Service',
+      'unusable: wrong-names line 1: "redis" is not the name of a Service',
     ],
     [
       'a version that is none',
@@ -453,7 +453,7 @@ describe('corefile patch', () => {
     [
       'a missing file',
       `${known} --for redis.prod nowhere`,
-      'unusable: nowhere: it cannot be read: ENOENT: no such file or directory; give the path',
+      'unusable: nowhere: it cannot be read: ENOENT: no such file or directory; pass the path',
     ],
     [
       'no file where one is needed',
@@ -463,19 +463,19 @@ describe('corefile patch', () => {
     [
       'bytes',
       `${known} --for redis.prod binary`,
-      'unusable: binary: it is not UTF-8 text; give the text itself, unpacked, saved as UTF-8\n',
+      'unusable: binary: it is not UTF-8 text; pass an uncompressed text file, saved as UTF-8\n',
     ],
     ['UTF-16', `${known} --for-file utf-16 Corefile`, 'unusable: utf-16: it is not UTF-8 text'],
     ['a Secret', `${known} --for redis.prod secret`, 'unusable: secret: the object is a Secret instead of a ConfigMap'],
     [
       'the standard input twice',
       `${known} --for redis.prod --node-local-dns - -`,
-      'unusable: -: the standard input can be read once',
+      'unusable: -: stdin can only be read once',
     ],
     [
       'a format of another platform',
       `${known} --for redis.prod --format kops Corefile`,
-      'unusable: --format: kubeadm takes no kops; write one of configmap, json-patch',
+      'unusable: --format: kubeadm does not accept the format kops; write one of configmap, json-patch',
     ],
     [
       'a format that is none',
@@ -485,12 +485,12 @@ describe('corefile patch', () => {
     [
       'two files on one output',
       `${known} --for redis.prod --node-local-dns node --format json-patch Corefile`,
-      'unusable: --format: the change is 2 files that cannot be one',
+      'unusable: --format: the change consists of 2 separate files',
     ],
     [
       'a folder whose file was read',
       `${known} --for redis.prod --out folder folder/coredns.yaml`,
-      'unusable: --out: folder/coredns.yaml was read, and would be overwritten: it is the way back; name another folder\n',
+      'unusable: --out: folder/coredns.yaml is an input file and would be overwritten, but you need it to roll back; pass a different directory\n',
     ],
     [
       'a folder that cannot be written',

@@ -17,7 +17,7 @@ describe('diff', () => {
       '--format',
       '--kubernetes-version',
       '--config',
-      'Exit code: 0 for no hazard found (pods may restart), 1 if',
+      'Exit code: 0 if no hazard is found (pods may still restart), 1 if',
       'Examples:\n',
     ]) {
       expect(out).toContain(text);
@@ -25,15 +25,12 @@ describe('diff', () => {
   });
 
   test.each([
-    [
-      'diff',
-      'error: two renderings are compared, and 0 paths are given; write diff OLD NEW, or diff --git main dist/\n',
-    ],
-    ['diff - -', 'error: stdin can be read once; give the old or the new rendering as a path\n'],
-    ['diff --format xml a b', 'error: --format xml is none of text, markdown, json\n'],
+    ['diff', 'error: diff needs two paths, but got 0; write diff OLD NEW, or diff --git main dist/\n'],
+    ['diff - -', 'error: stdin can only be read once; pass either the old or the new manifests as a path\n'],
+    ['diff --format xml a b', 'error: --format xml is not one of text, markdown, json\n'],
     [
       'diff --git main',
-      'error: --git compares a path with itself at a revision, and 0 paths are given; write diff --git main dist/\n',
+      'error: --git compares a path with the same path at a revision, but got 0 paths; write diff --git main dist/\n',
     ],
   ])('fails with 2 on `%s`, and writes nothing', async (line, message) => {
     expect(await ran(line)).toMatchObject({ status: 2, out: '', err: expect.stringContaining(message) });
@@ -80,7 +77,7 @@ describe('git files', () => {
     expect(read('dist/')).toEqual([
       'HEAD:dist/a.yaml kind: A',
       'HEAD:dist/link.yaml kind: A',
-      'HEAD:dist/loose.yaml the link leads to no file there',
+      'HEAD:dist/loose.yaml the symbolic link points to no file in that revision',
       'HEAD:dist/é b.yml kind: B',
     ]);
   });
@@ -104,7 +101,7 @@ describe('git files', () => {
     mkdirSync('uncommitted');
     writeFileSync('uncommitted/set.yaml', 'kind: E\n');
     expect(read('staging')).toEqual([
-      'HEAD:staging/db it is a submodule or a link to a folder that is not committed here, so its old manifests are unknown',
+      'HEAD:staging/db it is a submodule, or a symbolic link to a directory that is not committed in this repository, so its old manifests are unknown',
     ]);
   });
 
@@ -123,20 +120,20 @@ describe('git files', () => {
   test('two paths are OLD and NEW, with a note unless the old one is gone', () => {
     expect(sides(['dist/a.yaml', 'shared/web.yaml'], 'HEAD').notes).toBeUndefined();
     expect(sides(['shared/web.yaml', 'new.yaml'], 'HEAD').notes).toEqual([
-      expect.stringContaining('shared/web.yaml of HEAD is compared with new.yaml;'),
+      expect.stringContaining('shared/web.yaml in HEAD is compared with new.yaml;'),
     ]);
   });
 
   test('fails on what is not there, with what to do', () => {
     expect(() => gitInputs('nope', 'dist')).toThrow(
-      '--git nope: there is no such revision here; a shallow clone lacks most of them, and git fetch brings one',
+      '--git nope: there is no such revision in this repository; if this is a shallow clone, get the revision with git fetch',
     );
-    expect(() => gitInputs('--output=x', 'dist')).toThrow('there is no such revision here');
+    expect(() => gitInputs('--output=x', 'dist')).toThrow('there is no such revision in this repository');
     expect(() => gitInputs('HEAD', 'build')).toThrow(
-      'build is not there in HEAD; if it is rendered and not committed, render HEAD into a folder of its own and write diff OLD NEW',
+      'build does not exist in HEAD; if the manifests are generated and not committed, render HEAD into a separate directory and run diff OLD NEW',
     );
-    expect(() => gitInputs('HEAD', '-')).toThrow('name a file or a folder');
-    expect(() => gitInputs('HEAD', '..')).toThrow('git says fatal: ');
+    expect(() => gitInputs('HEAD', '-')).toThrow('pass a file or a directory');
+    expect(() => gitInputs('HEAD', '..')).toThrow('git failed: fatal: ');
   });
 
   test('fails where git is not installed', () => {
@@ -191,7 +188,7 @@ describe('run diff', () => {
       'StatefulSet "db" has 2000000000 replicas in the new manifests, but a cluster runs at most 150000 pods',
     );
     write(huge, manifest());
-    await expect(run()).rejects.toThrow('the old rendering gives');
+    await expect(run()).rejects.toThrow('replicas in the old manifests');
   });
 
   test('the version is the one of the argument, else of the settings, else the newest', async () => {
@@ -217,10 +214,10 @@ describe('run diff', () => {
     await expect(run()).rejects.toThrow(/^the new manifests, new\.yaml:\d+:\d+: /);
     write(manifest(), '# nothing\n');
     await expect(run()).rejects.toThrow(
-      'the new manifests, new.yaml:1:1: the text holds no object of Kubernetes, with apiVersion and kind: there is nothing to compare',
+      'the new manifests, new.yaml:1:1: the input contains no Kubernetes object (with apiVersion and kind): there is nothing to compare',
     );
     await expect(run({ paths: ['gone.yaml', 'old.yaml'] })).rejects.toThrow(
-      'the old rendering, gone.yaml: there is no such file or folder',
+      'the old manifests, gone.yaml: there is no such file or directory',
     );
     write(manifest(), 'kind: {{ .x }}\n');
     await expect(run()).rejects.toThrow('cdk8s-stateful diff OLD -');
@@ -258,7 +255,7 @@ describe('run diff', () => {
       async (text) => {
         expect(await compareFolders('app.yaml', text)).toMatchObject({
           code: 0,
-          notices: ['skipped, because it holds no Kubernetes object: new/app.yaml'],
+          notices: ['skipped, because it contains no Kubernetes object: new/app.yaml'],
         });
       },
     );
@@ -304,7 +301,7 @@ describe('run diff', () => {
       const { code, changes, notices } = await againstHead('app');
       expect([code, changes.map(({ ruleId }: any) => ruleId)]).toEqual([1, ['diff-removed', 'diff-sts-removed']]);
       expect(notices).toEqual([
-        expect.stringContaining('everything that it had is removed'),
+        expect.stringContaining('everything that it had counts as removed'),
         'not compared, although it differs: ConfigMap prod/db (removed)',
       ]);
     });
@@ -313,7 +310,7 @@ describe('run diff', () => {
       mkdirSync('other');
       writeFileSync('other/db.yaml', manifest());
       writeFileSync('.gitignore', 'other\n');
-      await expect(againstHead('other')).rejects.toThrow('other is not there in HEAD');
+      await expect(againstHead('other')).rejects.toThrow('other does not exist in HEAD');
       rmSync('.gitignore');
       expect(await againstHead('other')).toMatchObject({
         code: 0,
@@ -368,7 +365,7 @@ describe('run diff', () => {
     });
 
     test('a misspelt second path is no removal', async () => {
-      await expect(againstHead('app', 'ap')).rejects.toThrow('there is no such file or folder');
+      await expect(againstHead('app', 'ap')).rejects.toThrow('there is no such file or directory');
     });
   });
 
@@ -380,7 +377,7 @@ describe('run diff', () => {
     const { notices } = await run({ paths: ['old.yaml', 'k'] });
     expect(notices).toEqual([
       expect.stringMatching(
-        /^the new manifests, k\/kustomization\.yaml:1:1: .*; use what is applied: kustomize build k \| cdk8s-stateful diff OLD -$/,
+        /^the new manifests, k\/kustomization\.yaml:1:1: .*; pass the output of Kustomize instead: kustomize build k \| cdk8s-stateful diff OLD -$/,
       ),
     ]);
   });

@@ -10,7 +10,7 @@ describe('init', () => {
   test('help tells that nothing is written over, and gives examples', async () => {
     const { status, out } = await ran('init --help');
     expect(status).toBe(0);
-    for (const text of ['[software]', '--out <folder>', 'init never overwrites a file', 'Examples:\n']) {
+    for (const text of ['[software]', '--out <directory>', 'init never overwrites a file', 'Examples:\n']) {
       expect(out).toContain(text);
     }
   });
@@ -18,18 +18,18 @@ describe('init', () => {
   test('without a name every server is listed, and nothing is written', async () => {
     const { status, out } = await ran('init');
     expect(status).toBe(0);
-    expect(out).toMatch(/^zookeeper {3}ZooKeeper 3\.9, as a quorum\n/);
+    expect(out).toMatch(/^zookeeper {3}ZooKeeper 3\.9, as a cluster of three pods\n/);
     expect(out).toMatch(/^memcached {3}/m);
   });
 
   test.each([
     [
       'init zookeper',
-      'error: init does not know "zookeper" (did you mean zookeeper?); it knows zookeeper, kafka, mysql, redis, etcd, postgres, nats, prometheus, memcached\n',
+      'error: init does not know the server "zookeper" (did you mean zookeeper?); choose one of zookeeper, kafka, mysql, redis, etcd, postgres, nats, prometheus, memcached\n',
     ],
     [
       'init cassandra',
-      'error: init does not know "cassandra"; it knows zookeeper, kafka, mysql, redis, etcd, postgres, nats, prometheus, memcached\n',
+      'error: init does not know the server "cassandra"; choose one of zookeeper, kafka, mysql, redis, etcd, postgres, nats, prometheus, memcached\n',
     ],
   ])('fails with 2 on `%s`, and says what there is', async (line, message) => {
     expect(await ran(line)).toMatchObject({ status: 2, out: '', err: expect.stringContaining(message) });
@@ -166,7 +166,7 @@ describe('run init', () => {
 
   test('an app that a clone writes installs a tarball in its own folder, and says so if that is missing', () => {
     expect(runInit('redis', 'without')).toContain(
-      'from file:cdk8s-stateful-0.0.0.tgz. Put that file there first: npm pack makes it',
+      'from file:cdk8s-stateful-0.0.0.tgz. Put that file there first: run npm pack',
     );
     writeFileSync('cdk8s-stateful-0.0.0.tgz', '');
     expect(runInit('redis', '.')).toContain('from file:cdk8s-stateful-0.0.0.tgz; CI needs that file too');
@@ -180,7 +180,7 @@ describe('run init', () => {
   test('all files that are there are named at once, and nothing is written', () => {
     for (const file of ['package.json', 'main.ts']) writeFileSync(file, 'mine');
     expect(() => runInit('redis', '.')).toThrow(
-      'this folder already contains main.ts, package.json, and init never overwrites a file; use another folder: init redis --out my-redis',
+      'this directory already contains main.ts, package.json, and init never overwrites a file; use a different directory: init redis --out my-redis',
     );
     expect(readdirSync('.').sort()).toEqual(['main.ts', 'package.json']);
     expect(readFileSync('main.ts', 'utf8')).toBe('mine');

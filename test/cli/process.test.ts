@@ -27,11 +27,11 @@ describe('attempt', () => {
       attempt(() => {
         throw Object.assign(new Error(`${code}: x`), { code });
       }).problem;
-    expect(attempt(() => readFileSync('/no/such/file')).problem).toBe('there is no such file or folder');
-    expect(attempt(() => readFileSync('/')).problem).toBe('it is a folder, where a file is wanted');
+    expect(attempt(() => readFileSync('/no/such/file')).problem).toBe('there is no such file or directory');
+    expect(attempt(() => readFileSync('/')).problem).toBe('expected a file, got a directory');
     expect(['EACCES', 'ELOOP', 'EIO'].map(failing)).toEqual([
-      'it may not be read: permission denied',
-      'its links lead in a circle',
+      'it cannot be read: permission denied',
+      'its symbolic links form a loop',
       'EIO: x',
     ]);
   });
@@ -124,7 +124,7 @@ describe('main', () => {
     expect(sh('cdk8s-stateful check --format xml -')).toEqual({
       status: 2,
       stdout: '',
-      stderr: expect.stringMatching(/^error: --format xml is none of text, json/),
+      stderr: expect.stringMatching(/^error: --format xml is not one of text, json/),
     });
   }, 60_000);
 });
@@ -152,7 +152,7 @@ describe('program', () => {
       for (const { id } of PLATFORMS) expect(out).toContain(`  ${id} `);
       expect(out).toContain('Examples:\n');
       expect(out).toContain(
-        'Exit code: 0 if done or nothing to do, 1 if the change is refused (nothing is written), 2 for unusable input.',
+        'Exit code: 0 on success or if there is nothing to do, 1 if the change is refused (nothing is written), 2 for invalid input.',
       );
     },
   );
@@ -177,7 +177,7 @@ describe('program', () => {
       status: 0,
       out: expect.stringMatching(/ explain .*\[file\][^]* patch /),
     });
-    expect(await ran('init --help')).toMatchObject({ status: 0, out: expect.stringContaining('--out <folder>') });
+    expect(await ran('init --help')).toMatchObject({ status: 0, out: expect.stringContaining('--out <directory>') });
     expect(await ran('check --help')).toMatchObject({ status: 0, out: expect.stringContaining('--closed-world') });
     expect(await ran('diff --help')).toMatchObject({ status: 0, out: expect.stringContaining('--git <revision>') });
     expect(await ran('rules --help')).toMatchObject({
@@ -188,7 +188,7 @@ describe('program', () => {
   });
 
   test.each([
-    ['check', 'error: nothing to check: name files, folders or globs, or - for stdin\n'],
+    ['check', 'error: nothing to check: pass files, directories or globs, or - for stdin\n'],
     ['check --explain no-rule', 'error: there is no rule no-rule'],
     ['rules --format yaml', 'error: --format yaml is neither text nor json\n'],
     ['check --no-option', "error: unknown option '--no-option'\n"],

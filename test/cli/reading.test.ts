@@ -55,14 +55,14 @@ describe('input', () => {
       ),
     ).rejects.toThrow('x: it cannot be read: EACCES: permission denied;');
     await expect(readInput(terminal, 'x', { ...flags, platform: 'nomad' })).rejects.toThrow(
-      '--platform: "nomad" is not known',
+      '--platform: "nomad" is not a known platform',
     );
   });
 
   test('fails for a ConfigMap with a letter that nobody sees, and names its line', async () => {
     const given = 'apiVersion: v1\nkind:\u00a0ConfigMap\ndata: {Corefile: a}\n';
     await expect(readInput({ ...terminal, readFile: () => given }, 'x', flags)).rejects.toThrow(
-      '; line 2 has a no-break space (U+00A0), which nobody sees; ',
+      '; line 2 has a no-break space (U+00A0), which is invisible; ',
     );
   });
 });
@@ -133,30 +133,30 @@ describe('inputs', () => {
   test('fails on what is not there, with the reason', () => {
     symlinkSync('loop', join(folder, 'loop'));
     expect(found('gone.yaml', 'no*.yaml', 'empty', 'loop')).toEqual([
-      'gone.yaml: there is no such file or folder',
+      'gone.yaml: there is no such file or directory',
       'no*.yaml: the pattern matches no file',
-      'empty: the folder holds no .yaml, .yml or .json file',
-      'loop: the link leads to no file',
+      'empty: the directory contains no .yaml, .yml or .json file',
+      'loop: the symbolic link points to no file',
     ]);
   });
 
   test('fails on a link to nothing, an address and an empty path, with what may have been meant', () => {
     symlinkSync('gone', join(folder, 'link.yaml'));
-    expect(found('link.yaml')).toEqual(['link.yaml: the link leads to no file']);
+    expect(found('link.yaml')).toEqual(['link.yaml: the symbolic link points to no file']);
     expect(inputs(['https://example.org/x.yaml', '', ' '])).toEqual([
       {
         file: 'https://example.org/x.yaml',
         problem:
-          'this is an address, and nothing is read from the web; pipe it in: curl -fsS … | cdk8s-stateful check -',
+          'this is a URL, and cdk8s-stateful does not download files; pipe it in: curl -fsS … | cdk8s-stateful check -',
       },
-      { file: '', problem: 'the path is empty; a variable may hold nothing' },
-      { file: ' ', problem: 'the path is empty; a variable may hold nothing' },
+      { file: '', problem: 'the path is empty, perhaps because a shell variable is not set' },
+      { file: ' ', problem: 'the path is empty, perhaps because a shell variable is not set' },
     ]);
   });
 
   test('fails on a pattern below a folder that is not there, and finds the rest', () => {
     expect(found('nope/**/*.yaml', 'b.yaml')).toEqual([
-      'nope/**/*.yaml: the pattern matches no file: there is no folder /nope',
+      'nope/**/*.yaml: the pattern matches no file: there is no directory /nope',
       'b.yaml',
     ]);
   });
@@ -166,12 +166,12 @@ describe('inputs', () => {
     symlinkSync('/nowhere', join(folder, 'deep/base'));
     symlinkSync('/nowhere/notes.txt', join(folder, 'deep/notes.txt'));
     expect(found('deep')).toEqual([
-      'deep/base: the link leads to no file',
-      'deep/db.yaml: the link leads to no file',
+      'deep/base: the symbolic link points to no file',
+      'deep/db.yaml: the symbolic link points to no file',
       'deep/er/c.YAML',
     ]);
     expect(found('deep/*.yaml', 'deep/e*/*.YAML')).toEqual([
-      'deep/db.yaml: the link leads to no file',
+      'deep/db.yaml: the symbolic link points to no file',
       'deep/er/c.YAML',
     ]);
   });
@@ -223,7 +223,7 @@ describe('memory', () => {
   test('texts that fit one by one and not together are refused, with the setting that makes room', () => {
     expect(() => requireMemory([text], HEAP)).not.toThrow();
     expect(() => requireMemory([text, text], HEAP)).toThrow(
-      'need about 13 MiB of memory, and Node may use 8 MiB; pass fewer at a time, or set NODE_OPTIONS=--max-old-space-size=19',
+      'need about 13 MiB of memory, but Node.js is limited to 8 MiB; pass fewer files at a time, or set NODE_OPTIONS=--max-old-space-size=19',
     );
   });
 

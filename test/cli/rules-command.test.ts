@@ -14,11 +14,15 @@ describe('list rules', () => {
         new RegExp(`^${id} +${severity} +${title.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}( \\*)?$`),
       );
     }
-    expect(lines[lines.length - 2]).toMatch(/^\d+ rules; \* is what the API server of 1\.37 rejects by itself$/);
+    expect(lines[lines.length - 2]).toMatch(
+      /^\d+ rules; \* marks what the API server of Kubernetes 1\.37 also rejects$/,
+    );
   });
 
   test('of a version that no API server was asked about, the text says how far it is known', () => {
-    expect(listRules('text', '1.40')).toMatch(/ of 1\.40 rejects by itself, as far as is known of 1\.28 to 1\.37\n$/);
+    expect(listRules('text', '1.40')).toMatch(
+      / of Kubernetes 1\.40 also rejects, based on tests with 1\.28 to 1\.37\n$/,
+    );
   });
 
   test('the JSON tells the version that it is for', () => {
@@ -29,7 +33,11 @@ describe('list rules', () => {
 
   test.each([
     ['yaml', undefined, '--format yaml is neither text nor json'],
-    ['text', '1.2', '--kubernetes-version 1.2 is not a version of Kubernetes from 1.27 on; write for example 1.31'],
+    [
+      'text',
+      '1.2',
+      '--kubernetes-version 1.2 is not a Kubernetes version of 1.27 or later; write a version such as 1.31',
+    ],
   ])('fails on %s %s', (format, version, message) => {
     expect(() => listRules(format, version)).toThrow(message);
   });
@@ -166,7 +174,7 @@ describe('own rules', () => {
     const { status, out, err } = await ran('check x.yaml --record-baseline');
     expect([status, out, existsSync(join(folder, '.cdk8s-stateful-baseline.jsonl'))]).toEqual([2, '', false]);
     expect(err).toContain(
-      "platform/rules.js: acme/team-label: it throws for StatefulSet prod/db: Cannot read properties of undefined (reading 'team') (line 7); a manifest may lack any field: read it with ?.",
+      "platform/rules.js: acme/team-label: it throws for StatefulSet prod/db: Cannot read properties of undefined (reading 'team') (line 7); any field of a manifest may be missing, so read fields with ?.",
     );
   });
 

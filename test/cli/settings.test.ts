@@ -68,7 +68,7 @@ describe('baseline file', () => {
     expect(await record()).toMatchObject({
       code: 0,
       told: [],
-      said: [`${NAME}: written, with ${all} findings; 0 before`],
+      said: [`${NAME}: written with ${all} findings (previously 0)`],
     });
     expect(await check({ maxWarnings: '0' })).toMatchObject({
       code: 0,
@@ -109,12 +109,12 @@ describe('baseline file', () => {
     await record();
     const { length } = recorded();
     file('deploy/db.yaml', manifest());
-    const corrected = `${NAME}: ${RULE} of Service prod/db is corrected; --prune-baseline takes it out`;
+    const corrected = `${NAME}: ${RULE} of Service prod/db is fixed; remove it with --prune-baseline`;
     expect(await check()).toMatchObject({ code: 0, told: [], said: [corrected] });
     expect(await check({ pruneBaseline: true })).toMatchObject({
       code: 0,
       told: [],
-      said: [`${NAME}: written, with ${length - 1} findings; ${length} before`],
+      said: [`${NAME}: written with ${length - 1} findings (previously ${length})`],
     });
     expect((await check()).said).toEqual([]);
     file('deploy/db.yaml', BROKEN);
@@ -156,7 +156,7 @@ describe('baseline file', () => {
       expect(await check(args)).toMatchObject({
         code: 2,
         told: ['yaml-syntax'],
-        said: [`${NAME}: nothing was written, since not all of the input could be read`],
+        said: [`${NAME}: nothing was written, because some of the input could not be read`],
       });
     }
     expect(readFileSync(join(folder, NAME), 'utf8')).toBe(text);
@@ -178,7 +178,7 @@ describe('baseline file', () => {
     expect(recorded()[0]).toMatchObject({ file: '.cdk8s-stateful.yaml', rule: 'acknowledgement' });
     expect(await check({ paths: ['.'] })).toMatchObject({ code: 0, told: [] });
     file('.cdk8s-stateful.yaml', `suppressions:\n- {rule: ${RULE}, reason: a proxy in front}\n`);
-    expect((await check({ paths: ['.'] })).said).toEqual([expect.stringContaining('acknowledgement is corrected')]);
+    expect((await check({ paths: ['.'] })).said).toEqual([expect.stringContaining('acknowledgement is fixed')]);
   });
 
   test('another file can be named, and none', async () => {
@@ -191,15 +191,18 @@ describe('baseline file', () => {
   });
 
   test.each<[BaselineArguments, string]>([
-    [{ baseline: 'gone' }, '--baseline gone: there is no such file yet; --record-baseline writes it'],
-    [{ baseline: '.' }, '--baseline .: it is a folder, where a file is wanted'],
+    [{ baseline: 'gone' }, '--baseline gone: the baseline file does not exist; create it with --record-baseline'],
+    [{ baseline: '.' }, '--baseline .: expected a file, got a directory'],
     [{ baseline: 'deploy/db.yaml' }, 'deploy/db.yaml:1:1 this line is not a JSON object'],
-    [{ pruneBaseline: true }, '--prune-baseline: there is no such file yet; --record-baseline writes it'],
+    [{ pruneBaseline: true }, '--prune-baseline: the baseline file does not exist; create it with --record-baseline'],
     [
       { recordBaseline: true, pruneBaseline: true },
-      '--record-baseline and --prune-baseline exclude each other; write one of them',
+      '--record-baseline and --prune-baseline cannot be used together; pass only one of them',
     ],
-    [{ baseline: false, recordRule: [RULE] }, '--no-baseline and --record-rule exclude each other; write one of them'],
+    [
+      { baseline: false, recordRule: [RULE] },
+      '--no-baseline and --record-rule cannot be used together; pass only one of them',
+    ],
   ])('fails on %j, and writes nothing', (args, message) => {
     expect(() => openBaseline(args)).toThrow(message);
     expect(existsSync(join(folder, NAME))).toBe(false);
@@ -233,11 +236,11 @@ describe('settings file', () => {
   test('a version is read as people write it', () => {
     expect([minorOf('1.31'), minorOf('v1.31.4-gke.1'), minorOf(undefined)]).toEqual([31, 31, undefined]);
     expect(() => minorOf('1.20')).toThrow(
-      '--kubernetes-version 1.20 is not a version of Kubernetes from 1.27 on; write for example 1.31',
+      '--kubernetes-version 1.20 is not a Kubernetes version of 1.27 or later; write a version such as 1.31',
     );
   });
 
   test('fails on settings that are not there', () => {
-    expect(() => fromFile('gone.yaml')).toThrow('--config gone.yaml: there is no such file or folder');
+    expect(() => fromFile('gone.yaml')).toThrow('--config gone.yaml: there is no such file or directory');
   });
 });

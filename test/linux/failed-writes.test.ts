@@ -8,8 +8,7 @@ describe('output to a full disk', () => {
   const main = compiled("import './src/cli/main';");
   const FAILED = {
     status: 2,
-    stderr:
-      'error: the output cannot be written: no space is left on the device; what was written of it is incomplete\n',
+    stderr: 'error: the output cannot be written: no space is left on the device; the output so far is incomplete\n',
   };
 
   function run(args: string, input = '') {

@@ -28,8 +28,8 @@ describe('documents', () => {
     expect([...documents('a: 1\n----\nb: 2\n')][1].problem).toEqual({
       id: 'yaml-syntax',
       offset: 5,
-      message: explained('"----" is a document separator with more text after it', 'kubectl refuses the whole file'),
-      fix: 'write --- alone on its line',
+      message: explained('"----" is a document separator with more text after it', 'kubectl rejects the whole file'),
+      fix: 'put --- on a line of its own',
     });
   });
 

@@ -88,15 +88,15 @@ describe('decode', () => {
     [
       'UTF-16 without a byte order mark',
       utf16('kind: A\n'),
-      'the file is UTF-16 without a byte order mark, and kubectl refuses it',
+      'the file is UTF-16 without a byte order mark, which kubectl rejects',
     ],
     [
       'UTF-16 without a byte order mark, big end first',
       utf16('kind: A\n').swap16(),
-      'the file is UTF-16 without a byte order mark, and kubectl refuses it',
+      'the file is UTF-16 without a byte order mark, which kubectl rejects',
     ],
-    ['UTF-32', bytes(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0), 'the file is UTF-32, and kubectl refuses it'],
-    ['UTF-32, big end first', bytes(0, 0, 0xfe, 0xff, 0, 0, 0, 0x61), 'the file is UTF-32, and kubectl refuses it'],
+    ['UTF-32', bytes(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0), 'the file is UTF-32, which kubectl rejects'],
+    ['UTF-32, big end first', bytes(0, 0, 0xfe, 0xff, 0, 0, 0, 0x61), 'the file is UTF-32, which kubectl rejects'],
     ['zero bytes', bytes(0x61, 0, 0x62), 'byte 1 is 0, so this is not a text file'],
     [
       'a picture',
@@ -113,17 +113,17 @@ describe('odd letters', () => {
 
   test('a letter that nobody sees is told in names, numbers, keys and commands, at its place', () => {
     expect(told('replicas: 3\u00a0\n')).toEqual([
-      '11 yaml-odd-letter: "3\\u00a0" holds a no-break space (U+00A0), which is invisible and which Kubernetes reads as part of the value',
+      '11 yaml-odd-letter: "3\\u00a0" contains a no-break space (U+00A0), which is invisible but which Kubernetes reads as part of the value',
     ]);
     expect(told('name: d\u200bb\n')).toEqual([
-      '7 yaml-odd-letter: "d\\u200bb" holds a zero-width space (U+200B), which is invisible and which Kubernetes reads as part of the value',
+      '7 yaml-odd-letter: "d\\u200bb" contains a zero-width space (U+200B), which is invisible but which Kubernetes reads as part of the value',
     ]);
     expect(told('\u00a0\u00a0x: 1\n')).toEqual([
-      '0 yaml-odd-letter: "\\u00a0\\u00a0x" holds a no-break space (U+00A0), which is invisible and which Kubernetes reads as part of the key',
+      '0 yaml-odd-letter: "\\u00a0\\u00a0x" contains a no-break space (U+00A0), which is invisible but which Kubernetes reads as part of the key',
     ]);
     expect(told('args: ["run --x\u00a0y"]\n')).toHaveLength(1);
     expect(told('args:\n- |\n  one\n  two --x\u00a0y\n')).toEqual([
-      expect.stringMatching(/^25 .*: "two --x\\u00a0y" holds/),
+      expect.stringMatching(/^25 .*: "two --x\\u00a0y" contains/),
     ]);
   });
 
@@ -143,20 +143,20 @@ describe('odd letters', () => {
 
   test('quotes and dashes of a word processor are told where the keyboard has others', () => {
     expect(told('image: “redis”\n')).toEqual([
-      '7 yaml-odd-letter: "“redis”" has the quotes of a word processor, which Kubernetes reads as part of the value',
+      '7 yaml-odd-letter: "“redis”" has typographic quotes, which Kubernetes reads as part of the value',
     ]);
     expect(told('args: [–port=1]\n')).toEqual([
-      '7 yaml-odd-letter: "–port=1" has the dash of a word processor, which Kubernetes reads as part of the value',
+      '7 yaml-odd-letter: "–port=1" has a typographic dash, which Kubernetes reads as part of the value',
     ]);
     expect(told('args: ["––port"]\n')).toEqual([
-      '8 yaml-odd-letter: "––port" has the dash of a word processor, which Kubernetes reads as part of the value',
+      '8 yaml-odd-letter: "––port" has a typographic dash, which Kubernetes reads as part of the value',
     ]);
     expect(told('args: ["a – b", "she said “no”"]\nannotations: {a: “b”}\n')).toEqual([]);
   });
 
   test('a letter that was lost is told in every value, and in no comment', () => {
     expect(told('a: Stra\ufffde # \ufffd\n')).toEqual([
-      '7 yaml-lost-letter: "Stra\ufffde" has a character that is invalid in the encoding of the file; what is applied has \ufffd in its place',
+      '7 yaml-lost-letter: "Stra�e" has a character that is invalid in the encoding of the file; the applied value has � in its place',
     ]);
     expect(told('annotations: {a: Stra\ufffde}\n')).toHaveLength(1);
   });
@@ -275,7 +275,7 @@ describe('read document', () => {
   test('fails on brackets that open deeper than any object, and says so', () => {
     expect(problem('['.repeat(100_000))).toMatchObject({
       id: 'yaml-syntax',
-      message: explained('the document is nested more than 500 deep', 'no object of Kubernetes is'),
+      message: explained('the document is nested more than 500 levels deep', 'no Kubernetes object is that deep'),
     });
   });
 
@@ -289,7 +289,7 @@ describe('read document', () => {
       );
     }
     expect(problem(lines.join('\n'))).toMatchObject({
-      message: explained('aliases blow this document up to many times its size', 'kubectl refuses the whole file'),
+      message: explained('aliases expand this document to many times its size', 'kubectl rejects the whole file'),
     });
   });
 
@@ -299,15 +299,15 @@ describe('read document', () => {
   });
 
   test.each([
-    ['a:\n\tb: 1\n', 'indent with spaces: YAML allows no tab there', 3],
-    ['a: b: c\n', 'correct the line, or quote the value if it is text', 4],
-    ['a: *b\n', 'write &b before the value that is meant, or quote the text', 3],
-    ['a: &a [*a]\n', 'write &a before the value that is meant, or quote the text', 7],
-    ['a:\n  <<: 1\n', 'let it name an anchor of a mapping', 9],
-    ['a: .nan\n', 'quote it if text is meant', 3],
-    ['a: !!int x\n', 'take the tag out', 3],
-    ['a: !!binary "?"\n', 'encode the value, or take the tag out', 3],
-    ['{a: b}: c\n', 'quote the key, or the value if braces or brackets are meant as text', 0],
+    ['a:\n\tb: 1\n', 'indent with spaces, because YAML does not allow tabs there', 3],
+    ['a: b: c\n', 'correct the line, or quote the value if it is a string', 4],
+    ['a: *b\n', 'write &b before the value that it should refer to, or quote it if it is a string', 3],
+    ['a: &a [*a]\n', 'write &a before the value that it should refer to, or quote it if it is a string', 7],
+    ['a:\n  <<: 1\n', 'point it to the anchor of a mapping', 9],
+    ['a: .nan\n', 'quote it if it is a string', 3],
+    ['a: !!int x\n', 'remove the tag', 3],
+    ['a: !!binary "?"\n', 'encode the value, or remove the tag', 3],
+    ['{a: b}: c\n', 'quote the key, or quote the value if its braces or brackets are part of a string', 0],
     [' a: "x\\/y"\n', 'write the character itself', 4],
   ])('fails on %j with a way out and a place', (text, fix, offset) => {
     expect(problem(text)).toMatchObject({ id: 'yaml-syntax', fix, offset });
@@ -384,7 +384,7 @@ describe('tagged scalar', () => {
     ['!!float', 'x'],
     ['!!binary', '?'],
   ])('fails on %s %j', (tag, text) => {
-    expect(() => taggedScalar(tag, text, 7)).toThrow(/kubectl refuses the whole file$/);
+    expect(() => taggedScalar(tag, text, 7)).toThrow(/kubectl rejects the whole file$/);
   });
 });
 
@@ -441,9 +441,9 @@ describe('yaml events', () => {
   });
 
   test.each([
-    ['a:\n\tb: 1\n', 3, 'indent with spaces: YAML allows no tab there'],
+    ['a:\n\tb: 1\n', 3, 'indent with spaces, because YAML does not allow tabs there'],
     [`a: ${'['.repeat(600)}`, 502, 'look for brackets that are never closed'],
-    ['a: [1\n', 6, 'correct the line, or quote the value if it is text'],
+    ['a: [1\n', 6, 'correct the line, or quote the value if it is a string'],
   ])('fails on %j at its place, with a way out', (text, offset, fix) => {
     expect(() => yamlEvents(text)).toThrow(
       expect.objectContaining({ problem: expect.objectContaining({ id: 'yaml-syntax', offset, fix }) }),
@@ -451,10 +451,15 @@ describe('yaml events', () => {
   });
 
   test.each([
-    ['a no-break space before a value', 'a: 1\nb:\u00a03\nc: {d: 1}\n', 7, 'a no-break space (U+00A0) is here'],
-    ['one in each line of a list', 'a:\n-\u00a0b\n-\u00a0c\n', 4, 'a no-break space (U+00A0) is here'],
-    ['a byte order mark of a file that was joined', 'a: 1\n\ufeff---\nb: 2\n', 5, 'a byte order mark (U+FEFF) is here'],
-    ['a full-width colon behind a key', 'a: 1\nb\uff1a2\nc: 3\n', 6, 'a full-width colon (U+FF1A) is here'],
+    ['a no-break space before a value', 'a: 1\nb:\u00a03\nc: {d: 1}\n', 7, 'there is a no-break space (U+00A0) here'],
+    ['one in each line of a list', 'a:\n-\u00a0b\n-\u00a0c\n', 4, 'there is a no-break space (U+00A0) here'],
+    [
+      'a byte order mark of a file that was joined',
+      'a: 1\n\ufeff---\nb: 2\n',
+      5,
+      'there is a byte order mark (U+FEFF) here',
+    ],
+    ['a full-width colon behind a key', 'a: 1\nb\uff1a2\nc: 3\n', 6, 'there is a full-width colon (U+FF1A) here'],
     ['the fence of a Markdown block', '```yaml\na: 1\n```\n', 0, 'a Markdown code fence is not valid YAML'],
     ['a control character', 'a: b\u001a\n', 4, 'the control character U+001A is not allowed in YAML'],
   ])('fails on %s, which is named at its place', (_, text, offset, message) => {

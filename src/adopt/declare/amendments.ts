@@ -14,22 +14,22 @@ export const ADOPTED = 'already so when adopted';
 
 /** Why a field that has a prop can still need a patch, by the end of its path. */
 const REASONS: ReadonlyArray<readonly [path: RegExp, reason: string]> = [
-  [/^\/spec\/replicas$/, 'Without replicas, an apply keeps the number of pods that runs.'],
-  [/^\/spec\/serviceName$/, 'The set was created without a serviceName, which cannot be added later.'],
+  [/^\/spec\/replicas$/, 'Without replicas, applying the manifest keeps the current number of pods.'],
+  [/^\/spec\/serviceName$/, 'The StatefulSet was created without a serviceName, which cannot be added later.'],
   [
     /^\/spec\/template\/metadata\/(namespace|generateName)$/,
     'Kubernetes ignores this field, but removing it would restart the pods.',
   ],
-  [/\/(minAvailable|maxUnavailable)$/, 'Keeps the percentage, where the props render a number of pods.'],
-  [/\/items$/, 'cdk8s-plus would sort these items, and another order restarts the pods.'],
+  [/\/(minAvailable|maxUnavailable)$/, 'Keeps the percentage, because the props would render a number of pods.'],
+  [/\/items$/, 'cdk8s-plus would sort these items, and a different order restarts the pods.'],
   [
     /\/env\/\d+$/,
-    'envVariables cannot hold this variable: its name is repeated or a number, or cdk8s-plus lacks its source.',
+    'envVariables cannot express this variable: its name is repeated or is a number, or cdk8s-plus does not support its source.',
   ],
-  [/\/containers\/\d+\/ports\/\d+$/, 'cdk8s-plus refuses a second port with the same number.'],
+  [/\/containers\/\d+\/ports\/\d+$/, 'cdk8s-plus rejects a second port with the same number.'],
   [/\/volumeMounts(\/\d+)?$/, 'Mounts of volumes that no prop declares.'],
-  [/\/capabilities\b/, 'kplus.Capability lacks this spelling.'],
-  [/\/tolerations\/\d+\/operator$/, 'cdk8s-plus writes an operator that the pods do not have.'],
+  [/\/capabilities\b/, 'kplus.Capability does not have this spelling.'],
+  [/\/tolerations\/\d+\/operator$/, 'cdk8s-plus would add an operator that the running pods do not have.'],
   [/\/(httpGet|tcpSocket)\/port$/, 'probePortNames applies to all probes of a container, and this one differs.'],
   [/Probe$|\/lifecycle(\/\w+)?$/, 'cdk8s-plus cannot express this action.'],
 ];
@@ -59,7 +59,7 @@ function reasonFor({ op, path, value }: Patch): string {
   if (path.includes('volumes') && path.length <= 5) return volumeReason([value].flat()[0]);
   const field = formatPath(path.slice(typeof path.at(-1) === 'number' ? -2 : -1));
   if (isMap(value) && Object.keys(value).length === 0 && path[1] === 'template') {
-    return `Empty, but removing ${field} would restart the pods.`;
+    return `This is empty, but removing ${field} would restart the pods.`;
   }
   const known = REASONS.find(([pattern]) => pattern.test(pointer(path)));
   if (known) return known[1];

@@ -66,7 +66,10 @@ export function declareStorage(context: SetContext): Storage {
     (name) => code`${workload}.addVolume(${volumes.get(name)});`,
   );
   if (added.length > 0) {
-    statements.push(comment('Keeps the volumes in their order: another one would restart the pods.'), ...added);
+    statements.push(
+      comment('Keeps the order of the volumes, because a different order would restart the pods.'),
+      ...added,
+    );
   }
   return { statements, variables };
 }

@@ -13,7 +13,8 @@ import { Family, objectsOf } from '../families';
 /** cdk8s-plus refuses more, although Kubernetes takes 32. */
 const MOST_SEARCH_DOMAINS = 6;
 const FROZEN_CHECKSUM =
-  'A chart computed this checksum to restart the pods when their configuration changes. Here it is a constant: change it together with the configuration. Removing it restarts the pods.';
+  'A Helm chart computed this checksum to restart the pods when their configuration changes. It is now a ' +
+  'constant, so change it together with the configuration. Removing it restarts the pods.';
 
 /** The labels that all objects of a family have. */
 export function commonLabelsOf(family: Family): Labels {

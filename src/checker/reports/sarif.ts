@@ -70,7 +70,10 @@ export function leftOut(findings: readonly Finding[]): string | undefined {
     severity,
     count: left.filter((finding) => finding.severity === severity).length,
   })).filter(({ count }) => count > 0);
-  return `code scanning shows ${SHOWN} results of a run, so these are the worst of ${findings.length}; left out: ${counts.map(({ severity, count }) => counted(count, severity)).join(', ')}`;
+  return (
+    `code scanning only shows ${SHOWN} results of a run, so these are the most severe of ${findings.length}; ` +
+    `left out: ${counts.map(({ severity, count }) => counted(count, severity)).join(', ')}`
+  );
 }
 
 /** The worst ones, where there are too many. */

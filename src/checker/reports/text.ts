@@ -43,9 +43,11 @@ export function textReport(report: Report): string {
   const { errors, warnings, infos, objects, files, statefulSets, baseline = 0 } = summary;
   const seen = `${counted(statefulSets, 'StatefulSet')} among ${counted(objects, 'object')} in ${counted(files, 'file')}`;
   const old = baseline === 0 ? '' : `; ${counted(baseline, 'more finding')} in the baseline`;
-  const total = `${counted(errors, 'error')}, ${counted(warnings, 'warning')}, ${counted(infos, 'info')}: ${seen}${old}${unusable ? '; not all of it could be read' : ''}`;
+  const total =
+    `${counted(errors, 'error')}, ${counted(warnings, 'warning')}, ${counted(infos, 'info')}: ` +
+    `${seen}${old}${unusable ? '; some of the input could not be read' : ''}`;
   const judgedFor =
-    assumed === undefined ? [] : [`checked for Kubernetes ${assumed}; --kubernetes-version names another`];
+    assumed === undefined ? [] : [`checked for Kubernetes ${assumed} (set another version with --kubernetes-version)`];
   const page = new Page(report);
   return `${[...groups(findings).map((group) => `${page.paragraph(group).join('\n')}\n`), total, ...judgedFor].join('\n')}\n`;
 }
@@ -100,7 +102,7 @@ class Page {
     const shown = this.columns === undefined || others.length <= PLACES + 1 ? others : others.slice(0, PLACES);
     const left = others.length - shown.length;
     return [
-      ...this.prose(`the same at ${counted(others.length, 'more place')}:`),
+      ...this.prose(`also at ${counted(others.length, 'more place')}:`),
       ...shown.flatMap(({ finding, what }) =>
         this.headed(finding, this.columns === undefined ? what : difference(printed, first.name, what, finding.name)),
       ),
