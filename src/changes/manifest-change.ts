@@ -1,6 +1,6 @@
 /** A changed field, and its effect on the running pods. */
 export interface ManifestChange {
-  /** Id of the kind of change, for example `diff-service-name`. */
+  /** ID of the kind of change, for example `diff-service-name`. */
   readonly ruleId: string;
   /** Severity: `error`, `warning` or `info`. */
   readonly severity: string;
@@ -11,7 +11,7 @@ export interface ManifestChange {
    * - `in-place`: it takes effect without a restart;
    * - `rolling-restart`: pods are replaced;
    * - `rejected`: the API server rejects it;
-   * - `hazard`: data, names of members or their majority are at risk.
+   * - `hazard`: data, pod names or a quorum are at risk.
    */
   readonly effect: string;
   /** Kind of the object, for example `StatefulSet`. */
@@ -29,67 +29,77 @@ export interface ManifestChange {
    */
   readonly from?: any;
   /**
-   * New value, with `[hidden]` in place of each secret. If only a secret changes, it equals the old one.
+   * New value, with `[hidden]` in place of each secret. If only a secret changes, this equals the old value.
    *
    * @default - the field is removed
    */
   readonly to?: any;
-  /** What the change does. If it is rejected, the message of the API server. */
+  /** What the change does. For a rejected change, this is the error message of the API server. */
   readonly message: string;
-  /** Commands that make the change and keep the data, in order. Empty if none is known. */
+  /**
+   * The manual steps that make the change without losing data, as commands in order. Empty if there are no known steps.
+   */
   readonly procedure: string[];
   /**
-   * Reason with which somebody has accepted this hazard.
+   * The reason that was given when this hazard was accepted.
    *
-   * @default - it is no hazard, or not accepted
+   * @default - the change is not a hazard, or has not been accepted
    */
   readonly accepted?: string;
   /**
-   * Line for `metadata.annotations` of the object that accepts this hazard.
+   * The line to add to the object's `metadata.annotations` to accept this hazard.
    *
-   * @default - it is no hazard, is accepted already, or its object is no longer rendered
+   * @default - the change is not a hazard, is already accepted, or belongs to an object that is no longer rendered
    */
   readonly acceptAnnotation?: string;
   /**
-   * Line of the field in its file, from 1 on.
+   * Line number of the field in its file, starting at 1.
    *
-   * @default - the object was not read from a file or text
+   * @default - the object was not read from a file or a YAML string
    */
   readonly line?: number;
   /**
-   * Column of the field in its line, from 1 on.
+   * Column number of the field, starting at 1.
    *
-   * @default - the object was not read from a file or text
+   * @default - the object was not read from a file or a YAML string
    */
   readonly column?: number;
 }
 
-/** Which pods of a changed set restart, and in which order. */
+/** Which pods of a changed StatefulSet restart, and in which order. */
 export interface RestartForecast {
-  /** Namespace of the set. Empty if the manifest has none. */
+  /** Namespace of the StatefulSet. Empty if the manifest has none. */
   readonly namespace: string;
-  /** Name of the set. */
+  /** Name of the StatefulSet. */
   readonly name: string;
-  /** Numbers of the pods in the order of their restart, for example `2, 1, 0`. Pods that restart together are joined by `+`. `none` if no pod restarts. */
+  /**
+   * Ordinals of the pods in the order in which they restart, for example `2, 1, 0`.
+   *
+   * Pods that restart together are joined by `+`. The value is `none` if no pod restarts.
+   */
   readonly restarts: string;
   /**
-   * Pods that a partition or `OnDelete` no longer holds, in the same form. They restart if they still run an earlier template.
+   * Pods that a partition or `OnDelete` no longer holds back, in the same format as `restarts`.
+   *
+   * They restart if they still run an earlier pod template.
    *
    * @default - there are none
    */
   readonly mayRestart?: string;
 }
 
-/** What an update does to the running sets. */
+/** What an update does to the running StatefulSets. */
 export interface ManifestComparison {
-  /** All changed fields of StatefulSets and their Services, claims and disruption budgets. */
+  /** All changed fields of the StatefulSets and their Services, PVCs and PodDisruptionBudgets. */
   readonly changes: ManifestChange[];
-  /** The restarts of each changed set. */
+  /** The restarts of each changed StatefulSet. */
   readonly forecasts: RestartForecast[];
   /** Notes about the comparison itself, for example that manifests are incomplete or that some objects were not compared. */
   readonly notices: string[];
   /**
-   * Changes to review, which are neither known hazards nor known to be harmless. Each names its set, the field or key, and what could go wrong.
+   * Changes that you should review, because they are neither known hazards nor known to be harmless.
+   *
+   * Each entry names the StatefulSet, the field or key, and what could go wrong.
    *
    * @default - there are none
    */

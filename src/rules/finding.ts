@@ -1,6 +1,6 @@
 /** A problem that a rule found in a manifest. */
 export interface Finding {
-  /** Id of the rule, for example `sts-name-max-52`. */
+  /** ID of the rule, for example `sts-name-max-52`. */
   readonly ruleId: string;
   /** Severity: `error`, `warning` or `info`. */
   readonly severity: string;
@@ -23,31 +23,31 @@ export interface Finding {
    */
   readonly acknowledgeable: boolean;
   /**
-   * Path of the construct that made the object.
+   * Path of the construct that created the object.
    *
-   * @default - the object was not made by a construct
+   * @default - the object was not created by a construct
    */
   readonly constructPath?: string;
   /**
-   * File of the object, as you named it. `-` for stdin.
+   * The file that contains the object, with the path that you passed. `-` stands for standard input.
    *
-   * @default - the object was not read from a file or text
+   * @default - the object was not read from a file or a YAML string
    */
   readonly file?: string;
   /**
-   * Line of the field in the file, from 1 on. If the field is missing, the line of the field around it.
+   * Line number of the field in the file, starting at 1. If the field is missing, this is the line of its parent.
    *
-   * @default - the object was not read from a file or text
+   * @default - the object was not read from a file or a YAML string
    */
   readonly line?: number;
   /**
-   * Column of the field in its line, from 1 on.
+   * Column number of the field, starting at 1.
    *
-   * @default - the object was not read from a file or text
+   * @default - the object was not read from a file or a YAML string
    */
   readonly column?: number;
   /**
-   * Address of the page about the rule, with examples.
+   * URL of the rule's documentation, which includes examples.
    *
    * @default - the finding is about your code and not about a manifest
    */

@@ -1,11 +1,15 @@
 /**
- * A rule of your own, which checks manifests together with the built-in rules. Export one or several from a file, and name the file under `rules` in
- * `.cdk8s-stateful.yaml` or in the props of a `ManifestChecker`.
+ * A custom rule that checks manifests together with the built-in rules.
+ *
+ * Export one or more rules from a file, and list that file under `rules` in `.cdk8s-stateful.yaml` or in the props of a
+ * `ManifestChecker`.
  *
  * @jsii ignore
  */
 export interface ManifestRule {
-  /** Your organisation and a name, for example `acme/storage-class`. Ids without `/` are reserved for built-in rules. */
+  /**
+   * Your organization and a name, for example `acme/storage-class`. IDs without `/` are reserved for built-in rules.
+   */
   readonly id: string;
   readonly severity: 'error' | 'warning' | 'info';
   /** What must be true, in one sentence. */
@@ -23,13 +27,15 @@ export interface ManifestRule {
    */
   readonly source?: string;
   /**
-   * Address of a page about the rule.
+   * URL of the rule's documentation.
    *
    * @default - none
    */
   readonly docsUrl?: string;
   /**
-   * Whether your cluster rejects such a manifest in this minor version, for example by an admission policy. Such findings cannot be acknowledged.
+   * Whether your cluster rejects such a manifest in this minor version, for example because of an admission policy.
+   *
+   * Findings about rejected manifests cannot be acknowledged.
    *
    * @default - every finding can be acknowledged
    */
@@ -57,7 +63,7 @@ export interface ManifestProblem {
   /**
    * The severity of this problem.
    *
-   * @default - the one of the rule
+   * @default - the severity of the rule
    */
   readonly severity?: 'error' | 'warning' | 'info';
 }
@@ -75,8 +81,10 @@ export interface ManifestTarget {
 }
 
 /**
- * A StatefulSet with the objects that belong to it. Fields that the manifest lacks are empty. Inside `object`, `spec`, `pod` and `container` anything can
- * be missing.
+ * A StatefulSet with the objects that belong to it.
+ *
+ * Fields that are missing from the manifest are empty. Any field inside `object`, `spec`, `pod` and `container` can be
+ * missing.
  *
  * @jsii ignore
  */
@@ -101,15 +109,15 @@ export interface StatefulSetView {
   }>;
   /** `spec.volumeClaimTemplates`. */
   readonly claims: readonly any[];
-  /** Number of pods: 1 if the manifest has none, or the minimum of its autoscaler. */
+  /** Number of pods. This is 1 if the manifest does not set it, or the minimum if the StatefulSet has an autoscaler. */
   readonly replicas: number;
-  /** The Service that `serviceName` names, if it is there. */
+  /** The Service that `serviceName` refers to, if it is in the manifests. */
   readonly service: any;
   /** Every Service that selects the pods. */
   readonly services: readonly any[];
   /** Every PodDisruptionBudget that selects the pods. */
   readonly budgets: readonly any[];
-  /** The HorizontalPodAutoscaler of the set, if it is there. */
+  /** The HorizontalPodAutoscaler of the StatefulSet, if it is in the manifests. */
   readonly autoscaler: any;
 }
 
@@ -121,8 +129,12 @@ export interface StatefulSetView {
 export interface ManifestObjects {
   readonly objects: readonly any[];
   readonly sets: readonly StatefulSetView[];
-  /** Objects of a kind, such as `Service`; one that only shares the word with Kubernetes has its group behind it: `Service.serving.knative.dev`. */
+  /**
+   * Returns the objects of a kind, such as `Service`.
+   *
+   * For a custom kind that has the same name as a built-in one, append its API group: `Service.serving.knative.dev`.
+   */
   ofKind(kind: string): readonly any[];
-  /** The object of that kind and name, if it is there. */
+  /** Returns the object with that kind, namespace and name, if it is in the manifests. */
   find(kind: string, namespace: string, name: string): any;
 }
