@@ -177,8 +177,8 @@ describe('a chart that stays empty', () => {
     expect(warning.split('\n')).toEqual([
       "warning [dns/coredns] nothing is written, because the cluster's DNS cannot be changed (GKE with kube-dns)",
       expect.stringContaining('kube-dns has no Corefile'),
-      expect.stringContaining('keeps a negative answer up to 5 s'),
-      expect.stringContaining('not measured'),
+      expect.stringContaining('caches a negative answer for up to 5 s'),
+      expect.stringContaining('has not been measured'),
       '  remove this CoreDnsPatch; if members must find each other immediately, use addPeerServices()',
       '',
     ]);
@@ -188,7 +188,7 @@ describe('a chart that stays empty', () => {
   test('with a Corefile that needs no change, the synth says how soon pods are found', () => {
     expect(warnings({ current: CurrentCorefile.fromText(kubeadm(FIXED_CACHE)) })).toEqual([
       "info [dns/coredns] nothing is written, because the cluster's DNS needs no change (kubeadm)\n" +
-        '  CoreDNS expires these names soon enough already: nothing to change in its Corefile\n' +
+        '  CoreDNS already expires these names soon enough: its Corefile needs no change\n' +
         '  currently, a peer that was looked up too early and one that restarted are both found at once\n',
     ]);
   });
@@ -329,7 +329,7 @@ describe('a real synth', () => {
   test('fails as a whole on a refusal, and writes nothing', () => {
     const { app, outdir } = synth(CurrentCorefile.fromText(kubeadm('cache {$TTL}')));
     expect(() => app.synth()).toThrow(
-      'environment-variable: Corefile line 16: {$TTL} depends on the environment of CoreDNS; write the value itself',
+      'environment-variable: Corefile line 16: {$TTL} depends on the environment of CoreDNS; replace the variable with its value',
     );
     expect(readdirSync(outdir)).toEqual([]);
   });
@@ -370,14 +370,14 @@ describe('refusals', () => {
 
   test('fails for an app without workloads', () => {
     expect(lines({}, false)).toEqual([
-      'no-service: services: there is no headless Service whose names could be taken out of the caches; name one, as <service>.<namespace>',
+      'no-service: services: there is no headless Service whose names could be excluded from the caches; specify one, as <service>.<namespace>',
     ]);
   });
 
   test('fails for Cloud DNS with what to do by hand', () => {
     expect(lines({ platform: DnsPlatform.gkeCloudDns(), current: undefined })).toEqual([
-      'no-setting: GKE with Cloud DNS: Cloud DNS has no Corefile, and no setting of its caching was found; let the members look for their peers until they answer, ' +
-        'or give each member a Service of its own, whose name exists before the pod does',
+      'no-setting: GKE with Cloud DNS: Cloud DNS has no Corefile, and it has no known cache setting; let the members retry until their peers answer, ' +
+        'or give each member its own Service, whose name exists before the pod does',
     ]);
   });
 

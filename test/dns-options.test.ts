@@ -38,7 +38,7 @@ describe('current corefile', () => {
   test('fails on a Corefile with a letter that is lost, since it would be written again, and not on one in a comment beside it', () => {
     expect(file(Buffer.from('. {\n  # für alle\n}\n', 'latin1'))).toEqual({
       unusable:
-        'line 2 of the Corefile has a letter that is not valid UTF-8 (# f\ufffdr alle): it would be written as \ufffd',
+        'line 2 of the Corefile has a character that is not valid UTF-8 (# f\ufffdr alle): it would be written as \ufffd',
       fix: 'save the file as UTF-8',
     });
     expect(file(Buffer.from(`# für alle\n${object}`, 'latin1'))).toEqual(file(object));

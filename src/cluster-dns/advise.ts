@@ -24,8 +24,8 @@ import { shortened } from './remedy';
 import { patchCache } from '../corefile/edit';
 
 const OWNER =
-  'a Corefile is one text with one owner: where several repositories need names in it, one of them renders it, ' +
-  'and the others give it the names of their Services, one `<service>.<namespace>` a line';
+  'only one repository can own a Corefile: if several repositories need names in it, let one of them render it, ' +
+  'and have the others give it a list of their Services, with one `<service>.<namespace>` per line';
 
 function plan(asked: Question): Plan {
   const { platform } = asked.situation;

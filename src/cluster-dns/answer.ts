@@ -31,7 +31,7 @@ export function found({ services }: Explanation): string {
   );
   const hedge = [negative, positive].every(({ exact, seconds }) => exact || seconds === undefined)
     ? ''
-    : ', as far as the texts tell';
+    : ', as far as the Corefiles show';
   const times =
     late(negative) === late(positive)
       ? `a peer that was looked up too early and one that restarted are both found ${late(negative)}`
@@ -45,19 +45,19 @@ function isAtOnce({ negative, positive }: ServiceWait): boolean {
 
 function afterwards({ kind, after, refusals, dangers, platform: { unknownCache } }: Advice): string {
   if (kind === 'refused') return `no change is written: ${refusals[0].message}`;
-  const besides = `${unknownCache === undefined ? '' : `; ${unknownCache}, where it is on, adds a time that is not known`}${dangers.length > 0 ? '; but it may stop DNS: see below' : ''}`;
+  const besides = `${unknownCache === undefined ? '' : `; ${unknownCache}, if enabled, adds an unknown delay`}${dangers.length > 0 ? '; but the change may break DNS: see below' : ''}`;
   if (kind === 'nothing') {
     const remains = after !== undefined && !after.services.every(isAtOnce);
-    return `the same: there is nothing to change${remains ? ' in this text for these names; what remains, and why, is explained below' : ''}${besides}`;
+    return `the same: there is nothing to change${remains ? ' in this Corefile for these names; the remaining delay is explained below' : ''}${besides}`;
   }
-  return `${after ? found(after) : 'a peer that was looked up too early is found sooner; the present Corefile would tell how much'}${besides}`;
+  return `${after ? found(after) : 'a peer that was looked up too early is found sooner; provide the current Corefile to see by how much'}${besides}`;
 }
 
 /** The answer of an advice. */
 export function answer(advice: Advice): Answer {
   const { before, platform } = advice;
   return {
-    today: before ? found(before) : (platform.found ?? 'not known without the present Corefile'),
+    today: before ? found(before) : (platform.found ?? 'unknown without the current Corefile'),
     afterwards: afterwards(advice),
   };
 }

@@ -37,7 +37,7 @@ function added(
 }
 
 function kept(seconds: number): string {
-  return seconds === 0 ? 'does not keep it' : `gives it for up to ${seconds} s`;
+  return seconds === 0 ? 'does not cache it' : `serves it for up to ${seconds} s`;
 }
 
 /** The times of CoreDNS and of a cache in front of it: they add. */
@@ -49,16 +49,16 @@ export function wait(coreDns: Corefile, nodeLocal: Corefile | undefined, name: s
     return {
       seconds: undefined,
       exact: false,
-      because: `the TTL that ${CORE_DNS} hands to ${NODE_LOCAL} is not known: ${because}`,
+      because: `the TTL that ${CORE_DNS} returns to ${NODE_LOCAL} is unknown: ${because}`,
     };
   }
   const more = added(behind, behind.handedOut, nodeLocal, name, kind);
   if (more.caching.seconds === undefined) {
-    return { seconds: undefined, exact: false, because: `of ${NODE_LOCAL}, ${more.caching.because}` };
+    return { seconds: undefined, exact: false, because: `in ${NODE_LOCAL}, ${more.caching.because}` };
   }
   return {
     seconds: seconds + more.seconds,
     exact: exact && more.caching.exact,
-    because: `${CORE_DNS} ${kept(seconds)} (${because}), and ${NODE_LOCAL} in front ${more.seconds === 0 ? 'adds nothing' : `adds up to ${more.seconds} s`} (${more.caching.because})`,
+    because: `${CORE_DNS} ${kept(seconds)} (${because}), and ${NODE_LOCAL} in front of it ${more.seconds === 0 ? 'adds nothing' : `adds up to ${more.seconds} s`} (${more.caching.because})`,
   };
 }

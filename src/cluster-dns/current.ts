@@ -26,7 +26,7 @@ export interface Unusable {
 
 const KEY = 'Corefile';
 const FETCH =
-  'give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or the text of its key Corefile';
+  'provide the output of `kubectl -n kube-system get configmap coredns -o yaml`, or the value of its Corefile key';
 /** kubectl keeps the whole object in it; it would be out of date at once. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 /** How a Kubernetes object begins, whatever comes after. */
@@ -72,7 +72,7 @@ function fromObject(object: Record<string, any>): Current | Unusable {
   if (!isMap(data) || typeof data[KEY] !== 'string') {
     const keys =
       isMap(data) && Object.keys(data).length > 0 ? `it has ${Object.keys(data).join(', ')}` : 'it has no data';
-    return unusable(`the ConfigMap ${name ?? 'without a name'} has no text under the key ${KEY}: ${keys}`);
+    return unusable(`the ConfigMap ${name ?? 'without a name'} has no value for the key ${KEY}: ${keys}`);
   }
   const read = fromCorefile(data[KEY]);
   if ('unusable' in read) return read;
@@ -116,7 +116,7 @@ export function fromConfigMap(text: string): Current | Unusable {
   if (text.trim() === '') return unusable('the input is empty');
   const objects = objectsOf(text);
   if (!Array.isArray(objects)) return objects;
-  if (objects.length === 0) return unusable('the YAML holds no object');
+  if (objects.length === 0) return unusable('the YAML contains no object');
   if (objects.length === 1) return fromObject(objects[0]);
   const holding = objects.filter(({ kind, data }) => kind === 'ConfigMap' && isMap(data) && KEY in data);
   if (holding.length === 1) return fromObject(holding[0]);
@@ -127,7 +127,7 @@ export function fromConfigMap(text: string): Current | Unusable {
     holding.length === 0
       ? `none of the ${objects.length} objects is a ConfigMap with the key ${KEY}`
       : `${holding.length} ConfigMaps have the key ${KEY}: ${names}`,
-    'give one ConfigMap',
+    'provide only one ConfigMap',
   );
 }
 
@@ -152,7 +152,7 @@ export function lostLetter(read: Current | Unusable): Unusable | undefined {
   if (text === undefined) return undefined;
   const line = text.slice(0, text.indexOf('\ufffd')).split('\n').length;
   return unusable(
-    `line ${line} of the ${key} has a letter that is not valid UTF-8 (${text.split('\n')[line - 1].trim()}): it would be written as \ufffd`,
+    `line ${line} of the ${key} has a character that is not valid UTF-8 (${text.split('\n')[line - 1].trim()}): it would be written as \ufffd`,
     'save the file as UTF-8',
   );
 }

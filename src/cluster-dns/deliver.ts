@@ -84,7 +84,7 @@ export function deliver(advice: Advice, format: Format): readonly Rendered[] {
   const { edit, nodeLocalEdit, platform } = advice;
   if (!formatsOf(platform.delivery).includes(format)) {
     throw new RangeError(
-      `${platform.title} takes no ${format}: it takes ${formatsOf(platform.delivery).join(', ') || 'nothing'}`,
+      `${platform.title} does not support the format ${format}: it supports ${formatsOf(platform.delivery).join(', ') || 'nothing'}`,
     );
   }
   const edits = [edit, nodeLocalEdit].filter((each) => each !== undefined);

@@ -25,7 +25,7 @@ const NAMED = 3;
 
 function describeWait({ seconds, exact, because }: Wait, subject: string, stays: string, gone: string): string {
   if (seconds === undefined) return `how long ${subject} ${stays} is unknown, because ${because}`;
-  const hedge = exact ? '' : ', as far as the Corefile tells';
+  const hedge = exact ? '' : ', as far as the Corefile shows';
   if (seconds === 0) return `${subject} ${gone}${hedge}, because ${because}`;
   return `${subject} ${stays} for up to ${seconds} s${hedge}, because ${because}`;
 }
@@ -43,8 +43,8 @@ export function positiveSentence(positive: Wait): string {
   return describeWait(
     positive,
     'the address of a restarted member',
-    'is still answered',
-    'is no longer answered as soon as CoreDNS learns of the new one',
+    'is still returned',
+    'is no longer returned once CoreDNS learns of the new one',
   );
 }
 
@@ -64,7 +64,7 @@ export function positiveWait(coreDns: Corefile, front: Corefile | undefined, ser
   const searched = wait(coreDns, front, searchedName(service), 'success');
   if (searched.seconds !== undefined && searched.seconds <= own.seconds) return own;
   const { version } = coreDns.reading;
-  const because = `autopath${version ? '' : ' of a CoreDNS before 1.14.7'} has the answer for <pod>.<service>.<namespace> kept under the name that the search list of the client makes first`;
+  const because = `autopath${version ? '' : ' in CoreDNS before 1.14.7'} causes the answer for <pod>.<service>.<namespace> to be cached under the first name in the client's search list`;
   return {
     ...searched,
     exact: searched.exact && version !== undefined,

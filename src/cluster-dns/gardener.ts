@@ -19,11 +19,11 @@ const COPIES: ReadonlyArray<readonly [from: Version, before: Version]> = [
 const FORWARDS: Version = [1, 145, 0];
 const COPIED = /(^|\/)custom-server-block\.server$/;
 const SAID =
-  'Gardener 1.132 to 1.144 copies this server block into its node cache, whose image has no plugin kubernetes: where NodeLocal DNSCache is on, it does not start any more, ' +
+  'Gardener 1.132 to 1.144 copies this server block into NodeLocal DNSCache, whose image has no kubernetes plugin: if NodeLocal DNSCache is enabled, it no longer starts, ' +
   'and a new node has no DNS';
 const HOW =
-  'state the version of Gardener (--gardener-version, gardenerVersion), which status.gardener.version of the Shoot has, ' +
-  'or that there is no node cache (--no-node-local-dns, withoutNodeLocalDns)';
+  'specify the Gardener version (--gardener-version, gardenerVersion), which is in status.gardener.version of the Shoot, ' +
+  'or specify that there is no NodeLocal DNSCache (--no-node-local-dns, withoutNodeLocalDns)';
 
 type Asked = Pick<Situation, 'platform' | 'gardenerVersion' | 'withoutNodeLocal' | 'nodeLocal'>;
 
@@ -45,8 +45,8 @@ export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefin
       {
         code: 'gardener-version',
         where: 'gardenerVersion',
-        message: `a version of Gardener was given, and ${platform.title} is none`,
-        fix: 'leave it out, or name the platform gardener',
+        message: `a Gardener version was given, but the platform is ${platform.title}`,
+        fix: 'leave it out, or choose the platform gardener',
       },
     ];
   }
@@ -55,7 +55,7 @@ export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefin
       {
         code: 'gardener-version',
         where: 'gardenerVersion',
-        message: `"${gardenerVersion}" is not a version of Gardener`,
+        message: `"${gardenerVersion}" is not a valid Gardener version`,
         fix: 'write a version such as 1.145',
       },
     ];
@@ -71,7 +71,7 @@ export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefin
       where: version ? `Gardener ${versionText(version)}` : 'NodeLocal DNSCache',
       message: SAID,
       fix: version
-        ? 'wait for Gardener 1.145, or say that there is no node cache (--no-node-local-dns, withoutNodeLocalDns) if there is none'
+        ? 'wait for Gardener 1.145; or, if you have no NodeLocal DNSCache, specify that (--no-node-local-dns, withoutNodeLocalDns)'
         : HOW,
     },
   ];

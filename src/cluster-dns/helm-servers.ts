@@ -29,11 +29,7 @@ function zonesAndPort(block: ServerBlock): Pick<HelmServer, 'zones' | 'port'> {
   const { text, token } = block.keys[last];
   const [, , , port] = KEY.exec(text)!;
   if (port === undefined) {
-    throw new Inexpressible(
-      token.line,
-      `the chart has no place for the key ${text} without a port`,
-      `write ${text}:53`,
-    );
+    throw new Inexpressible(token.line, `the chart cannot express the key ${text} without a port`, `write ${text}:53`);
   }
   // Only the last zone gets the port of the server; the others carry their own.
   const zones = block.keys.map((key, at) => {
@@ -70,7 +66,7 @@ function plugin(source: string, directive: Directive, chart: HelmChart): HelmPlu
   if (directive.via) {
     throw new Inexpressible(
       name.line,
-      `${name.text} comes by import of a snippet, and the chart has no snippets`,
+      `${name.text} is imported from a snippet, and the chart does not support snippets`,
       'write the plugins of the snippet into the server block',
     );
   }
@@ -78,7 +74,7 @@ function plugin(source: string, directive: Directive, chart: HelmChart): HelmPlu
   if (broken) {
     throw new Inexpressible(
       broken.line,
-      'a quoted text goes over several lines, and the chart would indent them',
+      'a quoted string spans several lines, and the chart would indent them',
       'write it on one line',
     );
   }
@@ -131,14 +127,14 @@ function outside(file: Corefile): HelmValues['extraConfig'] {
     const [{ key }] = file.snippets;
     throw new Inexpressible(
       key.line,
-      `the chart has no snippets such as ${key.text}`,
+      `the chart does not support snippets such as ${key.text}`,
       'write the plugins of the snippet into the server blocks',
     );
   }
   if (file.imports.length > 1) {
     throw new Inexpressible(
       file.imports[1].token.line,
-      'the chart takes one import between the server blocks',
+      'the chart supports only one import between the server blocks',
       'import one pattern',
     );
   }
@@ -173,11 +169,11 @@ export function lostFiles({ metadata, binaryData }: Current, file: Corefile): st
   const read = metadata ? [] : filesBeside(file);
   return [
     ...(binary.length > 0
-      ? [`the values have no place for the binary keys of the ConfigMap: ${binary.join(', ')}`]
+      ? [`the Helm values cannot hold the binary keys of the ConfigMap: ${binary.join(', ')}`]
       : []),
     ...(read.length > 0
       ? [
-          `the Corefile reads ${read.join(', ')} beside it, which the chart mounts for zoneFiles alone: give the whole ConfigMap, so that the values have them`,
+          `the Corefile reads ${read.join(', ')} from its own directory, where the chart mounts only zoneFiles: provide the whole ConfigMap, so that the values include these files`,
         ]
       : []),
   ];
@@ -206,7 +202,7 @@ export function helmValues(text: string, chart: HelmChart = {}): HelmValues | Ad
     const servers = file.blocks.map((block) => ({ ...zonesAndPort(block), plugins: plugins(text, block, chart) }));
     const values = { ...(extraConfig && { extraConfig }), servers };
     if (outline(parse(renderHelmServers(values, chart)), chart) === outline(file, chart)) return values;
-    return refusal('Corefile', `${by}: they would render another text`, 'write the servers list by hand');
+    return refusal('Corefile', `${by}: they would render a different Corefile`, 'write the servers list by hand');
   } catch (error) {
     if (error instanceof Inexpressible) {
       return refusal(`Corefile line ${error.line}`, `${by}: ${error.message}`, error.fix);

@@ -15,11 +15,11 @@ import { directives } from '../corefile/server-block';
 import { startProblems } from '../corefile/start-problem';
 
 /** A text that runs may be for an old version. */
-const OLDER = '; or, if an older CoreDNS runs with it, state its version (--coredns-version, coreDnsVersion)';
+const OLDER = '; or, if an older CoreDNS runs with it, specify its version (--coredns-version, coreDnsVersion)';
 /** What messages call the text of a node cache. */
 export const NODE_CACHE = 'NodeLocal DNSCache, Corefile';
 const BY_HAND =
-  'let the members look for their peers until they answer, or give each member a Service of its own, whose name exists before the pod does';
+  'let the members retry until their peers answer, or give each member its own Service, whose name exists before the pod does';
 /** Deliveries that take a whole text, and so need the present one. */
 const NEEDS_TEXT: ReadonlySet<Delivery> = new Set<Delivery>([
   'config-map',
@@ -42,16 +42,16 @@ function services({ services: stated }: Question, refuse: Refuse): void {
     refuse(
       'no-service',
       'services',
-      'there is no headless Service whose names could be taken out of the caches',
-      'name one, as <service>.<namespace>',
+      'there is no headless Service whose names could be excluded from the caches',
+      'specify one, as <service>.<namespace>',
     );
   }
   for (const service of stated.filter((each) => !isService(each))) {
     refuse(
       'service-name',
       'services',
-      `"${serviceText(service)}" below ${service.domain} is not a valid Service name`,
-      "write <service>.<namespace> of DNS labels, and the kubelet's --cluster-domain",
+      `"${serviceText(service)}" in the domain ${service.domain} is not a valid Service name`,
+      "write <service>.<namespace> as DNS labels, and use the kubelet's --cluster-domain as the domain",
     );
   }
 }
@@ -70,15 +70,20 @@ function checkVersion(
   file: Corefile | undefined,
 ): void {
   if (found === undefined) {
-    return refuse('coredns-version', field, `"${text}" is not a version of CoreDNS`, 'write a version such as 1.11.3');
+    return refuse(
+      'coredns-version',
+      field,
+      `"${text}" is not a valid CoreDNS version`,
+      'write a version such as 1.11.3',
+    );
   }
   const later = provenBy(file);
   if (later === undefined || atLeast(found.version, DISABLE_SINCE)) return undefined;
   return refuse(
     'coredns-version',
     field,
-    `${nodeCacheName(found)} does not start with ${later.text} of line ${later.line}, which is known since ${versionText(DISABLE_SINCE)}`,
-    'give the version that the cluster runs, or the text without this option',
+    `${nodeCacheName(found)} does not start with ${later.text} on line ${later.line}, which requires ${versionText(DISABLE_SINCE)} or later`,
+    'specify the version that the cluster runs, or provide a Corefile without this option',
   );
 }
 
@@ -96,7 +101,7 @@ export function versionRefusals(
     refuse(
       'kubernetes-version',
       'kubernetesVersion',
-      `"${kubernetesVersion}" is not a version of Kubernetes, so the CoreDNS version cannot be derived`,
+      `"${kubernetesVersion}" is not a valid Kubernetes version, so the CoreDNS version cannot be derived`,
       'write a version such as 1.29',
     );
   }
@@ -105,8 +110,8 @@ export function versionRefusals(
     refuse(
       'coredns-version',
       'coreDnsVersion',
-      `"${own}" is the image of a node cache, whose tag says nothing about the CoreDNS behind it`,
-      'give the tag of the image of the CoreDNS pods, and this one as that of the node cache (--node-local-coredns-version, nodeLocalCoreDnsVersion)',
+      `"${own}" is a NodeLocal DNSCache image, and its tag does not tell which version the cluster's CoreDNS has`,
+      'specify the image tag of the CoreDNS pods, and pass this one as the version of NodeLocal DNSCache (--node-local-coredns-version, nodeLocalCoreDnsVersion)',
     );
   } else if (own !== undefined) {
     // It applies to a node cache's Corefile only if the cache's own version is not stated.
@@ -137,38 +142,38 @@ function platform({ situation: { platform: stated, current, nodeLocal, scope } }
       'no-corefile',
       stated.title,
       'a Corefile was given, but the platform has none',
-      'leave it out, or name the platform that it comes from',
+      'leave it out, or choose the platform that it comes from',
     );
   }
   if (stated.delivery === 'no-corefile' && nodeLocal) {
     refuse(
       'no-node-cache',
       stated.title,
-      'the text of a node cache was given, and that of GKE cannot be changed',
-      `leave it out; or, if it is one of your own, name the platform ${NODE_LOCAL_PLATFORM} and give its text as the Corefile`,
+      'a Corefile for NodeLocal DNSCache was given, but on GKE it cannot be changed',
+      `leave it out; or, if you run your own NodeLocal DNSCache, choose the platform ${NODE_LOCAL_PLATFORM} and provide this as its Corefile`,
     );
   }
   if (NEEDS_TEXT.has(stated.delivery) && !current) {
     refuse(
       'corefile-needed',
       stated.title,
-      stated.firstText?.message ?? 'a Corefile can only be replaced as a whole, and the present one is not known',
-      stated.firstText?.fix ?? 'give the present Corefile, or its ConfigMap',
+      stated.firstText?.message ?? 'a Corefile can only be replaced as a whole, and the current one was not provided',
+      stated.firstText?.fix ?? 'provide the current Corefile, or its ConfigMap',
     );
   }
   if (stated.id === NODE_LOCAL_PLATFORM && nodeLocal) {
     refuse(
       'node-local-twice',
       stated.title,
-      'a node cache was given in front of the node cache: both changes would be of one ConfigMap, and one would undo the other',
-      'leave it out, or name the platform of CoreDNS and give its Corefile',
+      'NodeLocal DNSCache was given both as the platform and as the cache in front of it: both changes would edit the same ConfigMap, and one would undo the other',
+      'leave it out, or choose the platform of CoreDNS and provide its Corefile',
     );
   }
   if (stated.delivery === 'own-server-block' && scope === 'cluster') {
     refuse(
       'scope',
       'scope',
-      'a separate server block for the cluster domain would take every name from the main one, with all that its plugins do',
+      'a separate server block for the cluster domain would take over all names from the main block, so they would lose all its plugins',
       'choose the scope service or namespace',
     );
   }
@@ -196,8 +201,8 @@ export function textRefusals(file: Corefile | undefined, nodeLocalFile: Corefile
       refusals.push({
         code: 'template',
         where: `${what} line ${word.line}`,
-        message: 'the text is a template that was not filled in',
-        fix: 'give it as the cluster has it, or as the template renders it',
+        message: 'the Corefile is a template whose placeholders are not filled in',
+        fix: 'provide the Corefile from the cluster, or the rendered template',
       });
     } else if (unread) {
       refusals.push({

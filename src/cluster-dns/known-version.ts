@@ -42,7 +42,7 @@ export function knownVersion({
     bundled && {
       version: bundled,
       name: `CoreDNS ${versionText(bundled)}`,
-      from: `CoreDNS ${versionText(bundled)} or later, which comes with Kubernetes 1.${minor} there,`,
+      from: `CoreDNS ${versionText(bundled)} or later, which comes with Kubernetes 1.${minor} on this platform,`,
     }
   );
 }

@@ -71,7 +71,7 @@ export function domainRefusals(file: Corefile, services: readonly ServiceName[])
         code: 'environment-variable',
         where: `Corefile line ${variable.line}`,
         message: `the zone ${variable.text} of kubernetes depends on the environment of CoreDNS`,
-        fix: 'write the zone itself, as the running CoreDNS has it',
+        fix: 'replace the variable with the zone that the running CoreDNS uses',
       },
     ];
   }
@@ -83,8 +83,8 @@ export function domainRefusals(file: Corefile, services: readonly ServiceName[])
   return others.map((domain) => ({
     code: 'cluster-domain',
     where: 'Corefile',
-    message: `kubernetes serves ${served.join(' and ')}, and the names are declared for ${domain}: the patch would name zones that nobody asks for`,
-    fix: `declare the cluster domain ${served[0]}, or give the Corefile of the cluster that has ${domain}`,
+    message: `the kubernetes plugin serves ${served.join(' and ')}, but the names are declared for ${domain}: the patch would list zones that are never queried`,
+    fix: `declare the cluster domain ${served[0]}, or provide the Corefile of the cluster that uses ${domain}`,
   }));
 }
 
@@ -113,7 +113,7 @@ export function answerRefusals(file: Corefile, services: readonly ServiceName[])
         code: 'zone-not-served',
         where: 'Corefile',
         message: `no server block answers for ${name}`,
-        fix: 'give the Corefile of the server that answers for it',
+        fix: 'provide the Corefile of the server that answers for it',
       },
     ];
   }
@@ -123,8 +123,8 @@ export function answerRefusals(file: Corefile, services: readonly ServiceName[])
       where: `Corefile line ${block.keys[0].token.line}`,
       message: `the server block ${block.keys[0].text} has no kubernetes plugin that answers for ${name}`,
       fix: looksLikeNodeCache(file)
-        ? 'this is the text of a NodeLocal DNSCache: give that of CoreDNS, and this one as the node cache in front of it; or name the platform node-local-dns'
-        : "give the Corefile of the cluster's CoreDNS, as its ConfigMap has it",
+        ? 'this is the Corefile of a NodeLocal DNSCache: provide the Corefile of CoreDNS, and pass this one as the NodeLocal DNSCache in front of it; or choose the platform node-local-dns'
+        : "provide the Corefile from the ConfigMap of the cluster's CoreDNS",
     },
   ];
 }
@@ -140,8 +140,8 @@ export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName
         {
           code: 'no-node-cache',
           where,
-          message: `kubernetes answers for ${name} itself: this is not the Corefile of a node cache, which forwards to CoreDNS`,
-          fix: 'give the ConfigMap node-local-dns, or name the platform of CoreDNS',
+          message: `the kubernetes plugin answers for ${name} itself: this is not the Corefile of a NodeLocal DNSCache, which forwards to CoreDNS`,
+          fix: 'provide the ConfigMap node-local-dns, or choose the platform of CoreDNS',
         },
       ];
     }
@@ -152,8 +152,8 @@ export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName
         {
           code: 'cluster-domain',
           where,
-          message: `this server block, which answers for ${name}, forwards to the servers for outside names: the domain of the cluster is ${domains.join(' or ')} here, not ${domain}`,
-          fix: `declare the cluster domain ${domains[0]} (--cluster-domain, clusterDomain), or give the text of the cluster that has ${domain}`,
+          message: `this server block answers for ${name}, but forwards to the upstream servers for external names: in this Corefile the cluster domain is ${domains.join(' or ')}, not ${domain}`,
+          fix: `declare the cluster domain ${domains[0]} (--cluster-domain, clusterDomain), or provide the Corefile of the cluster that uses ${domain}`,
         },
       ];
     }
@@ -165,8 +165,8 @@ export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName
         {
           code: 'no-node-cache',
           where,
-          message: `nothing forwards ${name} to CoreDNS: this is not the Corefile of a node cache`,
-          fix: 'give the ConfigMap node-local-dns',
+          message: `nothing forwards ${name} to CoreDNS: this is not the Corefile of a NodeLocal DNSCache`,
+          fix: 'provide the ConfigMap node-local-dns',
         },
       ];
     }

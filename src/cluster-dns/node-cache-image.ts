@@ -83,5 +83,5 @@ export function isNodeCacheImage(text: string): boolean {
 
 /** How sentences name it. */
 export function nodeCacheName({ version, tag }: NodeCacheVersion): string {
-  return `CoreDNS ${versionText(version)}${tag === undefined ? '' : `, which the node cache ${tag} contains,`}`;
+  return `CoreDNS ${versionText(version)}${tag === undefined ? '' : `, which NodeLocal DNSCache ${tag} contains,`}`;
 }

@@ -33,7 +33,7 @@ export function configMapNotes({ platform, current }: Situation): string[] {
     return [];
   }
   return [
-    `the ConfigMap that was given is ${metadata.namespace}/${metadata.name}, and ${platform.title} reads ${platform.namespace}/${platform.configMap}, unless the cluster was set up otherwise`,
+    `the ConfigMap that you provided is ${metadata.namespace}/${metadata.name}, but ${platform.title} reads ${platform.namespace}/${platform.configMap}, unless the cluster was set up differently`,
   ];
 }
 
@@ -42,8 +42,8 @@ export function domainNotes(file: Corefile | undefined, domain: string | undefin
   const domains = file ? likelyDomains(file) : [];
   if (domains.length < 2 || domain === undefined) return [];
   return [
-    `the Corefile serves ${domains.join(' and ')}, and ${domain} is taken for the domain of the pods: the line search of their /etc/resolv.conf tells it; ` +
-      'if it is another, name it (--cluster-domain, clusterDomain)',
+    `the Corefile serves ${domains.join(' and ')}, and ${domain} is assumed to be the domain of the pods: check the search line in their /etc/resolv.conf; ` +
+      'if it differs, specify the domain (--cluster-domain, clusterDomain)',
   ];
 }
 
@@ -54,13 +54,13 @@ export function templateNotes(file: Corefile | undefined, domain: string | undef
     .find((found) => found !== undefined);
   return word === undefined || domain === undefined
     ? []
-    : [`the text is a template: ${word} is read as ${domain}; fill it in with the same`];
+    : [`the Corefile is a template: ${word} is read as ${domain}; fill it in with the same value`];
 }
 
 /** The ports of the probes, the same in every manifest of CoreDNS that was read, and what comes of a probe that nothing answers. */
 const PROBES = {
-  health: { port: 8080, asks: 'alive', fate: 'the pod is restarted again and again' },
-  ready: { port: 8181, asks: 'ready', fate: 'none becomes ready' },
+  health: { port: 8080, asks: 'alive', fate: 'the pod restarts repeatedly' },
+  ready: { port: 8181, asks: 'ready', fate: 'no pod becomes ready' },
 } as const;
 
 /** What keeps the pods with a text from staying alive or becoming ready. */
@@ -90,8 +90,8 @@ export function probeProblems(
       ? []
       : [
           {
-            message: `the text has no plugin ${plugin} at port ${port}, which ${probes[plugin]} asks whether a pod of CoreDNS is ${asks}: without it ${fate}`,
-            fix: `write a line ${plugin} into the server block`,
+            message: `the Corefile has no ${plugin} plugin on port ${port}, which ${probes[plugin]} uses to check whether a CoreDNS pod is ${asks}: without it, ${fate}`,
+            fix: `add the ${plugin} plugin to the server block`,
           },
         ];
   });
@@ -109,8 +109,8 @@ export function nodeCacheNotes({
 }: Pick<Situation, 'platform' | 'nodeLocal' | 'withoutNodeLocal'>): string[] {
   if (nodeCache === undefined || nodeLocal || withoutNodeLocal) return [];
   return [
-    `${title} runs a NodeLocal DNSCache on each node by default, and its usual times are counted: give its text, so that it is changed too (--node-local-dns, nodeLocalDns), ` +
-      'or say that there is none (--no-node-local-dns, withoutNodeLocalDns)',
+    `${title} runs NodeLocal DNSCache on each node by default, so its default cache times are included: provide its Corefile to change it too (--node-local-dns, nodeLocalDns), ` +
+      'or specify that there is none (--no-node-local-dns, withoutNodeLocalDns)',
   ];
 }
 
@@ -119,9 +119,9 @@ export function autopathNotes(after: Explanation | undefined): string[] {
   const found = after?.services.find(({ positive }) => positive.ofShortName);
   if (!found) return [];
   return [
-    'autopath, up to CoreDNS 1.14.6, has the cache keep an answer under the name that the search list of the client makes first: ' +
-      `a member that is asked for as ${podName(found.service.service, 0)}.${serviceText(found.service)} is given at its old address for as long as before; ` +
-      'let members ask for each other by their full names, or take their whole namespace out of the caches (--scope namespace, scope)',
+    "in CoreDNS 1.14.6 and earlier, autopath causes an answer to be cached under the first name in the client's search list: " +
+      `a lookup of a member as ${podName(found.service.service, 0)}.${serviceText(found.service)} returns its old address for as long as before; ` +
+      "let the members use each other's full names, or exclude their whole namespace from the caches (--scope namespace, scope)",
   ];
 }
 
@@ -136,8 +136,8 @@ export function restoredNotes({ platform, current }: Situation, file: Corefile |
   if (!line) return [];
   const restoring = PLATFORMS.filter(({ delivery }) => delivery === 'own-server-block');
   return [
-    `Corefile line ${line.token.line} imports ${line.pattern.text}, as ${restoring.map(({ title }) => title).join(', ')} have it, and they restore this ConfigMap: ` +
-      `if the cluster is one of them, name it (${restoring.map(({ id }) => id).join(', ')})`,
+    `Corefile line ${line.token.line} imports ${line.pattern.text}, as on ${restoring.map(({ title }) => title).join(', ')}, which revert changes to this ConfigMap: ` +
+      `if your cluster is one of them, choose that platform (${restoring.map(({ id }) => id).join(', ')})`,
   ];
 }
 
@@ -155,7 +155,7 @@ export function bundleNotes(
   const option = provenBy(file);
   if (!option || !bundled || atLeast(bundled, DISABLE_SINCE) || coreDnsVersion !== undefined) return [];
   return [
-    `Kubernetes 1.${minor} comes with CoreDNS ${versionText(bundled)} there, which does not start with ${option.text} of line ${option.line} (known since ${versionText(DISABLE_SINCE)}): ` +
-      'the text is read as that of a later one; look at the tag of its image, and state it (--coredns-version, coreDnsVersion)',
+    `on this platform, Kubernetes 1.${minor} comes with CoreDNS ${versionText(bundled)}, which does not start with ${option.text} on line ${option.line} (added in ${versionText(DISABLE_SINCE)}): ` +
+      'a later version is assumed; check the tag of the CoreDNS image, and specify it (--coredns-version, coreDnsVersion)',
   ];
 }

@@ -56,7 +56,7 @@ export function keyProblem(
     };
   }
   if (!/^[-._a-zA-Z0-9]{1,240}$/.test(key)) {
-    return { message: `"${key}" is not a key of a ConfigMap`, fix: 'write letters, digits, "-", "_" and "."' };
+    return { message: `"${key}" is not a valid ConfigMap key`, fix: 'use letters, digits, "-", "_" and "."' };
   }
   return undefined;
 }
@@ -95,7 +95,7 @@ export function serverBlockRefusals(file: Corefile, zones: readonly string[]): A
       code: 'no-server-import',
       where: 'Corefile',
       message: 'no line between the server blocks imports *.server, so a key of coredns-custom would never be read',
-      fix: 'give the Corefile of the cluster as it is, or name the platform that it comes from',
+      fix: "provide the cluster's unmodified Corefile, or choose the platform that it comes from",
     });
   }
   for (const block of file.blocks) {
@@ -104,7 +104,7 @@ export function serverBlockRefusals(file: Corefile, zones: readonly string[]): A
     refusals.push({
       code: 'zone-already-served',
       where: `Corefile line ${block.keys[0].token.line}`,
-      message: `the Corefile has a server block of ${taken} already: with a second one CoreDNS does not start`,
+      message: `the Corefile already has a server block for ${taken}: with a second one, CoreDNS does not start`,
       fix: 'change the caching in that server block by hand',
     });
   }

@@ -3,12 +3,12 @@ import { NODE_LOCAL_PLATFORM, Platform } from './platform';
 const base = { configMap: 'coredns', namespace: 'kube-system', port: 53, notes: [] };
 
 const KUBEADM_KEEPS =
-  'kubeadm upgrade replaces a Corefile that equals one of its old defaults, comments aside, and keeps any other text; ' +
-  'where it has to migrate the text, it keeps the key Corefile alone and drops comments';
+  'kubeadm upgrade replaces a Corefile that equals one of its old defaults, ignoring comments, and keeps any other Corefile; ' +
+  'if it has to migrate the Corefile, it drops comments and all other keys of the ConfigMap';
 
 const CUSTOM_BECAUSE =
-  'the Corefile itself is restored by the platform, and a cache in *.override is a second one in its server block, ' +
-  'with which CoreDNS does not start: only a separate server block in coredns-custom works';
+  'the platform reverts changes to the Corefile, and a cache in *.override would be a second cache in the server block, ' +
+  'which prevents CoreDNS from starting: only a separate server block in coredns-custom works';
 
 /** What kubespray runs on each node as it is installed: nodelocaldns-config.yml.j2, and so the published manifest. */
 const NODE_CACHE = `__PILLAR__DNS__DOMAIN__:53 {
@@ -41,8 +41,8 @@ const self: Platform[] = [
     title: 'kind',
     delivery: 'config-map',
     bundle: 'kubeadm',
-    because: "kind takes kubeadm's Corefile in its ConfigMap",
-    notes: ['a cluster that is made anew starts with the default Corefile again'],
+    because: "kind uses kubeadm's Corefile and ConfigMap",
+    notes: ['a recreated cluster starts with the default Corefile again'],
     source: 'kubernetes-sigs/kind#803',
   },
   {
@@ -51,8 +51,8 @@ const self: Platform[] = [
     title: 'minikube',
     delivery: 'config-map',
     bundle: 'kubeadm',
-    because: "minikube takes kubeadm's Corefile in its ConfigMap",
-    notes: ['a cluster that is made anew starts with the default Corefile again'],
+    because: "minikube uses kubeadm's Corefile and ConfigMap",
+    notes: ['a recreated cluster starts with the default Corefile again'],
     source: 'kubernetes/minikube pkg/minikube/node/start.go:915-960',
   },
   {
@@ -61,7 +61,7 @@ const self: Platform[] = [
     title: 'Talos',
     delivery: 'config-map',
     because: 'Talos reads the Corefile from its ConfigMap',
-    notes: ['not tried: whether Talos keeps a changed Corefile at an upgrade'],
+    notes: ['whether Talos keeps a changed Corefile during an upgrade has not been tested'],
     source: 'siderolabs/talos#9606',
   },
   {
@@ -70,7 +70,7 @@ const self: Platform[] = [
     anyConfigMap: true,
     title: 'CoreDNS of your own',
     delivery: 'config-map',
-    because: 'the ConfigMap is yours',
+    because: 'you manage the ConfigMap',
     notes: ['anything else that writes this ConfigMap undoes the change'],
     source: 'coredns/deployment kubernetes/coredns.yaml.sed:52-69',
   },
@@ -81,10 +81,10 @@ const self: Platform[] = [
     title: 'NodeLocal DNSCache of your own',
     delivery: 'config-map',
     configMap: 'node-local-dns',
-    because: 'the ConfigMap is yours',
+    because: 'you manage the ConfigMap',
     notes: [
-      'where the addon manager reconciles it, it undoes the change',
-      'it is one cache of two: CoreDNS behind it has its own',
+      'if the addon manager reconciles the ConfigMap, it reverts the change',
+      'this is only one of two caches: CoreDNS behind it has its own',
     ],
     source: 'kubernetes cluster/addons/dns/nodelocaldns/nodelocaldns.yaml',
   },
@@ -97,9 +97,9 @@ const values: Platform[] = [
     title: 'the EKS add-on',
     delivery: 'eks-add-on',
     bundle: 'eks',
-    probes: { health: 'the add-on', ready: 'the add-on from v1.9.3-eksbuild.3 and v1.10.1-eksbuild.6 on' },
-    because: 'the add-on overwrites an edited ConfigMap, and takes a whole Corefile as configuration value',
-    notes: ['the whole Corefile is yours from then on: defaults of later add-on versions no longer arrive'],
+    probes: { health: 'the add-on', ready: 'the add-on (since v1.9.3-eksbuild.3 and v1.10.1-eksbuild.6)' },
+    because: 'the add-on overwrites an edited ConfigMap, but accepts a whole Corefile as a configuration value',
+    notes: ['you then manage the whole Corefile, and no longer get the defaults of later add-on versions'],
     source:
       'aws/containers-roadmap#1159, #1275, #1597, #2669; EKS user guide, Manage CoreDNS for DNS (readinessProbe); the Deployment of v1.10.1-eksbuild.4',
   },
@@ -114,9 +114,9 @@ const values: Platform[] = [
       ready: "RKE2's chart, unless its readinessProbe is off,",
     },
     because:
-      'RKE2 installs CoreDNS by its Helm chart, whose servers list has no way to change one plugin: the list is given in full',
+      'RKE2 installs CoreDNS with its Helm chart, which cannot change a single plugin, so the whole servers list is written',
     notes: [
-      "RKE2's own node cache (nodelocal.enabled) keeps negative answers 5 s more; its Corefile cannot be set here",
+      "RKE2's own NodeLocal DNSCache (nodelocal.enabled) caches negative answers for another 5 s; its Corefile cannot be set here",
     ],
     source: 'rancher/rke2-charts packages/rke2-coredns; rancher/charts#2825',
   },
@@ -131,7 +131,7 @@ const values: Platform[] = [
       ready: 'the chart, unless its readinessProbe is off,',
     },
     because:
-      'the chart renders the Corefile from its servers list, which has no way to change one plugin: the list is given in full',
+      'the chart renders the Corefile from its servers list and cannot change a single plugin, so the whole list is written',
     notes: [],
     source: 'coredns/helm charts/coredns/templates/configmap.yaml, values.yaml:145',
   },
@@ -142,8 +142,8 @@ const values: Platform[] = [
     delivery: 'kops-cluster',
     probes: { health: 'kOps', ready: 'kOps' },
     because:
-      'kOps writes its own Corefile over an edited ConfigMap as soon as its manifest of CoreDNS changes, as with a new version of kOps, and takes a whole Corefile in its cluster spec',
-    notes: ['the whole Corefile is yours from then on: defaults of later kOps versions no longer arrive'],
+      'kOps overwrites an edited ConfigMap whenever its CoreDNS manifest changes, for example with a new kOps version, but accepts a whole Corefile in its cluster spec',
+    notes: ['you then manage the whole Corefile, and no longer get the defaults of later kOps versions'],
     source:
       'kubernetes/kops channels/pkg/channels/channel_version.go (replaces), upup k8s-1.12.yaml.template:74-89,213-230',
   },
@@ -155,7 +155,7 @@ const values: Platform[] = [
     kubeadmUpgrade: true,
     nodeCache: NODE_CACHE,
     probes: { health: 'kubespray', ready: 'kubespray' },
-    because: 'kubespray writes the ConfigMap anew at each run, with the cache block of a variable',
+    because: 'kubespray rewrites the ConfigMap on every run, and takes the cache block from a variable',
     notes: ['kubespray does not restart the CoreDNS pods (kubernetes-sigs/kubespray#12400)'],
     source:
       'kubernetes-sigs/kubespray roles/kubernetes-apps/ansible/templates/coredns-config.yml.j2, nodelocaldns-config.yml.j2; ' +
@@ -169,14 +169,15 @@ const values: Platform[] = [
     configMap: 'dns-default',
     namespace: 'openshift-dns',
     port: 5353,
-    because: 'the DNS operator rewrites its ConfigMap, and takes the time of negative answers in its own resource',
+    because:
+      'the DNS operator rewrites its ConfigMap, but its own resource has a field for the TTL of negative answers',
     notes: [],
     source: 'openshift/cluster-dns-operator controller_dns_configmap.go:32-36,88,108',
   },
 ];
 
 const AKS_CACHE =
-  'AKS LocalDNS, which is on in AKS Automatic and, from Kubernetes 1.37 on, in every node pool of AKS Standard that can have it and has not opted out';
+  'AKS LocalDNS, which is enabled in AKS Automatic and, from Kubernetes 1.37, in every AKS Standard node pool that supports it and has not opted out';
 
 const custom: Platform[] = (
   [
@@ -185,7 +186,7 @@ const custom: Platform[] = (
       'AKS',
       53,
       [
-        `${AKS_CACHE}, caches in front of CoreDNS on each node and is configured there; its times add and were not measured`,
+        `${AKS_CACHE}, caches in front of CoreDNS on each node and is configured separately; it adds a delay that has not been measured`,
       ],
       'Azure/AKS#3661, coredns/coredns#7090; AKS documentation, Configure LocalDNS',
     ],
@@ -193,7 +194,7 @@ const custom: Platform[] = (
       'k3s',
       'k3s',
       53,
-      ['needs a k3s that imports *.server (k3s-io/k3s#4397)'],
+      ['this needs a k3s version that imports *.server (k3s-io/k3s#4397)'],
       'k3s-io/k3s manifests/coredns.yaml, #4397, #7583',
     ],
     ['doks', 'DigitalOcean Kubernetes', 53, [], 'DigitalOcean documentation, Customize CoreDNS'],
@@ -217,7 +218,7 @@ const custom: Platform[] = (
   ...(id === 'aks' && { unknownCache: 'AKS LocalDNS' }),
 }));
 
-const BY_HAND_REASON = 'no setting of its caching was found';
+const BY_HAND_REASON = 'it has no known cache setting';
 
 const managed: Platform[] = [
   {
@@ -226,13 +227,13 @@ const managed: Platform[] = [
     title: 'GKE with kube-dns',
     delivery: 'no-corefile',
     found:
-      'a peer that was looked up too early is found up to 5 s late where NodeLocal DNSCache is on, as it is by default, and at once where it is off; ' +
-      'one that restarted up to 30 s late by that cache alone',
-    because: 'kube-dns has no Corefile, and its dnsmasq runs with --no-negcache: it keeps no negative answer itself',
+      'a peer that was looked up too early is found up to 5 s late if NodeLocal DNSCache is enabled, which is the default, and at once if it is disabled; ' +
+      'that cache alone delays finding a restarted peer by up to 30 s',
+    because: 'kube-dns has no Corefile, and its dnsmasq runs with --no-negcache, so it does not cache negative answers',
     notes: [
-      'NodeLocal DNSCache in front of it, which GKE runs by default in Autopilot and, from 1.34.1-gke.3720000 on, in Standard clusters, keeps a negative answer up to 5 s ' +
-        'and an address up to 30 s, and cannot be changed',
-      'not measured: how long its dnsmasq still answers the address of a restarted member',
+      'NodeLocal DNSCache, which GKE runs in front of it by default in Autopilot and, from 1.34.1-gke.3720000, in Standard clusters, caches a negative answer for up to 5 s ' +
+        'and an address for up to 30 s, and cannot be changed',
+      'how long its dnsmasq returns the old address of a restarted member has not been measured',
     ],
     source:
       'kubernetes cluster/addons/dns/kube-dns/kube-dns.yaml.base:190; GKE documentation, Set up NodeLocal DNSCache',
@@ -259,19 +260,19 @@ const node: Platform[] = [
     delivery: 'config-map',
     configMap: 'auto-mode-coredns',
     because:
-      'each node runs a CoreDNS of its own, with the Corefile of a ConfigMap in kube-system that its NodeClass names, or else a built-in one',
+      'each node runs its own CoreDNS, with either a built-in Corefile or the Corefile from a ConfigMap in kube-system that its NodeClass refers to',
     notes: [
-      `not checked: which field of the NodeClass names the ConfigMap, which key holds its text, and what the agent of the node asks of it: see ${AUTO_PAGE}`,
-      'the agent of each node refuses or takes back a text that it finds wrong, and reports it in a node event',
-      'the whole Corefile is yours from then on, and for the nodes of that NodeClass alone',
+      `it has not been verified which NodeClass field refers to the ConfigMap, which key holds the Corefile, and what the node agent requires of it: see ${AUTO_PAGE}`,
+      'the agent on each node rejects or rolls back a Corefile that it considers invalid, and reports this in a node event',
+      'you then manage the whole Corefile, which applies only to the nodes of that NodeClass',
     ],
     firstText: {
       message:
-        'the nodes have a built-in Corefile, which no command prints, until their NodeClass names a ConfigMap of yours',
+        'until their NodeClass refers to your own ConfigMap, the nodes use a built-in Corefile, which no command prints',
       fix: `begin with the Corefile in ${AUTO_PAGE}`,
     },
-    live: 'the agent of each node watches the ConfigMap; how long it takes was not measured',
-    apply: `name the ConfigMap in the NodeClass of the nodes: ${AUTO_PAGE} tells how`,
+    live: 'the agent on each node watches the ConfigMap; how long it takes to load a change has not been measured',
+    apply: `refer to the ConfigMap in the NodeClass of the nodes, as described in ${AUTO_PAGE}`,
     source:
       'EKS user guide, Customize the CoreDNS Corefile on EKS Auto Mode nodes (its beginning; the steps were not read)',
   },

@@ -5,7 +5,7 @@ import { directives } from '../corefile/server-block';
 const INTERVAL = 30;
 const JITTER = 15;
 /** What the kubelet needs to write a changed ConfigMap into a running pod: Kubernetes documentation, kubernetes/kubernetes#63265. */
-const KUBELET = 'the kubelet may take two minutes to write the new text into the pods';
+const KUBELET = 'the kubelet may take two minutes to write the new Corefile into the pods';
 
 /** How long after its arrival in the pod CoreDNS takes up a text, at most; undefined without the plugin reload. */
 export function reloadSeconds(file: Corefile): number | undefined {
@@ -20,12 +20,10 @@ export function reloadSeconds(file: Corefile): number | undefined {
 /** How a new text comes alive. */
 export function liveSentences(file: Corefile | undefined, other?: string): string[] {
   if (other !== undefined) return [other];
-  if (!file) return [`${KUBELET}; CoreDNS loads it by its plugin reload, or at its next start`];
+  if (!file) return [`${KUBELET}; CoreDNS then loads it with its reload plugin, or at its next start`];
   const within = reloadSeconds(file);
   if (within !== undefined) {
-    return [
-      `${KUBELET}; CoreDNS loads it within ${within} s after that, by its plugin reload, and starts with empty caches`,
-    ];
+    return [`${KUBELET}; the reload plugin then loads it within ${within} s, and CoreDNS starts with empty caches`];
   }
-  return [`${KUBELET}; the Corefile has no plugin reload, so restart the CoreDNS pods after that`];
+  return [`${KUBELET}; the Corefile has no reload plugin, so restart the CoreDNS pods after that`];
 }

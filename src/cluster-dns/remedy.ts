@@ -29,20 +29,20 @@ const LATER_OPTIONS = new Set(['disable', 'servfail', 'keepttl', 'serve_stale_po
 const NAMED = 3;
 const DISABLE_COST =
   'every lookup of these names, AAAA included, reaches the kubernetes plugin, which answers from memory: ' +
-  '15 to 30 microseconds of CPU more for a repeated negative answer, measured with CoreDNS 1.15.0';
+  'a repeated negative answer costs 15 to 30 microseconds more CPU, measured with CoreDNS 1.15.0';
 const DISABLE_COST_OF_NODE_CACHE =
-  'every lookup of these names, AAAA included, goes on to CoreDNS behind the node cache';
-const DENIAL_COST = `denial ${CAPACITY} ${SHORTEST} is for every name of the server block: that an outside name does not exist is kept ${SHORTEST} s only, so more questions go upstream`;
+  'every lookup of these names, AAAA included, is forwarded from NodeLocal DNSCache to CoreDNS';
+const DENIAL_COST = `denial ${CAPACITY} ${SHORTEST} applies to every name of the server block: negative answers for external names are also cached for only ${SHORTEST} s, so more queries go upstream`;
 const UPGRADE_COST =
-  `kubeadm up to 1.${MIGRATES_WITHOUT_DISABLE} does not know disable: an upgrade by it that changes the version of CoreDNS stops in its preflight checks ` +
-  '(CoreDNSUnsupportedPlugins); before it, fetch the text and render again with --about-to-upgrade (aboutToUpgrade), which takes disable out, and apply that; ' +
-  'after it, the same without';
+  `kubeadm up to 1.${MIGRATES_WITHOUT_DISABLE} does not support disable: an upgrade that changes the CoreDNS version fails its preflight checks ` +
+  '(CoreDNSUnsupportedPlugins); before such an upgrade, fetch the Corefile, render again with --about-to-upgrade (aboutToUpgrade), which removes disable, and apply the result; ' +
+  'after the upgrade, repeat this without that option';
 /** Its playbook writes the Corefile after the upgrade, so the text of before counts. */
 const UPGRADE_BY_PLAYBOOK =
-  'with kubespray, apply each by a run of the playbook with --tags coredns, the first before the run that upgrades';
+  'with kubespray, apply each change by running the playbook with --tags coredns, and apply the first one before the run that upgrades';
 
 const AGAIN =
-  'after the upgrade, fetch the text, render again without --about-to-upgrade (aboutToUpgrade), and apply that';
+  'after the upgrade, fetch the Corefile, render again without --about-to-upgrade (aboutToUpgrade), and apply the result';
 
 /** An option that proves a later CoreDNS: one before 1.9.4 would not have started with it. */
 export function provenBy(file: Corefile | undefined): Token | undefined {
@@ -63,12 +63,12 @@ function disable(situation: Situation, zones: readonly string[], reason: string)
   const blocksUpgrade = platform.kubeadmUpgrade && (minor === undefined || minor < MIGRATES_WITHOUT_DISABLE);
   const what = denialOnly ? 'negative answers are' : 'negative and positive answers are';
   const besides = denialOnly
-    ? ['positive answers stay cached: a member that restarts is still looked for at its old address']
+    ? ['positive answers stay cached, so clients still use the old address of a restarted member']
     : [];
   return {
     disables: true,
     request: { zones, disable: denialOnly ? ['denial'] : ['success', 'denial'] },
-    reason: `${reason}: ${what} not cached for ${named(zones)}, and for no other name`,
+    reason: `${reason}: ${what} not cached for ${named(zones)}; other names are unaffected`,
     costs: [
       ...besides,
       platform.id === NODE_LOCAL_PLATFORM ? DISABLE_COST_OF_NODE_CACHE : DISABLE_COST,
@@ -103,11 +103,11 @@ function forUnknownVersion(zones: readonly string[], situation: Situation): Reme
       : ` (Kubernetes ${kubernetesVersion} does not determine it on ${platform.title})`;
   const { reason, ...rest } = shorten(
     zones,
-    `no version of CoreDNS was given${silent}, and one before ${versionText(DISABLE_SINCE)} does not start with disable`,
+    `no CoreDNS version was given${silent}, and versions before ${versionText(DISABLE_SINCE)} do not start with disable`,
   );
   return {
     ...rest,
-    reason: `${reason}; if it is ${versionText(DISABLE_SINCE)} or later, state it (${versionOptions(situation)}), and these names alone are taken out of the cache, positive answers too`,
+    reason: `${reason}; if your version is ${versionText(DISABLE_SINCE)} or later, specify it (${versionOptions(situation)}), so that only these names are excluded from the cache, including their positive answers`,
   };
 }
 
@@ -115,8 +115,8 @@ function shorten(zones: readonly string[], reason: string): Remedy {
   return {
     disables: false,
     request: shortened(zones, SHORTEST),
-    reason: `${reason}: negative answers are kept ${SHORTEST} s, the shortest time that every CoreDNS takes`,
-    costs: [DENIAL_COST, 'positive answers stay cached: a member that restarts is still looked for at its old address'],
+    reason: `${reason}: negative answers are cached for ${SHORTEST} s, the shortest time that every CoreDNS version accepts`,
+    costs: [DENIAL_COST, 'positive answers stay cached, so clients still use the old address of a restarted member'],
   };
 }
 
@@ -151,10 +151,10 @@ export function upgradeRefusals(situation: Situation, file: Corefile | undefined
     {
       code: 'upgrade-refuses-disable',
       where: `Corefile line ${line.name.line}`,
-      message: `the control plane is about to be upgraded, and kubeadm up to 1.${MIGRATES_WITHOUT_DISABLE} stops at disable (CoreDNSUnsupportedPlugins)`,
+      message: `the control plane is about to be upgraded, and kubeadm up to 1.${MIGRATES_WITHOUT_DISABLE} aborts if the Corefile contains disable (CoreDNSUnsupportedPlugins)`,
       fix: known
-        ? 'take this line out by hand: it is in no cache that answers for the Services'
-        : 'state the Kubernetes version (--kubernetes-version, kubernetesVersion): up to 1.31 the disable lines are taken out for the upgrade, from 1.32 on they may stay',
+        ? 'remove this line by hand, because it is not in a cache that answers for the Services'
+        : 'specify the Kubernetes version (--kubernetes-version, kubernetesVersion): up to 1.31 the disable lines are removed for the upgrade, and from 1.32 they can stay',
     },
   ];
 }
@@ -172,18 +172,20 @@ export function remedy(situation: Situation, zones: readonly string[], file: Cor
     return {
       ...plain,
       request: { ...plain.request, withoutDisable: true },
-      costs: [...plain.costs, `disable of line ${lines} is taken out with every zone in it; ${AGAIN}`],
+      costs: [...plain.costs, `disable on line ${lines} is removed, with all its zones; ${AGAIN}`],
     };
   }
   const since = `since ${versionText(DISABLE_SINCE)}`;
   const option = provenBy(file)?.text;
   if (option !== undefined) {
-    return disable(situation, zones, `the Corefile has ${option}, so its CoreDNS knows disable (${since})`);
+    return disable(situation, zones, `the Corefile has ${option}, so its CoreDNS supports disable (${since})`);
   }
   const known = knownVersion(situation);
   if (!known) return forUnknownVersion(zones, situation);
-  if (atLeast(known.version, DISABLE_SINCE)) return disable(situation, zones, `${known.from} knows disable (${since})`);
-  return shorten(zones, `${known.name} does not know disable (${since}) and would not start with it`);
+  if (atLeast(known.version, DISABLE_SINCE)) {
+    return disable(situation, zones, `${known.from} supports disable (${since})`);
+  }
+  return shorten(zones, `${known.name} does not support disable (${since}) and would not start with it`);
 }
 
 /** The same for a node cache, whose version no Kubernetes version tells. */

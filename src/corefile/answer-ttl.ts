@@ -73,7 +73,7 @@ export function answerTtl(
     return { ttl: undefined, exact: false, because: `${variable} of kubernetes depends on the environment of CoreDNS` };
   }
   if (kubernetes === undefined && upstream !== undefined) {
-    return { ttl: upstream, exact: true, because: `the TTL that the server behind hands out is ${upstream}` };
+    return { ttl: upstream, exact: true, because: `the upstream server returns a TTL of ${upstream}` };
   }
   if (kubernetes === undefined) return { ttl: MESSAGE_TTL, exact: false, because: "the TTL is the upstream server's" };
   if (kind === 'denial' && fallsThrough(kubernetes, name)) {

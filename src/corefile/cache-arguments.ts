@@ -11,23 +11,23 @@ export const CACHE_ARGUMENTS: Readonly<
   Record<string, { readonly takes: string; readonly accepts: (args: Args) => boolean }>
 > = {
   success: {
-    takes: 'a capacity, then optionally a TTL from 1 and a shortest TTL from 0, whole numbers of seconds',
+    takes: 'a capacity, then optionally a TTL of at least 1 and a minimum TTL of at least 0, both in whole seconds',
     accepts: limits,
   },
   denial: {
-    takes: 'a capacity, then optionally a TTL from 1 and a shortest TTL from 0, whole numbers of seconds',
+    takes: 'a capacity, then optionally a TTL of at least 1 and a minimum TTL of at least 0, both in whole seconds',
     accepts: limits,
   },
   prefetch: {
-    takes: 'an amount from 0, then optionally a duration such as 1m and a percentage from 10% to 90%',
+    takes: 'an amount of at least 0, then optionally a duration such as 1m and a percentage from 10% to 90%',
     accepts: prefetch,
   },
   serve_stale: {
-    takes: 'at most a duration such as 1h, immediate or verify, and three durations more',
+    takes: 'at most a duration such as 1h, then immediate or verify, then three more durations',
     accepts: serveStale,
   },
   serve_stale_policy: {
-    takes: 'prefer_positive, beside serve_stale',
+    takes: 'prefer_positive, together with serve_stale',
     accepts: ([policy, ...more]) => policy?.toLowerCase() === 'prefer_positive' && more.length === 0,
   },
   servfail: {

@@ -19,7 +19,7 @@ function unknown(cache: Directive): string | undefined {
   const variable = cache.tokens.find(({ text }) => hasVariable(text));
   if (variable) return `${variable.text} of cache depends on the environment of CoreDNS`;
   const unread = cache.imports.find((line) => !line.snippet);
-  if (unread) return `options come into cache by import of ${unread.pattern.text}`;
+  if (unread) return `cache imports options from ${unread.pattern.text}`;
   const token = misplaced(cache);
   return token && `line ${token.line}: CoreDNS reads "${token.text}" of cache differently from how it looks`;
 }

@@ -85,7 +85,7 @@ function ofBlock(block: ServerBlock, name: string, kind: CacheKind, upstream?: U
 /** How long the CoreDNS of a parsed Corefile keeps an answer of one kind about a name. */
 export function caching(file: Corefile, name: string, kind: CacheKind, upstream?: Upstream): Caching {
   const [error] = file.errors;
-  if (error) return unknown(`CoreDNS refuses the Corefile: line ${error.line}: ${error.message}`);
+  if (error) return unknown(`CoreDNS rejects the Corefile: line ${error.line}: ${error.message}`);
   const variable = file.blocks.flatMap(({ keys }) => keys).find(({ text }) => hasVariable(text));
   if (variable) return unknown(`the zone ${variable.text} depends on the environment of CoreDNS`);
   const [problem] = startProblems(file);

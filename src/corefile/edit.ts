@@ -70,7 +70,7 @@ function zonesByBlock(file: Corefile, zones: readonly string[]): Map<ServerBlock
         'zone-not-served',
         file.blocks[0].keys[0].token,
         `no server block answers for ${zone}`,
-        'give the Corefile of the server that answers for the zone',
+        'provide the Corefile of the server that answers for the zone',
       );
     }
     for (const block of answeringWithin(file, zoneOf(zone))) {

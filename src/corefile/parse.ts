@@ -58,7 +58,9 @@ class Parser {
     }
     const brace = unbalanced(tokens);
     const warnings = [
-      ...(openQuote ? [problem('unterminated-quote', 'this quote takes the rest of the file', openQuote)] : []),
+      ...(openQuote
+        ? [problem('unterminated-quote', 'this quote is never closed, so it includes the rest of the file', openQuote)]
+        : []),
       ...(brace ? [brace] : []),
     ];
     const { source, blocks, imports, reading } = this;

@@ -66,7 +66,7 @@ function loadbalance([policy, file, ...more]: Args): boolean {
   return policy === undefined || (policy === 'round_robin' && file === undefined);
 }
 
-const COUNT = only('a whole number from 0', (text) => within(text, 0, Infinity));
+const COUNT = only('an integer of at least 0', (text) => within(text, 0, Infinity));
 
 /** plugin/kubernetes/setup.go ParseStanza. */
 const KUBERNETES: PluginShape = {
@@ -89,7 +89,7 @@ const KUBERNETES: PluginShape = {
     },
     multicluster: ANYTHING,
     startup_timeout: first('a duration such as 5s', (text) => goDuration(text) !== undefined),
-    apiserver_qps: only('a number from 0', (text) => Number(text) >= 0 && text.trim() !== ''),
+    apiserver_qps: only('a number of at least 0', (text) => Number(text) >= 0 && text.trim() !== ''),
     apiserver_burst: COUNT,
     apiserver_max_inflight: COUNT,
   },
@@ -101,8 +101,8 @@ const FORWARD: PluginShape = {
   args: { takes: 'a zone, then at least one address', accepts: (args) => args.length > 1 },
   options: {
     except: SOME,
-    max_fails: only('a whole number from 0', unsigned),
-    max_connect_attempts: only('a whole number from 0', unsigned),
+    max_fails: only('an integer of at least 0', unsigned),
+    max_connect_attempts: only('an integer of at least 0', unsigned),
     health_check: first('a duration such as 0.5s', (text) => lasting(text, 0)),
     force_tcp: NOTHING,
     prefer_udp: NOTHING,
@@ -128,11 +128,14 @@ const FORWARD: PluginShape = {
 export const PLUGIN_SHAPES: ReadonlyMap<string, PluginShape> = new Map<string, PluginShape>([
   [
     'cache',
-    { args: { takes: 'a TTL from 1', accepts: ([ttl]) => (integer(ttl) ?? 1) >= 1 }, options: CACHE_ARGUMENTS },
+    { args: { takes: 'a TTL of at least 1', accepts: ([ttl]) => (integer(ttl) ?? 1) >= 1 }, options: CACHE_ARGUMENTS },
   ],
   ['kubernetes', KUBERNETES],
   ['forward', FORWARD],
-  ['reload', { args: { takes: 'an interval from 2s, then optionally a jitter from 1s', accepts: reload } }],
+  [
+    'reload',
+    { args: { takes: 'an interval of at least 2s, then optionally a jitter of at least 1s', accepts: reload } },
+  ],
   [
     'health',
     { args: ADDRESS, options: { lameduck: only('a duration such as 5s', (text) => goDuration(text) !== undefined) } },

@@ -35,7 +35,7 @@ interface Removed {
  */
 const REMOVED: ReadonlyMap<string, Removed> = new Map([
   ['proxy', { until: [1, 5, 0], fix: 'write forward, with the same zone and addresses' }],
-  ['federation', { until: [1, 7, 0], fix: 'take it out' }],
+  ['federation', { until: [1, 7, 0], fix: 'remove it' }],
   ['reverse', { until: [1, 1, 4], fix: 'write template' }],
   ['startup', { until: [1, 1, 0], fix: 'write on startup' }],
   ['shutdown', { until: [1, 1, 0], fix: 'write on shutdown' }],
@@ -80,13 +80,13 @@ function meant(name: string): string | undefined {
 /** Why CoreDNS, of a version if that is known, may not know a plugin of this name; undefined for one that stock CoreDNS has. */
 export function nameProblem(name: string, version?: Version): NameProblem | undefined {
   if (STOCK.has(name)) return undefined;
-  const unknown = 'CoreDNS knows no plugin of this name and does not start';
+  const unknown = 'CoreDNS has no plugin with this name and does not start';
   const removed = REMOVED.get(name);
   if (removed && version && !atLeast(version, removed.until)) return undefined;
   if (removed) {
     return {
       surely: true,
-      message: `stock CoreDNS from ${removed.until.slice(0, 2).join('.')} on has no such plugin any more and does not start`,
+      message: `stock CoreDNS ${removed.until.slice(0, 2).join('.')} and later no longer has this plugin and does not start`,
       ...removed,
     };
   }
@@ -94,7 +94,7 @@ export function nameProblem(name: string, version?: Version): NameProblem | unde
   if (owner !== undefined) {
     return {
       surely: true,
-      message: `it is an option of ${owner} but is where a plugin is expected: ${unknown}`,
+      message: `it is an option of ${owner} but appears where a plugin is expected: ${unknown}`,
       fix: `put it into the option block of ${owner}, with a space before its "{"`,
     };
   }

@@ -64,7 +64,7 @@ export function unreadable({ errors, warnings, blocks }: Corefile): Refusal | un
     line: 1,
     column: 1,
     message: 'there is no server block: CoreDNS would serve its built-in default',
-    fix: 'give the whole Corefile',
+    fix: 'provide the whole Corefile',
   };
 }
 
@@ -78,7 +78,7 @@ export function refuseBroken(file: Corefile): void {
         'environment-variable',
         token,
         `the zone ${token.text} depends on the environment of CoreDNS`,
-        'write the zone itself',
+        'replace the variable with the zone',
       );
     }
   }
@@ -100,7 +100,7 @@ export function ownCache(block: ServerBlock): Directive | undefined {
     refuse(
       'import-may-hold-cache',
       unread.token,
-      `the imported ${unread.pattern.text} may bring a cache`,
+      `the imported ${unread.pattern.text} may contain a cache`,
       'edit the cache in the imported file, if it has one',
     );
   }
@@ -108,7 +108,7 @@ export function ownCache(block: ServerBlock): Directive | undefined {
     refuse(
       'cache-in-snippet',
       cache.name,
-      `this cache comes into server blocks by import ${cache.via.pattern.text}`,
+      `this cache is added to server blocks by import ${cache.via.pattern.text}`,
       'write the cache into the server block instead of the snippet',
     );
   }
@@ -135,7 +135,7 @@ export function refuseUnreadable(cache: Directive): void {
     refuse(
       'import-in-cache',
       line.token,
-      `the options of ${line.pattern.text} come into this cache by import`,
+      `this cache imports its options from ${line.pattern.text}`,
       'write the options into the cache',
     );
   }
@@ -145,7 +145,7 @@ export function refuseUnreadable(cache: Directive): void {
       'environment-variable',
       variable,
       `${variable.text} depends on the environment of CoreDNS`,
-      'write the value itself',
+      'replace the variable with its value',
     );
   }
   const token = misplaced(cache);
@@ -153,7 +153,7 @@ export function refuseUnreadable(cache: Directive): void {
     refuse(
       'cache-malformed',
       token,
-      `CoreDNS does not take "${token.text}" here`,
+      `CoreDNS does not accept "${token.text}" here`,
       'write "{" on the line of the cache, each option on its own line, and "}" alone on the last',
     );
   }
@@ -184,7 +184,7 @@ export function refuseGlued(file: Corefile, lines: ReadonlySet<number>): void {
     refuse(
       'glued-comment',
       token,
-      'a comment without white space before it ends at the next space',
+      'a comment with no space before "#" ends at the next space',
       'put a space before "#"',
     );
   }

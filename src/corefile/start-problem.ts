@@ -132,8 +132,8 @@ class Reader {
           this.say(
             'zone-twice',
             token,
-            `${text} is served by the server block of line ${before} already: CoreDNS does not start`,
-            'make one server block of the two, or give this one another zone or port',
+            `${text} is already served by the server block on line ${before}: CoreDNS does not start`,
+            'merge the two server blocks, or give this one another zone or port',
           );
         }
       }
@@ -194,8 +194,8 @@ class Reader {
         this.say(
           code,
           option.name,
-          `${plugin} has no option ${option.name.text} any more: CoreDNS from ${versionText(until)} on does not start`,
-          'take it out',
+          `${plugin} no longer has the option ${option.name.text}: CoreDNS ${versionText(until)} and later does not start`,
+          'remove it',
           until,
         );
       } else if (!known) {

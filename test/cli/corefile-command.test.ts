@@ -28,7 +28,7 @@ describe('corefile explain', () => {
       'today: a peer that was looked up too early and one that restarted are both found up to 30 s late',
       'after the change: unknown; pass --platform <name> and --for <service>.<namespace> to see the possible changes',
       'why: a peer looked up too early stays invisible for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
-      'why: the address of a restarted member is still answered for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
+      'why: the address of a restarted member is still returned for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
       'note: these times do not include the caches of clients; for example, the JVM caches a negative answer for 10 s by default (networkaddress.cache.negative.ttl)',
       '',
     ]);
@@ -59,9 +59,9 @@ describe('corefile explain', () => {
       'after the change: a peer that was looked up too early and one that restarted are both found at once',
     ]);
     expect(out).toContain(
-      'approach: CoreDNS 1.11.1 or later, which comes with Kubernetes 1.31 there, knows disable (since 1.9.4)',
+      'approach: CoreDNS 1.11.1 or later, which comes with Kubernetes 1.31 on this platform, supports disable (since 1.9.4)',
     );
-    expect(out).toContain('cost: kubeadm up to 1.32 does not know disable');
+    expect(out).toContain('cost: kubeadm up to 1.32 does not support disable');
     expect(out).toContain('note: on this platform, Kubernetes 1.31 comes with CoreDNS 1.11.1 or later');
   });
 
@@ -73,7 +73,7 @@ describe('corefile explain', () => {
     expect(out).toContain('why: a peer looked up too early stays invisible for up to 30 s');
     expect(out).toContain('note: kubeadm 1.32 and later writes a Corefile that disables both caches');
     expect((await ran('corefile explain --platform kubeadm --for redis.prod fixed', files)).out).toContain(
-      'approach: CoreDNS expires these names soon enough already',
+      'approach: CoreDNS already expires these names soon enough',
     );
   });
 
@@ -89,12 +89,12 @@ describe('corefile explain', () => {
       0,
       [
         'after the change: the same: there is nothing to change',
-        'approach: kube-dns has no Corefile, and its dnsmasq runs with --no-negcache: it keeps no negative answer itself',
+        'approach: kube-dns has no Corefile, and its dnsmasq runs with --no-negcache, so it does not cache negative answers',
       ],
     ]);
     expect(await ran('corefile explain --platform aks')).toMatchObject({
       status: 0,
-      out: expect.stringContaining('note: the Corefile itself is restored by the platform'),
+      out: expect.stringContaining('note: the platform reverts changes to the Corefile'),
     });
   });
 
@@ -116,7 +116,7 @@ describe('corefile explain', () => {
       expect(await ran(`corefile explain ${platform} --coredns-version 1.8.0 fixed`, files)).toMatchObject({
         status: 1,
         out: expect.stringMatching(
-          /^refused: coreDnsVersion: CoreDNS 1\.8\.0 does not start with disable of line 17, which is known since 1\.9\.4; /,
+          /^refused: coreDnsVersion: CoreDNS 1\.8\.0 does not start with disable on line 17, which requires 1\.9\.4 or later; /,
         ),
       });
     }
@@ -124,8 +124,8 @@ describe('corefile explain', () => {
 
   test('a text that the CoreDNS of this Kubernetes would not start with is noted, by patch too', async () => {
     const note =
-      'note: Kubernetes 1.26 comes with CoreDNS 1.9.3 there, which does not start with disable of line 17 (known since 1.9.4): ' +
-      'the text is read as that of a later one; look at the tag of its image, and state it (--coredns-version, coreDnsVersion)\n';
+      'note: on this platform, Kubernetes 1.26 comes with CoreDNS 1.9.3, which does not start with disable on line 17 (added in 1.9.4): ' +
+      'a later version is assumed; check the tag of the CoreDNS image, and specify it (--coredns-version, coreDnsVersion)\n';
     const cluster = '--platform kubeadm --kubernetes-version 1.26';
     expect((await ran(`corefile explain ${cluster} fixed`, files)).out).toContain(note);
     expect((await ran(`corefile explain ${cluster} --for redis.prod fixed`, files)).out).toContain(note);
@@ -159,7 +159,7 @@ describe('corefile explain', () => {
     [
       'an unknown plugin',
       '--platform kubeadm --for redis.prod unknown',
-      'refused: Corefile line 16: chache: CoreDNS knows no plugin of this name and does not start; write cache',
+      'refused: Corefile line 16: chache: CoreDNS has no plugin with this name and does not start; write cache',
     ],
     [
       'a text without kubernetes',
@@ -169,7 +169,7 @@ describe('corefile explain', () => {
     [
       'a domain from the environment',
       '--platform kubeadm --for redis.prod domain',
-      'refused: Corefile line 7: the zone {$DOM} of kubernetes depends on the environment of CoreDNS; write the zone itself',
+      'refused: Corefile line 7: the zone {$DOM} of kubernetes depends on the environment of CoreDNS; replace the variable with the zone',
     ],
   ])('fails with 1 for %s, and tells no time', async (_, line, message) => {
     const { status, out, err } = await ran(`corefile explain ${line}`, files);
@@ -242,7 +242,7 @@ describe('corefile explain', () => {
     ],
     [
       'empty',
-      'unusable: empty: Corefile line 1: there is no server block: CoreDNS would serve its built-in default; give the whole Corefile\n',
+      'unusable: empty: Corefile line 1: there is no server block: CoreDNS would serve its built-in default; provide the whole Corefile\n',
     ],
   ])('fails with 2 for a text that is %s, as a patch does', async (file, message) => {
     expect(await ran(`corefile explain ${file}`, files)).toMatchObject({ status: 2, out: '', err: message });
@@ -350,7 +350,7 @@ describe('corefile patch', () => {
     expect([
       status,
       out,
-      err.includes('approach: CoreDNS expires these names soon enough already: nothing to change in its Corefile\n'),
+      err.includes('approach: CoreDNS already expires these names soon enough: its Corefile needs no change\n'),
     ]).toEqual([0, '', true]);
     expect((await ran(`corefile patch ${known} --for redis.prod --format corefile fixed`, files)).out).toBe(
       files.fixed,
@@ -396,12 +396,12 @@ describe('corefile patch', () => {
     [
       'a cache from the environment',
       `${known} --for redis.prod env`,
-      'refused: Corefile line 16: {$TTL} depends on the environment of CoreDNS; write the value itself\n',
+      'refused: Corefile line 16: {$TTL} depends on the environment of CoreDNS; replace the variable with its value\n',
     ],
     [
       'another cluster domain',
       `${known} --for redis.prod --cluster-domain a.test Corefile`,
-      'refused: Corefile: kubernetes serves cluster.local, and the names are declared for a.test',
+      'refused: Corefile: the kubernetes plugin serves cluster.local, but the names are declared for a.test',
     ],
     [
       'Cloud DNS',
@@ -505,7 +505,7 @@ describe('corefile patch', () => {
     [
       'a key that is none',
       '--platform k3s --for redis.prod --key a/b',
-      'unusable: --key: "a/b" is not a key of a ConfigMap; write letters, digits',
+      'unusable: --key: "a/b" is not a valid ConfigMap key; use letters, digits',
     ],
     [
       'a key where there are none',
@@ -527,7 +527,7 @@ describe('corefile patch', () => {
     );
     expect([status, err]).toEqual([
       2,
-      'unusable: x: line 2 of the Corefile has a letter that is not valid UTF-8 (errors # f\ufffdr alle): it would be written as \ufffd; save the file as UTF-8\n',
+      'unusable: x: line 2 of the Corefile has a character that is not valid UTF-8 (errors # f\ufffdr alle): it would be written as \ufffd; save the file as UTF-8\n',
     ]);
     expect((await ran('corefile explain x', given)).status).toBe(0);
   });
@@ -544,7 +544,7 @@ describe('corefile patch', () => {
         'denial 9984 5\n            disable success redis.prod.svc.cluster.local\n            disable denial redis.prod.svc.cluster.local\n',
       ),
     );
-    expect(err).toContain('note: the text is a template: __PILLAR__DNS__DOMAIN__ is read as cluster.local');
+    expect(err).toContain('note: the Corefile is a template: __PILLAR__DNS__DOMAIN__ is read as cluster.local');
   });
 
   test('a node cache that there is not, and the version of Gardener, are heard', async () => {
@@ -559,7 +559,7 @@ describe('corefile patch', () => {
       )?.[1];
     expect(await afterwards('--platform kubespray kubespray')).toContain('up to 5 s late');
     expect(await afterwards('--platform kubespray --no-node-local-dns kubespray')).toContain('at once');
-    expect(await afterwards('--platform gardener gardener')).toContain('it may stop DNS');
+    expect(await afterwards('--platform gardener gardener')).toContain('the change may break DNS');
     expect(await afterwards('--platform gardener --gardener-version 1.145 gardener')).toMatch(/at once$/);
     expect(
       (await ran('corefile patch --platform gardener --for redis.prod gardener', { gardener: DEFAULTS.gardener! })).err,

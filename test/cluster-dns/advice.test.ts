@@ -120,8 +120,8 @@ describe('advise', () => {
     expect(advice.edit!.text).toBe(kubeadm('cache 30 { # ours\n      servfail 2s\n      denial 9984 1\n    }'));
     expect(waits(advice)).toEqual(['0 0,0 0', '1 30,1 30']);
     expect(advice.costs).toContain(
-      'disable of line 18, 19 is taken out with every zone in it; ' +
-        'after the upgrade, fetch the text, render again without --about-to-upgrade (aboutToUpgrade), and apply that',
+      'disable on line 18, 19 is removed, with all its zones; ' +
+        'after the upgrade, fetch the Corefile, render again without --about-to-upgrade (aboutToUpgrade), and apply the result',
     );
     expect(adviceFor('kubeadm', { ...known, aboutToUpgrade: true, current: text(advice.edit!.text) }).kind).toBe(
       'nothing',
@@ -174,26 +174,28 @@ describe('advise', () => {
     const advice = adviceFor('kubeadm', { current: text(kubeadm(FIXED_CACHE)), nodeLocal: text(NODE_LOCAL) });
     expect([advice.kind, advice.edit, waits(advice)]).toEqual(['edit', undefined, ['5 30', '1 30']]);
     expect(advice.reasons).toEqual([
-      'CoreDNS expires these names soon enough already: nothing to change in its Corefile',
-      'NodeLocal DNSCache: no version of CoreDNS was given, and one before 1.9.4 does not start with disable: negative answers are kept 1 s, the shortest time that every CoreDNS takes; ' +
-        'if it is 1.9.4 or later, state it (--node-local-coredns-version, nodeLocalCoreDnsVersion), and these names alone are taken out of the cache, positive answers too',
+      'CoreDNS already expires these names soon enough: its Corefile needs no change',
+      'NodeLocal DNSCache: no CoreDNS version was given, and versions before 1.9.4 do not start with disable: negative answers are cached for 1 s, the shortest time that every CoreDNS version accepts; ' +
+        'if your version is 1.9.4 or later, specify it (--node-local-coredns-version, nodeLocalCoreDnsVersion), so that only these names are excluded from the cache, including their positive answers',
     ]);
   });
 
   test('the costs tell what this change means there', () => {
     const costs = (id: string, more: Partial<Situation> = {}) => adviceFor(id, more).costs.join('\n');
-    expect(costs('kubeadm', { kubernetesVersion: '1.30' })).toContain('a Corefile is one text with one owner');
-    expect(costs('aks')).toContain('these names lose what the main server block does by template');
-    expect(costs('aks')).toContain('apply it by server-side apply');
+    expect(costs('kubeadm', { kubernetesVersion: '1.30' })).toContain('only one repository can own a Corefile');
+    expect(costs('aks')).toContain(
+      'these names are no longer handled by these plugins of the main server block: template',
+    );
+    expect(costs('aks')).toContain('use server-side apply');
     expect(costs('aks', { current: undefined })).toContain('was not checked');
     expect(costs('helm', { current: text(`# mine\n${DEFAULTS.helm}`) })).toContain(
-      'no place for these comments: # mine',
+      'cannot hold these comments: # mine',
     );
     const fallsThrough = DEFAULTS.eks!.replace('fallthrough in-addr.arpa ip6.arpa', 'fallthrough');
     expect(costs('eks', { kubernetesVersion: '1.30', current: text(fallsThrough) })).toContain(
-      'each miss goes on to the plugins after it',
+      'each miss goes to the following plugins',
     );
-    expect(costs('eks', { kubernetesVersion: '1.30' })).not.toContain('each miss goes on');
+    expect(costs('eks', { kubernetesVersion: '1.30' })).not.toContain('each miss goes to');
   });
 
   test('imported files that were not read are named', () => {
@@ -237,11 +239,11 @@ describe('advise', () => {
     const notes = (id: string, own: string) =>
       adviceFor(id, { coreDnsVersion: '1.11.1', current: text(DEFAULTS[own]!) }).notes;
     expect(notes('kubeadm', 'aks')).toEqual([
-      'Corefile line 28 imports custom/*.server, as AKS, k3s, DigitalOcean Kubernetes, Gardener have it, and they restore this ConfigMap: ' +
-        'if the cluster is one of them, name it (aks, k3s, doks, gardener)',
+      'Corefile line 28 imports custom/*.server, as on AKS, k3s, DigitalOcean Kubernetes, Gardener, which revert changes to this ConfigMap: ' +
+        'if your cluster is one of them, choose that platform (aks, k3s, doks, gardener)',
     ]);
     expect([notes('self-managed', 'k3s'), notes('kubeadm', 'gardener'), notes('eks', 'doks')]).toEqual(
-      Array(3).fill([expect.stringContaining('/*.server, as AKS')]),
+      Array(3).fill([expect.stringContaining('/*.server, as on AKS')]),
     );
     expect([notes('kubeadm', 'kubeadm'), notes('aks', 'aks'), notes('k3s', 'k3s')]).toEqual([[], [], []]);
   });
@@ -251,7 +253,7 @@ describe('advise', () => {
       adviceFor(id, { coreDnsVersion: '1.11.1', current: { ...text(DEFAULTS[id]!), metadata: { name, namespace } } })
         .notes;
     expect(notes('kubeadm', 'dns', 'infra')).toEqual([
-      'the ConfigMap that was given is infra/dns, and kubeadm reads kube-system/coredns, unless the cluster was set up otherwise',
+      'the ConfigMap that you provided is infra/dns, but kubeadm reads kube-system/coredns, unless the cluster was set up differently',
     ]);
     expect([
       notes('kubeadm', 'coredns', 'kube-system'),
@@ -493,9 +495,9 @@ describe('notes', () => {
 
   test('a Kubernetes whose CoreDNS does not know an option of the text is told, unless the version is told', () => {
     const notes = (more: object, file = parse(kubeadm('cache 30 {\n keepttl\n }'))) =>
-      bundleNotes(situation('kubeadm', { kubernetesVersion: '1.26', ...more }), file).map((note) => note.slice(0, 99));
+      bundleNotes(situation('kubeadm', { kubernetesVersion: '1.26', ...more }), file).map((note) => note.slice(0, 111));
     expect(notes({})).toEqual([
-      'Kubernetes 1.26 comes with CoreDNS 1.9.3 there, which does not start with keepttl of line 17 (known',
+      'on this platform, Kubernetes 1.26 comes with CoreDNS 1.9.3, which does not start with keepttl on line 17 (added',
     ]);
     expect([
       notes({ coreDnsVersion: '1.11.1' }),
@@ -509,7 +511,7 @@ describe('notes', () => {
     const two = parse(kubeadm('cache 30').replace('kubernetes cluster.local', 'kubernetes corp.test cluster.local'));
     expect(domainNotes(two, 'cluster.local')).toEqual([
       expect.stringMatching(
-        /^the Corefile serves cluster\.local and corp\.test, and cluster\.local is taken for the domain of the pods: /,
+        /^the Corefile serves cluster\.local and corp\.test, and cluster\.local is assumed to be the domain of the pods: /,
       ),
     ]);
     expect(domainNotes(parse(kubeadm('cache 30')), 'cluster.local')).toEqual([]);
@@ -517,7 +519,7 @@ describe('notes', () => {
 
   test('a template is told to be one', () => {
     expect(templateNotes(parse('__PILLAR__DNS__DOMAIN__:53 {\n}'), 'a.test')).toEqual([
-      'the text is a template: __PILLAR__DNS__DOMAIN__ is read as a.test; fill it in with the same',
+      'the Corefile is a template: __PILLAR__DNS__DOMAIN__ is read as a.test; fill it in with the same value',
     ]);
     expect(templateNotes(parse('. {\n kubernetes $DNS_DOMAIN\n}', { domain: 'a.test' }), 'a.test')).toHaveLength(1);
     expect(templateNotes(parse(NODE_LOCAL), 'a.test')).toEqual([]);
@@ -527,12 +529,12 @@ describe('notes', () => {
     const notes = (id: string, corefile: string) => probeNotes(platformOf(id)!, parse(corefile));
     const without = kubeadm('cache 30').replace(/ +ready\n/, '');
     expect(notes('eks', without)).toEqual([
-      'the text has no plugin ready at port 8181, which the add-on from v1.9.3-eksbuild.3 and v1.10.1-eksbuild.6 on asks ' +
-        'whether a pod of CoreDNS is ready: without it none becomes ready; write a line ready into the server block',
+      'the Corefile has no ready plugin on port 8181, which the add-on (since v1.9.3-eksbuild.3 and v1.10.1-eksbuild.6) uses to check ' +
+        'whether a CoreDNS pod is ready: without it, no pod becomes ready; add the ready plugin to the server block',
     ]);
-    expect(notes('kops', '. {\n}').map((note) => note.slice(0, 42))).toEqual([
-      'the text has no plugin health at port 8080',
-      'the text has no plugin ready at port 8181,',
+    expect(notes('kops', '. {\n}').map((note) => note.split(', which')[0])).toEqual([
+      'the Corefile has no health plugin on port 8080',
+      'the Corefile has no ready plugin on port 8181',
     ]);
     expect(
       [':8181', '0.0.0.0:8181', '{$ADDRESS}', ':8182', '127.0.0.1:8181'].map(
@@ -562,7 +564,7 @@ describe('notes', () => {
     const notes = (more: object) => adviceFor('kubeadm', { current, kubernetesVersion: '1.30', ...more }).notes;
     expect(notes({})).toEqual([
       expect.stringContaining(
-        'a member that is asked for as redis-0.redis.prod is given at its old address for as long as before',
+        'a lookup of a member as redis-0.redis.prod returns its old address for as long as before',
       ),
     ]);
     expect([
@@ -622,7 +624,7 @@ describe('remedy', () => {
     const chosen = choose('kubeadm', { kubernetesVersion: '1.29', denialOnly: true });
     expect(chosen.request).toEqual({ zones: [ZONE], disable: ['denial'] });
     expect(chosen.costs[0]).toBe(
-      'positive answers stay cached: a member that restarts is still looked for at its old address',
+      'positive answers stay cached, so clients still use the old address of a restarted member',
     );
   });
 
@@ -641,14 +643,14 @@ describe('remedy', () => {
 
   test('the reasons say what is known and what follows', () => {
     expect(choose('kubeadm', { kubernetesVersion: '1.29' }).reason).toBe(
-      `CoreDNS 1.11.1 or later, which comes with Kubernetes 1.29 there, knows disable (since 1.9.4): negative and positive answers are not cached for ${ZONE}, and for no other name`,
+      `CoreDNS 1.11.1 or later, which comes with Kubernetes 1.29 on this platform, supports disable (since 1.9.4): negative and positive answers are not cached for ${ZONE}; other names are unaffected`,
     );
     expect(choose('kubeadm', { kubernetesVersion: '1.26' }).reason).toBe(
-      'CoreDNS 1.9.3 does not know disable (since 1.9.4) and would not start with it: negative answers are kept 1 s, the shortest time that every CoreDNS takes',
+      'CoreDNS 1.9.3 does not support disable (since 1.9.4) and would not start with it: negative answers are cached for 1 s, the shortest time that every CoreDNS version accepts',
     );
     expect(choose('helm').reason).toBe(
-      'no version of CoreDNS was given, and one before 1.9.4 does not start with disable: negative answers are kept 1 s, the shortest time that every CoreDNS takes; ' +
-        'if it is 1.9.4 or later, state it (--coredns-version, coreDnsVersion), and these names alone are taken out of the cache, positive answers too',
+      'no CoreDNS version was given, and versions before 1.9.4 do not start with disable: negative answers are cached for 1 s, the shortest time that every CoreDNS version accepts; ' +
+        'if your version is 1.9.4 or later, specify it (--coredns-version, coreDnsVersion), so that only these names are excluded from the cache, including their positive answers',
     );
     expect(choose('kubeadm', { kubernetesVersion: '1.29', aboutToUpgrade: true }).reason).toContain(
       'kubeadm up to 1.32 refuses to migrate a Corefile with disable',
@@ -659,7 +661,7 @@ describe('remedy', () => {
     '%s: a Kubernetes version that tells no CoreDNS is said to tell none',
     (id) => {
       expect(choose(id, { kubernetesVersion: '1.31' }).reason).toMatch(
-        /^no version of CoreDNS was given \(Kubernetes 1\.31 does not determine it on .+\), and one before 1\.9\.4 .*\(--coredns-version, coreDnsVersion\)/,
+        /^no CoreDNS version was given \(Kubernetes 1\.31 does not determine it on .+\), and versions before 1\.9\.4 .*\(--coredns-version, coreDnsVersion\)/,
       );
       expect(choose(id, { kubernetesVersion: '1.31', coreDnsVersion: '1.11.1' }).disables).toBe(true);
     },
@@ -677,13 +679,13 @@ describe('remedy', () => {
 
   test('where Kubernetes brings CoreDNS along, its version may be told instead', () => {
     expect(choose('kubeadm').reason).toContain(
-      'state it (--coredns-version, coreDnsVersion; or --kubernetes-version, kubernetesVersion), and',
+      'specify it (--coredns-version, coreDnsVersion; or --kubernetes-version, kubernetesVersion), so that',
     );
   });
 
   test('what is not cached on a node goes on to CoreDNS', () => {
     const [cost] = choose('node-local-dns', { nodeLocalCoreDnsVersion: '1.11.1' }, parse(NODE_LOCAL)).costs;
-    expect(cost).toBe('every lookup of these names, AAAA included, goes on to CoreDNS behind the node cache');
+    expect(cost).toBe('every lookup of these names, AAAA included, is forwarded from NodeLocal DNSCache to CoreDNS');
   });
 
   test('many zones are counted, not listed', () => {
@@ -692,7 +694,7 @@ describe('remedy', () => {
       ['a.test', 'b.test', 'c.test', 'd.test', 'e.test'],
       PLAIN,
     ).reason;
-    expect(reason).toContain('not cached for a.test, b.test, c.test and 2 more, and for no other name');
+    expect(reason).toContain('not cached for a.test, b.test, c.test and 2 more; other names are unaffected');
   });
 
   test('a node cache has a version of its own', () => {
@@ -720,7 +722,7 @@ describe('remedy', () => {
       true,
     ]);
     expect(reading('registry.k8s.io/dns/k8s-dns-node-cache:1.22.13').reason).toMatch(
-      /^CoreDNS 1\.7\.0, which the node cache 1\.22\.13 contains, does not know disable/,
+      /^CoreDNS 1\.7\.0, which NodeLocal DNSCache 1\.22\.13 contains, does not support disable/,
     );
     expect(nodeLocalRemedy(situation('kubeadm', { nodeLocalCoreDnsVersion: '1.22.13' }), [ZONE], PLAIN).disables).toBe(
       false,

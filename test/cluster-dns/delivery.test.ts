@@ -42,9 +42,9 @@ describe('deliver', () => {
   test('where the platform overwrites an edited ConfigMap, its text is to look at', () => {
     const how = (id: string) => deliver(adviceFor(id, { coreDnsVersion: '1.11.1' }), 'corefile')[0].how;
     expect(how('eks')).toEqual([
-      'to look at: this is what the Corefile becomes; the platform takes it as eks-configuration-values, and overwrites an edited ConfigMap',
+      'for review only: this is the new Corefile; the platform needs it in the format eks-configuration-values, and overwrites an edited ConfigMap',
     ]);
-    expect(how('kubeadm')).toEqual(['the text of the key Corefile of ConfigMap kube-system/coredns']);
+    expect(how('kubeadm')).toEqual(['the value of the key Corefile in ConfigMap kube-system/coredns']);
   });
 
   test('the formats are these', () => {
@@ -140,7 +140,7 @@ describe('deliver', () => {
 
   test('fails for a format that the platform does not take', () => {
     expect(() => deliver(adviceFor('eks', known), 'configmap')).toThrow(
-      'the EKS add-on takes no configmap: it takes eks-configuration-values, corefile',
+      'the EKS add-on does not support the format configmap: it supports eks-configuration-values, corefile',
     );
     expect(formatsOf('no-setting')).toEqual([]);
   });
@@ -204,7 +204,7 @@ describe('coredns custom', () => {
 
   test('it is applied under a field manager of its own, named after the key', () => {
     expect(corednsCustom(BLOCK, 'kube-system').how[0]).toBe(
-      'kubectl apply --server-side --field-manager redis.prod -f coredns-custom.yaml: only the key redis.prod.server becomes yours',
+      'kubectl apply --server-side --field-manager redis.prod -f coredns-custom.yaml: you take ownership of only the key redis.prod.server',
     );
     expect(fieldManager(`${'a'.repeat(200)}.server`)).toBe('a'.repeat(128));
   });
@@ -283,7 +283,7 @@ describe('helm', () => {
   });
 
   test('fails for a text that the values cannot say', () => {
-    expect(() => helmValuesFile({ ...edit, text: '. {\n}\n' }, {})).toThrow('no place for the key . without a port');
+    expect(() => helmValuesFile({ ...edit, text: '. {\n}\n' }, {})).toThrow('cannot express the key . without a port');
   });
 
   test('further keys of the ConfigMap become zoneFiles, which the chart mounts beside the Corefile', () => {

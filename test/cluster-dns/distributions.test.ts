@@ -171,11 +171,11 @@ describe('helm servers', () => {
   });
 
   test.each<[string, string, string]>([
-    ['a key without a port', '. {\n whoami\n}\n', 'the chart has no place for the key . without a port'],
-    ['a snippet', '(a) {\n whoami\n}\n.:53 {\n import a\n}\n', 'the chart has no snippets such as (a)'],
-    ['two imports', 'import a/*.x\nimport b/*.x\n.:53 {\n whoami\n}\n', 'the chart takes one import'],
-    ['a quoted text of several lines', '.:53 {\n log "a\nb"\n}\n', 'a quoted text goes over several lines'],
-    ['a key with a blank', '"a b:53" {\n whoami\n}\n', 'they would render another text'],
+    ['a key without a port', '. {\n whoami\n}\n', 'the chart cannot express the key . without a port'],
+    ['a snippet', '(a) {\n whoami\n}\n.:53 {\n import a\n}\n', 'the chart does not support snippets such as (a)'],
+    ['two imports', 'import a/*.x\nimport b/*.x\n.:53 {\n whoami\n}\n', 'the chart supports only one import'],
+    ['a quoted text of several lines', '.:53 {\n log "a\nb"\n}\n', 'a quoted string spans several lines'],
+    ['a key with a blank', '"a b:53" {\n whoami\n}\n', 'they would render a different Corefile'],
     ['what CoreDNS refuses', '.:53 {\n whoami\n}\nimport x {\n whoami\n}\n', 'Import takes only one argument'],
   ])('fails for %s', (_, text, message) => {
     expect(helmValues(text)).toMatchObject({
@@ -246,7 +246,7 @@ describe('known version', () => {
     expect(knownVersion(told)).toEqual({
       version: [1, 11, 1],
       name: 'CoreDNS 1.11.1',
-      from: 'CoreDNS 1.11.1 or later, which comes with Kubernetes 1.29 there,',
+      from: 'CoreDNS 1.11.1 or later, which comes with Kubernetes 1.29 on this platform,',
     });
     expect(knownVersion({ ...told, platform: platformOf('kops')! })).toBeUndefined();
   });
@@ -298,7 +298,7 @@ describe('node cache image', () => {
     expect(nodeCacheVersion('latest')).toBeUndefined();
     expect([nodeCacheName({ version: [1, 7, 0] }), nodeCacheName({ version: [1, 7, 0], tag: '1.22.13' })]).toEqual([
       'CoreDNS 1.7.0',
-      'CoreDNS 1.7.0, which the node cache 1.22.13 contains,',
+      'CoreDNS 1.7.0, which NodeLocal DNSCache 1.22.13 contains,',
     ]);
   });
 

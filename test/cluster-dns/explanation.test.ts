@@ -40,12 +40,12 @@ describe('answer', () => {
       afterwards: `${BOTH} at once`,
     });
     expect(answer(adviceFor('gke-kube-dns')).today).toContain(
-      'up to 5 s late where NodeLocal DNSCache is on, as it is by default',
+      'up to 5 s late if NodeLocal DNSCache is enabled, which is the default',
     );
     expect(answer(adviceFor('aks')).afterwards).toBe(
-      `${BOTH} at once; AKS LocalDNS, where it is on, adds a time that is not known`,
+      `${BOTH} at once; AKS LocalDNS, if enabled, adds an unknown delay`,
     );
-    expect(answer(adviceFor('gardener')).afterwards).toBe(`${BOTH} at once; but it may stop DNS: see below`);
+    expect(answer(adviceFor('gardener')).afterwards).toBe(`${BOTH} at once; but the change may break DNS: see below`);
   });
 
   test('of several Services the worst is told, and said to be', () => {
@@ -57,8 +57,9 @@ describe('answer', () => {
 
   test('what the texts do not tell is no number', () => {
     expect(answer(adviceFor('openshift', { current: undefined }))).toEqual({
-      today: 'not known without the present Corefile',
-      afterwards: 'a peer that was looked up too early is found sooner; the present Corefile would tell how much',
+      today: 'unknown without the current Corefile',
+      afterwards:
+        'a peer that was looked up too early is found sooner; provide the current Corefile to see by how much',
     });
   });
 });
@@ -105,18 +106,18 @@ describe('chain', () => {
 
   test('the reason names both caches', () => {
     expect(negative('cache 30', NODE_LOCAL).because).toBe(
-      'CoreDNS gives it for up to 30 s (kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds), ' +
-        'and NodeLocal DNSCache in front adds up to 5 s (the TTL that the server behind hands out is 30; cache keeps it 5 s, whatever the TTL)',
+      'CoreDNS serves it for up to 30 s (kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds), ' +
+        'and NodeLocal DNSCache in front of it adds up to 5 s (the upstream server returns a TTL of 30; cache keeps it 5 s, whatever the TTL)',
     );
   });
 
   test('a cache that keeps nothing is told so, and not as 0 seconds', () => {
     const off = block('disable denial cluster.local');
     expect(negative(off, NODE_LOCAL).because).toMatch(
-      /^CoreDNS does not keep it \(cache has disable denial for the name\), and NodeLocal DNSCache in front adds up to 5 s /,
+      /^CoreDNS does not cache it \(cache has disable denial for the name\), and NodeLocal DNSCache in front of it adds up to 5 s /,
     );
     expect(negative('cache 30', NODE_LOCAL.replace('denial 9984 5', 'disable denial cluster.local')).because).toContain(
-      'and NodeLocal DNSCache in front adds nothing (',
+      'and NodeLocal DNSCache in front of it adds nothing (',
     );
   });
 
@@ -125,7 +126,7 @@ describe('chain', () => {
     expect(wait(coreDns, undefined, NAME, 'denial').seconds).toBe(0);
     expect(wait(coreDns, parse(NODE_LOCAL), NAME, 'denial')).toMatchObject({
       seconds: undefined,
-      because: expect.stringContaining('the TTL that CoreDNS hands to NodeLocal DNSCache is not known'),
+      because: expect.stringContaining('the TTL that CoreDNS returns to NodeLocal DNSCache is unknown'),
     });
   });
 
@@ -133,7 +134,7 @@ describe('chain', () => {
     expect(negative('cache 30', '. {')).toMatchObject({
       seconds: undefined,
       exact: false,
-      because: expect.stringContaining('of NodeLocal DNSCache, CoreDNS refuses the Corefile'),
+      because: expect.stringContaining('in NodeLocal DNSCache, CoreDNS rejects the Corefile'),
     });
     expect(wait(parse('. {'), parse(NODE_LOCAL), NAME, 'denial').seconds).toBeUndefined();
   });
@@ -146,32 +147,32 @@ describe('explain', () => {
   test('both sides are told with their seconds and their reason', () => {
     expect(sentences(kubeadm('cache 30'))).toEqual([
       'a peer looked up too early stays invisible for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
-      'the address of a restarted member is still answered for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
+      'the address of a restarted member is still returned for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
     ]);
   });
 
   test('no waiting is told as none', () => {
     expect(sentences(kubeadm(''))).toEqual([
       'a peer looked up too early is found as soon as CoreDNS learns of it, because there is no cache plugin',
-      'the address of a restarted member is no longer answered as soon as CoreDNS learns of the new one, because there is no cache plugin',
+      'the address of a restarted member is no longer returned once CoreDNS learns of the new one, because there is no cache plugin',
     ]);
   });
 
   test('a reading that is not exact says so, and none is told as none', () => {
     expect(sentences(kubeadm('cache 30').replace('in-addr.arpa ip6.arpa\n', '\n'))[0]).toContain(
-      ', as far as the Corefile tells, because kubernetes falls through',
+      ', as far as the Corefile shows, because kubernetes falls through',
     );
     expect(sentences(kubeadm('cache {$TTL}'))[0]).toBe(
       'how long a peer looked up too early stays invisible is unknown, because {$TTL} of cache depends on the environment of CoreDNS',
     );
     expect(sentences('. {')[0]).toBe(
-      "how long a peer looked up too early stays invisible is unknown, because CoreDNS refuses the Corefile: line 1: Unexpected token '{', expecting '}'",
+      "how long a peer looked up too early stays invisible is unknown, because CoreDNS rejects the Corefile: line 1: Unexpected token '{', expecting '}'",
     );
   });
 
   test('a cache in front is added', () => {
     expect(sentences(kubeadm('cache 30'), NODE_LOCAL)[0]).toContain(
-      'stays invisible for up to 35 s, because CoreDNS gives it for up to 30 s',
+      'stays invisible for up to 35 s, because CoreDNS serves it for up to 30 s',
     );
     expect(explain(kubeadm('cache 30'), NODE_LOCAL, [REDIS]).services).toMatchObject([
       { service: REDIS, negative: { seconds: 35 }, positive: { seconds: 35 } },
@@ -184,7 +185,7 @@ describe('explain', () => {
     const many = ['a', 'b', 'c'].map((service) => ({ ...REDIS, service }));
     expect(sentences(text, undefined, [ETCD, REDIS, ...many]).map((sentence) => sentence.slice(0, 60))).toEqual([
       'etcd.prod: a peer looked up too early is found as soon as Co',
-      'etcd.prod: the address of a restarted member is still answer',
+      'etcd.prod: the address of a restarted member is still return',
       'redis.prod, a.prod, b.prod and 1 more: a peer looked up too ',
       'redis.prod, a.prod, b.prod and 1 more: the address of a rest',
     ]);
@@ -201,7 +202,9 @@ describe('explain', () => {
       positive: {
         seconds: 30,
         exact: true,
-        because: expect.stringContaining('autopath has the answer for <pod>.<service>.<namespace> kept under'),
+        because: expect.stringContaining(
+          'autopath causes the answer for <pod>.<service>.<namespace> to be cached under',
+        ),
       },
     });
     expect(reading()).toMatchObject({ positive: { seconds: 30, exact: false } });
@@ -247,13 +250,13 @@ describe('reload', () => {
 
   test('without the plugin somebody has to restart the pods', () => {
     expect(liveSentences(parse('. {\n whoami\n}'))).toEqual([
-      'the kubelet may take two minutes to write the new text into the pods; the Corefile has no plugin reload, so restart the CoreDNS pods after that',
+      'the kubelet may take two minutes to write the new Corefile into the pods; the Corefile has no reload plugin, so restart the CoreDNS pods after that',
     ]);
     expect(liveSentences(parse('. {\n reload\n}'))).toEqual([
-      'the kubelet may take two minutes to write the new text into the pods; CoreDNS loads it within 37.5 s after that, by its plugin reload, and starts with empty caches',
+      'the kubelet may take two minutes to write the new Corefile into the pods; the reload plugin then loads it within 37.5 s, and CoreDNS starts with empty caches',
     ]);
     expect(liveSentences(undefined)).toEqual([
-      'the kubelet may take two minutes to write the new text into the pods; CoreDNS loads it by its plugin reload, or at its next start',
+      'the kubelet may take two minutes to write the new Corefile into the pods; CoreDNS then loads it with its reload plugin, or at its next start',
     ]);
   });
 });

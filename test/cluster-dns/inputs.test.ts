@@ -100,12 +100,12 @@ describe('current', () => {
     [
       'a ConfigMap without a Corefile',
       yamlText({ ...FETCHED, data: { 'a': 'b', 'c.d': 'e' } }),
-      'the ConfigMap coredns has no text under the key Corefile: it has a, c.d',
+      'the ConfigMap coredns has no value for the key Corefile: it has a, c.d',
     ],
     [
       'a ConfigMap without data',
       yamlText({ kind: 'ConfigMap', metadata: { name: 'coredns' } }),
-      'the ConfigMap coredns has no text under the key Corefile: it has no data',
+      'the ConfigMap coredns has no value for the key Corefile: it has no data',
     ],
     [
       'a Corefile that is a number',
@@ -122,7 +122,7 @@ describe('current', () => {
       yamlText({ ...FETCHED, data: { Corefile: '\n' } }),
       'the Corefile is empty: CoreDNS would serve its built-in default',
     ],
-    ['an empty List', 'apiVersion: v1\nkind: List\nitems: []\n', 'the YAML holds no object'],
+    ['an empty List', 'apiVersion: v1\nkind: List\nitems: []\n', 'the YAML contains no object'],
     [
       'a List without it',
       yamlText({ kind: 'List', items: [{ kind: 'Secret' }, { kind: 'ConfigMap' }] }),
@@ -146,7 +146,7 @@ describe('current', () => {
 
   test('fails for a Corefile where a ConfigMap was promised', () => {
     expect(fromConfigMap(TEXT)).toMatchObject({
-      unusable: expect.stringMatching(/^the YAML (cannot be read|holds no object)/),
+      unusable: expect.stringMatching(/^the YAML (cannot be read|contains no object)/),
     });
     expect(fromConfigMap('')).toMatchObject({ unusable: 'the input is empty' });
   });
@@ -199,7 +199,7 @@ describe('input refusals', () => {
     expect(
       inputRefusals(question(situation('self-managed', { current }))).map(({ code, fix }) => [
         code,
-        fix.includes('if an older CoreDNS runs with it, state its version'),
+        fix.includes('if an older CoreDNS runs with it, specify its version'),
       ]),
     ).toEqual([
       ['plugin-arguments', true],
@@ -245,8 +245,8 @@ describe('kubernetes domain', () => {
         code: 'cluster-domain',
         where: 'Corefile',
         message:
-          'kubernetes serves k8s.example.org, and the names are declared for cluster.local: the patch would name zones that nobody asks for',
-        fix: 'declare the cluster domain k8s.example.org, or give the Corefile of the cluster that has cluster.local',
+          'the kubernetes plugin serves k8s.example.org, but the names are declared for cluster.local: the patch would list zones that are never queried',
+        fix: 'declare the cluster domain k8s.example.org, or provide the Corefile of the cluster that uses cluster.local',
       },
     ]);
     expect(domainRefusals(file, [{ ...REDIS, domain: 'k8s.example.org' }])).toEqual([]);

@@ -21,14 +21,14 @@ describe('node local', () => {
     const { reasons, costs } = plan({ nodeLocal: text(NODE_LOCAL) });
     expect([...reasons, ...costs].filter((line) => !line.startsWith('NodeLocal DNSCache: '))).toEqual([]);
     expect(costs.at(-1)).toBe(
-      'NodeLocal DNSCache: where the addon manager reconciles its ConfigMap, it undoes the change',
+      'NodeLocal DNSCache: if the addon manager reconciles its ConfigMap, it reverts the change',
     );
   });
 
   test('kubespray is told to write its ConfigMap anew', () => {
     const kubespray = nodeLocalPlan(question(situation('kubespray', { nodeLocal: text(NODE_LOCAL) })));
     expect(kubespray.costs.at(-1)).toBe(
-      "NodeLocal DNSCache: kubespray's playbook writes this ConfigMap anew at each run, and so undoes the change: apply it again after each",
+      "NodeLocal DNSCache: kubespray's playbook rewrites this ConfigMap on every run, which reverts the change: apply it again after each run",
     );
   });
 
@@ -66,7 +66,7 @@ describe('own server block', () => {
   test('a key that is named after the first Service is told to move with it', () => {
     const told = (more: object) =>
       plan(more).costs.some((cost) =>
-        cost.startsWith('the key, and with it the field manager, is named after the first Service'),
+        cost.startsWith('the key and the field manager are named after the first Service'),
       );
     expect([told({}), told({ key: 'team-a' })]).toEqual([true, false]);
   });
@@ -74,10 +74,10 @@ describe('own server block', () => {
   test('options of kubernetes that are not taken over are told', () => {
     const costs = (option: string) =>
       plan({ current: text(DEFAULTS.aks!.replace('ttl 30', option)) }).costs.filter((cost) =>
-        cost.startsWith('not taken over'),
+        cost.startsWith('these options of the kubernetes plugin'),
       );
     expect([costs('noendpoints'), costs('namespaces prod')]).toEqual([
-      ['not taken over from kubernetes of the main server block: noendpoints'],
+      ['these options of the kubernetes plugin in the main server block are not copied: noendpoints'],
       [],
     ]);
   });
@@ -172,7 +172,7 @@ describe('text edit', () => {
         code: 'environment-variable',
         where: 'Corefile line 16',
         message: '{$TTL} depends on the environment of CoreDNS',
-        fix: 'write the value itself',
+        fix: 'replace the variable with its value',
       },
     ]);
   });
@@ -185,7 +185,7 @@ describe('whole text', () => {
     const { kind, reasons } = plan('kubeadm', {});
     expect([kind, reasons[0].slice(0, 27), reasons[1]]).toEqual([
       'edit',
-      'CoreDNS 1.11.1 knows disabl',
+      'CoreDNS 1.11.1 supports dis',
       'kubeadm keeps a changed Corefile in its ConfigMap',
     ]);
   });
@@ -217,7 +217,7 @@ describe('whole text', () => {
     const current = text(DEFAULTS.eks!.replace(/ +ready\n/, ''));
     expect(plan('eks', { current })).toMatchObject({
       kind: 'refused',
-      refusals: [{ code: 'no-probe', fix: 'write a line ready into the server block' }],
+      refusals: [{ code: 'no-probe', fix: 'add the ready plugin to the server block' }],
     });
     expect(plan('eks', { current: text('.:53 {\n kubernetes cluster.local\n cache 30\n}\n') }).refusals).toHaveLength(
       2,
@@ -228,7 +228,7 @@ describe('whole text', () => {
   test('a file beside the Corefile of the EKS add-on is told to be lost', () => {
     const current = text(DEFAULTS.eks!.replace('cache 30', 'hosts /etc/coredns/own.db\n    cache 30'));
     expect(plan('eks', { current }).costs).toContainEqual(
-      expect.stringMatching(/^the add-on mounts the key Corefile alone, and the text reads own\.db beside it/),
+      expect.stringMatching(/^the add-on mounts only the Corefile key, but the Corefile also reads own\.db/),
     );
   });
 
@@ -238,11 +238,11 @@ describe('whole text', () => {
       plan('helm', { current: { ...current, ...more } }).costs.filter((cost) => /own\.db|binary/.test(cost));
     const metadata = { name: 'coredns', namespace: 'kube-system' };
     expect(costs({})).toEqual([
-      'the Corefile reads own.db beside it, which the chart mounts for zoneFiles alone: give the whole ConfigMap, so that the values have them',
+      'the Corefile reads own.db from its own directory, where the chart mounts only zoneFiles: provide the whole ConfigMap, so that the values include these files',
     ]);
     expect(costs({ metadata, otherData: { 'own.db': 'x' } })).toEqual([]);
     expect(costs({ metadata, binaryData: { 'x.bin': 'AA==' } })).toEqual([
-      'the values have no place for the binary keys of the ConfigMap: x.bin',
+      'the Helm values cannot hold the binary keys of the ConfigMap: x.bin',
     ]);
   });
 });

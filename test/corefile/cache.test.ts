@@ -32,7 +32,7 @@ describe('answer ttl', () => {
     expect(answerTtl(block('kubernetes a.test'), NAME, 'denial', 12)).toEqual({
       ttl: 12,
       exact: true,
-      because: 'the TTL that the server behind hands out is 12',
+      because: 'the upstream server returns a TTL of 12',
     });
     expect(answerTtl(block('forward . 1.1.1.1'), NAME, 'denial', undefined)).toMatchObject({ ttl: 3600, exact: false });
   });
@@ -232,11 +232,7 @@ describe('cache reading', () => {
       [reading('cache 30'), reading('cache {$TTL}'), reading('cache {', 'import x/*', '}')].map(
         ({ unknown }) => unknown,
       ),
-    ).toEqual([
-      undefined,
-      '{$TTL} of cache depends on the environment of CoreDNS',
-      'options come into cache by import of x/*',
-    ]);
+    ).toEqual([undefined, '{$TTL} of cache depends on the environment of CoreDNS', 'cache imports options from x/*']);
   });
 
   test('braces that CoreDNS reads otherwise than they look make it unknown', () => {
@@ -380,10 +376,7 @@ describe('caching', () => {
   });
 
   test.each<[string, string]>([
-    [
-      '. {\n kubernetes\n cache 30 {\n  import custom/*.cache\n }\n}',
-      'options come into cache by import of custom/*.cache',
-    ],
+    ['. {\n kubernetes\n cache 30 {\n  import custom/*.cache\n }\n}', 'cache imports options from custom/*.cache'],
     ['. {\n kubernetes\n cache {$TTL}\n}', '{$TTL} of cache depends on the environment of CoreDNS'],
     ['. {\n kubernetes {$DOM}\n cache 30\n}', '{$DOM} of kubernetes depends on the environment of CoreDNS'],
     [
@@ -443,7 +436,7 @@ describe('caching', () => {
   test('fails to tell seconds of a text without an answer', () => {
     expect(negativeSeconds('. {', POD)).toMatchObject({
       seconds: undefined,
-      because: "CoreDNS refuses the Corefile: line 1: Unexpected token '{', expecting '}'",
+      because: "CoreDNS rejects the Corefile: line 1: Unexpected token '{', expecting '}'",
     });
     expect(negativeSeconds('', POD)).toMatchObject({
       seconds: undefined,

@@ -366,7 +366,7 @@ describe('plugin arguments', () => {
   const accepts = (plugin: string, option: string, ...args: string[]) =>
     PLUGIN_SHAPES.get(plugin)!.options![option].accepts(args);
 
-  test('the ttl of kubernetes is a whole number from 0 to 3600', () => {
+  test('the ttl of kubernetes is an integer of at least 0 to 3600', () => {
     expect(['0', '3600', '3601', '-1', '5s', '1.5'].map((ttl) => accepts('kubernetes', 'ttl', ttl))).toEqual([
       true,
       true,
@@ -565,12 +565,12 @@ describe('start problem', () => {
     expect(
       startProblems(parse(text)).map(({ token, message, fix }) => `${token.line}:${token.column} ${message}; ${fix}`),
     ).toEqual([
-      '2:2 chache: CoreDNS knows no plugin of this name and does not start; write cache',
+      '2:2 chache: CoreDNS has no plugin with this name and does not start; write cache',
       '4:3 CoreDNS does not start with ttl 99999 of kubernetes; give ttl a whole number of seconds from 0 to 3600',
       '7:2 a second cache in one server block: CoreDNS does not start; keep one cache, with the options of both',
-      '7:8 CoreDNS does not start with cache 0; give cache a TTL from 1',
-      '8:9 CoreDNS does not start with reload 0; give reload an interval from 2s, then optionally a jitter from 1s',
-      '10:1 .:53 is served by the server block of line 1 already: CoreDNS does not start; make one server block of the two, or give this one another zone or port',
+      '7:8 CoreDNS does not start with cache 0; give cache a TTL of at least 1',
+      '8:9 CoreDNS does not start with reload 0; give reload an interval of at least 2s, then optionally a jitter of at least 1s',
+      '10:1 .:53 is already served by the server block on line 1: CoreDNS does not start; merge the two server blocks, or give this one another zone or port',
     ]);
   });
 

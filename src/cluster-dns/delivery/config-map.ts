@@ -19,13 +19,15 @@ export function configMap(edit: Edit): Rendered {
   const object = configMapObject(edit);
   const partial = edit.current.metadata
     ? []
-    : ['the Corefile was given without its ConfigMap: apply keeps the other keys, `kubectl replace` would delete them'];
+    : [
+        'the Corefile was provided without its ConfigMap: `kubectl apply` keeps the other keys, but `kubectl replace` would delete them',
+      ];
   return {
     fileName: `${edit.name}.yaml`,
     text: yamlText(object),
     object,
     how: [
-      `kubectl apply --server-side --force-conflicts --field-manager cluster-dns -f ${edit.name}.yaml: the field manager that wrote the Corefile has to give it up`,
+      `kubectl apply --server-side --force-conflicts --field-manager cluster-dns -f ${edit.name}.yaml: this takes over the Corefile from its current field manager`,
       ...partial,
     ],
   };

@@ -28,14 +28,14 @@ export function corednsCustom(
     text: yamlText(object),
     object,
     how: [
-      `kubectl apply --server-side --field-manager ${fieldManager(key)} -f ${NAME}.yaml: only the key ${key} becomes yours`,
-      'the field manager has to be one of your own, and the same each time: under the name that kubectl takes without it, the next owner who applies a key deletes yours',
-      'with Argo CD or Flux, which apply everything under one name, let one app hold the keys of all',
+      `kubectl apply --server-side --field-manager ${fieldManager(key)} -f ${NAME}.yaml: you take ownership of only the key ${key}`,
+      "use your own field manager, and the same one each time: with kubectl's default field manager, the next person who applies a key deletes yours",
+      'Argo CD and Flux apply everything with one field manager, so let a single app manage all keys',
     ],
   };
 }
 
 /** The server block alone. */
 export function serverBlockText({ key, text }: { readonly key: string; readonly text: string }): Rendered {
-  return { fileName: key, text, how: [`the text of the key ${key} of ConfigMap ${NAME}`] };
+  return { fileName: key, text, how: [`the value of the key ${key} in ConfigMap ${NAME}`] };
 }

@@ -6,7 +6,7 @@ export function corefile({ name, namespace, text }: Edit): Rendered {
   return {
     fileName: `${name}.Corefile`,
     text,
-    how: [`the text of the key Corefile of ConfigMap ${namespace}/${name}`],
+    how: [`the value of the key Corefile in ConfigMap ${namespace}/${name}`],
   };
 }
 
@@ -16,7 +16,7 @@ export function corefileToLookAt({ name, text }: Edit, taken: string): Rendered 
     fileName: `${name}.Corefile`,
     text,
     how: [
-      `to look at: this is what the Corefile becomes; the platform takes it as ${taken}, and overwrites an edited ConfigMap`,
+      `for review only: this is the new Corefile; the platform needs it in the format ${taken}, and overwrites an edited ConfigMap`,
     ],
   };
 }

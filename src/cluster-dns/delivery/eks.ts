@@ -9,7 +9,7 @@ export function eksConfigurationValues({ text }: Edit): Rendered {
     text: `${JSON.stringify({ corefile: text })}\n`,
     how: [
       `aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://${fileName}`,
-      'it replaces the configuration values that the add-on has: merge them first if there are others',
+      'this replaces all configuration values of the add-on: if it has others, merge them in first',
     ],
   };
 }

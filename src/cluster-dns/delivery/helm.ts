@@ -20,7 +20,7 @@ export function helmValuesFile(edit: Edit, chart: HelmChart): Rendered {
     fileName,
     text: yamlText(found),
     how: [
-      `helm upgrade --reuse-values -f ${fileName} …: Helm replaces lists, so this servers list is the whole of it${found.zoneFiles ? ', and so is zoneFiles' : ''}`,
+      `helm upgrade --reuse-values -f ${fileName} …: Helm replaces lists, so this servers list is complete${found.zoneFiles ? ', and so is zoneFiles' : ''}`,
     ],
   };
 }
@@ -39,7 +39,7 @@ export function helmChartConfig(edit: Edit, chart: HelmChart): Rendered {
     text: yamlText(object),
     object,
     how: [
-      `kubectl apply -f ${fileName}, or put it into the manifests folder of a server node; if there is such an object already, merge the two valuesContent`,
+      `kubectl apply -f ${fileName}, or put it in the manifests directory of a server node; if that HelmChartConfig already exists, merge the two valuesContent fields`,
     ],
   };
 }

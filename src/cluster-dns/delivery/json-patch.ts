@@ -17,7 +17,7 @@ export function jsonPatch(edit: Edit): Rendered {
     text: `${JSON.stringify(operations(edit), undefined, 2)}\n`,
     how: [
       `kubectl -n ${edit.namespace} patch configmap ${edit.name} --type json --patch-file ${fileName}`,
-      'it fails, and changes nothing, if the text in the cluster differs from the one that was fetched: fetch and render again then',
+      'the patch fails without changing anything if the Corefile in the cluster has changed since you fetched it: in that case, fetch it and render again',
     ],
   };
 }

@@ -27,7 +27,7 @@ export function kubespray({ text }: Edit, zone: string): Rendered {
     fileName,
     text: yamlText({ coredns_default_zone_cache_block: `${cacheBlock(text, zone)}\n` }),
     how: [
-      `put it among the group variables of the cluster, run the playbook, then restart the CoreDNS pods: ${fileName} alone changes nothing`,
+      `add it to the cluster's group variables, run the playbook, and then restart the CoreDNS pods: ${fileName} alone changes nothing`,
     ],
   };
 }

@@ -13,8 +13,8 @@ export function kustomize(edits: readonly Edit[]): Rendered {
     fileName: 'kustomization.yaml',
     text: yamlText({ apiVersion: 'kustomize.config.k8s.io/v1alpha1', kind: 'Component', patches }),
     how: [
-      'name its folder in `components` of a kustomization that has the ConfigMap among its resources: Kustomize patches what it builds, never what is in the cluster',
-      'the build fails if the Corefile among the resources differs from the one that was given',
+      'add its directory to `components` in a kustomization that has the ConfigMap in its resources: Kustomize patches only what it builds, not what is in the cluster',
+      'the build fails if the Corefile in the resources differs from the one that you provided',
     ],
   };
 }

@@ -10,7 +10,7 @@ export function strategicMerge({ name, namespace, text }: Edit): Rendered {
     text: yamlText({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data: { Corefile: text } }),
     how: [
       `kubectl -n ${namespace} patch configmap ${name} --type strategic --patch-file ${fileName}`,
-      'it replaces the Corefile whatever is in it by then: the JSON patch checks it first',
+      'this replaces the Corefile even if it has changed since you fetched it; the JSON patch checks for that first',
     ],
   };
 }

@@ -10,11 +10,11 @@ const WHAT = 'NodeLocal DNSCache, Corefile';
 const NAMES: Readonly<Partial<Record<Delivery, string>>> = { 'kubespray-variable': 'nodelocaldns' };
 /** The template has no variable for its cache. */
 const REWRITTEN =
-  "kubespray's playbook writes this ConfigMap anew at each run, and so undoes the change: apply it again after each";
-const RECONCILED = 'where the addon manager reconciles its ConfigMap, it undoes the change';
+  "kubespray's playbook rewrites this ConfigMap on every run, which reverts the change: apply it again after each run";
+const RECONCILED = 'if the addon manager reconciles its ConfigMap, it reverts the change';
 
 const OF_GARDENER =
-  'Gardener restores the text of its node cache, and copies the new server block into it as one that hands the names on to CoreDNS and keeps nothing';
+  'Gardener restores the Corefile of its NodeLocal DNSCache, and adds the new server block to it as a block that forwards the names to CoreDNS without caching them';
 
 export interface NodeLocalPlan extends Pick<TextEdit, 'edit' | 'refusals'> {
   readonly reasons: readonly string[];

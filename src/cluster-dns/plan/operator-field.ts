@@ -11,8 +11,8 @@ export function operatorField(question: Question): Plan {
     negativeTtl: SHORTEST,
     reasons: [situation.platform.because],
     costs: [
-      `it is for every name: that an outside name does not exist is kept ${SHORTEST} s only, so more questions go upstream`,
-      'positive answers stay cached: a member that restarts is still looked for at its old address; the operator has no setting for single names',
+      `this applies to every name: negative answers for external names are also cached for only ${SHORTEST} s, so more queries go upstream`,
+      'positive answers stay cached, so clients still use the old address of a restarted member; the operator has no setting for individual names',
     ],
     refusals: [],
   };

@@ -5,19 +5,20 @@ import { remedy } from '../remedy';
 import { serviceText } from '../service-name';
 
 const WATCH_COST =
-  'a second kubernetes plugin watches the API: 9 to 18 requests at the start of CoreDNS, and 66-70 to 79-83 MiB with 3000 Services of 3 endpoints, ' +
+  'a second kubernetes plugin watches the API: requests at the start of CoreDNS rise from 9 to 18, and memory from 66-70 to 79-83 MiB with 3000 Services of 3 endpoints, ' +
   'measured with CoreDNS 1.15.0';
 const UNCHECKED =
-  'the Corefile was not given: that it imports *.server, and that none of its server blocks has one of the zones, was not checked; ' +
-  'nor is an option of its kubernetes taken over, such as endpoint, kubeconfig or namespaces';
-const ONE_KEY = 'two keys with a server block of one zone keep CoreDNS from starting: each Service belongs in one key';
+  'the Corefile was not provided, so it was not checked that it imports *.server and has no server block for one of the zones; ' +
+  'options of its kubernetes plugin, such as endpoint, kubeconfig or namespaces, are not copied either';
+const ONE_KEY =
+  'CoreDNS does not start if two keys have a server block for the same zone: list each Service in only one key';
 const SHARED =
-  'coredns-custom is shared: apply it by server-side apply under a field manager of your own; client-side apply by a second owner, ' +
-  'or server-side apply under the same field manager, deletes the keys of the first; Argo CD and Flux have one field manager for all apps, so one app ' +
-  'holds the keys of all there, and reads the names of the others from files';
+  'coredns-custom is shared: use server-side apply with your own field manager; a client-side apply by a second owner, ' +
+  "or a server-side apply with the same field manager, deletes the first owner's keys; Argo CD and Flux use one field manager for all apps, so let a single app " +
+  'manage all keys and read the Service names of the other apps from files';
 const NAMED_AFTER =
-  'the key, and with it the field manager, is named after the first Service by name: with another one the old key stays, and its zones are then served ' +
-  'twice; choose a key that lasts (--key, key)';
+  'the key and the field manager are named after the first Service in alphabetical order: if that Service changes, the old key remains, and its zones are then served ' +
+  'twice; choose a stable key (--key, key)';
 
 /** A server block for the zones alone, where the main one cannot be changed. */
 export function ownServerBlock(question: Question): Plan {
@@ -40,11 +41,15 @@ export function ownServerBlock(question: Question): Plan {
       key: `${key ?? serviceText(services[0])}.server`,
       text: serverBlock(zones, domains, file, platform.port),
     },
-    reasons: [platform.because, 'the server block has no cache: neither answer is kept'],
+    reasons: [platform.because, 'the server block has no cache, so neither positive nor negative answers are cached'],
     costs: [
       WATCH_COST,
-      ...(lost.length > 0 ? [`these names lose what the main server block does by ${lost.join(', ')}`] : []),
-      ...(options.length > 0 ? [`not taken over from kubernetes of the main server block: ${options.join(', ')}`] : []),
+      ...(lost.length > 0
+        ? [`these names are no longer handled by these plugins of the main server block: ${lost.join(', ')}`]
+        : []),
+      ...(options.length > 0
+        ? [`these options of the kubernetes plugin in the main server block are not copied: ${options.join(', ')}`]
+        : []),
       ...(file ? [] : [UNCHECKED]),
       ONE_KEY,
       ...(key === undefined ? [NAMED_AFTER] : []),

@@ -19,7 +19,7 @@ export function nothing(reason: string, ...reasons: readonly string[]): Plan {
   return { kind: 'nothing', reasons: [reason, ...reasons], costs: [], refusals: [] };
 }
 
-export const CURED = 'CoreDNS expires these names soon enough already: nothing to change in its Corefile';
+export const CURED = 'CoreDNS already expires these names soon enough: its Corefile needs no change';
 
 export function refused(refusals: readonly AdviceRefusal[]): Plan {
   return { kind: 'refused', reasons: [], costs: [], refusals };

@@ -44,8 +44,8 @@ export function editText(
     return refused({
       code: 'immutable',
       where: `ConfigMap ${namespace}/${name}`,
-      message: 'it is immutable: the API server refuses every change of its data',
-      fix: 'delete it and create it anew without immutable',
+      message: 'the ConfigMap is immutable: the API server rejects any change to its data',
+      fix: 'delete it and recreate it without immutable',
     });
   }
   return { edit: { current, name, namespace, text }, refusals: [], unread, blocks };

@@ -9,7 +9,7 @@ import { Question } from '../question';
 import { remedy, upgradeRefusals } from '../remedy';
 
 const FALLTHROUGH_COST =
-  'kubernetes falls through for these names: each miss goes on to the plugins after it, and upstream if one of them forwards';
+  'the kubernetes plugin has fallthrough for these names: each miss goes to the following plugins, and upstream if one of them forwards';
 
 /** What keeps a new text from being delivered in the way of the platform, and what is lost on that way. */
 function deliverable(
@@ -26,7 +26,7 @@ function deliverable(
     return {
       refusals: [],
       costs: [
-        `the add-on mounts the key Corefile alone, and the text reads ${beside.join(', ')} beside it: that content is lost; write it into the text`,
+        `the add-on mounts only the Corefile key, but the Corefile also reads ${beside.join(', ')}: that content is lost; move it into the Corefile`,
       ],
     };
   }
@@ -37,7 +37,7 @@ function deliverable(
         {
           code: 'several-server-blocks',
           where: 'Corefile',
-          message: 'several server blocks answer for the names, and the variable is for the main one alone',
+          message: 'several server blocks answer for the names, but the variable affects only the main one',
           fix: 'change the others by hand in coredns_external_zones',
         },
       ],
@@ -52,7 +52,7 @@ function deliverable(
   return {
     refusals: [],
     costs: [
-      ...(comments.length > 0 ? [`the values have no place for these comments: ${comments.join(' ')}`] : []),
+      ...(comments.length > 0 ? [`the Helm values cannot hold these comments: ${comments.join(' ')}`] : []),
       ...lostFiles(current!, file!),
       'servicePort, nodePort and hostPort of your own servers list are not in the Corefile: add them again',
     ],

@@ -71,7 +71,7 @@ describe('corefile-cache-option', () => {
   holdsForPage(corefileCacheOption, {
     path: 'data.Corefile',
     message: 'line 8, column 9: "denial 9984 0": CoreDNS rejects these arguments and exits at its next start',
-    fix: 'give denial a capacity, then optionally a TTL from 1 and a shortest TTL from 0, whole numbers of seconds',
+    fix: 'give denial a capacity, then optionally a TTL of at least 1 and a minimum TTL of at least 0, both in whole seconds',
   });
 
   const options = (lines: string) =>

@@ -359,12 +359,12 @@ describe('corefile-plugin-setup', () => {
     [
       'an unknown plugin',
       '  chache 30',
-      'error line 6, column 3: chache: CoreDNS knows no plugin of this name and does not start',
+      'error line 6, column 3: chache: CoreDNS has no plugin with this name and does not start',
     ],
     [
       'a plugin that was taken out',
       '  proxy . 10.0.0.1',
-      'error line 6, column 3: proxy: stock CoreDNS from 1.5 on has no such plugin any more and does not start',
+      'error line 6, column 3: proxy: stock CoreDNS 1.5 and later no longer has this plugin and does not start',
     ],
     ['an interval that is too short', '  reload 0', 'error line 6, column 10: CoreDNS does not start with reload 0'],
     [
@@ -448,7 +448,11 @@ describe('corefile-unpaired', () => {
       '. {\n cache 30 {\n  denial 9984 5\n }\n',
       'line 1, column 3: nothing closes this "{"',
     ],
-    ['a quote behind the last block', '. {\n whoami\n}\n"', 'line 4, column 1: this quote takes the rest of the file'],
+    [
+      'a quote behind the last block',
+      '. {\n whoami\n}\n"',
+      'line 4, column 1: this quote is never closed, so it includes the rest of the file',
+    ],
   ])('fails %s', (_, text, message) =>
     expect(ofCorefile(corefileUnpaired, text)[0].message).toBe(
       `${message}: CoreDNS starts, but the lines that follow end up in the wrong block`,
