@@ -48,7 +48,8 @@ export async function becomesHealthy(
     await issueCertificates(plane, objects);
     await app.whenHealthy();
 
-    const expected = tool.substitutes ? substituted(objects, VARIABLES) : objects;
+    const rendered = tool.substitutes ? substituted(objects, VARIABLES) : objects;
+    const expected = tool.tracksByLabel ? rendered.map((object) => withTrackingLabel(object, each.name)) : rendered;
     const live = await liveObjects(plane.client, expected);
     const changed = expected.flatMap((object, at) =>
       changedTexts(object, live[at], `${object.kind}/${object.metadata.name}`),
@@ -64,6 +65,12 @@ export async function becomesHealthy(
   } catch (error) {
     return failed(each, error as Error);
   }
+}
+
+/** Argo CD 2 writes the name of the app into this label of each object, but not into selectors or pod templates. */
+function withTrackingLabel(object: KubernetesObject, app: string): KubernetesObject {
+  const labels = { ...object.metadata.labels, 'app.kubernetes.io/instance': app };
+  return { ...object, metadata: { ...object.metadata, labels } };
 }
 
 /** Argo CD takes a Certificate for healthy when it says that it is ready. */
