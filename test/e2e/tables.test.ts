@@ -1,6 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { TOOLS } from '../../e2e/gitops/tools';
+import { diffPicture } from '../../e2e/tables/diff-picture';
 import { dnsGuide, measuredChart, measuredTable, readRun } from '../../e2e/tables/dns-table';
 import { claimsTable, gitOpsGuide, growthGuide } from '../../e2e/tables/gitops-table';
 import { Guide, withSection } from '../../e2e/tables/guide-section';
@@ -26,6 +27,10 @@ describe('a section of a guide', () => {
       'write <!-- measured --> and <!-- /measured --> there',
     );
   });
+});
+
+test('the picture in the README shows what diff prints for the program of the README', () => {
+  expectCommitted(diffPicture());
 });
 
 describe('lists of scenarios', () => {
