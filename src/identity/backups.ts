@@ -5,3 +5,8 @@ export const FETCH_CONTAINER = 'fetch-backup';
 export function backupsName(set: string): string {
   return `${set}-backup`;
 }
+
+/** The name of the CronJob that tests the backups of a server. */
+export function trialRestoreName(set: string): string {
+  return `${set}-verify`;
+}

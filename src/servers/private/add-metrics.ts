@@ -5,7 +5,7 @@ import { DEFAULT_TIMEOUT } from './backup-pod';
 import { requests } from './containers';
 import { blockedScrape } from './policy-warnings';
 import type { ServerSet } from './server-set';
-import { backupsName } from '../../identity/backups';
+import { backupsName, trialRestoreName } from '../../identity/backups';
 import type { BackupOptions } from '../backup';
 
 /**
@@ -76,9 +76,7 @@ function watched({ name, workload, definition, props: { backup } }: ServerSet): 
 function cronJobsOf(server: string, backup: BackupOptions): WatchedCronJob[] {
   const { schedule, verify, timeout = DEFAULT_TIMEOUT } = backup;
   const timeoutMinutes = Math.ceil(timeout.toMinutes({ integral: false }));
-  const watch = (task: WatchedCronJob['task'], cron: Cron | undefined) =>
-    cron?.expressionString
-      ? [{ name: `${server}-${task}`, task, schedule: cron.expressionString, timeoutMinutes }]
-      : [];
-  return [...watch('backup', schedule), ...watch('verify', verify)];
+  const watch = (task: WatchedCronJob['task'], name: string, cron: Cron | undefined) =>
+    cron?.expressionString ? [{ name, task, schedule: cron.expressionString, timeoutMinutes }] : [];
+  return [...watch('backup', backupsName(server), schedule), ...watch('verify', trialRestoreName(server), verify)];
 }

@@ -5,6 +5,7 @@ import type { BucketSteps } from './bucket-steps';
 import { SCRIPTS, environment, script } from './containers';
 import { helperLabels, helperTemplate } from './helper-pod';
 import type { ServerSet } from './server-set';
+import { trialRestoreName } from '../../identity/backups';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../identity/labels';
 import type { BackupOptions } from '../backup';
 
@@ -34,7 +35,7 @@ export interface Trial {
 /** Adds the CronJob that loads the newest backup into a throwaway server, with the container and the scripts of a member. */
 export function addTrialRestore(set: ServerSet, method: TrialMethod, trial: Trial): void {
   const { backup, serviceAccount, place } = trial;
-  const name = `${set.name}-${ROLE}`;
+  const name = trialRestoreName(set.name);
   set.addScripts('trial/trial.sh', method.script);
   set.scriptFiles[ALONE] = `${set.workload.identity.pod(set.first).name}\n`;
   const { resources, podMetadata, priorityClassName } = backup;
