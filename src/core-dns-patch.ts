@@ -76,8 +76,8 @@ export class CoreDnsPatch extends Construct {
   private isExplained = false;
 
   /**
-   * @param scope a chart of its own
-   * @param id a separate chart for the DNS change
+   * @param scope a separate chart for the DNS change
+   * @param id the name of the construct in its scope
    * @param props platform, current Corefile and options
    */
   public constructor(

@@ -33,7 +33,7 @@ describe('files', () => {
     expect(readdirSync(into).map((name) => readFileSync(join(into, name), 'utf8'))).toEqual(['2', '3']);
   });
 
-  test('fails for a folder that is not a directory, or one of its parents is a file, and says so', () => {
+  test('fails for a directory that is a file or has a file as a parent, and says so', () => {
     const file = join(writeAll(join(folder, 'plain'), [{ fileName: 'a', text: '1' }])[0]);
     for (const into of [file, join(file, 'b')]) {
       expect(() => writeAll(into, [{ fileName: 'c', text: '2' }])).toThrow(

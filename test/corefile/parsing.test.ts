@@ -366,7 +366,7 @@ describe('plugin arguments', () => {
   const accepts = (plugin: string, option: string, ...args: string[]) =>
     PLUGIN_SHAPES.get(plugin)!.options![option].accepts(args);
 
-  test('the ttl of kubernetes is an integer of at least 0 to 3600', () => {
+  test('the ttl of kubernetes is an integer from 0 to 3600', () => {
     expect(['0', '3600', '3601', '-1', '5s', '1.5'].map((ttl) => accepts('kubernetes', 'ttl', ttl))).toEqual([
       true,
       true,

@@ -156,7 +156,7 @@ describe('odd letters', () => {
 
   test('a letter that was lost is told in every value, and in no comment', () => {
     expect(told('a: Stra\ufffde # \ufffd\n')).toEqual([
-      '7 yaml-lost-letter: "Stra�e" has a character that is invalid in the encoding of the file; the applied value has � in its place',
+      '7 yaml-lost-letter: "Stra\ufffde" has a character that is invalid in the encoding of the file; the applied value has \ufffd in its place',
     ]);
     expect(told('annotations: {a: Stra\ufffde}\n')).toHaveLength(1);
   });
