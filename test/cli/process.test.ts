@@ -95,7 +95,7 @@ describe('main', () => {
     expect(sh('cdk8s-stateful corefile explain -')).toEqual({
       status: 2,
       stdout: '',
-      stderr: expect.stringMatching(/^unusable: standard input: the input is empty; give what/),
+      stderr: expect.stringMatching(/^unusable: standard input: the input is empty; provide the output of/),
     });
   }, 30_000);
 
