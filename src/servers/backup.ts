@@ -61,6 +61,16 @@ export interface BackupOptions extends HelperPodOptions {
   readonly schedule: Cron;
 
   /**
+   * Whether to pause the scheduled backups and trial restores.
+   *
+   * Set this after you lose data, so that backups of the damaged database do not replace the good ones. A backup that
+   * is already running continues.
+   *
+   * @default false
+   */
+  readonly suspend?: boolean;
+
+  /**
    * The bucket to which each backup is uploaded as a plain file. If the upload fails, the Job fails.
    *
    * @default - none, and `storage` is required

@@ -39,6 +39,14 @@ test('diff warns that a server is no longer backed up', () => {
   ]);
 });
 
+test('diff warns when backups are suspended, and not when they resume', () => {
+  const suspended = { backup: { ...backupIn('one').backup, suspend: true } };
+  expect(warningsOf(backupIn('one'), suspended)).toEqual([
+    'warning diff-backups-suspended: the server is not backed up while the CronJob db-backup is suspended',
+  ]);
+  expect(warningsOf(suspended, backupIn('one'))).toEqual([]);
+});
+
 test('diff names the folder that backups have left', () => {
   expect(warningsOf(backupIn('one'), backupIn('two'))).toEqual([
     'warning diff-backups-moved: backups no longer go to backups/one, so the backups there are no longer pruned, ' +

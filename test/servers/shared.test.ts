@@ -246,6 +246,16 @@ describe('connect()', () => {
 });
 
 describe('backups', () => {
+  test('suspend pauses the backups and the trial restores, and changes nothing else', () => {
+    const backup = { ...BACKUP, verify: Cron.weekly() };
+    const [running, paused] = [backup, { ...backup, suspend: true }].map((each) => server({ backup: each }).objects);
+    const changed = paused.filter((object, i) => JSON.stringify(object) !== JSON.stringify(running[i]));
+    expect(changed.map(({ kind, metadata, spec }) => `${kind} ${metadata.name} ${spec.suspend}`)).toEqual([
+      'CronJob cache-backup true',
+      'CronJob cache-verify true',
+    ]);
+  });
+
   test('old backups are pruned last, after the upload, by a pod that is no member', () => {
     const { spec } = server({
       backup: {

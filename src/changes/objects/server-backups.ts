@@ -29,6 +29,12 @@ function* backupVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
     );
     return;
   }
+  if (isSuspended(after) && !isSuspended(before)) {
+    yield warning(
+      'diff-backups-suspended',
+      `the server is not backed up while the CronJob ${backupsName(after.name)} is suspended`,
+    );
+  }
   const [oldFolder, newFolder] = [bucketFolderOf(old), bucketFolderOf(next)];
   if (oldFolder === undefined || oldFolder === newFolder) return;
   const message =
@@ -47,9 +53,16 @@ function warning(ruleId: string, message: string): Verdict {
   return { ...none(ruleId, message), severity: 'warning' };
 }
 
-function backupPodOf({ all, namespace, name }: SetView): Json | undefined {
-  const cronJob = all.find('CronJob', namespace, backupsName(name));
-  return cronJob?.spec?.jobTemplate?.spec?.template?.spec;
+function backupCronJobOf({ all, namespace, name }: SetView): Json | undefined {
+  return all.find('CronJob', namespace, backupsName(name));
+}
+
+function backupPodOf(set: SetView): Json | undefined {
+  return backupCronJobOf(set)?.spec?.jobTemplate?.spec?.template?.spec;
+}
+
+function isSuspended(set: SetView): boolean {
+  return backupCronJobOf(set)?.spec?.suspend === true;
 }
 
 /** The bucket with its prefix. */

@@ -16,13 +16,13 @@ export function addCronJob(
   set: ServerSet,
   id: string,
   job: { name: string; schedule: string; backoffLimit: number; template: object },
-  { timeZone, timeout = DEFAULT_TIMEOUT, scratchStorage }: BackupOptions,
+  { timeZone, suspend, timeout = DEFAULT_TIMEOUT, scratchStorage }: BackupOptions,
 ) {
   const { name, schedule, backoffLimit, template } = job;
   // The PVC of a pod lasts as long as the pod, also after that has ended.
   const history = scratchStorage && { successfulJobsHistoryLimit: 1 };
   const jobTemplate = { spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template } };
-  const spec = { schedule, timeZone, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
+  const spec = { schedule, timeZone, suspend, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
   return set.addObject(id, 'batch/v1', 'CronJob', { name }, { spec });
 }
 
