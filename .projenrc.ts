@@ -144,9 +144,13 @@ project.packageTask.spawn(project.tasks.tryFind('package:js')!);
 // What runs, what compilers and jsii read, and the manual, which messages refer to and check --explain prints from.
 project.package.addField('files', [
   '.jsii',
+  'API.md',
+  'CHANGELOG.md',
+  'SECURITY.md',
   'assets/',
   'bin/',
   'docs/README.md',
+  'docs/plus-33.md',
   'docs/published-manifests.md',
   'docs/rules.md',
   'docs/software.md',
