@@ -46,11 +46,12 @@ function aboutIncompleteRenderings({ live, paired: { pairs }, before, after }: R
   const inOld = pairs.filter(({ old }) => old !== undefined).length;
   const inNew = pairs.filter(({ next }) => next !== undefined).length;
   const inBoth = inOld + inNew - pairs.length;
+  const [share, rest] = inBoth === 0 ? ['none', 'these'] : [`only ${inBoth}`, 'the other'];
   const note = (lacking: string, whole: string, all: number, change: string): string[] =>
     all - inBoth >= MANY && inBoth * 2 < all
       ? [
-          `the ${lacking} manifests contain only ${inBoth} of the ${all} objects in the ${whole} ones: ` +
-            `if they are incomplete, the other objects only appear to be ${change}`,
+          `the ${lacking} manifests contain ${share} of the ${all} objects in the ${whole} ones: ` +
+            `if they are incomplete, ${rest} objects only appear to be ${change}`,
         ]
       : [];
   return [...note('new', 'old', inOld, 'removed'), ...note('old', 'new', inNew, 'new')];
@@ -100,9 +101,9 @@ function aboutOtherObjects(renderings: Renderings, isReported: (object: Json) =>
     return fields.length === 0 ? [] : `${titleOf(object)} (${listed(fields, MOST_FIELDS)})`;
   });
   if (entries.length === 0) return [];
-  return [
-    `not compared, although ${entries.length === 1 ? 'it differs' : 'they differ'}: ${entries.sort().join(', ')}`,
-  ];
+  const [objects, them] =
+    entries.length === 1 ? ['this object also changes', 'it'] : ['these objects also change', 'them'];
+  return [`${objects}, but diff does not check ${them}: ${entries.sort().join(', ')}`];
 }
 
 /** The changed fields of an object, without the labels and annotations that nothing reads. */
@@ -114,7 +115,7 @@ function whatChanges({ old, next, oldStored, newStored }: ObjectChange, { select
       ({ field }) => field,
     );
   return [
-    ...changedPaths(from, to),
+    ...changedPaths(from, to, MOST_FIELDS),
     ...metadata(next.kind, '', (stored) => stored.metadata),
     ...metadata('Pod', 'pod ', (stored) => stored.spec?.template?.metadata),
   ];

@@ -335,6 +335,21 @@ describe('notices', () => {
     expect([lines(sets(8), sets(4)), lines(sets(2), sets(0))]).toEqual([[], []]);
   });
 
+  test('manifests that have no object in common are told as such', () => {
+    const services = ['a', 'b', 'c'].map((name) => object('Service', name));
+    expect(lines(sets(8), services)).toEqual([
+      'the new manifests contain none of the 8 objects in the old ones: if they are incomplete, these objects only appear to be removed',
+      'the old manifests contain none of the 3 objects in the new ones: if they are incomplete, these objects only appear to be new',
+    ]);
+  });
+
+  test('many changed fields are named by the field that contains them', () => {
+    const kafka = (n: number) => object('Kafka', 'k', { spec: { config: { a: n, b: n, c: n, d: n, e: n }, size: n } });
+    expect(lines([kafka(1)], [kafka(2)])).toEqual([
+      'this object also changes, but diff does not check it: Kafka prod/k (spec.config, spec.size)',
+    ]);
+  });
+
   test('objects of other kinds that differ are named: nobody looked at what that does', () => {
     const kafka = (replicas: number, status: object = {}) => ({
       ...object('Kafka', 'k', { spec: { replicas }, status }),
@@ -342,7 +357,7 @@ describe('notices', () => {
     });
     expect(lines([kafka(1)], [kafka(1, { ready: true })])).toEqual([]);
     expect(lines([kafka(1), object('ConfigMap', 'a')], [kafka(2)])).toEqual([
-      'not compared, although they differ: ConfigMap prod/a (removed), Kafka prod/k (spec.replicas)',
+      'these objects also change, but diff does not check them: ConfigMap prod/a (removed), Kafka prod/k (spec.replicas)',
     ]);
   });
 
@@ -369,7 +384,7 @@ describe('notices', () => {
       apiVersion: 'apps.kruise.io/v1beta1',
     });
     expect(lines([kruise(1)], [kruise(2)])).toEqual([
-      'not compared, although it differs: StatefulSet.apps.kruise.io prod/db (spec.replicas)',
+      'this object also changes, but diff does not check it: StatefulSet.apps.kruise.io prod/db (spec.replicas)',
     ]);
   });
 

@@ -590,8 +590,18 @@ describe('stored settings', () => {
     });
     expect([changes.filter(needsManualSteps), notJudged.map(({ message }) => message)]).toEqual([
       [],
-      ['a setting that the server has stored may change: ConfigMap db is only in the new manifests'],
+      ['is only in the new manifests; make sure that it has the same values as the one that the pods use now'],
     ]);
+  });
+
+  test('a ConfigMap that only the cluster has must stay there', () => {
+    const short = { ...REDIS, file: 'appendonly yes' };
+    const live = rendering({ ...short, metadata: { uid: '1' } });
+    expect(
+      compare(live, rendering(short).slice(0, 1), { minor: 37 }).notJudged.map(({ message }) => message),
+    ).toContain(
+      'is only in the old manifests, but the pods still use it; make sure that it stays in the cluster with the same values',
+    );
   });
 
   test('a value is the same however it is given, and differs from any other', () => {

@@ -110,7 +110,9 @@ describe('procedures and growTo', () => {
     procedure(before, after).steps.filter(({ command }) => command.startsWith('kubectl patch pvc'));
 
   test('the procedure for a larger storage points to growTo', () => {
-    expect(procedure({}, { storage: 20 }).before[0].what).toMatch(/growTo.*docs\/guides\/growing-a-volume\.md/);
+    expect(procedure({}, { storage: 20 }).before[0].what).toMatch(
+      /leave storage unchanged and set growTo.*docs\/guides\/growing-a-volume\.md/,
+    );
     expect(patches({}, { storage: 20 })).toHaveLength(1);
   });
 

@@ -46,7 +46,7 @@ describe('markdown', () => {
         compared({ 'db:1.2.3': 'db:1.2.4', 'replicas: 3': 'replicas: 2', 'port: 5432}\n---': 'port: 5433}\n---' }),
       ),
     ).toBe(`${MARKER}
-**0 rejected changes, 1 hazard, 1 rolling restart**: 1 of 1 StatefulSet changes, checked for Kubernetes 1.37
+**0 rejected changes, 1 hazard, 1 rolling restart**: 1 of 1 StatefulSet changed, checked for Kubernetes 1.37
 
 **Needs action before it is applied**
 
@@ -101,7 +101,7 @@ describe('markdown', () => {
   test('a procedure is folded below the changes that need it, in a block that can be copied', () => {
     const text = markdownChanges(compared({ 'replicas: 3': 'replicas: 3\n  podManagementPolicy: Parallel' }));
     expect(text).toMatch(
-      /\n\n<details><summary>StatefulSet prod\/db: manual steps \(tested from the old state to the new one and back\)<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/,
+      /\n\n<details><summary>StatefulSet prod\/db: manual steps<\/summary>\n\n```sh\n# before: [^]+\nkubectl apply -f new\.yaml\n[^]+\n```\n\n<\/details>\n\n$/,
     );
   });
 
@@ -173,7 +173,7 @@ describe('report', () => {
     const report = compared({ 'replicas: 3': 'replicas: 2', 'db:1.2.3': 'db:1.2.4' }, {}, ['db', 'es']);
     expect(totalsOf(report, partsOf(report))).toEqual({
       counts: '0 rejected changes, 2 hazards, 2 rolling restarts',
-      seen: '2 of 2 StatefulSets change',
+      seen: '2 of 2 StatefulSets changed',
     });
   });
 
@@ -188,6 +188,9 @@ describe('report', () => {
     expect(textChanges({ ...report, changes: [whole], notJudged: [], setOf: () => undefined })).toMatch(
       /\n {4}StatefulSet\n$/,
     );
+    const copy = { name: 'copy', image: 'busybox', command: ['sh', '-c', 'x'.repeat(80)] };
+    expect(valuesOf({ from: [copy], to: null })).toBe('removed: copy');
+    expect(valuesOf({ from: null, to: [copy] })).toBe('new: copy');
     expect(valuesOf({ from: null, to: 4 })).toBe('new: 4');
     expect(valuesOf({ from: ['-a', '-b', '-c'], to: ['-a', '-d', '-c'] })).toBe('["-b"] → ["-d"]');
     expect(valuesOf({ from: ['-a'], to: ['-a', '-b'] })).toBe('gains ["-b"]');
@@ -214,18 +217,18 @@ describe('script', () => {
       }),
     ).toEqual([
       '# before: nobody else is there',
-      '# before: all is well; must end with: e',
+      '# before: all is well; check that the output ends with: e',
       'd',
       '# before: this is no harm',
       'f',
       '# 1. do it',
       'a',
-      '# check; must end with: c',
+      '# check that the output ends with: c',
       'b',
-      '# the way back, from whichever step:',
+      '# to roll back from any step:',
       '# do it',
       'a',
-      '# check; must end with: c',
+      '# check that the output ends with: c',
       'b',
     ]);
   });
@@ -234,7 +237,7 @@ describe('script', () => {
 describe('text', () => {
   test('totals first, then each set with its forecast, and what needs a person before what does not', () => {
     expect(textChanges(compared({ 'db:1.2.3': 'db:1.2.4', 'replicas: 3': 'replicas: 2' }, { notices: ['half of it'] })))
-      .toBe(`0 rejected changes, 1 hazard, 1 rolling restart: 1 of 1 StatefulSet changes
+      .toBe(`0 rejected changes, 1 hazard, 1 rolling restart: 1 of 1 StatefulSet changed
 checked for Kubernetes 1.37
 note: half of it
 
@@ -252,7 +255,7 @@ StatefulSet prod/db, restarts db-1, db-0
 
   test('without a change there are the totals, and how to name a version', () => {
     expect(textChanges(compared({}, { isChosen: false }))).toBe(
-      '0 rejected changes, 0 hazards, 0 rolling restarts: 0 of 1 StatefulSet change\nno hazard found\nchecked for Kubernetes 1.37 (set another version with --kubernetes-version)\n',
+      '0 rejected changes, 0 hazards, 0 rolling restarts: 0 of 1 StatefulSet changed\nno hazard found\nchecked for Kubernetes 1.37 (set another version with --kubernetes-version)\n',
     );
   });
 
@@ -265,7 +268,7 @@ StatefulSet prod/db, restarts db-1, db-0
     expect(prose.every((line) => line.length <= 70)).toBe(true);
     expect(text).toContain('\u001b[31mrejected\u001b[0m diff-service-name');
     expect(text.replace(/\n +/g, ' ')).toContain(
-      'the same applies to 19 more: prod/s1, prod/s2, prod/s3, prod/s4, prod/s5, prod/s6, prod/s7, prod/s8, … and 11 more; --format json lists all of them',
+      'the same changes apply to prod/s1, prod/s2, prod/s3, prod/s4, prod/s5, prod/s6, prod/s7, prod/s8, … and 11 more; --format json lists all of them',
     );
   });
 
@@ -280,7 +283,7 @@ StatefulSet prod/db, restarts db-1, db-0
         { minor: 28 },
       ),
     );
-    expect(text.match(/manual steps \(tested from the old state to the new one and back\):\n/g)).toHaveLength(1);
+    expect(text.match(/manual steps:\n/g)).toHaveLength(1);
     expect(text).toContain(
       '\n    # 3. delete the StatefulSet but keep its pods running\n' +
         '    kubectl delete statefulset db -n prod --cascade=orphan --ignore-not-found\n',
@@ -339,7 +342,7 @@ describe('for a reviewer', () => {
         changes: [{ ...hazard, accepted: 'restored' }],
         notJudged: [{ namespace: 'prod', name: 'db', topic: 'version', field: 'image', message: 'no version' }],
       });
-      expect(text).toContain('no hazard found other than 1 accepted, but 1 change to review');
+      expect(text).toContain('1 hazard accepted, no others found, but 1 change to review');
       expect(text).toContain('reason: restored');
       expect(text).toMatch(/prod\/db`?\n[ -]+`?image`?: no version/);
     });

@@ -341,7 +341,7 @@ describe('a mounted file', () => {
     ['another comment in a here-document', 'run.sh', 'cat <<E\n#!/bin/sh\nE', 'cat <<E\n#!/bin/bash\nE'],
     ['a continued setting that is cut off', 'list', 'a=1,\\\n  2', 'a=1,\\\n\n  2'],
   ])('with %s is listed', (_, name, old, next) => {
-    expect(messagesFor(name, old, next)).toEqual(['changes']);
+    expect(messagesFor(name, old, next)).toEqual([name === 'list' ? 'changes' : 'the script changes']);
   });
 
   test.each(['#!/bin/sh', '#!/usr/bin/env python3'])(
@@ -568,7 +568,7 @@ describe('an object that the StatefulSet uses', () => {
       other('b', {}, `${n}`),
     ]);
     expect(compare(old, next, { minor: 37 }).notices).toEqual([
-      'not compared, although it differs: ConfigMap prod/a (data.size)',
+      'this object also changes, but diff does not check it: ConfigMap prod/a (data.size)',
     ]);
   });
 });
@@ -585,7 +585,51 @@ describe('the report', () => {
     const sets = (env: Record<string, string>) => ['a', 'b'].flatMap((name) => rendering({ name, env }));
     expect(textChanges(reportOf(sets({}), sets({ ONE: '1', TWO: '2' })))).toContain(`changes to review
   StatefulSet prod/a, StatefulSet prod/b
-    container server, variable ONE, variable TWO: is added; the program may reject it`);
+    container server, variable ONE, variable TWO: is added; check that the program accepts this`);
+  });
+
+  test('does not say that steps are missing where a StatefulSet is removed', () => {
+    const text = textChanges(reportOf(rendering({}), []));
+    expect(text).toContain('hazard diff-sts-removed');
+    expect(text).not.toContain('no tested steps');
+  });
+
+  test('says that a change of labels or annotations restarts no pod', () => {
+    expect(textChanges(reportOf(rendering({}), rendering({ metadata: { annotations: { a: 'b' } } })))).toContain(
+      'diff-metadata: changing the labels or annotations of an object restarts no pod',
+    );
+  });
+
+  test('says that the PVC of a finished restore holds no data', () => {
+    const labels = { 'app.kubernetes.io/component': 'restore-receipt' };
+    const receipt = object('PersistentVolumeClaim', 'receipt', {}, { labels });
+    expect(textChanges(reportOf([...rendering({}), receipt], rendering({})))).toContain(
+      'it only recorded that a restore finished, and holds no data',
+    );
+  });
+
+  test('says what to check about a variable, a mount and a script', () => {
+    expect(messageOf({ env: { A: '1' } }, { env: { A: '2' } })).toBe(
+      'the value changes; check that the program accepts this, and still works with its existing data and clients',
+    );
+    const mounting = (mountPath: string): Short => ({
+      container: { volumeMounts: [{ name: 'files', mountPath }] },
+      pod: { volumes: [{ name: 'files', configMap: { name: 'files' } }] },
+    });
+    expect(messageOf(mounting('/a'), mounting('/b')).split('\n')).toEqual([
+      'volume "files" is now mounted here, and hides any files that were at this path',
+      'volume "files" is no longer mounted here, so its files are not at this path, and writes there may fail',
+    ]);
+    const [without, withScript] = [{}, { 'copy.sh': '#!/bin/sh\ncp a b' }].map((data) => [
+      ...rendering(mounting('/a')),
+      object('ConfigMap', 'files', { data }),
+    ]);
+    expect(textChanges(reportOf(withScript, without))).toContain(
+      'key copy.sh: the script is removed; check that the container no longer needs it',
+    );
+    expect(textChanges(reportOf(without, withScript))).toContain(
+      'key copy.sh: the script is added; the container may run new commands',
+    );
   });
 
   test('does not mention a StatefulSet in which only labels differ', () => {

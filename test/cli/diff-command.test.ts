@@ -302,7 +302,7 @@ describe('run diff', () => {
       expect([code, changes.map(({ ruleId }: any) => ruleId)]).toEqual([1, ['diff-removed', 'diff-sts-removed']]);
       expect(notices).toEqual([
         expect.stringContaining('everything that it had counts as removed'),
-        'not compared, although it differs: ConfigMap prod/db (removed)',
+        'this object also changes, but diff does not check it: ConfigMap prod/db (removed)',
       ]);
     });
 

@@ -81,7 +81,9 @@ function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, o
     if (from === undefined ? to === undefined : to !== undefined || !live) continue;
     outcome.review(
       title,
-      `a setting that the server has stored may change: ${title} is only in the ${from ? 'old' : 'new'} manifests`,
+      from
+        ? 'is only in the old manifests, but the pods still use it; make sure that it stays in the cluster with the same values'
+        : 'is only in the new manifests; make sure that it has the same values as the one that the pods use now',
     );
   }
 }

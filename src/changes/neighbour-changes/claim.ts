@@ -29,7 +29,7 @@ export function claimRemoved(claim: Json): Verdict {
   if (map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT) {
     return inPlace(
       'diff-removed',
-      'the PVC that only records a restore is removed from the manifests; it holds none of your data',
+      'this PVC is removed from the manifests; it only recorded that a restore finished, and holds no data',
     );
   }
   const annotations = map(claim.metadata?.annotations);

@@ -16,7 +16,7 @@ export interface Growth {
 }
 
 const GROW_TO: Condition = {
-  what: `you have considered growTo: for a StatefulWorkload or a server class, it expands the volumes without manual steps if you leave storage unchanged; see ${manualPage('guides/growing-a-volume.md')}`,
+  what: `with a StatefulWorkload or a server class, you can expand the volumes without manual steps: leave storage unchanged and set growTo, as described in ${manualPage('guides/growing-a-volume.md')}`,
 };
 
 const storageOf = (claim: Json) => claim?.spec?.resources?.requests?.storage;

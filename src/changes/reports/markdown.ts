@@ -2,7 +2,7 @@ import { Part, Entry, partsOf } from './parts';
 import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf, withoutRelabelledObjects } from './report';
 import { type Review, reviewsOf } from './reviews';
 import { Row, rowsOf } from './rows';
-import { TRIED, scriptOf } from './script';
+import { MANUAL_STEPS, scriptOf } from './script';
 import { counted } from '../../checker/reports/report';
 import { oneLine } from '../../text/printable';
 import { needsManualSteps } from '../change';
@@ -134,7 +134,7 @@ function row({ file, line, field, values }: Row): string {
 function script(procedure: Procedure): string {
   return [
     '',
-    `<details><summary>StatefulSet ${plain([procedure.namespace, procedure.name].filter(Boolean).join('/'))}: ${TRIED}</summary>`,
+    `<details><summary>StatefulSet ${plain([procedure.namespace, procedure.name].filter(Boolean).join('/'))}: ${MANUAL_STEPS}</summary>`,
     '',
     '```sh',
     ...scriptOf(procedure),

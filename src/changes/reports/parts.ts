@@ -35,7 +35,16 @@ type Compared = Pick<ComparedTexts, 'changes' | 'forecasts' | 'procedures' | 'se
 const EFFECTS: readonly Effect[] = ['rejected', 'hazard', 'rolling-restart', 'in-place', 'none'];
 const SEVERITIES = ['error', 'warning', 'info'];
 /** One message for all kinds, since a new version of a chart changes a label of every object. */
-const METADATA = 'the metadata of the objects themselves does not affect any pod';
+const METADATA = 'changing the labels or annotations of an object restarts no pod';
+/** Hazards of an object that leaves the manifests. Nobody expects steps for these: the user keeps the object or accepts its loss. */
+const REMOVALS = new Set([
+  'diff-sts-removed',
+  'diff-claim-removed',
+  'diff-volume-removed',
+  'diff-namespace-removed',
+  'diff-object-removed',
+  'diff-pdb-removed',
+]);
 
 /** Groups what is printed together, the worst first. */
 export function partsOf(compared: Compared): Part[] {
@@ -94,7 +103,7 @@ function entriesOf(changes: readonly PlacedChange[]): Entry[] {
       message,
       accept,
       accepted,
-      lacksProcedure: needsManualSteps(change) && procedure.length === 0 && page === undefined,
+      lacksProcedure: needsManualSteps(change) && procedure.length === 0 && page === undefined && !REMOVALS.has(ruleId),
     };
     const key = JSON.stringify(shared);
     const entry = entries.get(key);

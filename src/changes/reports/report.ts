@@ -42,7 +42,7 @@ export function totalsOf({ changes, forecasts, sets }: ChangesReport, parts: rea
   ).size;
   return {
     counts: `${counted(count('rejected'), 'rejected change')}, ${counted(count('hazard'), 'hazard')}, ${counted(restarting, 'rolling restart')}${possible === 0 ? '' : ` and ${possible} possible`}`,
-    seen: `${changing} of ${counted(sets, 'StatefulSet')} ${changing === 1 ? 'changes' : 'change'}`,
+    seen: `${changing} of ${counted(sets, 'StatefulSet')} changed`,
   };
 }
 
@@ -55,9 +55,9 @@ export function messageOf({ message, lacksProcedure }: Entry): string {
 export function verdictOf({ changes, notJudged }: ChangesReport, parts: readonly Part[]): string | undefined {
   if (changes.some(needsManualSteps)) return undefined;
   const accepted = countEntries(parts, (entry) => entry.accepted !== undefined);
-  const beyond = accepted === 0 ? '' : ` other than ${accepted} accepted`;
+  const found = accepted === 0 ? 'no hazard found' : `${counted(accepted, 'hazard')} accepted, no others found`;
   const open = notJudged.length === 0 ? '' : `, but ${counted(notJudged.length, 'change')} to review`;
-  return `no hazard found${beyond}${open}`;
+  return found + open;
 }
 
 /** The ways to accept the hazard of an entry: where to write, and what. */

@@ -2,7 +2,7 @@ import { Part, Entry, partsOf, titleOfSet } from './parts';
 import { ChangesReport, acceptLines, messageOf, totalsOf, verdictOf, withoutRelabelledObjects } from './report';
 import { reviewsOf } from './reviews';
 import { Row, rowsOf } from './rows';
-import { TRIED, scriptOf } from './script';
+import { MANUAL_STEPS, scriptOf } from './script';
 import { wrapped } from '../../checker/reports/columns';
 import { logged, oneLine } from '../../text/printable';
 import type { Procedure } from '../procedures';
@@ -69,9 +69,7 @@ class Page {
       this.paint('bold', logged(`${title}${forecastOf(part)}`)),
       ...entries.flatMap((entry) => this.entry(entry, name)),
       ...(procedure === undefined ? [] : this.prose('the manual steps for this StatefulSet follow below', 1)),
-      ...(sameChanges.length === 0
-        ? []
-        : this.prose(`the same applies to ${sameChanges.length} more: ${this.few(others).join(', ')}`, 1)),
+      ...(sameChanges.length === 0 ? [] : this.prose(`the same changes apply to ${this.few(others).join(', ')}`, 1)),
     ];
   }
 
@@ -84,7 +82,7 @@ class Page {
   }
 
   procedure(procedure: Procedure): string[] {
-    const heading = this.prose(`${titleOfSet(procedure)}: ${TRIED}:`, 0).map((line) => this.paint('bold', line));
+    const heading = this.prose(`${titleOfSet(procedure)}: ${MANUAL_STEPS}:`, 0).map((line) => this.paint('bold', line));
     return [...heading, ...scriptOf(procedure).flatMap((line) => this.command(line))];
   }
 

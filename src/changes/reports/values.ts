@@ -39,7 +39,8 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
 
 /** Of a variable its value, of a container its image, and of a list of these their names. */
 function summary(value: Json): string {
-  if (Array.isArray(value) && value.length > 1 && value.every(nameOfItem)) return value.map(nameOfItem).join(', ');
+  const isSummarized = Array.isArray(value) && (value.length > 1 || value[0]?.image !== undefined);
+  if (isSummarized && value.every(nameOfItem)) return value.map(nameOfItem).join(', ');
   const essence = nameOfItem(value) === undefined ? value : (value.value ?? value.valueFrom ?? value.image ?? value);
   if (typeof essence === 'string') return shown(shortenDigests(essence));
   if (typeof essence !== 'object' || JSON.stringify(essence).length <= LONGEST) return shown(essence);

@@ -1,4 +1,4 @@
-import { type Concern, listed } from './concern';
+import { CHECK_SETTING, type Concern, listed } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide } from './set-update';
 import { isLogSetting } from './variables';
@@ -38,8 +38,7 @@ export function reviewCommand(old: ContainerSide, next: ContainerSide): Concern[
   const what = where === '' ? 'changes' : `changes in ${where}`;
   const isScript = fields.some((each) => [old, next].some(({ container }) => list(container[each]).some(hasSpaces)));
   if (!changed.includes('') && !isScript) {
-    const risk = 'the program may reject an option, or treat its data or its clients differently';
-    return [{ topic: 'settings', field, message: `${what}; ${risk}` }];
+    return [{ topic: 'settings', field, message: `${what}; ${CHECK_SETTING}` }];
   }
   const risk =
     dataMounts(next.config).length > 0

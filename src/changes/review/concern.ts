@@ -54,11 +54,22 @@ export function classifyFields(classes: Classes, old: Json, next: Json, prefix: 
   });
 }
 
-/** The paths of the smallest fields that differ, without their values. */
-export function changedPaths(old: Json, next: Json): string[] {
-  const paths = differences(old, next).map(({ path, before, to }) => formatPath(to === undefined ? before : path));
-  return [...new Set(paths)].filter((path) => path !== '');
+/**
+ * The paths of the smallest fields that differ, without their values.
+ *
+ * @param most if more fields than this differ, the fields that contain them are named instead
+ */
+export function changedPaths(old: Json, next: Json, most = Infinity): string[] {
+  const paths = differences(old, next).map(({ path, before, to }) => (to === undefined ? before : path));
+  const cutTo = (depth: number): string[] =>
+    [...new Set(paths.map((path) => formatPath(path.slice(0, depth))))].filter((path) => path !== '');
+  let depth = paths.reduce((deepest, path) => Math.max(deepest, path.length), 0);
+  while (depth > 1 && cutTo(depth).length > most) depth--;
+  return cutTo(depth);
 }
+
+/** What to do about a changed setting of which diff knows nothing. */
+export const CHECK_SETTING = 'check that the program accepts this, and still works with its existing data and clients';
 
 /** Shows single values. Of a mapping or a list it names only the fields, because these may hold commands with passwords. */
 export function describeChange(from: Json, to: Json): string {

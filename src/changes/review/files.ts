@@ -1,4 +1,4 @@
-import { type Concern, listed } from './concern';
+import { CHECK_SETTING, type Concern, listed } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide, SetUpdate } from './set-update';
 import { changedSettings } from './setting-names';
@@ -41,14 +41,15 @@ function reviewFile(from: MountedFile | undefined, to: MountedFile | undefined, 
   if (from && to && isSame(significantParts(from), significantParts(to))) return harmless('sameResult');
   if (isScript(file) || (from && isScript(from))) {
     const access = dataMounts(container.config).length > 0 ? ' with write access to the data' : '';
-    return [{ topic: 'command', field, message: `${what}; different commands run${access}` }];
+    const risk =
+      to === undefined ? 'check that the container no longer needs it' : `the container may run new commands${access}`;
+    return [{ topic: 'command', field, message: `the script ${what}; ${risk}` }];
   }
 
   if (from && to && hasOnlyLogChanges(from, to)) return harmless('diagnostics');
   const settings = from && to ? changedSettings(from, to, container.config) : [];
   const where = settings.length === 0 ? '' : ` in ${listed(settings)}`;
-  const risk = 'the program may reject the file, or treat its data or its clients differently';
-  return [{ topic: 'settings', field, message: `${what}${where}; ${risk}` }];
+  return [{ topic: 'settings', field, message: `${what}${where}; ${CHECK_SETTING}` }];
 }
 
 /** What is left of a file without its comments and blank lines. The first line of a script looks like a comment, but chooses the interpreter. */

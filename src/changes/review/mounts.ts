@@ -31,13 +31,11 @@ export function reviewMounts(old: ContainerSide, next: ContainerSide): Concern[]
     const field = `${next.title}, mount ${at}`;
     const concern = (message: string): Concern => ({ topic: 'volumes', field, path: to?.path, message });
     if (from === undefined) {
-      return concern(
-        `is added from volume ${to!.name}; it hides the files that were there, and may contain different settings`,
-      );
+      return concern(`volume "${to!.name}" is now mounted here, and hides any files that were at this path`);
     }
     if (to === undefined) {
       return concern(
-        `is removed; the container loses the files of volume ${from.name}, and may not be able to write there`,
+        `volume "${from.name}" is no longer mounted here, so its files are not at this path, and writes there may fail`,
       );
     }
     return [...reviewOptions(from, to, field), ...reviewSource(from, to, field)];

@@ -1,4 +1,4 @@
-import { type Concern, listed } from './concern';
+import { CHECK_SETTING, type Concern, listed } from './concern';
 import { harmless } from './harmless';
 import type { ContainerSide, SetUpdate } from './set-update';
 import type { Value } from '../../rules/objects/container-inputs';
@@ -52,9 +52,7 @@ function reviewVariable(
     ? `${object.kind} ${object.metadata?.name}`
     : reference && `${reference.kind} ${reference.name}`;
   const isCredential = isSecretName(name) || from?.secret || to?.secret;
-  const risk = isCredential
-    ? CREDENTIAL_RISK
-    : 'the program may reject it, or treat its data or its clients differently';
+  const risk = isCredential ? CREDENTIAL_RISK : CHECK_SETTING;
   return [
     {
       topic: isCredential ? 'credentials' : 'settings',
@@ -69,7 +67,9 @@ function reviewVariable(
 function whatHappens(from: Value | undefined, to: Value | undefined): string {
   if (from === undefined) return 'is added';
   if (to === undefined) return 'is removed';
-  return from.unknown || to.unknown ? 'comes from a different source, whose value is not in the manifests' : 'changes';
+  return from.unknown || to.unknown
+    ? 'comes from a different source, whose value is not in the manifests'
+    : 'the value changes';
 }
 
 /** A ConfigMap or Secret that is not in the manifests may set any variable. */
