@@ -39,6 +39,12 @@ describe('software pages', () => {
     for (const [path, text] of softwarePagesFiles()) expect(readFileSync(path, 'utf8')).toBe(text);
   });
 
+  test('the tables of facts use words, not patterns of tags or notes of test runs', () => {
+    for (const [, text] of softwarePagesFiles()) {
+      expect(text).not.toMatch(/tags that match|Instead, [^|]* instead\b|(\||;) runs? of |any number does/);
+    }
+  });
+
   test('there is a page for every server that the rules know and no other', () => {
     expect(readdirSync(PAGES).sort()).toEqual(SOFTWARE.map(({ id }) => `${id}.md`).sort());
   });

@@ -20,6 +20,7 @@ const WORDING: ReadonlyArray<readonly [RegExp, string]> = [
   [/^may lose the last (\d+) s$/, 'up to $1 s of confirmed writes may be lost'],
   [/^may lose the writes since the copy$/, 'writes that are newer than that disk may be lost'],
   [/^loses the writes that the old primary takes, for (.+)$/, 'the old primary accepts writes for $1, which are lost'],
+  [/^the zeros replace a confirmed write$/, 'the test overwrites a confirmed write with zeros'],
   [/^from (\d)/, 'the update starts from version $1'],
   [/^into (\d)/, 'the backup is restored into version $1'],
   [/^refused before the disk is touched$/, 'the pod rejects this password before it writes to its disk'],
@@ -95,13 +96,21 @@ export function controlRows(driver: Driver, records: Record<string, FaultRecord>
     });
 }
 
-export function faultsPage(): string {
-  const records = new FaultRecords();
+const OUT_OF_DATE =
+  '- **Out of date** means that the scripts or the pod templates have changed since the [recorded run](../measured/servers).\n';
+
+export function faultsPage(records: Pick<FaultRecords, 'of'> = new FaultRecords()): string {
   const tableOf = (wanted: (driver: Driver) => boolean) =>
     faultsTable(
       DRIVERS.filter((driver) => !driver.control && wanted(driver)),
       (id) => records.of(id),
     );
+  const oneMember = tableOf(({ replicas }) => replicas === 1);
+  const threeMembers = tableOf(({ replicas }) => replicas !== 1);
+  const deprecated = DRIVERS.filter(({ control }) => control)
+    .flatMap((driver) => controlRows(driver, records.of(driver.id)))
+    .join('\n');
+  const isAnyOutOfDate = [oneMember, threeMembers, deprecated].some((table) => table.includes('out of date'));
   return `<!-- Generated from docs/measured/servers. Do not edit: run ${COMMAND} -->
 
 # What the servers survive
@@ -122,22 +131,21 @@ To repair a server, see [Recover a lost disk](lost-disk.md).
 
 ## How to read the tables
 
-Each server runs in real pods with a password and TLS, while a client writes once a second.
+Each server runs in real pods with a password and TLS, while a client writes to it.
 
 - **✓** means that all members became ready again, accepted new writes, and had every confirmed write. **–** means that the fault does not apply. Numbers in parentheses refer to the notes below the table.
-- **The seconds** are the longest wait for a confirmed write, so 1 s or 2 s means that the client noticed nothing. They come from one run on a machine with two cores, and include the
-  client's timeout, the kubelet's restart delay and any manual steps. If a lasting fault such as a full disk blocks all writes, they count from its end.
-- **Out of date** means that the scripts or the pod templates have changed since the [recorded run](../measured/servers).
-
+- **The seconds** are the longest wait for a confirmed write. The client writes once a second, so 1 s or 2 s means no interruption. The times come from one run on a machine with two cores, and include the
+  client's timeout, the kubelet's restart delay and any manual steps. If a lasting fault such as a full disk blocks all writes, the time counts from its end.
+${isAnyOutOfDate ? OUT_OF_DATE : ''}
 ## One member
 
 These servers have \`replicas: 1\`, so writes fail whenever the pod is down.
 
-${tableOf(({ replicas }) => replicas === 1)}
+${oneMember}
 
 ## Three members
 
-${tableOf(({ replicas }) => replicas !== 1)}
+${threeMembers}
 
 ## Deprecated declarations
 
@@ -145,9 +153,7 @@ These results are for the deprecated [\`software:\` prop](software-prop.md) and 
 
 | Declaration | Fault | Result |
 |---|---|---|
-${DRIVERS.filter(({ control }) => control)
-  .flatMap((driver) => controlRows(driver, records.of(driver.id)))
-  .join('\n')}
+${deprecated}
 
 ## Limits
 

@@ -24,9 +24,19 @@ const code = (text: unknown) => `\`${text}\``;
 const many = (texts: readonly string[]) => texts.map(code).join(', ');
 const upper = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
+/** Patterns of tags in words. Any other is printed as it is. */
+const VERSIONS: ReadonlyArray<readonly [RegExp, string]> = [
+  [/(^|pg)(1[89]|[2-9]\d)\b/, 'version 18 and later'],
+  [/(^|pg)(9|1[0-7])\b/, 'versions 9 to 17'],
+  [/^v3\.[6-9]/, 'versions 3.6 to 3.9'],
+  [/^(5(?!\.[56])\b|8\.0\.([0-9]|1[0-5])\b)/, 'versions 5.7 to 8.0.15'],
+];
+
 /** Which tags a fact is about, behind the name of the fact. */
 function tagsOf({ tag }: Tagged): string {
   if (tag === undefined) return '';
+  const [, versions] = VERSIONS.find(([pattern]) => pattern.source === tag.source) ?? [];
+  if (versions !== undefined) return `, ${versions}`;
   const [, start, word] = /^(\^?)(\w+)$/.exec(tag.source) ?? [];
   if (word !== undefined) return start ? `, tags that begin with ${code(word)}` : `, tags with ${code(word)}`;
   const [, others] = /^\^\(\?!\[(\d+)\]\\b\)$/.exec(tag.source) ?? [];
@@ -72,7 +82,7 @@ function dataRow(data: DataDirectory): Row {
 function ownRow({ keys = [], settings = keys, shared, cure, source }: OwnSetting): Row {
   return [
     many(settings),
-    `must be different in each pod. Do not share one value: ${shared}. Instead, ${cure.replace(/`/g, '')}`,
+    `must be different in each pod. Do not share one value: ${shared}. Instead, ${cure.replace(/`| instead\b/g, '')}`,
     source,
   ];
 }
@@ -146,6 +156,15 @@ function rowsOf(server: Software): Row[] {
 /** The file in src/software keeps it for whoever checks a fact. */
 const COMMIT = /@[0-9a-f]{7,}\b/g;
 
+/** The files in src/software note a test as `run of redis-server 7.0.15 as 999`. */
+function sourceInWords(source: string): string {
+  return source
+    .replace(COMMIT, '')
+    .replace(/ as \d+: any number does/g, ': any user ID works')
+    .replace(/\bruns? of ([^;:]*?) as (\d+)/g, 'tested with $1 as user $2')
+    .replace(/\bruns? of /g, 'tested with ');
+}
+
 /** The facts of a server as the lines of a table. */
 export function factsTable(server: Software): string[] {
   return [
@@ -153,7 +172,7 @@ export function factsTable(server: Software): string[] {
     '|---|---|---|',
     ...rowsOf(server).map(
       ([what, value, source]) =>
-        `| ${[upper(what), value, source.replace(COMMIT, '')].map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`,
+        `| ${[upper(what), value, sourceInWords(source)].map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`,
     ),
   ];
 }

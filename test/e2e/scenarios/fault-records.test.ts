@@ -127,6 +127,11 @@ describe('the page of the faults', () => {
     expect(readFileSync(join(ROOT, 'docs/guides/server-faults.md'), 'utf8')).toBe(faultsPage());
   });
 
+  test('"out of date" is explained only if a result has that mark', () => {
+    expect(faultsPage({ of: () => ({}) })).not.toContain('**Out of date**');
+    expect(faultsPage({ of: () => ({ update: RESULT }) })).toContain('**Out of date**');
+  });
+
   test.each<[string, Partial<FaultRecord>, string]>([
     ["passed with today's hash", { hash: serverHash(redis) }, '✓'],
     ['passed after a pause in the writes', { hash: serverHash(redis), pause: 12 }, '✓ 12 s'],
@@ -141,6 +146,7 @@ describe('the page of the faults', () => {
 
   test.each([
     ['from 8.6.2', 'The update starts from version 8.6.2.'],
+    ['the zeros replace a confirmed write', 'The test overwrites a confirmed write with zeros.'],
     ['there is no other member', 'There is no other member.'],
     [
       'may lose the last 2 s; by the steps of the page; by the steps of the page',
