@@ -554,7 +554,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       ...put,
       ...exposed,
       ...attachedProblems(pod.attached),
-      ...this._corrections.problems(),
+      ...this._corrections.problems(this._inServerClass ? 'server class' : 'workload'),
     ]);
   }
 

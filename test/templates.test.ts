@@ -35,6 +35,18 @@ describe('app', () => {
     ]);
   });
 
+  test('an import that is no longer used does not fail the synth', () => {
+    const { compilerOptions } = JSON.parse(texts()['tsconfig.json']);
+    expect(Object.keys(compilerOptions).filter((option) => option.startsWith('noUnused'))).toEqual([]);
+    expect(compilerOptions.strict).toBe(true);
+  });
+
+  test('git ignores the output of the compiler, and the files with Secrets that the guides create', () => {
+    expect(texts()['.gitignore'].split('\n')).toEqual(
+      expect.arrayContaining(['node_modules', 'tsconfig.tsbuildinfo', 'running.yaml', 'helm-records.yaml']),
+    );
+  });
+
   test('main.ts is the whole declaration, in an app that is called after its folder', () => {
     expect(texts()['main.ts']).toBe(`import { App, Chart, Size } from 'cdk8s';
 import { Corrections, Credentials, Redis } from 'cdk8s-stateful';

@@ -22,9 +22,7 @@ const TAKEN: Readonly<Record<string, string>> = {
 };
 
 /** What the examples choose. Their class, version and password follow from src/software. `about` has at most 80 characters. */
-const CHOICES: Readonly<
-  Record<string, Pick<Server, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'> & { variant?: string }>
-> = {
+const CHOICES: Readonly<Record<string, Pick<Server, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'>>> = {
   etcd: { about: 'etcd 3.6, as a cluster of three pods', gibibytes: 20 },
   kafka: { about: 'Kafka 4.3 without ZooKeeper (KRaft)', gibibytes: 20 },
   memcached: { about: 'Memcached 1.6, as independent pods that store nothing on disk' },
@@ -35,13 +33,11 @@ const CHOICES: Readonly<
     gibibytes: 20,
   },
   nats: { about: 'NATS 2.14 with JetStream, as a cluster of three pods', gibibytes: 10 },
-  // A bare tag can move to another release of Debian, whose C library sorts text differently.
   postgres: {
     about: 'Postgres 17, as one pod with a database for your application',
     replicas: 1,
     hasDatabase: true,
     gibibytes: 20,
-    variant: 'trixie',
   },
   prometheus: { about: 'Prometheus 3, whose replicas each scrape all targets', gibibytes: 20 },
   redis: { about: 'Redis 8, as one pod that keeps its data on a volume', replicas: 1, gibibytes: 10 },
@@ -67,13 +63,12 @@ function withSnapshots(server: Server): Server {
 function serverOf(id: library.Software): Server {
   const { title, serverClass } = SOFTWARE.find((server) => server.id === id)!;
   const { name, versions, credentialsOptional } = serverClass!;
-  const { variant, ...choices } = CHOICES[id];
   return withSnapshots({
     id,
     title,
-    ...choices,
+    ...CHOICES[id],
     className: name,
-    version: variant ? `${versions.example}-${variant}` : versions.example,
+    version: versions.example + (versions.suffix ?? ''),
     needsPassword: !credentialsOptional,
     identities: '',
     claims: '',
@@ -113,9 +108,17 @@ function manifest(): string {
   return `${JSON.stringify({ ...rest, name: '', devDependencies: { ...devDependencies, 'cdk8s-cli': `^${version}` } }, undefined, 2)}\n`;
 }
 
+/** The guides have users add and remove props, and an import that is left over must not fail the synth. */
+function allowingUnused(tsconfig: string): string {
+  return tsconfig.replace(/^ *"noUnused(Locals|Parameters)": true,\n/gm, '');
+}
+
 function cdk8sAppText(): string {
   const texts = [
-    ...Object.entries(TAKEN).map(([name, file]) => [name, read(join(CDK8S, file))]),
+    ...Object.entries(TAKEN).map(([name, file]) => {
+      const text = read(join(CDK8S, file));
+      return [name, name === 'tsconfig.json' ? allowingUnused(text) : text];
+    }),
     ['package.json', manifest()],
   ];
   return `// Written from the app of \`cdk8s init\`. Do not edit: run ${COMMAND}

@@ -29,7 +29,7 @@ function verdict({ sets, selection: { kept } }: Adoption): string[] {
   const patches = (count: number) => counted(count, 'JSON patch', 'JSON patches');
   const total = sets.reduce((sum, set) => sum + set.patches.length, 0);
   const lines = [
-    `Adopted ${counted(sets.length, 'StatefulSet')} and ${counted(kept.length - sets.length, 'other object')}: no pod restarts, ${patches(total)}.`,
+    `Generated code for ${counted(sets.length, 'StatefulSet')} and ${counted(kept.length - sets.length, 'other object')}, with ${total === 0 ? 'no JSON patches' : patches(total)}. Applying it restarts no pod.`,
   ];
   if (sets.length > 1) {
     lines.push(

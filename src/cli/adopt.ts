@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { COVERED_VERSIONS } from './covered-versions';
 import { Exit, Terminal } from './output';
 import type * as running from './run-adopt';
 
@@ -21,7 +22,7 @@ export function addAdopt(program: Command, terminal: Terminal, ended: (exit: num
     .option('--out <directory>', 'write a complete app to this directory, as init does')
     .option(
       '--kubernetes-version <version>',
-      'Kubernetes version of your cluster, 1.27 or later (default: the one in the settings, or all supported versions)',
+      `Kubernetes version of your cluster; ${COVERED_VERSIONS} (default: the one in the settings, or all supported versions)`,
     )
     .option('--config <file>', 'settings file (default: .cdk8s-stateful.yaml in the working directory or above it)')
     .addHelpText('after', EXAMPLES);

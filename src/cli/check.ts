@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { COVERED_VERSIONS } from './covered-versions';
 import { Exit } from './output';
 import type * as running from './run-check';
 
@@ -30,7 +31,7 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
     .option('--format <format>', 'output format: text, json, sarif, github or junit', 'text')
     .option(
       '--kubernetes-version <version>',
-      'Kubernetes version of your cluster, 1.27 or later (default: all versions that are supported upstream)',
+      `Kubernetes version of your cluster; ${COVERED_VERSIONS} (default: all versions that are supported upstream)`,
     )
     .option(
       '--closed-world',
@@ -43,7 +44,10 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
       'show only errors (error), also warnings (warning), or everything (info)',
       'info',
     )
-    .option('--max-warnings <number>', 'exit with 1 if there are more warnings than this, including hidden ones')
+    .option(
+      '--max-warnings <number>',
+      'exit with 1 if there are more warnings than this, including those that --min-severity hides',
+    )
     .option(
       '--baseline <file>',
       'file of known findings, which are not reported again (default: .cdk8s-stateful-baseline.jsonl in the working directory or above it)',

@@ -24,7 +24,7 @@ function withCluster(command: Command): Command {
     .option(
       '--cluster-domain <domain>',
       'cluster domain, such as cluster.local (default: the domain of the kubernetes plugin in the Corefile; ' +
-        'if there are several, the most likely one)',
+        'if there are several, cluster.local if it is among them, or else the first)',
     )
     .option(
       '--for <service.namespace>',

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { COVERED_VERSIONS } from './covered-versions';
 import { Exit } from './output';
 import type * as running from './run-diff';
 
@@ -10,7 +11,7 @@ to be harmless are listed for review. They only cause exit code 1 with --fail-on
 Examples:
   cdk8s-stateful diff old/ dist/
   cdk8s-stateful diff --git main dist/
-  kubectl get sts,svc,pdb,pvc -n prod -o yaml | cdk8s-stateful diff - dist/
+  kubectl get sts,svc,pdb,pvc,configmaps,secrets -n prod -o yaml | cdk8s-stateful diff - dist/
   cdk8s-stateful diff --git origin/main dist/ --format markdown > comment.md`;
 
 /** The command that tells what a new rendering does to what runs. */
@@ -24,12 +25,12 @@ export function addDiff(program: Command, out: (text: string) => void, ended: (e
     )
     .option(
       '--git <revision>',
-      'read the old manifests from this git revision, at the same path, or at the first path if you pass two',
+      'read the old manifests from this git revision; if they have moved, pass the old and the new path',
     )
     .option('--format <format>', 'output format: text, markdown (for a pull request comment) or json', 'text')
     .option(
       '--kubernetes-version <version>',
-      'Kubernetes version of your cluster, 1.27 or later (default: the one in the settings, or the newest known version)',
+      `Kubernetes version of your cluster; ${COVERED_VERSIONS} (default: the one in the settings, or the newest known version)`,
     )
     .option('--fail-on-review', 'also exit with 1 if a change is listed for review')
     .option(

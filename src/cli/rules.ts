@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { COVERED_VERSIONS } from './covered-versions';
 import type * as running from './list-rules';
 import { Exit } from './output';
 
@@ -16,7 +17,7 @@ export function addRules(program: Command, out: (text: string) => void): void {
     .option('--format <format>', 'output format: text or json', 'text')
     .option(
       '--kubernetes-version <version>',
-      'mark what the API server of this Kubernetes version rejects, 1.27 or later (default: the newest known version)',
+      `mark what the API server of this Kubernetes version rejects; ${COVERED_VERSIONS} (default: the newest known version)`,
     )
     .option(
       '--config <file>',

@@ -5,6 +5,7 @@ import { BaselineArguments, openBaseline } from './baseline-file';
 import { findConfig } from './config-file';
 import { inputs } from './inputs';
 import { reservation } from './list-rules';
+import { aboutOtherId } from './other-ids';
 import { Exit } from './output';
 import { Progress } from './progress';
 import { read } from './read-input';
@@ -91,7 +92,8 @@ export function explain(
   const rule = catalogue(minor, others).find((known) => known.id === id);
   if (rule === undefined) {
     throw new UsageError(
-      `there is no rule ${id}${nearest(id, ruleIds(others))}; cdk8s-stateful rules lists all of them`,
+      aboutOtherId(id) ??
+        `there is no rule ${id}${nearest(id, ruleIds(others))}; cdk8s-stateful rules lists all of them`,
     );
   }
   // What is about a text, or about an acknowledgement, no API server sees.

@@ -1,5 +1,5 @@
 import { existsSync } from 'fs';
-import { basename, join, relative, resolve } from 'path';
+import { basename, isAbsolute, join, relative, resolve } from 'path';
 import { attempt } from './attempt';
 import { installedFrom, library } from './installed-from';
 import { present, writeNew } from './new-files';
@@ -40,13 +40,20 @@ export function runInit(software: string, out: string): string {
   }
   writeNew(folder, files);
   const enter = isHere ? '' : `  cd ${/^[\w./-]+$/.test(out) ? out : JSON.stringify(out)}\n`;
-  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\nIt installs ${ours.name} from ${plan.from}${tarballNote(plan.from, folder)}\n\nNext steps:\n\n${enter}${nextSteps(plan)}`;
+  return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n\nNext steps:\n\n${enter}${nextSteps(plan)}`;
 }
 
-function tarballNote(from: string, folder: string): string {
-  if (!from.startsWith('file:')) return '';
-  if (existsSync(resolve(folder, from.slice('file:'.length)))) return '; CI needs that file too';
-  return '. Put that file there first: run npm pack in a clone of the library to create it';
+function sourceNote(name: string, from: string, folder: string): string {
+  const source = `It installs ${name} from ${from}`;
+  if (!from.startsWith('file:')) return source;
+  const file = from.slice('file:'.length);
+  if (!existsSync(resolve(folder, file))) {
+    return `${source}. Put that file there first: run npm pack in a clone of the library to create it`;
+  }
+  // What lies outside the app may not be in its repository.
+  return file.startsWith('..') || isAbsolute(file)
+    ? `npm ci installs the library from ${file}, so CI needs it at that path too.`
+    : `Commit ${file}, because npm ci installs the library from it.`;
 }
 
 /** Whether the settings of npm, which people have before anything else, hold this line. */

@@ -178,7 +178,13 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     container: 'postgres',
     repository: IMAGE,
     copies: true,
-    versions: { lines: ['15', '16', '17', '18'], example: '17.11' },
+    // A bare tag can move to another release of Debian, whose C library sorts text differently.
+    versions: {
+      lines: ['15', '16', '17', '18'],
+      example: '17.11',
+      others: ['15.18', '16.14', '18.6'],
+      suffix: '-trixie',
+    },
     unannotated: [
       { variables: ['FIRST_POD', 'PGDATA=/var/lib/postgresql/data/pgdata'], line: '17' },
       { variables: ['FIRST_POD', 'PGDATA=/var/lib/postgresql/pgdata'], line: '18' },

@@ -127,7 +127,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
     container: 'redis',
     repository: IMAGE,
     copies: true,
-    versions: { lines: ['7.2', '7.4', '8'], example: '8.8.2' },
+    versions: { lines: ['7.2', '7.4', '8'], example: '8.8.2', others: ['7.4.7', '7.2.11'] },
     selectedBy: 'ENGINE=redis',
     unannotated: [{ variables: ['FIRST_HOST'] }],
   },

@@ -156,7 +156,14 @@ export interface ServerClass {
   /** The variant of the image, such as `alpine`, unless the user's version names one. */
   readonly variant?: string;
   /** The release lines that the class can run (`8`, `7.4`), and a whole version. A user's version needs as many numbers as that one. */
-  readonly versions: { readonly lines: readonly string[]; readonly example: string };
+  readonly versions: {
+    readonly lines: readonly string[];
+    readonly example: string;
+    /** Releases of the other lines, for a message to suggest. */
+    readonly others?: readonly string[];
+    /** What a suggested version ends with, such as `-trixie`. */
+    readonly suffix?: string;
+  };
   /** Set if it can copy a running server. */
   readonly copies?: boolean;
   /** Set if its props require no `credentials`. */

@@ -37,6 +37,9 @@ const TEST_OUTDIR = `// Importing main.ts synthesizes the app. In a test, that m
 process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
 `;
 
+/** The guides have users save the last two files, which can contain Secrets. */
+const ALSO_IGNORED = 'tsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n';
+
 /** The files of an app as `cdk8s init` gives it, with a server in place of an empty chart, and the rules as its validation. */
 export function appFiles(plan: AppPlan): AppFile[] {
   const { library, from } = plan;
@@ -49,7 +52,7 @@ export function appFiles(plan: AppPlan): AppFile[] {
     'tsconfig.json': CDK8S_APP['tsconfig.json'],
     'jest.config.js': `${TEST_OUTDIR}\n${CDK8S_APP['jest.config.js']}`,
     // The manifests are committed, so that `diff --git` has something to compare with.
-    '.gitignore': CDK8S_APP['.gitignore'].replace('dist/\n', ''),
+    '.gitignore': CDK8S_APP['.gitignore'].replace('dist/\n', '') + ALSO_IGNORED,
     '.github/workflows/ci.yml': WORKFLOW,
     'help': nextSteps(plan),
     ...(FROM_GIT.test(from) ? { '.npmrc': 'allow-git=root\n' } : {}),

@@ -48,7 +48,7 @@ test('a set becomes typed props, with its findings acknowledged and listed', asy
   expect(out).toContain("const data = db.claim('data', { storage: ExactSize.of('8G') });");
   expect(out).toContain('args: [`--primary=${db.fqdn(0)}:5432`],');
   expect(out).toContain("db.acknowledge('spread-present', 'already so when adopted');");
-  expect(err).toContain('no pod restarts, 0 JSON patches');
+  expect(err).toContain('with no JSON patches. Applying it restarts no pod.');
   expect(err).toContain('spread-present (warning; the fix restarts the pods)');
 });
 
@@ -247,7 +247,7 @@ test('a projected volume becomes typed props, and keeps the order of its items',
     (set.spec.template.spec.volumes ??= []).push({ name: 'all', projected });
     container.volumeMounts.push({ name: 'all', mountPath: '/all' });
   });
-  expect(err).toContain('no pod restarts, 0 JSON patches');
+  expect(err).toContain('with no JSON patches. Applying it restarts no pod.');
   expect(out).toContain('ProjectedSource.fromServiceAccountToken({');
   const { volumes } = rendered(out).find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
   expect(volumes.at(-1).projected.sources.slice(0, 3)).toEqual(projected.sources.slice(0, 3));
@@ -400,6 +400,6 @@ test('the corrected scripts of byOrdinal() and selfShell() are adopted as they a
   const file = join(folder, 'corrected.yaml');
   writeFileSync(file, cdk8s.Yaml.stringify(...objects));
   const { status, out, err } = await ran(`adopt ${file}`);
-  expect([status, err]).toEqual([0, expect.stringContaining('no pod restarts, 0 JSON patches')]);
+  expect([status, err]).toEqual([0, expect.stringContaining('with no JSON patches. Applying it restarts no pod.')]);
   expect(rendered(out).find(({ kind }) => kind === 'StatefulSet').spec.template).toEqual(objects[0].spec.template);
 });

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'fs';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join, relative } from 'path';
 import { ran } from './terminal';
@@ -6,6 +6,7 @@ import { run } from '../../src/cli/program';
 import { Progress } from '../../src/cli/progress';
 import { pathFrom, relativePaths } from '../../src/cli/relative-paths';
 import { CheckArguments, explain, runCheck } from '../../src/cli/run-check';
+import { PROVED_MINORS } from '../../src/rules/runner/target';
 import { manifest } from '../checker/manifests';
 
 describe('check', () => {
@@ -59,6 +60,39 @@ describe('check', () => {
       status: 0,
       out: expect.stringMatching(/^pdb-quorum \(error; /),
     });
+  });
+
+  test.each([
+    ['corrections-missing', 'a finding that a synth reports', 'corrections'],
+    ['software-crash-loss', 'a finding that a synth reports', 'software-prop'],
+    ['autoscaler-missing', 'a finding that a synth reports', 'findings'],
+    ['declaration', 'a finding that a synth reports', 'findings'],
+    ['diff-data-format-9134e5d4', 'the changes that diff reports', 'data-hazards'],
+    ['diff-template', 'the changes that diff reports', 'changes'],
+  ])('--explain %s says what kind of id that is, and which page to read', async (id, kind, page) => {
+    const { status, out, err } = await ran(`check --explain ${id}`);
+    expect([status, out]).toEqual([2, '']);
+    expect(err).toMatch(new RegExp(`^error: ${id} is not a rule of check.* ${kind}`));
+    expect(err).toContain(`; see node_modules/cdk8s-stateful/docs/guides/${page}.md\n`);
+  });
+
+  test('--explain names data-hazards.md for every id in the table of that page', () => {
+    const page = readFileSync(join(__dirname, '../../docs/guides/data-hazards.md'), 'utf8');
+    const ids = page.match(/^\| `diff-[^|]*/gm)!.flatMap((cell) => cell.match(/diff-[a-z-]+/g)!);
+    for (const id of ids) expect(() => explain(id, undefined, jest.fn())).toThrow(/guides\/data-hazards\.md$/);
+  });
+
+  test.each([
+    ['check', 'including those that --min-severity hides'],
+    ['diff', 'if they have moved, pass the old and the new path'],
+    ['diff', 'kubectl get sts,svc,pdb,pvc,configmaps,secrets '],
+    ['corefile patch', 'cluster.local if it is among them, or else the first'],
+    ...['check', 'diff', 'adopt', 'rules'].map((command) => [
+      command,
+      `the rules cover 1.${PROVED_MINORS.join(' to 1.')}`,
+    ]),
+  ])('%s --help says "%s"', async (command, text) => {
+    expect((await ran(`${command} --help`)).out.replace(/\s+/g, ' ')).toContain(text);
   });
 
   test.each([

@@ -169,7 +169,20 @@ describe('run init', () => {
       'from file:cdk8s-stateful-0.0.0.tgz. Put that file there first: run npm pack',
     );
     writeFileSync('cdk8s-stateful-0.0.0.tgz', '');
-    expect(runInit('redis', '.')).toContain('from file:cdk8s-stateful-0.0.0.tgz; CI needs that file too');
+    expect(runInit('redis', '.')).toContain(
+      '\nCommit cdk8s-stateful-0.0.0.tgz, because npm ci installs the library from it.\n',
+    );
+  });
+
+  test('a tarball outside the app is not one to commit with it', () => {
+    writeFileSync('library.tgz', '');
+    jest.isolateModules(() => {
+      jest.doMock('../../src/cli/installed-from', () => ({ library, installedFrom: () => 'file:../library.tgz' }));
+      expect(jest.requireActual('../../src/cli/run-init').runInit('redis', 'app')).toContain(
+        '\nnpm ci installs the library from ../library.tgz, so CI needs it at that path too.\n',
+      );
+      jest.dontMock('../../src/cli/installed-from');
+    });
   });
 
   test('another folder is made, gives the app its name, and is entered first', () => {

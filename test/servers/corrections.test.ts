@@ -52,11 +52,18 @@ describe('a server without the corrections', () => {
         ruleId: 'corrections-missing',
         severity: 'warning',
         message:
-          'the pods are rendered as in earlier releases, with these known problems: image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE; ' +
+          'corrections is not set, so the pods have these known problems: image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE; ' +
           'a member that loses its disk while restoreFrom is set silently loads the old backup again',
-        fix: expect.stringContaining('write corrections: Corrections.V1, which restarts running pods once'),
+        fix: "write corrections: Corrections.V1, which restarts running pods once; or accept it: workload: { acknowledge: { 'corrections-missing': '<why>' } }",
       }),
     ]);
+  });
+
+  test('the other warnings of a class name the same prop to acknowledge them', () => {
+    const { findings } = redis({ corrections: Corrections.V1, settings: { maxmemory: '1Gi' } }).server.workload;
+    expect(findings.map(({ fix }) => fix)).toContain(
+      "write '1gb'; or accept it: workload: { acknowledge: { 'server-setting-invalid': '<why>' } }",
+    );
   });
 
   test('the warning can be acknowledged', () => {

@@ -53,5 +53,5 @@ export function renderedServer(
 export function warningsOf(...declaration: Parameters<typeof renderedServer>) {
   return renderedServer(...declaration)
     .server.workload.findings.filter(({ ruleId }) => ruleId.startsWith('server-'))
-    .map(({ ruleId, path, message, fix }) => `${ruleId}: ${path}: ${message}; ${fix.split('; or acknowledge')[0]}`);
+    .map(({ ruleId, path, message, fix }) => `${ruleId}: ${path}: ${message}; ${fix.split('; or accept it: ')[0]}`);
 }

@@ -1,7 +1,7 @@
 import { Chart, Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { rendered, variablesOf } from './support';
-import { ConnectOptions, Credentials, Metrics, Redis, RedisProps, RestoreSource, Tls } from '../../src';
+import { ConnectOptions, Credentials, Metrics, Postgres, Redis, RedisProps, RestoreSource, Tls } from '../../src';
 
 const BASE = { version: '8.8.0', storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('login') };
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(20) };
@@ -10,6 +10,19 @@ const server = (props: Partial<RedisProps> = {}) => rendered((chart) => declare(
 const shop = (chart: Chart, namespace?: string) =>
   new kplus.Deployment(chart, 'shop', { metadata: { namespace }, containers: [{ image: 'shop:1' }] });
 const names = (items: any[]) => items.map(({ name }) => name);
+
+test.each([
+  [Postgres, '18', '18.6-trixie'],
+  [Postgres, '16-alpine', '16.14-alpine'],
+  [Postgres, 'latest', '17.11-trixie'],
+  [Postgres, '14.2', '17.11-trixie'],
+  [Redis, '7.2', '7.2.11'],
+  [Redis, '7', '7.4.7'],
+  [Redis, '8.2', '8.8.2'],
+])('a suggested version keeps the major version and the variant where it can (%#)', (Server, version, suggested) => {
+  const props = { version, storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('password') };
+  expect(() => rendered((chart) => new Server(chart, 'db', props))).toThrow(`write a version such as '${suggested}'`);
+});
 
 describe('props', () => {
   test.each<[Partial<RedisProps>, string]>([

@@ -108,6 +108,13 @@ export function declarerOf(construct: CheckedConstruct): Declarer | undefined {
   return construct._inServerClass ? 'server class' : 'workload';
 }
 
+/** The code that acknowledges a finding. A server class has no `acknowledge()` of its own. */
+export function acknowledgementOf(ruleId: string, declarer: Declarer): string {
+  return declarer === 'server class'
+    ? `workload: { acknowledge: { '${ruleId}': '<why>' } }`
+    : `acknowledge('${ruleId}', '<why>')`;
+}
+
 /** What a StatefulWorkload writes about a finding: the prop, and how to accept it; empty where there is nothing to add. */
 export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   const fields = declarer === 'server class' ? [...BY_FIELD_OF_SERVER, ...BY_FIELD] : BY_FIELD;
@@ -116,7 +123,7 @@ export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   const known = namesProp ? undefined : (BY_RULE[finding.ruleId] ?? byField(finding, fields));
   const parts = known ? [`in your code: ${known.write}`] : [];
   if (finding.severity === 'error' && finding.acknowledgeable && !known?.accepts) {
-    parts.push(`or accept it: acknowledge('${finding.ruleId}', '<why>')`);
+    parts.push(`or accept it: ${acknowledgementOf(finding.ruleId, declarer)}`);
   }
   return parts.map((part) => `; ${part}`).join('');
 }

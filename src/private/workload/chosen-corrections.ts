@@ -1,5 +1,6 @@
 import { Corrections } from '../../corrections';
 import { CORRECTIONS_MISSING } from '../../rules/rule';
+import { type Declarer, acknowledgementOf } from '../validation/advice';
 import type { Problem } from '../validation/problem';
 
 /** From the oldest to the newest. */
@@ -28,7 +29,7 @@ export class ChosenCorrections {
     return this.chosen !== undefined && SETS.indexOf(this.chosen) >= SETS.indexOf(set);
   }
 
-  public problems(): Problem[] {
+  public problems(declarer: Declarer): Problem[] {
     const newest = `corrections: Corrections.${SETS[SETS.length - 1].toUpperCase()}`;
     if (this.chosen !== undefined && !SETS.includes(this.chosen)) {
       const message = `${JSON.stringify(this.chosen)} is not a valid value for corrections in this release`;
@@ -41,8 +42,8 @@ export class ChosenCorrections {
         severity: 'warning',
         acknowledgeable: true,
         field: 'corrections',
-        message: `the pods are rendered as in earlier releases, with these known problems: ${[...this.keptFaults].join('; ')}`,
-        fix: `write ${newest}, which restarts running pods once; or acknowledge('${CORRECTIONS_MISSING}', '<why>')`,
+        message: `corrections is not set, so the pods have these known problems: ${[...this.keptFaults].join('; ')}`,
+        fix: `write ${newest}, which restarts running pods once; or accept it: ${acknowledgementOf(CORRECTIONS_MISSING, declarer)}`,
       },
     ];
   }

@@ -44,7 +44,7 @@ export const memoryRequestPresent: Rule = {
         path: [...holder.path, 'resources', 'requests', 'memory'],
         oneOf: `StatefulSet ${shown(set.name)}`,
         message: causing(
-          `container ${shown(container.name)} is a database and requests no memory`,
+          `container ${shown(container.name)} stores data and has no memory request`,
           'the scheduler assumes that it needs none, and on a node that runs out of memory it is among the first to be killed',
         ),
         fix: 'set resources.requests.memory to its peak usage, and set the limit to the same value',

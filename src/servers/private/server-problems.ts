@@ -67,7 +67,7 @@ function* versionProblems(
 ): Iterable<Problem> {
   const { lines, example } = serverClass.versions;
   const numbers = typeof version === 'string' ? VERSION.exec(version)?.[1] : undefined;
-  const fix = `write a version such as '${example}'`;
+  const fix = `write a version such as '${suggestedVersion(String(version), serverClass.versions)}'`;
   if (/^v\d/.test(version)) {
     yield {
       field: 'version',
@@ -87,6 +87,17 @@ function* versionProblems(
       fix,
     };
   }
+}
+
+/** A known release that keeps as much as possible of what the user wrote: the line or the major version, and the image variant. */
+function suggestedVersion(
+  given: string,
+  { example, others = [], suffix = '' }: ServerDefinition['software']['serverClass']['versions'],
+): string {
+  const numbers = VERSION.exec(given)?.[1];
+  if (numbers === undefined) return example + suffix;
+  const releaseOf = (start: string) => [example, ...others].find((release) => release.startsWith(`${start}.`));
+  return (releaseOf(numbers) ?? releaseOf(numbers.split('.')[0]) ?? example) + (given.slice(numbers.length) || suffix);
 }
 
 function* imageProblems(

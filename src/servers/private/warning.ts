@@ -1,7 +1,8 @@
+import { acknowledgementOf } from '../../private/validation/advice';
 import type { Problem } from '../../private/validation/problem';
 
 /** A mistake that an earlier release accepted, so it must not fail the synth. */
 export function warning(ruleId: string, problem: Pick<Problem, 'field' | 'message' | 'fix'>): Problem {
-  const fix = `${problem.fix}; or acknowledge('${ruleId}', '<why>')`;
+  const fix = `${problem.fix}; or accept it: ${acknowledgementOf(ruleId, 'server class')}`;
   return { ...problem, ruleId, severity: 'warning', acknowledgeable: true, fix };
 }

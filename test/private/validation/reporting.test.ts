@@ -62,6 +62,9 @@ describe('advice', () => {
     expect(findingLine(finding({ acknowledgeable: true }), 'workload')).toBe(
       "any-rule: StatefulSet prod/db spec.x: broken; mend it; or accept it: acknowledge('any-rule', '<why>')",
     );
+    expect(findingLine(finding({ acknowledgeable: true }), 'server class')).toContain(
+      "; or accept it: workload: { acknowledge: { 'any-rule': '<why>' } }",
+    );
     expect(findingLine(finding({ acknowledgeable: true, severity: 'warning' }), 'workload')).toBe(
       'any-rule: StatefulSet prod/db spec.x: broken; mend it',
     );
@@ -76,7 +79,7 @@ describe('advice', () => {
   test('fails a budget that stands alone without naming what it does not have', () => {
     const scope = chart();
     new PodDisruptionBudget(scope, 'web', { replicas: 1, selector: { app: 'web' } });
-    expect(refusal(scope)).not.toMatch(/in your code|acknowledge\(/);
+    expect(refusal(scope)).not.toMatch(/in your code|acknowledge[(:]/);
   });
 });
 

@@ -141,7 +141,11 @@ describe('memory-request-present', () => {
 
   test('fails a database without a memory request, which others beside it may have', () => {
     expect(found()).toMatchObject([
-      { severity: 'info', path: 'spec.template.spec.containers[0].resources.requests.memory' },
+      {
+        severity: 'info',
+        path: 'spec.template.spec.containers[0].resources.requests.memory',
+        message: expect.stringContaining('stores data and has no memory request'),
+      },
     ]);
     expect(
       found(({ container }) => {

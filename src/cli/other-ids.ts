@@ -1,0 +1,46 @@
+import { CORRECTIONS_MISSING, OF_DECLARATIONS } from '../rules/rule';
+import { manualPage } from '../text/manual';
+
+/** The ids that data-hazards.md describes. */
+const DATA_HAZARDS = [
+  'diff-data-moved',
+  'diff-data-format',
+  'diff-data-owner',
+  'diff-data-zone',
+  'diff-data-ephemeral',
+  'diff-stored-setting',
+  'diff-setting-removed',
+  'diff-destructive-setting',
+  'diff-replicas-down',
+  'diff-replicas-up',
+  'diff-quorum-restart',
+  'diff-sts-removed',
+  'diff-kind-changed',
+  'diff-sts-rename',
+  'diff-namespace',
+  'diff-retention-to-delete',
+  'diff-claim-removed',
+  'diff-volume-removed',
+  'diff-namespace-removed',
+  'diff-object-removed',
+  'diff-claim-exists',
+  'diff-new-error',
+];
+
+/** The end of the id with which one hazard is accepted. */
+const HASH = /-[0-9a-f]{8}$/;
+
+/** Says where an id comes from that is not a rule of `check`, and which page to read. Undefined if it is none of ours. */
+export function aboutOtherId(id: string): string | undefined {
+  if (id === 'declaration' || OF_DECLARATIONS.includes(id)) {
+    return `${id} is not a rule of check, but a finding that a synth reports about your code; see ${manualPage(pageOfFinding(id))}`;
+  }
+  if (!id.startsWith('diff-')) return undefined;
+  const page = DATA_HAZARDS.includes(id.replace(HASH, '')) ? 'guides/data-hazards.md' : 'guides/changes.md';
+  return `${id} is not a rule of check: ids that begin with diff- name the changes that diff reports; see ${manualPage(page)}`;
+}
+
+function pageOfFinding(id: string): string {
+  if (id === CORRECTIONS_MISSING) return 'guides/corrections.md';
+  return id.startsWith('software-') ? 'guides/software-prop.md' : 'guides/findings.md';
+}
