@@ -1,6 +1,6 @@
 from cdk8s import Chart, Duration, Size
 from cdk8s_plus_28 import ContainerPort, ContainerResources, Cpu, CpuResources, MemoryResources, Probe
-from cdk8s_stateful import HeadlessServiceOptions, StatefulWorkload, UnhealthyPodEviction
+from cdk8s_stateful import Corrections, HeadlessServiceOptions, StatefulWorkload, UnhealthyPodEviction
 from constructs import Construct
 
 
@@ -13,6 +13,7 @@ class RedisChart(Chart):
             self, "test-redis-pod",
             replicas=3,
             untracked=True,
+            corrections=Corrections.V1,
             # A name that is asked for before it exists is cached as missing; the replicas ask while the master still loads.
             headless_service=HeadlessServiceOptions(name="test-redis-service", publish_not_ready_addresses=True),
             # While the master is away every replica is unready, and holds what the master may have lost.
