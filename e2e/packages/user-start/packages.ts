@@ -2,8 +2,8 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { MINUTE, ROOT, expect, succeed } from './processes';
 
-/** Catches files that are packed by mistake. The bundled dependencies take 2 MB of it, most of that the formatter of `adopt`. */
-const LIMIT = 3_750_000;
+/** Catches files that are packed by mistake. The bundled dependencies take 2 MB of it, and the manual with API.md about 0.4 MB. */
+const LIMIT = 4_000_000;
 
 function packed(work: string, name: string): string {
   const tarball = fs.readdirSync(work).find((file) => file === `${name}-0.0.0.tgz`);
