@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, Cron, Size } from 'cdk8s';
+import { ApiObject, App, Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import {
@@ -52,6 +52,11 @@ class Shop extends Construct {
       metadata: { name: 'shop' },
       containers: [{ image: 'example.com/shop:1.0.0', portNumber: 8080 }],
     });
+    // Only some versions of cdk8s-plus write these two defaults. Your own app does not need this patch.
+    ApiObject.of(app).addJsonPatch(
+      JsonPatch.add('/spec/revisionHistoryLimit', 10),
+      JsonPatch.add('/spec/template/spec/shareProcessNamespace', false),
+    );
     db.addDatabase('shop', { credentials: password('shop-password') }).connect(app, { url: 'DATABASE_URL' });
     cache.connect(app, { url: 'REDIS_URL' });
   }

@@ -2009,6 +2009,7 @@ spec:
   minReadySeconds: 0
   progressDeadlineSeconds: 600
   replicas: 2
+  revisionHistoryLimit: 10
   selector:
     matchLabels:
       cdk8s.io/metadata.addr: shop-dev-shop-app-c879952b
@@ -2168,4 +2169,5 @@ spec:
         fsGroupChangePolicy: Always
         runAsNonRoot: true
       setHostnameAsFQDN: false
+      shareProcessNamespace: false
       terminationGracePeriodSeconds: 30
