@@ -2,6 +2,7 @@ import { spawnSync } from 'child_process';
 import { readFileSync, writeFileSync } from 'fs';
 import { resolve } from 'path';
 import { parseArgs } from 'util';
+import { median } from './goals';
 import { manifestFile } from './manifests';
 import { requireCompiled } from './programs';
 
@@ -27,10 +28,6 @@ function cpuOf(...args: string[]): number {
     (sum, [, min, sec]) => sum + 60 * Number(min) + Number(sec),
     0,
   );
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
 /** `check` and `diff` take turns, and the ratio is computed within each round, so that both meet the same load. */

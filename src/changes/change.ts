@@ -85,9 +85,9 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
 /** The classification of a difference. */
 export type Verdict = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
 
-export const none = (ruleId: string, message: string): Verdict => ({
+export const none = (ruleId: string, message: string, severity: Severity = 'info'): Verdict => ({
   ruleId,
-  severity: 'info',
+  severity,
   effect: 'none',
   message,
 });

@@ -46,8 +46,9 @@ function reportDuplicates({ paired }: Renderings, results: Results): void {
   const verdict = none(
     'diff-duplicate',
     'the new manifests contain this object twice: only the last one is compared, because it is applied last',
+    'warning',
   );
-  for (const object of paired.repeated) results.add(object, ofWholeObject({ ...verdict, severity: 'warning' }));
+  for (const object of paired.repeated) results.add(object, ofWholeObject(verdict));
 }
 
 /** This step comes after the objects, because a change of an object may already explain its error. */

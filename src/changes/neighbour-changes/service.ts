@@ -24,8 +24,9 @@ function removalOfNone(): FieldChange {
     'diff-service-none-removed',
     'the API server keeps clusterIP: None for the existing Service, ' +
       'but in a new cluster the Service gets a cluster IP and its pods lose their DNS names',
+    'warning',
   );
-  return { path, before: path, from: 'None', to: undefined, ...verdict, severity: 'warning' };
+  return { path, before: path, from: 'None', to: undefined, ...verdict };
 }
 
 function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Verdict {

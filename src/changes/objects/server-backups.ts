@@ -23,16 +23,18 @@ function* backupVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
   const [old, next] = [backupPodOf(before), backupPodOf(after)];
   if (old === undefined) return;
   if (next === undefined) {
-    yield warning(
+    yield none(
       'diff-backups-removed',
       `the server is no longer backed up, since the CronJob ${backupsName(after.name)} is removed`,
+      'warning',
     );
     return;
   }
   if (isSuspended(after) && !isSuspended(before)) {
-    yield warning(
+    yield none(
       'diff-backups-suspended',
       `the server is not backed up while the CronJob ${backupsName(after.name)} is suspended`,
+      'warning',
     );
   }
   const [oldFolder, newFolder] = [bucketFolderOf(old), bucketFolderOf(next)];
@@ -40,17 +42,13 @@ function* backupVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
   const message =
     `backups no longer go to ${oldFolder}, so the backups there are no longer pruned, ` +
     'and restoring one of them needs the old bucket and prefix';
-  yield warning('diff-backups-moved', message);
+  yield none('diff-backups-moved', message, 'warning');
 }
 
 function* restoreVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
   if (hasRestore(before) || !hasRestore(after)) return;
   const message = 'restoreFrom has no effect on a server that has already started, even if its database is empty';
-  yield { ...warning('diff-restore-not-loaded', message), page: `${PAGE}#if-the-server-has-started-empty` };
-}
-
-function warning(ruleId: string, message: string): Verdict {
-  return { ...none(ruleId, message), severity: 'warning' };
+  yield { ...none('diff-restore-not-loaded', message, 'warning'), page: `${PAGE}#if-the-server-has-started-empty` };
 }
 
 function backupCronJobOf({ all, namespace, name }: SetView): Json | undefined {

@@ -29,8 +29,7 @@ function* grantVerdicts(before: SetView, after: SetView, live: boolean): Iterabl
   if (removed.length > 0) {
     const message = `no longer declared: ${removed.join(', ')}; nothing is dropped, and the users can still log in`;
     yield {
-      ...none('diff-database-removed', message),
-      severity: 'warning',
+      ...none('diff-database-removed', message, 'warning'),
       page: `${PAGE}#remove-a-database-or-a-user`,
     };
   }
@@ -67,7 +66,7 @@ function* initScriptVerdicts(before: SetView, after: SetView): Iterable<Verdict>
     'initScripts only run at the first start, so this server will not run the new content of ' +
     `${abridged(changed)}; use addDatabase() for databases, users and extensions, ` +
     "and your application's migrations for tables";
-  yield { ...none('diff-init-scripts', message), severity: 'warning' };
+  yield none('diff-init-scripts', message, 'warning');
 }
 
 /** The texts by file name; undefined if the set has scripts that are not in the manifests. */

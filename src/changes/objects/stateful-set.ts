@@ -85,8 +85,8 @@ function droppedFields({ old, next, oldStored, newStored, hasDroppedFields }: Up
   if (!hasDroppedFields) return [];
   const fieldOf = ({ path, before }: Difference): string => formatPath([...before, ...path]);
   const stored = new Set(differences(oldStored, newStored).map(fieldOf));
-  const verdict = none('diff-unknown-field', `the API server of Kubernetes 1.${minor} drops this field`);
+  const verdict = none('diff-unknown-field', `the API server of Kubernetes 1.${minor} drops this field`, 'warning');
   return differences(filledIn(old), filledIn(withKept(old, next)))
     .filter((difference) => !stored.has(fieldOf(difference)))
-    .map((difference) => ({ ...difference, ...verdict, severity: 'warning' }));
+    .map((difference) => ({ ...difference, ...verdict }));
 }
