@@ -5,7 +5,7 @@ import { RULES } from '../../src/rules';
 
 const ROOT = join(__dirname, '../..');
 /** A page that a message, a doc comment or a script names. */
-const NAMED_PAGE = /(?:(?<![\w/])docs\/|manualPage\(')((?:guides|software)\/[\w-]+\.md)/g;
+const NAMED_PAGE = /(?:(?<![\w/])docs\/|['`])((?:guides|software)\/[\w-]+\.md)/g;
 
 let packed: string[];
 
@@ -32,7 +32,9 @@ test('the npm package contains the page of every rule', () => {
 test('the npm package contains every page that its code and its scripts name', () => {
   const texts = [...textsBelow('src'), ...textsBelow('assets')];
   const named = texts.flatMap((text) => [...text.matchAll(NAMED_PAGE)].map(([, page]) => `docs/${page}`));
-  expect(named).toEqual(expect.arrayContaining(['docs/software/postgres.md', 'docs/guides/copying.md']));
+  expect(named).toEqual(
+    expect.arrayContaining(['docs/software/postgres.md', 'docs/guides/copying.md', 'docs/guides/major-version.md']),
+  );
   expect(named.filter((page) => !packed.includes(page))).toEqual([]);
 });
 
