@@ -1,5 +1,5 @@
 import { deepStrictEqual, doesNotMatch, match, notStrictEqual, strictEqual } from 'assert';
-import { Size } from 'cdk8s';
+import { Cron, Size } from 'cdk8s';
 import { flatMemory } from './memory';
 import { PAGE, Site } from './site';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
@@ -130,6 +130,38 @@ const recreatedEmpty = scenario(
   },
 );
 
+const suspended = scenario(
+  'bucket-suspended',
+  POSTGRES,
+  'while backups are suspended, no scheduled backup replaces the last good one and the server keeps running; backups resume when the prop is removed',
+  async (site) => {
+    const { context } = site;
+    const read = (path: string) => context.client.get(context.path(path));
+    const lastSchedule = async () => (await read(`batch/v1/cronjobs/${NAME}-backup`)).status?.lastScheduleTime;
+    const schedule = Cron.everyMinute();
+    await site.start();
+    await site.write('first');
+    const good = await site.backUp();
+    const { uid } = (await read(`pods/${NAME}-0`)).metadata;
+
+    await site.apply({ backup: { schedule, suspend: true } });
+    // Nothing announces a skipped run, so the test lets a whole period of the schedule pass.
+    const end = Date.now() + 70_000;
+    await context.until('a scheduled minute to pass', 90, async () => Date.now() > end, 1000);
+    deepStrictEqual([await lastSchedule(), await site.files()], [undefined, [good]]);
+
+    await site.apply({ backup: { schedule } });
+    await context.until(
+      'a scheduled backup',
+      PATIENCE,
+      async () => (await site.files()).some((file) => file !== good),
+      1000,
+    );
+    strictEqual((await read(`pods/${NAME}-0`)).metadata.uid, uid);
+    await site.assertWords('first');
+  },
+);
+
 const twoEnvironments = scenario(
   'bucket-shared',
   REDIS,
@@ -224,6 +256,7 @@ export const BACKUPS: readonly Scenario[] = [
   roundTrip('postgres', POSTGRES),
   unrestorable,
   recreatedEmpty,
+  suspended,
   trialOnPvc,
   scenario(
     'bucket-memory',
