@@ -7,6 +7,7 @@
 #   founder POD DISK BACKUP   one line for each disk with which that cluster was founded
 
 . /scripts/flush.sh
+. /scripts/messages.sh
 
 CLAIM=/var/lib/etcd
 # The scripts keep their files in this folder of etcd, so that deleting etcd's data deletes those files too.
@@ -17,11 +18,6 @@ STATE_PORT=2382
 # The default timeouts of etcdctl are too short for a slow disk.
 etcdctl() {
   command etcdctl --dial-timeout=10s --command-timeout=20s "$@"
-}
-
-fail() {
-  echo "$1" >&2
-  exit 1
 }
 
 has_data() {
@@ -68,7 +64,7 @@ check_password() {
   [ "$(printf %s "$1" | wc -c)" -le 72 ] || fail "The password has more than 72 bytes, which etcd refuses."
 }
 
-# set_password PASSWORD: answers the two prompts, since --interactive=false cuts a password at its first space.
+# set_password PASSWORD: answers the two password prompts of etcdctl, because --interactive=false cuts a password at its first space.
 set_password() {
   said=$(printf '%s\n' "$1" "$1" | etcdctl user passwd root 2>&1) && result=0 || result=1
   echo "$said" | tail -n 1

@@ -8,12 +8,6 @@ trap 'exit 1' TERM
 BACKUP=$CLAIM/restore.db
 AUTHORITY=/etc/tls/ca.crt
 
-# Logs why the start waits, whenever the reason changes.
-report() {
-  [ "$1" = "${reported:-}" ] || echo "$1"
-  reported=$1
-}
-
 publish() {
   folder=$RUN/public/$DOMAIN/$POD_NAME
   mkdir -p "$folder"
@@ -25,7 +19,7 @@ publish_data() {
   publish "$(echo "data $POD_NAME"; [ ! -e "$MEMBER/founders" ] || cat "$MEMBER/founders")"
 }
 
-# Sets $disk to "POD DISK BACKUP".
+# Sets $disk to "POD DISK BACKUP": the name of this pod, a random name of its disk, and the checksum of its backup.
 describe_disk() {
   mkdir -p "$MEMBER"
   [ -e "$MEMBER/disk" ] || write "$MEMBER/disk" "$(cat /proc/sys/kernel/random/uuid)"
@@ -94,7 +88,7 @@ found() {
 
 restore() {
   rm -rf "$CLAIM/restored" "$MEMBER/snap"
-  # The higher revision makes clients that watch keys read them again.
+  # --bump-revision and --mark-compacted make clients read their watched keys again, instead of trusting their caches.
   etcdutl snapshot restore "$BACKUP" --data-dir="$CLAIM/restored" --bump-revision=1000000000 --mark-compacted \
     --name="$POD_NAME" --initial-advertise-peer-urls="$(url "$POD_NAME" 2380)" \
     --initial-cluster="$ETCD_INITIAL_CLUSTER" --initial-cluster-token="$ETCD_INITIAL_CLUSTER_TOKEN"

@@ -4,6 +4,7 @@ set -euo pipefail
 # shellcheck source=assets/kafka/lib.sh
 . /scripts/lib.sh
 . /scripts/last-use.sh
+. /scripts/messages.sh
 . /scripts/renewal.sh
 . /scripts/volume-lock.sh
 trap 'exit 143' TERM
@@ -19,25 +20,14 @@ others() {
   grep -vxF "$POD_NAME" /scripts/members || true
 }
 
-stop() {
-  echo "$1" >&2
-  exit 1
-}
-
-# Logs a message unless it is the same as the previous one.
-say() {
-  [ "$1" = "${said:-}" ] || echo "$1"
-  said=$1
-}
-
-# is_controller [ID]
+# is_controller [ID]: the ID defaults to the ID of this member.
 is_controller() {
   [[ ,$CONTROLLERS == *",${1:-$ID}@"* ]]
 }
 
 check_password() {
   [[ $PASSWORD =~ ^[\ -~]{1,1024}$ ]] ||
-    stop 'The password is empty, too long, or has a line break or another character that is not printable ASCII. Correct the Secret.'
+    fail 'The password is empty, too long, or has a line break or another character that is not printable ASCII. Correct the Secret.'
 }
 
 # A broker that is added can start before cert-manager has put its names into the certificate.
@@ -45,7 +35,7 @@ wait_for_name() {
   local own
   until own=$(awk '/-END/ { exit } on; /-BEGIN/ { on = 1 }' $TLS/tls.crt | tr -d '\r' | base64 -d | tr -c 'A-Za-z0-9*.-' ' ') &&
     [[ ${own,,} == *"$1"* || ${own,,} == *"*.${1#*.}"* ]]; do
-    say "Waiting for a certificate with the name $1."
+    report "Waiting for a certificate with the name $1."
     sleep 3
   done
 }
@@ -81,10 +71,10 @@ check_certificate() {
   wait_for_name "$POD_NAME.$DOMAIN"
   [ -z "${EXTERNAL_HOST:-}" ] || wait_for_name "$EXTERNAL_HOST"
   grep -q 'BEGIN PRIVATE KEY' $TLS/tls.key ||
-    stop 'Kafka reads only keys in PKCS #8. Convert tls.key with: openssl pkcs8 -topk8 -nocrypt -in tls.key'
+    fail 'Kafka reads only keys in PKCS #8. Convert tls.key with: openssl pkcs8 -topk8 -nocrypt -in tls.key'
 }
 
-# Java reads a backslash as an escape.
+# property NAME VALUE: prints a line of a properties file. Backslashes are doubled, because Java reads a backslash as an escape.
 property() {
   printf '%s=%s\n' "$1" "${2//\\/\\\\}"
 }
@@ -126,7 +116,7 @@ listener_properties() {
   property controller.listener.names CONTROLLER
 }
 
-# The quorum of Software.KAFKA keeps its fixed voters until kraft.version is raised.
+# A cluster that the recipe Software.KAFKA created keeps a fixed list of controllers until the feature kraft.version is raised.
 has_fixed_voters() {
   [ -e "$KAFKA_LOG_DIRS/meta.properties" ] && [ ! -e "$OURS" ] && ! grep -qs '"data_version":1' "$KAFKA_LOG_DIRS/__cluster_metadata-0/quorum-state"
 }
@@ -156,7 +146,7 @@ security_properties() {
   if [ -d $TLS ]; then
     property ssl.keystore.type PEM
     property ssl.keystore.location "$RUN"/keystore.pem
-    # A renewed certificate has fewer names once brokers were removed.
+    # After brokers were removed, a renewed certificate has fewer DNS names. By default, Kafka refuses to reload such a certificate.
     property ssl.allow.san.changes true
     property ssl.allow.dn.changes true
     property ssl.truststore.type PEM
@@ -230,15 +220,15 @@ may_join() {
   local running counts
   mapfile -t running < <(running_brokers)
   if [ ${#running[@]} = 0 ]; then
-    say "This disk is $1. Waiting for a running broker, or until $2."
+    report "This disk is $1. Waiting for a running broker, or until $2."
     return 1
   fi
   counts=$(count_dependents "${running[0]}") || return 1
   [ "$counts" != '0 0' ] || return 0
   if [ "${counts% *}" != 0 ] && [ ${#running[@]} = "$(others | wc -l)" ]; then
-    say "${counts% *} partitions have no leader, and this $1 disk must not become their leader. If that lasts, see \"A lost disk\" in node_modules/cdk8s-stateful/docs/software/kafka.md."
+    report "${counts% *} partitions have no leader, and this $1 disk must not become their leader. If that lasts, see \"A lost disk\" in node_modules/cdk8s-stateful/docs/software/kafka.md."
   else
-    say "This disk is $1. Waiting until other brokers lead its partitions."
+    report "This disk is $1. Waiting until other brokers lead its partitions."
   fi
   return 1
 }
@@ -269,7 +259,7 @@ is_older() {
 wait_if_older() {
   local seen=0
   until ask_when_seen || is_older || [ -e "$ACCEPTED" ]; do
-    say 'Waiting until a majority of the controllers can tell whether this disk is an older copy.'
+    report 'Waiting until a majority of the controllers can tell whether this disk is an older copy.'
     sleep 2
   done
   is_older || return 0
@@ -288,7 +278,7 @@ wait_for_room() {
   needed=$((16 * 1024 + 32 * ${#logs[@]}))
   # Some file systems report no size at all.
   while read -r _ size _ free _ <<< "$(df -Pk "$KAFKA_LOG_DIRS" | tail -n 1)" && [ "${size:-0}" -gt 0 ] && [ "$free" -lt $needed ]; do
-    say "This disk has less than $((needed / 1024 + 1)) MiB free, and Kafka would delete the logs that it cannot recover. Expand the PVC; see \"A full disk\" in node_modules/cdk8s-stateful/docs/software/kafka.md."
+    report "This disk has less than $((needed / 1024 + 1)) MiB free, and Kafka would delete the logs that it cannot recover. Expand the PVC; see \"A full disk\" in node_modules/cdk8s-stateful/docs/software/kafka.md."
     sleep 5
   done
 }
@@ -313,7 +303,7 @@ run_server() {
 }
 
 [ -z "${PASSWORD+set}" ] || check_password
-# The lock file is beside the log directory, which a new member replaces.
+# The lock file is outside the log directory, because a new member replaces that directory when it formats the disk.
 lock_volume "$(dirname "$KAFKA_LOG_DIRS")"
 rm -rf "$RUN"
 mkdir -m 700 "$RUN"

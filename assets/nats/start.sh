@@ -7,17 +7,13 @@
 # NATS_CLUSTERED  true or false
 # NATS_TLS        absent without TLS
 set -eu
+. /scripts/messages.sh
 . /scripts/renewal.sh
 . /scripts/volume-lock.sh
 trap 'exit 1' TERM
 
 CONFIG=/run/nats/nats.conf
 STORE=/data/jetstream
-
-fail() {
-  echo "$*" >&2
-  exit 1
-}
 
 # A cluster deletes the streams that it does not know, and a single server cannot open the streams of a cluster.
 check_disk() {

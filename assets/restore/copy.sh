@@ -41,7 +41,7 @@ $answer"
   return 1
 }
 
-# is_unchanged_since CHANGES
+# is_unchanged_since CHANGES: CHANGES is an earlier output of `source.sh changes`.
 is_unchanged_since() {
   has_no_writers && ask changes || return
   [ "$answer" != "$1" ] || return 0

@@ -14,5 +14,5 @@ done
 
 if [ "$3" = - ]; then exec cat <&3; fi
 cat <&3 > "$3"
-# A connection that breaks looks like the end of the file.
+# The size is checked, because a broken connection looks like the end of the file.
 [ "$(stat -c %s "$3")" = "$length" ]

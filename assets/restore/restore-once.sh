@@ -99,7 +99,7 @@ answer() {
   fi
 }
 
-# get PATH FILE [COMMAND...]: the command, such as timeout, runs the download.
+# get PATH FILE [COMMAND...]: downloads PATH from the serving pod to FILE. COMMAND is a wrapper for the download, such as timeout.
 get() {
   path=$1 target=$2
   shift 2

@@ -1,6 +1,8 @@
 # shellcheck shell=bash disable=SC2034
 # Variables and functions that the scripts of ZooKeeper share.
 
+. /scripts/messages.sh
+
 # The scripts keep their files in the folder of the snapshots, so that deleting the data deletes those files too.
 SNAPSHOTS=$ZOO_DATA_DIR/version-2
 LOGS=$ZOO_DATA_LOG_DIR/version-2
@@ -12,11 +14,6 @@ RUN=/run/zookeeper
 # While this file exists, this pod waits for the lock of its volume.
 UNLOCKED=$RUN/unlocked
 STATE_PORT=2182
-
-fail() {
-  echo "$1" >&2
-  exit 1
-}
 
 # write FILE TEXT: replaces the file atomically, so that a crash leaves either the old or the new text.
 write() {

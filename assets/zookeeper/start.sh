@@ -8,12 +8,6 @@ set -eu
 . /scripts/volume-lock.sh
 trap 'exit 1' TERM
 
-# Logs why the start waits, whenever the reason changes.
-report() {
-  [ "$1" = "${reported:-}" ] || echo "$1"
-  reported=$1
-}
-
 check_secrets() {
   if [ -n "${PASSWORD+set}" ]; then
     [ -n "$PASSWORD" ] || fail "The password is empty."
