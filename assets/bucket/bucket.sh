@@ -50,7 +50,7 @@ read_backups() {
   [ -n "$backups" ] || fail "There is no backup in $FOLDER. Check the prefix of the bucket, and the namespace and the name of the server that has made the backups."
 }
 
-# fetch NAME: rclone compares size and checksum before it gives the file its name.
+# fetch NAME: downloads the backup. rclone checks the size and the checksum before it gives the file its final name.
 fetch() {
   echo "Downloading $FOLDER/$1."
   s3 copyto --ignore-times ":s3:$FOLDER/$1" "$BACKUP_FILE" || fail "The download has failed, for the reason above."

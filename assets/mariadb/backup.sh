@@ -1,5 +1,5 @@
 #!/bin/bash
-# Dumps all databases and accounts as of one moment.
+# Dumps a consistent snapshot of all databases and accounts.
 set -euo pipefail
 . /scripts/lib.sh
 

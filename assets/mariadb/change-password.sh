@@ -1,5 +1,6 @@
 #!/bin/bash
-# change-password.sh USER: makes the server accept the password on standard input. It also accepts the old one until it restarts.
+# change-password.sh USER: makes the server accept the password on standard input. The server also accepts the old
+# password until it restarts.
 # shellcheck disable=SC2154 # read_password_change sets the variables.
 set -euo pipefail
 . /scripts/lib.sh

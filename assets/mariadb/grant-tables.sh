@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # How MariaDB stores accounts and roles, for the scripts that it shares with MySQL. mysql/grant-tables.sh describes each name.
-# A role is an account whose host is empty. What is granted to PUBLIC counts as nobody's own right, and is never changed.
+# A role is an account whose host is empty. Privileges of PUBLIC do not count as an account's own privileges, and are never changed.
 
 ROLE_EDGES="(SELECT role AS from_user, '' AS from_host, user AS to_user, host AS to_host FROM mysql.roles_mapping) AS edges"
 ACCOUNT_LOCKS="(SELECT user, host, IF(JSON_EXTRACT(priv, '\$.account_locked') = TRUE, 'Y', 'N') AS account_locked
@@ -8,19 +8,20 @@ ACCOUNT_LOCKS="(SELECT user, host, IF(JSON_EXTRACT(priv, '\$.account_locked') = 
 PARTIAL_REVOKES=FALSE
 FURTHER_WRITES=(Delete_history)
 
-# The privileges SET USER and BINLOG REPLAY have no column in mysql.user. These are their bits.
+# Bits 30 and 37 are the privileges SET USER and BINLOG REPLAY, which have no column in mysql.user.
 DIRECT_ADMINISTRATORS="SELECT user, host FROM mysql.user WHERE 'Y' IN (Super_priv, Create_user_priv, Grant_priv, File_priv)
   UNION SELECT user, host FROM mysql.global_priv WHERE JSON_VALUE(priv, '\$.access') & (1 << 30 | 1 << 37)"
 
-# No client on the network can log in this way, and no plugin that validates passwords objects to it.
+# No client on the network can log in with unix_socket, and password validation plugins do not refuse this clause.
 NO_PASSWORD='IDENTIFIED VIA unix_socket'
 LOGIN_CLAUSE="IDENTIFIED (BY PASSWORD '[^']*'|VIA \w+( USING '[^']*')?( OR \w+( USING '[^']*')?)*)"
 
-# Even root may revoke only the roles that it has been granted itself.
+# The row is deleted directly, because even root may use REVOKE only for roles that it has been granted itself.
 REVOKE_ROLE="CONCAT('DELETE FROM mysql.roles_mapping WHERE (role, user, host) = (', QUOTE(from_user), ', ', QUOTE(to_user), ', ', QUOTE(to_host),
   '); FLUSH PRIVILEGES;')"
 
-# A session has only one role at a time, so nothing shows here whether the database can be used.
+# MariaDB skips the test of the database. Access may come from any of the account's roles, and a session can activate
+# only one role at a time.
 use_database_sql() {
   echo 'DO 0;'
 }
@@ -38,7 +39,7 @@ is_own_backup() {
   [ -n "$(copied is)" ]
 }
 
-# The grant tables of MySQL, and of MariaDB before 10.4, would leave the server without accounts.
+# Skips the database mysql in a dump from MySQL or from MariaDB before 10.4, whose grant tables would leave this server without accounts.
 # shellcheck disable=SC2016
 skipped_lines() {
   [ -n "$(facts replaces)" ] && [[ $(facts has) != *global_priv* ]] || return 0
@@ -46,8 +47,8 @@ skipped_lines() {
   echo '/^USE `mysql`;$/,/^(CREATE DATABASE|USE) /{/^(CREATE DATABASE|USE) /!d}'
 }
 
-# Tables of the source must load, also with options that this server would refuse. A DEFINER without a host is a role,
-# and the server would take it for a user unless that role exists.
+# Strict mode is turned off, so that tables load even with options that this server would refuse. Roles that are definers are created first,
+# because the server treats a DEFINER without a host as a user unless such a role exists.
 start_of_load_sql() {
   echo 'SET innodb_strict_mode = OFF;'
   facts role | sort -u | sed 's/.*/CREATE ROLE IF NOT EXISTS &;/'
@@ -85,10 +86,10 @@ END
     WHERE @gets_all OR NOT $(has_own_rights "$APP_USER" "'%'" "$APP_DATABASE");"
 }
 
-# The bits of SELECT and EXECUTE.
+# The bits of the privileges SELECT and EXECUTE in mysql.global_priv.
 LENT='(1 | 1 << 18)'
 
-# The roles that are definers borrow them too.
+# Grants SELECT and EXECUTE on all databases while the dump is loaded, both to the application's account and to the roles that are definers.
 lend_privileges_sql() {
   echo "UPDATE mysql.global_priv SET priv = JSON_SET(priv, '\$.access', $LENT, '\$.cdk8s_borrower', TRUE)
     WHERE (user = '${APP_USER:-}' AND host = '%') OR host = '';

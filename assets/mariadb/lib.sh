@@ -1,10 +1,11 @@
 # shellcheck shell=bash disable=SC2034
-# What the scripts of MariaDB share. shared.sh lists the variables that they read.
+# Variables and functions that the scripts of MariaDB share. shared.sh lists the environment variables that the scripts read.
 
 SERVER=mariadbd CLIENT=mariadb ADMIN=mariadb-admin
 . /scripts/shared.sh
 
-# By default, the client wants to verify the certificate that the server makes up, which fails for an account without exactly one password.
+# By default, the client verifies the server's self-generated certificate. That check fails for an account with no
+# password or with two passwords.
 TLS_OPTIONS=(--skip-ssl-verify-server-cert)
 [ -z "${TLS_DIR:-}" ] || TLS_OPTIONS=(--ssl-verify-server-cert "--ssl-ca=$TLS_DIR/ca.crt")
 # TLS_OPTIONS override the first option. Without the second, the client prints a statement that fails, which can contain a password.
@@ -12,25 +13,27 @@ CLIENT_OPTIONS=(--skip-ssl-verify-server-cert --loose-skip-print-query-on-error)
 
 # The server becomes writable at the end of its --init-file.
 SERVER_OPTIONS=(--read-only)
-# For a server that only the scripts use. Without TLS it starts seconds earlier, because it generates no key.
+# The options of a temporary server that only the scripts use. Without TLS, that server starts seconds earlier, because it generates no key.
 PRIVATE_OPTIONS=(--skip-networking --require-secure-transport=OFF --ssl-ca= --ssl-cert= --ssl-key= --skip-ssl --skip-log-bin
   --default-time-zone=SYSTEM --enforce-storage-engine= --strict-password-validation=OFF --max-statement-time=0 --max-allowed-packet=1G
   --secure-timestamp=NO --innodb-buffer-pool-load-at-startup=OFF --innodb-buffer-pool-dump-at-shutdown=OFF)
 
-# After an error in its --init-file, the server skips the rest of the file and starts all the same.
+# A server that is still read-only has not finished its --init-file. After an error, the server skips the rest of that
+# file and starts anyway.
 check_writable() {
   local is_read_only
   is_read_only=$(client --execute='SELECT @@read_only')
   [[ $is_read_only =~ ^(0|OFF)$ ]] || fail "The server is read-only, or has not set up its accounts: see the error in its log."
 }
 
-# login_json PASSWORD: how mysql.global_priv describes a login with this password.
+# login_json PASSWORD: prints an SQL expression for the JSON with which mysql.global_priv stores this password.
 login_json() {
   echo "JSON_OBJECT('plugin', 'mysql_native_password', 'authentication_string', PASSWORD($(quote "$1")))"
 }
 
 # account_sql USER HOST_AS_SQL PASSWORD [SECOND_PASSWORD]: creates the account if it is missing, and sets its password.
-# It writes to the table, because a plugin that validates passwords could refuse the one in the Secret, and would then stop every start.
+# The SQL writes to mysql.global_priv directly, because a password validation plugin could refuse the Secret's password
+# and so prevent every start.
 account_sql() {
   local others=NULL
   [ -z "${4:-}" ] || others="JSON_ARRAY(JSON_OBJECT(), $(login_json "$4"))"
@@ -51,7 +54,7 @@ root_sql() {
   done
 }
 
-# It needs rights.sh.
+# The caller must have sourced rights.sh.
 application_sql() {
   [ -n "${APP_USER:-}" ] || return 0
   account_sql "$APP_USER" "'%'" "${APP_PASSWORD:-}"
@@ -66,14 +69,14 @@ start_private_server() {
   check_writable
 }
 
-# The server does not update its own tables when it gets those of an earlier version.
+# MariaDB does not upgrade system tables from an earlier version by itself.
 upgrade_tables() {
   local output
   output=$(mariadb-upgrade --user=root --skip-ssl --force --silent "$@" 2>&1) || fail "mariadb-upgrade has failed: $output"
 }
 
 # history_option QUERY_COMMAND CONDITION: prints the option with which a dump includes the history of system-versioned tables.
-# mariadb-dump fails with it if one of the tables that meet the condition keeps its history by transaction ID.
+# The history is skipped if a table that meets the condition is versioned by transaction ID, because --dump-history fails for such a table.
 history_option() {
   local tables
   tables=$("$1" "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.columns
@@ -86,7 +89,8 @@ history_option() {
   fi
 }
 
-# name_unsafe_tables QUERY_COMMAND CONDITION: a dump reads only InnoDB tables as of one moment.
+# name_unsafe_tables QUERY_COMMAND CONDITION: warns about tables without transactions, because a dump is a consistent snapshot
+# only of InnoDB tables.
 name_unsafe_tables() {
   local tables
   tables=$("$1" "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables

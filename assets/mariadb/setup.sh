@@ -1,12 +1,13 @@
 #!/bin/bash
 # setup.sh OPTION...: makes the data directory on an empty volume, from a backup or as a new database.
-# A temporary server does the work. Nothing counts before the final rename, so an interrupted run starts over.
+# A temporary server does the work. The directory is used only after the final rename, so an interrupted run starts over.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/rights.sh
 . /scripts/recovery-hook.sh
 
-# install_tables OPTION...: mariadb-install-db splits its arguments at spaces, so it gets only the settings that shape the files.
+# install_tables OPTION...: mariadb-install-db splits its arguments at spaces, so it gets only the settings that affect
+# the format of the data files.
 install_tables() {
   local option options=() output
   for option in "$@"; do
@@ -30,6 +31,6 @@ else
   run_init_scripts
 fi
 stop_temporary_server
-# The server flushes only the files of InnoDB and Aria.
+# The whole file system is flushed, because the server flushes only the files of InnoDB and Aria.
 sync --file-system "$SCRATCH"
 mv "$SCRATCH" "$COMPLETE"

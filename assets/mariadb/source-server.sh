@@ -6,14 +6,14 @@ SETTINGS=(character_set_server=utf8mb4 collation_server=utf8mb4_uca1400_ai_ci ev
   lower_case_table_names=0 max_allowed_packet=16777216 time_zone=SYSTEM transaction_isolation=REPEATABLE-READ tx_isolation=REPEATABLE-READ
   'sql_mode=STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION')
 
-# The entry point of the official image adds healthcheck, and a package of Linux adds mysql.
+# The entry point of the official image creates the user healthcheck, and Linux packages of MariaDB create the user mysql.
 BUILT_IN_ACCOUNTS="user = 'mariadb.sys' OR (user IN ('healthcheck', 'mysql') AND host IN ('localhost', '127.0.0.1', '::1')) OR host = ''"
 ROUTINE_PRIVILEGE='SHOW CREATE ROUTINE'
 
 LOGIN+=(--skip-ssl-verify-server-cert)
 [ -z "${SOURCE_CA:-}" ] || LOGIN+=(--ssl-verify-server-cert "--ssl-ca=$SOURCE_CA")
 
-# The client has no option that requires TLS without verifying the certificate.
+# The session's cipher is checked, because the client has no option that requires TLS without verifying the certificate.
 check_source() {
   local cipher
   [ -n "${SOURCE_TLS:-}" ] || return 0

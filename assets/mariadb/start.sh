@@ -8,12 +8,12 @@ set -euo pipefail
 . /scripts/recovery-hook.sh
 trap 'exit 1' TERM
 
-# series_of TEXT: the first two numbers of the version in it, such as 11.8.
+# series_of TEXT: prints the first two numbers of the version in the text, such as 11.8.
 series_of() {
   [[ ! $1 =~ ([0-9]+\.[0-9]+)\.[0-9]+ ]] || echo "${BASH_REMATCH[1]}"
 }
 
-# Nothing if the data does not say which version has written it. The file had its other name before MariaDB 11.
+# Prints the release series that wrote the data, or nothing if that is unknown. Before MariaDB 11, the file was named mysql_upgrade_info.
 series_of_data() {
   series_of "$(cat "$DATA/mariadb_upgrade_info" "$DATA/mysql_upgrade_info" 2> /dev/null | tr -d '\0')"
 }
@@ -34,7 +34,7 @@ upgrade_data() {
   trap 'exit 1' TERM
 }
 
-# It can log in only through the socket, and read no rows of users.
+# The exporter's account needs no password, because it can log in only through the socket and cannot read the users' tables.
 metrics_account_sql() {
   [ -n "${METRICS_USER:-}" ] || return 0
   account_sql "$METRICS_USER" "'localhost'" ''
@@ -59,7 +59,7 @@ adopt_data_at_top ibdata1
 use_complete_directory
 recovery begin /scripts/load.sh "$@"
 if ! has_data; then
-  # In the background, so that the pod can be stopped meanwhile.
+  # setup.sh runs in the background, so that this shell can handle SIGTERM meanwhile.
   /scripts/setup.sh "$@" &
   wait $!
   use_complete_directory

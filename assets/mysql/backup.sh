@@ -1,5 +1,5 @@
 #!/bin/bash
-# Dumps all databases and accounts as of one moment. It asks the primary, so a backup is never of old data.
+# Dumps a consistent snapshot of all databases and accounts. The dump is read from the primary, so a backup never has stale data.
 set -euo pipefail
 . /scripts/lib.sh
 

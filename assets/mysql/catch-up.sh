@@ -1,6 +1,6 @@
 #!/bin/bash
-# Runs beside a replica, and decides whether it may follow the primary. If the primary no longer has the log that the replica needs,
-# this fetches a new copy, and restarts the replica with that.
+# Runs beside a replica, and decides whether the replica may follow the primary. If the primary no longer has the binary log that the
+# replica needs, this script clones the primary again and restarts the replica with the new copy.
 set -uo pipefail
 . /scripts/lib.sh
 . /scripts/history.sh
@@ -27,7 +27,7 @@ follow_as() {
   local password=password
   [ "$1" = cdk8s_replica ] || password=$(follower_password password "'$2'")
   password=$(client --execute="SELECT $password FROM mysql.cdk8s_origin") || return
-  # The applier keeps running, so the relay log stays.
+  # Only the receiver thread is stopped. If the applier were stopped too, changing the source would delete the relay log.
   client <<END
 STOP REPLICA IO_THREAD;
 CHANGE REPLICATION SOURCE TO SOURCE_USER = '$1', SOURCE_PASSWORD = '$password';
@@ -35,8 +35,8 @@ START REPLICA IO_THREAD;
 END
 }
 
-# Follows a primary that has started anew if it has all transactions of this replica. MySQL itself would mix two histories.
-# It does not ask as root, whose password differs between members while a changed Secret is rolled out.
+# Follows a restarted primary only if that primary has all transactions of this replica. MySQL itself would mix the two histories. The query
+# does not log in as root, because root's password differs between members while a changed Secret is rolled out.
 join_primary() {
   local origin answer user uuid transactions own
   origin=$(client --execute='SELECT password FROM mysql.cdk8s_origin') || return
@@ -67,7 +67,7 @@ while sleep 2; do
   if [ "$receiver" != ON ] || [ "$source" != "$joined" ]; then
     before=$joined
     join_primary
-    # The error is from the time before.
+    # If the replica has just joined the primary, $error is out of date.
     [ "$joined" = "$before" ] || continue
   fi
   [ "$error" != "$LOG_UNUSABLE" ] || copy_again

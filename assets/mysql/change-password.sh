@@ -1,5 +1,6 @@
 #!/bin/bash
-# change-password.sh USER: makes all members accept the password on standard input. Each also accepts the old one until it restarts.
+# change-password.sh USER: makes all members accept the password on standard input. Each member also accepts the old
+# password until it restarts.
 # shellcheck disable=SC2154 # read_password_change sets the variables.
 set -euo pipefail
 . /scripts/lib.sh
@@ -7,7 +8,7 @@ set -euo pipefail
 is_primary || fail "Run this in ${PRIMARY_HOST%%.*}."
 read_password_change "${1:-}"
 
-# The first change keeps the password of the Secret valid if this runs twice.
+# The password from the Secret is set first, so that RETAIN CURRENT PASSWORD keeps that password even if this script runs twice.
 client <<END
 $SESSION
 $(without_validation echo "ALTER USER '$user' IDENTIFIED BY $(quote "$old");")

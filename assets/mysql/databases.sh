@@ -1,6 +1,7 @@
 #!/bin/bash
-# databases.sh GRANT...: creates the databases and users of addDatabase() on the primary, from whose log the replicas get them. See grants.sh.
-# It never drops anything. The server also logs a statement without effect, so each one runs only if it is needed.
+# databases.sh GRANT...: creates the databases and users of addDatabase() on the primary, from which they are replicated. See grants.sh.
+# The script never drops anything. Each statement runs only if it is needed, because even a statement without effect is
+# written to the binary log.
 # Functions without arguments work on $database, and on the account that $user and $host name. $host is already quoted for SQL.
 set -euo pipefail
 . /scripts/lib.sh
@@ -25,7 +26,8 @@ run_result() {
   echo "Ran: ${statements//$'\n'/$'\n'Ran: }"
 }
 
-# It succeeds with any answer, so that a wrong password or certificate is reported by the first statement.
+# A ping succeeds even if the server refuses the login. A wrong password or certificate therefore ends the wait, and the first
+# statement reports the error.
 server_answers() {
   MYSQL_PWD='' timeout 10 "$ADMIN" "${CLIENT_OPTIONS[@]}" --user=root --host="$PRIMARY_HOST" ping &> /dev/null
 }
@@ -42,7 +44,7 @@ hosts_of() {
       INET_ATON(network) = INET_ATON(pod) & IF(IS_IPV4(mask), INET_ATON(mask), ~0 << (32 - mask)), FALSE))"
 }
 
-# The account as an SQL string, in the form that statements and information_schema use.
+# Prints the account as an SQL string, in the form that statements and information_schema use.
 grantee() {
   quote "'$user'@$host"
 }
@@ -84,7 +86,8 @@ revoke_writes() {
     ) AS rights WHERE grantee = $(grantee) AND privilege_type IN (${names%, }) GROUP BY scope;"
 }
 
-# The grant comes first. After an interruption, the next run could not tell that the account had been an administrator.
+# The database is granted before the administrator's privileges are revoked. In the other order, a run after an interruption could not tell
+# that the account had been an administrator.
 set_up_owner() {
   grant_if ALL "$(is_missing) OR ('$user', $host) IN $ADMINISTRATORS OR NOT $(has_own_rights "$user" "$host" "$database")"
   revoke_administration

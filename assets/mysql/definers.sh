@@ -1,11 +1,12 @@
 # shellcheck shell=bash
 # The steps of restore.sh that deal with definers. Views, triggers, routines and events run as the account that has defined them.
 
-# Marks the accounts that exist only while the dump is loaded. MariaDB has no comments on accounts, so it is the subject of a certificate.
+# Marks the accounts that exist only while the dump is loaded. The mark is stored with REQUIRE SUBJECT, because MariaDB has no
+# comments on accounts.
 STAND_IN='stands in for a definer'
 
-# create_stand_ins ACCOUNTS: a view on another view cannot be created while the definer of that one is missing.
-# The accounts in the dump are not active yet.
+# create_stand_ins ACCOUNTS: creates a temporary account for each definer, because the dump's own accounts are not active during the load. A
+# view that selects from another view cannot be created while the other view's definer is missing.
 create_stand_ins() {
   local account
   [ -n "$1" ] || return 0
@@ -19,7 +20,8 @@ drop_stand_ins() {
   for_stand_ins 'DROP USER'
 }
 
-# for_stand_ins STATEMENT: runs it with each of these accounts at its end. A dump with accounts has replaced them all.
+# for_stand_ins STATEMENT: runs the statement once for each temporary account, with the account appended. No such account is left if the
+# dump has replaced the grant tables.
 for_stand_ins() {
   local statements
   statements=$(client --raw --execute="SELECT CONCAT('$1 ', QUOTE(user), '@', QUOTE(host), ';') FROM mysql.user
@@ -27,8 +29,8 @@ for_stand_ins() {
   [ -z "$statements" ] || unlogged_client <<< "$statements"
 }
 
-# Starts a query with the table "needs": each definer with the databases that hold its objects, and those that their code names.
-# Views and triggers cannot change a schema, so they need only the rows of another database.
+# Prints a WITH clause for the table "needs", which pairs each definer with the databases that contain its objects or that the code of those
+# objects mentions. Views and triggers cannot change a schema, so in other databases they need access only to rows.
 needs_sql() {
   cat <<'END'
 SET NAMES utf8mb4, sql_mode = '', group_concat_max_len = 16777216;
@@ -49,7 +51,8 @@ END
 }
 
 # An object fails if its definer is missing, so each missing definer becomes a locked account with the privileges that it needs.
-# The exception is another host of a user who logs in over the network: the locked account could match first, and shut that user out.
+# No account is created if the same user name can already log in from any host, because a login could match the locked account
+# first and be refused.
 # A definer without an @ is a role of MariaDB, which start_of_load_sql has created.
 missing_definers_sql() {
   needs_sql
@@ -79,7 +82,8 @@ create_definers() {
   [ -z "$statements" ] || unlogged_client --raw <<< "$SESSION $statements" | sed -n '/^The definer /p'
 }
 
-# The application's user gets only its own database from a dump without accounts, or if it was an administrator.
+# Warns about other databases that the application's views, triggers, routines and events use. The application's user is granted only its
+# own database if the dump has no accounts, or if the user was an administrator.
 name_needs_of_application() {
   local database databases
   [ -n "${APP_USER:-}" ] || return 0
@@ -90,7 +94,8 @@ name_needs_of_application() {
   done
 }
 
-# A definer may lack a privilege that it had on the source. Only views can be tried without running them.
+# Logs the views that fail, because a definer may lack a privilege that it had on the source. Triggers, routines and events cannot be tested
+# without running them.
 name_broken_views() {
   local statements
   statements=$(client --raw --execute="SELECT CONCAT('SELECT 1 FROM ', sys.quote_identifier(table_schema), '.', sys.quote_identifier(table_name), ' LIMIT 0;')

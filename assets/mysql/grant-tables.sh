@@ -13,34 +13,38 @@ FURTHER_WRITES=()
 DIRECT_ADMINISTRATORS="SELECT user, host FROM mysql.user WHERE 'Y' IN (Super_priv, Create_user_priv, Grant_priv, File_priv)
   UNION SELECT user, host FROM mysql.global_grants WHERE priv IN ('ROLE_ADMIN', 'SET_ANY_DEFINER', 'SET_USER_ID')"
 
-# The part of CREATE USER for an account that nobody can log in to, and a pattern for the part that it replaces.
+# NO_PASSWORD is the clause of CREATE USER for an account that nobody can log in to. LOGIN_CLAUSE matches the clause that
+# NO_PASSWORD replaces.
 NO_PASSWORD='IDENTIFIED BY RANDOM PASSWORD'
 LOGIN_CLAUSE="IDENTIFIED WITH '[^']*'( AS (0x[0-9A-F]+|<secret>|'([^'\\\\]|\\\\.)*'))?"
 
 # An expression for the statement that removes a row of ROLE_EDGES.
 REVOKE_ROLE="CONCAT('REVOKE ', QUOTE(from_user), '@', QUOTE(from_host), ' FROM ', QUOTE(to_user), '@', QUOTE(to_host), ';')"
 
-# use_database_sql DATABASE: all of an account's privileges may come from roles that its clients activate.
+# use_database_sql DATABASE: activates all roles first, because an account may have its privileges only through roles
+# that its clients activate.
 use_database_sql() {
   echo "SET ROLE ALL; USE \`$1\`;"
 }
 
-# set_password_sql USER HOST_AS_SQL PASSWORD: an account from an older server may have a plugin that this one lacks.
+# set_password_sql USER HOST_AS_SQL PASSWORD: also sets the authentication plugin, because an account from an older server may use a plugin
+# that this server lacks.
 set_password_sql() {
   echo "ALTER USER '$1'@$2 IDENTIFIED WITH caching_sha2_password BY $(quote "$3") $NO_POLICY ACCOUNT UNLOCK;"
 }
 
-# The rest of this file is for restore.sh. These commands of sed add facts to its outline of a dump.
+# The rest of this file is for restore.sh. Its function read_outline runs these additional sed commands on the dump.
 # shellcheck disable=SC2016
 OUTLINE_COMMANDS=(-e 's/^CREATE TABLE `cdk8s_origin` .*/has origin/p' -e "s/^INSERT INTO \`user\` .*'cdk8s_replica'.*/has members/p")
 
-# Every server of the class has the account cdk8s_replica and the table cdk8s_origin. Only backup.sh leaves out the table.
+# Recognizes a dump of backup.sh. Every server of the MySql class has the account cdk8s_replica and the table cdk8s_origin, and only
+# backup.sh dumps the account without the table.
 is_own_backup() {
   [ "$(facts has | sort -u)" = members ] && [ -n "$(facts replaces)" ]
 }
 
-# Prints the commands of sed that delete or change lines of the dump. Here they adapt the dumps of older servers.
-# They do not name the collation utf8mb4_general_ci, because it was their default. Their triggers and routines have a mode that MySQL 8 refuses.
+# Prints the sed commands that delete or change lines of the dump. For MySQL, the commands adapt dumps from older servers. Such dumps omit
+# the collation utf8mb4_general_ci, which used to be the default, and set the SQL mode NO_AUTO_CREATE_USER, which MySQL 8 refuses.
 skipped_lines() {
   cat <<'END'
 1,10s,^-- Server version\s+(5|10)\..*,&\n/*!80011 SET default_collation_for_utf8mb4 = utf8mb4_general_ci */;,
@@ -49,13 +53,14 @@ skipped_lines() {
 END
 }
 
-# What the source has accepted must load, although this server would refuse to create it: a foreign key to a key that is not unique,
-# a table with options of another engine, or a function that is not declared as deterministic.
+# Relaxes the checks that would refuse objects which the source has accepted: a foreign key to a key that is not unique, a table with
+# options of another engine, or a function that is not declared as deterministic.
 start_of_load_sql() {
   echo '/*!80400 SET restrict_fk_on_non_standard_key = OFF */; SET innodb_strict_mode = OFF; SET GLOBAL log_bin_trust_function_creators = ON;'
 }
 
-# end_of_load_sql COMMAND...: includes the SQL that the command prints. The restored database has another origin than the replicas of the saved one.
+# end_of_load_sql COMMAND...: includes the SQL that the command prints. The table cdk8s_origin is dropped, so that replicas of the dumped
+# server cannot follow the restored server.
 end_of_load_sql() {
   echo 'DROP TABLE IF EXISTS mysql.cdk8s_origin;'
   "$@"
@@ -68,7 +73,7 @@ set_rights_sql() {
 }
 
 # The application's user never stays an administrator. If it has no privileges of its own in its database, start.sh grants all of them.
-# The grant tables are changed directly, because reloading the ones from a dump could lock this session out.
+# The grant tables are changed directly, because reloading the grant tables of a dump could lock this session out.
 fit_application_sql() {
   [ -n "${APP_USER:-}" ] || return 0
   local account="CONCAT(QUOTE(user), '@', QUOTE(host))" role="CONCAT(QUOTE(from_user), '@', QUOTE(from_host))"
@@ -96,16 +101,18 @@ END
     WHERE @gets_all OR NOT $(has_own_rights "$APP_USER" "'%'" "$APP_DATABASE");"
 }
 
-# The comment of the application's account during that time.
+# This comment marks the application's account while the account has the temporary privileges of lend_privileges_sql.
 BORROWER='may read everything while a dump is loaded'
 
-# The application's account exists already, but its views may also read other databases. So it may read everything until the dump is loaded.
+# Lets the application's account read all databases until the dump is loaded, because its views may select from other databases. The account
+# already exists, so create_stand_ins does not cover it.
 lend_privileges_sql() {
   [ -n "${APP_USER:-}" ] || return 0
   echo "ALTER USER '$APP_USER' COMMENT '$BORROWER'; GRANT SELECT, EXECUTE ON *.* TO '$APP_USER';"
 }
 
-# A dump with accounts has replaced the one with this comment, and so keeps its own privileges.
+# Only an account with the comment $BORROWER is changed. If the dump has replaced that account, the account keeps the
+# privileges from the dump.
 take_back_privileges_sql() {
   echo "UPDATE mysql.user SET Select_priv = 'N', Execute_priv = 'N', user_attributes = JSON_REMOVE(user_attributes, '\$.metadata')
     WHERE user_attributes->>'\$.metadata.comment' = '$BORROWER';"

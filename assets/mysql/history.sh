@@ -1,16 +1,16 @@
 # shellcheck shell=bash disable=SC2034
-# Tells whether the primary has all transactions of a replica. The primary takes a new UUID at every start, so one that has gone
-# back in time never gives the GTID of a lost transaction to another.
+# Decides whether the primary has all transactions of a replica. The primary gets a new UUID at every start, so a primary that starts from
+# an older disk never reuses the GTID of a lost transaction.
 
 PAGE=docs/software/mysql.md
 
-# The transactions that a server has, also those that it has yet to apply.
+# An SQL expression for the GTIDs of all transactions that a server has, including those that it has received but not yet applied.
 RECEIVED="REPLACE(CONCAT_WS(',', @@global.gtid_executed,
   (SELECT received_transaction_set FROM performance_schema.replication_connection_status WHERE channel_name = '')), '\\n', '')"
 
-# compare PRIMARY REPLICA: each is the UUID and the transactions of a server. Prints "newer" if the primary lacks some, or else "contained".
-# What either has written under its current UUID does not count: a primary sends a transaction before it lists it, and
-# what somebody has written to a replica says nothing about the disk of the primary.
+# compare PRIMARY REPLICA: each argument is "UUID GTIDS". Prints "newer" if the replica has transactions that the primary lacks, and
+# "contained" otherwise. Transactions with the current UUID of either server are ignored: a primary sends a transaction before listing it as
+# executed, and a direct write to a replica says nothing about the primary's disk.
 compare() {
   local all=1-9223372036854775806 primary_uuid primary_has replica_uuid replica_has
   read -r primary_uuid primary_has <<< "$1"
@@ -18,7 +18,7 @@ compare() {
   client <<< "SELECT IF(GTID_SUBSET('$replica_has', '$primary_uuid:$all,$replica_uuid:$all,$primary_has'), 'contained', 'newer')"
 }
 
-# An old address in DNS can lead to another member, so the answer must come from the one that is asked.
+# The query checks report_host, because a stale DNS record can lead to another member.
 compare_with() {
   local host replica own
   host=$(host_of "$1")

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034
-# What the scripts of MySQL share. shared.sh lists the variables that they read.
+# Variables and functions that the scripts of MySQL share. shared.sh lists the environment variables that the scripts read.
 
 SERVER=mysqld CLIENT=mysql ADMIN=mysqladmin
 CLIENT_OPTIONS=()
@@ -7,7 +7,8 @@ CLIENT_OPTIONS=()
 
 # The server id of the temporary server. Members have ids from 100 on.
 SCRATCH_ID=1
-# Exists on a replica that could not follow. Without it, such a replica would serve its old data whenever the primary restarts.
+# This file exists on a replica whose replication has failed. Without the file, that replica would become ready and serve stale data
+# whenever the primary restarts.
 BROKEN=$DATA/cdk8s-broken
 
 TLS_OPTIONS=()
@@ -22,15 +23,15 @@ host_of() {
   echo "$1.${PRIMARY_HOST#*.}"
 }
 
-# contains GTIDS OTHER_GTIDS: whether the first set has all transactions of the second.
+# contains GTIDS OTHER_GTIDS: succeeds if GTIDS includes all transactions of OTHER_GTIDS.
 contains() {
   [ "$(client <<< "SELECT GTID_SUBSET('$2', '$1')")" = 1 ]
 }
 
-# The transactions that a server has, on one line.
+# An SQL expression for the GTIDs that a server has executed, on one line.
 EXECUTED="REPLACE(@@global.gtid_executed, '\\n', '')"
 
-# copy_from HOST: makes COMPLETE a copy of that member. The own server does the work, and its data stays as it is.
+# copy_from HOST: clones that member into the folder $COMPLETE. The server in this pod runs the clone, and its current data is not changed.
 copy_from() {
   local left_out
   left_out=$(ask "$1" "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
@@ -55,15 +56,17 @@ replica_state() {
     WHERE channel_name = ''" performance_schema
 }
 
-# Errors of the receiver.
+# Error numbers of a replica's receiver thread.
 ACCESS_DENIED=1045 LOG_UNUSABLE=13114
 
-# The beginning of an --init-file, where no two statements can share a line. Each member runs its own, so it is kept out of the binary log.
+# Prints the beginning of an --init-file, in which each statement needs its own line. The binary log is turned off, because each
+# member runs its own file.
 unlogged_sql() {
   printf '%s\n' "$SESSION" 'SET sql_log_bin = OFF;' 'SET GLOBAL super_read_only = OFF;'
 }
 
-# After an error in that file, the server skips the rest and starts all the same. So its end changes the mode, which starts as read_only.
+# After an error in its --init-file, the server skips the rest of the file and starts anyway. So the server starts as read_only, and this
+# statement at the end of the file changes the mode, which check_role takes as proof of success.
 role_sql() {
   if is_primary; then echo "SET GLOBAL read_only = OFF;"; else echo "SET GLOBAL super_read_only = ON;"; fi
 }
@@ -74,9 +77,9 @@ check_role() {
   [ "$changed" = 1 ] || fail "The server is read-only, or has not set its accounts: see the error in its log."
 }
 
-# without_validation COMMAND...: the SQL that the command prints, with the rules of validate_password lifted if that is installed.
-# The passwords of the Secrets may be older than those rules, and the account of the exporter has none.
-# The length comes last, since the server raises it to the sum of the counts.
+# without_validation COMMAND...: prints the command's SQL between statements that suspend and restore the rules of validate_password, if
+# that is installed. The passwords in the Secrets may be older than those rules, and the exporter's account has no password. The minimum
+# length is set last, because the server raises it to the sum of the required character counts.
 without_validation() {
   echo "SET group_concat_max_len = 4096;"
   echo "SELECT GROUP_CONCAT('GLOBAL ', variable_name, ' = 0' ORDER BY variable_name LIKE '%length'),
@@ -87,7 +90,7 @@ without_validation() {
   run_built_sql "IFNULL(CONCAT('SET ', @rules), 'DO 0')"
 }
 
-# Rules of the user about passwords must not stop a start that sets the same one again.
+# Exempts an account from the server's rules on password expiry and reuse, because every start sets the same password again.
 NO_POLICY='PASSWORD EXPIRE NEVER PASSWORD HISTORY 0 PASSWORD REUSE INTERVAL 0 DAY'
 
 # account_sql ACCOUNT PASSWORD
@@ -105,13 +108,14 @@ root_sql() {
   echo "GRANT ALL ON *.* TO root WITH GRANT OPTION;"
 }
 
-# The caller must have read rights.sh.
+# The caller must have sourced rights.sh.
 application_sql() {
   [ -n "${APP_USER:-}" ] || return 0
   account_sql "'$APP_USER'" "${APP_PASSWORD:-}"
   grant_application_sql
-  # Replicas get it from the log, in order with what users do to it.
-  # A statement without effect would be logged too, and with semisynchronous replication wait for replicas that cannot connect yet.
+  # Only the primary creates the database. Replicas get it from the binary log, in order with the users' changes to it.
+  # IF NOT EXISTS is avoided, because a statement without effect is logged too, and with semisynchronous replication would wait for replicas
+  # that cannot connect yet.
   if is_primary; then
     echo 'SET sql_log_bin = ON;'
     run_built_sql "IF('$APP_DATABASE' IN (SELECT schema_name FROM information_schema.schemata), 'DO 0', 'CREATE DATABASE \`$APP_DATABASE\`')"
@@ -119,7 +123,8 @@ application_sql() {
   fi
 }
 
-# read_only_databases_query CONDITION: mysqldump leaves out that a database is read-only. This query returns the statements that restore it.
+# read_only_databases_query CONDITION: mysqldump does not record that a database is read-only. This query returns the statements that make
+# such databases read-only again.
 read_only_databases_query() {
   echo "/*!80022 SELECT CONCAT('ALTER DATABASE \`', REPLACE(schema_name, '\`', '\`\`'), '\` READ ONLY = 1; SELECT ',
       QUOTE(CONCAT('The database ', schema_name, ' is read-only, as it was before. ALTER DATABASE with READ ONLY = 0 allows writes.')), ';')
@@ -131,6 +136,7 @@ follower_password() {
   echo "CONCAT('Aa1-', LEFT(SHA2(CONCAT($1, $2), 256), 28))"
 }
 
-# Options of every server. Without the last one, a copy that was broken off keeps its donor from giving another for five minutes.
+# The options of both the real and the temporary server. Without the last option, an interrupted clone would block further clones from the
+# same donor for five minutes.
 SERVER_OPTIONS=(--read-only --gtid-mode=ON --enforce-gtid-consistency=ON --relay-log=relay-bin --skip-replica-start
   --plugin-load-add=mysql_clone.so --clone-donor-timeout-after-network-failure=0)

@@ -1,5 +1,5 @@
 #!/bin/bash
-# load.sh OPTION...: loads a backup beside the data, as if $LOAD_INTO were an empty volume. See roll-back.sh.
+# load.sh OPTION...: loads the backup of a rollback into $LOAD_INTO as if that folder were an empty volume. See roll-back.sh.
 set -euo pipefail
 . /scripts/lib.sh
 

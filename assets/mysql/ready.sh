@@ -1,10 +1,10 @@
 #!/bin/bash
-# Ready is the primary, a replica that follows it, and a replica whose primary is away.
+# These members are ready: the primary, a replica that follows the primary, and a replica whose primary is unreachable.
 set -euo pipefail
 . /scripts/lib.sh
 
 has_data || fail "This member has no data yet."
-# The server that loads the backup uses the same socket.
+# During a rollback, a temporary server answers at the same socket and must not make the pod ready.
 [ -z "${ROLLBACK:-}" ] || [ ! -d "$VOLUME/rollback" ] || fail "This member is being rolled back."
 if is_primary; then
   check_role
@@ -21,7 +21,7 @@ elif [ "$receiver" != CONNECTING ] || [ "$applier" != ON ] || [ "$error" = "$ACC
   fail "Replication is broken: see SHOW REPLICA STATUS, and the log."
 elif [ -e "$BROKEN" ]; then
   fail "Replication was broken when the primary last answered."
-# It succeeds with any answer, so no password goes to a server whose certificate may be the trouble.
+# A ping succeeds even if the login is refused. So no password has to be sent to a server whose certificate may be invalid.
 elif MYSQL_PWD='' timeout 3 mysqladmin --user=root --host="$PRIMARY_HOST" ping > /dev/null 2>&1; then
   fail "The primary runs, and this replica does not follow it."
 fi

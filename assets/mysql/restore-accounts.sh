@@ -6,12 +6,13 @@ accepts() {
   refusal=$(unlogged_client --binary-mode <<< "$SESSION $1" 2>&1 > /dev/null)
 }
 
-# is_other_host_of_application ACCOUNT: logins could match such an account before the one for all hosts, which has the password of the Secret.
+# is_other_host_of_application ACCOUNT: succeeds for an account of the application's user that is limited to certain remote hosts. A login
+# could match that account instead of USER@'%', which has the password from the Secret.
 is_other_host_of_application() {
   [[ -n ${APP_USER:-} && $1 = "'$APP_USER'@"* && $1 != *"@'%'" && $1 != *"@'localhost'" ]]
 }
 
-# has_application ACCOUNTS: whether the account of the application's user for all hosts is among them.
+# has_application ACCOUNTS: succeeds if the list includes the account $APP_USER@'%'.
 has_application() {
   [[ $'\n'$1 = *$'\n'"'${APP_USER:-}'@'%'"* ]]
 }
@@ -20,7 +21,8 @@ name_new_application() {
   [ -z "${APP_USER:-}" ] || echo "The dump has no account '$APP_USER'@'%', so $APP_USER gets all privileges on the database $APP_DATABASE."
 }
 
-# former_application_host ACCOUNTS: if the application's user had no account for all hosts, prints the host of the one that takes its place.
+# former_application_host ACCOUNTS: if the list lacks $APP_USER@'%', prints the host of the user's account that will be
+# renamed to $APP_USER@'%'.
 former_application_host() {
   local account
   ! has_application "$1" || return 0
@@ -42,7 +44,7 @@ copy_accounts() {
       continue
     fi
     copied+=("$account")
-    # The default roles of an account may come later in the list.
+    # A refused account is tried again at the end, because its default roles may come later in the list.
     accepts "DROP USER IF EXISTS $account; $statement" || postponed+=("$account"$'\t'"$statement")
   done <<< "$1"
   for line in "${postponed[@]}"; do create_account "${line%%$'\t'*}" "${line#*$'\t'}"; done
@@ -50,8 +52,9 @@ copy_accounts() {
   echo "Copied accounts: ${copied[*]:-none}."
 }
 
-# create_account ACCOUNT STATEMENT: this server may lack a plugin of the source, and not every user may read passwords.
-# The refusal is not logged, since it can quote the hash of a password.
+# create_account ACCOUNT STATEMENT: if the statement is refused, creates the account without a usable password. This server may
+# lack the source's authentication plugin, or the copy may not have been allowed to read password hashes. The error is not logged,
+# because it can quote a hash.
 create_account() {
   ! accepts "$2" || return 0
   if ! accepts "$(sed -E "s/$LOGIN_CLAUSE/$NO_PASSWORD/" <<< "$2")"; then
@@ -61,7 +64,7 @@ create_account() {
   [ "$1" = "'${APP_USER:-}'@'%'" ] || echo "The account $1 has no password that this server accepts, until you declare or set one."
 }
 
-# copy_right STATEMENT: a line of SHOW GRANTS.
+# copy_right STATEMENT: runs a line of the source's SHOW GRANTS.
 copy_right() {
   local global='^GRANT ([A-Z0-9_, ]+,[A-Z0-9_, ]+)( ON \*\.\* TO .*)$' partial='^(REVOKE [A-Z_, ]+ ON ).*( FROM .*)$' privilege privileges rest
   ! accepts "$1" || return 0
@@ -71,7 +74,8 @@ copy_right() {
     IFS=, read -ra privileges <<< "${BASH_REMATCH[1]}"
     for privilege in "${privileges[@]}"; do copy_right "GRANT ${privilege# }$rest"; done
   elif [[ $1 =~ $partial ]]; then
-    # Without its exception, the account would have more rights than before.
+    # The server has refused a partial revoke. The privilege is revoked globally, because the account would otherwise have more
+    # access than on the source.
     rest="${BASH_REMATCH[1]}*.*${BASH_REMATCH[2]}"
     unlogged_client <<< "$rest"
     echo "This server lacks the setting partial_revokes for \"$1\", so it ran: $rest"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # restore.sh FILE: loads a dump of mysqldump or mariadb-dump, plain or compressed with gzip, into the temporary server, which has no clients.
-# It changes no privileges in a backup of this class. For other dumps, it logs every privilege that it changes.
+# The script changes no privileges if backup.sh wrote the dump. For other dumps, it logs every privilege that it changes.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/rights.sh
@@ -18,7 +18,7 @@ unlogged_client() {
   client --init-command='SET sql_log_bin = OFF' "$@"
 }
 
-# Prints what the other steps need to know of the dump, a fact on each line.
+# Prints the outline of the dump: one line "KIND VALUE" for each fact that the other steps need.
 read_outline() {
   # shellcheck disable=SC2016
   unpacked | sed -nE -e 's/^-- (MySQL|MariaDB) dump .*/mark begins/p' -e 's/^-- Dump completed.*/mark ends/p' \
@@ -27,23 +27,26 @@ read_outline() {
     -e 's/^-- cdk8s-stateful (account|right) /\1 /p' "${OUTLINE_COMMANDS[@]}"
 }
 
-# facts KIND: the rest of each line of the outline that begins with this word.
+# facts KIND: prints the values of the outline's lines of this kind.
 facts() {
   sed -n "s/^$1 //p" <<< "$outline"
 }
 
-# copied KIND: the same for what source.sh has added after the end of the dump. An earlier line could be a comment in somebody's routine.
+# copied KIND: works like facts, but reads only the lines that were appended after the end of the dump, as source.sh does. An earlier line
+# could be a comment in a user's routine.
 copied() {
   sed -n "s/^$1 //p" <<< "${outline##*mark ends}"
 }
 
-# The client cannot tell a file that ends between two statements from a whole one. A dump without comments has neither line.
+# The client reports no error for a dump that is cut off between two statements. So a dump with an opening comment must also have the
+# closing comment. A dump that was made without comments has neither.
 check_ending() {
   [[ $(facts mark) != *begins ]] || fail 'The dump is cut off: it does not end with the line "-- Dump completed".'
 }
 
-# The server refuses to drop its own schema, as a dump with --add-drop-database asks.
-# The application's database exists already, so the dump would not give it its character set and its other settings.
+# Prints the dump with the changes that this server needs. DROP DATABASE mysql, which --add-drop-database writes, is removed because the
+# server refuses it. ALTER DATABASE is added for the application's database, which already exists and would otherwise not get the dump's
+# character set and other settings.
 adapted() {
   # shellcheck disable=SC2016
   unpacked | sed -E -e '/^\/\*!40000 DROP DATABASE IF EXISTS `mysql`\*\/;$/d' -e "$(skipped_lines)" \
@@ -51,12 +54,13 @@ adapted() {
     -e "${former_host:+/^(\/\*![0-9]+ |CREATE DEFINER=)/$(to_all_hosts)}"
 }
 
-# Prints the command of sed that turns the application's account for $former_host into the one for all hosts.
+# Prints the sed command that replaces $APP_USER@$former_host with $APP_USER@'%'.
 to_all_hosts() {
   [ -z "$former_host" ] || printf %s "s,([\`']${APP_USER}[\`']@[\`'])${former_host//./\\.}([\`']),\1%\2,g"
 }
 
-# load COMMAND...: the SQL that the command prints runs in the same session, because the accounts of a dump can lock out the next session.
+# load COMMAND...: loads the dump, and then runs the SQL that the command prints. Both use one session, because the dump's accounts can lock
+# out the next session.
 load() {
   {
     start_of_load_sql
@@ -85,12 +89,12 @@ load_copy_with_accounts() {
 load_other_dump() {
   load fit_application_sql
   [ -n "$(facts replaces)$(facts creates)" ] || name_new_application
-  # A dump that has activated its own accounts has locked this script out, and has brought the definers too.
+  # If the login fails, the dump has activated its own accounts. Those accounts include the definers, so nothing is left to do.
   client --execute='DO 0' 2> /dev/null || return 0
   drop_stand_ins
   create_definers
   name_needs_of_application
-  # Reloading the grant tables of a dump could lock this script out, so its views cannot be tried.
+  # If the dump has replaced the grant tables, the views are not tested, because reloading those tables could lock this script out.
   [ -z "$(facts replaces)" ] || return 0
   unlogged_client --execute='FLUSH PRIVILEGES'
   name_broken_views

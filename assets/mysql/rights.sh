@@ -3,7 +3,7 @@
 # These functions print parts of SQL statements. They read the grant tables, so they also work before the server has reloaded those tables.
 . /scripts/grant-tables.sh
 
-# holders_of ACCOUNTS: the user and host of the accounts that this query returns, and of all that have one of them as a role.
+# holders_of ACCOUNTS: ACCOUNTS is a query. Prints a subquery for those accounts, and for all accounts that have one of them as a role.
 holders_of() {
   echo "(WITH RECURSIVE holders (user, host) AS (
     SELECT user, host FROM mysql.user WHERE (user, host) IN ($1)
@@ -27,17 +27,18 @@ able_to() {
     UNION SELECT user, host FROM mysql.procs_priv WHERE db = $(stored_name "$database") AND proc_priv RLIKE '$names'"
 }
 
-# has_own_rights USER HOST_AS_SQL DATABASE: a condition. Reading does not count, because the program has declared this user as the owner.
+# has_own_rights USER HOST_AS_SQL DATABASE: prints a condition that is true if the account can write or execute in the database. Read access
+# does not count, because the user is declared as the database's owner.
 has_own_rights() {
   echo "('$1', $2) IN $(able_to "$3" Execute "${WRITES[@]}")"
 }
 
-# grant_pattern DATABASE: in a grant, an underscore stands for any character, unless partial_revokes is on.
+# grant_pattern DATABASE: escapes the name for GRANT, where an underscore matches any character unless partial_revokes is on.
 grant_pattern() {
   echo "IF($PARTIAL_REVOKES, '$1', '${1//_/\\\\_}')"
 }
 
-# stored_name DATABASE: the name as the grant tables have it.
+# stored_name DATABASE: prints an expression for the database's name as the grant tables store it.
 stored_name() {
   echo "IF(@@lower_case_table_names = 1, '${1,,}', '$1')"
 }
@@ -47,7 +48,7 @@ matches_database() {
   echo "IF($PARTIAL_REVOKES, $(stored_name "$1") = $2, $(stored_name "$1") LIKE $2)"
 }
 
-# Gives the user of the prop `database` that database, unless it has privileges of its own there.
+# Grants the application's user all privileges on its database, unless the user already has its own privileges there.
 grant_application_sql() {
   echo "SET @keeps_rights = '$APP_DATABASE' IN (SELECT schema_name FROM information_schema.schemata)
     AND $(has_own_rights "$APP_USER" "'%'" "$APP_DATABASE");"

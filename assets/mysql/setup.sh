@@ -1,6 +1,6 @@
 #!/bin/bash
-# Makes the data directory of a member with an empty disk: a copy of another member, or a new database if nobody has one.
-# A temporary server does the work. Nothing counts before the final rename, so an interrupted run begins anew.
+# Creates the data directory of a member with an empty disk: a copy of another member, or a new database if no member has data. A temporary
+# server does the work. The directory is used only after the final rename, so an interrupted run starts over.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/recovery-hook.sh
@@ -8,14 +8,16 @@ set -euo pipefail
 
 start_empty_server() {
   echo "Setting up an empty disk."
-  # Names of time zones are not loaded yet.
+  # The user's default time zone is overridden, because the time zone tables are not loaded yet.
   local options=("$@" "--datadir=$SCRATCH" --default-time-zone=SYSTEM)
-  # This step loads no plugins, so it does not know their options. The next one still refuses a misspelled option.
+  # The options get the prefix --loose, because initialization loads no plugins and would refuse their options. The temporary server below
+  # still refuses a misspelled option.
   mysqld "${options[@]/#--/--loose-}" --initialize-insecure
   (umask 077 && temporary_sql > /tmp/setup.sql)
-  # That of a replica tells the primary that it is empty. That of the primary must not be taken for a database.
+  # A replica's temporary server listens on the network, to tell the primary that the replica is empty. The primary's temporary server does
+  # not listen, so that nobody mistakes it for the real database.
   if is_primary; then options+=(--skip-networking); fi
-  # No replica could confirm its writes.
+  # Semisynchronous replication is turned off, because no replica could acknowledge the writes of the temporary server.
   if [[ $* == *rpl-semi-sync-source-enabled* ]]; then options+=(--loose-rpl-semi-sync-source-enabled=OFF); fi
   start_temporary_server --server-id="$SCRATCH_ID" --report-host="$(host_of "$POD_NAME")" --init-file=/tmp/setup.sql "${options[@]}"
   check_role
@@ -33,15 +35,16 @@ try_copy() {
   local error started=$SECONDS
   if ! error=$(copy_from "$1" 2>&1); then
     report "Waiting for a copy of ${1%%.*}: $error"
-    # A copy that fails late, as on a disk that is too small, must not keep its donor busy all the time.
+    # Pauses for as long as the attempt took, so that a copy that keeps failing late (on a small disk, for example) does not load
+    # the donor all the time.
     sleep $((SECONDS - started))
     return 1
   fi
   echo "This member starts with the data of ${1%%.*}."
 }
 
-# A line for each other member: its name, then "empty", "has" with its transactions, or why that is not known yet.
-# An old address in DNS can lead to another member, so the answer must come from the one that is asked.
+# Prints a line for each other member: its name, followed by "empty", "has GTIDS", or the reason why its state is not known yet. The query
+# checks report_host, because a stale DNS record can lead to another member.
 survey() {
   local member
   for member in $(other_members); do
@@ -55,7 +58,7 @@ survey() {
   done
 }
 
-# furthest_ahead COPIES: the member that has all transactions of all others, if there is one.
+# furthest_ahead COPIES: prints the member that has all transactions of all other members, if there is such a member.
 furthest_ahead() {
   local all member gtids
   all=$(awk '{ printf "%s,", $3 }' <<< "$1")
@@ -69,13 +72,14 @@ furthest_ahead() {
 
 create_database() {
   check_restore_source
-  # A first transaction, by which copies of this database can be told from those of any other.
+  # Writes a first transaction, whose GTID distinguishes copies of this database from copies of any other database.
   client --execute='FLUSH PRIVILEGES'
   mysql_tzinfo_to_sql /usr/share/zoneinfo 2>/dev/null | client --init-command='SET sql_log_bin = OFF' mysql
   if [ -e "$VOLUME/restore.sql" ]; then load_backup; else run_init_scripts; fi
 }
 
-# An empty primary would take writes while the real data is elsewhere. So it waits until every member has said what it has.
+# An empty primary waits until every member has reported whether it has data. Otherwise the primary could accept writes while the
+# real data is on a replica.
 set_up_primary() {
   local answers copies donor
   while true; do

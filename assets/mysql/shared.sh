@@ -1,23 +1,24 @@
 # shellcheck shell=bash disable=SC2034,SC2153
-# What the scripts of MySQL and MariaDB share. The lib.sh of each server names its programs, and then reads this file. The scripts read these variables:
+# Variables and functions that the scripts of MySQL and MariaDB share. Each server's lib.sh sets the names of its programs, and then sources
+# this file. The scripts read these environment variables:
 #   PRIMARY_HOST                          DNS name of the member with the lowest ordinal
 #   MYSQL_PWD                             the password of root, if there is one
-#   APP_DATABASE, APP_USER, APP_PASSWORD  of the application, if there is one
+#   APP_DATABASE, APP_USER, APP_PASSWORD  the application's database and login, if there are any
 #   TLS_DIR                               folder of the certificate, if there is one
 #   METRICS_USER                          set if there is an exporter
 
-# A rollback loads its backup into a folder of the volume.
+# A rollback sets LOAD_INTO, in order to load its backup into a subfolder of the volume.
 VOLUME=${LOAD_INTO:-/var/lib/mysql}
-# A data directory is made as INCOMPLETE, and renamed to COMPLETE when all of it is on the disk. start.sh then makes it DATA.
+# A new data directory is written to INCOMPLETE, and renamed to COMPLETE when all of it is on the disk. start.sh then renames it to DATA.
 DATA=$VOLUME/data
 INCOMPLETE=$VOLUME/data-incomplete
 COMPLETE=$VOLUME/data-complete
-# That of the temporary server. InnoDB would not find its files in a hidden folder.
+# The data directory of the temporary server. The name has no leading dot, because InnoDB does not find its files in a hidden folder.
 SCRATCH=$VOLUME/data-scratch
 
 SYSTEM_DATABASES="'mysql', 'sys', 'information_schema', 'performance_schema'"
 
-# What quote() relies on, whatever the user's settings are.
+# The session settings that quote() relies on. They override the user's server settings.
 SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = ON;"
 
 fail() {
@@ -39,7 +40,7 @@ has_data() {
   [ -d "$DATA" ]
 }
 
-# quote TEXT: a string of SQL.
+# quote TEXT: prints the text as an SQL string literal.
 quote() {
   local text=${1//\\/\\\\}
   text=${text//\'/\'\'}
@@ -47,7 +48,7 @@ quote() {
   printf "'%s'" "${text//$'\n'/\\n}"
 }
 
-# check_password WHOSE PASSWORD
+# check_password USER PASSWORD
 check_password() {
   local LC_ALL=C
   [ -n "$2" ] || fail "The password of $1 is empty, which would let everybody in."
@@ -59,7 +60,7 @@ check_passwords() {
   [ -z "${APP_PASSWORD+set}" ] || check_password "$APP_USER" "$APP_PASSWORD"
 }
 
-# read_password_change USER: sets $user, $old to the password of its Secret, and $new to the one on standard input.
+# read_password_change USER: sets $user to USER, $old to the password from the user's Secret, and $new to the password on standard input.
 read_password_change() {
   user=$1
   case $user in
@@ -67,12 +68,12 @@ read_password_change() {
     "${APP_USER:-root}") old=${APP_PASSWORD:-} ;;
     *) fail "Name the user: root${APP_USER:+ or $APP_USER}." ;;
   esac
-  # Unlike $(cat), this keeps a final newline, as the Secret will.
+  # Unlike $(cat), read keeps a final newline, which the Secret will contain too.
   IFS= read -r -d '' new || true
   check_password "$user" "$new"
 }
 
-# The client. Statements with passwords go to its standard input, since arguments show in the node's list of processes.
+# Pass statements that contain passwords on standard input, because arguments are visible in the node's list of processes.
 client() {
   "$CLIENT" "${CLIENT_OPTIONS[@]}" --user=root --default-character-set=utf8mb4 --batch --skip-column-names "$@"
 }
@@ -83,7 +84,7 @@ ask() {
     --batch --skip-column-names --execute="$2"
 }
 
-# run_built_sql PARTS: a statement that the server puts together.
+# run_built_sql PARTS: prints SQL that concatenates PARTS, a list of SQL expressions, and runs the result as a statement.
 run_built_sql() {
   printf '%s\n' "SET @statement = CONCAT($1);" 'PREPARE built FROM @statement;' 'EXECUTE built;'
 }
@@ -107,9 +108,9 @@ stop_temporary_server() {
   wait "$server"
 }
 
-# adopt_data_at_top FILE: the entry point of the image keeps the data at the top of the volume, where this file shows it.
-# That file moves last, so an interrupted move goes on.
-# The lock file stays, since `*` does not match its name.
+# adopt_data_at_top FILE: moves data from the top of the volume, where the image's own entry point keeps it, into $DATA. FILE shows that
+# such data exists. FILE is moved last, so that the next start resumes an interrupted move. The volume's lock file stays in place, because
+# `*` does not match its name.
 adopt_data_at_top() {
   local moved=$VOLUME/.moved file
   if [ -e "$VOLUME/$1" ]; then
@@ -132,7 +133,7 @@ use_complete_directory() {
   rm -rf "$VOLUME/.replaced" "$SCRATCH" "$INCOMPLETE"
 }
 
-# A server with restoreFrom never starts empty in place of that data.
+# Fails if the data of restoreFrom is expected but missing, so that the server does not start empty instead.
 check_restore_source() {
   [ -e "$VOLUME/restore.sql" ] || [ ! -e "$VOLUME/restore.pending" ] || fail "$(cat "$VOLUME/restore.pending")"
 }

@@ -18,7 +18,7 @@ elif [ -n "${SOURCE_TLS:-}" ]; then
   LOGIN+=(--ssl-mode=REQUIRED)
 fi
 
-# Fails if the source must not be used. For MySQL, the options above see to that.
+# Fails if the connection to the source lacks the required TLS. MySQL needs no check here, because --ssl-mode enforces TLS.
 check_source() {
   :
 }
@@ -29,12 +29,13 @@ has_same_accounts() {
   [[ ! $(query 'SELECT VERSION()') =~ MariaDB|^5\.[0-6]\. ]]
 }
 
-# Fails unless it is certain that the privileges which all accounts have cannot write. SHOW GRANTS omits them.
+# Succeeds only if the privileges that apply to all accounts certainly allow no writes. SHOW GRANTS omits those privileges, which in MySQL
+# come from mandatory_roles.
 has_no_common_writes() {
   [ -z "$(query '/*!80002 SELECT @@mandatory_roles */')" ]
 }
 
-# Prints the statements that create the roles. In MySQL, roles are accounts.
+# Prints the statements that create the roles. MySQL needs none, because its roles are accounts and are copied as such.
 role_statements() {
   :
 }

@@ -1,12 +1,13 @@
 #!/bin/bash
-# Reads the running server of RestoreSource.fromServer(). See copy.sh. It needs no global privilege, and changes nothing there.
+# Reads from the running server that RestoreSource.fromServer() names. The script needs no global privilege, and changes nothing on that
+# server. copy.sh describes the commands.
 set -euo pipefail
 shopt -s inherit_errexit
 . /scripts/lib.sh
 . /scripts/grant-tables.sh
 . /scripts/writers.sh
 
-# Managed services use them for their own upkeep.
+# The users with which managed services maintain their servers.
 PROVIDER_USERS="'rdsadmin', 'rdsrepladmin', 'azure_superuser'"
 ACCOUNT="CONCAT(QUOTE(user), '@', QUOTE(host))"
 
@@ -23,19 +24,19 @@ all_databases() {
     WHERE schema_name NOT IN ($SYSTEM_DATABASES) AND schema_name NOT LIKE '#mysql50#%' ORDER BY 1"
 }
 
-# The databases as a list of SQL.
+# Prints the databases to copy as a comma-separated list of SQL strings.
 listed() {
   local database list=
   for database in "${databases[@]}"; do list+=,$(quote "$database"); done
   echo "${list#,}"
 }
 
-# has_everywhere PRIVILEGE: whether the user of the copy has it on the whole server, also through its active roles.
+# has_everywhere PRIVILEGE: succeeds if the user that makes the copy has the privilege on *.*, directly or through an active role.
 has_everywhere() {
   grep -qE "^GRANT (ALL PRIVILEGES|([A-Z_ ]+, )*$1(, [A-Z_ ]+)*) ON \*\.\* " <<< "$own_grants"
 }
 
-# has_in DATABASE PRIVILEGE: the same for a whole database.
+# has_in DATABASE PRIVILEGE: succeeds if the user that makes the copy has the privilege on the whole database.
 has_in() {
   local pattern
   ! has_everywhere "$2" || return 0
@@ -54,7 +55,8 @@ can_read_accounts() {
   query 'SELECT 1 FROM mysql.user LIMIT 0' 2> /dev/null
 }
 
-# Prints the accounts to copy. The new server has its own root, and an anonymous account would match some logins before theirs.
+# Prints the accounts to copy. root is left out, because the new server has its own. Anonymous accounts are left out, because the login of a
+# named user could match them first.
 accounts() {
   local is_left_out="(user IN ('', $PROVIDER_USERS) OR (user = 'root' AND host NOT IN ('%', 'localhost')))"
   local is_built_in="(user = 'root' OR LEFT(user, 6) = 'cdk8s_' OR $BUILT_IN_ACCOUNTS)"
@@ -71,7 +73,8 @@ accounts() {
   fi
 }
 
-# MariaDB repeats the hash of the password in SHOW GRANTS, and the log names every statement that is refused.
+# Turns lines of SHOW GRANTS into comments for restore.sh. The password hashes that MariaDB includes are removed, because restore.sh logs
+# every grant that is refused.
 as_rights() {
   sed -E -e "s/ $LOGIN_CLAUSE//" -e 's/^/-- cdk8s-stateful right /'
 }
@@ -85,7 +88,7 @@ dump_accounts() {
   while read -r account; do
     creation=$(query "/*!80017 SET print_identified_with_as_hex = ON */; SHOW CREATE USER $account")
     printf -- '-- cdk8s-stateful account %s\t%s\n' "$account" "${creation//$'\n'/ }"
-    # A user who cannot read its roles sees their rights among its own.
+    # A user that cannot read the grant tables copies its own SHOW GRANTS, which includes the privileges of its roles.
     if can_read_accounts; then query "SHOW GRANTS FOR $account"; else echo "$own_grants"; fi | as_rights
   done <<< "$all"
 }

@@ -17,8 +17,9 @@ replication_account_sql() {
   echo "GRANT REPLICATION SLAVE ON *.* TO $1;"
 }
 
-# The password of cdk8s_replica is drawn once, and passed on only with a copy of the data. So no replica can follow a primary of other origin.
-# That of cdk8s_follower also depends on the UUID. So no replica follows a restarted primary before catch-up.sh has compared the two.
+# The password of cdk8s_replica is generated once, and reaches other members only with a copy of the data. So a replica cannot follow a
+# primary with unrelated data. The password of cdk8s_follower also depends on the primary's UUID, so a replica cannot follow a restarted
+# primary until catch-up.sh has compared their transactions.
 replication_accounts_sql() {
   cat <<END
 CREATE TABLE IF NOT EXISTS mysql.cdk8s_origin (id INT PRIMARY KEY, password VARCHAR(32) NOT NULL) ENGINE = InnoDB;
@@ -29,7 +30,7 @@ END
   replication_account_sql cdk8s_follower "$(follower_password @origin @@server_uuid)"
 }
 
-# It can log in only through the socket, and read no rows of users.
+# The exporter's account needs no password, because it can log in only through the socket and cannot read the users' tables.
 metrics_account_sql() {
   [ -n "${METRICS_USER:-}" ] || return 0
   account_sql "$METRICS_USER@localhost" ''
@@ -62,8 +63,9 @@ start_sql() {
   is_primary || follow_sql
 }
 
-# check_own_disk OPTION...: only the server can tell which transactions it has after a crash. It runs without clients and replicas
-# until the others have been compared. It stays read-only, so the probe fails, and it leaves the list of cached pages alone.
+# check_own_disk OPTION...: waits while a replica has transactions that this primary lacks. Only a running server knows its transactions
+# after a crash, so a temporary server runs without networking during the comparison. That server stays read-only, so that the readiness
+# probe fails, and it does not touch the saved list of buffer pool pages.
 check_own_disk() {
   (umask 077 && { unlogged_sql && without_validation root_sql && echo 'SET GLOBAL read_only = ON;'; } > /tmp/check.sql)
   start_temporary_server "$@" --init-file=/tmp/check.sql --skip-networking \
@@ -75,7 +77,7 @@ check_own_disk() {
 
 check_passwords
 
-# The image has no flock. With Corrections.V2, an init container puts one there.
+# The image has no flock command. With Corrections.V2, an init container installs flock in /opt/flock.
 PATH=$PATH:/opt/flock
 lock_volume "$VOLUME"
 adopt_data_at_top mysql.ibd
@@ -85,7 +87,7 @@ was_empty=false
 if ! has_data; then
   was_empty=true
   rm -f /var/run/mysqld/*.lock
-  # In the background, so that the pod can be stopped meanwhile.
+  # setup.sh runs in the background, so that this shell can handle SIGTERM meanwhile.
   /scripts/setup.sh "$@" &
   wait $!
   use_complete_directory
@@ -96,14 +98,15 @@ rm -f "$VOLUME"/restore.* /var/run/mysqld/*.lock
 
 options=("--server-id=$((${POD_NAME##*-} + 100))" "--report-host=$(host_of "$POD_NAME")" "$@")
 if is_primary; then
-  # The server draws a new UUID. See history.sh.
+  # Without auto.cnf, the server generates a new UUID, so it never reuses a GTID. See history.sh.
   rm -f "$DATA/auto.cnf"
   if ! $was_empty && [ -n "$(other_members)" ]; then check_own_disk "${options[@]}"; fi
   watch_unseen client --execute=SHUTDOWN &
-  # Tells replicas that it has this account. A primary that earlier scripts have started does not.
+  # Tells the replicas that this primary has the account cdk8s_follower. A primary that was started by the scripts of an earlier release
+  # lacks that account.
   options+=(--report-user=cdk8s_follower)
 else
-  # Events of the primary come with a copy of its data, and must run only there.
+  # A replica gets the primary's scheduled events with the cloned data, but the events must run only on the primary.
   options+=(--event-scheduler=OFF)
   /scripts/catch-up.sh &
 fi

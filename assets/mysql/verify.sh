@@ -1,10 +1,10 @@
 #!/bin/bash
-# verify.sh OPTION...: restores a backup into a throwaway server, and says what that has.
+# verify.sh OPTION...: restores a backup into a temporary server, and prints the number of tables in each database.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/trial.sh
 
-# This copy must not reach the real server, or run its scheduled events.
+# The temporary server must not connect to the real server, or run its scheduled events.
 export PRIMARY_HOST=$POD_NAME.invalid
 try_restore "$@" --event-scheduler=OFF
 

@@ -29,14 +29,14 @@ separate_databases() {
         OR (other.schema_name <> db AND LOCATE(CONVERT(other.schema_name USING utf8mb4), code) > 0))"
 }
 
-# is_separate PATTERN: whether a grant on this pattern covers only such databases.
+# is_separate PATTERN: succeeds if a grant on this pattern covers only databases that separate_databases prints.
 is_separate() {
   local covered
   covered=$(query "SELECT schema_name FROM information_schema.schemata WHERE schema_name LIKE $(quote "$1") OR schema_name = $(quote "$1")") || return
   [ -z "$covered" ] || ! grep -qvxFf <(separate_databases) <<< "$covered"
 }
 
-# is_harmless GRANT: takes a line of SHOW GRANTS. A line that is not understood is not harmless.
+# is_harmless GRANT: succeeds if this line of SHOW GRANTS allows no writes to the copied databases. Fails for a line that cannot be parsed.
 is_harmless() {
   # shellcheck disable=SC2016
   local of_roles='^GRANT (`[^ ]*`) TO ' of_privileges='^GRANT ([A-Z_, ]+) ON (\*|`([^`]+)`)\.' privileges database
@@ -45,7 +45,7 @@ is_harmless() {
     cannot_write "${BASH_REMATCH[1]//\`,\`/\`$'\n'\`}"
     return
   fi
-  # The names of columns do not matter.
+  # sed removes the column lists of column privileges, because only the kind of privilege matters.
   # shellcheck disable=SC2016
   [[ $(sed -E 's/ \(`[^()]*`\)//g' <<< "$1") =~ $of_privileges ]] || return 1
   privileges=${BASH_REMATCH[1]} database=${BASH_REMATCH[3]}
@@ -55,7 +55,7 @@ is_harmless() {
   [ -n "$database" ] && is_separate "$database"
 }
 
-# cannot_write ACCOUNTS: takes an account or a role on each line.
+# cannot_write ACCOUNTS: succeeds if all grants of the accounts are harmless. ACCOUNTS has one account or role on each line.
 cannot_write() {
   local account grants grant
   while read -r account; do
@@ -64,8 +64,8 @@ cannot_write() {
   done <<< "$1"
 }
 
-# user_cannot_write USER: the list of sessions does not say which account of that name a session has, or whether it is an anonymous one.
-# There is no proof if the user of the copy cannot see all views and triggers.
+# user_cannot_write USER: checks all accounts with this user name and all anonymous accounts, because the process list does not show which
+# account a session uses. Fails if the user that makes the copy cannot see all views and triggers.
 user_cannot_write() {
   local accounts
   has_everywhere SELECT && has_everywhere TRIGGER && has_no_common_writes || return
@@ -87,7 +87,8 @@ visible_writers() {
   done <<< "$sessions"
 }
 
-# Without the privilege PROCESS, the list has only the sessions of the same user.
+# Without the PROCESS privilege, the process list shows only the user's own sessions. Other sessions are then detected by the
+# number of connections.
 hidden_writers() {
   local counts connected visible
   ! has_everywhere PROCESS || return 0

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Creates the roles and the database that are missing, sets the passwords of the Secrets, and applies the options of the prop database.
+# Creates missing roles and the application's database, sets the passwords from the Secrets, and applies the options of the `database` prop.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/rights.sh

@@ -1,4 +1,4 @@
--- The primary runs this at every start. A password whose variable is missing stays as it is.
+-- The primary runs this file at every start. If the environment variable for a password is not set, that password is left unchanged.
 \getenv admin_password POSTGRES_PASSWORD
 \getenv replication_password REPLICATION_PASSWORD
 \getenv app_database POSTGRES_DB

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Dumps all databases and roles of the primary. A standby could be out of date, and cancels a dump that holds up its replay.
+# Dumps all databases and roles from the primary. A standby is not used, because it could be out of date, and because it cancels a dump that
+# delays the replay of the WAL.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/dumps.sh

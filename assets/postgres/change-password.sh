@@ -5,7 +5,7 @@ set -euo pipefail
 
 is_primary || fail "Run this in $FIRST_POD."
 [ -n "${POSTGRES_PASSWORD:-}" ] || fail "This server runs without passwords. Give it credentials first."
-# The dot keeps a final newline, which the Secret will have too.
+# The dot keeps the shell from removing a final newline, which the Secret will contain too.
 password=$(cat; echo .)
 export NEW_PASSWORD=${password%.}
 check_password "${1:-}" "$NEW_PASSWORD"

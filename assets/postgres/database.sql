@@ -1,6 +1,6 @@
--- Creates :database for :user, and closes it to other users. A database that exists keeps its rights and its locale.
--- CREATE DATABASE cannot be part of a transaction. So the database starts in a state that nobody else would choose, by which the next run
--- recognizes it if this one is interrupted.
+-- Creates :database for :user, and closes it to other users. An existing database keeps its privileges and its locale.
+-- CREATE DATABASE cannot run in a transaction. The database is therefore created with an unusual combination of settings, by which the next
+-- run recognizes an unfinished database if this run is interrupted.
 SELECT format('CREATE DATABASE %I OWNER %I ALLOW_CONNECTIONS false CONNECTION LIMIT 0 %s', :'database', :'user', :'locale')
 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'database') \gexec
 

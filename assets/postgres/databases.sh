@@ -1,6 +1,6 @@
 #!/bin/bash
 # databases.sh GRANT...: creates the databases and users of addDatabase() on the primary. See grants.sh.
-# It never drops anything, and changes nothing when all is as declared.
+# The script never drops anything, and changes nothing if the server already matches the declaration.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/rights.sh
@@ -13,12 +13,12 @@ server_answers() {
   pg_isready --quiet --timeout=5 --dbname="$ADMINISTRATOR_LOGIN dbname=postgres"
 }
 
-# owner_of DATABASE: prints the user that the program declares for it.
+# owner_of DATABASE: prints the user that addDatabase() declares as the owner of the database.
 owner_of() {
   printf '%s\n' "${grants[@]}" | awk -v database="$1" '$1 == "owner" && $2 == database { print $3 }'
 }
 
-# apply_grant ACCESS DATABASE USER WORD...: the words are extensions, and the options of rights.sh.
+# apply_grant ACCESS DATABASE USER WORD...: each WORD is the name of an extension, or one of the options that rights.sh describes.
 apply_grant() {
   local database=$2 user=$3 options=${*:4}
   local variables=(--set database="$database" --set user="$user" --set options="$options")

@@ -1,4 +1,5 @@
--- Creates the role :user, and gives it what the :options declare. It loses only what the options of an earlier run have declared.
+-- Creates the role :user, and gives it the attributes and memberships in :options. An attribute or a membership is revoked only if an
+-- earlier run declared it and this run does not.
 SELECT format('CREATE ROLE %I', :'user') WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'user') \gexec
 
 SELECT oid AS id, ARRAY(SELECT word FROM string_to_table(:'options', ' ') word WHERE word ~ '^(superuser|createdb|role)=') AS wanted,
@@ -16,11 +17,12 @@ WHERE oid = :id AND is_due \gexec
 SELECT :revocation, format('SELECT %L', format('The role %s is no longer a member of %s, as the program declares.', :'user', roleid::regrole))
 FROM pg_auth_members, concat('role=', pg_get_userbyid(roleid)) word WHERE member = :id AND word = ANY (:'earlier') AND word <> ALL (:'wanted') \gexec
 
--- A missing role is not created, since the migration that creates it with its attributes would then fail.
+-- A missing role of memberOf is not created here, because the application's migration that creates the role would then fail.
 SELECT CASE WHEN granted.oid IS NULL THEN format('SELECT %L', format('The role %s of memberOf does not exist, so %s is not a member of it yet.', name, :'user'))
   ELSE format('GRANT %I TO %I; SELECT %L', name, :'user', format('The role %s is now a member of %s, as the program declares.', :'user', name)) END
 FROM unnest(:'wanted'::text[]) word CROSS JOIN substring(word FROM '^role=(.*)') name LEFT JOIN pg_roles granted ON rolname = name
--- The creator of a role has a row that only lets it administer that role. Postgres 15 lacks the column that tells.
+-- A user that creates a role gets a row in pg_auth_members that only allows administering the role. Such a row has set_option = false and
+-- does not count. The column is read through JSON, because Postgres 15 lacks it.
 WHERE name IS NOT NULL AND NOT EXISTS (
   SELECT FROM pg_auth_members known WHERE member = :id AND roleid = granted.oid AND coalesce((to_jsonb(known) -> 'set_option')::boolean, true)) \gexec
 

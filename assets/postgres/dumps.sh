@@ -1,18 +1,20 @@
 # shellcheck shell=bash disable=SC2034
-# What the scripts that write a dump share with restore.sh, which loads it.
+# Definitions that are shared by the scripts that write a dump and by restore.sh, which loads the dump.
 
-# The last line, by which a dump of a whole server is known to be complete.
+# A dump of a whole server is complete only if it ends with this line.
 END_OF_SERVER_DUMP='-- PostgreSQL database cluster dump complete'
-# The beginning of a comment that names something which the source has and the dump lacks.
+# The prefix of the SQL comments in which a dump lists the parts of the source server that were not copied.
 LEFT_OUT='The copy leaves out '
 
-# Prints what the archive on standard input says about its database: its creation, owner, settings and privileges.
+# Reads a pg_dump archive from standard input, and prints the SQL that creates its database with the owner, settings and privileges.
 archive_properties() {
-  # No schema can have this name, so no object is chosen. The rest is read, so that the writer of the pipe can finish.
+  # No schema can be named pg_none, so pg_restore selects no object. cat reads the remaining input, so that the writer
+  # of the pipe can finish.
   pg_restore --file=- --create --no-tablespaces --schema=pg_none && cat > /dev/null
 }
 
-# Turns the CREATE DATABASE of a dump into a comment, since the database exists when the dump is loaded. restore.sh reads it before.
+# Turns the CREATE DATABASE statement of a dump into a comment. restore.sh reads that comment, and creates the database itself
+# before it loads the dump.
 without_creation() {
   LC_ALL=C sed '1,/^CREATE DATABASE /s/^CREATE DATABASE /-- &/'
 }

@@ -1,6 +1,8 @@
 #!/bin/bash
-# fill.sh SETTING...: gives a member with an empty disk its data. That is made in another folder, and gets its name when it is whole.
-# A standby copies the primary. The primary copies the standby that is furthest ahead, and starts anew only if all others are empty.
+# fill.sh SETTING...: creates the data of a member with an empty disk. The data is written to a temporary folder, which
+# is renamed when it is complete.
+# A standby copies the primary. The primary copies the standby that is furthest ahead, and creates a new database only
+# if all standbys are empty.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/history.sh
@@ -13,7 +15,8 @@ settings=("$@")
 export PGHOST=$PRIVATE
 rm -rf "$NEW"
 
-# init_folder ARGUMENT...: initdb needs a name for its user, and one that the platform has chosen may have none.
+# init_folder ARGUMENT...: runs initdb. initdb needs a user name, so nss_wrapper supplies one if the platform has
+# assigned a user ID without a name.
 init_folder() (
   if ! id -un &> /dev/null; then
     export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=$PGHOST/passwd NSS_WRAPPER_GROUP=/etc/group
@@ -28,10 +31,11 @@ copy() {
   PGPASSWORD=$(replication_password) pg_basebackup --dbname="$(login "$1" replication)" --no-password --pgdata="$NEW" --checkpoint=fast "${@:2}"
 }
 
-# Silence cannot tell the primary that this member is empty: one with data may just be down. The image has no other program that listens.
+# Shows the primary that this member is empty, by listening at empty_port until the primary answers. Not answering would prove nothing,
+# because a member with data may just be down. The listener is a tiny Postgres server, because the image has no other program that listens.
 wait_as_empty() {
   local folder=$PGHOST/empty options=()
-  # Where the node has huge pages and the pod has none, an attempt to use them can end in a bus error.
+  # If the node has huge pages and the pod has none, an attempt to use huge pages can crash initdb with a bus error.
   if is_at_least 16; then options=(--set=huge_pages=off); fi
   init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
   postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
@@ -50,20 +54,21 @@ copy_primary() {
   local started=$SECONDS
   until keep_slot "$POD_NAME" ask "$PRIMARY_HOST" && copy "$PRIMARY_HOST" --slot="$(slot_of "$POD_NAME")"; do
     report "This standby has an empty disk. It waits for a copy from the primary."
-    # A copy that fails late, as on a disk that is too small, must not keep the primary busy all the time.
+    # Pauses for as long as the attempt took, so that a copy that keeps failing late (on a small disk, for example) does not load the
+    # primary all the time.
     if primary_answers; then sleep $((2 + SECONDS - started)); else wait_as_empty; fi
     started=$SECONDS
   done
 }
 
-# state_of POD: prints "empty", "silent" and why, or "has" and the identifier of its database, its timeline and its position in the log.
+# state_of POD: prints "empty", "silent (REASON)" or "has SYSTEM_IDENTIFIER TIMELINE WAL_POSITION".
 state_of() {
   local host=$1.$MEMBER_DOMAIN answer system timeline position
   if is_empty "$1"; then
     echo empty
     return
   fi
-  # A standby names its position only when it has applied all the log that it has.
+  # The query returns the standby's position only after the standby has replayed all the WAL that it has.
   answer=$(ask "$host" --command=IDENTIFY_SYSTEM --command="
     SELECT pg_last_wal_replay_lsn() - '0/0' FROM pg_stat_activity
     WHERE current_setting('cdk8s.member', true) = '$1' AND backend_type = 'startup'
@@ -75,7 +80,8 @@ state_of() {
   if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that waits for more log, or another one has its address)"; fi
 }
 
-# Sets $copies to a line for each member with data, the one that is furthest ahead first. Fails while that is not certain.
+# Sets $copies to one line for each member with data, beginning with the member that is furthest ahead. Fails while a member does not answer
+# or the copies conflict.
 find_copies() {
   local member states silent
   states=$(for member in $(other_members); do echo "$member $(state_of "$member")"; done)
@@ -95,7 +101,8 @@ Delete the PVC and the pod of each member whose data you do not want."
   have_one_history
 }
 
-# Standbys differ if one has followed a primary with an older disk while another was away.
+# Succeeds if the first member in $copies has all writes of the other members. Standbys can diverge if one of them followed a primary with
+# an older disk while another was down.
 have_one_history() {
   local first=${copies%% *} rest member relation
   rest=$(awk 'NR > 1 { print $1 }' <<< "$copies")
@@ -108,8 +115,9 @@ Delete the PVC and the pod of each member whose data you do not want. See $PAGE#
   done
 }
 
-# take_over POD POSITION: a copy of a standby may end before its last writes, so it follows that standby up to them. Its promotion
-# then begins a new timeline, which no member with other writes can follow by mistake.
+# take_over POD POSITION: makes this primary a copy of the standby POD. A base backup of a standby may lack the last writes, so
+# the copy replicates from the standby up to POSITION. Promoting the copy then begins a new timeline, which no member with
+# different writes can follow by mistake.
 take_over() {
   local host=$1.$MEMBER_DOMAIN limits member
   echo "This primary has an empty disk. It copies $1, which is furthest ahead."
@@ -126,12 +134,13 @@ take_over() {
   stop_server
 }
 
-# configured NAME: the value with which the server will run later, in the setting's own unit.
+# configured NAME: prints the value that the setting will have on the real server, in the setting's own unit.
 configured() {
   postgres -C "$1" -D "$NEW" "${settings[@]}"
 }
 
-# Prints the kilobytes for building an index: more than usual, but at most a quarter of what the container's limit leaves beside the buffers.
+# Prints maintenance_work_mem in kilobytes for building indexes during a restore. The value is raised to 256 MB, but limited to a quarter of
+# the container's memory that shared_buffers leaves free.
 index_memory() {
   local wanted limit spare
   wanted=$(configured maintenance_work_mem)
@@ -144,7 +153,7 @@ index_memory() {
   echo $((wanted > 4096 ? wanted : 4096))
 }
 
-# Prints the megabytes of log between two checkpoints: at most a tenth of the free space. Postgres demands room for two files of it.
+# Prints max_wal_size in megabytes: at most a tenth of the free space, but at least the two WAL segments that Postgres requires.
 log_size() {
   local size least
   size=$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')
@@ -152,16 +161,16 @@ log_size() {
   echo $((size > least ? size : least))
 }
 
-# A server that loads a backup has no clients, and after a crash the load begins anew. So it needs no durability until the flush at
-# the end of this script. These settings follow the user's on the command line, so they win, and the server's files keep none of them.
+# A server that loads a backup has no clients, and the load starts over after a crash. So the server needs no durability until the flush at
+# the end of this script. These settings override the user's, because they come later on the command line. They are not stored in any file.
 loader_settings() {
   printf '%s\n' --fsync=off --full_page_writes=off --autovacuum=off "--maintenance_work_mem=$(index_memory)kB"
-  # Used files of the log are deleted, mostly before they have reached the disk.
+  # Old WAL segments are deleted instead of recycled, so most of them never have to be written to the disk.
   printf '%s\n' "--max_wal_size=$(log_size)MB" --wal_keep_size=0 --wal_recycle=off --wal_init_zero=off --wal_compression=off
   printf '%s\n' --archive_mode=off --checkpoint_warning=0 --log_checkpoints=off
-  # Logical slots, and some extensions, need the level that the user has asked for.
+  # wal_level=logical is kept, because logical replication slots and some extensions need it.
   [ "$(configured wal_level)" != logical ] || return 0
-  # With this level Postgres writes no log for new indexes, but refuses to start if anything is set to read the log.
+  # With wal_level=minimal, Postgres writes no WAL for new indexes, but refuses to start unless all features that read the WAL are off.
   printf '%s\n' --wal_level=minimal --max_wal_senders=0
   if is_at_least 17; then printf '%s\n' --summarize_wal=off --sync_replication_slots=off; fi
 }
@@ -201,7 +210,7 @@ create() {
   echo "No member has data. Creating the database."
   read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
   init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
-  # Limits that are meant for clients would end a long restore.
+  # Timeouts that the user has set for clients would cancel a long restore.
   if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
   if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); fi
   start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}" "${for_loading[@]}"
@@ -216,7 +225,8 @@ create() {
   stop_server
 }
 
-# The members are asked again while the server waits for the bucket, since one may get its volume back.
+# Succeeds once the primary knows where its data comes from. Every attempt asks the members again, because a member may get its volume back
+# while the primary waits for the bucket.
 knows_first_data() {
   find_copies || return
   [ -n "$copies" ] || DATA=$PGDATA recovery may_create "$BACKUP"
@@ -229,7 +239,7 @@ if is_primary; then
 else
   copy_primary
 fi
-# Every file must be on the disk before the name says that the data is whole.
+# Every file must be on the disk before the rename, which marks the data as complete.
 init_folder --pgdata="$NEW" --sync-only
 mv -T "$NEW" "$PGDATA"
 sync "$VOLUME"

@@ -1,22 +1,23 @@
--- Runs in :database, and gives its objects to :user. See rights.sh. What moves depends on the :reason:
---   asked             everything
---   former_superuser  the objects of superusers, and of roles that were. The user gets all privileges on those of other roles
---   new               all but those of another application, which is a role that can log in and has only schemas of its own
---   unowned           as for new, and the functions with SECURITY DEFINER, which must not run as the administrator who has loaded them
--- Unless the program has asked, nothing moves that would get the user past row-level security, or that would stop working under its rights.
+-- Runs in :database, and makes :user the owner of its objects. See rights.sh. The :reason decides which objects change owner:
+--   asked             all objects, because takeOwnership is set
+--   former_superuser  the objects of current and former superusers. The user gets all privileges on the objects of other roles
+--   new               all objects except those of another application, which is a login role whose objects are all in separate schemas
+--   unowned           as for new, plus SECURITY DEFINER functions, which must not run as the administrator who loaded them
+-- Unless the reason is "asked", an object keeps its owner if the change would let the user bypass row-level security, or if the object
+-- would stop working with the user's privileges.
 -- A former owner keeps all privileges, so that its other views and functions go on working.
 
 -- This turns the event triggers of the application off.
 SET session_replication_role = replica;
 SELECT oid AS heir FROM pg_roles WHERE rolname = :'user' \gset
 
--- REASSIGN OWNED would refuse the administrator, and would also give away other databases.
--- Each object has its own transaction, since one for all tables could run out of locks.
+-- REASSIGN OWNED is not used, because it refuses the objects of the role postgres, and also changes the owner of other databases. Each
+-- object is changed in its own transaction, because a single transaction for all tables could run out of locks.
 WITH RECURSIVE catalogued (catalog, id, owner, kind) AS (
   SELECT tableoid, oid, nspowner, 'SCHEMA' FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)'
   UNION ALL SELECT tableoid, oid, relowner, 'TABLE' FROM pg_class
     WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't'
-      -- The sequence of a column follows its table.
+      -- A sequence that belongs to a column changes owner together with its table.
       AND NOT (relkind = 'S' AND EXISTS (
         SELECT FROM pg_depend WHERE classid = pg_class.tableoid AND objid = pg_class.oid AND deptype = 'a' AND refobjsubid > 0))
   UNION ALL SELECT tableoid, oid, typowner, 'TYPE' FROM pg_type
@@ -30,7 +31,7 @@ WITH RECURSIVE catalogued (catalog, id, owner, kind) AS (
   UNION ALL SELECT tableoid, oid, stxowner, 'STATISTICS' FROM pg_statistic_ext
   UNION ALL SELECT tableoid, oid, cfgowner, NULL FROM pg_ts_config
   UNION ALL SELECT tableoid, oid, dictowner, NULL FROM pg_ts_dict
-  -- Only a superuser can own a publication of all tables, or of all in a schema.
+  -- Only a superuser can own a publication FOR ALL TABLES or FOR TABLES IN SCHEMA.
   UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
     WHERE NOT puballtables AND oid NOT IN (SELECT pnpubid FROM pg_publication_namespace)
   UNION ALL SELECT 'pg_largeobject'::regclass::oid, oid, lomowner, 'LARGE OBJECT' FROM pg_largeobject_metadata
@@ -38,10 +39,11 @@ WITH RECURSIVE catalogued (catalog, id, owner, kind) AS (
 ), objects AS (
   SELECT catalogued.*, type, schema, identity FROM catalogued, pg_identify_object(catalog, id, 0)
   WHERE owner NOT IN (:heir, 'pg_database_owner'::regrole)
-    -- initdb makes the objects with lower numbers.
+    -- OIDs below 16384 belong to system objects.
     AND (id >= 16384 OR kind IN ('SCHEMA', 'LARGE OBJECT'))
     AND coalesce(schema, '') !~ '^pg_(temp|toast)'
-    -- Parts of an extension or of another object. A partitioned table is listed as a part of itself.
+    -- Skips the parts of an extension or of another object. objsubid = 0 is needed, because pg_depend lists the key columns of a
+    -- partitioned table as parts of that table.
     AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = catalog AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
 ), keepers (owner) AS (
   SELECT oid FROM pg_roles WHERE NOT rolsuper AND :'reason' <> 'asked'
@@ -49,7 +51,7 @@ WITH RECURSIVE catalogued (catalog, id, owner, kind) AS (
       WHERE setrole = pg_roles.oid AND datname = :'database' AND 'cdk8s.handover=former_superuser' = ANY (setconfig))
     AND (:'reason' = 'former_superuser' OR (rolcanlogin AND oid NOT IN (SELECT owner FROM objects WHERE schema = 'public' OR kind = 'DATABASE')))
 ), exposed_by (relation, other) AS (
-  -- The owner of a partition, of a parent or of a view reads the rows with its own rights.
+  -- Owning a partition of a table, its parent, or a view on it is another way to reach the table's rows.
   SELECT inhparent, inhrelid FROM pg_inherits
   UNION ALL SELECT inhrelid, inhparent FROM pg_inherits
   UNION ALL SELECT refobjid, ev_class FROM pg_depend JOIN pg_rewrite ON classid = pg_rewrite.tableoid AND objid = pg_rewrite.oid
@@ -60,12 +62,13 @@ WITH RECURSIVE catalogued (catalog, id, owner, kind) AS (
   UNION SELECT other, why FROM guarded JOIN exposed_by ON relation = id
 ), staying (kind, id, why) AS (
   SELECT 'TABLE', id, why FROM guarded
-  -- The owner of a function can replace it.
+  -- A function that a policy calls keeps its owner, because a new owner could replace the function and so bypass the policy.
   UNION ALL SELECT 'ROUTINE', refobjid, 'of row-level security' FROM pg_depend WHERE classid = 'pg_policy'::regclass AND refclassid = 'pg_proc'::regclass
   UNION ALL SELECT 'ROUTINE', oid, 'it runs with the rights of its owner' FROM pg_proc WHERE prosecdef AND :'reason' <> 'unowned'
 ), verdicts AS (
   SELECT objects.*, why, owner IN (SELECT owner FROM keepers) AS is_kept,
-    -- The beginnings of the statements that grant all privileges on the object, and on what follows it.
+    -- GRANT statements without their TO clause: grant_all covers the object, and grant_parts the sequences or schemas
+    -- that change owner with it.
     CASE WHEN kind <> 'STATISTICS' THEN format('GRANT ALL ON %s %s', kind, identity) END AS grant_all,
     CASE kind
       WHEN 'TABLE' THEN (SELECT 'GRANT ALL ON SEQUENCE ' || string_agg(objid::regclass::text, ', ') FROM pg_depend JOIN pg_sequence ON seqrelid = objid

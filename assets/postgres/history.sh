@@ -1,10 +1,10 @@
 # shellcheck shell=bash disable=SC2034
-# Tells whether one member has all writes of another. Positions in the log are not enough: a primary that has gone back in time
-# uses the same positions again, on the same timeline. So the bytes of both logs are compared.
+# Decides whether one member has all writes of another member. WAL positions are not enough, because a primary that starts from an older
+# disk uses the same positions again on the same timeline. So the contents of the WAL are compared too.
 
 PAGE=docs/software/postgres.md
 
-# inspect POD ARGUMENT...: runs SQL on any member as the administrator, who alone may read the files of the log.
+# inspect POD ARGUMENT...: runs SQL on any member as the administrator, because no other role may read the WAL files.
 inspect() {
   local host=$1.$MEMBER_DOMAIN target='' only_scram=''
   [ "$1" != "$FIRST_POD" ] || host=$PRIMARY_HOST
@@ -13,8 +13,8 @@ inspect() {
   PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${@:2}"
 }
 
-# end_of_log POD: prints the identifier of its database, its timeline, and the position up to which it has the log.
-# A standby knows that position once it has asked for more. An old address in DNS can lead to another member.
+# end_of_log POD: prints the member's system identifier, its timeline, and the position at which its WAL ends. Fails for a standby that has
+# not requested WAL yet and so does not know that position. Also fails if a stale DNS record leads to another member.
 end_of_log() {
   local answer known system timeline position
   answer=$(inspect "$1" --command="
@@ -24,8 +24,8 @@ end_of_log() {
   [ "$known" = t ] && echo "$system $timeline $((16#${position%/*} << 32 | 16#${position#*/}))"
 }
 
-# log_digest POD TIMELINE POSITION: a hash of the file of the log that ends there, or nothing if the member no longer has that file.
-# Of a full file only the first page counts, since a standby need not have received the padding at its end.
+# log_digest POD TIMELINE POSITION: prints a hash of the WAL segment up to POSITION, or nothing if the member no longer has that segment. If
+# the segment is full, only its first page is hashed, because a standby may not have received the padding at the end.
 log_digest() {
   inspect "$1" --command="
     SELECT sha256(pg_read_binary_file(
@@ -34,29 +34,31 @@ log_digest() {
     FROM pg_settings WHERE name = 'wal_segment_size'"
 }
 
-# is_set_aside POD: prints t or f.
+# is_set_aside POD: prints t if the member is marked as having writes that its primary lacks, and f otherwise.
 is_set_aside() {
   inspect "$1" --command="SELECT (pg_stat_file('$OTHER_HISTORY', true)).size IS NOT NULL"
 }
 
-# compare POD OTHER_POD: prints "newer" if the other has writes that the first lacks, or else "contained". Fails if one does not answer.
+# compare POD OTHER_POD: prints "newer" if OTHER_POD has writes that POD lacks, and "contained" otherwise. Fails if
+# either pod does not answer.
 compare() {
   local end other_end system timeline position other_system other_timeline other_position digest other_digest marks
-  # In this order, since the other may be following the first.
+  # OTHER_POD is asked first. It may be replicating from POD, and could appear to be ahead if it were asked later.
   other_end=$(end_of_log "$2") && end=$(end_of_log "$1") || return
   read -r system timeline position <<< "$end"
   read -r other_system other_timeline other_position <<< "$other_end"
   if [ "$other_system" != "$system" ] || ((other_timeline > timeline || other_position > position)); then
     echo newer
   elif ((other_timeline < timeline)); then
-    # A timeline begins only after all members were compared.
+    # An older timeline has no additional writes, because a primary begins a new timeline only after it has compared all members.
     echo contained
   else
     digest=$(log_digest "$1" "$timeline" "$other_position") && other_digest=$(log_digest "$2" "$timeline" "$other_position") || return
     if [ -n "$digest" ] && [ -n "$other_digest" ]; then
       if [ "$digest" = "$other_digest" ]; then echo contained; else echo newer; fi
     else
-      # Only an earlier comparison can tell. Without the file, the first cannot send anything that would overwrite the log of the other.
+      # The segment is gone, so the marks of an earlier comparison decide. That is safe, because without the segment POD cannot send
+      # anything that would overwrite the WAL of OTHER_POD.
       marks=$(is_set_aside "$1" && is_set_aside "$2") || return
       if [[ $marks == *t* ]]; then echo newer; else echo contained; fi
     fi
@@ -76,8 +78,8 @@ set_aside() {
   inspect "$1" --command="COPY (SELECT WHERE false) TO '$OTHER_HISTORY'"
 }
 
-# withdraw_slot POD: a standby cannot follow without its slot, and makes a new one only after it has compared itself with the primary.
-# Until then a copy of the slot keeps the log for it, if there is room for one.
+# withdraw_slot POD: drops the standby's replication slot, so that the standby cannot replicate until it has compared itself with the
+# primary and created a new slot. Meanwhile a copy of the slot retains the WAL, if max_replication_slots allows another slot.
 withdraw_slot() {
   sql --set slot="$(slot_of "$1")" > /dev/null <<'END'
 SELECT pg_copy_physical_replication_slot(slot_name, slot_name || '_absent') FROM pg_replication_slots

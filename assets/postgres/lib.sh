@@ -1,19 +1,19 @@
 # shellcheck shell=bash
-# What the scripts of Postgres share. They read these variables:
+# Variables and functions that the scripts of Postgres share. The scripts read these environment variables:
 #   FIRST_POD          the member with the lowest ordinal, which is the primary
-#   PRIMARY_HOST       DNS name of its Service
-#   MEMBER_DOMAIN      what follows the name of a pod in its DNS name
+#   PRIMARY_HOST       DNS name of the primary's Service
+#   MEMBER_DOMAIN      the part of a member's DNS name after the name of the pod
 #   POSTGRES_PASSWORD  the password of the administrator, if there is one
 #   TLS_DIR            folder of the certificate, if there is one
 #   POSTGRES_DB, APP_USER, APP_PASSWORD  the application's database and login, if there are any
-#   APP_OPTIONS        what else the program declares for them: see rights.sh
+#   APP_OPTIONS        the options for that database and login, which rights.sh describes
 
 # shellcheck disable=SC2034
 RUN=/var/run/postgresql
-# The socket of a server that only the scripts use, so that neither clients nor the probe find it.
+# The socket folder of temporary servers. It is not the default folder, so that neither clients nor the probe reach those servers.
 PRIVATE=$RUN/private
 VOLUME=$(dirname "${PGDATA:-}")
-# Exists on a standby that has writes which its primary lacks.
+# This file exists on a standby that has writes which its primary lacks.
 OTHER_HISTORY=$VOLUME/other-history
 
 # In the Debian image, /usr/bin/psql is a Perl wrapper that takes 40 ms of CPU time for each probe. The program itself is in this folder.
@@ -30,7 +30,7 @@ report() {
   reported=$1
 }
 
-# is_at_least MAJOR_VERSION: the image sets the variable.
+# is_at_least MAJOR_VERSION: the image sets PG_MAJOR.
 is_at_least() {
   [ "${PG_MAJOR:-17}" -ge "$1" ]
 }
@@ -43,12 +43,13 @@ other_members() {
   grep -vxF "$POD_NAME" /scripts/members || true
 }
 
-# slot_of POD
+# slot_of POD: prints the name of the member's replication slot.
 slot_of() {
   echo "member_${1##*-}"
 }
 
-# empty_port POD: where a member listens for as long as it has no data. Each has its own, since an old address in DNS can lead to another member.
+# empty_port POD: prints the port at which the member listens while it has no data. Each member has a different port, because a stale DNS
+# record can lead to another member.
 empty_port() {
   echo $((25432 + ${1##*-} % 1000))
 }
@@ -58,12 +59,13 @@ sql() {
   psql --no-psqlrc --no-password --quiet --no-align --tuples-only --field-separator=' ' --set ON_ERROR_STOP=1 "$@"
 }
 
-# login HOST USER: a connection string without the password. A copy from a pod that has vanished must fail, and not wait.
+# login HOST USER: prints a connection string without the password. The keepalives make a copy fail instead of hang if
+# the other pod disappears.
 login() {
   echo "host=$1 user=$2 connect_timeout=5 keepalives_idle=15 keepalives_interval=5 keepalives_count=3${TLS_DIR:+ sslmode=verify-full sslrootcert=$TLS_DIR/ca.crt}"
 }
 
-# The members log in to each other with a password from which that of the administrator cannot be told.
+# The members log in to each other with a hash of the administrator's password, which does not reveal that password.
 replication_password() {
   [ -z "${POSTGRES_PASSWORD:-}" ] || printf 'replication:%s' "$POSTGRES_PASSWORD" | sha256sum | cut -d ' ' -f 1
 }
@@ -73,7 +75,7 @@ ask() {
   PGPASSWORD=$(replication_password) sql --dbname="$(login "$1" replication) dbname=postgres replication=database" "${@:2}"
 }
 
-# check_password WHOSE PASSWORD
+# check_password USER PASSWORD
 check_password() {
   [ -n "$2" ] || fail "The password of $1 is empty, so nobody could log in with it."
   if [[ $2 =~ ^(md5[0-9a-f]{32}$|SCRAM-SHA-256\$) ]]; then
@@ -93,7 +95,8 @@ set_accounts() {
   /scripts/accounts.sh
 }
 
-# keep_slot POD COMMAND...: has the server that the command asks keep the log for this member.
+# keep_slot POD COMMAND...: creates the replication slot of POD, or replaces a slot that has lost its WAL. COMMAND runs the SQL on the
+# server that needs the slot.
 keep_slot() {
   "${@:2}" --set slot="$(slot_of "$1")" > /dev/null <<'END'
 SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = :'slot' AND wal_status = 'lost';
@@ -101,7 +104,8 @@ SELECT pg_create_physical_replication_slot(:'slot', true) WHERE NOT EXISTS (SELE
 END
 }
 
-# Prints primary, following, paused or detached. A receiver counts as streaming for a moment before the primary refuses it.
+# Prints primary, following, paused or detached. The WAL receiver must be two seconds old, because it briefly reports "streaming" even if
+# the primary then refuses it.
 own_state() {
   sql --command="
     SELECT CASE
@@ -137,8 +141,8 @@ stop_server() {
   wait "$server"
 }
 
-# standby_limits FOLDER SETTING...: a standby exits if one of these limits is below that of its primary, which an update restarts last.
-# So it keeps the primary's value until its next start.
+# standby_limits FOLDER SETTING...: prints options that raise the limits below to the primary's values, until the standby's next start. A
+# standby exits if one of these limits is lower than on the primary, which a rolling update restarts last.
 standby_limits() {
   local control name needed
   control=$(LC_ALL=C pg_controldata "$1")

@@ -1,5 +1,5 @@
 #!/bin/bash
-# load.sh SETTING...: loads a backup beside the data, as if $LOAD_INTO were an empty volume. See roll-back.sh.
+# load.sh SETTING...: loads the backup of a rollback into $LOAD_INTO as if that folder were an empty volume. See roll-back.sh.
 set -euo pipefail
 
 mv "$LOAD_INTO/backup" "$LOAD_INTO/restore.sql.gz"

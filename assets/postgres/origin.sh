@@ -1,5 +1,6 @@
 #!/bin/bash
-# Notes the origin of the data for the name of a backup: see bucket-files.sh. It is the comment of a role, which a dump includes.
+# Writes the origin of the data, a random ID, to /notes/origin for the name of the backup (see bucket-files.sh). The origin is stored as a
+# comment on a role, because dumps include such comments.
 set -euo pipefail
 . /scripts/lib.sh
 

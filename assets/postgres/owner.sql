@@ -1,4 +1,4 @@
--- Runs in :database, after the handover. Lets :user connect, and creates the extensions among the :options.
+-- Runs in :database after handover.sql. Lets :user connect, and creates the extensions that :options lists.
 SELECT format('GRANT CONNECT ON DATABASE %I TO %I; SELECT %L', :'database', :'user', format('%s can now connect to %s.', :'user', :'database'))
 WHERE NOT has_database_privilege(:'user', :'database', 'CONNECT') \gexec
 

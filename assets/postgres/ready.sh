@@ -1,5 +1,5 @@
 #!/bin/bash
-# Ready is the primary, a standby that follows it, and a standby whose primary is away.
+# These members are ready: the primary, a standby that follows the primary, and a standby whose primary is unreachable.
 set -euo pipefail
 . /scripts/lib.sh
 

@@ -1,6 +1,6 @@
 #!/bin/bash
-# restore.sh FILE: loads a dump into the new server at $PGHOST, which has no clients. The dump is of pg_dumpall or pg_dump,
-# as SQL or as an archive, and may be compressed with gzip. Rows are never rewritten, and statements only where adapt() and tolerate() say so.
+# restore.sh FILE: loads a dump into the new server at $PGHOST, which has no clients. The dump comes from pg_dumpall or pg_dump, is plain
+# SQL or an archive, and may be compressed with gzip. Rows are never rewritten. Only adapt() and tolerate() rewrite statements.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/dumps.sh
@@ -8,15 +8,16 @@ set -euo pipefail
 export LC_ALL=C
 
 file=$1
-# The lines of the dump that say what kind it is, and which roles it needs.
+# This file holds the lines of the dump that show what kind of dump it is and which roles it needs.
 OUTLINE=$PGHOST/outline
-# What an archive says about its database. It is empty for other dumps.
+# For an archive, this file holds the SQL for the owner, settings and privileges of the database. For other dumps it is empty.
 PROPERTIES=$PGHOST/properties
-# The name of a role as pg_dump writes it.
+# Matches an identifier, such as the name of a role, as pg_dump writes it.
 NAME='("([^"]|"")+"|[a-z_][a-z0-9_]*)'
-# The creation of a database, which a comment hides from psql where this script does it: see without_creation().
+# Matches a CREATE DATABASE statement, even one that without_creation() has turned into a comment.
 CREATION="^(-- )?CREATE DATABASE $NAME WITH "
-# The ends of a block in which a statement may fail. No name in a dump can contain these quotes.
+# TRY and END_TRY enclose a DO block that can catch the error of a statement. The dollar quotes are random, so that no
+# name in a dump contains them.
 quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
 TRY="DO $quotes BEGIN"
 END_TRY="END $quotes;"
@@ -29,14 +30,15 @@ is_archive() {
   [[ $(head -c 7 <(unpacked 2> /dev/null) | tr -d '\0') =~ ^(PGDMP|toc\.dat) ]]
 }
 
-# A terminal adds them, as with kubectl exec -t. pg_dump escapes the carriage returns in rows, so those stay.
+# A dump gets CRLF line ends when it passes through a terminal, as with kubectl exec -t. Removing them does not change rows, because pg_dump
+# escapes carriage returns in data.
 has_windows_line_ends() {
   [ "$(head -c 3 <(unpacked 2> /dev/null))" = $'--\r' ]
 }
 
 statements() {
   if is_archive; then
-    # gzip finds damage only at the end, which pg_restore need not read.
+    # cat reads whatever pg_restore leaves unread, because gzip detects a damaged file only at its end.
     unpacked | { pg_restore --file=- --no-tablespaces && cat > /dev/null; }
   elif has_windows_line_ends; then
     unpacked | sed 's/\r$//'
@@ -56,7 +58,7 @@ has() {
   grep -qaE "$1" "$OUTLINE"
 }
 
-# psql cannot tell a file that ends between two statements, or between two rows, from a whole one.
+# psql reports no error for a dump that is cut off between two statements or rows, so the dump's closing comment is checked.
 check_ending() {
   local marks
   [ -s "$OUTLINE" ] || fail "The dump is empty."
@@ -76,10 +78,12 @@ WHERE name !~ '^(pg_|public$|none$)' AND to_regrole(written) IS NULL \gexec
 END
 }
 
-# create_database NAME CLAUSES: the name is written as in SQL, and the clauses are those of the source, if the dump has them.
+# create_database NAME CLAUSES: NAME is an SQL identifier. CLAUSES are the encoding and locale of the source database,
+# if the dump contains them.
 create_database() {
   local usual=''
-  # The bytes of such a database are in no known encoding, and Postgres would not check them on their way into another.
+  # A SQL_ASCII database keeps that encoding. Its text has no known encoding, and Postgres would load the text into a UTF8
+  # database without validating it.
   if [[ $2 == *"'SQL_ASCII'"* ]]; then usual="TEMPLATE template0 ENCODING 'SQL_ASCII' LOCALE_PROVIDER libc LOCALE 'C'"; fi
   if [[ $2 == WITH* ]]; then
     as_administrator template1 --command="CREATE DATABASE $1 $2" && return
@@ -88,7 +92,8 @@ create_database() {
   as_administrator template1 --command="CREATE DATABASE $1 ${usual:-$(locale_clause "${APP_OPTIONS:-}")}"
 }
 
-# recreate_postgres CLAUSES: only a new database can have another encoding or locale. The one that is dropped is still empty.
+# recreate_postgres CLAUSES: drops and creates the database postgres, because the encoding and locale of a database cannot be altered. The
+# database is still empty at this point.
 recreate_postgres() {
   local current
   current=$(pg_dump --dbname=postgres --create --schema-only | sed -n 's/^CREATE DATABASE postgres //p')
@@ -98,7 +103,8 @@ recreate_postgres() {
   APP_OPTIONS='' create_database postgres "$1"
 }
 
-# prepare_for_archive NAME CLAUSES: the properties of an archive use the old name of the database, so it is renamed after them. Sets $PGDATABASE.
+# prepare_for_archive NAME CLAUSES: creates the database for an archive, and sets $PGDATABASE. The statements in $PROPERTIES use the
+# database's old name, so the database is renamed only after they have run.
 prepare_for_archive() {
   local name=$1 clauses=$2 declared
   declared=$(locale_clause "${APP_OPTIONS:-}")
@@ -117,13 +123,15 @@ END
   PGDATABASE=$POSTGRES_DB
 }
 
-# SQL does not say who owns its database. An archive from before Postgres 15 does not say that everybody could create tables in the schema public.
+# Succeeds if the dump omits privileges that the application had. A plain SQL dump does not name the owner of its database. An archive from
+# before Postgres 15 does not record that every role could create tables in the schema public.
 lacks_rights_on_database() {
   [ -s "$PROPERTIES" ] || return 0
   grep -qaE '^-- Dumped by pg_dump version (9|1[0-4])\.' "$PROPERTIES" && has " OWNER TO \"?$APP_USER\"?;\$"
 }
 
-# A dump of one database goes into that of the application. Without one, an archive keeps its name, and SQL goes into postgres.
+# A dump of one database is loaded into the application's database. If none is declared, an archive keeps its database name, and plain SQL
+# is loaded into the database postgres.
 prepare_database() {
   local encoding creation
   export PGDATABASE=${POSTGRES_DB:-postgres}
@@ -138,7 +146,7 @@ prepare_database() {
       recreate_postgres "$encoding"
     fi
   fi
-  # A user that the dump does not know gets the database later, together with its content.
+  # If the dump does not mention the application's user, fit_roles gives that user the database and its objects later.
   if [ -n "${POSTGRES_DB:-}" ] && lacks_rights_on_database; then
     as_administrator postgres --set name="$POSTGRES_DB" --set owner="$APP_USER" --file=- <<'END'
 SELECT format('ALTER DATABASE %I OWNER TO %I; SELECT %L', datname, rolname, format('In %s, the database %I moves from postgres to %s.', datname, datname, rolname))
@@ -155,9 +163,12 @@ prepare_server() {
   recreate_postgres "WITH ${creation#* WITH }"
 }
 
-# Prints a statement from the beginning of a dump, unless it would fail on a new server: there is nothing to drop, the database
-# postgres exists, and the role postgres exists and must stay a superuser. Only Postgres 17 has that timeout.
-# Since 16, each grantor's grant has its own options, but a grantor is refused if it could grant only as the first superuser of the source.
+# adapt STATEMENT: prints a statement from the beginning of a dump, but omits or wraps a statement that would fail on a new server:
+# - A new server has nothing to drop.
+# - The database postgres and the role postgres already exist, and the role must stay a superuser.
+# - transaction_timeout does not exist before Postgres 17.
+# - GRANTED BY is kept where possible, because since Postgres 16 each grantor's grant has its own options. The clause is dropped if Postgres
+#   refuses the grantor, which happens if that role could grant only as the bootstrap superuser of the source.
 adapt() {
   case $1 in
     'CREATE ROLE postgres;' | 'CREATE ROLE "postgres";' | 'ALTER ROLE postgres WITH '* | 'ALTER ROLE "postgres" WITH '*) ;;
@@ -172,7 +183,7 @@ adapt() {
   esac
 }
 
-# Passes a dump on, with the statements adapted that come before its first object or database.
+# Copies a dump from standard input to standard output, and applies adapt() to the statements before the first object or database.
 adapt_beginning() {
   local line statement
   local complete="^([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
@@ -191,13 +202,15 @@ adapt_beginning() {
   printf %s "$line"
 }
 
-# quoted TEXT: prints it as a string of SQL, for use between $TRY and $END_TRY.
+# quoted TEXT: prints the text as an SQL string literal, for use between $TRY and $END_TRY.
 quoted() {
   printf '%s' "\$n${quotes#?}$1\$n${quotes#?}"
 }
 
-# Two kinds of statement can fail although the source was in order, and neither has data. Each is recognized only below pg_dump's heading for it.
-# Only a superuser can be given the first kind of object, which its owner may no longer be. A view's owner may have lost a right that it needs.
+# Turns the errors of two kinds of statement into warnings. Both can fail for a healthy source, and neither contains data:
+# - OWNER TO for an object that only a superuser can own, if the owner is no longer a superuser.
+# - REFRESH MATERIALIZED VIEW, if the view's owner has lost a privilege that the view needs.
+# A statement is recognized only below the heading that pg_dump writes for it.
 tolerate() {
   local for_superusers='(EVENT TRIGGER|FOREIGN DATA WRAPPER|SUBSCRIPTION)' heading='^-- Name: .*; Type:'
   local keep_owner="EXCEPTION WHEN insufficient_privilege THEN RAISE WARNING 'In %, the % % moves from % to postgres, because its owner must be a superuser.',"
@@ -215,7 +228,8 @@ is_true() {
   [ "$(as_administrator postgres --set user="${APP_USER:-}" --file=- <<< "$1")" = t ]
 }
 
-# The scripts work in the first of these databases as postgres, and new databases are copies of the second.
+# The role postgres must own the databases postgres and template1. The scripts work in the former as a superuser, and new databases are
+# copies of the latter.
 take_system_databases() {
   as_administrator postgres --file=- <<'END'
 SELECT format('ALTER DATABASE %1$I OWNER TO postgres; GRANT ALL ON DATABASE %1$I TO %2$s; SELECT %3$L', datname, datdba::regrole,
@@ -226,13 +240,14 @@ FROM pg_database WHERE datname IN ('postgres', 'template1') AND datdba <> 'postg
 END
 }
 
-# Every server of the class has these two roles.
+# A backup made by the Postgres class is recognized by two roles that accounts.sql creates on every server.
 is_own_backup() {
   is_true "SELECT count(DISTINCT member) = 2 FROM pg_auth_members
     WHERE roleid = 'pg_monitor'::regrole AND member IN (to_regrole('replication'), to_regrole('postgres_exporter'))"
 }
 
-# On other servers, the application often logs in as a superuser. A backup of this class that has the application's user needs no change.
+# Demotes the superusers in a dump from another server, where applications often log in as a superuser, and sets up the application's user.
+# A backup made by the Postgres class needs no change if it already contains that user.
 fit_roles() {
   local options=${APP_OPTIONS:-} declared_superuser='' reason=''
   if ! is_own_backup; then
@@ -253,7 +268,7 @@ write_outline
 check_ending
 has '^CREATE (ROLE|USER) ([^M]|M[^A])' || create_named_roles
 if has '^\\connect '; then prepare_server; else prepare_database; fi
-# SQL that somebody has written by hand stays as it is.
+# Only the output of pg_dump and pg_dumpall is adapted. Hand-written SQL runs unchanged.
 if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then
   statements | adapt_beginning | tolerate | private_sql > /dev/null
 else

@@ -1,27 +1,29 @@
 # shellcheck shell=bash
-# The one place that changes owners and rights: after a dump is loaded, at the start of a primary, and in the Job of addDatabase().
+# Functions that change owners and privileges. They run after a dump is loaded, when a primary starts, and in the Job of addDatabase().
 #
-# A role that exists and has rights of its own keeps exactly those. Objects change owner only if the declared user is new to them or has
-# lost its superuser status, or if the program asks for it. Every change is logged.
+# An existing role that has its own privileges keeps exactly those privileges. Objects change owner only if the declared user has no
+# privileges in the database yet, if that user has lost its superuser status, or if takeOwnership is set. Every change is logged.
 #
-# OPTIONS are the words that the program declares: superuser=true, createdb=true, role=NAME, handover=true and locale=NAME.
-# Two settings of a role, which only a superuser can change and which backups include, keep what a later run has to know:
-#   cdk8s.declared  the options of its last run, so that a removed one is revoked
-#   cdk8s.handover  in one database: why the role is still to get the objects there
+# OPTIONS is a list of words from the cdk8s app: superuser=true, createdb=true, role=NAME, handover=true and locale=NAME.
+# The state for later runs is stored in two settings of the role, which only a superuser can change and which backups include:
+#   cdk8s.declared  the options of the last run, so that an option that has been removed can be revoked
+#   cdk8s.handover  set for one database: the reason why the role still has to become the owner of the objects there
 
-# The statement that ends a row of pg_auth_members. Since Postgres 16, each grantor has its own.
+# An SQL expression that builds the REVOKE statement for a row of pg_auth_members. Since Postgres 16, each grantor has a separate row.
 REVOCATION="format('REVOKE %s FROM %s%s CASCADE', roleid::regrole, member::regrole,
   CASE WHEN current_setting('server_version_num')::int >= 160000 THEN ' GRANTED BY ' || grantor::regrole END)"
 
-# as_administrator DATABASE ARGUMENT...: the owner of a database can give it settings and functions, which must not take effect in this session.
-# With the limit on locks, clients do not queue for long behind a statement that waits for one of them. The Job sets $ADMINISTRATOR_LOGIN.
+# as_administrator DATABASE ARGUMENT...: runs psql as postgres. The session overrides the settings and the search path of the database, so
+# that settings and functions of the database's owner have no effect. lock_timeout keeps clients from queueing for long behind a statement
+# that waits for a lock. The Job of addDatabase() sets $ADMINISTRATOR_LOGIN.
 as_administrator() {
   PGDATABASE=$1 PGPASSWORD=${POSTGRES_PASSWORD:-} private_sql --dbname="${ADMINISTRATOR_LOGIN:-user=postgres}" --set revocation="$REVOCATION" \
     --command="SET role = none; SET search_path = pg_catalog, pg_temp; SET statement_timeout = 0; SET lock_timeout = '10s'" \
     --command="SET client_min_messages = warning; SET client_encoding = 'UTF8'" "${@:2}"
 }
 
-# locale_clause OPTIONS: prints the end of CREATE DATABASE. The synth has checked the name. A language tag such as de-DE is one of ICU.
+# locale_clause OPTIONS: prints the locale clauses for CREATE DATABASE. The locale's name was validated during synthesis. A language tag
+# such as de-DE selects ICU.
 locale_clause() {
   [[ " $1" =~ \ locale=([^ ]+) ]] || return 0
   case ${BASH_REMATCH[1]} in
@@ -30,8 +32,8 @@ locale_clause() {
   esac
 }
 
-# demote ROLES OPTIONS: takes the superuser status from the roles with these numbers, which are separated by commas.
-# The status goes last, so that the next run repeats an interrupted one.
+# demote ROLES OPTIONS: removes the superuser status of ROLES, a comma-separated list of OIDs. The status is removed last, so that the next
+# run repeats all steps after an interruption.
 demote() {
   local databases database variables=(--set roles="{$1}" --set options="$2")
   [ -n "$1" ] || return 0
@@ -42,7 +44,8 @@ demote() {
   as_administrator postgres "${variables[@]}" --file=/scripts/demote-roles.sql
 }
 
-# demote_all_but USER: after the dump of another server. There, the role postgres may have been an ordinary one, and here it is a superuser.
+# demote_all_but USER: demotes all superusers except postgres and USER, after a dump from another server is loaded. Members of the role
+# postgres are included, because that role is a superuser here even if it was an ordinary role on the source.
 demote_all_but() {
   local roles
   roles=$(as_administrator postgres --set user="$1" --file=- <<'END'
@@ -52,7 +55,7 @@ END
   demote "$roles" ''
 }
 
-# limit_user USER OPTIONS: demotes a user that is a superuser, or can become one, unless the program declares that.
+# limit_user USER OPTIONS: demotes a user that is a superuser or can become one, unless OPTIONS allow that.
 limit_user() {
   local role
   role=$(as_administrator postgres --set user="$1" --set options="$2" --file=- <<'END'
@@ -76,8 +79,8 @@ END
   as_administrator postgres --set user="$1" --set options="$2" --file=/scripts/declared.sql
 }
 
-# note_new_user DATABASE USER OPTIONS [REASON]: a user that has no rights of its own in the database is to get its objects.
-# With the reason "unowned", for a dump that names no owners, it is to get them whatever its rights are.
+# note_new_user DATABASE USER OPTIONS [REASON]: marks a user that has no privileges in the database, so that hand_over makes it the owner of
+# the objects. With the reason "unowned", which is for a dump that names no owners, the user is marked whatever privileges it has.
 note_new_user() {
   as_administrator postgres --set database="$1" --set user="$2" --set options="$3" --set reason="${4:-new}" --file=- <<'END'
 SELECT format('ALTER ROLE %I IN DATABASE %I SET cdk8s.handover = %L', rolname, datname, :'reason')
@@ -90,7 +93,8 @@ FROM pg_roles own, pg_database db WHERE rolname = :'user' AND datname = :'databa
 END
 }
 
-# hand_over DATABASE USER OPTIONS: does nothing unless the program asks for it, or a reason has been noted.
+# hand_over DATABASE USER OPTIONS: makes the user the owner of the database's objects, but only if OPTIONS contain handover=true or the user
+# is marked with cdk8s.handover.
 hand_over() {
   local reason variables=(--set database="$1" --set user="$2" --set options="$3")
   reason=$(as_administrator postgres "${variables[@]}" --file=- <<'END'

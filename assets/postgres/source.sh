@@ -1,5 +1,6 @@
 #!/bin/bash
-# Reads the running server of RestoreSource.fromServer(). See copy.sh. It needs no superuser, and changes nothing there.
+# Reads from the running server that RestoreSource.fromServer() names. The script needs no superuser, and changes nothing on that server.
+# copy.sh describes the commands.
 set -euo pipefail
 shopt -s inherit_errexit
 . /scripts/dumps.sh
@@ -8,14 +9,14 @@ export PGHOST=$SOURCE_HOST PGPORT=${SOURCE_PORT:-5432} PGUSER=${SOURCE_USER:-pos
 export PGCONNECT_TIMEOUT=10 PGAPPNAME=cdk8s-stateful-copy
 [ -z "${SOURCE_TLS:-}" ] || export PGSSLMODE=require
 [ -z "${SOURCE_CA:-}" ] || export PGSSLMODE=verify-full PGSSLROOTCERT=$SOURCE_CA
-# A dump from a server that has vanished must fail, and not wait.
+# The keepalives make a dump fail instead of hang if the source disappears.
 KEEPALIVES='keepalives_idle=15 keepalives_interval=5 keepalives_count=3'
 
 # The databases that managed services keep for themselves.
 OF_PROVIDERS="'rdsadmin', 'cloudsqladmin', 'alloydbadmin', 'alloydbmetadata', 'azure_maintenance', 'azure_sys', '_aiven', '_dodb'"
 # The databases that every server has, or that nobody can dump.
 IS_SKIPPED="datname IN ('template0', 'template1', $OF_PROVIDERS) OR NOT datallowconn OR (datistemplate AND NOT has_database_privilege(oid, 'CONNECT'))"
-# Whether users have created anything in a database. The system's own objects have lower numbers.
+# An SQL condition that is true if users have created anything in the current database. OIDs below 16384 belong to system objects.
 HAS_OBJECTS="(EXISTS (SELECT FROM pg_largeobject_metadata) OR EXISTS (
   SELECT FROM (SELECT tableoid AS catalog, oid AS id FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't'
     UNION ALL SELECT tableoid, oid FROM pg_proc UNION ALL SELECT tableoid, oid FROM pg_type WHERE typtype IN ('d', 'e')) objects
@@ -27,7 +28,7 @@ query() {
     --command='SET search_path = pg_catalog' --command="$2"
 }
 
-# Prints a database from which the others can be listed. Some managed services have none that is called postgres.
+# Prints a database to connect to in order to list all databases. Some managed services have no database named postgres.
 first_database() {
   local database
   if pg_isready --quiet --timeout="$PGCONNECT_TIMEOUT"; then
@@ -35,7 +36,7 @@ first_database() {
       if query "$database" 'SELECT' &> /dev/null; then echo "$database" && return; fi
     done
   fi
-  # This one fails again, and says why.
+  # No connection has succeeded. The caller's query on postgres will fail too, and log the reason.
   echo postgres
 }
 
@@ -43,7 +44,8 @@ image_has_extension() {
   compgen -G "/usr/share/postgresql/*/extension/$1.control" > /dev/null || [ -e "/usr/local/share/postgresql/extension/$1.control" ]
 }
 
-# Almost every server has this database, and managed services put their own extensions there, which no other server can load.
+# The database postgres is copied only if it holds user data. Almost every server has that database, and managed services install their own
+# extensions there, which no other server can load.
 postgres_has_data() {
   local extension
   [ "$(query postgres "SELECT $HAS_OBJECTS")" = f ] || return 0
@@ -57,7 +59,7 @@ all_databases() {
   local first skipped="$IS_SKIPPED"
   first=$(first_database)
   if [ "$first" != postgres ]; then
-    # If the first attempt has failed by accident, the database may well have data.
+    # The connection to postgres may have failed only temporarily, so that database is skipped only if the user may not connect to it.
     skipped+=" OR (datname = 'postgres' AND NOT has_database_privilege(oid, 'CONNECT'))"
   elif ! postgres_has_data; then
     skipped+=" OR datname = 'postgres'"
@@ -71,10 +73,11 @@ writers() {
   for database in "${databases[@]}"; do query "$database" "$(cat /scripts/writers.sql)"; done
 }
 
-# A session reports its counts at the latest when it ends. Changes of the schema count as rows of the catalogs, and those of ANALYZE do not.
+# Prints the number of changed rows in each database. A session reports its counts at the latest when it ends. Schema changes are counted as
+# rows of the catalogs, but the rows that ANALYZE writes are excluded.
 changes() {
   local database
-  # Before Postgres 15, a collector passes them on with a delay.
+  # Before Postgres 15, the statistics collector publishes the counts with a delay.
   sleep 1
   for database in "${databases[@]}"; do
     query "$database" "SELECT sum(n_tup_ins + n_tup_upd + n_tup_del) FROM pg_stat_all_tables
@@ -90,7 +93,8 @@ dump_roles() {
   pg_dumpall "${options[@]}" --no-role-passwords > "$1"
 }
 
-# A subscription would go on applying the changes of a third server, and the paths of tablespaces do not exist in the new pod.
+# Subscriptions are left out, because they would keep applying the changes of a third server. Tablespaces are left out, because their paths
+# do not exist in the new pod.
 dump_database() {
   local filter=cat
   [ "$1" != postgres ] || filter=without_creation
@@ -128,7 +132,7 @@ dump() {
   omissions=$(left_out | tr -d '\r' | sed "s/.*/$LEFT_OUT&./")
   dump_roles "$1.roles"
   {
-    # The new server logs these lines too, since its log outlasts that of this pod.
+    # The list of omissions goes into the dump, so that the new server can log it too. That server's log outlasts the log of this pod.
     printf '%s\n' -- "${omissions//$LEFT_OUT/-- $LEFT_OUT}"
     cat "$1.roles"
     for database in "${databases[@]}"; do dump_database "$database"; done

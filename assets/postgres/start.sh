@@ -1,6 +1,6 @@
 #!/bin/bash
-# start.sh SETTING...: starts a member, and stays as process 1. In that place Postgres would take each orphan of a probe
-# that ends badly for a crash of its own, and drop all connections.
+# start.sh SETTING...: starts a member. The shell remains process 1. If Postgres were process 1, it would inherit the orphaned processes of
+# probes, mistake their failure for the crash of a backend, and drop all connections.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/history.sh
@@ -24,18 +24,21 @@ $kind replication all all $method
 END
 }
 
-# The log that is kept for an absent standby must not fill the volume. A file system without a size, such as Amazon EFS, reports exabytes.
+# Prints how much WAL may be retained for an absent standby, so that the WAL does not fill the volume. A file system without a size, such as
+# Amazon EFS, reports exabytes and gets a fixed limit.
 slot_limit() {
   local megabytes petabyte=$((1024 ** 3))
   megabytes=$(df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }')
   if ((megabytes < petabyte)); then echo "$((megabytes / 4))MB"; else echo 16GB; fi
 }
 
-# Only the server can tell where its log ends after a crash. It runs without clients and standbys until the others have been compared.
+# Waits while a standby has writes that this primary lacks. Only a running server knows where its WAL ends after a crash, so a temporary
+# server runs without clients and standbys during the comparison.
 check_own_disk() {
   local -x PGHOST=$PRIVATE
   local member
-  # Its stop writes a checkpoint, which must not remove the log that a standby without a slot still needs.
+  # Stopping the temporary server writes a checkpoint. wal_keep_size keeps that checkpoint from removing WAL that a standby
+  # without a slot still needs.
   start_private_server "$PGDATA" "--wal_keep_size=$(slot_limit)" "${settings[@]}" --max_logical_replication_workers=0
   trap 'stop_server; exit 1' INT TERM
   wait_until_newest
@@ -55,18 +58,19 @@ DATA=$PGDATA recovery begin /scripts/load.sh "${settings[@]}"
 was_empty=false
 if [ ! -s "$PGDATA/PG_VERSION" ]; then
   was_empty=true
-  # In the background, since a shell handles no signal while it waits for a command.
+  # fill.sh runs in the background, because a shell handles no signal while it waits for a foreground command.
   /scripts/fill.sh "${settings[@]}" &
   wait $!
 fi
 if is_primary; then DATA=$PGDATA recovery confirm; fi
 rm -f "$VOLUME"/restore.*
-# The kubelet opens the volume to the group, which Postgres refuses.
+# With fsGroup, the kubelet makes the volume writable for the group, and Postgres refuses a data folder with that mode.
 chmod 00700 "$PGDATA"
-# After a crash, these name a process of the old container, whose number may be in use again.
+# After a crash, these lock files contain a process ID from the old container, which another process may have by now.
 rm -f "$PGDATA/postmaster.pid" "$RUN"/.s.PGSQL.*
 
-# With the data of a standby, the primary takes no writes anyway, and its probe says what to do.
+# The check is skipped if the primary has the data of a standby. Such a primary accepts no writes anyway, and its
+# readiness probe says what to do.
 if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ]; then check_own_disk; fi
 
 settings+=('--listen_addresses=*' "--unix_socket_directories=$RUN")

@@ -1,12 +1,13 @@
 #!/bin/bash
-# upkeep.sh PID: runs beside the server. A step that fails is tried again in the next round.
+# upkeep.sh PID: runs beside the server, and maintains its accounts and replication slots. A step that fails is tried
+# again in the next round.
 set -uo pipefail
 . /scripts/lib.sh
 . /scripts/history.sh
 . /scripts/renewal.sh
 server=$1
 
-# The slot of a member that was removed would keep log and dead rows for nobody.
+# The replication slot of a removed member would retain WAL and dead rows that no standby needs.
 drop_unused_slots() {
   local member slots=
   for member in $(other_members); do slots+=" $(slot_of "$member")"; done
@@ -16,7 +17,8 @@ WHERE slot_name ~ '^member_\d+(_absent)?$' AND NOT active AND replace(slot_name,
 END
 }
 
-# The copy that withdraw_slot makes is needed until its standby follows again. It must not take the last free place from that standby.
+# Drops a slot copy that withdraw_slot has made, once the standby replicates again. The copy is also dropped if max_replication_slots is
+# reached, because the standby could not create its own slot otherwise.
 drop_copied_slots() {
   sql > /dev/null <<'END'
 SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots copied
@@ -27,7 +29,8 @@ WHERE slot_name ~ '^member_\d+_absent$' AND (
 END
 }
 
-# With a slot, the log of a primary that has another history would overwrite that of this standby.
+# Creates this standby's replication slot, but only if the primary has all writes of the standby. Otherwise replication would
+# overwrite the standby's WAL.
 rejoin() {
   case $(compare "$FIRST_POD" "$POD_NAME") in
     contained) keep_slot "$POD_NAME" ask "$PRIMARY_HOST" ;;

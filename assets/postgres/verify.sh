@@ -1,10 +1,10 @@
 #!/bin/bash
-# verify.sh SETTING...: restores a backup into a throwaway server, and says what that has.
+# verify.sh SETTING...: restores a backup into a temporary server, and prints the number of tables in each database.
 set -euo pipefail
 . /scripts/lib.sh
 . /scripts/trial.sh
 
-# This copy must not reach the real server, write to its archive of the log, or run its scheduled jobs.
+# The temporary server must not connect to the real server, write to its WAL archive, or run its scheduled jobs.
 export PRIMARY_HOST=trial.invalid MEMBER_DOMAIN=invalid
 try_restore "$@" --archive_mode=off --cron.launch_active_jobs=off
 

@@ -10,7 +10,7 @@ time_of() {
   printf '%s\n' "$1" | sed -nE 's/^.*-([0-9]{8})T([0-9]{6})Z[-.].*/\1\2/p'
 }
 
-# last_load LISTING: a line "TIME CLUSTER NAME" for the last file that was loaded by its name.
+# last_load LISTING: prints "TIME CLUSTER NAME" for the last backup that a user chose by name to replace the server's data.
 last_load() {
   printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort | tail -n 1
 }

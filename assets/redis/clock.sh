@@ -4,7 +4,8 @@ set -u
 . /scripts/lib.sh
 . /scripts/history.sh
 
-# A member that misses more than this number of terms looks like a newer copy, and therefore keeps its data.
+# The history keeps this many terms, which are the periods of one primary. A member that has missed more terms looks like a newer copy, and
+# therefore keeps its data.
 TERMS_KEPT=200
 
 # begin_term TERM HISTORY

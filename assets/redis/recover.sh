@@ -58,7 +58,7 @@ continue_from() {
   [ -n "$info" ] || fail "$1 does not answer."
   kept=$(stored_history ask "$(host_of "$1")") || fail "$1 does not answer."
   if [ "$(count_keys "$info")" = 0 ]; then
-    # After FLUSHALL, the newest copy has no keys.
+    # A copy without keys is not always refused, because it can be the newest copy after FLUSHALL.
     if ! has_data || [ -z "$kept" ]; then fail "$1 has no keys, and its copy would erase the others."; fi
   fi
 

@@ -1,12 +1,13 @@
 # shellcheck shell=bash
-# What databases.sh of Postgres and of MySQL share. Each argument is a grant: "owner DATABASE USER WORD..." or "reader DATABASE USER WORD...".
-# PASSWORD_OF_<user> has the password of each user, if the server has passwords. In its name, _DASH_ stands for a dash.
-# The script that reads this file defines server_answers, apply_grant, can_log_in and set_password.
+# The part of databases.sh that Postgres, MySQL and MariaDB share. Each argument of databases.sh is a grant:
+# "owner DATABASE USER WORD..." or "reader DATABASE USER WORD...".
+# If the server has passwords, PASSWORD_OF_<user> holds each user's password. In the variable's name, _DASH_ stands for a dash.
+# The script that sources this file defines server_answers, apply_grant, can_log_in and set_password.
 
-# As process 1, a shell would ignore the signal.
+# Without a trap, a shell that runs as process 1 ignores these signals.
 trap 'exit 1' INT TERM
 
-# A server takes no client while it restores a backup or copies another server, which can take hours.
+# The wait has no time limit, because a server accepts no clients while it restores a backup or copies another server, which can take hours.
 wait_for_server() {
   until server_answers; do
     report "Waiting until $PRIMARY_HOST takes clients."
@@ -15,7 +16,7 @@ wait_for_server() {
 }
 
 # set_up ACCESS DATABASE USER WORD...: the password comes last, so that a new user cannot log in before the database is complete.
-# A password that works is not set again, which would change its salt and write to the log of the server in every run.
+# A password that works is not set again, because that would change its salt and write to the server's log in every run.
 set_up() {
   local database=$2 user=$3 variable=PASSWORD_OF_${3//-/_DASH_}
   local password=${!variable:-}
@@ -29,13 +30,14 @@ set_up() {
   echo "$user is set up as $1 of $database."
 }
 
-# set_up_all GRANT...: one that fails does not hold up the others.
+# set_up_all GRANT...: if one grant fails, the remaining grants are still applied.
 set_up_all() {
   local grant words failed=()
   wait_for_server
   for grant in "$@"; do
     read -ra words <<< "$grant"
-    # In the background, since a shell ignores "set -e" in a condition, and handles no signal while it waits for a command.
+    # set_up runs in the background, because a shell ignores "set -e" in a condition, and handles no signal while it waits for a
+    # foreground command.
     set_up "${words[@]}" &
     wait $! || failed+=("${words[2]} in ${words[1]}")
   done

@@ -1,25 +1,28 @@
 # shellcheck shell=bash
-# Keeps a primary whose disk has gone back in time from taking writes. Postgres and MySQL share this, and each supplies:
+# Keeps a primary whose disk is an older copy from accepting writes. Postgres and MySQL share this file, and each defines:
 #   VOLUME            the folder of the PVC
-#   PAGE              the page with the steps for a person
-#   compare_with POD  prints "newer" if that member has writes that this one lacks, "contained" if it has none, "empty",
-#                     or anything else if that is not known
+#   PAGE              the page of the manual that tells the user what to do
+#   compare_with POD  prints "newer" if POD has writes that this member lacks, "contained" if POD has no such writes,
+#                     "empty" if POD has no data, or anything else if the state of POD is unknown
 #   set_aside POD     makes that member fail its readiness probe until it follows a primary again
 #   check_server      exits if the server of this member has stopped
 
-# How many seconds a start waits for members that do not answer. One answer is good evidence, so the wait is then shorter.
+# How many seconds a starting primary waits for members that do not answer. The wait is shorter once one member has confirmed that the
+# primary has all its writes.
 WAIT_WITH_ANSWER=15
 WAIT_WITHOUT_ANSWER=60
 
 # The members that this primary has not been compared with since its start.
 unseen=()
 
-# A newer copy is remembered on the volume, so that neither a restart nor an outage of that member ends the wait.
+# note_of POD: prints the path of the file that records that POD has newer data. The file is on the volume, so that the primary keeps
+# waiting even if it restarts or POD goes down.
 note_of() {
   echo "$VOLUME/newer-$1"
 }
 
-# Sets the lists $newer and $unseen, and $patience.
+# Sets $newer to the members with newer data, $unseen to the members that did not answer, and $patience to the seconds
+# to wait for an answer.
 compare_with_all() {
   local member
   newer=() unseen=() patience=$WAIT_WITHOUT_ANSWER
@@ -62,7 +65,8 @@ The commands are in $PAGE#an-older-disk."
   done
 }
 
-# watch_unseen COMMAND...: runs beside the primary until all of $unseen have answered. If one is newer, the command stops the server.
+# watch_unseen COMMAND...: runs beside the primary until all members in $unseen have answered. If one of them has newer data,
+# COMMAND is run to stop the server.
 watch_unseen() {
   local member remaining
   while [ ${#unseen[@]} -gt 0 ]; do
