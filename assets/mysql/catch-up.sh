@@ -9,7 +9,7 @@ copy_again() {
   local own primary error
   own=$(client --execute="SELECT $EXECUTED") && primary=$(ask "$PRIMARY_HOST" "SELECT $EXECUTED") || return
   if ! contains "$primary" "$own"; then
-    report "This replica has transactions that the primary lacks, so it keeps its data. To give that up, delete its PVC and its pod."
+    report "This replica has transactions that the primary lacks, so it keeps its data. To discard the replica's data, delete its PVC and its pod."
     return
   fi
   report "The primary no longer has the log that this replica needs. Fetching a new copy."
@@ -43,7 +43,7 @@ join_primary() {
   if ! answer=$(MYSQL_PWD=$origin ask "$PRIMARY_HOST" "SELECT IF(@@report_user <=> 'cdk8s_follower', 'cdk8s_follower', 'cdk8s_replica'),
     @@server_uuid, $EXECUTED WHERE @@report_host = '$PRIMARY_HOST'" cdk8s_replica 2>&1); then
     [[ $answer != *"ERROR $ACCESS_DENIED "* ]] ||
-      report "The primary refuses this replica, whose data has another origin. To give that up, delete its PVC and its pod."
+      report "The primary refuses this replica, whose data has another origin. To discard the replica's data, delete its PVC and its pod."
     return
   fi
   read -r user uuid transactions <<< "${answer##*$'\n'}"

@@ -97,7 +97,7 @@ set_up_primary() {
     else
       donor=$(furthest_ahead "$copies")
       if [ -z "$donor" ]; then
-        report "This primary has an empty disk, and each copy lacks transactions of another. Delete the PVC and the pod of those that you give up:"$'\n'"$copies"
+        report "This primary has an empty disk, and each copy lacks transactions of another. Delete the PVC and the pod of each member whose data you do not want:"$'\n'"$copies"
       elif try_copy "$(host_of "$donor")"; then
         stop_temporary_server
         return

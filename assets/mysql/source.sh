@@ -110,7 +110,7 @@ name_settings() {
 
 name_what_is_left_out() {
   local database
-  name_all 'Not copied, because databases does not list them' \
+  name_all 'Not copied, because the databases option does not list them' \
     "SELECT schema_name FROM information_schema.schemata WHERE schema_name NOT IN ($(listed), $SYSTEM_DATABASES) ORDER BY 1"
   has_everywhere SELECT || has_everywhere 'SHOW DATABASES' || echo "Not copied: any databases that this user cannot see." >&2
   for database in "${databases[@]}"; do

@@ -29,4 +29,4 @@ END
     ;;
   *) fail "Name the role: postgres${APP_USER:+ or $APP_USER}." ;;
 esac
-echo "The password of $1 is changed. Put it into the Secret now: the primary sets the one from there at its next start."
+echo "The password of $1 is changed. Put it into the Secret now: at its next start, the primary sets the password that the Secret contains."

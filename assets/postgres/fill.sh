@@ -77,7 +77,7 @@ state_of() {
     return
   }
   read -r system timeline _ _ position <<< "${answer//$'\n'/ }"
-  if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that waits for more log, or another one has its address)"; fi
+  if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another member)"; fi
 }
 
 # Sets $copies to one line for each member with data, beginning with the member that is furthest ahead. Fails while a member does not answer
@@ -130,7 +130,7 @@ take_over() {
     check_server
     sleep 1
   done
-  [ "$(sql --command='SELECT pg_promote(true, 3600)')" = t ] || fail "The copy of $1 was not promoted. The next start begins anew."
+  [ "$(sql --command='SELECT pg_promote(true, 3600)')" = t ] || fail "The copy of $1 was not promoted. The next start tries again from the beginning."
   stop_server
 }
 
@@ -188,7 +188,7 @@ analyze() {
 
 restore() {
   echo "Restoring the backup."
-  /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start begins anew."
+  /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
 }
 
 run_init_scripts() {
@@ -200,7 +200,7 @@ run_init_scripts() {
     case $file in
       *.sql) sql --file="$file" ;;
       *) bash -e "$file" ;;
-    esac || fail "$file has failed. The next start begins anew."
+    esac || fail "$file has failed. The next start tries again from the beginning."
   done
 }
 

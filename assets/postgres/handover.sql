@@ -101,7 +101,7 @@ SELECT statements FROM (
   FROM outcomes
   UNION ALL SELECT 3, '', format('SELECT %L', format('In %s, the large objects (%s) %s %s.', :'database', count(*), CASE WHEN moves THEN 'move' ELSE 'stay' END, outcome))
   FROM outcomes WHERE kind = 'LARGE OBJECT' GROUP BY moves, outcome
-  UNION ALL SELECT 4, '', format('SELECT %L', format('To use what stays, %s needs a GRANT, memberOf or takeOwnership: true. See docs/guides/databases-and-users.md#owners-and-rights.', :'user'))
+  UNION ALL SELECT 4, '', format('SELECT %L', format('To use the objects that keep their owner, %s needs a GRANT, memberOf or takeOwnership: true. See docs/guides/databases-and-users.md#owners-and-rights.', :'user'))
   WHERE EXISTS (SELECT FROM outcomes WHERE NOT moves AND grantee IS NULL)
 ) plan (part, identity, statements) WHERE statements <> '' ORDER BY part, identity \gexec
 

@@ -122,7 +122,7 @@ primary_answers() {
 }
 
 check_server() {
-  kill -0 "$server" 2> /dev/null || fail "Postgres has stopped, for the reason above. The next start begins anew."
+  kill -0 "$server" 2> /dev/null || fail "Postgres has stopped, for the reason above. The next start tries again from the beginning."
 }
 
 # start_private_server FOLDER SETTING...

@@ -5,12 +5,12 @@ set -euo pipefail
 
 state=$(own_state)
 if is_primary; then
-  [ "$state" = primary ] || fail "This member is to be the primary, but has the data of a standby. If the others have data too, delete its PVC and its pod."
+  [ "$state" = primary ] || fail "This member should be the primary, but has the data of a standby. If other members have data too, delete the PVC and the pod of this member."
   exit
 fi
 
 case $state in
-  primary) fail "This standby was promoted, and follows nobody. Save what was written to it, then delete its PVC and its pod." ;;
+  primary) fail "This standby was promoted, and no longer follows the primary. Save what was written to it, then delete its PVC and its pod." ;;
   paused) fail "This standby has paused its replay. Delete its pod." ;;
   following) rm -f "$OTHER_HISTORY" ;;
   detached)

@@ -139,7 +139,7 @@ prepare_database() {
   if creation=$(grep -aEm 1 "$CREATION" "$PROPERTIES") && [[ $creation =~ $CREATION(.*)\;$ ]]; then
     prepare_for_archive "${BASH_REMATCH[2]}" "WITH ${BASH_REMATCH[4]}"
   else
-    echo "This dump does not have the owner, the locale or the settings of its database. One of pg_dump --format=custom has them."
+    echo "This dump does not have the owner, the locale or the settings of its database. A dump made with pg_dump --format=custom has them."
     if [ -n "${POSTGRES_DB:-}" ]; then
       create_database "\"$POSTGRES_DB\"" "$encoding"
     elif [[ $encoding == *"'SQL_ASCII'"* ]]; then

@@ -10,7 +10,7 @@ trap 'exit 1' INT TERM
 # The wait has no time limit, because a server accepts no clients while it restores a backup or copies another server, which can take hours.
 wait_for_server() {
   until server_answers; do
-    report "Waiting until $PRIMARY_HOST takes clients."
+    report "Waiting until $PRIMARY_HOST accepts connections."
     sleep 3
   done
 }

@@ -74,7 +74,7 @@ const separateAccounts: Source = {
       { logged: 'Copied databases: ' },
       { logged: "Not copied: the server's setting sql_mode=STRICT_ALL_TABLES." },
       {
-        logged: 'These tables become InnoDB tables, unless settings allows their engine: shop.counters.',
+        logged: 'These tables become InnoDB tables, unless the settings prop allows their engine: shop.counters.',
         of: /^table shop.counters$/,
         onlyIn: 'MySQL',
       },
@@ -131,7 +131,7 @@ const accountsOfOneNetwork: Source = {
   move: { user: 'root', databases: ['My-Shop', 'wiki'] },
   afterMove: {
     changes: [
-      { logged: 'Not copied, because databases does not list them: scratch.', of: /^database scratch$/ },
+      { logged: 'Not copied, because the databases option does not list them: scratch.', of: /^database scratch$/ },
       {
         logged: "The account 'My-App'@'127.%' becomes 'My-App'@'%', also as a DEFINER.",
         of: /^account My-App@|^view My-Shop.recent$/,

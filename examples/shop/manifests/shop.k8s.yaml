@@ -348,7 +348,7 @@ metadata:
 data:
   accounts.sh: |
     #!/bin/bash
-    # Creates the roles and the database that are missing, sets the passwords of the Secrets, and applies the options of the prop database.
+    # Creates missing roles and the application's database, sets the passwords from the Secrets, and applies the options of the `database` prop.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/rights.sh
@@ -360,7 +360,7 @@ data:
       hand_over "$POSTGRES_DB" "$APP_USER" "$options"
     fi
   accounts.sql: |
-    -- The primary runs this at every start. A password whose variable is missing stays as it is.
+    -- The primary runs this file at every start. If the environment variable for a password is not set, that password is left unchanged.
     \getenv admin_password POSTGRES_PASSWORD
     \getenv replication_password REPLICATION_PASSWORD
     \getenv app_database POSTGRES_DB
@@ -437,7 +437,8 @@ data:
     "$@"
   backup.sh: |
     #!/bin/bash
-    # Dumps all databases and roles of the primary. A standby could be out of date, and cancels a dump that holds up its replay.
+    # Dumps all databases and roles from the primary. A standby is not used, because it could be out of date, and because it cancels a dump that
+    # delays the replay of the WAL.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/dumps.sh
@@ -540,7 +541,7 @@ data:
       printf '%s\n' "$1" | sed -nE 's/^.*-([0-9]{8})T([0-9]{6})Z[-.].*/\1\2/p'
     }
 
-    # last_load LISTING: a line "TIME CLUSTER NAME" for the last file that was loaded by its name.
+    # last_load LISTING: prints "TIME CLUSTER NAME" for the last backup that a user chose by name to replace the server's data.
     last_load() {
       printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort | tail -n 1
     }
@@ -634,7 +635,7 @@ data:
       [ -n "$backups" ] || fail "There is no backup in $FOLDER. Check the prefix of the bucket, and the namespace and the name of the server that has made the backups."
     }
 
-    # fetch NAME: rclone compares size and checksum before it gives the file its name.
+    # fetch NAME: downloads the backup. rclone checks the size and the checksum before it gives the file its final name.
     fetch() {
       echo "Downloading $FOLDER/$1."
       s3 copyto --ignore-times ":s3:$FOLDER/$1" "$BACKUP_FILE" || fail "The download has failed, for the reason above."
@@ -759,7 +760,7 @@ data:
 
     is_primary || fail "Run this in $FIRST_POD."
     [ -n "${POSTGRES_PASSWORD:-}" ] || fail "This server runs without passwords. Give it credentials first."
-    # The dot keeps a final newline, which the Secret will have too.
+    # The dot keeps the shell from removing a final newline, which the Secret will contain too.
     password=$(cat; echo .)
     export NEW_PASSWORD=${password%.}
     check_password "${1:-}" "$NEW_PASSWORD"
@@ -783,7 +784,7 @@ data:
         ;;
       *) fail "Name the role: postgres${APP_USER:+ or $APP_USER}." ;;
     esac
-    echo "The password of $1 is changed. Put it into the Secret now: the primary sets the one from there at its next start."
+    echo "The password of $1 is changed. Put it into the Secret now: at its next start, the primary sets the password that the Secret contains."
   choose-backup.sh: |
     #!/bin/sh
     # The steps of fetch-backup.sh, which decide what data an empty server starts with and download that data. Each file in /recovery becomes a
@@ -1000,7 +1001,8 @@ data:
     read_settings
     "$@"
   declared.sql: |
-    -- Creates the role :user, and gives it what the :options declare. It loses only what the options of an earlier run have declared.
+    -- Creates the role :user, and gives it the attributes and memberships in :options. An attribute or a membership is revoked only if an
+    -- earlier run declared it and this run does not.
     SELECT format('CREATE ROLE %I', :'user') WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'user') \gexec
 
     SELECT oid AS id, ARRAY(SELECT word FROM string_to_table(:'options', ' ') word WHERE word ~ '^(superuser|createdb|role)=') AS wanted,
@@ -1018,11 +1020,12 @@ data:
     SELECT :revocation, format('SELECT %L', format('The role %s is no longer a member of %s, as the program declares.', :'user', roleid::regrole))
     FROM pg_auth_members, concat('role=', pg_get_userbyid(roleid)) word WHERE member = :id AND word = ANY (:'earlier') AND word <> ALL (:'wanted') \gexec
 
-    -- A missing role is not created, since the migration that creates it with its attributes would then fail.
+    -- A missing role of memberOf is not created here, because the application's migration that creates the role would then fail.
     SELECT CASE WHEN granted.oid IS NULL THEN format('SELECT %L', format('The role %s of memberOf does not exist, so %s is not a member of it yet.', name, :'user'))
       ELSE format('GRANT %I TO %I; SELECT %L', name, :'user', format('The role %s is now a member of %s, as the program declares.', :'user', name)) END
     FROM unnest(:'wanted'::text[]) word CROSS JOIN substring(word FROM '^role=(.*)') name LEFT JOIN pg_roles granted ON rolname = name
-    -- The creator of a role has a row that only lets it administer that role. Postgres 15 lacks the column that tells.
+    -- A user that creates a role gets a row in pg_auth_members that only allows administering the role. Such a row has set_option = false and
+    -- does not count. The column is read through JSON, because Postgres 15 lacks it.
     WHERE name IS NOT NULL AND NOT EXISTS (
       SELECT FROM pg_auth_members known WHERE member = :id AND roleid = granted.oid AND coalesce((to_jsonb(known) -> 'set_option')::boolean, true)) \gexec
 
@@ -1032,7 +1035,8 @@ data:
     COMMIT;
   demote-objects.sql: |
     -- Runs in each database before the :roles lose their superuser status. See rights.sh.
-    -- Only a superuser can be given these two kinds of object, so a backup with another owner could not be loaded as it is.
+    -- Event triggers and foreign data wrappers move to postgres. Only a superuser can be made their owner, so a later backup that names another
+    -- owner could not be loaded unchanged.
     SET session_replication_role = replica;
     SELECT format('ALTER %s %I OWNER TO postgres; SELECT %L', kind, name,
       format('In %s, the %s %I moves from %s to postgres, because its owner must be a superuser.', current_database(), kind, name, owner::regrole))
@@ -1049,18 +1053,19 @@ data:
       JOIN pg_class used ON used.oid = refobjid,
       LATERAL (SELECT CASE WHEN views.relkind = 'v' AND pg_relation_is_updatable(views.oid, false) > 0 THEN 'SELECT, INSERT, UPDATE, DELETE' ELSE 'SELECT' END) needed (privileges)
     WHERE views.relowner = ANY (:'roles'::oid[]) AND views.relkind IN ('v', 'm') AND used.relowner <> views.relowner AND used.relkind IN ('r', 'p', 'v', 'm', 'f')
-      -- initdb makes the objects with lower numbers. Some of them, such as the list of passwords, are only for superusers.
+      -- OIDs below 16384 belong to system objects. Some of those, such as the table of passwords, are only for superusers.
       AND used.oid >= 16384 AND NOT EXISTS (SELECT FROM pg_depend part WHERE part.classid = used.tableoid AND part.objid = used.oid AND part.deptype = 'e') \gexec
 
-    -- Nobody can tell which rights the body of a function needs.
+    -- Functions only get a warning, because the catalogs do not show which privileges the body of a function needs.
     SELECT format('In %s, the SECURITY DEFINER function %s no longer runs as a superuser, but with the rights of %s.', current_database(), oid::regprocedure, proowner::regrole)
     FROM pg_proc WHERE prosecdef AND proowner = ANY (:'roles'::oid[]) ORDER BY 1;
 
-    -- The program may declare one of these roles as the user of this database, now or later.
+    -- Marks the roles for handover.sql, because the cdk8s app may declare one of them as the user of this database, now or later.
     SELECT format('ALTER ROLE %I IN DATABASE %I SET cdk8s.handover = former_superuser', rolname, datname) FROM pg_roles, pg_database
     WHERE pg_roles.oid = ANY (:'roles'::oid[]) AND datname = current_database() AND datname NOT IN ('postgres', 'template1') \gexec
   demote-roles.sql: |
-    -- Takes the superuser status from the :roles, and the memberships by which they could get it back, unless the :options declare those.
+    -- Removes the superuser status of the :roles. Also revokes the memberships through which they could regain that status, except for
+    -- memberships that :options declares.
     BEGIN;
     SELECT format('ALTER ROLE %I NOSUPERUSER NOCREATEROLE NOREPLICATION NOBYPASSRLS; SELECT %L', rolname,
       format('The role %s is no longer a superuser. To keep one, declare it with superuser: true.', rolname))
@@ -1069,7 +1074,7 @@ data:
     \set revocations 'SELECT ' :revocation ', format(''SELECT %L'', format(''The role %s is no longer a member of %s, which leads to a superuser or to the files and programs of the server.'', member::regrole, roleid::regrole))'
     \set undeclared 'member = ANY (' :'roles' '::oid[]) AND ''role='' || pg_get_userbyid(roleid) <> ALL (string_to_array(' :'options' ', '' ''))'
 
-    -- The direct ones go first. A group that has lost its own way to a superuser then keeps its members.
+    -- Direct memberships in a superuser role are revoked first. A group that no longer leads to a superuser afterwards can keep its members.
     :revocations FROM pg_auth_members WHERE :undeclared AND roleid IN (SELECT oid FROM pg_roles WHERE rolsuper) \gexec
     :revocations FROM pg_auth_members WHERE :undeclared AND pg_get_userbyid(roleid) ~ '^pg_(execute_server_program|(read|write)_server_files)$' \gexec
     :revocations FROM pg_auth_members WHERE :undeclared AND EXISTS (
@@ -1077,20 +1082,22 @@ data:
     COMMIT;
   dumps.sh: |
     # shellcheck shell=bash disable=SC2034
-    # What the scripts that write a dump share with restore.sh, which loads it.
+    # Definitions that are shared by the scripts that write a dump and by restore.sh, which loads the dump.
 
-    # The last line, by which a dump of a whole server is known to be complete.
+    # A dump of a whole server is complete only if it ends with this line.
     END_OF_SERVER_DUMP='-- PostgreSQL database cluster dump complete'
-    # The beginning of a comment that names something which the source has and the dump lacks.
+    # The prefix of the SQL comments in which a dump lists the parts of the source server that were not copied.
     LEFT_OUT='The copy leaves out '
 
-    # Prints what the archive on standard input says about its database: its creation, owner, settings and privileges.
+    # Reads a pg_dump archive from standard input, and prints the SQL that creates its database with the owner, settings and privileges.
     archive_properties() {
-      # No schema can have this name, so no object is chosen. The rest is read, so that the writer of the pipe can finish.
+      # No schema can be named pg_none, so pg_restore selects no object. cat reads the remaining input, so that the writer
+      # of the pipe can finish.
       pg_restore --file=- --create --no-tablespaces --schema=pg_none && cat > /dev/null
     }
 
-    # Turns the CREATE DATABASE of a dump into a comment, since the database exists when the dump is loaded. restore.sh reads it before.
+    # Turns the CREATE DATABASE statement of a dump into a comment. restore.sh reads that comment, and creates the database itself
+    # before it loads the dump.
     without_creation() {
       LC_ALL=C sed '1,/^CREATE DATABASE /s/^CREATE DATABASE /-- &/'
     }
@@ -1210,8 +1217,10 @@ data:
     done
   fill.sh: |
     #!/bin/bash
-    # fill.sh SETTING...: gives a member with an empty disk its data. That is made in another folder, and gets its name when it is whole.
-    # A standby copies the primary. The primary copies the standby that is furthest ahead, and starts anew only if all others are empty.
+    # fill.sh SETTING...: creates the data of a member with an empty disk. The data is written to a temporary folder, which
+    # is renamed when it is complete.
+    # A standby copies the primary. The primary copies the standby that is furthest ahead, and creates a new database only
+    # if all standbys are empty.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/history.sh
@@ -1224,7 +1233,8 @@ data:
     export PGHOST=$PRIVATE
     rm -rf "$NEW"
 
-    # init_folder ARGUMENT...: initdb needs a name for its user, and one that the platform has chosen may have none.
+    # init_folder ARGUMENT...: runs initdb. initdb needs a user name, so nss_wrapper supplies one if the platform has
+    # assigned a user ID without a name.
     init_folder() (
       if ! id -un &> /dev/null; then
         export LD_PRELOAD=libnss_wrapper.so NSS_WRAPPER_PASSWD=$PGHOST/passwd NSS_WRAPPER_GROUP=/etc/group
@@ -1239,10 +1249,11 @@ data:
       PGPASSWORD=$(replication_password) pg_basebackup --dbname="$(login "$1" replication)" --no-password --pgdata="$NEW" --checkpoint=fast "${@:2}"
     }
 
-    # Silence cannot tell the primary that this member is empty: one with data may just be down. The image has no other program that listens.
+    # Shows the primary that this member is empty, by listening at empty_port until the primary answers. Not answering would prove nothing,
+    # because a member with data may just be down. The listener is a tiny Postgres server, because the image has no other program that listens.
     wait_as_empty() {
       local folder=$PGHOST/empty options=()
-      # Where the node has huge pages and the pod has none, an attempt to use them can end in a bus error.
+      # If the node has huge pages and the pod has none, an attempt to use huge pages can crash initdb with a bus error.
       if is_at_least 16; then options=(--set=huge_pages=off); fi
       init_folder --pgdata="$folder" --no-sync --wal-segsize=1 "${options[@]}"
       postgres -D "$folder" --port="$(empty_port "$POD_NAME")" '--listen_addresses=*' --unix_socket_directories= \
@@ -1261,20 +1272,21 @@ data:
       local started=$SECONDS
       until keep_slot "$POD_NAME" ask "$PRIMARY_HOST" && copy "$PRIMARY_HOST" --slot="$(slot_of "$POD_NAME")"; do
         report "This standby has an empty disk. It waits for a copy from the primary."
-        # A copy that fails late, as on a disk that is too small, must not keep the primary busy all the time.
+        # Pauses for as long as the attempt took, so that a copy that keeps failing late (on a small disk, for example) does not load the
+        # primary all the time.
         if primary_answers; then sleep $((2 + SECONDS - started)); else wait_as_empty; fi
         started=$SECONDS
       done
     }
 
-    # state_of POD: prints "empty", "silent" and why, or "has" and the identifier of its database, its timeline and its position in the log.
+    # state_of POD: prints "empty", "silent (REASON)" or "has SYSTEM_IDENTIFIER TIMELINE WAL_POSITION".
     state_of() {
       local host=$1.$MEMBER_DOMAIN answer system timeline position
       if is_empty "$1"; then
         echo empty
         return
       fi
-      # A standby names its position only when it has applied all the log that it has.
+      # The query returns the standby's position only after the standby has replayed all the WAL that it has.
       answer=$(ask "$host" --command=IDENTIFY_SYSTEM --command="
         SELECT pg_last_wal_replay_lsn() - '0/0' FROM pg_stat_activity
         WHERE current_setting('cdk8s.member', true) = '$1' AND backend_type = 'startup'
@@ -1283,10 +1295,11 @@ data:
         return
       }
       read -r system timeline _ _ position <<< "${answer//$'\n'/ }"
-      if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that waits for more log, or another one has its address)"; fi
+      if [ -n "$position" ]; then echo "has $system $timeline $position"; else echo "silent (it is not a standby that has replayed all its WAL, or its DNS name leads to another member)"; fi
     }
 
-    # Sets $copies to a line for each member with data, the one that is furthest ahead first. Fails while that is not certain.
+    # Sets $copies to one line for each member with data, beginning with the member that is furthest ahead. Fails while a member does not answer
+    # or the copies conflict.
     find_copies() {
       local member states silent
       states=$(for member in $(other_members); do echo "$member $(state_of "$member")"; done)
@@ -1306,7 +1319,8 @@ data:
       have_one_history
     }
 
-    # Standbys differ if one has followed a primary with an older disk while another was away.
+    # Succeeds if the first member in $copies has all writes of the other members. Standbys can diverge if one of them followed a primary with
+    # an older disk while another was down.
     have_one_history() {
       local first=${copies%% *} rest member relation
       rest=$(awk 'NR > 1 { print $1 }' <<< "$copies")
@@ -1319,8 +1333,9 @@ data:
       done
     }
 
-    # take_over POD POSITION: a copy of a standby may end before its last writes, so it follows that standby up to them. Its promotion
-    # then begins a new timeline, which no member with other writes can follow by mistake.
+    # take_over POD POSITION: makes this primary a copy of the standby POD. A base backup of a standby may lack the last writes, so
+    # the copy replicates from the standby up to POSITION. Promoting the copy then begins a new timeline, which no member with
+    # different writes can follow by mistake.
     take_over() {
       local host=$1.$MEMBER_DOMAIN limits member
       echo "This primary has an empty disk. It copies $1, which is furthest ahead."
@@ -1333,16 +1348,17 @@ data:
         check_server
         sleep 1
       done
-      [ "$(sql --command='SELECT pg_promote(true, 3600)')" = t ] || fail "The copy of $1 was not promoted. The next start begins anew."
+      [ "$(sql --command='SELECT pg_promote(true, 3600)')" = t ] || fail "The copy of $1 was not promoted. The next start tries again from the beginning."
       stop_server
     }
 
-    # configured NAME: the value with which the server will run later, in the setting's own unit.
+    # configured NAME: prints the value that the setting will have on the real server, in the setting's own unit.
     configured() {
       postgres -C "$1" -D "$NEW" "${settings[@]}"
     }
 
-    # Prints the kilobytes for building an index: more than usual, but at most a quarter of what the container's limit leaves beside the buffers.
+    # Prints maintenance_work_mem in kilobytes for building indexes during a restore. The value is raised to 256 MB, but limited to a quarter of
+    # the container's memory that shared_buffers leaves free.
     index_memory() {
       local wanted limit spare
       wanted=$(configured maintenance_work_mem)
@@ -1355,7 +1371,7 @@ data:
       echo $((wanted > 4096 ? wanted : 4096))
     }
 
-    # Prints the megabytes of log between two checkpoints: at most a tenth of the free space. Postgres demands room for two files of it.
+    # Prints max_wal_size in megabytes: at most a tenth of the free space, but at least the two WAL segments that Postgres requires.
     log_size() {
       local size least
       size=$(df -Pm "$VOLUME" | awk 'NR == 2 { print ($4 > 10240 ? 1024 : int($4 / 10)) }')
@@ -1363,16 +1379,16 @@ data:
       echo $((size > least ? size : least))
     }
 
-    # A server that loads a backup has no clients, and after a crash the load begins anew. So it needs no durability until the flush at
-    # the end of this script. These settings follow the user's on the command line, so they win, and the server's files keep none of them.
+    # A server that loads a backup has no clients, and the load starts over after a crash. So the server needs no durability until the flush at
+    # the end of this script. These settings override the user's, because they come later on the command line. They are not stored in any file.
     loader_settings() {
       printf '%s\n' --fsync=off --full_page_writes=off --autovacuum=off "--maintenance_work_mem=$(index_memory)kB"
-      # Used files of the log are deleted, mostly before they have reached the disk.
+      # Old WAL segments are deleted instead of recycled, so most of them never have to be written to the disk.
       printf '%s\n' "--max_wal_size=$(log_size)MB" --wal_keep_size=0 --wal_recycle=off --wal_init_zero=off --wal_compression=off
       printf '%s\n' --archive_mode=off --checkpoint_warning=0 --log_checkpoints=off
-      # Logical slots, and some extensions, need the level that the user has asked for.
+      # wal_level=logical is kept, because logical replication slots and some extensions need it.
       [ "$(configured wal_level)" != logical ] || return 0
-      # With this level Postgres writes no log for new indexes, but refuses to start if anything is set to read the log.
+      # With wal_level=minimal, Postgres writes no WAL for new indexes, but refuses to start unless all features that read the WAL are off.
       printf '%s\n' --wal_level=minimal --max_wal_senders=0
       if is_at_least 17; then printf '%s\n' --summarize_wal=off --sync_replication_slots=off; fi
     }
@@ -1390,7 +1406,7 @@ data:
 
     restore() {
       echo "Restoring the backup."
-      /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start begins anew."
+      /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
     }
 
     run_init_scripts() {
@@ -1402,7 +1418,7 @@ data:
         case $file in
           *.sql) sql --file="$file" ;;
           *) bash -e "$file" ;;
-        esac || fail "$file has failed. The next start begins anew."
+        esac || fail "$file has failed. The next start tries again from the beginning."
       done
     }
 
@@ -1412,7 +1428,7 @@ data:
       echo "No member has data. Creating the database."
       read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
       init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
-      # Limits that are meant for clients would end a long restore.
+      # Timeouts that the user has set for clients would cancel a long restore.
       if is_at_least 17; then no_limits+=(--transaction_timeout=0); fi
       if [ -e "$BACKUP" ]; then mapfile -t for_loading < <(loader_settings); fi
       start_private_server "$NEW" "${settings[@]}" "${no_limits[@]}" "${for_loading[@]}"
@@ -1427,7 +1443,8 @@ data:
       stop_server
     }
 
-    # The members are asked again while the server waits for the bucket, since one may get its volume back.
+    # Succeeds once the primary knows where its data comes from. Every attempt asks the members again, because a member may get its volume back
+    # while the primary waits for the bucket.
     knows_first_data() {
       find_copies || return
       [ -n "$copies" ] || DATA=$PGDATA recovery may_create "$BACKUP"
@@ -1440,7 +1457,7 @@ data:
     else
       copy_primary
     fi
-    # Every file must be on the disk before the name says that the data is whole.
+    # Every file must be on the disk before the rename, which marks the data as complete.
     init_folder --pgdata="$NEW" --sync-only
     mv -T "$NEW" "$PGDATA"
     sync "$VOLUME"
@@ -1452,25 +1469,26 @@ data:
       if command -v fsync > /dev/null; then fsync "$@"; else sync "$@"; fi
     }
   handover.sql: |
-    -- Runs in :database, and gives its objects to :user. See rights.sh. What moves depends on the :reason:
-    --   asked             everything
-    --   former_superuser  the objects of superusers, and of roles that were. The user gets all privileges on those of other roles
-    --   new               all but those of another application, which is a role that can log in and has only schemas of its own
-    --   unowned           as for new, and the functions with SECURITY DEFINER, which must not run as the administrator who has loaded them
-    -- Unless the program has asked, nothing moves that would get the user past row-level security, or that would stop working under its rights.
+    -- Runs in :database, and makes :user the owner of its objects. See rights.sh. The :reason decides which objects change owner:
+    --   asked             all objects, because takeOwnership is set
+    --   former_superuser  the objects of current and former superusers. The user gets all privileges on the objects of other roles
+    --   new               all objects except those of another application, which is a login role whose objects are all in separate schemas
+    --   unowned           as for new, plus SECURITY DEFINER functions, which must not run as the administrator who loaded them
+    -- Unless the reason is "asked", an object keeps its owner if the change would let the user bypass row-level security, or if the object
+    -- would stop working with the user's privileges.
     -- A former owner keeps all privileges, so that its other views and functions go on working.
 
     -- This turns the event triggers of the application off.
     SET session_replication_role = replica;
     SELECT oid AS heir FROM pg_roles WHERE rolname = :'user' \gset
 
-    -- REASSIGN OWNED would refuse the administrator, and would also give away other databases.
-    -- Each object has its own transaction, since one for all tables could run out of locks.
+    -- REASSIGN OWNED is not used, because it refuses the objects of the role postgres, and also changes the owner of other databases. Each
+    -- object is changed in its own transaction, because a single transaction for all tables could run out of locks.
     WITH RECURSIVE catalogued (catalog, id, owner, kind) AS (
       SELECT tableoid, oid, nspowner, 'SCHEMA' FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)'
       UNION ALL SELECT tableoid, oid, relowner, 'TABLE' FROM pg_class
         WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't'
-          -- The sequence of a column follows its table.
+          -- A sequence that belongs to a column changes owner together with its table.
           AND NOT (relkind = 'S' AND EXISTS (
             SELECT FROM pg_depend WHERE classid = pg_class.tableoid AND objid = pg_class.oid AND deptype = 'a' AND refobjsubid > 0))
       UNION ALL SELECT tableoid, oid, typowner, 'TYPE' FROM pg_type
@@ -1484,7 +1502,7 @@ data:
       UNION ALL SELECT tableoid, oid, stxowner, 'STATISTICS' FROM pg_statistic_ext
       UNION ALL SELECT tableoid, oid, cfgowner, NULL FROM pg_ts_config
       UNION ALL SELECT tableoid, oid, dictowner, NULL FROM pg_ts_dict
-      -- Only a superuser can own a publication of all tables, or of all in a schema.
+      -- Only a superuser can own a publication FOR ALL TABLES or FOR TABLES IN SCHEMA.
       UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
         WHERE NOT puballtables AND oid NOT IN (SELECT pnpubid FROM pg_publication_namespace)
       UNION ALL SELECT 'pg_largeobject'::regclass::oid, oid, lomowner, 'LARGE OBJECT' FROM pg_largeobject_metadata
@@ -1492,10 +1510,11 @@ data:
     ), objects AS (
       SELECT catalogued.*, type, schema, identity FROM catalogued, pg_identify_object(catalog, id, 0)
       WHERE owner NOT IN (:heir, 'pg_database_owner'::regrole)
-        -- initdb makes the objects with lower numbers.
+        -- OIDs below 16384 belong to system objects.
         AND (id >= 16384 OR kind IN ('SCHEMA', 'LARGE OBJECT'))
         AND coalesce(schema, '') !~ '^pg_(temp|toast)'
-        -- Parts of an extension or of another object. A partitioned table is listed as a part of itself.
+        -- Skips the parts of an extension or of another object. objsubid = 0 is needed, because pg_depend lists the key columns of a
+        -- partitioned table as parts of that table.
         AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = catalog AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
     ), keepers (owner) AS (
       SELECT oid FROM pg_roles WHERE NOT rolsuper AND :'reason' <> 'asked'
@@ -1503,7 +1522,7 @@ data:
           WHERE setrole = pg_roles.oid AND datname = :'database' AND 'cdk8s.handover=former_superuser' = ANY (setconfig))
         AND (:'reason' = 'former_superuser' OR (rolcanlogin AND oid NOT IN (SELECT owner FROM objects WHERE schema = 'public' OR kind = 'DATABASE')))
     ), exposed_by (relation, other) AS (
-      -- The owner of a partition, of a parent or of a view reads the rows with its own rights.
+      -- Owning a partition of a table, its parent, or a view on it is another way to reach the table's rows.
       SELECT inhparent, inhrelid FROM pg_inherits
       UNION ALL SELECT inhrelid, inhparent FROM pg_inherits
       UNION ALL SELECT refobjid, ev_class FROM pg_depend JOIN pg_rewrite ON classid = pg_rewrite.tableoid AND objid = pg_rewrite.oid
@@ -1514,12 +1533,13 @@ data:
       UNION SELECT other, why FROM guarded JOIN exposed_by ON relation = id
     ), staying (kind, id, why) AS (
       SELECT 'TABLE', id, why FROM guarded
-      -- The owner of a function can replace it.
+      -- A function that a policy calls keeps its owner, because a new owner could replace the function and so bypass the policy.
       UNION ALL SELECT 'ROUTINE', refobjid, 'of row-level security' FROM pg_depend WHERE classid = 'pg_policy'::regclass AND refclassid = 'pg_proc'::regclass
       UNION ALL SELECT 'ROUTINE', oid, 'it runs with the rights of its owner' FROM pg_proc WHERE prosecdef AND :'reason' <> 'unowned'
     ), verdicts AS (
       SELECT objects.*, why, owner IN (SELECT owner FROM keepers) AS is_kept,
-        -- The beginnings of the statements that grant all privileges on the object, and on what follows it.
+        -- GRANT statements without their TO clause: grant_all covers the object, and grant_parts the sequences or schemas
+        -- that change owner with it.
         CASE WHEN kind <> 'STATISTICS' THEN format('GRANT ALL ON %s %s', kind, identity) END AS grant_all,
         CASE kind
           WHEN 'TABLE' THEN (SELECT 'GRANT ALL ON SEQUENCE ' || string_agg(objid::regclass::text, ', ') FROM pg_depend JOIN pg_sequence ON seqrelid = objid
@@ -1552,7 +1572,7 @@ data:
       FROM outcomes
       UNION ALL SELECT 3, '', format('SELECT %L', format('In %s, the large objects (%s) %s %s.', :'database', count(*), CASE WHEN moves THEN 'move' ELSE 'stay' END, outcome))
       FROM outcomes WHERE kind = 'LARGE OBJECT' GROUP BY moves, outcome
-      UNION ALL SELECT 4, '', format('SELECT %L', format('To use what stays, %s needs a GRANT, memberOf or takeOwnership: true. See docs/guides/databases-and-users.md#owners-and-rights.', :'user'))
+      UNION ALL SELECT 4, '', format('SELECT %L', format('To use the objects that keep their owner, %s needs a GRANT, memberOf or takeOwnership: true. See docs/guides/databases-and-users.md#owners-and-rights.', :'user'))
       WHERE EXISTS (SELECT FROM outcomes WHERE NOT moves AND grantee IS NULL)
     ) plan (part, identity, statements) WHERE statements <> '' ORDER BY part, identity \gexec
 
@@ -1561,12 +1581,12 @@ data:
     WHERE setrole = :heir AND datname = :'database' AND setting ~ '^cdk8s\.handover=' \gexec
   history.sh: |
     # shellcheck shell=bash disable=SC2034
-    # Tells whether one member has all writes of another. Positions in the log are not enough: a primary that has gone back in time
-    # uses the same positions again, on the same timeline. So the bytes of both logs are compared.
+    # Decides whether one member has all writes of another member. WAL positions are not enough, because a primary that starts from an older
+    # disk uses the same positions again on the same timeline. So the contents of the WAL are compared too.
 
     PAGE=docs/software/postgres.md
 
-    # inspect POD ARGUMENT...: runs SQL on any member as the administrator, who alone may read the files of the log.
+    # inspect POD ARGUMENT...: runs SQL on any member as the administrator, because no other role may read the WAL files.
     inspect() {
       local host=$1.$MEMBER_DOMAIN target='' only_scram=''
       [ "$1" != "$FIRST_POD" ] || host=$PRIMARY_HOST
@@ -1575,8 +1595,8 @@ data:
       PGPASSWORD=${POSTGRES_PASSWORD:-} PGOPTIONS='-c statement_timeout=0' sql --dbname="$target dbname=postgres replication=database" "${@:2}"
     }
 
-    # end_of_log POD: prints the identifier of its database, its timeline, and the position up to which it has the log.
-    # A standby knows that position once it has asked for more. An old address in DNS can lead to another member.
+    # end_of_log POD: prints the member's system identifier, its timeline, and the position at which its WAL ends. Fails for a standby that has
+    # not requested WAL yet and so does not know that position. Also fails if a stale DNS record leads to another member.
     end_of_log() {
       local answer known system timeline position
       answer=$(inspect "$1" --command="
@@ -1586,8 +1606,8 @@ data:
       [ "$known" = t ] && echo "$system $timeline $((16#${position%/*} << 32 | 16#${position#*/}))"
     }
 
-    # log_digest POD TIMELINE POSITION: a hash of the file of the log that ends there, or nothing if the member no longer has that file.
-    # Of a full file only the first page counts, since a standby need not have received the padding at its end.
+    # log_digest POD TIMELINE POSITION: prints a hash of the WAL segment up to POSITION, or nothing if the member no longer has that segment. If
+    # the segment is full, only its first page is hashed, because a standby may not have received the padding at the end.
     log_digest() {
       inspect "$1" --command="
         SELECT sha256(pg_read_binary_file(
@@ -1596,29 +1616,31 @@ data:
         FROM pg_settings WHERE name = 'wal_segment_size'"
     }
 
-    # is_set_aside POD: prints t or f.
+    # is_set_aside POD: prints t if the member is marked as having writes that its primary lacks, and f otherwise.
     is_set_aside() {
       inspect "$1" --command="SELECT (pg_stat_file('$OTHER_HISTORY', true)).size IS NOT NULL"
     }
 
-    # compare POD OTHER_POD: prints "newer" if the other has writes that the first lacks, or else "contained". Fails if one does not answer.
+    # compare POD OTHER_POD: prints "newer" if OTHER_POD has writes that POD lacks, and "contained" otherwise. Fails if
+    # either pod does not answer.
     compare() {
       local end other_end system timeline position other_system other_timeline other_position digest other_digest marks
-      # In this order, since the other may be following the first.
+      # OTHER_POD is asked first. It may be replicating from POD, and could appear to be ahead if it were asked later.
       other_end=$(end_of_log "$2") && end=$(end_of_log "$1") || return
       read -r system timeline position <<< "$end"
       read -r other_system other_timeline other_position <<< "$other_end"
       if [ "$other_system" != "$system" ] || ((other_timeline > timeline || other_position > position)); then
         echo newer
       elif ((other_timeline < timeline)); then
-        # A timeline begins only after all members were compared.
+        # An older timeline has no additional writes, because a primary begins a new timeline only after it has compared all members.
         echo contained
       else
         digest=$(log_digest "$1" "$timeline" "$other_position") && other_digest=$(log_digest "$2" "$timeline" "$other_position") || return
         if [ -n "$digest" ] && [ -n "$other_digest" ]; then
           if [ "$digest" = "$other_digest" ]; then echo contained; else echo newer; fi
         else
-          # Only an earlier comparison can tell. Without the file, the first cannot send anything that would overwrite the log of the other.
+          # The segment is gone, so the marks of an earlier comparison decide. That is safe, because without the segment POD cannot send
+          # anything that would overwrite the WAL of OTHER_POD.
           marks=$(is_set_aside "$1" && is_set_aside "$2") || return
           if [[ $marks == *t* ]]; then echo newer; else echo contained; fi
         fi
@@ -1638,8 +1660,8 @@ data:
       inspect "$1" --command="COPY (SELECT WHERE false) TO '$OTHER_HISTORY'"
     }
 
-    # withdraw_slot POD: a standby cannot follow without its slot, and makes a new one only after it has compared itself with the primary.
-    # Until then a copy of the slot keeps the log for it, if there is room for one.
+    # withdraw_slot POD: drops the standby's replication slot, so that the standby cannot replicate until it has compared itself with the
+    # primary and created a new slot. Meanwhile a copy of the slot retains the WAL, if max_replication_slots allows another slot.
     withdraw_slot() {
       sql --set slot="$(slot_of "$1")" > /dev/null <<'END'
     SELECT pg_copy_physical_replication_slot(slot_name, slot_name || '_absent') FROM pg_replication_slots
@@ -1651,21 +1673,21 @@ data:
     }
   lib.sh: |
     # shellcheck shell=bash
-    # What the scripts of Postgres share. They read these variables:
+    # Variables and functions that the scripts of Postgres share. The scripts read these environment variables:
     #   FIRST_POD          the member with the lowest ordinal, which is the primary
-    #   PRIMARY_HOST       DNS name of its Service
-    #   MEMBER_DOMAIN      what follows the name of a pod in its DNS name
+    #   PRIMARY_HOST       DNS name of the primary's Service
+    #   MEMBER_DOMAIN      the part of a member's DNS name after the name of the pod
     #   POSTGRES_PASSWORD  the password of the administrator, if there is one
     #   TLS_DIR            folder of the certificate, if there is one
     #   POSTGRES_DB, APP_USER, APP_PASSWORD  the application's database and login, if there are any
-    #   APP_OPTIONS        what else the program declares for them: see rights.sh
+    #   APP_OPTIONS        the options for that database and login, which rights.sh describes
 
     # shellcheck disable=SC2034
     RUN=/var/run/postgresql
-    # The socket of a server that only the scripts use, so that neither clients nor the probe find it.
+    # The socket folder of temporary servers. It is not the default folder, so that neither clients nor the probe reach those servers.
     PRIVATE=$RUN/private
     VOLUME=$(dirname "${PGDATA:-}")
-    # Exists on a standby that has writes which its primary lacks.
+    # This file exists on a standby that has writes which its primary lacks.
     OTHER_HISTORY=$VOLUME/other-history
 
     # In the Debian image, /usr/bin/psql is a Perl wrapper that takes 40 ms of CPU time for each probe. The program itself is in this folder.
@@ -1682,7 +1704,7 @@ data:
       reported=$1
     }
 
-    # is_at_least MAJOR_VERSION: the image sets the variable.
+    # is_at_least MAJOR_VERSION: the image sets PG_MAJOR.
     is_at_least() {
       [ "${PG_MAJOR:-17}" -ge "$1" ]
     }
@@ -1695,12 +1717,13 @@ data:
       grep -vxF "$POD_NAME" /scripts/members || true
     }
 
-    # slot_of POD
+    # slot_of POD: prints the name of the member's replication slot.
     slot_of() {
       echo "member_${1##*-}"
     }
 
-    # empty_port POD: where a member listens for as long as it has no data. Each has its own, since an old address in DNS can lead to another member.
+    # empty_port POD: prints the port at which the member listens while it has no data. Each member has a different port, because a stale DNS
+    # record can lead to another member.
     empty_port() {
       echo $((25432 + ${1##*-} % 1000))
     }
@@ -1710,12 +1733,13 @@ data:
       psql --no-psqlrc --no-password --quiet --no-align --tuples-only --field-separator=' ' --set ON_ERROR_STOP=1 "$@"
     }
 
-    # login HOST USER: a connection string without the password. A copy from a pod that has vanished must fail, and not wait.
+    # login HOST USER: prints a connection string without the password. The keepalives make a copy fail instead of hang if
+    # the other pod disappears.
     login() {
       echo "host=$1 user=$2 connect_timeout=5 keepalives_idle=15 keepalives_interval=5 keepalives_count=3${TLS_DIR:+ sslmode=verify-full sslrootcert=$TLS_DIR/ca.crt}"
     }
 
-    # The members log in to each other with a password from which that of the administrator cannot be told.
+    # The members log in to each other with a hash of the administrator's password, which does not reveal that password.
     replication_password() {
       [ -z "${POSTGRES_PASSWORD:-}" ] || printf 'replication:%s' "$POSTGRES_PASSWORD" | sha256sum | cut -d ' ' -f 1
     }
@@ -1725,7 +1749,7 @@ data:
       PGPASSWORD=$(replication_password) sql --dbname="$(login "$1" replication) dbname=postgres replication=database" "${@:2}"
     }
 
-    # check_password WHOSE PASSWORD
+    # check_password USER PASSWORD
     check_password() {
       [ -n "$2" ] || fail "The password of $1 is empty, so nobody could log in with it."
       if [[ $2 =~ ^(md5[0-9a-f]{32}$|SCRAM-SHA-256\$) ]]; then
@@ -1745,7 +1769,8 @@ data:
       /scripts/accounts.sh
     }
 
-    # keep_slot POD COMMAND...: has the server that the command asks keep the log for this member.
+    # keep_slot POD COMMAND...: creates the replication slot of POD, or replaces a slot that has lost its WAL. COMMAND runs the SQL on the
+    # server that needs the slot.
     keep_slot() {
       "${@:2}" --set slot="$(slot_of "$1")" > /dev/null <<'END'
     SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = :'slot' AND wal_status = 'lost';
@@ -1753,7 +1778,8 @@ data:
     END
     }
 
-    # Prints primary, following, paused or detached. A receiver counts as streaming for a moment before the primary refuses it.
+    # Prints primary, following, paused or detached. The WAL receiver must be two seconds old, because it briefly reports "streaming" even if
+    # the primary then refuses it.
     own_state() {
       sql --command="
         SELECT CASE
@@ -1770,7 +1796,7 @@ data:
     }
 
     check_server() {
-      kill -0 "$server" 2> /dev/null || fail "Postgres has stopped, for the reason above. The next start begins anew."
+      kill -0 "$server" 2> /dev/null || fail "Postgres has stopped, for the reason above. The next start tries again from the beginning."
     }
 
     # start_private_server FOLDER SETTING...
@@ -1789,8 +1815,8 @@ data:
       wait "$server"
     }
 
-    # standby_limits FOLDER SETTING...: a standby exits if one of these limits is below that of its primary, which an update restarts last.
-    # So it keeps the primary's value until its next start.
+    # standby_limits FOLDER SETTING...: prints options that raise the limits below to the primary's values, until the standby's next start. A
+    # standby exits if one of these limits is lower than on the primary, which a rolling update restarts last.
     standby_limits() {
       local control name needed
       control=$(LC_ALL=C pg_controldata "$1")
@@ -1801,17 +1827,18 @@ data:
     }
   load.sh: |
     #!/bin/bash
-    # load.sh SETTING...: loads a backup beside the data, as if $LOAD_INTO were an empty volume. See roll-back.sh.
+    # load.sh SETTING...: loads the backup of a rollback into $LOAD_INTO as if that folder were an empty volume. See roll-back.sh.
     set -euo pipefail
 
     mv "$LOAD_INTO/backup" "$LOAD_INTO/restore.sql.gz"
     PGDATA=$LOAD_INTO/data exec /scripts/fill.sh "$@"
   loaded.sql: |
-    -- Runs after a dump is loaded, and tells what needs attention. app_user and app_database are empty without the prop database.
+    -- Runs after a dump is loaded, and logs what needs the user's attention. :app_user and :app_database are empty if the
+    -- `database` prop is not set.
     SELECT format('The dump has no database %s, so the application gets an empty one. It has: %s.', :'app_database', string_agg(datname, ', '))
     FROM pg_database WHERE NOT datistemplate HAVING :'app_database' <> '' AND NOT bool_or(datname = :'app_database');
 
-    -- accounts.sql leaves the attributes of existing roles alone.
+    -- The dump may contain these roles without LOGIN, and accounts.sql does not change the attributes of existing roles.
     SELECT format('ALTER ROLE %I LOGIN; SELECT %L', rolname, format('The role %s can now log in.', rolname))
     FROM pg_roles WHERE rolname IN (:'app_user', 'replication', 'postgres_exporter') AND NOT rolcanlogin \gexec
     SELECT format('GRANT CONNECT ON DATABASE %I TO %I; SELECT %L', datname, rolname, format('The role %s can now connect to %s.', rolname, datname))
@@ -1823,7 +1850,7 @@ data:
     FROM pg_authid WHERE rolcanlogin AND rolname NOT IN (:'app_user', 'postgres', 'replication', 'postgres_exporter')
       AND coalesce(rolpassword, '') NOT LIKE 'SCRAM-%' HAVING count(*) > 0;
 
-    -- People freeze the old server in this way before they move.
+    -- Users often make the old database read-only before a migration, and the dump carries that setting over.
     SELECT format('The database %s is read-only, as its source was. To allow writes, run this in the database postgres: ALTER DATABASE %I RESET default_transaction_read_only', datname, datname)
     FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase, unnest(setconfig) setting
     WHERE setrole = 0 AND setting ~* '^default_transaction_read_only=(on|t|y|1)';
@@ -1831,27 +1858,30 @@ data:
     db-0
   newer-copies.sh: |
     # shellcheck shell=bash
-    # Keeps a primary whose disk has gone back in time from taking writes. Postgres and MySQL share this, and each supplies:
+    # Keeps a primary whose disk is an older copy from accepting writes. Postgres and MySQL share this file, and each defines:
     #   VOLUME            the folder of the PVC
-    #   PAGE              the page with the steps for a person
-    #   compare_with POD  prints "newer" if that member has writes that this one lacks, "contained" if it has none, "empty",
-    #                     or anything else if that is not known
+    #   PAGE              the page of the manual that tells the user what to do
+    #   compare_with POD  prints "newer" if POD has writes that this member lacks, "contained" if POD has no such writes,
+    #                     "empty" if POD has no data, or anything else if the state of POD is unknown
     #   set_aside POD     makes that member fail its readiness probe until it follows a primary again
     #   check_server      exits if the server of this member has stopped
 
-    # How many seconds a start waits for members that do not answer. One answer is good evidence, so the wait is then shorter.
+    # How many seconds a starting primary waits for members that do not answer. The wait is shorter once one member has confirmed that the
+    # primary has all its writes.
     WAIT_WITH_ANSWER=15
     WAIT_WITHOUT_ANSWER=60
 
     # The members that this primary has not been compared with since its start.
     unseen=()
 
-    # A newer copy is remembered on the volume, so that neither a restart nor an outage of that member ends the wait.
+    # note_of POD: prints the path of the file that records that POD has newer data. The file is on the volume, so that the primary keeps
+    # waiting even if it restarts or POD goes down.
     note_of() {
       echo "$VOLUME/newer-$1"
     }
 
-    # Sets the lists $newer and $unseen, and $patience.
+    # Sets $newer to the members with newer data, $unseen to the members that did not answer, and $patience to the seconds
+    # to wait for an answer.
     compare_with_all() {
       local member
       newer=() unseen=() patience=$WAIT_WITHOUT_ANSWER
@@ -1894,7 +1924,8 @@ data:
       done
     }
 
-    # watch_unseen COMMAND...: runs beside the primary until all of $unseen have answered. If one is newer, the command stops the server.
+    # watch_unseen COMMAND...: runs beside the primary until all members in $unseen have answered. If one of them has newer data,
+    # COMMAND is run to stop the server.
     watch_unseen() {
       local member remaining
       while [ ${#unseen[@]} -gt 0 ]; do
@@ -1916,7 +1947,8 @@ data:
     }
   origin.sh: |
     #!/bin/bash
-    # Notes the origin of the data for the name of a backup: see bucket-files.sh. It is the comment of a role, which a dump includes.
+    # Writes the origin of the data, a random ID, to /notes/origin for the name of the backup (see bucket-files.sh). The origin is stored as a
+    # comment on a role, because dumps include such comments.
     set -euo pipefail
     . /scripts/lib.sh
 
@@ -1927,18 +1959,18 @@ data:
     END
   ready.sh: |
     #!/bin/bash
-    # Ready is the primary, a standby that follows it, and a standby whose primary is away.
+    # These members are ready: the primary, a standby that follows the primary, and a standby whose primary is unreachable.
     set -euo pipefail
     . /scripts/lib.sh
 
     state=$(own_state)
     if is_primary; then
-      [ "$state" = primary ] || fail "This member is to be the primary, but has the data of a standby. If the others have data too, delete its PVC and its pod."
+      [ "$state" = primary ] || fail "This member should be the primary, but has the data of a standby. If other members have data too, delete the PVC and the pod of this member."
       exit
     fi
 
     case $state in
-      primary) fail "This standby was promoted, and follows nobody. Save what was written to it, then delete its PVC and its pod." ;;
+      primary) fail "This standby was promoted, and no longer follows the primary. Save what was written to it, then delete its PVC and its pod." ;;
       paused) fail "This standby has paused its replay. Delete its pod." ;;
       following) rm -f "$OTHER_HISTORY" ;;
       detached)
@@ -2097,8 +2129,8 @@ data:
     }
   restore.sh: |
     #!/bin/bash
-    # restore.sh FILE: loads a dump into the new server at $PGHOST, which has no clients. The dump is of pg_dumpall or pg_dump,
-    # as SQL or as an archive, and may be compressed with gzip. Rows are never rewritten, and statements only where adapt() and tolerate() say so.
+    # restore.sh FILE: loads a dump into the new server at $PGHOST, which has no clients. The dump comes from pg_dumpall or pg_dump, is plain
+    # SQL or an archive, and may be compressed with gzip. Rows are never rewritten. Only adapt() and tolerate() rewrite statements.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/dumps.sh
@@ -2106,15 +2138,16 @@ data:
     export LC_ALL=C
 
     file=$1
-    # The lines of the dump that say what kind it is, and which roles it needs.
+    # This file holds the lines of the dump that show what kind of dump it is and which roles it needs.
     OUTLINE=$PGHOST/outline
-    # What an archive says about its database. It is empty for other dumps.
+    # For an archive, this file holds the SQL for the owner, settings and privileges of the database. For other dumps it is empty.
     PROPERTIES=$PGHOST/properties
-    # The name of a role as pg_dump writes it.
+    # Matches an identifier, such as the name of a role, as pg_dump writes it.
     NAME='("([^"]|"")+"|[a-z_][a-z0-9_]*)'
-    # The creation of a database, which a comment hides from psql where this script does it: see without_creation().
+    # Matches a CREATE DATABASE statement, even one that without_creation() has turned into a comment.
     CREATION="^(-- )?CREATE DATABASE $NAME WITH "
-    # The ends of a block in which a statement may fail. No name in a dump can contain these quotes.
+    # TRY and END_TRY enclose a DO block that can catch the error of a statement. The dollar quotes are random, so that no
+    # name in a dump contains them.
     quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
     TRY="DO $quotes BEGIN"
     END_TRY="END $quotes;"
@@ -2127,14 +2160,15 @@ data:
       [[ $(head -c 7 <(unpacked 2> /dev/null) | tr -d '\0') =~ ^(PGDMP|toc\.dat) ]]
     }
 
-    # A terminal adds them, as with kubectl exec -t. pg_dump escapes the carriage returns in rows, so those stay.
+    # A dump gets CRLF line ends when it passes through a terminal, as with kubectl exec -t. Removing them does not change rows, because pg_dump
+    # escapes carriage returns in data.
     has_windows_line_ends() {
       [ "$(head -c 3 <(unpacked 2> /dev/null))" = $'--\r' ]
     }
 
     statements() {
       if is_archive; then
-        # gzip finds damage only at the end, which pg_restore need not read.
+        # cat reads whatever pg_restore leaves unread, because gzip detects a damaged file only at its end.
         unpacked | { pg_restore --file=- --no-tablespaces && cat > /dev/null; }
       elif has_windows_line_ends; then
         unpacked | sed 's/\r$//'
@@ -2154,7 +2188,7 @@ data:
       grep -qaE "$1" "$OUTLINE"
     }
 
-    # psql cannot tell a file that ends between two statements, or between two rows, from a whole one.
+    # psql reports no error for a dump that is cut off between two statements or rows, so the dump's closing comment is checked.
     check_ending() {
       local marks
       [ -s "$OUTLINE" ] || fail "The dump is empty."
@@ -2174,10 +2208,12 @@ data:
     END
     }
 
-    # create_database NAME CLAUSES: the name is written as in SQL, and the clauses are those of the source, if the dump has them.
+    # create_database NAME CLAUSES: NAME is an SQL identifier. CLAUSES are the encoding and locale of the source database,
+    # if the dump contains them.
     create_database() {
       local usual=''
-      # The bytes of such a database are in no known encoding, and Postgres would not check them on their way into another.
+      # A SQL_ASCII database keeps that encoding. Its text has no known encoding, and Postgres would load the text into a UTF8
+      # database without validating it.
       if [[ $2 == *"'SQL_ASCII'"* ]]; then usual="TEMPLATE template0 ENCODING 'SQL_ASCII' LOCALE_PROVIDER libc LOCALE 'C'"; fi
       if [[ $2 == WITH* ]]; then
         as_administrator template1 --command="CREATE DATABASE $1 $2" && return
@@ -2186,7 +2222,8 @@ data:
       as_administrator template1 --command="CREATE DATABASE $1 ${usual:-$(locale_clause "${APP_OPTIONS:-}")}"
     }
 
-    # recreate_postgres CLAUSES: only a new database can have another encoding or locale. The one that is dropped is still empty.
+    # recreate_postgres CLAUSES: drops and creates the database postgres, because the encoding and locale of a database cannot be altered. The
+    # database is still empty at this point.
     recreate_postgres() {
       local current
       current=$(pg_dump --dbname=postgres --create --schema-only | sed -n 's/^CREATE DATABASE postgres //p')
@@ -2196,7 +2233,8 @@ data:
       APP_OPTIONS='' create_database postgres "$1"
     }
 
-    # prepare_for_archive NAME CLAUSES: the properties of an archive use the old name of the database, so it is renamed after them. Sets $PGDATABASE.
+    # prepare_for_archive NAME CLAUSES: creates the database for an archive, and sets $PGDATABASE. The statements in $PROPERTIES use the
+    # database's old name, so the database is renamed only after they have run.
     prepare_for_archive() {
       local name=$1 clauses=$2 declared
       declared=$(locale_clause "${APP_OPTIONS:-}")
@@ -2215,13 +2253,15 @@ data:
       PGDATABASE=$POSTGRES_DB
     }
 
-    # SQL does not say who owns its database. An archive from before Postgres 15 does not say that everybody could create tables in the schema public.
+    # Succeeds if the dump omits privileges that the application had. A plain SQL dump does not name the owner of its database. An archive from
+    # before Postgres 15 does not record that every role could create tables in the schema public.
     lacks_rights_on_database() {
       [ -s "$PROPERTIES" ] || return 0
       grep -qaE '^-- Dumped by pg_dump version (9|1[0-4])\.' "$PROPERTIES" && has " OWNER TO \"?$APP_USER\"?;\$"
     }
 
-    # A dump of one database goes into that of the application. Without one, an archive keeps its name, and SQL goes into postgres.
+    # A dump of one database is loaded into the application's database. If none is declared, an archive keeps its database name, and plain SQL
+    # is loaded into the database postgres.
     prepare_database() {
       local encoding creation
       export PGDATABASE=${POSTGRES_DB:-postgres}
@@ -2229,14 +2269,14 @@ data:
       if creation=$(grep -aEm 1 "$CREATION" "$PROPERTIES") && [[ $creation =~ $CREATION(.*)\;$ ]]; then
         prepare_for_archive "${BASH_REMATCH[2]}" "WITH ${BASH_REMATCH[4]}"
       else
-        echo "This dump does not have the owner, the locale or the settings of its database. One of pg_dump --format=custom has them."
+        echo "This dump does not have the owner, the locale or the settings of its database. A dump made with pg_dump --format=custom has them."
         if [ -n "${POSTGRES_DB:-}" ]; then
           create_database "\"$POSTGRES_DB\"" "$encoding"
         elif [[ $encoding == *"'SQL_ASCII'"* ]]; then
           recreate_postgres "$encoding"
         fi
       fi
-      # A user that the dump does not know gets the database later, together with its content.
+      # If the dump does not mention the application's user, fit_roles gives that user the database and its objects later.
       if [ -n "${POSTGRES_DB:-}" ] && lacks_rights_on_database; then
         as_administrator postgres --set name="$POSTGRES_DB" --set owner="$APP_USER" --file=- <<'END'
     SELECT format('ALTER DATABASE %I OWNER TO %I; SELECT %L', datname, rolname, format('In %s, the database %I moves from postgres to %s.', datname, datname, rolname))
@@ -2253,9 +2293,12 @@ data:
       recreate_postgres "WITH ${creation#* WITH }"
     }
 
-    # Prints a statement from the beginning of a dump, unless it would fail on a new server: there is nothing to drop, the database
-    # postgres exists, and the role postgres exists and must stay a superuser. Only Postgres 17 has that timeout.
-    # Since 16, each grantor's grant has its own options, but a grantor is refused if it could grant only as the first superuser of the source.
+    # adapt STATEMENT: prints a statement from the beginning of a dump, but omits or wraps a statement that would fail on a new server:
+    # - A new server has nothing to drop.
+    # - The database postgres and the role postgres already exist, and the role must stay a superuser.
+    # - transaction_timeout does not exist before Postgres 17.
+    # - GRANTED BY is kept where possible, because since Postgres 16 each grantor's grant has its own options. The clause is dropped if Postgres
+    #   refuses the grantor, which happens if that role could grant only as the bootstrap superuser of the source.
     adapt() {
       case $1 in
         'CREATE ROLE postgres;' | 'CREATE ROLE "postgres";' | 'ALTER ROLE postgres WITH '* | 'ALTER ROLE "postgres" WITH '*) ;;
@@ -2270,7 +2313,7 @@ data:
       esac
     }
 
-    # Passes a dump on, with the statements adapted that come before its first object or database.
+    # Copies a dump from standard input to standard output, and applies adapt() to the statements before the first object or database.
     adapt_beginning() {
       local line statement
       local complete="^([^'\"]|'[^']*'|\"[^\"]*\")*;\$"
@@ -2289,13 +2332,15 @@ data:
       printf %s "$line"
     }
 
-    # quoted TEXT: prints it as a string of SQL, for use between $TRY and $END_TRY.
+    # quoted TEXT: prints the text as an SQL string literal, for use between $TRY and $END_TRY.
     quoted() {
       printf '%s' "\$n${quotes#?}$1\$n${quotes#?}"
     }
 
-    # Two kinds of statement can fail although the source was in order, and neither has data. Each is recognized only below pg_dump's heading for it.
-    # Only a superuser can be given the first kind of object, which its owner may no longer be. A view's owner may have lost a right that it needs.
+    # Turns the errors of two kinds of statement into warnings. Both can fail for a healthy source, and neither contains data:
+    # - OWNER TO for an object that only a superuser can own, if the owner is no longer a superuser.
+    # - REFRESH MATERIALIZED VIEW, if the view's owner has lost a privilege that the view needs.
+    # A statement is recognized only below the heading that pg_dump writes for it.
     tolerate() {
       local for_superusers='(EVENT TRIGGER|FOREIGN DATA WRAPPER|SUBSCRIPTION)' heading='^-- Name: .*; Type:'
       local keep_owner="EXCEPTION WHEN insufficient_privilege THEN RAISE WARNING 'In %, the % % moves from % to postgres, because its owner must be a superuser.',"
@@ -2313,7 +2358,8 @@ data:
       [ "$(as_administrator postgres --set user="${APP_USER:-}" --file=- <<< "$1")" = t ]
     }
 
-    # The scripts work in the first of these databases as postgres, and new databases are copies of the second.
+    # The role postgres must own the databases postgres and template1. The scripts work in the former as a superuser, and new databases are
+    # copies of the latter.
     take_system_databases() {
       as_administrator postgres --file=- <<'END'
     SELECT format('ALTER DATABASE %1$I OWNER TO postgres; GRANT ALL ON DATABASE %1$I TO %2$s; SELECT %3$L', datname, datdba::regrole,
@@ -2324,13 +2370,14 @@ data:
     END
     }
 
-    # Every server of the class has these two roles.
+    # A backup made by the Postgres class is recognized by two roles that accounts.sql creates on every server.
     is_own_backup() {
       is_true "SELECT count(DISTINCT member) = 2 FROM pg_auth_members
         WHERE roleid = 'pg_monitor'::regrole AND member IN (to_regrole('replication'), to_regrole('postgres_exporter'))"
     }
 
-    # On other servers, the application often logs in as a superuser. A backup of this class that has the application's user needs no change.
+    # Demotes the superusers in a dump from another server, where applications often log in as a superuser, and sets up the application's user.
+    # A backup made by the Postgres class needs no change if it already contains that user.
     fit_roles() {
       local options=${APP_OPTIONS:-} declared_superuser='' reason=''
       if ! is_own_backup; then
@@ -2351,7 +2398,7 @@ data:
     check_ending
     has '^CREATE (ROLE|USER) ([^M]|M[^A])' || create_named_roles
     if has '^\\connect '; then prepare_server; else prepare_database; fi
-    # SQL that somebody has written by hand stays as it is.
+    # Only the output of pg_dump and pg_dumpall is adapted. Hand-written SQL runs unchanged.
     if has '^(-- PostgreSQL database |CREATE ROLE "?postgres"?;$)'; then
       statements | adapt_beginning | tolerate | private_sql > /dev/null
     else
@@ -2363,29 +2410,31 @@ data:
     rm "$OUTLINE" "$PROPERTIES"
   rights.sh: |
     # shellcheck shell=bash
-    # The one place that changes owners and rights: after a dump is loaded, at the start of a primary, and in the Job of addDatabase().
+    # Functions that change owners and privileges. They run after a dump is loaded, when a primary starts, and in the Job of addDatabase().
     #
-    # A role that exists and has rights of its own keeps exactly those. Objects change owner only if the declared user is new to them or has
-    # lost its superuser status, or if the program asks for it. Every change is logged.
+    # An existing role that has its own privileges keeps exactly those privileges. Objects change owner only if the declared user has no
+    # privileges in the database yet, if that user has lost its superuser status, or if takeOwnership is set. Every change is logged.
     #
-    # OPTIONS are the words that the program declares: superuser=true, createdb=true, role=NAME, handover=true and locale=NAME.
-    # Two settings of a role, which only a superuser can change and which backups include, keep what a later run has to know:
-    #   cdk8s.declared  the options of its last run, so that a removed one is revoked
-    #   cdk8s.handover  in one database: why the role is still to get the objects there
+    # OPTIONS is a list of words from the cdk8s app: superuser=true, createdb=true, role=NAME, handover=true and locale=NAME.
+    # The state for later runs is stored in two settings of the role, which only a superuser can change and which backups include:
+    #   cdk8s.declared  the options of the last run, so that an option that has been removed can be revoked
+    #   cdk8s.handover  set for one database: the reason why the role still has to become the owner of the objects there
 
-    # The statement that ends a row of pg_auth_members. Since Postgres 16, each grantor has its own.
+    # An SQL expression that builds the REVOKE statement for a row of pg_auth_members. Since Postgres 16, each grantor has a separate row.
     REVOCATION="format('REVOKE %s FROM %s%s CASCADE', roleid::regrole, member::regrole,
       CASE WHEN current_setting('server_version_num')::int >= 160000 THEN ' GRANTED BY ' || grantor::regrole END)"
 
-    # as_administrator DATABASE ARGUMENT...: the owner of a database can give it settings and functions, which must not take effect in this session.
-    # With the limit on locks, clients do not queue for long behind a statement that waits for one of them. The Job sets $ADMINISTRATOR_LOGIN.
+    # as_administrator DATABASE ARGUMENT...: runs psql as postgres. The session overrides the settings and the search path of the database, so
+    # that settings and functions of the database's owner have no effect. lock_timeout keeps clients from queueing for long behind a statement
+    # that waits for a lock. The Job of addDatabase() sets $ADMINISTRATOR_LOGIN.
     as_administrator() {
       PGDATABASE=$1 PGPASSWORD=${POSTGRES_PASSWORD:-} private_sql --dbname="${ADMINISTRATOR_LOGIN:-user=postgres}" --set revocation="$REVOCATION" \
         --command="SET role = none; SET search_path = pg_catalog, pg_temp; SET statement_timeout = 0; SET lock_timeout = '10s'" \
         --command="SET client_min_messages = warning; SET client_encoding = 'UTF8'" "${@:2}"
     }
 
-    # locale_clause OPTIONS: prints the end of CREATE DATABASE. The synth has checked the name. A language tag such as de-DE is one of ICU.
+    # locale_clause OPTIONS: prints the locale clauses for CREATE DATABASE. The locale's name was validated during synthesis. A language tag
+    # such as de-DE selects ICU.
     locale_clause() {
       [[ " $1" =~ \ locale=([^ ]+) ]] || return 0
       case ${BASH_REMATCH[1]} in
@@ -2394,8 +2443,8 @@ data:
       esac
     }
 
-    # demote ROLES OPTIONS: takes the superuser status from the roles with these numbers, which are separated by commas.
-    # The status goes last, so that the next run repeats an interrupted one.
+    # demote ROLES OPTIONS: removes the superuser status of ROLES, a comma-separated list of OIDs. The status is removed last, so that the next
+    # run repeats all steps after an interruption.
     demote() {
       local databases database variables=(--set roles="{$1}" --set options="$2")
       [ -n "$1" ] || return 0
@@ -2406,7 +2455,8 @@ data:
       as_administrator postgres "${variables[@]}" --file=/scripts/demote-roles.sql
     }
 
-    # demote_all_but USER: after the dump of another server. There, the role postgres may have been an ordinary one, and here it is a superuser.
+    # demote_all_but USER: demotes all superusers except postgres and USER, after a dump from another server is loaded. Members of the role
+    # postgres are included, because that role is a superuser here even if it was an ordinary role on the source.
     demote_all_but() {
       local roles
       roles=$(as_administrator postgres --set user="$1" --file=- <<'END'
@@ -2416,7 +2466,7 @@ data:
       demote "$roles" ''
     }
 
-    # limit_user USER OPTIONS: demotes a user that is a superuser, or can become one, unless the program declares that.
+    # limit_user USER OPTIONS: demotes a user that is a superuser or can become one, unless OPTIONS allow that.
     limit_user() {
       local role
       role=$(as_administrator postgres --set user="$1" --set options="$2" --file=- <<'END'
@@ -2440,8 +2490,8 @@ data:
       as_administrator postgres --set user="$1" --set options="$2" --file=/scripts/declared.sql
     }
 
-    # note_new_user DATABASE USER OPTIONS [REASON]: a user that has no rights of its own in the database is to get its objects.
-    # With the reason "unowned", for a dump that names no owners, it is to get them whatever its rights are.
+    # note_new_user DATABASE USER OPTIONS [REASON]: marks a user that has no privileges in the database, so that hand_over makes it the owner of
+    # the objects. With the reason "unowned", which is for a dump that names no owners, the user is marked whatever privileges it has.
     note_new_user() {
       as_administrator postgres --set database="$1" --set user="$2" --set options="$3" --set reason="${4:-new}" --file=- <<'END'
     SELECT format('ALTER ROLE %I IN DATABASE %I SET cdk8s.handover = %L', rolname, datname, :'reason')
@@ -2454,7 +2504,8 @@ data:
     END
     }
 
-    # hand_over DATABASE USER OPTIONS: does nothing unless the program asks for it, or a reason has been noted.
+    # hand_over DATABASE USER OPTIONS: makes the user the owner of the database's objects, but only if OPTIONS contain handover=true or the user
+    # is marked with cdk8s.handover.
     hand_over() {
       local reason variables=(--set database="$1" --set user="$2" --set options="$3")
       reason=$(as_administrator postgres "${variables[@]}" --file=- <<'END'
@@ -2590,8 +2641,8 @@ data:
     }
   start.sh: |
     #!/bin/bash
-    # start.sh SETTING...: starts a member, and stays as process 1. In that place Postgres would take each orphan of a probe
-    # that ends badly for a crash of its own, and drop all connections.
+    # start.sh SETTING...: starts a member. The shell remains process 1. If Postgres were process 1, it would inherit the orphaned processes of
+    # probes, mistake their failure for the crash of a backend, and drop all connections.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/history.sh
@@ -2615,18 +2666,21 @@ data:
     END
     }
 
-    # The log that is kept for an absent standby must not fill the volume. A file system without a size, such as Amazon EFS, reports exabytes.
+    # Prints how much WAL may be retained for an absent standby, so that the WAL does not fill the volume. A file system without a size, such as
+    # Amazon EFS, reports exabytes and gets a fixed limit.
     slot_limit() {
       local megabytes petabyte=$((1024 ** 3))
       megabytes=$(df -Pm "$VOLUME" | awk 'NR == 2 { print $2 }')
       if ((megabytes < petabyte)); then echo "$((megabytes / 4))MB"; else echo 16GB; fi
     }
 
-    # Only the server can tell where its log ends after a crash. It runs without clients and standbys until the others have been compared.
+    # Waits while a standby has writes that this primary lacks. Only a running server knows where its WAL ends after a crash, so a temporary
+    # server runs without clients and standbys during the comparison.
     check_own_disk() {
       local -x PGHOST=$PRIVATE
       local member
-      # Its stop writes a checkpoint, which must not remove the log that a standby without a slot still needs.
+      # Stopping the temporary server writes a checkpoint. wal_keep_size keeps that checkpoint from removing WAL that a standby
+      # without a slot still needs.
       start_private_server "$PGDATA" "--wal_keep_size=$(slot_limit)" "${settings[@]}" --max_logical_replication_workers=0
       trap 'stop_server; exit 1' INT TERM
       wait_until_newest
@@ -2646,18 +2700,19 @@ data:
     was_empty=false
     if [ ! -s "$PGDATA/PG_VERSION" ]; then
       was_empty=true
-      # In the background, since a shell handles no signal while it waits for a command.
+      # fill.sh runs in the background, because a shell handles no signal while it waits for a foreground command.
       /scripts/fill.sh "${settings[@]}" &
       wait $!
     fi
     if is_primary; then DATA=$PGDATA recovery confirm; fi
     rm -f "$VOLUME"/restore.*
-    # The kubelet opens the volume to the group, which Postgres refuses.
+    # With fsGroup, the kubelet makes the volume writable for the group, and Postgres refuses a data folder with that mode.
     chmod 00700 "$PGDATA"
-    # After a crash, these name a process of the old container, whose number may be in use again.
+    # After a crash, these lock files contain a process ID from the old container, which another process may have by now.
     rm -f "$PGDATA/postmaster.pid" "$RUN"/.s.PGSQL.*
 
-    # With the data of a standby, the primary takes no writes anyway, and its probe says what to do.
+    # The check is skipped if the primary has the data of a standby. Such a primary accepts no writes anyway, and its
+    # readiness probe says what to do.
     if is_primary && ! $was_empty && [ -n "$(other_members)" ] && [ ! -e "$PGDATA/standby.signal" ]; then check_own_disk; fi
 
     settings+=('--listen_addresses=*' "--unix_socket_directories=$RUN")
@@ -2707,14 +2762,15 @@ data:
     }
   upkeep.sh: |
     #!/bin/bash
-    # upkeep.sh PID: runs beside the server. A step that fails is tried again in the next round.
+    # upkeep.sh PID: runs beside the server, and maintains its accounts and replication slots. A step that fails is tried
+    # again in the next round.
     set -uo pipefail
     . /scripts/lib.sh
     . /scripts/history.sh
     . /scripts/renewal.sh
     server=$1
 
-    # The slot of a member that was removed would keep log and dead rows for nobody.
+    # The replication slot of a removed member would retain WAL and dead rows that no standby needs.
     drop_unused_slots() {
       local member slots=
       for member in $(other_members); do slots+=" $(slot_of "$member")"; done
@@ -2724,7 +2780,8 @@ data:
     END
     }
 
-    # The copy that withdraw_slot makes is needed until its standby follows again. It must not take the last free place from that standby.
+    # Drops a slot copy that withdraw_slot has made, once the standby replicates again. The copy is also dropped if max_replication_slots is
+    # reached, because the standby could not create its own slot otherwise.
     drop_copied_slots() {
       sql > /dev/null <<'END'
     SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots copied
@@ -2735,7 +2792,8 @@ data:
     END
     }
 
-    # With a slot, the log of a primary that has another history would overwrite that of this standby.
+    # Creates this standby's replication slot, but only if the primary has all writes of the standby. Otherwise replication would
+    # overwrite the standby's WAL.
     rejoin() {
       case $(compare "$FIRST_POD" "$POD_NAME") in
         contained) keep_slot "$POD_NAME" ask "$PRIMARY_HOST" ;;
@@ -2775,12 +2833,12 @@ data:
     done
   verify.sh: |
     #!/bin/bash
-    # verify.sh SETTING...: restores a backup into a throwaway server, and says what that has.
+    # verify.sh SETTING...: restores a backup into a temporary server, and prints the number of tables in each database.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/trial.sh
 
-    # This copy must not reach the real server, write to its archive of the log, or run its scheduled jobs.
+    # The temporary server must not connect to the real server, write to its WAL archive, or run its scheduled jobs.
     export PRIMARY_HOST=trial.invalid MEMBER_DOMAIN=invalid
     try_restore "$@" --archive_mode=off --cron.launch_active_jobs=off
 
@@ -3609,9 +3667,9 @@ metadata:
   namespace: shop
 data:
   database.sql: |
-    -- Creates :database for :user, and closes it to other users. A database that exists keeps its rights and its locale.
-    -- CREATE DATABASE cannot be part of a transaction. So the database starts in a state that nobody else would choose, by which the next run
-    -- recognizes it if this one is interrupted.
+    -- Creates :database for :user, and closes it to other users. An existing database keeps its privileges and its locale.
+    -- CREATE DATABASE cannot run in a transaction. The database is therefore created with an unusual combination of settings, by which the next
+    -- run recognizes an unfinished database if this run is interrupted.
     SELECT format('CREATE DATABASE %I OWNER %I ALLOW_CONNECTIONS false CONNECTION LIMIT 0 %s', :'database', :'user', :'locale')
     WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'database') \gexec
 
@@ -3626,7 +3684,7 @@ data:
   databases.sh: |
     #!/bin/bash
     # databases.sh GRANT...: creates the databases and users of addDatabase() on the primary. See grants.sh.
-    # It never drops anything, and changes nothing when all is as declared.
+    # The script never drops anything, and changes nothing if the server already matches the declaration.
     set -euo pipefail
     . /scripts/lib.sh
     . /scripts/rights.sh
@@ -3639,12 +3697,12 @@ data:
       pg_isready --quiet --timeout=5 --dbname="$ADMINISTRATOR_LOGIN dbname=postgres"
     }
 
-    # owner_of DATABASE: prints the user that the program declares for it.
+    # owner_of DATABASE: prints the user that addDatabase() declares as the owner of the database.
     owner_of() {
       printf '%s\n' "${grants[@]}" | awk -v database="$1" '$1 == "owner" && $2 == database { print $3 }'
     }
 
-    # apply_grant ACCESS DATABASE USER WORD...: the words are extensions, and the options of rights.sh.
+    # apply_grant ACCESS DATABASE USER WORD...: each WORD is the name of an extension, or one of the options that rights.sh describes.
     apply_grant() {
       local database=$2 user=$3 options=${*:4}
       local variables=(--set database="$database" --set user="$user" --set options="$options")
@@ -3675,23 +3733,24 @@ data:
     set_up_all "$@"
   grants.sh: |
     # shellcheck shell=bash
-    # What databases.sh of Postgres and of MySQL share. Each argument is a grant: "owner DATABASE USER WORD..." or "reader DATABASE USER WORD...".
-    # PASSWORD_OF_<user> has the password of each user, if the server has passwords. In its name, _DASH_ stands for a dash.
-    # The script that reads this file defines server_answers, apply_grant, can_log_in and set_password.
+    # The part of databases.sh that Postgres, MySQL and MariaDB share. Each argument of databases.sh is a grant:
+    # "owner DATABASE USER WORD..." or "reader DATABASE USER WORD...".
+    # If the server has passwords, PASSWORD_OF_<user> holds each user's password. In the variable's name, _DASH_ stands for a dash.
+    # The script that sources this file defines server_answers, apply_grant, can_log_in and set_password.
 
-    # As process 1, a shell would ignore the signal.
+    # Without a trap, a shell that runs as process 1 ignores these signals.
     trap 'exit 1' INT TERM
 
-    # A server takes no client while it restores a backup or copies another server, which can take hours.
+    # The wait has no time limit, because a server accepts no clients while it restores a backup or copies another server, which can take hours.
     wait_for_server() {
       until server_answers; do
-        report "Waiting until $PRIMARY_HOST takes clients."
+        report "Waiting until $PRIMARY_HOST accepts connections."
         sleep 3
       done
     }
 
     # set_up ACCESS DATABASE USER WORD...: the password comes last, so that a new user cannot log in before the database is complete.
-    # A password that works is not set again, which would change its salt and write to the log of the server in every run.
+    # A password that works is not set again, because that would change its salt and write to the server's log in every run.
     set_up() {
       local database=$2 user=$3 variable=PASSWORD_OF_${3//-/_DASH_}
       local password=${!variable:-}
@@ -3705,20 +3764,21 @@ data:
       echo "$user is set up as $1 of $database."
     }
 
-    # set_up_all GRANT...: one that fails does not hold up the others.
+    # set_up_all GRANT...: if one grant fails, the remaining grants are still applied.
     set_up_all() {
       local grant words failed=()
       wait_for_server
       for grant in "$@"; do
         read -ra words <<< "$grant"
-        # In the background, since a shell ignores "set -e" in a condition, and handles no signal while it waits for a command.
+        # set_up runs in the background, because a shell ignores "set -e" in a condition, and handles no signal while it waits for a
+        # foreground command.
         set_up "${words[@]}" &
         wait $! || failed+=("${words[2]} in ${words[1]}")
       done
       [ ${#failed[@]} = 0 ] || fail "These users are not set up, for the reasons above: $(printf '%s; ' "${failed[@]}")the pod tries again."
     }
   owner.sql: |
-    -- Runs in :database, after the handover. Lets :user connect, and creates the extensions among the :options.
+    -- Runs in :database after handover.sql. Lets :user connect, and creates the extensions that :options lists.
     SELECT format('GRANT CONNECT ON DATABASE %I TO %I; SELECT %L', :'database', :'user', format('%s can now connect to %s.', :'user', :'database'))
     WHERE NOT has_database_privilege(:'user', :'database', 'CONNECT') \gexec
 
@@ -3730,18 +3790,19 @@ data:
     FROM string_to_table(:'options', ' ') name WHERE name !~ '=' AND name NOT IN (SELECT extname FROM pg_extension) \gexec
   reader.sql: |
     -- Runs in :database. Lets :user read what :owner can read there, and what the owners of those tables create later.
-    -- That happens once for each :owner, so a right that is revoked from this user stays revoked.
+    -- The privileges on tables are granted only once for each :owner, so a privilege that is later revoked from :user stays revoked.
     SELECT format('GRANT CONNECT ON DATABASE %I TO %I', :'database', :'user') WHERE NOT has_database_privilege(:'user', :'database', 'CONNECT') \gexec
 
     SELECT NOT EXISTS (
       SELECT FROM pg_default_acl, aclexplode(defaclacl)
       WHERE pg_get_userbyid(defaclrole) = :'owner' AND defaclnamespace = 0 AND defaclobjtype = 'n' AND pg_get_userbyid(grantee) = :'user') AS is_new \gset
 
-    -- The tables of the application. After a copy, they may belong to a role that runs its migrations. Those of extensions have their own rights.
+    -- :tables selects the application's tables. After a copy, they may belong to a separate role that runs migrations. Tables of extensions are
+    -- left out, because extensions set their own privileges.
     \set tables '(SELECT * FROM pg_class WHERE oid >= 16384 AND relkind IN (''r'', ''p'', ''v'', ''m'', ''f'', ''S'') AND relpersistence <> ''t'' AND (pg_get_userbyid(relowner) = ' :'owner' ' OR (has_table_privilege(' :'owner' ', oid, ''SELECT'') AND has_schema_privilege(' :'owner' ', relnamespace, ''USAGE'') AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = pg_class.tableoid AND objid = pg_class.oid AND deptype = ''e'')))) tables'
 
-    -- The program has declared a user that cannot write, so one that a restore or a copy has brought loses its ways to do so.
-    -- Before Postgres 16, a role with CREATEROLE can make itself a member of almost any other.
+    -- The user is declared as read-only, so it loses any write access that came with a restore or a copy. That includes CREATEROLE before
+    -- Postgres 16, where the attribute lets a role make itself a member of almost any other role.
     SELECT format('ALTER ROLE %I NOCREATEROLE; SELECT %L', rolname, format('The read-only user %s can no longer create roles.', rolname)) FROM pg_roles
     WHERE rolname = :'user' AND rolcreaterole AND current_setting('server_version_num')::int < 160000 \gexec
 
@@ -3753,7 +3814,8 @@ data:
         OR (:'is_new' AND EXISTS (SELECT FROM :tables WHERE relkind <> 'S' AND has_table_privilege(reached.oid, tables.oid, 'INSERT, UPDATE, DELETE, TRUNCATE'))))) \gexec
 
     \if :is_new
-      -- These come first, so that no table is missed that is created meanwhile. What the administrator creates later stays hidden.
+      -- Default privileges are set first, so that a table that is created meanwhile is not missed. They do not cover tables that the
+      -- administrator creates later.
       SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I %s %I', rolname, change, :'user')
       FROM pg_roles, unnest(ARRAY['REVOKE ALL ON TABLES FROM', 'GRANT SELECT ON TABLES TO', 'GRANT SELECT ON SEQUENCES TO']) WITH ORDINALITY changes (change, step)
       WHERE rolname = :'owner' OR (NOT rolsuper AND rolname <> :'user' AND oid IN (SELECT relowner FROM :tables)) ORDER BY step \gexec
