@@ -1,4 +1,5 @@
 import { JsonPatch, cdk8s, javascript, release } from 'projen';
+import { enforceLayers } from './projenrc/layers';
 import { addScheduledTests } from './projenrc/scheduled-tests';
 
 /** The cdk8s-plus line that the published package is built on. */
@@ -132,8 +133,8 @@ for (const pattern of [
   '*.yml',
   'src/rules/fields/known.ts',
   'src/software/settings/known-*.ts',
-  'src/templates/servers.ts',
-  'src/templates/cdk8s-app.ts',
+  'src/cli/templates/servers.ts',
+  'src/cli/templates/cdk8s-app.ts',
 ]) {
   project.prettier!.addIgnorePattern(pattern);
 }
@@ -294,188 +295,15 @@ eslintrc.addOverride('settings.import/resolver.typescript.project', EVERYTHING);
 eslintrc.addOverride('parserOptions.projectService', undefined);
 eslintrc.addOverride('parserOptions.project', EVERYTHING);
 
-// --- the import law: who may know whom ------------------------------------------------------------------------
-const law = (target: string, except: string[], message: string) => ({
-  target: `./src/${target}`,
-  from: './src',
-  except: except.map((e) => `./${e}`),
-  message,
-});
-const PURE = [
-  'text',
-  'secrets',
-  'yaml',
-  'identity',
-  'manifests',
-  'corefile',
-  'cluster-dns',
-  'software',
-  'rules',
-  'output',
-  'checker',
-  'changes',
-  'templates',
-];
+// --- lint rules -----------------------------------------------------------------------------------------------
 project.eslint?.addRules({
   '@typescript-eslint/no-unused-expressions': 'error',
   // The compiler finds these.
   'import/no-unresolved': 'off',
   'no-bitwise': 'off',
   'max-lines': ['error', { max: 560, skipBlankLines: true, skipComments: true }],
-  'import/no-restricted-paths': [
-    'error',
-    {
-      zones: [
-        {
-          target: './scripts',
-          from: ['./e2e', './test', './bench'],
-          message: 'tests use the build and the generators, never the other way round',
-        },
-        law('text', ['text'], 'text/ decodes and prints text and imports nothing'),
-        law(
-          'yaml',
-          ['yaml', 'text', 'rules/values/json.ts', 'rules/details.ts'],
-          'yaml/ parses YAML and knows no rule',
-        ),
-        law(
-          'secrets',
-          ['secrets', 'text', 'rules/values/json.ts'],
-          'secrets/ finds and hides secrets and knows no rule',
-        ),
-        law('io', ['io', 'text'], 'io/ reads files and knows nothing of their content'),
-        law('identity', ['identity'], 'identity/ computes names and imports nothing'),
-        law('manifests', ['manifests', 'identity'], 'manifests/ renders plain JSON and imports identity/ only'),
-        law('corefile', ['corefile'], 'corefile/ reads and edits text and imports nothing'),
-        law(
-          'cluster-dns',
-          ['cluster-dns', 'corefile', 'identity'],
-          'cluster-dns/ advises on text and imports corefile/ and identity/ only',
-        ),
-        law('software', ['software', 'text'], 'software/ lists what is known of servers and imports text/ only'),
-        law(
-          'rules',
-          ['rules', 'identity', 'manifests', 'corefile', 'software', 'text'],
-          'rules/ judge plain JSON and import identity/, manifests/, corefile/, software/ and text/ only',
-        ),
-        law(
-          'rules/values',
-          ['rules/values', 'identity', 'software', 'text'],
-          'rules/values/ reads single values and knows no object',
-        ),
-        law(
-          'rules/objects',
-          ['rules/objects', 'rules/values', 'identity', 'corefile', 'software', 'text'],
-          'rules/objects/ reads manifests for rules and knows none of them',
-        ),
-        law(
-          'rules/fields',
-          ['rules/fields', 'rules/objects', 'rules/values', 'identity', 'text'],
-          'rules/fields/ describes the API and imports no rule',
-        ),
-        law(
-          'rules/runner',
-          [
-            'rules/runner',
-            'rules/fields',
-            'rules/objects',
-            'rules/values',
-            'rules/rule.ts',
-            'rules/finding.ts',
-            'rules/details.ts',
-            'identity',
-            'text',
-          ],
-          'rules/runner/ asks whatever rules it is given and names none',
-        ),
-        {
-          target: [
-            './src/rules/!(engine).ts',
-            './src/rules/{constraints,identity,ordering,storage,disruption,pod,dns,startup}/**',
-          ],
-          from: './src/rules/runner',
-          message: 'a rule does not know who asks it; engine.ts brings rules and runner together',
-        },
-        law(
-          'checker',
-          ['checker', 'secrets', 'yaml', 'rules', 'corefile', 'identity', 'text'],
-          'checker/ turns text into findings and imports no construct',
-        ),
-        law(
-          'changes',
-          ['changes', 'secrets', 'checker', 'yaml', 'rules', 'software', 'identity', 'text'],
-          'changes/ compares plain JSON and imports no construct',
-        ),
-        law('templates', ['templates', 'text'], 'templates/ holds the files of an app as texts and imports text/ only'),
-        law(
-          'cli',
-          [
-            'cli',
-            'adopt/index.ts',
-            'secrets',
-            'changes',
-            'checker',
-            'cluster-dns',
-            'corefile',
-            'identity',
-            'rules',
-            'output',
-            'text',
-            'templates',
-            'yaml',
-            'io',
-          ],
-          'cli/ imports no construct, so that only adopt loads cdk8s',
-        ),
-        {
-          target: ['./src/private', './src/recipes'],
-          from: './src/{index,core-dns-patch,fast-app,identity-snapshot,manifest-*,pod-disruption-budget,stateful-workload}.ts',
-          // jsii wants props and values in files that are exported, so private/ takes these from there.
-          message: 'public constructs are made of private/, which knows public props and values alone',
-        },
-        law(
-          'output',
-          ['output', 'rules', 'identity', 'manifests'],
-          'output/ turns judged JSON into text and imports no construct',
-        ),
-      ],
-    },
-  ],
 });
-project.eslint?.addOverride({
-  files: PURE.map((dir) => `src/${dir}/**/*.ts`),
-  rules: {
-    'no-restricted-imports': [
-      'error',
-      {
-        paths: [
-          'cdk8s',
-          `cdk8s-plus-${PLUS}`,
-          'constructs',
-          'fs',
-          'path',
-          'os',
-          'process',
-          'child_process',
-          'node:fs',
-          'node:crypto',
-          // A hash of a name is a pure function; everything else in there is not.
-          { name: 'crypto', allowImportNames: ['createHash'] },
-        ],
-      },
-    ],
-    'no-restricted-globals': [
-      'error',
-      'process',
-      'Date',
-      'performance',
-      'setTimeout',
-      'setInterval',
-      'fetch',
-      'require',
-    ],
-    'no-restricted-properties': ['error', { object: 'Math', property: 'random' }],
-  },
-});
+enforceLayers(project.eslint!, `cdk8s-plus-${PLUS}`);
 // A test file holds a whole subject, since jest loads all modules anew for each file. Each of its `describe` blocks names its own fixtures.
 project.eslint?.addOverride({
   files: ['*.test.ts'],

@@ -10,7 +10,7 @@ const FILES = new Set(
   ),
 );
 /** A set and the objects around it are looked up from each other. */
-const MUTUAL = ['src/rules/objects/object-set.ts', 'src/rules/objects/set-view.ts'];
+const MUTUAL = ['src/model/objects/object-set.ts', 'src/model/objects/set-view.ts'];
 
 /** What a file imports, types too: who reads it has to know these as well. */
 function importsOf(file: string): string[] {

@@ -7,7 +7,7 @@ import { completed } from '../scripts/docs/api-page';
 import { files as softwarePagesFiles } from '../scripts/docs/software-pages';
 import { starter } from '../scripts/docs/software-starters';
 import { Disruption, StatefulWorkload } from '../src';
-import { Check } from '../src/checker/check';
+import { Check } from '../src/check/engine/check';
 import { SOFTWARE } from '../src/software';
 
 describe('api page', () => {
@@ -27,7 +27,7 @@ describe('api page', () => {
 });
 
 describe('app templates', () => {
-  test('src/templates says what is rendered, and what cdk8s init gives: run ts-node -P scripts/tsconfig.json scripts/build/app-templates.ts', () => {
+  test('src/cli/templates says what is rendered, and what cdk8s init gives: run ts-node -P scripts/tsconfig.json scripts/build/app-templates.ts', () => {
     for (const [path, text] of files()) expect(readFileSync(path, 'utf8')).toBe(text);
   });
 });

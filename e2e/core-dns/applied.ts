@@ -1,17 +1,17 @@
 import { parse as parseYaml } from 'yaml';
 import { ServerText } from './server-text';
-import { Advice } from '../../src/cluster-dns/advice';
-import { deliver, Format } from '../../src/cluster-dns/deliver';
-import { Rendered } from '../../src/cluster-dns/delivery/rendered';
-import { chartOf } from '../../src/cluster-dns/helm-servers';
-import { renderHelmServers } from '../../src/cluster-dns/helm-template';
-import { kubernetesDomains } from '../../src/cluster-dns/kubernetes-domain';
-import { shortened } from '../../src/cluster-dns/remedy';
-import { patchCache } from '../../src/corefile/edit';
-import { parse } from '../../src/corefile/parse';
-import { print } from '../../src/corefile/print';
-import { answering, directives } from '../../src/corefile/server-block';
-import { zoneOf } from '../../src/corefile/zone';
+import { Advice } from '../../src/dns/advice/advice';
+import { deliver, Format } from '../../src/dns/advice/deliver';
+import { Rendered } from '../../src/dns/advice/delivery/rendered';
+import { chartOf } from '../../src/dns/advice/helm-servers';
+import { renderHelmServers } from '../../src/dns/advice/helm-template';
+import { kubernetesDomains } from '../../src/dns/advice/kubernetes-domain';
+import { shortened } from '../../src/dns/advice/remedy';
+import { patchCache } from '../../src/model/corefile/edit';
+import { parse } from '../../src/model/corefile/parse';
+import { print } from '../../src/model/corefile/print';
+import { answering, directives } from '../../src/model/corefile/server-block';
+import { zoneOf } from '../../src/model/corefile/zone';
 
 /** What is read in a cluster once the files of an advice are applied; absent where it stays as it is. */
 export interface Applied {

@@ -1,7 +1,7 @@
-import { Corefile, Directive, Import, ServerBlock } from '../../src/corefile/cst';
-import { Token } from '../../src/corefile/lexer';
-import { parse } from '../../src/corefile/parse';
-import { print, Splice } from '../../src/corefile/print';
+import { Corefile, Directive, Import, ServerBlock } from '../../src/model/corefile/cst';
+import { Token } from '../../src/model/corefile/lexer';
+import { parse } from '../../src/model/corefile/parse';
+import { print, Splice } from '../../src/model/corefile/print';
 
 /** Where a Corefile of a cluster is served on this machine. */
 export interface LocalPlaces {

@@ -14,8 +14,8 @@ import {
   SHORT_DENIAL_TOLD,
 } from './fix';
 import { ALL_KEPT } from './other-names';
-import { PLATFORMS, platformOf } from '../../src/cluster-dns/platforms';
-import { DEFAULTS, NODE_LOCAL } from '../../test/cluster-dns/situations';
+import { PLATFORMS, platformOf } from '../../src/dns/advice/platforms';
+import { DEFAULTS, NODE_LOCAL } from '../../test/dns/advice/situations';
 import { CoreDnsVersion } from '../build/programs';
 
 const CURRENT: CoreDnsVersion = '1.15.0';

@@ -1,7 +1,7 @@
-import { Situation } from '../../src/cluster-dns/advice';
-import { advise } from '../../src/cluster-dns/advise';
-import { formatsOf } from '../../src/cluster-dns/deliver';
-import { platformOf } from '../../src/cluster-dns/platforms';
+import { Situation } from '../../src/dns/advice/advice';
+import { advise } from '../../src/dns/advice/advise';
+import { formatsOf } from '../../src/dns/advice/deliver';
+import { platformOf } from '../../src/dns/advice/platforms';
 import { CoreDnsVersion } from '../build/programs';
 import { applied } from '../core-dns/applied';
 import { ServerText } from '../core-dns/server-text';
@@ -27,7 +27,7 @@ export const SHORT_CACHE: Fix = { name: 'cache 5', told: true };
 
 /** A cluster's DNS: the Corefile of a platform, and perhaps a cache on each node in front of it. */
 export interface ClusterDns {
-  /** See `src/cluster-dns/platforms.ts`. */
+  /** See `src/dns/advice/platforms.ts`. */
   readonly platform: string;
   readonly corefile: string;
   readonly nodeLocal?: string;

@@ -1,8 +1,8 @@
 import { failed, Result } from './result';
-import { advise } from '../../src/cluster-dns/advise';
-import { deliver } from '../../src/cluster-dns/deliver';
-import { KubernetesObject } from '../../src/cluster-dns/delivery/rendered';
-import { platformOf } from '../../src/cluster-dns/platforms';
+import { advise } from '../../src/dns/advice/advise';
+import { deliver } from '../../src/dns/advice/deliver';
+import { KubernetesObject } from '../../src/dns/advice/delivery/rendered';
+import { platformOf } from '../../src/dns/advice/platforms';
 import { ApiClient } from '../control-plane/api-client';
 
 /** Two repositories, each with a key of coredns-custom. */

@@ -6,8 +6,8 @@ import { parseArgs } from 'util';
 import { type RealChange, changesOfCharts, changesOfManifests, git } from './changes';
 import { CHART_REPOSITORY, MANIFEST_REPOSITORIES, type Repository } from './repositories';
 import { STOPS } from './stops';
-import { type Change, type NotJudged, needsManualSteps } from '../../src/changes/change';
 import { runDiff } from '../../src/cli/run-diff';
+import { type Change, type NotJudged, needsManualSteps } from '../../src/diff/engine/change';
 
 const CLONES = process.env.CDK8S_STATEFUL_HISTORY ?? resolve(__dirname, '../../../shared/history');
 const MOST_FALSE_STOPS = 0.02;

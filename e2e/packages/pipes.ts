@@ -7,7 +7,7 @@ import * as fs from 'node:fs';
 import * as os from 'node:os';
 import * as path from 'node:path';
 import { parse } from 'yaml';
-import { manifest } from '../../test/checker/manifests';
+import { manifest } from '../../test/check/manifests';
 import { helmBinary, kustomizeBinary } from '../build/renderers';
 
 const ROOT = path.resolve(__dirname, '../..');

@@ -6,7 +6,7 @@ import { basename, join, resolve } from 'path';
 import { compileFunction } from 'vm';
 import { App, Chart, Size } from 'cdk8s';
 import { pack } from './user-start';
-import { SERVERS, Server, declaration } from '../../src/templates';
+import { SERVERS, Server, declaration } from '../../src/cli/templates';
 import { runTool } from '../build/cached-folder';
 import { linterBinary } from '../build/linters';
 

@@ -11,7 +11,7 @@ import * as os from 'node:os';
 import * as path from 'node:path';
 import { expectGuardsToFail } from './template-guards';
 import { MINUTE, NO_UPGRADE_CHECK, expect, install, killRunning, offline, pack, run, succeed } from './user-start';
-import { SERVERS } from '../../src/templates';
+import { SERVERS } from '../../src/cli/templates';
 
 const NAME = 'cdk8s-stateful';
 /** One as it is, and one that needs a Secret. */

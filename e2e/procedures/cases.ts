@@ -1,4 +1,4 @@
-import { MEMBERS_ANNOTATION, QUORUM } from '../../src/identity/labels';
+import { MEMBERS_ANNOTATION, QUORUM } from '../../src/model/identity/labels';
 
 /** A set that becomes another one in a way that `diff` prints. */
 export interface Case {

@@ -1,4 +1,4 @@
-import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../src/identity/labels';
+import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../src/model/identity/labels';
 
 /** The part of an object that decides its pods; undefined if it has none. */
 function podDefinition({ kind, spec }: any): unknown {

@@ -9,8 +9,8 @@ import { serverImage as redisImage } from './redis/images';
 import { Scenario } from './scenario';
 import { filledIn } from './servers/page-commands';
 import * as library from '../../src';
-import { declaration, serverNamed } from '../../src/templates';
-import { createSecretCommand } from '../../src/templates/example';
+import { declaration, serverNamed } from '../../src/cli/templates';
+import { createSecretCommand } from '../../src/cli/templates/example';
 
 const [POSTGRES, REDIS] = ['postgres', 'redis'].map((name) => serverNamed(name)!);
 /** Seconds for a first start on a busy machine. */

@@ -2,7 +2,7 @@ import { ok, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { stringify } from 'yaml';
 import { Context, Rendered } from './context';
-import { compare } from '../../src/changes/compare';
+import { compare } from '../../src/diff/engine/compare';
 import { DEFAULT_TARGET } from '../../src/rules/runner/target';
 import { PrivateFolder } from '../process/private-folder';
 

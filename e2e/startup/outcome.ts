@@ -8,7 +8,7 @@ import { Sketch } from './cases';
 import { imageOf } from './images';
 import { MemoryLimit } from './memory-limit';
 import { podScript } from './pod-script';
-import { parseQuantity } from '../../src/rules/values/quantity';
+import { parseQuantity } from '../../src/model/values/quantity';
 import { Run } from '../process/run';
 import { waitFor } from '../process/wait';
 

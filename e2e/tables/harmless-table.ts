@@ -1,7 +1,7 @@
 // Writes the changes that `diff` knows to be harmless into docs/guides/reviews.md.
 import { Guide, guideWith, markdownTable } from './guide-section';
 import { bringFiles } from '../../scripts/owned-files';
-import { HARMLESS } from '../../src/changes/review/harmless';
+import { HARMLESS } from '../../src/diff/review/harmless';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/tables/harmless-table.ts';
 

@@ -1,13 +1,13 @@
-// Writes what `cdk8s-stateful init` knows: src/templates/servers.ts from the examples of the servers and what they render, and
-// src/templates/cdk8s-app.ts from the app of `cdk8s init`. With --check nothing is written: it fails when a file differs.
+// Writes what `cdk8s-stateful init` knows: src/cli/templates/servers.ts from the examples of the servers and what they render, and
+// src/cli/templates/cdk8s-app.ts from the app of `cdk8s init`. With --check nothing is written: it fails when a file differs.
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { Chart, Size, Testing } from 'cdk8s';
 import * as library from '../../src';
+import { NAMESPACE, declaration } from '../../src/cli/templates/example';
+import type { Server } from '../../src/cli/templates/server';
 import { SOFTWARE } from '../../src/software';
-import { NAMESPACE, declaration } from '../../src/templates/example';
-import type { Server } from '../../src/templates/server';
 import { bringFiles } from '../owned-files';
 
 const ROOT = resolve(__dirname, '../..');
@@ -134,8 +134,8 @@ ${texts.map(([name, text]) => `  ${quoted(name)}: ${literal(`${text.trimEnd()}\n
 /** The files that this script owns, with the text that they should have. */
 export function files(): Array<readonly [path: string, text: string]> {
   return [
-    [join(ROOT, 'src/templates/servers.ts'), serversText()],
-    [join(ROOT, 'src/templates/cdk8s-app.ts'), cdk8sAppText()],
+    [join(ROOT, 'src/cli/templates/servers.ts'), serversText()],
+    [join(ROOT, 'src/cli/templates/cdk8s-app.ts'), cdk8sAppText()],
   ];
 }
 

@@ -70,7 +70,7 @@ function writeSources(): void {
       text.replaceAll(PUBLISHED, NEXT).replace(`node_modules/${PACKAGE}/`, `node_modules/${PACKAGE}-33/`),
     );
   }
-  const props = join(WORK, 'src/stateful-workload-props.ts');
+  const props = join(WORK, 'src/workload/stateful-workload-props.ts');
   writeFileSync(props, readFileSync(props, 'utf8').replace(INHERITED, ''));
   for (const file of ['tsconfig.json', 'LICENSE', 'assets', 'bin', 'docs']) {
     cpSync(join(ROOT, file), join(WORK, file), { recursive: true });

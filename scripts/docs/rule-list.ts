@@ -39,7 +39,7 @@ const GROUPS: ReadonlyArray<readonly [title: string, about: string, rules: reado
 const OLDEST = 25;
 const [, NEWEST] = PROVED_MINORS;
 
-/** Ids of findings about the code of a user: src/private/validation/declaration.ts and src/private/synth/registry.ts. */
+/** Ids of findings about the code of a user: src/workload/validation/declaration.ts and src/workload/synth/registry.ts. */
 const OF_THE_DECLARATION: ReadonlyArray<
   readonly [id: string, severity: 'error' | 'warning', acknowledgeable: boolean, sentence: string]
 > = [

@@ -9,14 +9,14 @@ import { Packages, Program } from './program';
 import { disproofs, missingFrom } from './proof';
 import { Selection, isStatefulSet, keyOf, select, titleOf } from './selection';
 import { withSeverityOfCheck } from './severities';
-import { load } from '../checker/load';
-import { DEFAULT_CLUSTER_DOMAIN } from '../identity/names';
-import { IdentitySnapshot } from '../identity-snapshot';
-import { judgeCharts } from '../private/validation/verdict';
+import { load } from '../check/engine/load';
+import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
+import { push } from '../model/objects/selector-index';
 import type { Finding } from '../rules/finding';
-import { push } from '../rules/objects/selector-index';
 import type { Json, Severity, Target } from '../rules/rule';
-import { StatefulWorkload } from '../stateful-workload';
+import { IdentitySnapshot } from '../workload/identity-snapshot';
+import { StatefulWorkload } from '../workload/stateful-workload';
+import { judgeCharts } from '../workload/validation/verdict';
 
 export interface AdoptOptions {
   readonly target: Target;

@@ -1,6 +1,6 @@
-import { isSame } from '../changes/differences';
-import { isLive, lastApplied } from '../changes/kept';
-import { Json, map } from '../rules/values/json';
+import { isSame } from '../diff/engine/differences';
+import { isLive, lastApplied } from '../diff/engine/kept';
+import { Json, map } from '../model/values/json';
 
 /** What the API server fills into the spec of the other kinds that run pods. `npm run test:all -- adopt -- styles` holds it against a real one. */
 const DEFAULTS: Readonly<Record<string, Json>> = {

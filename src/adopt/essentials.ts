@@ -1,11 +1,11 @@
 import { filledFields, filledLabels } from './controllers';
-import { isSame } from '../changes/differences';
-import { DEFAULTS, LAST_APPLIED, filledIn } from '../changes/filled-in';
-import { isLive, lastApplied } from '../changes/kept';
-import { written } from '../changes/quantity';
-import { compact } from '../manifests/json';
+import { isSame } from '../diff/engine/differences';
+import { DEFAULTS, LAST_APPLIED, filledIn } from '../diff/engine/filled-in';
+import { isLive, lastApplied } from '../diff/engine/kept';
+import { written } from '../diff/engine/quantity';
+import { Json, isMap, list, map } from '../model/values/json';
 import { fieldsOf } from '../rules/fields/known-fields';
-import { Json, isMap, list, map } from '../rules/values/json';
+import { compact } from '../workload/renderers/json';
 
 const SERVER_METADATA = [
   'uid',

@@ -1,7 +1,7 @@
 import { isStatefulSet, nameOf, scaledBy } from './selection';
-import { Sets } from '../changes/sets';
-import { namespaceOf } from '../rules/objects/object-set';
-import { Json, map } from '../rules/values/json';
+import { Sets } from '../diff/engine/sets';
+import { namespaceOf } from '../model/objects/object-set';
+import { Json, map } from '../model/values/json';
 
 /** A set with the objects that its StatefulWorkload declares. */
 export interface Family {

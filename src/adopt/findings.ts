@@ -1,11 +1,11 @@
 import { ADOPTED } from './declare/amendments';
 import { keyOf } from './selection';
-import { joinOmitted } from '../checker/namespaces';
-import { IGNORE_ANNOTATION, ignoreLines } from '../identity/labels';
+import { joinOmitted } from '../check/engine/namespaces';
+import { IGNORE_ANNOTATION, ignoreLines } from '../model/identity/labels';
+import { Secrets } from '../model/secrets';
 import { RULES, acknowledged, judge } from '../rules/engine';
 import type { Finding } from '../rules/finding';
 import type { Json, Target } from '../rules/rule';
-import { Secrets } from '../secrets';
 
 /** A finding with the key of the object that acknowledges it: its set, if it has one. */
 export interface HeldFinding {

@@ -1,5 +1,5 @@
-import { isSame } from '../changes/differences';
-import { FieldPath, Json, isMap } from '../rules/values/json';
+import { isSame } from '../diff/engine/differences';
+import { FieldPath, Json, isMap } from '../model/values/json';
 
 /** An operation of a JSON patch. */
 export interface Patch {

@@ -1,10 +1,10 @@
 import { essentials, omit } from './essentials';
 import { Patch, patchesBetween } from './patches';
 import { keyOf, titleOf } from './selection';
-import { compare } from '../changes/compare';
-import { IGNORE_ANNOTATION, REPLICAS_ANNOTATION } from '../identity/labels';
-import { compact } from '../manifests/json';
-import { Json, formatPath } from '../rules/values/json';
+import { compare } from '../diff/engine/compare';
+import { IGNORE_ANNOTATION, REPLICAS_ANNOTATION } from '../model/identity/labels';
+import { Json, formatPath } from '../model/values/json';
+import { compact } from '../workload/renderers/json';
 
 /** What a rendered object lacks to be stored like the original. The annotations that the library writes for its rules do not count. */
 export function missingFrom(rendered: Json, original: Json): Patch[] {

@@ -1,8 +1,8 @@
-import { isSame } from '../changes/differences';
-import { isLive, lastApplied } from '../changes/kept';
-import { Sets } from '../changes/sets';
-import { namespaceOf } from '../rules/objects/object-set';
-import { Json, list, map } from '../rules/values/json';
+import { isSame } from '../diff/engine/differences';
+import { isLive, lastApplied } from '../diff/engine/kept';
+import { Sets } from '../diff/engine/sets';
+import { namespaceOf } from '../model/objects/object-set';
+import { Json, list, map } from '../model/values/json';
 
 /** The objects of the input, by what becomes of them. */
 export interface Selection {

@@ -1,4 +1,4 @@
-import { joinOmitted } from '../checker/namespaces';
+import { joinOmitted } from '../check/engine/namespaces';
 import { RULES, judge } from '../rules/engine';
 import type { Finding } from '../rules/finding';
 import type { Json, Severity, Target } from '../rules/rule';

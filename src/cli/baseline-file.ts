@@ -14,7 +14,7 @@ import {
   isUnusable,
   subject,
   withBaseline,
-} from '../checker';
+} from '../check/engine';
 import { writeAll } from '../io/files';
 import type { Finding } from '../rules/finding';
 

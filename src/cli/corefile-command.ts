@@ -2,9 +2,9 @@ import type { Command } from 'commander';
 import { corefileExplain } from './corefile-explain';
 import { corefilePatch } from './corefile-patch';
 import { Exit, Terminal } from './output';
-import { ALL_FORMATS, formatsOf } from '../cluster-dns/deliver';
-import { PLATFORMS } from '../cluster-dns/platforms';
-import { SCOPES } from '../cluster-dns/service-name';
+import { ALL_FORMATS, formatsOf } from '../dns/advice/deliver';
+import { PLATFORMS } from '../dns/advice/platforms';
+import { SCOPES } from '../dns/advice/service-name';
 
 const FILE = 'a Corefile, or its ConfigMap from `kubectl -n kube-system get configmap coredns -o yaml`, or - for stdin';
 

@@ -1,24 +1,17 @@
 import { CorefileInput, CorefileOptions, readInput, situation } from './input';
 import { Exit, FILE_FIX, needsFile, refusalLine, report, Terminal, UnusableInput } from './output';
-import { Advice, AdviceRefusal } from '../cluster-dns/advice';
-import { advise } from '../cluster-dns/advise';
-import { Answer, answer, found } from '../cluster-dns/answer';
-import { bundledCoreDns } from '../cluster-dns/bundled-coredns';
-import { explain, Explanation } from '../cluster-dns/explain';
-import { textRefusals, versionRefusals } from '../cluster-dns/input-refusals';
-import { readings } from '../cluster-dns/known-version';
-import {
-  bundleNotes,
-  domainNotes,
-  foreignNotes,
-  nodeCacheNotes,
-  probeNotes,
-  templateNotes,
-} from '../cluster-dns/notes';
-import { NODE_LOCAL_PLATFORM, Platform } from '../cluster-dns/platform';
-import { liveSentences } from '../cluster-dns/reload';
-import { kubernetesMinor, versionText } from '../cluster-dns/version';
-import { parse } from '../corefile/parse';
+import { Advice, AdviceRefusal } from '../dns/advice/advice';
+import { advise } from '../dns/advice/advise';
+import { Answer, answer, found } from '../dns/advice/answer';
+import { bundledCoreDns } from '../dns/advice/bundled-coredns';
+import { explain, Explanation } from '../dns/advice/explain';
+import { textRefusals, versionRefusals } from '../dns/advice/input-refusals';
+import { readings } from '../dns/advice/known-version';
+import { bundleNotes, domainNotes, foreignNotes, nodeCacheNotes, probeNotes, templateNotes } from '../dns/advice/notes';
+import { NODE_LOCAL_PLATFORM, Platform } from '../dns/advice/platform';
+import { liveSentences } from '../dns/advice/reload';
+import { kubernetesMinor, versionText } from '../dns/advice/version';
+import { parse } from '../model/corefile/parse';
 import { json } from '../text/printable';
 
 export interface ExplainOptions extends CorefileOptions {

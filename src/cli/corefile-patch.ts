@@ -1,13 +1,13 @@
 import { join, resolve } from 'path';
 import { CorefileOptions, readInput, situation, STDIN } from './input';
 import { Exit, needsFile, refusalLine, report, Terminal, UnusableInput } from './output';
-import { quoted } from '../changes/procedures/shell';
-import { Advice } from '../cluster-dns/advice';
-import { advise } from '../cluster-dns/advise';
-import { Current, lostLetter } from '../cluster-dns/current';
-import { deliver, Format, formatsOf } from '../cluster-dns/deliver';
-import { Rendered } from '../cluster-dns/delivery/rendered';
-import { PLATFORMS } from '../cluster-dns/platforms';
+import { quoted } from '../diff/procedures/shell';
+import { Advice } from '../dns/advice/advice';
+import { advise } from '../dns/advice/advise';
+import { Current, lostLetter } from '../dns/advice/current';
+import { deliver, Format, formatsOf } from '../dns/advice/deliver';
+import { Rendered } from '../dns/advice/delivery/rendered';
+import { PLATFORMS } from '../dns/advice/platforms';
 
 const SAVED_OUTPUT = 'FILE';
 

@@ -1,7 +1,7 @@
 // Tells from the name and the text of a file in a directory whether it is a manifest, an ordinary file, or what is left of a manifest.
-import { hasTypeKeys } from '../checker/missing-kind';
-import { type InputProblem, Unreadable } from '../yaml/input-problem';
-import { readDocument } from '../yaml/read-document';
+import { hasTypeKeys } from '../check/engine/missing-kind';
+import { type InputProblem, Unreadable } from '../model/yaml/input-problem';
+import { readDocument } from '../model/yaml/read-document';
 
 /** A manifest has one of these keys at its top, also if it is broken or a template. */
 const MANIFEST_KEYS = /^\uFEFF?["']?(apiVersion|kind|metadata|spec)["']?[ \t]*:/gm;

@@ -1,8 +1,8 @@
 import { basename } from 'path';
 import { hasNestedObjects, isEmpty, mayBeManifest, problemOfFile } from './file-contents';
-import { listed } from '../changes/review/concern';
-import type { Texts } from '../checker';
-import type { Source } from '../checker/source';
+import type { Texts } from '../check/engine';
+import type { Source } from '../check/engine/source';
+import { listed } from '../diff/review/concern';
 
 /** Passes the texts of a rendering on, without the files of its folders that are no manifests, such as the settings of an application. */
 export class ManifestsOnly {

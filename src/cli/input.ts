@@ -1,15 +1,15 @@
 import { Terminal, UnusableInput } from './output';
-import { Situation } from '../cluster-dns/advice';
-import { Current, readCurrent } from '../cluster-dns/current';
-import { likelyDomains } from '../cluster-dns/kubernetes-domain';
-import { keyProblem } from '../cluster-dns/own-server-block';
-import { Platform } from '../cluster-dns/platform';
-import { PLATFORMS, platformOf } from '../cluster-dns/platforms';
-import { isDomain, readService, Scope, serviceLines, ServiceName } from '../cluster-dns/service-name';
-import { coreDnsVersion, kubernetesMinor } from '../cluster-dns/version';
-import { parse } from '../corefile/parse';
-import { unreadable } from '../corefile/refusal';
-import { DEFAULT_CLUSTER_DOMAIN } from '../identity/names';
+import { Situation } from '../dns/advice/advice';
+import { Current, readCurrent } from '../dns/advice/current';
+import { likelyDomains } from '../dns/advice/kubernetes-domain';
+import { keyProblem } from '../dns/advice/own-server-block';
+import { Platform } from '../dns/advice/platform';
+import { PLATFORMS, platformOf } from '../dns/advice/platforms';
+import { isDomain, readService, Scope, serviceLines, ServiceName } from '../dns/advice/service-name';
+import { coreDnsVersion, kubernetesMinor } from '../dns/advice/version';
+import { parse } from '../model/corefile/parse';
+import { unreadable } from '../model/corefile/refusal';
+import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
 import { invisibleAt, nameOf } from '../text/invisible';
 
 /** Options that both commands have. */

@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync } from 'fs';
 import { basename, dirname, join, relative, resolve, sep } from 'path';
 import { attempt } from './attempt';
-import type { Library } from '../templates';
+import type { Library } from './templates';
 
 /** Of a package that no registry has. */
 const UNRELEASED = '0.0.0';

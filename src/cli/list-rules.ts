@@ -1,6 +1,6 @@
 import { ownRules } from './settings-file';
 import { UsageError } from './usage-error';
-import { DEFAULT_SETTINGS, PROVED_MINORS, catalogue, parseMinor } from '../checker';
+import { DEFAULT_SETTINGS, PROVED_MINORS, catalogue, parseMinor } from '../check/engine';
 
 /** The catalogue as text or JSON, with the rules that the settings name. */
 export function listRules(format: string, version: string | undefined, config?: string): string {

@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'v8';
 import { UsageError } from './usage-error';
-import { documents } from '../yaml/documents';
-import { cutList } from '../yaml/large-list';
+import { documents } from '../model/yaml/documents';
+import { cutList } from '../model/yaml/large-list';
 
 const MIB = 1024 * 1024;
 /** Bytes of heap that a command needs until it has written its report. */

@@ -1,4 +1,4 @@
-import type { Advice, AdviceRefusal } from '../cluster-dns/advice';
+import type { Advice, AdviceRefusal } from '../dns/advice/advice';
 import { logged, oneLine } from '../text/printable';
 
 /** How a command ends: 0 nothing to do or done, 1 refused, 2 input that cannot be used. */

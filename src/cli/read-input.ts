@@ -2,8 +2,8 @@ import { Attempt, attempt } from './attempt';
 import { Input, stdinText } from './inputs';
 import { type MemoryCost, heapLimit, requireMemory } from './memory';
 import type { Progress } from './progress';
-import { Check, decode } from '../checker';
-import type { InputProblem } from '../yaml/input-problem';
+import { Check, decode } from '../check/engine';
+import type { InputProblem } from '../model/yaml/input-problem';
 
 /** Inputs, and what takes their texts. */
 interface Reading {

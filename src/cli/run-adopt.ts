@@ -8,16 +8,16 @@ import { Exit, Terminal, report } from './output';
 import { read } from './read-input';
 import { fromFile, minorOf } from './settings-file';
 import { provideTarball, tarballName } from './tarball';
+import { Library, appName } from './templates';
+import { STEPS_AFTER_ADOPTING, adoptedAppFiles } from './templates/adopted-app';
 import { UsageError } from './usage-error';
 import type * as adopting from '../adopt';
-import { DEFAULT_SETTINGS, Settings, Texts } from '../checker';
-import { isUnusable } from '../checker/input-rules';
-import { Places } from '../checker/place';
+import { DEFAULT_SETTINGS, Settings, Texts } from '../check/engine';
+import { isUnusable } from '../check/engine/input-rules';
+import { Places } from '../check/engine/place';
+import { Secrets } from '../model/secrets';
 import type { Finding } from '../rules/finding';
 import type { Json } from '../rules/rule';
-import { Secrets } from '../secrets';
-import { Library, appName } from '../templates';
-import { STEPS_AFTER_ADOPTING, adoptedAppFiles } from '../templates/adopted-app';
 import { oneLine } from '../text/printable';
 
 export interface AdoptArguments {

@@ -10,7 +10,6 @@ import { Exit } from './output';
 import { Progress } from './progress';
 import { read } from './read-input';
 import { relativePaths } from './relative-paths';
-import { screenOf } from './screen';
 import { fromFile, minorOf, ownRules } from './settings-file';
 import { UsageError } from './usage-error';
 import {
@@ -26,7 +25,8 @@ import {
   leftOut,
   nearest,
   ruleIds,
-} from '../checker';
+} from '../check/engine';
+import { screenOf } from '../io/screen';
 
 export interface CheckArguments extends BaselineArguments {
   readonly paths: readonly string[];

@@ -4,9 +4,9 @@ import { ManifestsOnly } from './foreign-files';
 import { Exit } from './output';
 import { Progress } from './progress';
 import { read } from './read-input';
-import { screenOf } from './screen';
 import { fromFile, minorOf } from './settings-file';
 import { UsageError } from './usage-error';
+import { DEFAULT_SETTINGS, type Settings, Texts } from '../check/engine';
 import {
   APPLIED_BY_CHOICES,
   CHANGE_REPORTS,
@@ -14,9 +14,9 @@ import {
   isAppliedBy,
   needsManualSteps,
   problemsOf,
-} from '../changes';
-import { DEFAULT_SETTINGS, type Settings, Texts } from '../checker';
+} from '../diff/engine';
 import { assetsNamed } from '../io/assets';
+import { screenOf } from '../io/screen';
 
 export interface DiffArguments {
   readonly paths: readonly string[];

@@ -3,9 +3,9 @@ import { basename, isAbsolute, join, relative, resolve } from 'path';
 import { attempt } from './attempt';
 import { installedFrom, library } from './installed-from';
 import { type NewFile, present, writeNew } from './new-files';
+import { SERVERS, appFiles, appName, nextSteps, serverNamed } from './templates';
 import { UsageError } from './usage-error';
 import { readText } from '../io/files';
-import { SERVERS, appFiles, appName, nextSteps, serverNamed } from '../templates';
 import { nearest } from '../text/nearest';
 
 const ATTRIBUTES = '.gitattributes';

@@ -4,7 +4,7 @@ import { attempt } from './attempt';
 import { findConfig, hiddenBy } from './config-file';
 import { report } from './output';
 import { UsageError } from './usage-error';
-import { ConfigError, ForeignRule, Settings, decode, parseMinor, readConfig } from '../checker';
+import { ConfigError, ForeignRule, Settings, decode, parseMinor, readConfig } from '../check/engine';
 import { loadModule } from '../io/module-file';
 
 /**

@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, statSync } from 'fs';
 import { join, resolve } from 'path';
 import { attempt } from './attempt';
 import { ROOT } from './installed-from';
-import type { Library } from '../templates';
+import type { Library } from './templates';
 
 const PACK_TIMEOUT_MS = 120_000;
 

@@ -1,7 +1,7 @@
 export { withoutConsequences } from './runner/consequences';
 export { docsUrl } from './runner/docs-url';
-export { CLUSTER_SCOPED } from './objects/object-set';
+export { CLUSTER_SCOPED } from '../model/objects/object-set';
 export { RULES } from './index';
-export { identityOf } from './objects/object-set';
-export { acknowledged } from './objects/acknowledged';
+export { identityOf } from '../model/objects/object-set';
+export { acknowledged } from '../model/objects/acknowledged';
 export { type Judged, budgetsOver, judge, emptyCache } from './runner/run';

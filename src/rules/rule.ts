@@ -1,11 +1,11 @@
-import type { Subjects } from './details';
-import type { Correction } from './values/correction';
+import type { Correction } from '../model/values/correction';
 import type { Message } from '../text/message';
 import type { Constraint } from './fields/constraint';
 import type { Misfit } from './fields/walk';
-import type { ObjectSet } from './objects/object-set';
-import type { SetView } from './objects/set-view';
-import type { FieldPath, Json } from './values/json';
+import type { ObjectSet } from '../model/objects/object-set';
+import type { SetView } from '../model/objects/set-view';
+import type { FieldPath, Json } from '../model/values/json';
+import type { Subjects } from '../model/values/subjects';
 
 export type { FieldPath, Json };
 

@@ -12,9 +12,9 @@ import { addRestore } from './private/restore';
 import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { Corrections } from '../corrections';
-import { Members } from '../members';
 import { etcd } from '../software/etcd';
+import { Corrections } from '../workload/corrections';
+import { Members } from '../workload/members';
 
 /** Properties for `Etcd`. */
 export interface EtcdProps extends DataServerProps, BackupProps {}

@@ -12,11 +12,11 @@ import { warning } from './private/warning';
 import { addZoneReader } from './private/zone';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { Disruption } from '../disruption';
-import { tolerated } from '../identity/quorum';
-import { Members } from '../members';
-import { ExternalAddressOptions } from '../service-options';
+import { tolerated } from '../model/identity/quorum';
 import { kafka } from '../software/kafka';
+import { Disruption } from '../workload/disruption';
+import { Members } from '../workload/members';
+import { ExternalAddressOptions } from '../workload/service-options';
 
 /** Properties for `Kafka`. */
 export interface KafkaProps extends DataServerProps {

@@ -9,11 +9,11 @@ import { SHARED_SCRIPTS, addMySqlServer, refusedSettings, spellings } from './pr
 import { ServerSet } from './private/server-set';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
-import { Corrections } from '../corrections';
-import { Members } from '../members';
-import type { Problem } from '../private/validation/problem';
 import { mariadb } from '../software/mariadb';
 import { manualPage } from '../text/manual';
+import { Corrections } from '../workload/corrections';
+import { Members } from '../workload/members';
+import type { Problem } from '../workload/validation/problem';
 
 /** Properties for `MariaDb`. The server has one pod, and always includes `Corrections.V2`. */
 export interface MariaDbProps extends SqlServerProps {}

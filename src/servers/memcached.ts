@@ -7,8 +7,8 @@ import type { ServerDefinition } from './private/definition';
 import { ServerSet } from './private/server-set';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { Members } from '../members';
 import { memcached } from '../software/memcached';
+import { Members } from '../workload/members';
 
 /** Properties for `Memcached`. */
 export interface MemcachedProps extends StatefulServerProps {

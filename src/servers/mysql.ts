@@ -10,8 +10,8 @@ import { SHARED_SCRIPTS, addMySqlServer, refusedSettings, spellings } from './pr
 import { ServerSet } from './private/server-set';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
-import { Members } from '../members';
 import { mysql } from '../software/mysql';
+import { Members } from '../workload/members';
 
 /** Properties for `MySql`. */
 export interface MySqlProps extends SqlServerProps {}

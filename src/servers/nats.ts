@@ -9,10 +9,10 @@ import { ServerSet } from './private/server-set';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
-import { goDuration } from '../corefile/go-duration';
-import { Corrections } from '../corrections';
-import { Members } from '../members';
+import { goDuration } from '../model/corefile/go-duration';
 import { nats } from '../software/nats';
+import { Corrections } from '../workload/corrections';
+import { Members } from '../workload/members';
 
 /** Properties for `Nats`. */
 export interface NatsProps extends StatefulServerProps, StorageProps {

@@ -14,9 +14,9 @@ import { ServerSet } from './private/server-set';
 import { postgresUrl } from './private/urls';
 import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
-import { Members } from '../members';
-import type { Problem } from '../private/validation/problem';
 import { SOCKETS, postgres } from '../software/postgres';
+import { Members } from '../workload/members';
+import type { Problem } from '../workload/validation/problem';
 
 /** Properties for `Postgres`. */
 export interface PostgresProps extends SqlServerProps {}

@@ -10,10 +10,10 @@ import { ServerSet } from './private/server-set';
 import { settingWarnings } from './private/setting-warnings';
 import { StatefulServerProps, StorageProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { Corrections } from '../corrections';
-import { Members } from '../members';
-import type { Problem } from '../private/validation/problem';
 import { prometheus } from '../software/prometheus';
+import { Corrections } from '../workload/corrections';
+import { Members } from '../workload/members';
+import type { Problem } from '../workload/validation/problem';
 
 /** Properties for `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {

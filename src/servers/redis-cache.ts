@@ -20,9 +20,9 @@ import { RedisEngine } from './redis-engine';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
-import { Corrections } from '../corrections';
-import { Members } from '../members';
-import type { Problem } from '../private/validation/problem';
+import { Corrections } from '../workload/corrections';
+import { Members } from '../workload/members';
+import type { Problem } from '../workload/validation/problem';
 
 /** Properties for `Redis.cache()`. A cache has one pod, and includes `Corrections.V1` unless you choose a later value. */
 export interface RedisCacheProps extends StatefulServerProps {

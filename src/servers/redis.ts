@@ -22,8 +22,8 @@ import { RedisCache, RedisCacheProps } from './redis-cache';
 import { RedisEngine } from './redis-engine';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { Members } from '../members';
 import { redis } from '../software/redis';
+import { Members } from '../workload/members';
 
 /** Options for failover with Redis Sentinel. */
 export interface RedisSentinelOptions {

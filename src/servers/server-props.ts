@@ -3,9 +3,9 @@ import * as kplus from 'cdk8s-plus-28';
 import { Credentials } from './credentials';
 import { Metrics } from './metrics';
 import { Tls } from './tls';
-import { Corrections } from '../corrections';
-import { Disruption } from '../disruption';
-import { StatefulWorkloadProps } from '../stateful-workload-props';
+import { Corrections } from '../workload/corrections';
+import { Disruption } from '../workload/disruption';
+import { StatefulWorkloadProps } from '../workload/stateful-workload-props';
 
 /** Properties that all server classes have. */
 export interface StatefulServerProps {

@@ -5,7 +5,7 @@ import { connectClient } from './private/connect';
 import type { ServerLogin } from './private/login-facts';
 import type { ServerSet } from './private/server-set';
 import { ConnectOptions } from './server-props';
-import { StatefulWorkload } from '../stateful-workload';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 // The client of connect() has the type `any`. The classes of two lines of cdk8s-plus have no common type, and a union with a structural one
 // would break programs that implement IStatefulServer and pass the client on. connectClient() checks it instead.

@@ -7,8 +7,8 @@ import { dataMountOf } from './private/facts';
 import { ServerSet } from './private/server-set';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
-import { Members } from '../members';
 import { zookeeper } from '../software/zookeeper';
+import { Members } from '../workload/members';
 
 /** Properties for `ZooKeeper`. */
 export interface ZooKeeperProps extends DataServerProps {}

@@ -7,7 +7,7 @@ import { Progress } from '../../src/cli/progress';
 import { pathFrom, relativePaths } from '../../src/cli/relative-paths';
 import { CheckArguments, explain, runCheck } from '../../src/cli/run-check';
 import { PROVED_MINORS } from '../../src/rules/runner/target';
-import { manifest } from '../checker/manifests';
+import { manifest } from '../check/manifests';
 
 describe('check', () => {
   const CHART = join(__dirname, '../../examples/etcd/manifests/etcd.k8s.yaml');

@@ -1,8 +1,8 @@
 import { parse } from 'yaml';
 import { ran } from './terminal';
-import { yamlText } from '../../src/cluster-dns/yaml-text';
-import { DEFAULTS, FIXED_CACHE, NODE_LOCAL } from '../cluster-dns/situations';
-import { kubeadm } from '../corefile/corefiles';
+import { yamlText } from '../../src/dns/advice/yaml-text';
+import { DEFAULTS, FIXED_CACHE, NODE_LOCAL } from '../dns/advice/situations';
+import { kubeadm } from '../model/corefile/corefiles';
 
 describe('corefile explain', () => {
   const files = {

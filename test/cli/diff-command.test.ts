@@ -6,7 +6,7 @@ import { ran } from './terminal';
 import { sides } from '../../src/cli/diff-sides';
 import { gitInputs } from '../../src/cli/git-files';
 import { DiffArguments, runDiff } from '../../src/cli/run-diff';
-import { manifest, manifestWithClaim } from '../checker/manifests';
+import { manifest, manifestWithClaim } from '../check/manifests';
 
 describe('diff', () => {
   test('help tells every option, the exit codes and examples', async () => {

@@ -4,7 +4,7 @@ import { join } from 'path';
 import { stringify } from 'yaml';
 import { runDiff } from '../../src/cli/run-diff';
 import { UsageError } from '../../src/cli/usage-error';
-import { rendering } from '../changes/short-set';
+import { rendering } from '../diff/short-set';
 
 const OTHER = 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: other\n';
 const setOf = (image: string) => stringify(rendering({ image, at: '/var/lib/postgresql/data' })[0]);

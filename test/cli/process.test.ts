@@ -5,12 +5,12 @@ import { join } from 'path';
 import { ran } from './terminal';
 import { attempt } from '../../src/cli/attempt';
 import { Exit, refusalLine, report, UnusableInput } from '../../src/cli/output';
-import { screenOf } from '../../src/cli/screen';
-import { PLATFORMS } from '../../src/cluster-dns/platforms';
-import { yamlText } from '../../src/cluster-dns/yaml-text';
-import { manifest } from '../checker/manifests';
+import { PLATFORMS } from '../../src/dns/advice/platforms';
+import { yamlText } from '../../src/dns/advice/yaml-text';
+import { screenOf } from '../../src/io/screen';
+import { manifest } from '../check/manifests';
 import { compiled, modules } from '../compiled';
-import { kubeadm } from '../corefile/corefiles';
+import { kubeadm } from '../model/corefile/corefiles';
 
 describe('attempt', () => {
   test('what succeeds has a value, and what fails has a reason', () => {
@@ -109,7 +109,7 @@ describe('main', () => {
     const probe = `require(${JSON.stringify(join(modules(), 'index.js'))}); console.log(Object.keys(require.cache).join('\\n'))`;
     const loaded = spawnSync(process.execPath, ['-e', probe], { cwd: ROOT, encoding: 'utf8' }).stdout.split('\n');
     expect(loaded.filter((file) => file.endsWith('stateful-workload.js'))).toHaveLength(1);
-    expect(loaded.filter((file) => /(checker|changes).index\.js|advise\.js|js-yaml|picomatch/.test(file))).toEqual([]);
+    expect(loaded.filter((file) => /engine.index\.js|advise\.js|js-yaml|picomatch/.test(file))).toEqual([]);
   }, 30_000);
 
   test('manifests are judged: 0 without errors, 1 with errors, 2 for what cannot be used', () => {

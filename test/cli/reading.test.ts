@@ -6,7 +6,7 @@ import { inputs } from '../../src/cli/inputs';
 import { ADOPTING, requireMemory } from '../../src/cli/memory';
 import { Terminal } from '../../src/cli/output';
 import { read } from '../../src/cli/read-input';
-import { kubeadm } from '../corefile/corefiles';
+import { kubeadm } from '../model/corefile/corefiles';
 
 describe('input', () => {
   const TEXT = kubeadm('cache 30').replaceAll('cluster.local', 'k8s.example.org');

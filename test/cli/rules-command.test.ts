@@ -4,7 +4,7 @@ import { dirname, join } from 'path';
 import { ran } from './terminal';
 import { listRules } from '../../src/cli/list-rules';
 import { RULES } from '../../src/rules/engine';
-import { manifest } from '../checker/manifests';
+import { manifest } from '../check/manifests';
 
 describe('list rules', () => {
   test('the text has a line for every rule, and marks what the API server rejects', () => {

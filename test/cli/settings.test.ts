@@ -5,7 +5,7 @@ import { BaselineArguments, openBaseline } from '../../src/cli/baseline-file';
 import { findConfig } from '../../src/cli/config-file';
 import { CheckArguments, runCheck } from '../../src/cli/run-check';
 import { fromFile, minorOf } from '../../src/cli/settings-file';
-import { manifest } from '../checker/manifests';
+import { manifest } from '../check/manifests';
 
 describe('baseline file', () => {
   const NAME = '.cdk8s-stateful-baseline.jsonl';

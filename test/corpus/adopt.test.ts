@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { corpusPath } from './corpus';
-import { load } from '../../src/checker/load';
-import { literalPasswordsIn } from '../../src/secrets';
+import { load } from '../../src/check/engine/load';
+import { literalPasswordsIn } from '../../src/model/secrets';
 import { ran } from '../cli/terminal';
 
 const adopt = (...names: string[]) => ran(`adopt ${corpusPath(...names)}`);

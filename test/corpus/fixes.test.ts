@@ -1,12 +1,12 @@
 import { readFileSync, readdirSync } from 'fs';
 import { parse } from 'yaml';
 import { corpusPath } from './corpus';
-import { load } from '../../src/checker/load';
-import { joinOmitted } from '../../src/checker/namespaces';
+import { load } from '../../src/check/engine/load';
+import { joinOmitted } from '../../src/check/engine/namespaces';
+import type { Correction } from '../../src/model/values/correction';
 import type { DetailedFinding } from '../../src/rules/details';
 import { type Judged, RULES, judge } from '../../src/rules/engine';
 import { DEFAULT_TARGET } from '../../src/rules/runner/target';
-import type { Correction } from '../../src/rules/values/correction';
 
 /** Changes the mapping or list that holds the reported field. */
 type Edit = (parent: any, key: string | number) => void;

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'fs';
 import { join } from 'path';
 import { corpusPath } from './corpus';
-import { Check } from '../../src/checker/check';
+import { Check } from '../../src/check/engine/check';
 import { STARTUP_RULES } from '../../src/rules/startup';
 import errors from '../fixtures/published-errors.json';
 

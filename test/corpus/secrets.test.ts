@@ -1,8 +1,8 @@
 import { corpusPath } from './corpus';
-import { CHANGE_REPORTS } from '../../src/changes';
-import { REPORTS } from '../../src/checker';
+import { REPORTS } from '../../src/check/engine';
 import { runCheck } from '../../src/cli/run-check';
 import { runDiff } from '../../src/cli/run-diff';
+import { CHANGE_REPORTS } from '../../src/diff/engine';
 
 test.each(['bad.yaml', 'not-base64.yaml', 'new.yaml'])('no format prints a password of %s', async (name) => {
   const [old, file] = [corpusPath('secrets', 'old.yaml'), corpusPath('secrets', name)];

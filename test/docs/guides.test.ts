@@ -12,11 +12,11 @@ import { SCENARIOS } from '../../e2e/scenarios/cases';
 import { DRIVERS } from '../../e2e/scenarios/servers/drivers';
 import { faultsOf } from '../../e2e/scenarios/servers/faults';
 import { reviewsGuide } from '../../e2e/tables/harmless-table';
-import { MARKER } from '../../src/changes/reports/markdown';
 import { addCheck } from '../../src/cli/check';
 import { addDiff } from '../../src/cli/diff';
+import { MARKER } from '../../src/diff/reports/markdown';
 import { RULES } from '../../src/rules';
-import { manifest } from '../checker/manifests';
+import { manifest } from '../check/manifests';
 import { compiled } from '../compiled';
 import { PodDefaults, StatefulWorkload } from 'cdk8s-stateful';
 

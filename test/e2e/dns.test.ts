@@ -12,12 +12,12 @@ import { failed, judged, summary, table } from '../../e2e/dns/result';
 import { lateSets } from '../../e2e/dns/stateful-sets';
 import { StubUpstream } from '../../e2e/dns/stub-upstream';
 import { freePort } from '../../e2e/process/ports';
-import { formatsOf } from '../../src/cluster-dns/deliver';
-import { PLATFORMS } from '../../src/cluster-dns/platforms';
-import { negativeSeconds } from '../../src/corefile/caching';
-import { parse } from '../../src/corefile/parse';
-import { adviceFor, DEFAULTS, NODE_LOCAL, text, ZONE } from '../cluster-dns/situations';
-import { corefile, platforms } from '../corefile/corefiles';
+import { formatsOf } from '../../src/dns/advice/deliver';
+import { PLATFORMS } from '../../src/dns/advice/platforms';
+import { negativeSeconds } from '../../src/model/corefile/caching';
+import { parse } from '../../src/model/corefile/parse';
+import { adviceFor, DEFAULTS, NODE_LOCAL, text, ZONE } from '../dns/advice/situations';
+import { corefile, platforms } from '../model/corefile/corefiles';
 
 describe('applied', () => {
   const NEW = { coreDnsVersion: '1.15.0' };

@@ -9,7 +9,7 @@ import { imageArchive } from '../../e2e/images/archive';
 import { Image, imageConfig, qualifiedName } from '../../e2e/images/image';
 import { coreDnsOf } from '../../e2e/images/library';
 import { librariesIn } from '../../e2e/images/shared-libraries';
-import { bundledCoreDns } from '../../src/cluster-dns/bundled-coredns';
+import { bundledCoreDns } from '../../src/dns/advice/bundled-coredns';
 
 describe('unfinished', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-unfinished-'));

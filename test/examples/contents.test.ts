@@ -7,8 +7,8 @@ import { ElasticsearchChart } from '../../examples/elasticsearch/main';
 import { PrometheusArticleChart } from '../../examples/prometheus-article/main';
 import { EXAMPLES } from '../../scripts/docs/example-folders';
 import { synthTemplate } from '../../scripts/docs/synth-examples';
-import { negativeSeconds } from '../../src/corefile/caching';
-import { kubeadm } from '../corefile/corefiles';
+import { negativeSeconds } from '../../src/model/corefile/caching';
+import { kubeadm } from '../model/corefile/corefiles';
 import { ManifestChecker } from 'cdk8s-stateful';
 
 describe('coredns negative cache', () => {

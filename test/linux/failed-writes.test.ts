@@ -2,7 +2,7 @@ import { spawnSync } from 'child_process';
 import { stringify } from 'yaml';
 import { writeAll } from '../../src/io/files';
 import { compiled } from '../compiled';
-import { kubeadm } from '../corefile/corefiles';
+import { kubeadm } from '../model/corefile/corefiles';
 
 describe('output to a full disk', () => {
   const main = compiled("import './src/cli/main';");

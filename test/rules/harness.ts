@@ -1,6 +1,6 @@
 import { parseAllDocuments } from 'yaml';
+import { ObjectSet } from '../../src/model/objects/object-set';
 import type { Finding } from '../../src/rules/finding';
-import { ObjectSet } from '../../src/rules/objects/object-set';
 import type { Rule } from '../../src/rules/rule';
 import { judge, judgeTogether } from '../../src/rules/runner/run';
 

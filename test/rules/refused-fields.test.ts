@@ -1,7 +1,7 @@
 import { page } from './page';
 import { fieldAt, placesOf, shownField, withValue } from '../../e2e/oracle/manifests/fields/field-path';
+import { ObjectSet } from '../../src/model/objects/object-set';
 import { RULES } from '../../src/rules';
-import { ObjectSet } from '../../src/rules/objects/object-set';
 import { type Rule, isConstraint } from '../../src/rules/rule';
 import { judgeTogether } from '../../src/rules/runner/run';
 

@@ -4,9 +4,9 @@ import { stringify } from 'yaml';
 import { afterChange, findings, parse, sound } from './harness';
 import { manifestsOf, startupCases } from '../../e2e/startup/cases';
 import { ManifestChecker } from '../../src';
+import { configEntries } from '../../src/model/values/config-entries';
 import { RULES } from '../../src/rules';
 import { STARTUP_RULES } from '../../src/rules/startup';
-import { configEntries } from '../../src/rules/values/config-entries';
 import { chart, db, ruleIds } from '../support';
 
 const rule = (id: string) => RULES.find((each) => each.id === id)!;

@@ -16,9 +16,9 @@ import {
   Tls,
   ZooKeeper,
 } from '../../src';
-import { compareTexts } from '../../src/changes/compare-texts';
-import { jsonChanges } from '../../src/changes/reports/json';
-import { Texts } from '../../src/checker/texts';
+import { Texts } from '../../src/check/engine/texts';
+import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { jsonChanges } from '../../src/diff/reports/json';
 
 type Declare = (chart: Chart) => unknown;
 

@@ -21,7 +21,7 @@ import {
   StatefulWorkload,
   Tls,
 } from '../../src';
-import { compare } from '../../src/changes/compare';
+import { compare } from '../../src/diff/engine/compare';
 
 const USUAL = {
   version: '3.6.16',

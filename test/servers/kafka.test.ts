@@ -18,7 +18,7 @@ import {
   StatefulWorkload,
   Tls,
 } from '../../src';
-import { compare } from '../../src/changes/compare';
+import { compare } from '../../src/diff/engine/compare';
 
 const USUAL = {
   version: '4.3.1',

@@ -14,7 +14,7 @@ import {
   ZooKeeper,
   ZooKeeperProps,
 } from '../../src';
-import { compare } from '../../src/changes/compare';
+import { compare } from '../../src/diff/engine/compare';
 
 const USUAL = {
   version: '3.9.5',

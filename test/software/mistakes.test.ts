@@ -1,4 +1,4 @@
-import { Check } from '../../src/checker/check';
+import { Check } from '../../src/check/engine/check';
 import { sound } from '../rules/harness';
 
 /** A set `db` of three pods. All other fields are those of its container. */

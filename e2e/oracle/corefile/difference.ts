@@ -2,7 +2,7 @@ import { posix } from 'path';
 import { isDeepStrictEqual } from 'util';
 import { OwnReading } from './own-reading';
 import { RealReading } from './real-parser';
-import { Token } from '../../../src/corefile/lexer';
+import { Token } from '../../../src/model/corefile/lexer';
 import { shown } from '../shown';
 
 const WRAPPED = /^Corefile:(\d+) - (Syntax error|Error during parsing): (.*)$/s;

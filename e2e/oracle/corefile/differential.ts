@@ -6,9 +6,9 @@ import { RealParser, RealReading } from './real-parser';
 import { shown } from '../shown';
 import { Part, Tally } from '../tally';
 import { anyEdit, anyText, Edit, KNOWN, KNOWN_EDITS, LIMITS } from './texts';
-import { patchCache } from '../../../src/corefile/edit';
-import { Token } from '../../../src/corefile/lexer';
-import { print } from '../../../src/corefile/print';
+import { patchCache } from '../../../src/model/corefile/edit';
+import { Token } from '../../../src/model/corefile/lexer';
+import { print } from '../../../src/model/corefile/print';
 
 /** Names that can be made files without touching anything else. */
 const FILE = /^\w[\w.-]{0,60}$/;

@@ -1,8 +1,8 @@
 // What `ready` and `prometheus` do for the server block of AKS and k3s, and what is lost without them.
 import { isDeepStrictEqual } from 'util';
-import { serverBlock } from '../../../src/cluster-dns/own-server-block';
-import { parse } from '../../../src/corefile/parse';
-import { corefile } from '../../../test/corefile/corefiles';
+import { serverBlock } from '../../../src/dns/advice/own-server-block';
+import { parse } from '../../../src/model/corefile/parse';
+import { corefile } from '../../../test/model/corefile/corefiles';
 import { CoreDnsVersion } from '../../build/programs';
 import { CoreDns } from '../../core-dns/core-dns';
 import { localCorefile } from '../../core-dns/local-corefile';

@@ -1,7 +1,7 @@
 import { RealBlock, RealReading, RealToken } from './real-parser';
 import { Variables } from './variables';
-import { Corefile, ServerBlock } from '../../../src/corefile/cst';
-import { parse } from '../../../src/corefile/parse';
+import { Corefile, ServerBlock } from '../../../src/model/corefile/cst';
+import { parse } from '../../../src/model/corefile/parse';
 
 /** A text as the reader of this project reads it, in the words of the real one. */
 export interface OwnReading extends RealReading {

@@ -1,6 +1,6 @@
-import { CacheRequest, patchCache } from '../../../src/corefile/edit';
-import { DEFAULT_CLUSTER_DOMAIN, serviceFqdn } from '../../../src/identity/names';
-import { corefile, Platform, platforms } from '../../../test/corefile/corefiles';
+import { CacheRequest, patchCache } from '../../../src/model/corefile/edit';
+import { DEFAULT_CLUSTER_DOMAIN, serviceFqdn } from '../../../src/model/identity/names';
+import { corefile, Platform, platforms } from '../../../test/model/corefile/corefiles';
 import { COREDNS_VERSIONS, CoreDnsVersion } from '../../build/programs';
 
 /** A Corefile as this project hands it to a user. */

@@ -1,6 +1,6 @@
-import { explain } from '../../../src/cluster-dns/explain';
-import { memberName, searchedName, ServiceName } from '../../../src/cluster-dns/service-name';
-import { coreDnsVersion } from '../../../src/cluster-dns/version';
+import { explain } from '../../../src/dns/advice/explain';
+import { memberName, searchedName, ServiceName } from '../../../src/dns/advice/service-name';
+import { coreDnsVersion } from '../../../src/dns/advice/version';
 import { CoreDnsVersion } from '../../build/programs';
 import { CoreDns } from '../../core-dns/core-dns';
 import { StubApi } from '../../core-dns/stub-api';

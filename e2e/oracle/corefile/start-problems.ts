@@ -1,8 +1,8 @@
 import { atATime } from '../at-a-time';
 import { startPlaced } from './placed';
-import { parse } from '../../../src/corefile/parse';
-import { startProblems } from '../../../src/corefile/start-problem';
-import { STARTING, STOPPING, withLine } from '../../../test/corefile/start-cases';
+import { parse } from '../../../src/model/corefile/parse';
+import { startProblems } from '../../../src/model/corefile/start-problem';
+import { STARTING, STOPPING, withLine } from '../../../test/model/corefile/start-cases';
 import { StubApi } from '../../core-dns/stub-api';
 import { Run } from '../../process/run';
 import { Part } from '../tally';

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
-import { CacheRequest } from '../../../src/corefile/edit';
-import { corefiles, requests, soup } from '../../../test/corefile/arbitraries';
-import cases from '../../../test/corefile/cases.json';
-import { corefile, platforms } from '../../../test/corefile/corefiles';
+import { CacheRequest } from '../../../src/model/corefile/edit';
+import { corefiles, requests, soup } from '../../../test/model/corefile/arbitraries';
+import cases from '../../../test/model/corefile/cases.json';
+import { corefile, platforms } from '../../../test/model/corefile/corefiles';
 
 const CACHES = [
   'cache 30',

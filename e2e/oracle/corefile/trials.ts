@@ -1,6 +1,6 @@
 import { PatchedText } from './patched-texts';
 import verdicts from './verdicts.json';
-import cases from '../../../test/corefile/cases.json';
+import cases from '../../../test/model/corefile/cases.json';
 import { CoreDnsVersion } from '../../build/programs';
 
 /** One start of one version, and how it must end. */

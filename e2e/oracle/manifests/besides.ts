@@ -1,6 +1,6 @@
 import { Bench } from './bench';
 import { isReady } from './pods';
-import { selects } from '../../../src/rules/values/selector';
+import { selects } from '../../../src/model/values/selector';
 import { KubernetesObject } from '../../control-plane/resource-paths';
 
 /** Waits for what other controllers than that of StatefulSets make of a block: its sentences may be about that too. */

@@ -4,7 +4,7 @@ import { Cluster } from './cluster';
 import { ensureNamespace } from './ensure';
 import { Version } from './versions';
 import { StatefulWorkload } from '../../../src';
-import { PROTECTION_MINOR } from '../../../src/manifests/deletion-protection';
+import { PROTECTION_MINOR } from '../../../src/workload/renderers/deletion-protection';
 import { ApiError } from '../../control-plane/api-error';
 import { KubernetesObject } from '../../control-plane/resource-paths';
 import { waitFor } from '../../process/wait';

@@ -6,7 +6,7 @@ import { ensureNamespace } from './ensure';
 import { randomOf, some } from './fields/random';
 import { isReady, wantedPods } from './pods';
 import { Version } from './versions';
-import { compare } from '../../../src/changes/compare';
+import { compare } from '../../../src/diff/engine/compare';
 import { Follow } from '../../control-plane/follow';
 import { KubernetesObject } from '../../control-plane/resource-paths';
 import { pause, waitFor } from '../../process/wait';

@@ -1,8 +1,8 @@
 import { Reading } from './kubectl';
-import { decode } from '../../../src/yaml/decode';
-import { documents } from '../../../src/yaml/documents';
-import { Unreadable } from '../../../src/yaml/input-problem';
-import { readDocument } from '../../../src/yaml/read-document';
+import { decode } from '../../../src/model/yaml/decode';
+import { documents } from '../../../src/model/yaml/documents';
+import { Unreadable } from '../../../src/model/yaml/input-problem';
+import { readDocument } from '../../../src/model/yaml/read-document';
 
 /** A file as the checker reads it, up to the first thing that it refuses. */
 export function ours(file: string | Buffer): Reading {

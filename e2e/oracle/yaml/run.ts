@@ -1,6 +1,6 @@
 /**
  * Holds the reader of YAML against the one that kubectl has: the texts of `texts.ts`, scalars of every look, and the
- * manifests of the examples with small damage. `--write` records the first in `test/checker/kubectl.json`.
+ * manifests of the examples with small damage. `--write` records the first in `test/model/yaml/kubectl.json`.
  *
  * A value that both read must be the same. Of damaged manifests one in fifty may be refused by one of the two alone.
  * `--seed N` makes the same scalars and the same damage again.
@@ -15,7 +15,7 @@ import { FILES, TEXTS } from './texts';
 import { exampleManifests } from '../../../scripts/docs/example-folders';
 
 const ROOT = resolve(__dirname, '../../..');
-const RECORD = join(ROOT, 'test/checker/kubectl.json');
+const RECORD = join(ROOT, 'test/model/yaml/kubectl.json');
 const SCALARS = 20_000;
 const DAMAGED = 5_000;
 const TOLERATED = DAMAGED / 50;

@@ -1,7 +1,7 @@
 import { Chart } from 'cdk8s';
 import { Software, StatefulWorkload, StatefulWorkloadProps } from '../../../src';
-import { RECIPES } from '../../../src/recipes';
-import { passwordSecret } from '../../../src/templates/example';
+import { passwordSecret } from '../../../src/cli/templates/example';
+import { RECIPES } from '../../../src/workload/recipes';
 import { Context } from '../context';
 import { startRendered } from '../example';
 import { LiveSet } from '../live-set';

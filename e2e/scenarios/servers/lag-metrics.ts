@@ -1,5 +1,5 @@
 import { Trial } from './trial';
-import { CLASS_ANNOTATION } from '../../../src/identity/labels';
+import { CLASS_ANNOTATION } from '../../../src/model/identity/labels';
 import { REPLICA_LAG } from '../../../src/servers/private/replica-lag';
 
 /** Waits until the members together serve what the alert about a lagging replica reads: its metrics, and the label that names the member. */

@@ -1,6 +1,6 @@
 import { fileMode } from './values';
+import { Json, formatPath, isMap } from '../../model/values/json';
 import type { Finding } from '../../rules/finding';
-import { Json, formatPath, isMap } from '../../rules/values/json';
 import { Code, call, code, comment, joined, source } from '../code/code';
 import { Patch, pointer } from '../patches';
 

@@ -1,7 +1,7 @@
 import type { SetContext } from './context';
 import { cpu, duration, each, ownEnum, plusEnum, seccompProfile, size } from './values';
-import { compact } from '../../manifests/json';
-import { Json, list, map } from '../../rules/values/json';
+import { Json, list, map } from '../../model/values/json';
+import { compact } from '../../workload/renderers/json';
 import { Code, call, code } from '../code/code';
 
 /** Keys that an object of JavaScript moves to the front, or treats specially. */

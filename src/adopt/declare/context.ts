@@ -1,6 +1,6 @@
 import { MemberNames } from './member-names';
-import { DEFAULT_CLUSTER_DOMAIN } from '../../identity/names';
-import type { Json } from '../../rules/values/json';
+import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
+import type { Json } from '../../model/values/json';
 import { Code, call, code, extended, literal, source } from '../code/code';
 import { Names, constantCase, kebabCase, withKind } from '../code/names';
 import { isMultiline } from '../code/strings';

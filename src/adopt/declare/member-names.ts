@@ -1,5 +1,5 @@
-import { hostFqdn, podName } from '../../identity/names';
-import { Json, isMap } from '../../rules/values/json';
+import { hostFqdn, podName } from '../../model/identity/names';
+import { Json, isMap } from '../../model/values/json';
 import { Code, code, joined, literal } from '../code/code';
 import { templateLiteral } from '../code/strings';
 

@@ -1,7 +1,7 @@
 import type { SetContext } from './context';
 import { duration, each, fileMode } from './values';
-import { compact } from '../../manifests/json';
-import { type Json, list } from '../../rules/values/json';
+import { type Json, list } from '../../model/values/json';
+import { compact } from '../../workload/renderers/json';
 import { type Code, call, code } from '../code/code';
 
 /** A projected volume; undefined if the types cannot express one of its sources. */

@@ -1,9 +1,9 @@
 import type { SetContext } from './context';
 import { duration, each, expression, labelExpression, ownEnum, plusEnum } from './values';
-import { isSame } from '../../changes/differences';
-import { compact } from '../../manifests/json';
-import { Json, list, map } from '../../rules/values/json';
-import { selects } from '../../rules/values/selector';
+import { isSame } from '../../diff/engine/differences';
+import { Json, list, map } from '../../model/values/json';
+import { selects } from '../../model/values/selector';
+import { compact } from '../../workload/renderers/json';
 import { Code, call, code } from '../code/code';
 
 const TOPOLOGIES = new Map([

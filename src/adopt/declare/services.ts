@@ -1,10 +1,10 @@
 import { portsOf } from './containers';
 import { Labels, SetContext, labelsBeyond } from './context';
 import { each, ownEnum, plusEnum } from './values';
-import { isSame } from '../../changes/differences';
-import { compact } from '../../manifests/json';
-import { ServicePort, publishedPorts } from '../../manifests/service';
-import { Json, list } from '../../rules/values/json';
+import { isSame } from '../../diff/engine/differences';
+import { Json, list } from '../../model/values/json';
+import { compact } from '../../workload/renderers/json';
+import { ServicePort, publishedPorts } from '../../workload/renderers/service';
 
 /** The prop `headlessService`. */
 export function headlessOptions(service: Json, commonLabels: Labels, context: SetContext): object | undefined {

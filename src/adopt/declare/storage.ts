@@ -1,9 +1,9 @@
 import type { SetContext } from './context';
 import { projectedVolume } from './projected';
 import { binarySize, each, fileMode, labelExpression, plusEnum, size } from './values';
-import { isSame } from '../../changes/differences';
-import { compact } from '../../manifests/json';
-import { Json, list, map } from '../../rules/values/json';
+import { isSame } from '../../diff/engine/differences';
+import { Json, list, map } from '../../model/values/json';
+import { compact } from '../../workload/renderers/json';
 import { Code, call, code, comment } from '../code/code';
 
 export interface Storage {

@@ -1,7 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import * as library from '../..';
-import { compact } from '../../manifests/json';
-import { Json, map } from '../../rules/values/json';
+import { Json, map } from '../../model/values/json';
+import { compact } from '../../workload/renderers/json';
 import { Code, call, code, source } from '../code/code';
 
 // Each function returns undefined for a value that is absent, or that the types cannot express. The latter then becomes a JSON patch.

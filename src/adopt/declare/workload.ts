@@ -6,7 +6,7 @@ import { clientOptions } from './services';
 import { declareStorage } from './storage';
 import { each, labelExpression } from './values';
 import { commonLabelsOf, workloadProps } from './workload-props';
-import { list } from '../../rules/values/json';
+import { list } from '../../model/values/json';
 import { Code, code, paragraphs } from '../code/code';
 import type { Family } from '../families';
 

@@ -1,7 +1,7 @@
 import { among, constraintRule, toOneOf } from './rows';
+import { isBudgetValue } from '../../model/values/budget-arithmetic';
+import { isSet, shown } from '../../model/values/json';
 import { ALWAYS } from '../rule';
-import { isBudgetValue } from '../values/budget-arithmetic';
-import { isSet, shown } from '../values/json';
 
 const BUDGET = 'PodDisruptionBudget.spec';
 

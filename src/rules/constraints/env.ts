@@ -1,8 +1,8 @@
 import { CONTAINER, NO_POD, constraintRule, containerAt, entryOf, isFilled, setFields } from './rows';
+import { shown, text } from '../../model/values/json';
 import type { Place, ValueRow } from '../fields/constraint';
 import { FIELDS_OF_ENV, KEYED } from '../fields/volumes';
 import { since } from '../rule';
-import { shown, text } from '../values/json';
 
 const STRICT = /^(?!\.$|\.\.)[-._a-zA-Z][-._a-zA-Z0-9]*$/;
 const RELAXED = /^[ -<>-~]+$/;

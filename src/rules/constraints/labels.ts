@@ -1,8 +1,8 @@
 import { CLAIM, NO_POD, NO_SERVICE, NO_SET, POD, POD_TERMS, SPEC, claimAt, constraintRule, ofSet } from './rows';
+import { LABEL_FIX, badAnnotations, badLabels } from '../../model/values/label-syntax';
+import { labelFaults, selectorFaults } from '../../model/values/selector-faults';
 import type { Fault, Place } from '../fields/constraint';
 import { ALWAYS, since } from '../rule';
-import { LABEL_FIX, badAnnotations, badLabels } from '../values/label-syntax';
-import { labelFaults, selectorFaults } from '../values/selector-faults';
 
 const METADATA = 'StatefulSet.{metadata,spec.template.metadata}';
 const ANTI_AFFINITY = `${POD}.affinity.podAntiAffinity.${POD_TERMS}`;

@@ -1,7 +1,7 @@
 import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, podOf } from './rows';
+import { type Json, list, shown } from '../../model/values/json';
 import type { Fault, ValueRow } from '../fields/constraint';
 import { since } from '../rule';
-import { type Json, list, shown } from '../values/json';
 
 const hostProcessOf = (holder: Json): unknown => holder?.securityContext?.windowsOptions?.hostProcess;
 

@@ -10,13 +10,13 @@ import {
   podOf,
   setFields,
 } from './rows';
+import { HANDLERS } from '../../model/objects/probes';
+import { integer } from '../../model/objects/scale';
+import { type Json, shown } from '../../model/values/json';
+import { isPortName, isPortNumber, portNames } from '../../model/values/ports';
 import type { OfValue, Place, ValueRow } from '../fields/constraint';
 import { SIDECARS } from '../fields/container';
-import { HANDLERS } from '../objects/probes';
-import { integer } from '../objects/scale';
 import { since } from '../rule';
-import { type Json, shown } from '../values/json';
-import { isPortName, isPortNumber, portNames } from '../values/ports';
 
 /** Main containers and sidecars; only they can have probes and hooks. */
 const keepsRunning = (at: Place, minor: number) =>

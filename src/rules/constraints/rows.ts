@@ -1,8 +1,8 @@
+import { addNew } from '../../model/values/collections';
+import type { Correction } from '../../model/values/correction';
+import { type Json, isSet, map, shown, text } from '../../model/values/json';
 import type { Constraint, Place, ValueRow, OfValue } from '../fields/constraint';
 import type { Rule } from '../rule';
-import { addNew } from '../values/collections';
-import type { Correction } from '../values/correction';
-import { type Json, isSet, map, shown, text } from '../values/json';
 
 /** Paths that many rows start with. */
 export const SPEC = 'StatefulSet.spec';

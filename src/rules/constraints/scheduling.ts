@@ -1,8 +1,8 @@
 import { NO_POD, POD, POD_TERMS, PREFERRED, REQUIRED, among, constraintRule, isFilled, podOf, repeated } from './rows';
+import { type Json, isSet, map, shown } from '../../model/values/json';
+import { labelKeysFault } from '../../model/values/label-keys';
 import type { Fault, OfValue, Place } from '../fields/constraint';
 import { since } from '../rule';
-import { type Json, isSet, map, shown } from '../values/json';
-import { labelKeysFault } from '../values/label-keys';
 
 const POD_AFFINITY = `${POD}.affinity.{podAffinity,podAntiAffinity}`;
 const NODE_AFFINITY = `${POD}.affinity.nodeAffinity`;

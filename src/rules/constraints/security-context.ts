@@ -1,7 +1,7 @@
 import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, containerAt, never, podOf } from './rows';
+import { list, shown, stated } from '../../model/values/json';
 import type { Place } from '../fields/constraint';
 import { since } from '../rule';
-import { list, shown, stated } from '../values/json';
 
 /** Minor versions whose API servers keep these fields: UserNamespacesSupport, ProcMountType; AppArmorFields. */
 const USER_NAMESPACES = 33;

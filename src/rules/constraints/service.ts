@@ -1,14 +1,14 @@
 import { NO_SERVICE, among, constraintRule, isFilled, never, ofSet, repeated } from './rows';
+import { isDeclared } from '../../model/objects/declared';
+import { serviceView } from '../../model/objects/services';
+import { LETTER_LABEL, labelFault } from '../../model/values/dns-names';
+import { type Json, isSet, list, map, shown, text } from '../../model/values/json';
+import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../../model/values/label-syntax';
+import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';
+import { isReached, nodePortsOf } from '../../model/values/service-spec';
 import type { Fault, OfValue, Place, ValueRow } from '../fields/constraint';
 import { DIGITS_FIRST } from '../fields/service';
-import { isDeclared } from '../objects/declared';
-import { serviceView } from '../objects/services';
 import { ALWAYS } from '../rule';
-import { LETTER_LABEL, labelFault } from '../values/dns-names';
-import { type Json, isSet, list, map, shown, text } from '../values/json';
-import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../values/label-syntax';
-import { PROTOCOLS, isPortName, isPortNumber } from '../values/ports';
-import { isReached, nodePortsOf } from '../values/service-spec';
 
 const SERVICE = 'Service.spec';
 const PORT = `${SERVICE}.ports[]`;

@@ -1,12 +1,12 @@
 import { NO_SET, SPEC, among, constraintRule, isNotNegative, toOneOf } from './rows';
-import { MAX_LABEL, MAX_SET_NAME } from '../../identity/names';
+import { MAX_LABEL, MAX_SET_NAME } from '../../model/identity/names';
+import { MAX_UNAVAILABLE, isMaxUnavailable, rolls } from '../../model/objects/update-strategy';
+import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
+import { labelFault } from '../../model/values/dns-names';
+import { shown, text } from '../../model/values/json';
+import { isDnsLabel } from '../../model/values/label-syntax';
 import { explained } from '../../text/message';
-import { MAX_UNAVAILABLE, isMaxUnavailable, rolls } from '../objects/update-strategy';
 import { ALWAYS, since } from '../rule';
-import { BEFORE_DELETING } from '../values/argo-cd-tracking';
-import { labelFault } from '../values/dns-names';
-import { shown, text } from '../values/json';
-import { isDnsLabel } from '../values/label-syntax';
 
 export const stsNameDnsLabel = constraintRule({
   id: 'sts-name-dns-label',

@@ -1,8 +1,8 @@
 import { CONTAINER, POD, PROBE, SPEC, constraintRule, ofSet } from './rows';
+import { type FieldPath, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Fault, FaultsRow, Place, ValueRow } from '../fields/constraint';
 import { ALWAYS } from '../rule';
-import { type FieldPath, map, shown } from '../values/json';
 
 const MAX_INT32 = 2147483647;
 const SELECTOR = '{StatefulSet,PodDisruptionBudget}.spec.selector';

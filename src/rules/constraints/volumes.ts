@@ -1,14 +1,14 @@
 import { CONTAINER, NO_POD, POD, constraintRule, containerAt, entryOf, isFilled } from './rows';
-import { ephemeralClaimName } from '../../identity/names';
+import { ephemeralClaimName } from '../../model/identity/names';
+import { isInReplacedVolume, onWindows } from '../../model/objects/mounts';
+import type { SetView } from '../../model/objects/set-view';
+import { type Json, isSet, shown, text } from '../../model/values/json';
+import { isDnsLabel } from '../../model/values/label-syntax';
+import { isBelow } from '../../model/values/paths';
 import { causing } from '../../text/message';
 import type { Place, ValueRow } from '../fields/constraint';
 import { VOLUME } from '../fields/volumes';
-import { isInReplacedVolume, onWindows } from '../objects/mounts';
-import type { SetView } from '../objects/set-view';
 import { since } from '../rule';
-import { type Json, isSet, shown, text } from '../values/json';
-import { isDnsLabel } from '../values/label-syntax';
-import { isBelow } from '../values/paths';
 
 const MOUNT = `${CONTAINER}.volumeMounts[]`;
 const DRIVE = /^[A-Za-z]:[\\/]/;

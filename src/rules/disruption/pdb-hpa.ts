@@ -1,8 +1,8 @@
+import { verdictOn } from '../../model/objects/budget-verdict';
+import { budgetViews } from '../../model/objects/budget-view';
+import { shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { verdictOn } from '../objects/budget-verdict';
-import { budgetViews } from '../objects/budget-view';
 import type { Rule } from '../rule';
-import { shown, text } from '../values/json';
 
 export const pdbHpa: Rule = {
   id: 'pdb-hpa',

@@ -1,8 +1,8 @@
+import { budgetViews } from '../../model/objects/budget-view';
+import { isDeclared } from '../../model/objects/declared';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { budgetViews } from '../objects/budget-view';
-import { isDeclared } from '../objects/declared';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const pdbNamespace: Rule = {
   id: 'pdb-namespace',

@@ -1,7 +1,7 @@
+import { betterBudget, verdictOn } from '../../model/objects/budget-verdict';
+import { budgetViews } from '../../model/objects/budget-view';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { betterBudget, verdictOn } from '../objects/budget-verdict';
-import { budgetViews } from '../objects/budget-view';
 import type { Rule } from '../rule';
 
 export const pdbNeverEvictable: Rule = {

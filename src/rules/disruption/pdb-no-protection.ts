@@ -1,6 +1,6 @@
+import { betterBudget, verdictOn } from '../../model/objects/budget-verdict';
+import { budgetViews } from '../../model/objects/budget-view';
 import { causing } from '../../text/message';
-import { betterBudget, verdictOn } from '../objects/budget-verdict';
-import { budgetViews } from '../objects/budget-view';
 import type { Rule } from '../rule';
 
 export const pdbNoProtection: Rule = {

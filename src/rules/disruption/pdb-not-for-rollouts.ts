@@ -1,7 +1,7 @@
+import { budgetViews } from '../../model/objects/budget-view';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { budgetViews } from '../objects/budget-view';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const pdbNotForRollouts: Rule = {
   id: 'pdb-not-for-rollouts',

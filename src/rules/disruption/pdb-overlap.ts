@@ -1,8 +1,8 @@
+import { type BudgetView, budgetViews } from '../../model/objects/budget-view';
+import type { SetView } from '../../model/objects/set-view';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { type BudgetView, budgetViews } from '../objects/budget-view';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const pdbOverlap: Rule = {
   id: 'pdb-overlap',

@@ -1,6 +1,6 @@
+import { verdictOn } from '../../model/objects/budget-verdict';
+import { budgetViews } from '../../model/objects/budget-view';
 import { explained } from '../../text/message';
-import { verdictOn } from '../objects/budget-verdict';
-import { budgetViews } from '../objects/budget-view';
 import type { Rule } from '../rule';
 
 export const pdbPercentRounding: Rule = {

@@ -1,8 +1,8 @@
+import { budgetViews } from '../../model/objects/budget-view';
+import { beginsEmpty, isForLocalCluster } from '../../model/objects/nothing-to-lose';
+import { fewest } from '../../model/objects/scale';
+import { splitsWork } from '../../model/objects/shards';
 import { causing } from '../../text/message';
-import { budgetViews } from '../objects/budget-view';
-import { beginsEmpty, isForLocalCluster } from '../objects/nothing-to-lose';
-import { fewest } from '../objects/scale';
-import { splitsWork } from '../objects/shards';
 import type { Rule } from '../rule';
 
 export const pdbPresent: Rule = {

@@ -1,11 +1,11 @@
-import { majority, tolerated } from '../../identity/quorum';
+import { majority, tolerated } from '../../model/identity/quorum';
+import { betterBudget, verdictOn } from '../../model/objects/budget-verdict';
+import { budgetViews } from '../../model/objects/budget-view';
+import { fewest } from '../../model/objects/scale';
+import { voterCount } from '../../model/objects/server-conditions';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { betterBudget, verdictOn } from '../objects/budget-verdict';
-import { budgetViews } from '../objects/budget-view';
-import { fewest } from '../objects/scale';
-import { voterCount } from '../objects/server-conditions';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const pdbQuorum: Rule = {
   id: 'pdb-quorum',

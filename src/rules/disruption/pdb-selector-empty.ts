@@ -1,7 +1,7 @@
+import { budgetViews, setsByNamespace } from '../../model/objects/budget-view';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { budgetViews, setsByNamespace } from '../objects/budget-view';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const pdbSelectorEmpty: Rule = {
   id: 'pdb-selector-empty',

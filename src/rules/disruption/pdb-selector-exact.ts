@@ -1,10 +1,10 @@
 import { dependsOnOwners } from './pdb-unmanaged-pods';
+import { budgetViews } from '../../model/objects/budget-view';
+import { isHook, isParked, title } from '../../model/objects/other-workloads';
+import type { Workload } from '../../model/objects/workloads';
+import { shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { budgetViews } from '../objects/budget-view';
-import { isHook, isParked, title } from '../objects/other-workloads';
-import type { Workload } from '../objects/workloads';
 import type { Rule, Severity } from '../rule';
-import { shown, text } from '../values/json';
 
 export const pdbSelectorExact: Rule = {
   id: 'pdb-selector-exact',

@@ -1,11 +1,11 @@
+import { budgetViews, setsByNamespace } from '../../model/objects/budget-view';
+import type { SetView } from '../../model/objects/set-view';
+import { cleaned } from '../../model/objects/workloads';
+import { map, shown } from '../../model/values/json';
+import { selectorFaults } from '../../model/values/selector-faults';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { budgetViews, setsByNamespace } from '../objects/budget-view';
-import type { SetView } from '../objects/set-view';
-import { cleaned } from '../objects/workloads';
 import type { Json, Rule } from '../rule';
-import { map, shown } from '../values/json';
-import { selectorFaults } from '../values/selector-faults';
 
 /** How many sets are compared with one selector. */
 const COMPARED = 20;

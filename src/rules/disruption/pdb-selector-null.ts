@@ -1,8 +1,8 @@
+import { budgetViews } from '../../model/objects/budget-view';
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { budgetViews } from '../objects/budget-view';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
 
 export const pdbSelectorNull: Rule = {
   id: 'pdb-selector-null',

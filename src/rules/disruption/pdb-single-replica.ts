@@ -1,8 +1,8 @@
+import { verdictOn } from '../../model/objects/budget-verdict';
+import { budgetViews } from '../../model/objects/budget-view';
+import { isDeclared } from '../../model/objects/declared';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { verdictOn } from '../objects/budget-verdict';
-import { budgetViews } from '../objects/budget-view';
-import { isDeclared } from '../objects/declared';
 import type { Rule } from '../rule';
 
 export const pdbSingleReplica: Rule = {

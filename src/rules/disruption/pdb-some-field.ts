@@ -1,5 +1,5 @@
+import { budgetViews } from '../../model/objects/budget-view';
 import { causing } from '../../text/message';
-import { budgetViews } from '../objects/budget-view';
 import type { Rule } from '../rule';
 
 export const pdbSomeField: Rule = {

@@ -1,7 +1,7 @@
+import { type BudgetView, budgetViews } from '../../model/objects/budget-view';
+import { shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { type BudgetView, budgetViews } from '../objects/budget-view';
 import type { Rule } from '../rule';
-import { shown, text } from '../values/json';
 
 /** Whether the controller asks the owners of the pods for their scale: an integer minAvailable needs none. */
 export function dependsOnOwners({ spec }: BudgetView): boolean {

@@ -1,6 +1,6 @@
-import { tolerated } from '../../identity/quorum';
+import { tolerated } from '../../model/identity/quorum';
+import { voterCount, votingServer } from '../../model/objects/server-conditions';
 import { causing } from '../../text/message';
-import { voterCount, votingServer } from '../objects/server-conditions';
 import type { Rule } from '../rule';
 
 /** More voters than this make every write slower and no cluster safer. */

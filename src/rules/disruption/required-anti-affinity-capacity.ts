@@ -1,8 +1,8 @@
+import { most } from '../../model/objects/scale';
+import { antiAffinityTerms, spreadsItself } from '../../model/objects/spread-terms';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { most } from '../objects/scale';
-import { antiAffinityTerms, spreadsItself } from '../objects/spread-terms';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const requiredAntiAffinityCapacity: Rule = {
   id: 'required-anti-affinity-capacity',

@@ -1,7 +1,7 @@
+import { antiAffinityTerms, spreadConstraints } from '../../model/objects/spread-terms';
+import { list } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { antiAffinityTerms, spreadConstraints } from '../objects/spread-terms';
 import type { Rule } from '../rule';
-import { list } from '../values/json';
 
 export const spreadMatchLabelKeys: Rule = {
   id: 'spread-match-label-keys',

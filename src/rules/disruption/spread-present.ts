@@ -1,9 +1,9 @@
+import { takesNodePort } from '../../model/objects/container-ports';
+import { isForLocalCluster } from '../../model/objects/nothing-to-lose';
+import { fewest } from '../../model/objects/scale';
+import { splitsWork } from '../../model/objects/shards';
+import { antiAffinityTerms, spreadConstraints } from '../../model/objects/spread-terms';
 import { causing } from '../../text/message';
-import { takesNodePort } from '../objects/container-ports';
-import { isForLocalCluster } from '../objects/nothing-to-lose';
-import { fewest } from '../objects/scale';
-import { splitsWork } from '../objects/shards';
-import { antiAffinityTerms, spreadConstraints } from '../objects/spread-terms';
 import type { Rule } from '../rule';
 
 export const spreadPresent: Rule = {

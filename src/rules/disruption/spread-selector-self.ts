@@ -1,19 +1,19 @@
-import { CONTROLLER_LABELS } from '../../identity/labels';
-import { causing } from '../../text/message';
-import { POD } from '../constraints/rows';
-import type { ObjectSet } from '../objects/object-set';
-import type { SetView } from '../objects/set-view';
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import type { ObjectSet } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
 import {
   type SpreadTerm,
   antiAffinityTerms,
   isSelector,
   spreadConstraints,
   spreadsItself,
-} from '../objects/spread-terms';
-import { cleaned, workloadsOf } from '../objects/workloads';
+} from '../../model/objects/spread-terms';
+import { cleaned, workloadsOf } from '../../model/objects/workloads';
+import { list, shown } from '../../model/values/json';
+import { selects } from '../../model/values/selector';
+import { causing } from '../../text/message';
+import { POD } from '../constraints/rows';
 import type { Json, Problem, Rule } from '../rule';
-import { list, shown } from '../values/json';
-import { selects } from '../values/selector';
 
 export const spreadSelectorSelf: Rule = {
   id: 'spread-selector-self',

@@ -1,9 +1,9 @@
-import type { Corefile, ServerBlock } from '../../corefile/cst';
-import type { Token } from '../../corefile/lexer';
+import type { Corefile, ServerBlock } from '../../model/corefile/cst';
+import type { Token } from '../../model/corefile/lexer';
+import { gluedBrace, overCorefiles } from '../../model/objects/corefiles';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { gluedBrace, overCorefiles } from '../objects/corefiles';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 /** A word to which a `{` is glued, and whether CoreDNS stops at it. */
 interface Glued {

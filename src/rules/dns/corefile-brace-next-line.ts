@@ -1,5 +1,5 @@
-import { REFUSING_NEXT_LINE } from '../../corefile/start-problem';
-import { openedOnNextLine, overCorefiles } from '../objects/corefiles';
+import { REFUSING_NEXT_LINE } from '../../model/corefile/start-problem';
+import { openedOnNextLine, overCorefiles } from '../../model/objects/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileBraceNextLine: Rule = {

@@ -1,7 +1,7 @@
-import type { ServerBlock } from '../../corefile/cst';
-import { directives } from '../../corefile/server-block';
+import type { ServerBlock } from '../../model/corefile/cst';
+import { directives } from '../../model/corefile/server-block';
+import { type CorefileView, corefileViews, problemAt } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { type CorefileView, corefileViews, problemAt } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 /** Whether an import of a folder's files, such as `custom/*.override`, brings the file of this name. */
@@ -21,7 +21,7 @@ export const corefileCacheInOverride: Rule = {
   severity: 'error',
   title: 'no override adds a second cache to a server block',
   source:
-    'Azure/AKS#3661; coredns v1.15.0 plugin/cache/setup.go ErrOnce; cases 71 and 72 of test/corefile/cases.json, refused by CoreDNS 1.15.0',
+    'Azure/AKS#3661; coredns v1.15.0 plugin/cache/setup.go ErrOnce; cases 71 and 72 of test/model/corefile/cases.json, refused by CoreDNS 1.15.0',
   all: (all, report) => {
     const views = corefileViews(all);
     const importing = importingBlocks(views);

@@ -1,17 +1,17 @@
-import { CACHE_ARGUMENTS } from '../../corefile/cache-arguments';
-import { integer } from '../../corefile/cache-options';
-import { hasVariable } from '../../corefile/zone';
+import { CACHE_ARGUMENTS } from '../../model/corefile/cache-arguments';
+import { integer } from '../../model/corefile/cache-options';
+import { hasVariable } from '../../model/corefile/zone';
+import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { overCorefiles, soundCaches } from '../objects/corefiles';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const corefileCacheOption: Rule = {
   id: 'corefile-cache-option',
   severity: 'error',
   title: 'cache has only valid options and arguments',
   source:
-    'coredns v1.15.0 plugin/cache/setup.go cacheParse; cases 84 to 87, 92 and 96 of test/corefile/cases.json, refused by CoreDNS 1.15.0',
+    'coredns v1.15.0 plugin/cache/setup.go cacheParse; cases 84 to 87, 92 and 96 of test/model/corefile/cases.json, refused by CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
       for (const { cache } of soundCaches(view)) {

@@ -1,6 +1,6 @@
-import { hasVariable } from '../../corefile/zone';
+import { hasVariable } from '../../model/corefile/zone';
+import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { overCorefiles, soundCaches } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileCacheVariable: Rule = {
@@ -8,7 +8,7 @@ export const corefileCacheVariable: Rule = {
   severity: 'info',
   title: 'the TTL and the zones of cache do not come from environment variables',
   source:
-    'coredns/caddy v1.1.4 caddyfile/parse.go replaceEnvVars; cases 78 and 79 of test/corefile/cases.json: not set, it is an empty zone',
+    'coredns/caddy v1.1.4 caddyfile/parse.go replaceEnvVars; cases 78 and 79 of test/model/corefile/cases.json: not set, it is an empty zone',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
       for (const { cache } of soundCaches(view)) {

@@ -1,11 +1,11 @@
-import { integer } from '../../corefile/cache-options';
-import type { Directive } from '../../corefile/cst';
-import type { Token } from '../../corefile/lexer';
-import { hasVariable } from '../../corefile/zone';
+import { integer } from '../../model/corefile/cache-options';
+import type { Directive } from '../../model/corefile/cst';
+import type { Token } from '../../model/corefile/lexer';
+import { hasVariable } from '../../model/corefile/zone';
+import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { overCorefiles, soundCaches } from '../objects/corefiles';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 /** The first argument of a cache that CoreDNS takes for a zone and that can hardly be meant as one. */
 function strange({ args }: Directive): Token | undefined {
@@ -21,7 +21,7 @@ export const corefileCacheZone: Rule = {
   severity: 'warning',
   title: 'the arguments of cache are a TTL as a bare number, then zones',
   source:
-    'coredns v1.15.0 plugin/cache/setup.go cacheParse: what is no integer is a zone; cases 12, 18, 28, 30 and 31 of test/corefile/cases.json',
+    'coredns v1.15.0 plugin/cache/setup.go cacheParse: what is no integer is a zone; cases 12, 18, 28, 30 and 31 of test/model/corefile/cases.json',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
       for (const { cache } of soundCaches(view)) {

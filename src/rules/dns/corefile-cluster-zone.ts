@@ -1,8 +1,8 @@
-import type { Corefile, Directive, ServerBlock } from '../../corefile/cst';
-import { answering, blockZones, directives } from '../../corefile/server-block';
-import { covers, hasVariable, zoneOf } from '../../corefile/zone';
+import type { Corefile, Directive, ServerBlock } from '../../model/corefile/cst';
+import { answering, blockZones, directives } from '../../model/corefile/server-block';
+import { covers, hasVariable, zoneOf } from '../../model/corefile/zone';
+import { type CorefileView, corefileViews, problemAt } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { type CorefileView, corefileViews, problemAt } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 /** The texts of a CoreDNS that asks another one: they need no kubernetes. */

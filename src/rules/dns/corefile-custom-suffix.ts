@@ -1,9 +1,9 @@
 import { gluedBraces } from './corefile-brace-glued';
-import { hasVariable } from '../../corefile/zone';
+import { hasVariable } from '../../model/corefile/zone';
+import { overCorefiles } from '../../model/objects/corefiles';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { overCorefiles } from '../objects/corefiles';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const corefileCustomSuffix: Rule = {
   id: 'corefile-custom-suffix',

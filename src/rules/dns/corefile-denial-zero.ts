@@ -1,6 +1,6 @@
-import { integer } from '../../corefile/cache-options';
+import { integer } from '../../model/corefile/cache-options';
+import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { overCorefiles, soundCaches } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileDenialZero: Rule = {

@@ -1,6 +1,6 @@
-import { CacheKind, cacheOptions } from '../../corefile/cache-options';
-import { zoneOf } from '../../corefile/zone';
-import { isWithin, overCorefiles, soundCaches } from '../objects/corefiles';
+import { CacheKind, cacheOptions } from '../../model/corefile/cache-options';
+import { zoneOf } from '../../model/corefile/zone';
+import { isWithin, overCorefiles, soundCaches } from '../../model/objects/corefiles';
 import type { Rule } from '../rule';
 
 const KINDS: readonly CacheKind[] = ['success', 'denial'];

@@ -1,5 +1,5 @@
+import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { overCorefiles, soundCaches } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 const KINDS = ['success', 'denial'];

@@ -1,6 +1,6 @@
-import type { ProblemCode } from '../../corefile/cst';
+import type { ProblemCode } from '../../model/corefile/cst';
+import { corefileViews, problemAt } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { corefileViews, problemAt } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 const FIXES: Partial<Record<ProblemCode, string>> = {

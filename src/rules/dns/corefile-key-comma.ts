@@ -1,6 +1,6 @@
-import { overCorefiles } from '../objects/corefiles';
+import { overCorefiles } from '../../model/objects/corefiles';
+import { shown } from '../../model/values/json';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const corefileKeyComma: Rule = {
   id: 'corefile-key-comma',

@@ -1,8 +1,8 @@
-import type { Option } from '../../corefile/cst';
-import type { Token } from '../../corefile/lexer';
-import { startProblems } from '../../corefile/start-problem';
+import type { Option } from '../../model/corefile/cst';
+import type { Token } from '../../model/corefile/lexer';
+import { startProblems } from '../../model/corefile/start-problem';
+import { closedOnOptionLine, overCorefiles } from '../../model/objects/corefiles';
 import { type Message, causing, explained, withPrefix } from '../../text/message';
-import { closedOnOptionLine, overCorefiles } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 /** A plugin that stops CoreDNS at such a brace, whatever the option; others may keep it as a zone, a host or an address. */

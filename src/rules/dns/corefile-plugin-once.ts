@@ -1,8 +1,8 @@
-import { ONCE } from '../../corefile/start-problem';
+import { ONCE } from '../../model/corefile/start-problem';
+import { overCorefiles } from '../../model/objects/corefiles';
+import { addNew } from '../../model/values/collections';
 import { causing } from '../../text/message';
-import { overCorefiles } from '../objects/corefiles';
 import type { Rule } from '../rule';
-import { addNew } from '../values/collections';
 
 export const corefilePluginOnce: Rule = {
   id: 'corefile-plugin-once',

@@ -1,7 +1,7 @@
 import { gluedBraces } from './corefile-brace-glued';
-import { foreignPlugins, StartProblem, startProblems } from '../../corefile/start-problem';
+import { foreignPlugins, StartProblem, startProblems } from '../../model/corefile/start-problem';
+import { overCorefiles } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { overCorefiles } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 /** The start problems that this rule covers. */
@@ -20,7 +20,7 @@ export const corefilePluginSetup: Rule = {
   title: 'CoreDNS knows each plugin, and accepts its arguments, its options and the zones of its server block',
   source:
     'coredns v1.15.0 plugin.cfg, plugin/<name>/setup.go of kubernetes, forward, reload, health, ready, prometheus, loop, errors, loadbalance and bufsize, plugin/normalize.go; ' +
-    'the lines of test/corefile/start-cases.ts, each started in CoreDNS 1.15.0',
+    'the lines of test/model/corefile/start-cases.ts, each started in CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, ({ file, role }, say) => {
       const glued = gluedBraces(file).length > 0;

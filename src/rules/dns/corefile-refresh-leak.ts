@@ -1,6 +1,6 @@
-import { cacheOptions } from '../../corefile/cache-options';
+import { cacheOptions } from '../../model/corefile/cache-options';
+import { isWithin, overCorefiles, soundCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { isWithin, overCorefiles, soundCaches } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileRefreshLeak: Rule = {

@@ -1,9 +1,9 @@
-import { cacheOptions, integer } from '../../corefile/cache-options';
-import type { Directive, ServerBlock } from '../../corefile/cst';
-import { blockZones, directives } from '../../corefile/server-block';
-import { zoneOf } from '../../corefile/zone';
+import { cacheOptions, integer } from '../../model/corefile/cache-options';
+import type { Directive, ServerBlock } from '../../model/corefile/cst';
+import { blockZones, directives } from '../../model/corefile/server-block';
+import { zoneOf } from '../../model/corefile/zone';
+import { isWithin, overCorefiles, soundCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { isWithin, overCorefiles, soundCaches } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 /** The zones of Services and pods; those of addresses hold no name that a peer waits for. */

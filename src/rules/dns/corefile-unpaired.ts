@@ -1,6 +1,6 @@
 import { gluedBraces } from './corefile-brace-glued';
+import { corefileViews, problemAt } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
-import { corefileViews, problemAt } from '../objects/corefiles';
 import type { Rule } from '../rule';
 
 export const corefileUnpaired: Rule = {

@@ -1,9 +1,9 @@
-import { sharesZones } from '../../corefile/server-block';
-import { hasVariable, keyAddress } from '../../corefile/zone';
+import { sharesZones } from '../../model/corefile/server-block';
+import { hasVariable, keyAddress } from '../../model/corefile/zone';
+import { type CorefileView, corefileViews, problemAt } from '../../model/objects/corefiles';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { type CorefileView, corefileViews, problemAt } from '../objects/corefiles';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 /** Texts that CoreDNS reads as one file: the Corefile, and the server blocks that it imports from coredns-custom. */
 function together(views: readonly CorefileView[]): CorefileView[][] {

@@ -1,12 +1,12 @@
-import { caching } from '../../corefile/caching';
-import { DEFAULT_NAMESPACE, hostFqdn } from '../../identity/names';
+import { caching } from '../../model/corefile/caching';
+import { DEFAULT_NAMESPACE, hostFqdn } from '../../model/identity/names';
+import { corefileViews } from '../../model/objects/corefiles';
+import { peerNames } from '../../model/objects/peer-names';
+import type { SetView } from '../../model/objects/set-view';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { corefileViews } from '../objects/corefiles';
-import { peerNames } from '../objects/peer-names';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 /** Seconds that CoreDNS keeps every answer at least, unless its cache is switched off for the name. */
 const LEAST = 5;

@@ -1,6 +1,6 @@
 import { isCidr, isIp } from './addresses';
 import type { Allow } from './shape';
-import { map } from '../values/json';
+import { map } from '../../model/values/json';
 import {
   badAnnotations,
   badLabels,
@@ -8,8 +8,8 @@ import {
   isDnsSubdomain,
   isLabelValue,
   isQualifiedName,
-} from '../values/label-syntax';
-import { parseQuantity } from '../values/quantity';
+} from '../../model/values/label-syntax';
+import { parseQuantity } from '../../model/values/quantity';
 
 /** Checks a string with a predicate; the empty string counts as unset. */
 export const filled =

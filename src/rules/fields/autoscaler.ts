@@ -2,8 +2,8 @@ import { dnsLabel, exactWords, noLessThanNothing, pathSegment, positive, qualifi
 import { metadata } from './metadata';
 import type { Allow, AllowWhole, Shape, Struct } from './shape';
 import { Refused, typed } from './typed';
-import { list as listOf, map } from '../values/json';
-import { isDnsSubdomain } from '../values/label-syntax';
+import { list as listOf, map } from '../../model/values/json';
+import { isDnsSubdomain } from '../../model/values/label-syntax';
 
 /** The minor version whose API server reads the apiVersion of what is named; some before it do so as well. */
 const READS_VERSION = 34;

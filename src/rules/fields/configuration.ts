@@ -2,8 +2,8 @@ import { configKey, exactWords, qualified } from './allow';
 import { metadata } from './metadata';
 import { Allow, struct } from './shape';
 import { typed } from './typed';
-import { map } from '../values/json';
-import { badLabels, isDnsLabel, isDnsSubdomain } from '../values/label-syntax';
+import { map } from '../../model/values/json';
+import { badLabels, isDnsLabel, isDnsSubdomain } from '../../model/values/label-syntax';
 
 const META = metadata(isDnsSubdomain, 'a DNS name in lower case');
 /** Bytes that a ConfigMap or a Secret can hold. */

@@ -1,8 +1,8 @@
 import type { Shape } from './shape';
+import type { SetView } from '../../model/objects/set-view';
+import type { Correction } from '../../model/values/correction';
+import type { FieldPath, Json } from '../../model/values/json';
 import type { Message } from '../../text/message';
-import type { SetView } from '../objects/set-view';
-import type { Correction } from '../values/correction';
-import type { FieldPath, Json } from '../values/json';
 
 /** Where a value is in its manifest. */
 export interface Place {

@@ -14,7 +14,7 @@ import {
 import { Allow, AllowWhole, list, sinceMinor, text } from './shape';
 import { Refused, typed } from './typed';
 import { ENV_FIELD, RESOURCE_FIELD } from './volumes';
-import { list as listOf, map } from '../values/json';
+import { list as listOf, map } from '../../model/values/json';
 
 const SOURCE = { name: dnsSubdomain };
 

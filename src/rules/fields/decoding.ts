@@ -1,6 +1,6 @@
 import type { Shape } from './shape';
-import { isMap } from '../values/json';
-import { parseQuantity } from '../values/quantity';
+import { isMap } from '../../model/values/json';
+import { parseQuantity } from '../../model/values/quantity';
 
 const INT32 = 2 ** 31;
 const INT64 = 2 ** 63;

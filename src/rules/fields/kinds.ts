@@ -7,10 +7,10 @@ import type { Struct } from './shape';
 import { STATEFUL_SET } from './stateful-set';
 import { STORAGE_CLASS } from './storage-class';
 import type { Misfit } from './walk';
-import { isClusterDns } from '../objects/cluster-dns-config';
-import type { ObjectSet } from '../objects/object-set';
-import { owningSet } from '../objects/owning-set';
-import { type Json, formatPath, shown } from '../values/json';
+import { isClusterDns } from '../../model/objects/cluster-dns-config';
+import type { ObjectSet } from '../../model/objects/object-set';
+import { owningSet } from '../../model/objects/owning-set';
+import { type Json, formatPath, shown } from '../../model/values/json';
 
 /** The kinds whose fields are validated. */
 export const KINDS: ReadonlyArray<readonly [kind: string, shape: Struct, version?: string]> = [

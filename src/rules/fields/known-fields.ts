@@ -1,6 +1,6 @@
 import { KNOWN } from './known';
-import { distance } from '../values/distance';
-import type { FieldPath, Json } from '../values/json';
+import { distance } from '../../model/values/distance';
+import type { FieldPath, Json } from '../../model/values/json';
 
 /** A field that the API server of a version does not know. */
 export interface UnknownField {

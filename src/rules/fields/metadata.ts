@@ -1,8 +1,8 @@
 import { annotations, labels, labelValue, qualified } from './allow';
 import { Allow, INT64, int64, list, Struct, text } from './shape';
 import { Refused, typed } from './typed';
-import { map } from '../values/json';
-import { isQualifiedName } from '../values/label-syntax';
+import { map } from '../../model/values/json';
+import { isQualifiedName } from '../../model/values/label-syntax';
 
 /** Letters of a generateName that the API server uses. */
 const MADE_FROM = 58;

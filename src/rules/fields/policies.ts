@@ -3,8 +3,8 @@ import { anyOf, cidr, exactWords, port, range } from './allow';
 import { ANY_FINALIZER, CHECKED_SELECTOR, COUNTED, metadata } from './metadata';
 import type { Allow } from './shape';
 import { typed } from './typed';
-import { list as listOf, map } from '../values/json';
-import { isDnsSubdomain } from '../values/label-syntax';
+import { list as listOf, map } from '../../model/values/json';
+import { isDnsSubdomain } from '../../model/values/label-syntax';
 
 /** The name of a PodDisruptionBudget can be any segment of a path. */
 export const BUDGET = typed('policy/v1/PodDisruptionBudget', {

@@ -2,8 +2,8 @@ import { annotations, exact, exactWords, projectedPath } from './allow';
 import { CHECKED_SELECTOR } from './metadata';
 import { Allow, AllowWhole, sinceMinor } from './shape';
 import { typed } from './typed';
-import { map } from '../values/json';
-import { isDnsLabel, isDnsSubdomain } from '../values/label-syntax';
+import { map } from '../../model/values/json';
+import { isDnsLabel, isDnsSubdomain } from '../../model/values/label-syntax';
 
 /** The minor version whose API server keeps trust bundles and certificates (gates ClusterTrustBundleProjection, PodCertificateRequest). */
 export const CERTIFICATES = 37;

@@ -2,7 +2,7 @@ import { dnsLabel, dnsSubdomain, exactWords, labelValue, qualified, qualifiedOrE
 import { CHECKED_SELECTOR } from './metadata';
 import type { Allow } from './shape';
 import { Refused, typed } from './typed';
-import { map } from '../values/json';
+import { map } from '../../model/values/json';
 
 /** What a node must have: Gt and Lt name one value. */
 const nodeRequirement: Allow = (value) => {

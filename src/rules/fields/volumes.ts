@@ -19,9 +19,9 @@ import { CHECKED_SELECTOR, CLAIM_METADATA } from './metadata';
 import { POD_CERTIFICATE, TRUST_BUNDLE } from './projected';
 import { Allow, AllowWhole, sinceMinor, text } from './shape';
 import { Refused, typed } from './typed';
-import { list as listOf, map } from '../values/json';
-import { isDnsSubdomain, isQualifiedName } from '../values/label-syntax';
-import { parseQuantity } from '../values/quantity';
+import { list as listOf, map } from '../../model/values/json';
+import { isDnsSubdomain, isQualifiedName } from '../../model/values/label-syntax';
+import { parseQuantity } from '../../model/values/quantity';
 
 const RESOURCES = /^(limits|requests)\.(cpu|memory|ephemeral-storage|hugepages-.+)$/;
 const UNITS_OF_CPU = ['0', '1m', '1'].map(parseQuantity);

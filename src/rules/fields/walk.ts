@@ -9,8 +9,8 @@ import {
 } from './constraint';
 import { EMPTY, TYPES, isBytes } from './decoding';
 import type { Shape, Struct } from './shape';
-import type { SetView } from '../objects/set-view';
-import { type FieldPath, type Json, isMap, isSet, map, stated, valueAt } from '../values/json';
+import type { SetView } from '../../model/objects/set-view';
+import { type FieldPath, type Json, isMap, isSet, map, stated, valueAt } from '../../model/values/json';
 
 /** A value that does not fit the shape of its field. */
 export interface Misfit {

@@ -1,6 +1,6 @@
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { ALWAYS, type Json, type Problem, type Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 interface Served {
   /** What is served, the one to write first. */

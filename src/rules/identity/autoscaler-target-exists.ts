@@ -1,11 +1,11 @@
+import { setsByNamespace } from '../../model/objects/budget-view';
+import { isSimilarName } from '../../model/objects/misspelt-names';
+import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import type { Correction } from '../../model/values/correction';
+import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { setsByNamespace } from '../objects/budget-view';
-import { isSimilarName } from '../objects/misspelt-names';
-import { namespaceOf, type ObjectSet } from '../objects/object-set';
-import type { SetView } from '../objects/set-view';
 import type { FieldPath, Json, Rule } from '../rule';
-import type { Correction } from '../values/correction';
-import { map, shown, text } from '../values/json';
 
 /** Kinds that scale a workload, the field that names it, and what is taken where that leaves out the kind. */
 const AUTOSCALERS: ReadonlyArray<readonly [kind: string, group: string, field: string, kindByDefault?: string]> = [

@@ -1,11 +1,11 @@
+import { ordinalRange } from '../../model/objects/ordinal-range';
+import { isHook } from '../../model/objects/other-workloads';
+import type { SetView } from '../../model/objects/set-view';
+import { cleaned } from '../../model/objects/workloads';
+import { list, map, shown } from '../../model/values/json';
+import { selects } from '../../model/values/selector';
 import { explained } from '../../text/message';
-import { ordinalRange } from '../objects/ordinal-range';
-import { isHook } from '../objects/other-workloads';
-import type { SetView } from '../objects/set-view';
-import { cleaned } from '../objects/workloads';
 import type { Json, Rule } from '../rule';
-import { list, map, shown } from '../values/json';
-import { selects } from '../values/selector';
 
 export const barePodNameCollision: Rule = {
   id: 'bare-pod-name-collision',

@@ -1,7 +1,7 @@
+import { serviceViews } from '../../model/objects/services';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const clientServiceHidesNotReady: Rule = {
   id: 'client-service-hides-not-ready',

@@ -1,11 +1,11 @@
+import { intendedSet } from '../../model/objects/intended-set';
+import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
+import { serviceViews } from '../../model/objects/services';
+import type { SetView } from '../../model/objects/set-view';
+import { workloadsOf } from '../../model/objects/workloads';
+import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { intendedSet } from '../objects/intended-set';
-import { namespaceOf, type ObjectSet } from '../objects/object-set';
-import { serviceViews } from '../objects/services';
-import type { SetView } from '../objects/set-view';
-import { workloadsOf } from '../objects/workloads';
 import type { Json, Rule } from '../rule';
-import { map, shown, text } from '../values/json';
 
 /** What a Service for the clients of a set is called, beside the set's own name. */
 const ENDING =

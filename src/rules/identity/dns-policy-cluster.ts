@@ -1,6 +1,6 @@
+import { list, map, text } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { list, map, text } from '../values/json';
 
 export const dnsPolicyCluster: Rule = {
   id: 'dns-policy-cluster',

@@ -1,13 +1,13 @@
+import { type ObjectSet, identityOf, namespaceOf } from '../../model/objects/object-set';
+import { referencesOf } from '../../model/objects/references';
+import { serviceViews } from '../../model/objects/services';
+import type { SetView } from '../../model/objects/set-view';
+import { cleaned } from '../../model/objects/workloads';
+import { append } from '../../model/values/collections';
+import { map, shown } from '../../model/values/json';
+import { isEmptySelector } from '../../model/values/selector';
 import { explained } from '../../text/message';
-import { type ObjectSet, identityOf, namespaceOf } from '../objects/object-set';
-import { referencesOf } from '../objects/references';
-import { serviceViews } from '../objects/services';
-import type { SetView } from '../objects/set-view';
-import { cleaned } from '../objects/workloads';
 import type { Json, Rule } from '../rule';
-import { append } from '../values/collections';
-import { map, shown } from '../values/json';
-import { isEmptySelector } from '../values/selector';
 
 export const duplicateObject: Rule = {
   id: 'duplicate-object',

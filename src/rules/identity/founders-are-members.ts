@@ -1,14 +1,14 @@
+import { type OrdinalRange, ordinalRange } from '../../model/objects/ordinal-range';
+import { type Literal, namedTexts } from '../../model/objects/peer-names';
+import { meets, serversOf, valuesOf } from '../../model/objects/server-conditions';
+import { serverConfigs } from '../../model/objects/server-config';
+import type { SetView } from '../../model/objects/set-view';
+import { map, text } from '../../model/values/json';
+import { abridged } from '../../model/values/up-to-three';
 import type { Software } from '../../software/software';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { type OrdinalRange, ordinalRange } from '../objects/ordinal-range';
-import { type Literal, namedTexts } from '../objects/peer-names';
-import { meets, serversOf, valuesOf } from '../objects/server-conditions';
-import { serverConfigs } from '../objects/server-config';
-import type { SetView } from '../objects/set-view';
 import type { Problem, Rule } from '../rule';
-import { map, text } from '../values/json';
-import { abridged } from '../values/up-to-three';
 
 export const foundersAreMembers: Rule = {
   id: 'founders-are-members',

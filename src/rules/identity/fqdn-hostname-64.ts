@@ -1,7 +1,7 @@
-import { DEFAULT_NAMESPACE, hostFqdn } from '../../identity/names';
+import { DEFAULT_NAMESPACE, hostFqdn } from '../../model/identity/names';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 /** The longest host name that Linux takes. */
 const MAX_HOSTNAME = 64;

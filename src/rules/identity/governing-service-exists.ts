@@ -1,11 +1,11 @@
 import { misplaced } from './governing-service-namespace';
+import { isDeclared } from '../../model/objects/declared';
+import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
+import { isShared } from '../../model/objects/shared-service';
+import { DNS_LABEL } from '../../model/values/dns-names';
+import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { isDeclared } from '../objects/declared';
-import { mayNeedNames, namesNeeded } from '../objects/names-used';
-import { isShared } from '../objects/shared-service';
 import type { Rule } from '../rule';
-import { DNS_LABEL } from '../values/dns-names';
-import { map, shown, text } from '../values/json';
 
 export const governingServiceExists: Rule = {
   id: 'governing-service-exists',

@@ -1,8 +1,8 @@
+import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
+import { serviceViews } from '../../model/objects/services';
+import { shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { mayNeedNames, namesNeeded } from '../objects/names-used';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { shown, stated, text } from '../values/json';
 
 export const governingServiceHeadless: Rule = {
   id: 'governing-service-headless',

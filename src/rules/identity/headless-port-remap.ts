@@ -1,8 +1,8 @@
+import { namedPort } from '../../model/objects/container-ports';
+import { serviceViews } from '../../model/objects/services';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { namedPort } from '../objects/container-ports';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const headlessPortRemap: Rule = {
   id: 'headless-port-remap',

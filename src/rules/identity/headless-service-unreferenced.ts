@@ -1,9 +1,9 @@
+import { serviceViews } from '../../model/objects/services';
+import { workloadsOf } from '../../model/objects/workloads';
+import { map, shown, stated } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { serviceViews } from '../objects/services';
-import { workloadsOf } from '../objects/workloads';
 import type { Rule } from '../rule';
-import { map, shown, stated } from '../values/json';
 
 export const headlessServiceUnreferenced: Rule = {
   id: 'headless-service-unreferenced',

@@ -1,9 +1,9 @@
+import { namedPort } from '../../model/objects/container-ports';
+import { serviceViews } from '../../model/objects/services';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import { namedPort } from '../objects/container-ports';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const headlessTargetPortExists: Rule = {
   id: 'headless-target-port-exists',

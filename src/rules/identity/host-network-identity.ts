@@ -1,9 +1,9 @@
+import { takesNodePort } from '../../model/objects/container-ports';
+import { mayNeedNames } from '../../model/objects/names-used';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { takesNodePort } from '../objects/container-ports';
-import { mayNeedNames } from '../objects/names-used';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { list, map } from '../values/json';
 
 export const hostNetworkIdentity: Rule = {
   id: 'host-network-identity',

@@ -1,7 +1,7 @@
+import { isDeclared } from '../../model/objects/declared';
+import { map } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { isDeclared } from '../objects/declared';
 import type { Rule } from '../rule';
-import { map } from '../values/json';
 
 export const hpaOwnsReplicas: Rule = {
   id: 'hpa-owns-replicas',

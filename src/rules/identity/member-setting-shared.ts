@@ -1,17 +1,17 @@
-import { POD_INDEX_LABEL } from '../../identity/labels';
+import { POD_INDEX_LABEL } from '../../model/identity/labels';
+import { type AgreedValue, agreedValueOf, needsShellParser, startsPlainly } from '../../model/objects/agreed-value';
+import { type ContainerConfig, containerConfig } from '../../model/objects/container-config';
+import { type Input, commandLine, variablesOf } from '../../model/objects/container-inputs';
+import { keepsData } from '../../model/objects/keeps-data';
+import { most } from '../../model/objects/scale';
+import { meets, valuesOf } from '../../model/objects/server-conditions';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { list, shown, text } from '../../model/values/json';
 import { serverOf } from '../../software';
 import type { OwnSetting } from '../../software/software';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
-import { type AgreedValue, agreedValueOf, needsShellParser, startsPlainly } from '../objects/agreed-value';
-import { type ContainerConfig, containerConfig } from '../objects/container-config';
-import { type Input, commandLine, variablesOf } from '../objects/container-inputs';
-import { keepsData } from '../objects/keeps-data';
-import { most } from '../objects/scale';
-import { meets, valuesOf } from '../objects/server-conditions';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Problem, Rule } from '../rule';
-import { list, shown, text } from '../values/json';
 
 type Said = Pick<Problem, 'object' | 'path' | 'message' | 'fix'>;
 

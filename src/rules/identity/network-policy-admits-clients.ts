@@ -1,13 +1,13 @@
+import { isDeclared } from '../../model/objects/declared';
+import { closing, letsOthersIn, type Listening, nameMembers } from '../../model/objects/network-policies';
+import { textsOf } from '../../model/objects/peer-names';
+import { PEER_PORT_NAME, peerPortsOf } from '../../model/objects/peer-ports';
+import { type ServiceView, serviceViews } from '../../model/objects/services';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import { isDeclared } from '../objects/declared';
-import { closing, letsOthersIn, type Listening, nameMembers } from '../objects/network-policies';
-import { textsOf } from '../objects/peer-names';
-import { PEER_PORT_NAME, peerPortsOf } from '../objects/peer-ports';
-import { type ServiceView, serviceViews } from '../objects/services';
-import type { SetView } from '../objects/set-view';
 import type { Json, Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 export const networkPolicyAdmitsClients: Rule = {
   id: 'network-policy-admits-clients',

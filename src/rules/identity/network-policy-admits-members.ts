@@ -1,12 +1,12 @@
+import { closing, letsMembersThrough, letsNamesResolve, type Listening } from '../../model/objects/network-policies';
+import { ownNames } from '../../model/objects/own-names';
+import { NAME, namedTexts, peerNames } from '../../model/objects/peer-names';
+import { PEER_PORT_NAME, peerPortsOf } from '../../model/objects/peer-ports';
+import { most } from '../../model/objects/scale';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
 import { type Message, explained } from '../../text/message';
-import { closing, letsMembersThrough, letsNamesResolve, type Listening } from '../objects/network-policies';
-import { ownNames } from '../objects/own-names';
-import { NAME, namedTexts, peerNames } from '../objects/peer-names';
-import { PEER_PORT_NAME, peerPortsOf } from '../objects/peer-ports';
-import { most } from '../objects/scale';
-import type { SetView } from '../objects/set-view';
 import type { Json, Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 export const networkPolicyAdmitsMembers: Rule = {
   id: 'network-policy-admits-members',

@@ -1,9 +1,9 @@
+import { intendedSet } from '../../model/objects/intended-set';
+import { namespaceOf } from '../../model/objects/object-set';
+import { workloadsOf } from '../../model/objects/workloads';
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { intendedSet } from '../objects/intended-set';
-import { namespaceOf } from '../objects/object-set';
-import { workloadsOf } from '../objects/workloads';
 import type { Json, Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 /** What a policy for a set is called, before or after the set's own name. */
 const AROUND = /^(allow|deny)-|-(allow|deny|netpol|np|policy|network-?policy|ingress|egress|internal|peers|members)$/g;

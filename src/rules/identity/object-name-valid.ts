@@ -1,8 +1,8 @@
+import { DNS_LABEL } from '../../model/values/dns-names';
+import { map, shown, text } from '../../model/values/json';
+import { isDnsSubdomain } from '../../model/values/label-syntax';
 import { explained } from '../../text/message';
 import { ALWAYS, type Rule } from '../rule';
-import { DNS_LABEL } from '../values/dns-names';
-import { map, shown, text } from '../values/json';
-import { isDnsSubdomain } from '../values/label-syntax';
 
 /**
  * Kinds whose name is a DNS subdomain. Those of StatefulSets and Services are stricter; the

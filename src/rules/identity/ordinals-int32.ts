@@ -1,4 +1,4 @@
-import { MAX_ORDINAL } from '../../identity/ordinals';
+import { MAX_ORDINAL } from '../../model/identity/ordinals';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 

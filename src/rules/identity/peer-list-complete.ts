@@ -1,10 +1,17 @@
+import { isDeclared } from '../../model/objects/declared';
+import {
+  type PodName,
+  MEMBERSHIP,
+  lastOf,
+  memberNames,
+  namespaceOfName,
+  placeOf,
+} from '../../model/objects/peer-names';
+import { voterCount } from '../../model/objects/server-conditions';
+import type { SetView } from '../../model/objects/set-view';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { isDeclared } from '../objects/declared';
-import { type PodName, MEMBERSHIP, lastOf, memberNames, namespaceOfName, placeOf } from '../objects/peer-names';
-import { voterCount } from '../objects/server-conditions';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 /** Names of lists that are meant to be part of it. */
 const PART = /seed|join|contact|client/i;

@@ -1,9 +1,9 @@
+import { isDeclared } from '../../model/objects/declared';
+import { ownNames } from '../../model/objects/own-names';
+import { peerNames, peerServiceNames, placeOf } from '../../model/objects/peer-names';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { isDeclared } from '../objects/declared';
-import { ownNames } from '../objects/own-names';
-import { peerNames, peerServiceNames, placeOf } from '../objects/peer-names';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const peerListDomain: Rule = {
   id: 'peer-list-domain',

@@ -1,15 +1,15 @@
+import { governed } from '../../model/objects/governing-names';
+import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { ordinalRange } from '../../model/objects/ordinal-range';
+import { type OwnName, ownNames } from '../../model/objects/own-names';
+import { type PodName, namespaceOfName, namesOfClient, placeOf, podNames } from '../../model/objects/peer-names';
+import type { SetView } from '../../model/objects/set-view';
+import { addNew } from '../../model/values/collections';
+import type { Correction } from '../../model/values/correction';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { governed } from '../objects/governing-names';
-import { type ObjectSet, namespaceOf } from '../objects/object-set';
-import { ordinalRange } from '../objects/ordinal-range';
-import { type OwnName, ownNames } from '../objects/own-names';
-import { type PodName, namespaceOfName, namesOfClient, placeOf, podNames } from '../objects/peer-names';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { addNew } from '../values/collections';
-import type { Correction } from '../values/correction';
-import { shown } from '../values/json';
 
 export const peerListMembers: Rule = {
   id: 'peer-list-members',

@@ -1,11 +1,11 @@
 import { isMembership } from './peer-list-complete';
+import { isDeclared } from '../../model/objects/declared';
+import { ordinalRange } from '../../model/objects/ordinal-range';
+import { type PodName, memberNames, placeOf } from '../../model/objects/peer-names';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { isDeclared } from '../objects/declared';
-import { ordinalRange } from '../objects/ordinal-range';
-import { type PodName, memberNames, placeOf } from '../objects/peer-names';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const peerListOrdinals: Rule = {
   id: 'peer-list-ordinals',

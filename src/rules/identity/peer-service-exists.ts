@@ -1,12 +1,12 @@
-import { peerServiceName } from '../../identity/names';
+import { peerServiceName } from '../../model/identity/names';
+import type { ObjectSet } from '../../model/objects/object-set';
+import { ordinalRange } from '../../model/objects/ordinal-range';
+import { PeerServiceName, peerServiceNames } from '../../model/objects/peer-names';
+import { serviceViews } from '../../model/objects/services';
+import type { SetView } from '../../model/objects/set-view';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import type { ObjectSet } from '../objects/object-set';
-import { ordinalRange } from '../objects/ordinal-range';
-import { PeerServiceName, peerServiceNames } from '../objects/peer-names';
-import { serviceViews } from '../objects/services';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const peerServiceExists: Rule = {
   id: 'peer-service-exists',

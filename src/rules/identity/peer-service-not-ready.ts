@@ -1,7 +1,7 @@
+import { serviceViews } from '../../model/objects/services';
+import { shown, stated } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { shown, stated } from '../values/json';
 
 export const peerServiceNotReady: Rule = {
   id: 'peer-service-not-ready',

@@ -1,8 +1,8 @@
-import { POD_NAME_LABEL } from '../../identity/labels';
+import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { serviceViews } from '../../model/objects/services';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const peerServiceSelector: Rule = {
   id: 'peer-service-selector',

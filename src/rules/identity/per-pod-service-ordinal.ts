@@ -1,13 +1,13 @@
-import { POD_NAME_LABEL } from '../../identity/labels';
+import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { isDeclared } from '../../model/objects/declared';
+import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
+import { ordinalRange } from '../../model/objects/ordinal-range';
+import { serviceViews } from '../../model/objects/services';
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { isDeclared } from '../objects/declared';
-import { namespaceOf, type ObjectSet } from '../objects/object-set';
-import { ordinalRange } from '../objects/ordinal-range';
-import { serviceViews } from '../objects/services';
-import type { SetView } from '../objects/set-view';
 import type { Report, Rule } from '../rule';
-import { map, shown, text } from '../values/json';
 
 export const perPodServiceOrdinal: Rule = {
   id: 'per-pod-service-ordinal',

@@ -1,10 +1,10 @@
-import { CONTROLLER_LABELS } from '../../identity/labels';
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import { serviceViews } from '../../model/objects/services';
+import { shown } from '../../model/values/json';
+import { mapSelects } from '../../model/values/selector';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
-import { mapSelects } from '../values/selector';
 
 export const perPodServiceSelector: Rule = {
   id: 'per-pod-service-selector',

@@ -1,7 +1,7 @@
-import { DEFAULT_NAMESPACE, MAX_NAME, hostFqdn, srvName } from '../../identity/names';
+import { DEFAULT_NAMESPACE, MAX_NAME, hostFqdn, srvName } from '../../model/identity/names';
+import { list, map, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { list, map, text } from '../values/json';
 
 export const podFqdn253: Rule = {
   id: 'pod-fqdn-253',

@@ -1,11 +1,11 @@
+import { peerDependency } from '../../model/objects/needs-members';
+import { peerNames } from '../../model/objects/peer-names';
+import { hasProbe } from '../../model/objects/probes';
+import { valuesOf } from '../../model/objects/server-conditions';
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown, stated } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { peerDependency } from '../objects/needs-members';
-import { peerNames } from '../objects/peer-names';
-import { hasProbe } from '../objects/probes';
-import { valuesOf } from '../objects/server-conditions';
-import type { SetView } from '../objects/set-view';
 import type { Json, Rule } from '../rule';
-import { map, shown, stated } from '../values/json';
 
 export const publishNotReadyAddresses: Rule = {
   id: 'publish-not-ready-addresses',

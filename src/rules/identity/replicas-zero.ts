@@ -1,5 +1,5 @@
+import { isDeclared } from '../../model/objects/declared';
 import { explained } from '../../text/message';
-import { isDeclared } from '../objects/declared';
 import type { Rule } from '../rule';
 
 export const replicasZero: Rule = {

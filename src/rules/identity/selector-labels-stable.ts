@@ -1,10 +1,10 @@
-import { CONTROLLER_LABELS } from '../../identity/labels';
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import { cleaned } from '../../model/objects/workloads';
+import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
+import { map, shown } from '../../model/values/json';
+import { moves } from '../../model/values/moving-labels';
 import { explained } from '../../text/message';
-import { cleaned } from '../objects/workloads';
 import type { Rule } from '../rule';
-import { BEFORE_DELETING } from '../values/argo-cd-tracking';
-import { map, shown } from '../values/json';
-import { moves } from '../values/moving-labels';
 
 export const selectorLabelsStable: Rule = {
   id: 'selector-labels-stable',

@@ -1,11 +1,11 @@
+import { IF_KUSTOMIZED, isUnlabelled } from '../../model/objects/unlabelled';
+import { cleaned } from '../../model/objects/workloads';
+import { shown } from '../../model/values/json';
+import { isEmptySelector, selects } from '../../model/values/selector';
+import { selectorFaults } from '../../model/values/selector-faults';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { IF_KUSTOMIZED, isUnlabelled } from '../objects/unlabelled';
-import { cleaned } from '../objects/workloads';
 import { ALWAYS, type Rule } from '../rule';
-import { shown } from '../values/json';
-import { isEmptySelector, selects } from '../values/selector';
-import { selectorFaults } from '../values/selector-faults';
 
 export const selectorMatchesTemplate: Rule = {
   id: 'selector-matches-template',

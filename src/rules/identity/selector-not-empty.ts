@@ -1,11 +1,11 @@
 import { isBeta } from './api-version-served';
+import { IF_KUSTOMIZED, isUnlabelled } from '../../model/objects/unlabelled';
+import { cleaned } from '../../model/objects/workloads';
+import { shown, stated, text } from '../../model/values/json';
+import { isEmptySelector } from '../../model/values/selector';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { IF_KUSTOMIZED, isUnlabelled } from '../objects/unlabelled';
-import { cleaned } from '../objects/workloads';
 import { ALWAYS, type Rule } from '../rule';
-import { shown, stated, text } from '../values/json';
-import { isEmptySelector } from '../values/selector';
 
 export const selectorNotEmpty: Rule = {
   id: 'selector-not-empty',

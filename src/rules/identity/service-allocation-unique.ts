@@ -1,10 +1,10 @@
+import { identityOf, namespaceOf } from '../../model/objects/object-set';
+import { isHook } from '../../model/objects/other-workloads';
+import { list, map, shown, text } from '../../model/values/json';
+import { nodePortsOf } from '../../model/values/service-spec';
 import { explained } from '../../text/message';
 import { addressKey } from '../fields/addresses';
-import { identityOf, namespaceOf } from '../objects/object-set';
-import { isHook } from '../objects/other-workloads';
 import { ALWAYS, type FieldPath, type Json, type Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
-import { nodePortsOf } from '../values/service-spec';
 
 /** An address, or a port of all nodes, that a Service asks for by itself. */
 export interface Allocation {

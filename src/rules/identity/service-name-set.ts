@@ -1,7 +1,7 @@
+import { mayNeedNames, namesNeeded } from '../../model/objects/names-used';
+import { map, shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { mayNeedNames, namesNeeded } from '../objects/names-used';
 import type { Rule } from '../rule';
-import { map, shown, stated, text } from '../values/json';
 
 export const serviceNameSet: Rule = {
   id: 'service-name-set',

@@ -1,10 +1,10 @@
+import { isHook, isParked, isIndependent, title } from '../../model/objects/other-workloads';
+import { serviceViews } from '../../model/objects/services';
+import { type Workload, workloadsOf } from '../../model/objects/workloads';
+import { shown } from '../../model/values/json';
+import { abridged, firstFew } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
-import { isHook, isParked, isIndependent, title } from '../objects/other-workloads';
-import { serviceViews } from '../objects/services';
-import { type Workload, workloadsOf } from '../objects/workloads';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
-import { abridged, firstFew } from '../values/up-to-three';
 
 /** The kinds of other workloads, the most harmful first. */
 const OVERLAPS = [

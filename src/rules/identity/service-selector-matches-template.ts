@@ -1,8 +1,8 @@
+import { serviceViews } from '../../model/objects/services';
+import { map, shown } from '../../model/values/json';
+import { mapSelects } from '../../model/values/selector';
 import { explained } from '../../text/message';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
-import { mapSelects } from '../values/selector';
 
 export const serviceSelectorMatchesTemplate: Rule = {
   id: 'service-selector-matches-template',

@@ -1,9 +1,9 @@
+import { namesNeeded } from '../../model/objects/names-used';
+import { namespaceOf } from '../../model/objects/object-set';
+import { serviceViews } from '../../model/objects/services';
+import { map, shown, stated, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { namesNeeded } from '../objects/names-used';
-import { namespaceOf } from '../objects/object-set';
-import { serviceViews } from '../objects/services';
 import type { Rule } from '../rule';
-import { map, shown, stated, text } from '../values/json';
 
 export const serviceSelectorPresent: Rule = {
   id: 'service-selector-present',

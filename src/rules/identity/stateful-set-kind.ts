@@ -1,6 +1,6 @@
+import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { map, shown, text } from '../values/json';
 
 /** Fields that no other kind of apps/v1 has. */
 const FIELDS = [

@@ -1,6 +1,6 @@
+import { map, stated } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { FieldPath, Rule } from '../rule';
-import { map, stated } from '../values/json';
 
 export const templateHostnameIgnored: Rule = {
   id: 'template-hostname-ignored',

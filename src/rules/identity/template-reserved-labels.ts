@@ -1,8 +1,8 @@
-import { CONTROLLER_LABELS } from '../../identity/labels';
+import { CONTROLLER_LABELS } from '../../model/identity/labels';
+import { cleaned } from '../../model/objects/workloads';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { cleaned } from '../objects/workloads';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const templateReservedLabels: Rule = {
   id: 'template-reserved-labels',

@@ -1,15 +1,15 @@
+import { isDeclared } from '../../model/objects/declared';
+import { namespaceOf } from '../../model/objects/object-set';
+import { isHook, isParked, isIndependent, title } from '../../model/objects/other-workloads';
+import type { SetView } from '../../model/objects/set-view';
+import { type Workload, cleaned, workloadsOf } from '../../model/objects/workloads';
+import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
+import { list, map, shown, text } from '../../model/values/json';
+import { isEmptySelector, selects } from '../../model/values/selector';
+import { abridged, firstFew } from '../../model/values/up-to-three';
 import { parseImage } from '../../software/image';
 import { explained } from '../../text/message';
-import { isDeclared } from '../objects/declared';
-import { namespaceOf } from '../objects/object-set';
-import { isHook, isParked, isIndependent, title } from '../objects/other-workloads';
-import type { SetView } from '../objects/set-view';
-import { type Workload, cleaned, workloadsOf } from '../objects/workloads';
 import type { Json, Rule } from '../rule';
-import { BEFORE_DELETING } from '../values/argo-cd-tracking';
-import { list, map, shown, text } from '../values/json';
-import { isEmptySelector, selects } from '../values/selector';
-import { abridged, firstFew } from '../values/up-to-three';
 
 const BREAKS =
   'PodDisruptionBudgets, autoscalers and Services with this selector count the pods of both, and pods that a delete with --cascade=orphan leaves behind ' +

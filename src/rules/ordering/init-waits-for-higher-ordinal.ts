@@ -1,7 +1,7 @@
+import { entrypointWaits, initWaits } from '../../model/objects/init-wait';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { entrypointWaits, initWaits } from '../objects/init-wait';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const initWaitsForHigherOrdinal: Rule = {
   id: 'init-waits-for-higher-ordinal',

@@ -1,5 +1,4 @@
-import { causing } from '../../text/message';
-import { most } from '../objects/scale';
+import { most } from '../../model/objects/scale';
 import {
   MAX_UNAVAILABLE,
   isMaxUnavailable,
@@ -7,9 +6,10 @@ import {
   rolls,
   takenDown,
   takesQuorum,
-} from '../objects/update-strategy';
+} from '../../model/objects/update-strategy';
+import { shown } from '../../model/values/json';
+import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const maxUnavailableGated: Rule = {
   id: 'max-unavailable-gated',

@@ -1,9 +1,9 @@
-import { majority, tolerated } from '../../identity/quorum';
+import { majority, tolerated } from '../../model/identity/quorum';
+import { voterCount } from '../../model/objects/server-conditions';
+import { MAX_UNAVAILABLE, rollingUpdate, takenDown, takesQuorum } from '../../model/objects/update-strategy';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { voterCount } from '../objects/server-conditions';
-import { MAX_UNAVAILABLE, rollingUpdate, takenDown, takesQuorum } from '../objects/update-strategy';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const maxUnavailableQuorum: Rule = {
   id: 'max-unavailable-quorum',

@@ -1,5 +1,5 @@
+import { rolls } from '../../model/objects/update-strategy';
 import { causing } from '../../text/message';
-import { rolls } from '../objects/update-strategy';
 import type { Rule } from '../rule';
 
 export const minReadySecondsParallel: Rule = {

@@ -1,6 +1,6 @@
+import { map } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { map } from '../values/json';
 
 export const onDeleteManual: Rule = {
   id: 'on-delete-manual',

@@ -1,11 +1,11 @@
+import { initWaits, probeWaits } from '../../model/objects/init-wait';
+import { peerDependency } from '../../model/objects/needs-members';
+import { hasProbe } from '../../model/objects/probes';
+import type { SetView } from '../../model/objects/set-view';
+import { ordered } from '../../model/objects/update-strategy';
+import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { initWaits, probeWaits } from '../objects/init-wait';
-import { peerDependency } from '../objects/needs-members';
-import { hasProbe } from '../objects/probes';
-import type { SetView } from '../objects/set-view';
-import { ordered } from '../objects/update-strategy';
 import type { Problem, Rule } from '../rule';
-import { map, shown } from '../values/json';
 
 const PARALLEL = 'write podManagementPolicy: Parallel before the first apply, because the field is immutable';
 

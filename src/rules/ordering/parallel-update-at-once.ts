@@ -1,7 +1,7 @@
-import { majority, tolerated } from '../../identity/quorum';
+import { majority, tolerated } from '../../model/identity/quorum';
+import { MAX_UNAVAILABLE, partition, rolls } from '../../model/objects/update-strategy';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { MAX_UNAVAILABLE, partition, rolls } from '../objects/update-strategy';
 import type { Rule } from '../rule';
 
 export const parallelUpdateAtOnce: Rule = {

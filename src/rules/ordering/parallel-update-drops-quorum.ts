@@ -1,6 +1,6 @@
-import { majority } from '../../identity/quorum';
+import { majority } from '../../model/identity/quorum';
+import { partition, rolls } from '../../model/objects/update-strategy';
 import { explained } from '../../text/message';
-import { partition, rolls } from '../objects/update-strategy';
 import type { Rule } from '../rule';
 
 export const parallelUpdateDropsQuorum: Rule = {

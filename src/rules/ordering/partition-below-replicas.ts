@@ -1,8 +1,8 @@
 import { misreadPartition } from './partition-is-offset';
+import { most } from '../../model/objects/scale';
+import { partition } from '../../model/objects/update-strategy';
 import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
-import { most } from '../objects/scale';
-import { partition } from '../objects/update-strategy';
 import type { Rule } from '../rule';
 
 export const partitionBelowReplicas: Rule = {

@@ -1,8 +1,8 @@
-import { partitionOffset } from '../../identity/ordinals';
+import { partitionOffset } from '../../model/identity/ordinals';
+import { most } from '../../model/objects/scale';
+import type { SetView } from '../../model/objects/set-view';
+import { partition } from '../../model/objects/update-strategy';
 import { causing } from '../../text/message';
-import { most } from '../objects/scale';
-import type { SetView } from '../objects/set-view';
-import { partition } from '../objects/update-strategy';
 import type { Rule } from '../rule';
 
 /** Whether a partition is written as an ordinal and so lies above every index. */

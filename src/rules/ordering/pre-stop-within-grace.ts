@@ -1,7 +1,7 @@
+import { integer } from '../../model/objects/scale';
+import { list, map, shown, isSet } from '../../model/values/json';
 import { causing, withPrefix } from '../../text/message';
-import { integer } from '../objects/scale';
 import type { Json, Rule, Problem } from '../rule';
-import { list, map, shown, isSet } from '../values/json';
 
 /** The minor version whose API server takes a sleep of 0 seconds (gate PodLifecycleSleepActionAllowZero). */
 const ZERO = 33;

@@ -1,9 +1,9 @@
+import { keepsData } from '../../model/objects/keeps-data';
+import { integer } from '../../model/objects/scale';
+import { text } from '../../model/values/json';
 import { serverOf } from '../../software';
 import { explained } from '../../text/message';
-import { keepsData } from '../objects/keeps-data';
-import { integer } from '../objects/scale';
 import type { Rule } from '../rule';
-import { text } from '../values/json';
 
 /** Projects choose their time for the largest installations, so the Kubernetes default is not reported. */
 const DEFAULT = 30;

@@ -1,9 +1,9 @@
-import { unreadSources } from '../objects/container-inputs';
-import { bindingsOf, portNumber } from '../objects/listeners';
-import { meets } from '../objects/server-conditions';
-import { serverConfigs } from '../objects/server-config';
-import type { ContainerView, SetView } from '../objects/set-view';
-import { list, map, shown } from '../values/json';
+import { unreadSources } from '../../model/objects/container-inputs';
+import { bindingsOf, portNumber } from '../../model/objects/listeners';
+import { meets } from '../../model/objects/server-conditions';
+import { serverConfigs } from '../../model/objects/server-config';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { list, map, shown } from '../../model/values/json';
 
 /** Why nothing seems to listen on a port, and where something does. */
 export interface ClosedPort {

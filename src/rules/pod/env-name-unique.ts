@@ -1,6 +1,6 @@
+import { list, map, shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 export const envNameUnique: Rule = {
   id: 'env-name-unique',

@@ -1,9 +1,9 @@
+import { isInReplacedVolume } from '../../model/objects/mounts';
+import { owningSet } from '../../model/objects/owning-set';
 import { explained } from '../../text/message';
 import { describeMisfit } from '../fields/kinds';
 import { NO_NETWORK_SYSCTL } from '../fields/stateful-set';
 import type { Misfit } from '../fields/walk';
-import { isInReplacedVolume } from '../objects/mounts';
-import { owningSet } from '../objects/owning-set';
 import { FieldPath, Rule, since } from '../rule';
 
 /** Below a template: no server looks at it before a pod or a claim is made of it. */

@@ -1,6 +1,6 @@
+import { list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { type Rule, since } from '../rule';
-import { list, map, shown } from '../values/json';
 
 /** Where a port of the node is asked for first, and whether it is written rather than filled in when the pod is made. */
 interface Claim {

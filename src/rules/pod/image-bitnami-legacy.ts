@@ -1,8 +1,8 @@
+import { shown, text } from '../../model/values/json';
 import { COPYING_PAGE, classThatCopies } from '../../software/copying';
 import { DOCKER_HUB, parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { shown, text } from '../values/json';
 
 export const imageBitnamiLegacy: Rule = {
   id: 'image-bitnami-legacy',

@@ -1,9 +1,9 @@
+import { keepsData } from '../../model/objects/keeps-data';
+import { shown, text } from '../../model/values/json';
+import { hasEmptyPart, unfilledPart } from '../../model/values/unfilled-text';
 import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
-import { keepsData } from '../objects/keeps-data';
 import type { Rule } from '../rule';
-import { shown, text } from '../values/json';
-import { hasEmptyPart, unfilledPart } from '../values/unfilled-text';
 
 /** A release of a distribution is a version by its name. */
 const RELEASE = /(^|\/)(debian|ubuntu):[a-z]+(-slim)?$/;

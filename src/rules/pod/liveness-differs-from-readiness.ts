@@ -1,17 +1,17 @@
+import { keepsData } from '../../model/objects/keeps-data';
+import { asks } from '../../model/objects/needs-members';
+import { peerNames } from '../../model/objects/peer-names';
+import { HANDLERS, hasProbe, secondsUntilKilled, probesOf } from '../../model/objects/probes';
+import { most } from '../../model/objects/scale';
+import { votingServer } from '../../model/objects/server-conditions';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
 import { SOFTWARE, serverOf } from '../../software';
 import { NO_SERVER } from '../../software/helpers';
 import type { OwnCheck } from '../../software/software';
 import { explained } from '../../text/message';
 import { isMembership } from '../identity/peer-list-complete';
-import { keepsData } from '../objects/keeps-data';
-import { asks } from '../objects/needs-members';
-import { peerNames } from '../objects/peer-names';
-import { HANDLERS, hasProbe, secondsUntilKilled, probesOf } from '../objects/probes';
-import { most } from '../objects/scale';
-import { votingServer } from '../objects/server-conditions';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Json, Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 /** Commands that ask the process itself, or are called after liveness: they do not fail for want of other members. */
 const OF_ITSELF = anyOf(/\bping\b|ping_|live/, () => true);

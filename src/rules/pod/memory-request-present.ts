@@ -1,12 +1,12 @@
+import { keepsData } from '../../model/objects/keeps-data';
+import { POD_RESOURCES } from '../../model/objects/pod-resources';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
 import { SOFTWARE } from '../../software';
 import { OTHER_DATABASES } from '../../software/helpers';
 import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
-import { keepsData } from '../objects/keeps-data';
-import { POD_RESOURCES } from '../objects/pod-resources';
-import type { SetView } from '../objects/set-view';
 import type { Json, Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 /** Servers whose memory is most of what they are: caches, indices, heaps. */
 const DATABASES: readonly RegExp[] = [

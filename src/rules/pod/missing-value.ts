@@ -1,13 +1,13 @@
+import { entriesOf } from '../../model/objects/config-sources';
+import { referencesOf } from '../../model/objects/references';
+import { serviceViews } from '../../model/objects/services';
+import type { SetView } from '../../model/objects/set-view';
+import { addNew } from '../../model/values/collections';
+import { map, text } from '../../model/values/json';
+import { type TemplateFault, templateLeftover } from '../../model/values/template-leftovers';
+import { Kind, hasEmptyPart, isObject, isPointer, unfilledPart } from '../../model/values/unfilled-text';
 import { causing, type Message } from '../../text/message';
-import { entriesOf } from '../objects/config-sources';
-import { referencesOf } from '../objects/references';
-import { serviceViews } from '../objects/services';
-import type { SetView } from '../objects/set-view';
 import type { FieldPath, Json, Problem, Report, Rule } from '../rule';
-import { addNew } from '../values/collections';
-import { map, text } from '../values/json';
-import { type TemplateFault, templateLeftover } from '../values/template-leftovers';
-import { Kind, hasEmptyPart, isObject, isPointer, unfilledPart } from '../values/unfilled-text';
 
 /** Fields that hold the name of an object. */
 const NAMES = new Set([

@@ -1,11 +1,11 @@
 import { closedPort } from './closed-port';
+import { probesOf } from '../../model/objects/probes';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
+import { isPortName, isPortNumber, portNames } from '../../model/values/ports';
 import { causing, explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import { probesOf } from '../objects/probes';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { FieldPath, Json, Problem, Rule, Severity } from '../rule';
-import { list, map, shown, text } from '../values/json';
-import { isPortName, isPortNumber, portNames } from '../values/ports';
 
 /** Something that the kubelet asks a port for. */
 interface Asking {

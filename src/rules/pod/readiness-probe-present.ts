@@ -1,14 +1,14 @@
+import { claimNames, mountsOf } from '../../model/objects/mounts';
+import { isListed, mayNeedMajority, startsTogether } from '../../model/objects/needs-members';
+import { hasProbe } from '../../model/objects/probes';
+import { most } from '../../model/objects/scale';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { ordered } from '../../model/objects/update-strategy';
+import { list, map, shown, text } from '../../model/values/json';
 import { serverOf } from '../../software';
 import { WEB_SERVER } from '../../software/helpers';
 import { explained } from '../../text/message';
-import { claimNames, mountsOf } from '../objects/mounts';
-import { isListed, mayNeedMajority, startsTogether } from '../objects/needs-members';
-import { hasProbe } from '../objects/probes';
-import { most } from '../objects/scale';
-import type { ContainerView, SetView } from '../objects/set-view';
-import { ordered } from '../objects/update-strategy';
 import type { Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 export const readinessProbePresent: Rule = {
   id: 'readiness-probe-present',

@@ -1,15 +1,15 @@
+import { isDeclared } from '../../model/objects/declared';
+import { isCreatedElsewhere } from '../../model/objects/made-objects';
+import { intendedName } from '../../model/objects/misspelt-names';
+import { namespaceOf } from '../../model/objects/object-set';
+import { type Reference, referencesOf } from '../../model/objects/references';
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown } from '../../model/values/json';
+import { isDnsSubdomain } from '../../model/values/label-syntax';
+import { upToThree } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import { isDeclared } from '../objects/declared';
-import { isCreatedElsewhere } from '../objects/made-objects';
-import { intendedName } from '../objects/misspelt-names';
-import { namespaceOf } from '../objects/object-set';
-import { type Reference, referencesOf } from '../objects/references';
-import type { SetView } from '../objects/set-view';
 import type { Json, Rule, Target } from '../rule';
-import { map, shown } from '../values/json';
-import { isDnsSubdomain } from '../values/label-syntax';
-import { upToThree } from '../values/up-to-three';
 
 export const referencedObjectsExist: Rule = {
   id: 'referenced-objects-exist',

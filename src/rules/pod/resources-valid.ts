@@ -1,10 +1,10 @@
+import { ofPod, POD_RESOURCES } from '../../model/objects/pod-resources';
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown } from '../../model/values/json';
+import { isResourceOfContainer } from '../../model/values/resource-names';
+import { amountOf, type Fault, holder } from '../../model/values/resource-pairs';
 import { explained } from '../../text/message';
-import { ofPod, POD_RESOURCES } from '../objects/pod-resources';
-import type { SetView } from '../objects/set-view';
 import { type Rule, since } from '../rule';
-import { map, shown } from '../values/json';
-import { isResourceOfContainer } from '../values/resource-names';
-import { amountOf, type Fault, holder } from '../values/resource-pairs';
 
 export const resourcesValid: Rule = {
   id: 'resources-valid',

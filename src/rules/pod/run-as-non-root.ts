@@ -1,6 +1,6 @@
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { type Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const runAsNonRoot: Rule = {
   id: 'run-as-non-root',

@@ -1,9 +1,9 @@
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { shown, text } from '../../model/values/json';
 import { Recognised, softwareOf } from '../../software';
 import type { ImageUser } from '../../software/software';
 import { causing } from '../../text/message';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Json, Rule, Problem } from '../rule';
-import { shown, text } from '../values/json';
 
 /** A container that the kubelet does not start, since it cannot tell that the image runs as another user than root. */
 interface Refused {

@@ -1,11 +1,11 @@
+import { namespaceOf, type ObjectSet } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import { append } from '../../model/values/collections';
+import { list, map, shown, text } from '../../model/values/json';
 import { serverOf } from '../../software';
 import type { Misread } from '../../software/software';
 import { explained } from '../../text/message';
-import { namespaceOf, type ObjectSet } from '../objects/object-set';
-import type { SetView } from '../objects/set-view';
 import type { Json, Rule } from '../rule';
-import { append } from '../values/collections';
-import { list, map, shown, text } from '../values/json';
 
 /** A Service, and a variable that every container of its namespace gets by it. */
 interface Link {

@@ -1,12 +1,12 @@
 import { asksTheSame } from './liveness-differs-from-readiness';
+import { keepsData } from '../../model/objects/keeps-data';
+import { asks } from '../../model/objects/needs-members';
+import { hasProbe, secondsUntilKilled } from '../../model/objects/probes';
+import { map, shown, text } from '../../model/values/json';
 import { serverOf } from '../../software';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import { keepsData } from '../objects/keeps-data';
-import { asks } from '../objects/needs-members';
-import { hasProbe, secondsUntilKilled } from '../objects/probes';
 import type { Rule } from '../rule';
-import { map, shown, text } from '../values/json';
 
 export const startupProbeRecovery: Rule = {
   id: 'startup-probe-recovery',

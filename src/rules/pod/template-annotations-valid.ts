@@ -1,12 +1,12 @@
+import type { SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
+import { isBelow } from '../../model/values/paths';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import { TOLERATION } from '../fields/scheduling';
 import { list as listOf } from '../fields/shape';
 import { misfits } from '../fields/walk';
-import type { SetView } from '../objects/set-view';
 import { ALWAYS, type Json, type Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
-import { isBelow } from '../values/paths';
 
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';

@@ -1,7 +1,7 @@
+import { formatPath } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { type UnknownField, unknownFields } from '../fields/known-fields';
 import type { Json, Rule, Problem } from '../rule';
-import { formatPath } from '../values/json';
 
 /** `template-hostname-override` advises against it in every version, so an upgrade is no fix. */
 const OWN_RULE = new Set(['spec.template.spec.hostnameOverride']);

@@ -2,15 +2,15 @@ import { checkConstraints } from './constraints';
 import { docsUrl } from './docs-url';
 import { RefusedFields } from './refused-fields';
 import { type RuleResult, runRule } from './versions';
-import { IGNORE_ANNOTATION } from '../../identity/labels';
+import { IGNORE_ANNOTATION } from '../../model/identity/labels';
+import { acknowledged } from '../../model/objects/acknowledged';
+import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import { addNew } from '../../model/values/collections';
+import { formatPath, text, valueAt } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { type DetailedFinding, messageFields } from '../details';
-import { acknowledged } from '../objects/acknowledged';
-import { ObjectSet, namespaceOf } from '../objects/object-set';
-import type { SetView } from '../objects/set-view';
 import { ACKNOWLEDGEMENT, Json, Rule, Target, isConstraint, isForeign } from '../rule';
-import { addNew } from '../values/collections';
-import { formatPath, text, valueAt } from '../values/json';
 
 /** The contents of Secrets and ConfigMaps stay out of findings. */
 const CONTENTS = new Set<unknown>(['data', 'stringData', 'binaryData']);

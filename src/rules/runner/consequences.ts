@@ -1,7 +1,7 @@
+import { groupBy, uniqueBy } from '../../model/values/collections';
+import { distance } from '../../model/values/distance';
+import { shown, text } from '../../model/values/json';
 import type { DetailedFinding as Finding } from '../details';
-import { groupBy, uniqueBy } from '../values/collections';
-import { distance } from '../values/distance';
-import { shown, text } from '../values/json';
 
 /** A rule, and the rules that may report the same mistake on another object or field. */
 interface Chain {

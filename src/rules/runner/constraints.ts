@@ -1,15 +1,15 @@
 import { RefusedFields } from './refused-fields';
 import { PROVED_MINORS } from './target';
 import { type RuleResult, mergeVersions, withVerdict } from './versions';
+import type { ObjectSet } from '../../model/objects/object-set';
+import { owningSet } from '../../model/objects/owning-set';
+import { append } from '../../model/values/collections';
 import { withReason } from '../../text/message';
 import { type Constraint, ConstraintTree, type Fault, pathsOf } from '../fields/constraint';
 import { KINDS, eachDescribed } from '../fields/kinds';
 import type { Struct } from '../fields/shape';
 import { type Listener, Walk } from '../fields/walk';
-import type { ObjectSet } from '../objects/object-set';
-import { owningSet } from '../objects/owning-set';
 import type { Json, Problem, Rule, Target } from '../rule';
-import { append } from '../values/collections';
 
 const [FIRST] = PROVED_MINORS;
 

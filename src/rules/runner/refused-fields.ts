@@ -1,5 +1,5 @@
+import type { FieldPath, Json } from '../../model/values/json';
 import { EACH, pathsOf } from '../fields/constraint';
-import type { FieldPath, Json } from '../values/json';
 
 /** A field that was refused, or that leads to one. */
 interface Node {

@@ -1,10 +1,10 @@
 import { type Judged, checkTogether } from './collector';
 import { type Group, type CleanSets, checkWithShortcuts } from './shortcuts';
+import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { abridged } from '../../model/values/up-to-three';
 import { withReason } from '../../text/message';
 import { messageFields, messageOf } from '../details';
-import { ObjectSet, namespaceOf } from '../objects/object-set';
 import type { Json, Rule, Target } from '../rule';
-import { abridged } from '../values/up-to-three';
 
 export type { Judged, CleanSets };
 

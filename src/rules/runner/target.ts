@@ -1,7 +1,7 @@
-import { DEFAULT_CLUSTER_DOMAIN } from '../../identity/names';
+import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
+import { DNS_LABEL } from '../../model/values/dns-names';
+import { unfilledPart } from '../../model/values/unfilled-text';
 import type { Target } from '../rule';
-import { DNS_LABEL } from '../values/dns-names';
-import { unfilledPart } from '../values/unfilled-text';
 
 /** ordinals.start and the claims' retention policy are dropped without warning before it. */
 const LOWEST_MINOR = 27;

@@ -1,9 +1,9 @@
 import { PROVED_MINORS } from './target';
+import type { ObjectSet } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import { formatPath } from '../../model/values/json';
 import { withSuffix } from '../../text/message';
-import type { ObjectSet } from '../objects/object-set';
-import type { SetView } from '../objects/set-view';
 import type { Problem, Rule, Severity, Target } from '../rule';
-import { formatPath } from '../values/json';
 
 /** A problem that a rule reports, with its severity and verdict. */
 export interface RuleResult {

@@ -1,17 +1,17 @@
+import { containerCommands, mustSucceed } from '../../model/objects/container-commands';
+import { mountsOf } from '../../model/objects/mounts';
+import { namespaceOf } from '../../model/objects/object-set';
+import { accountOf, findBeside, mayAllow, roleBindingsOf } from '../../model/objects/permissions';
+import { meets } from '../../model/objects/server-conditions';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { shown, text } from '../../model/values/json';
 import { SOFTWARE } from '../../software';
 import { parseImage } from '../../software/image';
 import { memoized } from '../../software/memoized';
 import type { ApiRequest } from '../../software/startup';
 import { explained } from '../../text/message';
 import { POD, SETTINGS } from '../constraints/rows';
-import { containerCommands, mustSucceed } from '../objects/container-commands';
-import { mountsOf } from '../objects/mounts';
-import { namespaceOf } from '../objects/object-set';
-import { accountOf, findBeside, mayAllow, roleBindingsOf } from '../objects/permissions';
-import { meets } from '../objects/server-conditions';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Json, Problem, Rule } from '../rule';
-import { shown, text } from '../values/json';
 
 type Request = Omit<ApiRequest, 'source'>;
 

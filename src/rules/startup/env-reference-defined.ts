@@ -1,10 +1,10 @@
+import { commandLine, hasUnknownVariables, variablesOf } from '../../model/objects/container-inputs';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { otherPodTemplates } from '../../model/objects/workloads';
+import { list, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
-import { commandLine, hasUnknownVariables, variablesOf } from '../objects/container-inputs';
-import type { ContainerView, SetView } from '../objects/set-view';
-import { otherPodTemplates } from '../objects/workloads';
 import type { Report, Rule } from '../rule';
-import { list, text } from '../values/json';
 
 /** `$$` is an escaped dollar. */
 const REFERENCE = /\$\$|\$\(([\w.-]+)\)/g;

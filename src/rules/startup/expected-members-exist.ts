@@ -1,14 +1,14 @@
+import { joinsOthers, serversIn } from '../../model/objects/cluster-members';
+import type { Value } from '../../model/objects/container-inputs';
+import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { integer, most } from '../../model/objects/scale';
+import { meets } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { map } from '../../model/values/json';
 import type { MemberCount } from '../../software/startup';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';
-import { joinsOthers, serversIn } from '../objects/cluster-members';
-import type { Value } from '../objects/container-inputs';
-import { type ObjectSet, namespaceOf } from '../objects/object-set';
-import { integer, most } from '../objects/scale';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
 import type { Json, Report, Rule } from '../rule';
-import { map } from '../values/json';
 
 export const expectedMembersExist: Rule = {
   id: 'expected-members-exist',

@@ -1,12 +1,12 @@
 /* eslint-disable no-bitwise -- file modes are bits */
+import { type ProjectedFile, projectedFile, securityField } from '../../model/objects/file-access';
+import { meets } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { list } from '../../model/values/json';
 import type { KeyFile } from '../../software/startup';
 import { explained } from '../../text/message';
 import { POD, SECURITY_CONTEXT, SETTINGS } from '../constraints/rows';
-import { type ProjectedFile, projectedFile, securityField } from '../objects/file-access';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
 import type { Rule } from '../rule';
-import { list } from '../values/json';
 
 const GROUP_READ = 0o040;
 const OTHERS_READ = 0o004;

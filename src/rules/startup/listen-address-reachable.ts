@@ -1,12 +1,12 @@
+import { type Binding, bindingsOf, portNumber } from '../../model/objects/listeners';
+import { probesOf } from '../../model/objects/probes';
+import { most } from '../../model/objects/scale';
+import { votingServer } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
-import { type Binding, bindingsOf, portNumber } from '../objects/listeners';
-import { probesOf } from '../objects/probes';
-import { most } from '../objects/scale';
-import { votingServer } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
 import type { Problem, Rule } from '../rule';
-import { list, map, shown } from '../values/json';
 
 export const listenAddressReachable: Rule = {
   id: 'listen-address-reachable',

@@ -1,14 +1,14 @@
+import { commandLine, unreadSources, variablesOf } from '../../model/objects/container-inputs';
+import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
+import { mountHolding, mountsOf } from '../../model/objects/mounts';
+import { most } from '../../model/objects/scale';
+import { meets } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { list, map, shown } from '../../model/values/json';
 import type { StoredAddresses } from '../../software/requirements';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS, SPEC } from '../constraints/rows';
-import { commandLine, unreadSources, variablesOf } from '../objects/container-inputs';
-import { dataPlaces, lastingVolumes } from '../objects/data-place';
-import { mountHolding, mountsOf } from '../objects/mounts';
-import { most } from '../objects/scale';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
 import type { Problem, Rule } from '../rule';
-import { list, map, shown } from '../values/json';
 
 export const memberAddressStable: Rule = {
   id: 'member-address-stable',

@@ -1,10 +1,10 @@
+import { most } from '../../model/objects/scale';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import type { SetView } from '../../model/objects/set-view';
+import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';
-import { most } from '../objects/scale';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
-import type { SetView } from '../objects/set-view';
 import type { Report, Rule } from '../rule';
-import { shown, text } from '../values/json';
 
 const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0)$/;
 /** Programs beside a server that take connections on loopback and pass them on. */

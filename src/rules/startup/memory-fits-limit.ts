@@ -1,14 +1,14 @@
+import { containerCommands, environmentOf } from '../../model/objects/container-commands';
+import { type Input, variablesOf } from '../../model/objects/container-inputs';
+import { meets } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { map, shown } from '../../model/values/json';
+import { parseQuantity } from '../../model/values/quantity';
 import type { MemorySetting } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
-import { containerCommands, environmentOf } from '../objects/container-commands';
-import { type Input, variablesOf } from '../objects/container-inputs';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
-import { parseQuantity } from '../values/quantity';
 
 /** Memory that a setting lets a process take. */
 interface Share extends Pick<Input, 'object' | 'path'> {

@@ -1,7 +1,7 @@
+import { map, shown } from '../../model/values/json';
+import { parseQuantity, readQuantity } from '../../model/values/quantity';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
-import { parseQuantity, readQuantity } from '../values/quantity';
 
 const MEBIBYTE = 2 ** 20;
 const FIELDS = [

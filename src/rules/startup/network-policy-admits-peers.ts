@@ -1,11 +1,11 @@
+import { portNumber } from '../../model/objects/listeners';
+import { closing, letsThrough } from '../../model/objects/network-policies';
+import { namedTexts } from '../../model/objects/peer-names';
+import { serverConfigs } from '../../model/objects/server-config';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { portNumber } from '../objects/listeners';
-import { closing, letsThrough } from '../objects/network-policies';
-import { namedTexts } from '../objects/peer-names';
-import { serverConfigs } from '../objects/server-config';
-import type { SetView } from '../objects/set-view';
 import type { Json, Problem, Rule } from '../rule';
-import { list, map, shown } from '../values/json';
 
 interface Connection {
   readonly from: SetView;

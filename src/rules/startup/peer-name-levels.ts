@@ -1,10 +1,10 @@
+import { type MemberHost, memberHosts } from '../../model/objects/member-hosts';
+import { placeOf } from '../../model/objects/peer-names';
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS, SPEC } from '../constraints/rows';
-import { type MemberHost, memberHosts } from '../objects/member-hosts';
-import { placeOf } from '../objects/peer-names';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
 
 export const peerNameLevels: Rule = {
   id: 'peer-name-levels',

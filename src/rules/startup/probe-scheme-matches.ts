@@ -1,10 +1,10 @@
+import { bindingsOf, portNumber } from '../../model/objects/listeners';
+import { type ProbeView, probesOf } from '../../model/objects/probes';
+import { serverConfigs } from '../../model/objects/server-config';
+import { list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
-import { bindingsOf, portNumber } from '../objects/listeners';
-import { type ProbeView, probesOf } from '../objects/probes';
-import { serverConfigs } from '../objects/server-config';
 import type { FieldPath, Json, Rule } from '../rule';
-import { list, map, shown } from '../values/json';
 
 interface PlainRequest {
   readonly port: unknown;

@@ -1,17 +1,17 @@
+import { isWholeCluster } from '../../model/objects/cluster-members';
+import type { Value } from '../../model/objects/container-inputs';
+import { bindingsOf } from '../../model/objects/listeners';
+import { most } from '../../model/objects/scale';
+import { meets } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import { startsEmpty } from '../../model/objects/starts-empty';
+import { uniqueBy } from '../../model/values/collections';
+import { shown } from '../../model/values/json';
 import { parseImage } from '../../software/image';
 import type { Present, Requirement } from '../../software/requirements';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
-import { isWholeCluster } from '../objects/cluster-members';
-import type { Value } from '../objects/container-inputs';
-import { bindingsOf } from '../objects/listeners';
-import { most } from '../objects/scale';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
-import { startsEmpty } from '../objects/starts-empty';
 import type { Rule } from '../rule';
-import { uniqueBy } from '../values/collections';
-import { shown } from '../values/json';
 
 export const requiredSettingPresent: Rule = {
   id: 'required-setting-present',

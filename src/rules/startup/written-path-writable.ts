@@ -1,16 +1,16 @@
+import { commandWrites, mountsBelow } from '../../model/objects/command-writes';
+import { dataPlaces, mayBeMoved } from '../../model/objects/data-place';
+import { type ReadOnly, projectedFile, readOnlyAt, securityField } from '../../model/objects/file-access';
+import { isWithin, mountsOf } from '../../model/objects/mounts';
+import { meets } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { shown, text } from '../../model/values/json';
 import { serverOf } from '../../software';
 import type { WrittenPath } from '../../software/startup';
 import { explained } from '../../text/message';
 import { CONTAINER, POD, SETTINGS } from '../constraints/rows';
-import { commandWrites, mountsBelow } from '../objects/command-writes';
-import { dataPlaces, mayBeMoved } from '../objects/data-place';
-import { type ReadOnly, projectedFile, readOnlyAt, securityField } from '../objects/file-access';
-import { isWithin, mountsOf } from '../objects/mounts';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { shown, text } from '../values/json';
 
 interface Write {
   readonly file: string;

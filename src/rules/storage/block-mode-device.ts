@@ -1,7 +1,7 @@
+import { claimsByName, devicesOf, mountsOf } from '../../model/objects/mounts';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { claimsByName, devicesOf, mountsOf } from '../objects/mounts';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const blockModeDevice: Rule = {
   id: 'block-mode-device',

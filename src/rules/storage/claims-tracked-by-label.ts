@@ -1,10 +1,10 @@
-import { APP_INSTANCE } from '../../identity/labels';
+import { APP_INSTANCE } from '../../model/identity/labels';
+import { acknowledged } from '../../model/objects/acknowledged';
+import type { SetView } from '../../model/objects/set-view';
+import { cleaned } from '../../model/objects/workloads';
+import { shown } from '../../model/values/json';
 import { type Message, explained } from '../../text/message';
-import { acknowledged } from '../objects/acknowledged';
-import type { SetView } from '../objects/set-view';
-import { cleaned } from '../objects/workloads';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 const ID = 'claims-tracked-by-label';
 

@@ -1,5 +1,3 @@
-import { explained } from '../../text/message';
-import { CONTAINER, SETTINGS } from '../constraints/rows';
 import {
   type DataPlace,
   dataPlaces,
@@ -7,12 +5,14 @@ import {
   mayBeMoved,
   seemsToStay,
   vendorDataPlaces,
-} from '../objects/data-place';
-import { type MountView, isWithin, mountHolding, mountsOf, normalPath } from '../objects/mounts';
-import type { ContainerView, SetView } from '../objects/set-view';
+} from '../../model/objects/data-place';
+import { type MountView, isWithin, mountHolding, mountsOf, normalPath } from '../../model/objects/mounts';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import type { Correction } from '../../model/values/correction';
+import { shown } from '../../model/values/json';
+import { explained } from '../../text/message';
+import { CONTAINER, SETTINGS } from '../constraints/rows';
 import type { Rule, Severity } from '../rule';
-import type { Correction } from '../values/correction';
-import { shown } from '../values/json';
 
 const COPY =
   '; if the StatefulSet is already running, copy the data out first, because this change replaces the pods and deletes what they wrote';

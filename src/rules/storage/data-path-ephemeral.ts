@@ -1,8 +1,8 @@
+import { volatileData } from '../../model/objects/volatile-data';
+import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
+import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
-import { volatileData } from '../objects/volatile-data';
 import type { Rule } from '../rule';
-import { BEFORE_DELETING } from '../values/argo-cd-tracking';
-import { shown } from '../values/json';
 
 const OUTCOME = {
   emptyDir: 'the data is deleted together with the pod, which happens in every rolling update',

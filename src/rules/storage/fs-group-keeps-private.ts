@@ -1,15 +1,15 @@
 /* eslint-disable no-bitwise -- file modes are bits */
+import { scriptOf } from '../../model/objects/container-commands';
+import { commandLine } from '../../model/objects/container-inputs';
+import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
+import { mountHolding, mountsOf } from '../../model/objects/mounts';
+import { meets } from '../../model/objects/server-conditions';
+import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER, SECURITY_CONTEXT, SETTINGS } from '../constraints/rows';
-import { scriptOf } from '../objects/container-commands';
-import { commandLine } from '../objects/container-inputs';
-import { dataPlaces, lastingVolumes } from '../objects/data-place';
-import { mountHolding, mountsOf } from '../objects/mounts';
-import { meets } from '../objects/server-conditions';
-import { type ServerConfig, serverConfigs } from '../objects/server-config';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 /** What the kubelet adds to every file of a writable volume. */
 const FS_GROUP_BITS = 0o060;

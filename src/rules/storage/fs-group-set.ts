@@ -1,10 +1,10 @@
+import { securityField } from '../../model/objects/file-access';
+import { claimsByName, mountsOf, onWindows } from '../../model/objects/mounts';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { map, shown, text } from '../../model/values/json';
 import { nonRootUserOf } from '../../software/catalogs/image-users';
 import { explained } from '../../text/message';
-import { securityField } from '../objects/file-access';
-import { claimsByName, mountsOf, onWindows } from '../objects/mounts';
-import type { ContainerView, SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { map, shown, text } from '../values/json';
 
 export const fsGroupSet: Rule = {
   id: 'fs-group-set',

@@ -1,7 +1,7 @@
+import { claimNames, mountsOf, normalPath } from '../../model/objects/mounts';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { claimNames, mountsOf, normalPath } from '../objects/mounts';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const mountPathNested: Rule = {
   id: 'mount-path-nested',

@@ -1,7 +1,7 @@
+import { mountsOf, normalPath } from '../../model/objects/mounts';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { mountsOf, normalPath } from '../objects/mounts';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const mountPathUniqueNormalised: Rule = {
   id: 'mount-path-unique-normalised',

@@ -1,7 +1,7 @@
+import { mountsOf } from '../../model/objects/mounts';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { mountsOf } from '../objects/mounts';
 import { Rule, since } from '../rule';
-import { shown } from '../values/json';
 
 export const mountPathUnique: Rule = {
   id: 'mount-path-unique',

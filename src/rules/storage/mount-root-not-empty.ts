@@ -1,11 +1,11 @@
+import { dataPlaces, lastingVolumes } from '../../model/objects/data-place';
+import { mountsOf, normalPath } from '../../model/objects/mounts';
+import { literalsOf } from '../../model/objects/peer-names';
+import type { SetView } from '../../model/objects/set-view';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
-import { dataPlaces, lastingVolumes } from '../objects/data-place';
-import { mountsOf, normalPath } from '../objects/mounts';
-import { literalsOf } from '../objects/peer-names';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const mountRootNotEmpty: Rule = {
   id: 'mount-root-not-empty',

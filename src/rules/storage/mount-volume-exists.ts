@@ -1,9 +1,9 @@
+import { claimNames, devicesOf, mountsOf } from '../../model/objects/mounts';
+import { distance } from '../../model/values/distance';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CLAIM, POD } from '../constraints/rows';
-import { claimNames, devicesOf, mountsOf } from '../objects/mounts';
 import { type Problem, Rule, since } from '../rule';
-import { distance } from '../values/distance';
-import { shown } from '../values/json';
 
 export const mountVolumeExists: Rule = {
   id: 'mount-volume-exists',

@@ -1,8 +1,8 @@
+import { claimNames } from '../../model/objects/mounts';
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CERTIFICATES } from '../fields/projected';
-import { claimNames } from '../objects/mounts';
 import { type Json, type Rule, since } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 const KINDS = ['secret', 'configMap', 'downwardAPI', 'serviceAccountToken'];
 /** Before, the server drops them. */

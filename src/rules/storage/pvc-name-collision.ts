@@ -1,6 +1,6 @@
-import { claimName } from '../../identity/names';
+import { claimName } from '../../model/identity/names';
+import { claimOwners } from '../../model/objects/claim-names';
 import { explained } from '../../text/message';
-import { claimOwners } from '../objects/claim-names';
 import type { Rule } from '../rule';
 
 export const pvcNameCollision: Rule = {

@@ -1,11 +1,11 @@
-import { GROWN_LABEL } from '../../identity/labels';
+import { GROWN_LABEL } from '../../model/identity/labels';
+import { claimKey, claimOwners } from '../../model/objects/claim-names';
+import { namespaceOf } from '../../model/objects/object-set';
+import { list, map, shown, text } from '../../model/values/json';
+import { parseQuantity } from '../../model/values/quantity';
 import { causing } from '../../text/message';
 import { CLAIM } from '../constraints/rows';
-import { claimKey, claimOwners } from '../objects/claim-names';
-import { namespaceOf } from '../objects/object-set';
 import type { FieldPath, Json, Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
-import { parseQuantity } from '../values/quantity';
 
 const CLAIM_NAME = /^(.*)-(0|[1-9]\d{0,9})$/;
 

@@ -1,7 +1,7 @@
+import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
+import { map } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { BEFORE_DELETING } from '../values/argo-cd-tracking';
-import { map } from '../values/json';
 
 export const pvcWhenDeletedDelete: Rule = {
   id: 'pvc-when-deleted-delete',

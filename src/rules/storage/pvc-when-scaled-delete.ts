@@ -1,6 +1,6 @@
+import { map } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { map } from '../values/json';
 
 export const pvcWhenScaledDelete: Rule = {
   id: 'pvc-when-scaled-delete',

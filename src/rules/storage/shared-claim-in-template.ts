@@ -1,10 +1,10 @@
+import { claimNames, mountsOf } from '../../model/objects/mounts';
+import { most } from '../../model/objects/scale';
+import type { SetView } from '../../model/objects/set-view';
+import { spreadsItself } from '../../model/objects/spread-terms';
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { claimNames, mountsOf } from '../objects/mounts';
-import { most } from '../objects/scale';
-import type { SetView } from '../objects/set-view';
-import { spreadsItself } from '../objects/spread-terms';
 import type { Json, Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 

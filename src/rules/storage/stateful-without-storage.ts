@@ -1,10 +1,10 @@
+import { literalsOf, peerNames, peerServiceNames } from '../../model/objects/peer-names';
+import type { SetView } from '../../model/objects/set-view';
+import { volatileData } from '../../model/objects/volatile-data';
+import { map } from '../../model/values/json';
 import { SOFTWARE } from '../../software';
 import { causing } from '../../text/message';
-import { literalsOf, peerNames, peerServiceNames } from '../objects/peer-names';
-import type { SetView } from '../objects/set-view';
-import { volatileData } from '../objects/volatile-data';
 import type { Rule } from '../rule';
-import { map } from '../values/json';
 
 /** Volume sources that keep nothing a member writes. */
 const PASSING: ReadonlySet<string> = new Set([

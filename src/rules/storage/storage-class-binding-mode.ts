@@ -1,6 +1,6 @@
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 export const storageClassBindingMode: Rule = {
   id: 'storage-class-binding-mode',

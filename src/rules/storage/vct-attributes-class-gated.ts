@@ -1,6 +1,6 @@
+import { map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
 
 /** The versions whose API server knows the field and drops it: before them it is no field, after them it stays. */
 const KNOWN = 29;

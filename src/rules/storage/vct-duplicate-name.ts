@@ -1,6 +1,6 @@
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const vctDuplicateName: Rule = {
   id: 'vct-duplicate-name',

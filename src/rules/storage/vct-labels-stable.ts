@@ -1,7 +1,7 @@
+import { map, shown } from '../../model/values/json';
+import { moves } from '../../model/values/moving-labels';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
-import { moves } from '../values/moving-labels';
 
 export const vctLabelsStable: Rule = {
   id: 'vct-labels-stable',

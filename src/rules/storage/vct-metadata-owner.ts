@@ -1,7 +1,7 @@
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CLAIM } from '../constraints/rows';
 import type { Rule, Severity } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 // Every claim gets this one anyway.
 const PROTECTION = 'kubernetes.io/pvc-protection';

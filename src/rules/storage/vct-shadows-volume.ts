@@ -1,7 +1,7 @@
+import { claimNames } from '../../model/objects/mounts';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { claimNames } from '../objects/mounts';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const vctShadowsVolume: Rule = {
   id: 'vct-shadows-volume',

@@ -1,7 +1,7 @@
+import type { SetView } from '../../model/objects/set-view';
+import { map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import type { SetView } from '../objects/set-view';
 import type { Rule } from '../rule';
-import { map, shown } from '../values/json';
 
 export const vctTypeWritten: Rule = {
   id: 'vct-type-written',

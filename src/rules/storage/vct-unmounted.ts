@@ -1,8 +1,8 @@
+import { usedVolumes } from '../../model/objects/mounts';
+import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
-import { usedVolumes } from '../objects/mounts';
 import type { Rule } from '../rule';
-import { shown } from '../values/json';
 
 export const vctUnmounted: Rule = {
   id: 'vct-unmounted',

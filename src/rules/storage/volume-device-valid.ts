@@ -1,8 +1,8 @@
+import { claimNames, mountsOf } from '../../model/objects/mounts';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { claimNames, mountsOf } from '../objects/mounts';
-import type { SetView } from '../objects/set-view';
 import { type Rule, since } from '../rule';
-import { list, map, shown, text } from '../values/json';
 
 export const volumeDeviceValid: Rule = {
   id: 'volume-device-valid',

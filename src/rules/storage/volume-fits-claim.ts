@@ -1,16 +1,16 @@
+import { claimKey, claimOwners } from '../../model/objects/claim-names';
+import type { ObjectSet } from '../../model/objects/object-set';
+import { push } from '../../model/objects/selector-index';
+import type { SetView } from '../../model/objects/set-view';
+import { storageClassOf } from '../../model/objects/storage-class';
+import { addNew } from '../../model/values/collections';
+import type { Correction } from '../../model/values/correction';
+import { list, map, shown, text } from '../../model/values/json';
+import { parseQuantity } from '../../model/values/quantity';
+import { selects } from '../../model/values/selector';
 import { causing } from '../../text/message';
 import { CLAIM } from '../constraints/rows';
-import { claimKey, claimOwners } from '../objects/claim-names';
-import type { ObjectSet } from '../objects/object-set';
-import { push } from '../objects/selector-index';
-import type { SetView } from '../objects/set-view';
-import { storageClassOf } from '../objects/storage-class';
 import type { FieldPath, Json, Rule } from '../rule';
-import { addNew } from '../values/collections';
-import type { Correction } from '../values/correction';
-import { list, map, shown, text } from '../values/json';
-import { parseQuantity } from '../values/quantity';
-import { selects } from '../values/selector';
 
 /** A claim that a volume may be for, and what it is called in a message. */
 interface Claimant {

@@ -1,7 +1,7 @@
+import { claimNames } from '../../model/objects/mounts';
+import { shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
-import { claimNames } from '../objects/mounts';
 import { Rule, since } from '../rule';
-import { shown, text } from '../values/json';
 
 export const volumeNameUnique: Rule = {
   id: 'volume-name-unique',

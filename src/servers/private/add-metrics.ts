@@ -5,7 +5,7 @@ import { DEFAULT_TIMEOUT } from './backup-pod';
 import { requests } from './containers';
 import { blockedScrape } from './policy-warnings';
 import type { ServerSet } from './server-set';
-import { FETCH_CONTAINER, backupsName, trialRestoreName } from '../../identity/backups';
+import { FETCH_CONTAINER, backupsName, trialRestoreName } from '../../model/identity/backups';
 import type { BackupOptions } from '../backup';
 
 /**

@@ -8,9 +8,9 @@ import type { Access } from './definition';
 import type { ServerLogin } from './login-facts';
 import { SUPERUSER, databaseWords, declaresRights, ownerOptionProblems, rightsWords } from './owner-options';
 import type { ServerSet } from './server-set';
-import type { Grant } from '../../identity/added-databases';
-import type { Problem } from '../../private/validation/problem';
+import type { Grant } from '../../model/identity/added-databases';
 import { manualPage } from '../../text/manual';
+import type { Problem } from '../../workload/validation/problem';
 import type { Credentials } from '../credentials';
 import type {
   IDatabase,

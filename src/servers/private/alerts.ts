@@ -1,6 +1,6 @@
 import { longestPause } from './longest-pause';
 import { REPLICA_LAG } from './replica-lag';
-import { FETCH_CONTAINER } from '../../identity/backups';
+import { FETCH_CONTAINER } from '../../model/identity/backups';
 import { guideUrl } from '../../rules/runner/docs-url';
 
 /** What the alerts need to know of a server. */

@@ -2,10 +2,10 @@ import * as kplus from 'cdk8s-plus-28';
 import { MOST_DATA_BYTES } from './config-map-size';
 import { databaseWords, ownerOptionProblems, rightsWords } from './owner-options';
 import type { ServerSet } from './server-set';
-import { Corrections } from '../../corrections';
-import { DASH_IN_VARIABLE } from '../../identity/added-databases';
-import { NEVER_SUBSTITUTED } from '../../identity/labels';
-import type { Problem } from '../../private/validation/problem';
+import { DASH_IN_VARIABLE } from '../../model/identity/added-databases';
+import { NEVER_SUBSTITUTED } from '../../model/identity/labels';
+import { Corrections } from '../../workload/corrections';
+import type { Problem } from '../../workload/validation/problem';
 import type { Credentials } from '../credentials';
 import type { SqlServerProps } from '../sql-server-props';
 

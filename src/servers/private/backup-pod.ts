@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { helperLabels } from './helper-pod';
 import type { ServerSet } from './server-set';
-import { quantity } from '../../manifests/claim-template';
+import { quantity } from '../../workload/renderers/claim-template';
 import type { BackupOptions } from '../backup';
 
 /** Of a backup and of a trial restore. */

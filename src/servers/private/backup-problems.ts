@@ -1,6 +1,6 @@
 import { bucketProblems } from './bucket-problems';
 import { cronProblems, scheduleProblems } from './schedule';
-import type { Problem } from '../../private/validation/problem';
+import type { Problem } from '../../workload/validation/problem';
 import type { BackupOptions } from '../backup';
 
 /** The controller adds 11 characters for each Job. */

@@ -10,9 +10,9 @@ import { helperLabels, helperPeer, helperTemplate } from './helper-pod';
 import { handMadeVolumeCheck } from './placement-warnings';
 import type { ServerContainer, ServerSet } from './server-set';
 import { type TrialMethod, addTrialRestore } from './trial-restore';
-import { backupsName } from '../../identity/backups';
-import { NEVER_PRUNED } from '../../identity/labels';
-import { quantity } from '../../manifests/claim-template';
+import { backupsName } from '../../model/identity/backups';
+import { NEVER_PRUNED } from '../../model/identity/labels';
+import { quantity } from '../../workload/renderers/claim-template';
 import type { BackupOptions } from '../backup';
 
 /** How a server is backed up. */

@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { HashedJob } from './hashed-job';
 import { helperLabels } from './helper-pod';
 import type { ServerSet } from './server-set';
-import { BIND_BACKUP_COMPONENT } from '../../identity/labels';
+import { BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
 
 /** With the requests of a large backup, the Job could stay Pending on a full cluster, and the whole app would wait for it. */
 const SMALL = { cpu: '50m', memory: '64Mi' };

@@ -1,4 +1,4 @@
-import type { Problem } from '../../private/validation/problem';
+import type { Problem } from '../../workload/validation/problem';
 import type { Bucket, BucketRestoreOptions, S3BucketOptions } from '../bucket';
 
 /** A variable of Flux, which becomes a name only after the synth. */

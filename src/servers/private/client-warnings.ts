@@ -4,9 +4,9 @@ import { type Client, type ClientContainer, referencesIn } from './client';
 import type { UrlPassword } from './client-url';
 import { type LoginFacts, type ServerLogin, loginFacts } from './login-facts';
 import { warning } from './warning';
-import type { AppObjects } from '../../private/validation/app-objects';
-import type { Problem, SynthCheck } from '../../private/validation/problem';
 import { CLIENT_ADMINISTRATOR, CLIENT_PASSWORD, CLIENT_VARIABLE } from '../../rules/rule';
+import type { AppObjects } from '../../workload/validation/app-objects';
+import type { Problem, SynthCheck } from '../../workload/validation/problem';
 import type { ConnectOptions, ConnectVariables } from '../server-props';
 
 /** What url-password.sh and url-encoded-password.sh accept. */

@@ -1,7 +1,7 @@
 import type * as kplus from 'cdk8s-plus-28';
 import type { IConstruct } from 'constructs';
 import type { CaMount } from './login-facts';
-import type { Problem } from '../../private/validation/problem';
+import type { Problem } from '../../workload/validation/problem';
 
 /** A mistake in a call of `connect()`. */
 export type Refusal = Pick<Problem, 'message' | 'fix'>;

@@ -1,6 +1,6 @@
 import { warning } from './warning';
-import type { Problem } from '../../private/validation/problem';
 import { CONFIG_MAP_SIZE } from '../../rules/rule';
+import type { Problem } from '../../workload/validation/problem';
 
 /** What the values of a ConfigMap can hold together. */
 export const MOST_DATA_BYTES = 1024 * 1024;

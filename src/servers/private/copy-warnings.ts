@@ -1,12 +1,12 @@
 import { showsVersion } from './image-warnings';
+import * as onDemand from './on-demand';
 import type { ServerSet } from './server-set';
 import { warning } from './warning';
-import * as onDemand from '../../private/on-demand';
-import type { ObjectName } from '../../private/validation/app-objects';
-import type { SynthCheck } from '../../private/validation/problem';
 import { COPY_DATABASE, COPY_VERSION } from '../../rules/rule';
 import { releaseLineOf } from '../../software/upgrades/release-line';
 import { isBefore, versionOf } from '../../software/upgrades/version';
+import type { ObjectName } from '../../workload/validation/app-objects';
+import type { SynthCheck } from '../../workload/validation/problem';
 import type { SqlServerProps } from '../sql-server-props';
 
 /** A copied database keeps its name, so an application whose database has another name finds it empty. */

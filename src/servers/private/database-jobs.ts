@@ -14,8 +14,8 @@ import {
   databasesName,
   grantArgument,
   passwordVariable,
-} from '../../identity/added-databases';
-import { NEVER_SUBSTITUTED } from '../../identity/labels';
+} from '../../model/identity/added-databases';
+import { NEVER_SUBSTITUTED } from '../../model/identity/labels';
 import type { DatabaseJobOptions } from '../database';
 
 const FOLDER = '/databases';

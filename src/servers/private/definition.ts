@@ -1,7 +1,7 @@
 import type * as kplus from 'cdk8s-plus-28';
 import type { UrlParts } from './urls';
 import type { SoftwareWithClass } from '../../software/software';
-import type { StatefulWorkloadProps } from '../../stateful-workload-props';
+import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import type { BackupProps } from '../backup';
 import type { Credentials } from '../credentials';
 import type { Endpoint } from '../endpoint';

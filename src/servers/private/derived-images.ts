@@ -1,8 +1,8 @@
 import type { AnyServerProps, ServerDefinition } from './definition';
 import { warning } from './warning';
-import type { Problem } from '../../private/validation/problem';
 import { IMAGE_LIMITED } from '../../rules/rule';
 import { parseImage } from '../../software/image';
+import type { Problem } from '../../workload/validation/problem';
 
 /** Immich's tags name the extension, as in `17-vectorchord0.4.3`, so they also identify a copy in another registry. */
 const IMMICH = /(^|\/)immich-app\/postgres:|:.*vectorchord/;

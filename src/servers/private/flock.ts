@@ -1,7 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import { STATIC_BUSYBOX, requests } from './containers';
 import type { ServerSet } from './server-set';
-import { Corrections } from '../../corrections';
+import { Corrections } from '../../workload/corrections';
 
 /** The start script adds this folder to its PATH. */
 const FOLDER = '/opt/flock';

@@ -2,10 +2,10 @@ import { App, Chart, Lazy } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { requests } from './containers';
 import type { ServerSet } from './server-set';
-import { Corrections } from '../../corrections';
-import { APP_COMPONENT, APP_PART_OF } from '../../identity/labels';
-import type { Problem } from '../../private/validation/problem';
-import { StatefulWorkload } from '../../stateful-workload';
+import { APP_COMPONENT, APP_PART_OF } from '../../model/identity/labels';
+import { Corrections } from '../../workload/corrections';
+import { StatefulWorkload } from '../../workload/stateful-workload';
+import type { Problem } from '../../workload/validation/problem';
 import type { HelperPodOptions } from '../backup';
 
 const ON_ANY_NODE = "the pods of backups, restores and added databases ignore the server's node affinity";

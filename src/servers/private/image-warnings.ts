@@ -1,7 +1,6 @@
 import type { AnyServerProps, ServerDefinition } from './definition';
+import * as onDemand from './on-demand';
 import { warning } from './warning';
-import * as onDemand from '../../private/on-demand';
-import type { Problem } from '../../private/validation/problem';
 import { IMAGE_DISTRIBUTION, IMAGE_MISMATCH, IMAGE_NOT_FOUND } from '../../rules/rule';
 import { softwareOf } from '../../software';
 import { vendorImageOf } from '../../software/catalogs/vendors';
@@ -10,6 +9,7 @@ import type { ServerClass } from '../../software/software';
 import type { Release } from '../../software/upgrades';
 import { releaseLineOf } from '../../software/upgrades/release-line';
 import { versionOf } from '../../software/upgrades/version';
+import type { Problem } from '../../workload/validation/problem';
 
 /**
  * Published images that are built on the official one, and have none of its tags. Each has an example of its own tags.

@@ -1,8 +1,8 @@
 import type { ServerSet } from './server-set';
 import { warning } from './warning';
-import { Corrections } from '../../corrections';
-import type { Problem } from '../../private/validation/problem';
 import { SETTING_OVERRIDES } from '../../rules/rule';
+import { Corrections } from '../../workload/corrections';
+import type { Problem } from '../../workload/validation/problem';
 
 /** As whom members and scripts log in if there is a password. */
 export const ADMIN = 'User:admin';

@@ -9,8 +9,8 @@ import { dataMountOf } from './facts';
 import { addRestore } from './restore';
 import type { ServerSet } from './server-set';
 import { mySqlUrl } from './urls';
-import { Corrections } from '../../corrections';
 import { mysql } from '../../software/mysql';
+import { Corrections } from '../../workload/corrections';
 import type { SqlServerProps } from '../sql-server-props';
 
 // What the classes MySql and MariaDb share. Their images have the same port and the same paths.

@@ -2,8 +2,8 @@ import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type Refusal, placeOf } from './client';
 import type { CaMount } from './login-facts';
-import { attempt } from '../../private/synth/plain';
-import { type FieldPath, type Json, list, valueAt } from '../../rules/values/json';
+import { type FieldPath, type Json, list, valueAt } from '../../model/values/json';
+import { attempt } from '../../workload/synth/plain';
 
 const CONTAINER_LISTS = ['containers', 'initContainers'] as const;
 

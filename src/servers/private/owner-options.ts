@@ -1,4 +1,4 @@
-import type { Problem } from '../../private/validation/problem';
+import type { Problem } from '../../workload/validation/problem';
 import type { PostgresOwnerOptions } from '../database';
 
 /** The word by which rights.sh knows a declared superuser. */

@@ -1,9 +1,9 @@
 // What a server needs from the rest of the app, which only shows at synth.
 import type { AnyServerProps } from './definition';
 import { warning } from './warning';
-import type { SynthCheck } from '../../private/validation/problem';
 import { NAMESPACE_MISSING, VOLUME_MISSING } from '../../rules/rule';
-import type { StatefulWorkload } from '../../stateful-workload';
+import type { StatefulWorkload } from '../../workload/stateful-workload';
+import type { SynthCheck } from '../../workload/validation/problem';
 
 /** In an app that gives each object its own namespace, the server is easily left without one. */
 export function namespaceCheck(workload: StatefulWorkload, props: AnyServerProps): SynthCheck {

@@ -1,6 +1,6 @@
 import { warning } from './warning';
-import type { PolicyCheck } from '../../private/workload/set-services';
 import { EGRESS_BLOCKED, METRICS_BLOCKED } from '../../rules/rule';
+import type { PolicyCheck } from '../../workload/parts/set-services';
 import type { Metrics } from '../metrics';
 
 const MONITORING = "kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })";

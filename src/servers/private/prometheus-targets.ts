@@ -1,4 +1,4 @@
-import { type Json, list, map } from '../../rules/values/json';
+import { type Json, list, map } from '../../model/values/json';
 
 const OWN_POD = /^(\w+:\/\/)?(localhost|127\.0\.0\.1|\[::1\])([:/]|$)/;
 

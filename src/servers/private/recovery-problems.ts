@@ -1,9 +1,9 @@
 import { isFileName } from './bucket-problems';
 import type { ServerSet } from './server-set';
 import { warning } from './warning';
-import { Corrections } from '../../corrections';
-import type { Problem } from '../../private/validation/problem';
 import { BACKUP_UNTESTED, BUCKET_IDENTITY_SHARED, STARTS_EMPTY } from '../../rules/rule';
+import { Corrections } from '../../workload/corrections';
+import type { Problem } from '../../workload/validation/problem';
 import type { BackupOptions } from '../backup';
 import type { NamedBackup } from '../recovery';
 

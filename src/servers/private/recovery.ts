@@ -8,8 +8,14 @@ import type { Variables } from './definition';
 import { blockedEgress } from './policy-warnings';
 import { isIdentityShared } from './recovery-problems';
 import type { ServerSet } from './server-set';
-import { Corrections } from '../../corrections';
-import { FETCH_CONTAINER, ROLLBACK_ENV, ROLLBACK_FILE_ENV, backupsName, recoveryName } from '../../identity/backups';
+import {
+  FETCH_CONTAINER,
+  ROLLBACK_ENV,
+  ROLLBACK_FILE_ENV,
+  backupsName,
+  recoveryName,
+} from '../../model/identity/backups';
+import { Corrections } from '../../workload/corrections';
 import type { Bucket } from '../bucket';
 import type { NamedBackup } from '../recovery';
 

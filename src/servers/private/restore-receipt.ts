@@ -5,10 +5,10 @@ import type { Variables } from './definition';
 import { helperLabels } from './helper-pod';
 import { handMadeVolumeCheck } from './placement-warnings';
 import type { ServerSet } from './server-set';
-import { Corrections } from '../../corrections';
-import { RECEIPT_SUFFIX } from '../../identity/backups';
-import { IGNORE_ANNOTATION, RESTORE_RECEIPT_COMPONENT, ignoreLines } from '../../identity/labels';
-import type { Problem } from '../../private/validation/problem';
+import { RECEIPT_SUFFIX } from '../../model/identity/backups';
+import { IGNORE_ANNOTATION, RESTORE_RECEIPT_COMPONENT, ignoreLines } from '../../model/identity/labels';
+import { Corrections } from '../../workload/corrections';
+import type { Problem } from '../../workload/validation/problem';
 
 const LOADS_OLD_DATA = 'a member that loses its disk while restoreFrom is set silently loads the old backup again';
 

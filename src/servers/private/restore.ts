@@ -8,7 +8,7 @@ import { recoveryProblems } from './recovery-problems';
 import { type Receipt, addReceipt } from './restore-receipt';
 import { type CopyMethod, copyContainer } from './server-copy';
 import type { ServerSet } from './server-set';
-import { FETCH_CONTAINER } from '../../identity/backups';
+import { FETCH_CONTAINER } from '../../model/identity/backups';
 import type { RestoreSource } from '../restore-source';
 
 const TRANSFER_PORT = 8080;

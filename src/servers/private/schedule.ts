@@ -1,5 +1,5 @@
 import type { Cron } from 'cdk8s';
-import type { Problem } from '../../private/validation/problem';
+import type { Problem } from '../../workload/validation/problem';
 import type { BackupOptions } from '../backup';
 
 /** The fields of a schedule, in their order, with the numbers that a CronJob accepts. */

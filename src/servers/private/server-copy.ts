@@ -3,7 +3,7 @@ import { environment, script } from './containers';
 import { sourceVersionCheck } from './copy-warnings';
 import type { Variables } from './definition';
 import type { ServerSet } from './server-set';
-import type { Problem } from '../../private/validation/problem';
+import type { Problem } from '../../workload/validation/problem';
 import type { SourceServerOptions } from '../restore-source';
 
 const SOURCE_TLS = '/etc/source-tls';

@@ -3,9 +3,9 @@ import { derivedImageWarnings } from './derived-images';
 import { imageWarnings } from './image-warnings';
 import { settingWarnings } from './setting-warnings';
 import { numbersOf, versionProblems, versionWarnings } from './version-problems';
-import type { Problem } from '../../private/validation/problem';
 import { DOCKER_HUB, parseImage } from '../../software/image';
-import type { StatefulWorkloadProps } from '../../stateful-workload-props';
+import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
+import type { Problem } from '../../workload/validation/problem';
 
 /** Props of the workload that a class decides, each with what to write instead. */
 export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, string>> = {

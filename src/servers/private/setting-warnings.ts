@@ -2,9 +2,9 @@
 import type { AnyServerProps, ServerDefinition } from './definition';
 import type * as Mistakes from './setting-mistakes';
 import { warning } from './warning';
-import type { Problem } from '../../private/validation/problem';
 import { SETTING_INVALID } from '../../rules/rule';
 import { versionOf } from '../../software/upgrades/version';
+import type { Problem } from '../../workload/validation/problem';
 
 const mistakes = (): typeof Mistakes => require('./setting-mistakes');
 

@@ -5,8 +5,8 @@ import type { BucketSteps } from './bucket-steps';
 import { SCRIPTS, environment, script } from './containers';
 import { helperLabels, helperTemplate } from './helper-pod';
 import type { ServerSet } from './server-set';
-import { trialRestoreName } from '../../identity/backups';
-import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../identity/labels';
+import { trialRestoreName } from '../../model/identity/backups';
+import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 import type { BackupOptions } from '../backup';
 
 const ROLE = 'verify';

@@ -1,6 +1,6 @@
 import { literal } from './containers';
-import { Corrections } from '../../corrections';
-import type { ChosenCorrections } from '../../private/workload/chosen-corrections';
+import { Corrections } from '../../workload/corrections';
+import type { ChosenCorrections } from '../../workload/parts/chosen-corrections';
 
 const DOUBLED_DOLLARS =
   "each $ in a setting is doubled, so Flux's postBuild rewrites the setting and does not substitute ${VARIABLE} in it";

@@ -1,10 +1,10 @@
 import type { AnyServerProps, ServerDefinition } from './definition';
 import { warning } from './warning';
-import type { Problem } from '../../private/validation/problem';
 import { VERSION_UNTESTED } from '../../rules/rule';
 import type { ServerClass } from '../../software/software';
 import { releaseLineOf } from '../../software/upgrades/release-line';
 import { versionOf } from '../../software/upgrades/version';
+import type { Problem } from '../../workload/validation/problem';
 
 const VERSION = /^(\d{1,4}(?:\.\d+)*)(?:-[\w.-]+)?$/;
 const OF_MARIADB = /^1[0-2]\b/;

@@ -1,5 +1,5 @@
-import { acknowledgementOf } from '../../private/validation/advice';
-import type { Problem } from '../../private/validation/problem';
+import { acknowledgementOf } from '../../workload/validation/advice';
+import type { Problem } from '../../workload/validation/problem';
 
 /** A mistake that an earlier release accepted, so it must not fail the synth. */
 export function warning(ruleId: string, problem: Pick<Problem, 'field' | 'message' | 'fix'>): Problem {

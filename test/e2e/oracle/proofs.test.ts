@@ -16,12 +16,12 @@ import { updates } from '../../../e2e/oracle/manifests/prove-restarts';
 import { casesOf, namespaceOf, reasonsIn } from '../../../e2e/oracle/manifests/prove-standards';
 import { renderedSets } from '../../../e2e/oracle/manifests/rendering/rendered-sets';
 import { claimsOf } from '../../../e2e/oracle/manifests/server-claim';
-import { compare } from '../../../src/changes/compare';
-import { platformOf } from '../../../src/cluster-dns/platforms';
-import { patchCache } from '../../../src/corefile/edit';
+import { compare } from '../../../src/diff/engine/compare';
+import { platformOf } from '../../../src/dns/advice/platforms';
+import { patchCache } from '../../../src/model/corefile/edit';
 import { RULES } from '../../../src/rules';
 import { judge } from '../../../src/rules/runner/run';
-import { DEFAULTS } from '../../cluster-dns/situations';
+import { DEFAULTS } from '../../dns/advice/situations';
 
 describe('advised texts', () => {
   const of = (id: string) => advised([platformOf(id)!])[0];

@@ -12,7 +12,7 @@ import { corefileServerBlockKeys } from '../../../src/rules/dns/corefile-server-
 import { corefileUnpaired } from '../../../src/rules/dns/corefile-unpaired';
 import { corefileZoneTwice } from '../../../src/rules/dns/corefile-zone-twice';
 import { judge } from '../../../src/rules/runner/run';
-import { STARTING, withLine } from '../../corefile/start-cases';
+import { STARTING, withLine } from '../../model/corefile/start-cases';
 import { findings } from '../harness';
 import { configMap, corefile, holdsForPage, ofCorefile, ofKeys } from '../page';
 

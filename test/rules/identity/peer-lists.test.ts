@@ -1,9 +1,9 @@
+import { ObjectSet } from '../../../src/model/objects/object-set';
 import { foundersAreMembers } from '../../../src/rules/identity/founders-are-members';
 import { peerListComplete } from '../../../src/rules/identity/peer-list-complete';
 import { peerListDomain } from '../../../src/rules/identity/peer-list-domain';
 import { peerListMembers } from '../../../src/rules/identity/peer-list-members';
 import { peerListOrdinals } from '../../../src/rules/identity/peer-list-ordinals';
-import { ObjectSet } from '../../../src/rules/objects/object-set';
 import { familiesOf } from '../../../src/rules/runner/shortcuts/families';
 import { afterChange, findings, sound, SoundSet } from '../harness';
 

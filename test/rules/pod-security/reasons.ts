@@ -1,5 +1,5 @@
-import { ObjectSet } from '../../../src/rules/objects/object-set';
-import { SetView } from '../../../src/rules/objects/set-view';
+import { ObjectSet } from '../../../src/model/objects/object-set';
+import { SetView } from '../../../src/model/objects/set-view';
 import type { Level } from '../../../src/rules/pod/security/check';
 import { violations } from '../../../src/rules/pod/security/violations';
 import { sound, SoundSet } from '../harness';

@@ -1,5 +1,6 @@
-import { ObjectSet } from '../../../src/rules/objects/object-set';
-import { SetView } from '../../../src/rules/objects/set-view';
+import { ObjectSet } from '../../../src/model/objects/object-set';
+import { SetView } from '../../../src/model/objects/set-view';
+import { isSet } from '../../../src/model/values/json';
 import { psaRestricted } from '../../../src/rules/pod/psa-restricted';
 import {
   containerHolders,
@@ -10,7 +11,6 @@ import {
   ownUsers,
 } from '../../../src/rules/pod/security/check';
 import { policyOf } from '../../../src/rules/pod/security/enforced';
-import { isSet } from '../../../src/rules/values/json';
 import { afterChange, sound, SoundSet } from '../harness';
 import { changesIn, reasons, viewAfter } from '../pod-security/reasons';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
+import { ObjectSet } from '../../../src/model/objects/object-set';
+import { SetView } from '../../../src/model/objects/set-view';
 import { RULES } from '../../../src/rules';
-import { ObjectSet } from '../../../src/rules/objects/object-set';
-import { SetView } from '../../../src/rules/objects/set-view';
 import { Rule, Target } from '../../../src/rules/rule';
 import { judge, judgeTogether, emptyCache } from '../../../src/rules/runner/run';
 import { familiesOf } from '../../../src/rules/runner/shortcuts/families';

@@ -1,5 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { ObjectSet } from '../../../src/model/objects/object-set';
+import { SetView } from '../../../src/model/objects/set-view';
 import { RULES } from '../../../src/rules';
 import { vctStorageClassName } from '../../../src/rules/constraints/claim-template';
 import { among, constraintRule, CONTAINER, never, POD, SPEC } from '../../../src/rules/constraints/rows';
@@ -7,8 +9,6 @@ import { ordinalsNonnegative } from '../../../src/rules/constraints/stateful-set
 import { DetailedFinding } from '../../../src/rules/details';
 import { Constraint } from '../../../src/rules/fields/constraint';
 import { replicasZero } from '../../../src/rules/identity/replicas-zero';
-import { ObjectSet } from '../../../src/rules/objects/object-set';
-import { SetView } from '../../../src/rules/objects/set-view';
 import { fieldTypes } from '../../../src/rules/pod/field-types';
 import { fieldValues } from '../../../src/rules/pod/field-values';
 import { ALWAYS, FieldPath, Problem, Report, Rule, Target } from '../../../src/rules/rule';

@@ -3,8 +3,8 @@ import { FieldKey, fieldAt, placesOf, shownField } from './field-path';
 import { eachMistake, placesByField } from './mutants';
 import { randomOf, some } from './random';
 import { Reads } from './reads';
+import { ObjectSet } from '../../../../src/model/objects/object-set';
 import { RULES } from '../../../../src/rules';
-import { ObjectSet } from '../../../../src/rules/objects/object-set';
 import { judgeTogether } from '../../../../src/rules/runner/run';
 
 const TARGET = { minor: 28, clusterDomain: 'cluster.local' };

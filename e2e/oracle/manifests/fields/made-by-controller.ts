@@ -1,5 +1,5 @@
-import { claimName, podName } from '../../../../src/identity/names';
-import { list, map } from '../../../../src/rules/values/json';
+import { claimName, podName } from '../../../../src/model/identity/names';
+import { list, map } from '../../../../src/model/values/json';
 import { KubernetesObject } from '../../../control-plane/resource-paths';
 
 /** The claims and the pod that the controller makes of a set that the server took, for its first ordinal. */

@@ -1,6 +1,6 @@
 import { Place, placesOf, valueAt, withValue } from './field-path';
+import { formatPath } from '../../../../src/model/values/json';
 import { KNOWN } from '../../../../src/rules/fields/known';
-import { formatPath } from '../../../../src/rules/values/json';
 
 /** An object with fields that a server may not know, written as null, which any field takes. */
 export interface Strange {

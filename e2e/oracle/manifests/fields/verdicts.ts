@@ -1,4 +1,4 @@
-import { text } from '../../../../src/rules/values/json';
+import { text } from '../../../../src/model/values/json';
 import { ApiClient } from '../../../control-plane/api-client';
 import { ApiError } from '../../../control-plane/api-error';
 import { KubernetesObject } from '../../../control-plane/resource-paths';

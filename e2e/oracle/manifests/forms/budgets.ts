@@ -1,4 +1,4 @@
-import { selects } from '../../../../src/rules/values/selector';
+import { selects } from '../../../../src/model/values/selector';
 import { ApiError } from '../../../control-plane/api-error';
 import { KubernetesObject } from '../../../control-plane/resource-paths';
 import { Bench, refusal } from '../bench';

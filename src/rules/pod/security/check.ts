@@ -1,6 +1,6 @@
-import type { SetView } from '../../objects/set-view';
+import type { SetView } from '../../../model/objects/set-view';
+import { isSet, map, shown } from '../../../model/values/json';
 import type { FieldPath, Json } from '../../rule';
-import { isSet, map, shown } from '../../values/json';
 
 export type Level = 'baseline' | 'restricted';
 

@@ -1,9 +1,9 @@
 import type { Level, Policy } from './check';
 import { violations } from './violations';
+import type { SetView } from '../../../model/objects/set-view';
+import { map, shown, text } from '../../../model/values/json';
 import { explained } from '../../../text/message';
-import type { SetView } from '../../objects/set-view';
 import type { Rule } from '../../rule';
-import { map, shown, text } from '../../values/json';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
 const VERSION = `${ENFORCE}-version`;

@@ -1,7 +1,7 @@
 import { type Breach, type Check, forbidden, holders } from './check';
-import type { SetView } from '../../objects/set-view';
+import type { SetView } from '../../../model/objects/set-view';
+import { list, map, shown } from '../../../model/values/json';
 import type { FieldPath, Json } from '../../rule';
-import { list, map, shown } from '../../values/json';
 
 /** Volumes that level restricted allows. */
 const ALLOWED_VOLUMES = [

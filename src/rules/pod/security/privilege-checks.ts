@@ -1,6 +1,6 @@
 import { type Breach, type Check, containerHolders, forbidden, holders, ofWindows, ownUsers, podHolder } from './check';
-import type { SetView } from '../../objects/set-view';
-import { isSet, list, map, shown } from '../../values/json';
+import type { SetView } from '../../../model/objects/set-view';
+import { isSet, list, map, shown } from '../../../model/values/json';
 
 /** Capabilities that a container runtime gives by default. */
 const DEFAULT_CAPABILITIES = [

@@ -10,8 +10,8 @@ import {
   ownUsers,
   podHolder,
 } from './check';
-import type { SetView } from '../../objects/set-view';
-import { isSet, list, map, shown, text } from '../../values/json';
+import type { SetView } from '../../../model/objects/set-view';
+import { isSet, list, map, shown, text } from '../../../model/values/json';
 
 const PROFILES = ['RuntimeDefault', 'Localhost'];
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';

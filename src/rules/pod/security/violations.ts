@@ -2,7 +2,7 @@ import type { Breach, Check, Policy } from './check';
 import { HOST_CHECKS } from './host-checks';
 import { PRIVILEGE_CHECKS } from './privilege-checks';
 import { PROFILE_CHECKS } from './profile-checks';
-import type { SetView } from '../../objects/set-view';
+import type { SetView } from '../../../model/objects/set-view';
 
 /** A check that the pods of a set do not pass. */
 export interface Violation {

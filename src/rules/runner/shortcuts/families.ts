@@ -1,13 +1,13 @@
-import { POD_INDEX_LABEL, POD_NAME_LABEL, REVISION_LABEL } from '../../../identity/labels';
-import { peerServiceOf } from '../../../identity/names';
-import { isDeclared } from '../../objects/declared';
-import { governed, namesAnother } from '../../objects/governing-names';
-import { ObjectSet, identityOf, namespaceOf } from '../../objects/object-set';
-import { referencesOf } from '../../objects/references';
-import type { SetView } from '../../objects/set-view';
+import { POD_INDEX_LABEL, POD_NAME_LABEL, REVISION_LABEL } from '../../../model/identity/labels';
+import { peerServiceOf } from '../../../model/identity/names';
+import { isDeclared } from '../../../model/objects/declared';
+import { governed, namesAnother } from '../../../model/objects/governing-names';
+import { ObjectSet, identityOf, namespaceOf } from '../../../model/objects/object-set';
+import { referencesOf } from '../../../model/objects/references';
+import type { SetView } from '../../../model/objects/set-view';
+import { addNew, append } from '../../../model/values/collections';
+import { map, text } from '../../../model/values/json';
 import type { Json, Target } from '../../rule';
-import { addNew, append } from '../../values/collections';
-import { map, text } from '../../values/json';
 
 /** A set with every object that a rule with `scope: 'set'` may need for it. */
 export interface Family {

@@ -3,8 +3,8 @@ import { Family, familiesOf, outsideFamilies } from './families';
 import { Group, allTwins, closedFamily } from './one-template';
 import { SetWithObjects, alike, isOrdinary } from './shape';
 import { planFor } from './similar';
-import { ObjectSet } from '../../objects/object-set';
-import type { SetView } from '../../objects/set-view';
+import { ObjectSet } from '../../../model/objects/object-set';
+import type { SetView } from '../../../model/objects/set-view';
 import { Json, Rule, Target, isConstraint } from '../../rule';
 import { Collector, Judged, checkTogether } from '../collector';
 

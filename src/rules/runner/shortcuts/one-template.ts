@@ -1,10 +1,10 @@
 import { Family, familiesOf } from './families';
 import { alike, isOrdinary } from './shape';
-import { POD_NAME_LABEL } from '../../../identity/labels';
-import { ObjectSet, namespaceOf } from '../../objects/object-set';
+import { POD_NAME_LABEL } from '../../../model/identity/labels';
+import { ObjectSet, namespaceOf } from '../../../model/objects/object-set';
+import { addNew } from '../../../model/values/collections';
+import { map, text } from '../../../model/values/json';
 import type { Json, Target } from '../../rule';
-import { addNew } from '../../values/collections';
-import { map, text } from '../../values/json';
 
 /** The objects of one declaration, in the order in which every declaration has them. */
 export type Group = readonly Json[];

@@ -1,5 +1,5 @@
+import { unfilledPart } from '../../../model/values/unfilled-text';
 import type { Json, Target } from '../../rule';
-import { unfilledPart } from '../../values/unfilled-text';
 
 /** The placeholder for the set's name. */
 const OWN = '\u0001';

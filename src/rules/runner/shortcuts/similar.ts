@@ -1,7 +1,7 @@
 import { Family, outsideFamilies, familiesOf } from './families';
 import { isOrdinary, sameShape } from './shape';
 import { readingsOf } from './values-read';
-import type { ObjectSet } from '../../objects/object-set';
+import type { ObjectSet } from '../../../model/objects/object-set';
 import type { Json, Rule, Target } from '../../rule';
 
 /** How much of the work can be left out where many sets have one shape. */

@@ -1,5 +1,5 @@
 import { pathKey } from './shape';
-import { ObjectSet } from '../../objects/object-set';
+import { ObjectSet } from '../../../model/objects/object-set';
 import type { Json, Rule, Target } from '../../rule';
 import { runRule } from '../versions';
 

@@ -1,0 +1,115 @@
+import { javascript } from 'projen';
+
+/** A folder of `src`, and the folders or files of `src` that it may import besides its own. */
+type AllowedImports = Record<string, readonly string[]>;
+
+const FOUNDATION = ['text', 'software', 'model', 'rules'];
+const CHECK_LOGIC = ['check/engine', 'check/reports'];
+const DIFF_FOLDERS = [
+  'engine',
+  'data',
+  'neighbour-changes',
+  'objects',
+  'procedures',
+  'reports',
+  'review',
+  'set-changes',
+];
+const DIFF_LOGIC = DIFF_FOLDERS.map((folder) => `diff/${folder}`);
+
+/** Each folder imports only folders that come before it. `adopt` runs programs, so it may import the whole library. */
+const TOP_LEVEL: AllowedImports = {
+  text: [],
+  io: ['text'],
+  software: ['text'],
+  model: ['text', 'software'],
+  rules: ['text', 'software', 'model'],
+  workload: [...FOUNDATION, 'io'],
+  servers: [...FOUNDATION, 'io', 'workload'],
+  dns: [...FOUNDATION, 'io', 'workload'],
+  check: [...FOUNDATION, 'io', 'workload/validation'],
+  diff: [...FOUNDATION, 'io', 'workload/validation', 'check'],
+  adopt: [...FOUNDATION, 'workload', 'check', 'diff', 'index.ts'],
+  // The commands import no construct, so that only `adopt` pays for loading cdk8s.
+  cli: ['text', 'io', 'model', 'rules', 'dns/advice', ...CHECK_LOGIC, ...DIFF_LOGIC, 'adopt/index.ts'],
+};
+
+/** These subfolders are pure, and may import less than the folder that contains them. */
+const PURE_SUBFOLDERS: AllowedImports = {
+  'model/identity': [],
+  'model/corefile': [],
+  'model/values': ['text', 'software', 'model/identity'],
+  'model/yaml': ['text', 'model/values'],
+  'model/secrets': ['text', 'model/values'],
+  'model/objects': ['text', 'software', 'model/identity', 'model/corefile', 'model/values'],
+  'rules/fields': ['text', 'model'],
+  'rules/runner': ['text', 'model', 'rules/fields', 'rules/rule.ts', 'rules/finding.ts', 'rules/details.ts'],
+  'workload/renderers': ['model/identity', 'model/values'],
+  'workload/output': ['model'],
+  'dns/advice': ['model/corefile', 'model/identity'],
+  'cli/templates': ['text'],
+  ...eachImports(CHECK_LOGIC, ['text', 'model', 'rules']),
+  ...eachImports(DIFF_LOGIC, [...FOUNDATION, ...CHECK_LOGIC, 'diff/manifest-change.ts']),
+};
+
+const FORBIDDEN_IMPORTS = [
+  {
+    target: './scripts',
+    from: ['./e2e', './test', './bench'],
+    message: 'Tests use the build and the generators, never the other way round.',
+  },
+  {
+    target: [
+      './src/rules/!(engine).ts',
+      './src/rules/{constraints,identity,ordering,storage,disruption,pod,dns,startup}/**',
+    ],
+    from: './src/rules/runner',
+    message: 'A rule must not depend on the runner. Only engine.ts imports both.',
+  },
+  {
+    target: './src/rules',
+    from: ['./src/model/yaml', './src/model/secrets'],
+    message: 'Rules read parsed objects with their real values.',
+  },
+  {
+    target: './src/{workload,dns,check,diff}/*/**/*.ts',
+    from: [
+      './src/workload/{fast-app,identity-snapshot,pod-disruption-budget,stateful-workload}.ts',
+      './src/{dns,check,diff}/{core-dns-patch,manifest-assertions,manifest-checker,manifest-diff,manifest-validation}.ts',
+    ],
+    message: 'Internals may import public props and values, but not the classes that are built from them.',
+  },
+];
+
+/** The folders may import each other, and `imports`. */
+function eachImports(folders: readonly string[], imports: readonly string[]): AllowedImports {
+  return Object.fromEntries(folders.map((folder) => [folder, [...folders, ...imports]]));
+}
+
+/** Makes the linter enforce the layers that ARCHITECTURE.md describes. */
+export function enforceLayers(eslint: javascript.Eslint, plusPackage: string): void {
+  const zones = Object.entries({ ...TOP_LEVEL, ...PURE_SUBFOLDERS }).map(([folder, imports]) => ({
+    target: `./src/${folder}`,
+    from: './src',
+    except: [...new Set([folder, ...imports])].map((path) => `./${path}`),
+    message: `See projenrc/layers.ts for what ${folder} may import.`,
+  }));
+  eslint.addRules({ 'import/no-restricted-paths': ['error', { zones: [...zones, ...FORBIDDEN_IMPORTS] }] });
+  enforcePurity(eslint, plusPackage);
+}
+
+/** Pure code gives the same bytes for the same input, so it uses no constructs, files, clock or randomness. */
+function enforcePurity(eslint: javascript.Eslint, plusPackage: string): void {
+  const constructs = ['cdk8s', plusPackage, 'constructs'];
+  const system = ['fs', 'path', 'os', 'process', 'child_process', 'node:fs', 'node:crypto'];
+  const allButHashes = { name: 'crypto', allowImportNames: ['createHash'] };
+  const globals = ['process', 'Date', 'performance', 'setTimeout', 'setInterval', 'fetch', 'require'];
+  eslint.addOverride({
+    files: [...FOUNDATION, ...Object.keys(PURE_SUBFOLDERS)].map((folder) => `src/${folder}/**/*.ts`),
+    rules: {
+      'no-restricted-imports': ['error', { paths: [...constructs, ...system, allButHashes] }],
+      'no-restricted-globals': ['error', ...globals],
+      'no-restricted-properties': ['error', { object: 'Math', property: 'random' }],
+    },
+  });
+}

@@ -1,8 +1,0 @@
-export { needsManualSteps, type Change } from './change';
-export { compareTexts, type ComparedTexts } from './compare-texts';
-export { CHANGE_REPORTS } from './reports';
-export { problemsOf } from './text-problems';
-export { APPLIED_BY_CHOICES, isAppliedBy } from '../checker/applied-by';
-export { DEFAULT_SETTINGS } from '../checker/settings';
-export { Texts } from '../checker/texts';
-export { parseMinor, versionsOf } from '../rules/runner/target';

@@ -1,0 +1,57 @@
+import { INPUT_RULES } from './input-rules';
+import { RULES, docsUrl } from '../../rules/engine';
+import { ACKNOWLEDGEMENT, Rule, Severity, isForeign } from '../../rules/rule';
+
+/** A rule as it is shown to a reader. */
+export interface RuleDescription {
+  readonly id: string;
+  readonly severity: Severity;
+  /** The invariant, one sentence. */
+  readonly title: string;
+  readonly source: string;
+  /** Whether an API server of the version refuses a violation at apply; such findings cannot be acknowledged. */
+  readonly rejected: boolean;
+  /** A custom rule need not have one. */
+  readonly docsUrl?: string;
+}
+
+type Described = Pick<Rule, 'id' | 'severity' | 'title' | 'source' | 'docsUrl'>;
+
+const OF_ACKNOWLEDGEMENTS: Described = {
+  id: ACKNOWLEDGEMENT,
+  severity: 'error',
+  title:
+    'every acknowledgement names an existing rule, gives a reason, ' +
+    'and is not for something that the API server rejects; every cdk8s-stateful.dev annotation is a known one',
+  source: 'no other tool reports an acknowledgement that has no effect',
+};
+
+/** Ids of findings that do not come from a manifest rule. */
+const OTHERS: readonly Described[] = [OF_ACKNOWLEDGEMENTS, ...INPUT_RULES];
+
+/** Every rule: ours, then custom rules, then the input rules. */
+export function catalogue(minor: number, others: readonly Rule[] = []): RuleDescription[] {
+  const described = (rule: Described, rejected: boolean) => {
+    const { id, severity, title, source } = rule;
+    return { id, severity, title, source, rejected, docsUrl: pageOf(rule) };
+  };
+  return [
+    ...[...RULES, ...others].map((rule) => described(rule, rule.rejected?.(minor) === true)),
+    ...OTHERS.map((rule) => described(rule, false)),
+  ];
+}
+
+function pageOf({ id, docsUrl: own }: Pick<Rule, 'id' | 'docsUrl'>): string | undefined {
+  return isForeign(id) ? own : docsUrl(id);
+}
+
+/** Describes a rule; an unknown id gets only its name. */
+export function describe(
+  id: string,
+  others: readonly Described[] = [],
+): Pick<RuleDescription, 'title' | 'severity' | 'docsUrl'> {
+  const rule: Pick<Described, 'id' | 'title' | 'severity' | 'docsUrl'> = [...RULES, ...others, ...OTHERS].find(
+    (known) => known.id === id,
+  ) ?? { id, title: id, severity: 'error' };
+  return { title: rule.title, severity: rule.severity, docsUrl: pageOf(rule) };
+}

@@ -1,0 +1,36 @@
+import { CHECK_STDIN } from './input-rules';
+import type { Located } from './load';
+import { causing } from '../../text/message';
+
+/** The folder of a Helm chart, of a file below its `templates`. */
+const CHART = /^(?:(.*?)[\\/])?templates[\\/]/;
+
+/** One problem for all templates of a Helm chart: it is rendered as a whole, and one command does it. */
+export function oncePerChart(problems: readonly Located[]): Located[] {
+  const charts = new Map<string, Located[]>();
+  const ofNone = problems.filter((located) => {
+    const chart = located.problem.id === 'yaml-template' ? CHART.exec(located.source.file) : null;
+    if (chart === null) return true;
+    const found = charts.get(chart[1] ?? '.');
+    if (found) found.push(located);
+    else charts.set(chart[1] ?? '.', [located]);
+    return !found;
+  });
+  const folded = new Map([...charts].map(([chart, all]) => [all[0], { ...all[0], problem: ofChart(chart, all) }]));
+  return ofNone.map((located) => folded.get(located) ?? located);
+}
+
+function ofChart(chart: string, all: readonly Located[]): Located['problem'] {
+  const files = new Set(all.map(({ source }) => source)).size - 1;
+  const more = files > 0 ? `, and so ${files === 1 ? 'is 1 more file' : `are ${files} more files`} of the chart` : '';
+  return {
+    ...all[0].problem,
+    message: causing(
+      `this is a template, not the YAML that is applied${more}`,
+      'its names and values are not known yet',
+    ),
+    fix:
+      `render the chart first: helm template RELEASE ${chart} | ${CHECK_STDIN}; ` +
+      'add --api-versions GROUP/VERSION for each API that your cluster has and Helm does not know',
+  };
+}

@@ -1,0 +1,143 @@
+import { CHECK_STDIN } from './input-rules';
+import { type AddedLabels, labelsOf } from './kustomize-labels';
+import type { Source } from './source';
+import { list, map, text } from '../../model/values/json';
+import type { InputProblem } from '../../model/yaml/input-problem';
+import { readDocument } from '../../model/yaml/read-document';
+import type { Json } from '../../rules/rule';
+import { causing } from '../../text/message';
+
+/** Rule of the notice. */
+export const KUSTOMIZED = 'input-kustomization';
+const NAME = /^(?:kustomization\.ya?ml|Kustomization)$/;
+const OF_KUSTOMIZE = 'kustomize.config.k8s.io/';
+
+/** How kustomizations affect the other sources. */
+export interface Kustomized {
+  /** Patches: part of an object that another text holds. */
+  readonly patches: ReadonlySet<Source>;
+  /** Labels that objects of a text get when it is built, in the order in which they do. */
+  readonly labels: ReadonlyMap<Source, readonly AddedLabels[]>;
+  /** The advice to check the built output, placed at the kustomization to build; undefined without one. */
+  readonly notice?: { readonly source: Source; readonly problem: InputProblem };
+}
+
+export interface Kustomization {
+  readonly source: Source;
+  readonly folder: string;
+  readonly value: Json;
+}
+
+/**
+ * Finds the sources that are input to a kustomization rather than final manifests.
+ *
+ * @see sigs.k8s.io/kustomize api/konfig/general.go (RecognizedKustomizationFileNames), api/types/kustomization.go (Kustomization)
+ */
+export function kustomized(sources: readonly Source[]): Kustomized {
+  const found = kustomizationsIn(sources);
+  if (found.length === 0) return { patches: new Set(), labels: new Map() };
+  const applied = new Set(found.flatMap(resourcePathsOf));
+  const patching = new Set(found.flatMap(patchFilesOf));
+  const patches = new Set(sources.filter(({ file }) => patching.has(normal(file)) && !applied.has(normal(file))));
+  // What another one builds upon is a base.
+  const top = found.find(({ folder }) => !applied.has(folder)) ?? found[0];
+  const folders = found.length > 1 ? `this directory and ${found.length - 1} more contain` : 'this directory contains';
+  const without =
+    patches.size > 0
+      ? `, without ${patches.size === 1 ? 'the patch that is' : `the ${patches.size} patches that are`} listed there`
+      : '';
+  return {
+    patches,
+    labels: labelled(sources, found, applied),
+    notice: {
+      source: top.source,
+      problem: {
+        id: KUSTOMIZED,
+        message: causing(
+          `${folders} Kustomize sources, which are read as they are written${without}`,
+          'the manifests that are applied may have different names, namespaces, labels and values',
+        ),
+        fix: `pass the output of Kustomize instead: kustomize build ${argument(top.folder)} | ${CHECK_STDIN}`,
+      },
+    },
+  };
+}
+
+/** The labels that each source gets from its kustomization and the overlays above it. Of several overlays, the first counts. */
+function labelled(
+  sources: readonly Source[],
+  found: readonly Kustomization[],
+  applied: ReadonlySet<string>,
+): Map<Source, readonly AddedLabels[]> {
+  const labels = new Map<Source, readonly AddedLabels[]>();
+  const files = new Map(sources.map((source) => [normal(source.file), source]));
+  const byFolder = new Map(found.map((each) => [each.folder, each]));
+  const seen = new Set<Kustomization>();
+  const visit = (each: Kustomization, outer: readonly AddedLabels[]) => {
+    if (seen.size === seen.add(each).size) return;
+    const added = [...labelsOf(each.value), ...outer];
+    for (const path of resourcePathsOf(each)) {
+      const [file, folder] = [files.get(path), byFolder.get(path)];
+      if (file && !labels.has(file)) labels.set(file, added);
+      if (folder) visit(folder, added);
+    }
+  };
+  for (const each of found) if (!applied.has(each.folder)) visit(each, []);
+  return labels;
+}
+
+export function kustomizationsIn(sources: readonly Source[]): Kustomization[] {
+  return sources.flatMap((source) => kustomizationOf(source) ?? []);
+}
+
+function kustomizationOf(source: Source): Kustomization | undefined {
+  // A file at the top of a git revision is called `main:kustomization.yaml`.
+  const at = source.file.replace(/[\\:]/g, '/').lastIndexOf('/') + 1;
+  if (!NAME.test(source.file.slice(at))) return undefined;
+  const value = valueOf(source.text);
+  // Flux has a kind of that name too; Kustomize itself needs neither field.
+  const { apiVersion = OF_KUSTOMIZE, kind = 'Kustomization' } = value;
+  if (!(text(apiVersion) ?? '').startsWith(OF_KUSTOMIZE) || !['Kustomization', 'Component'].includes(kind)) {
+    return undefined;
+  }
+  return { source, folder: normal(source.file.slice(0, at)), value };
+}
+
+/** Parse errors are reported elsewhere. */
+function valueOf(written: string): Json {
+  try {
+    return map(readDocument(written).value);
+  } catch {
+    return { kind: '' };
+  }
+}
+
+export function resourcePathsOf({ folder, value }: Kustomization): string[] {
+  return paths(folder, [value.resources, value.bases, value.components].flatMap(list));
+}
+
+/** The patch files. A value with line breaks is an inline patch. */
+export function patchFilesOf({ folder, value }: Kustomization): string[] {
+  const named = [value.patches, value.patchesJson6902].flatMap(list).map((patch) => map(patch).path);
+  return paths(folder, [...named, ...list(value.patchesStrategicMerge)]);
+}
+
+function paths(folder: string, named: readonly unknown[]): string[] {
+  const joined = (path: string): string => (folder.endsWith(':') ? folder + normal(path) : normal(`${folder}/${path}`));
+  return named.flatMap((path) => text(path) ?? []).map(joined);
+}
+
+/** A path without `.`, and without `..` where a folder precedes it. */
+export function normal(path: string): string {
+  const parts: string[] = [];
+  for (const part of path.replace(/\\/g, '/').split('/')) {
+    if (part === '..' && !['..', '', undefined].includes(parts.at(-1))) parts.pop();
+    else if (part !== '.' && (part !== '' || (parts.length === 0 && path.startsWith('/')))) parts.push(part);
+  }
+  return parts.join('/') || '.';
+}
+
+function argument(folder: string): string {
+  const path = folder.startsWith('-') ? `./${folder}` : folder;
+  return /^[\w./-]+$/.test(path) ? path : `'${path.replace(/'/g, "'\\''")}'`;
+}

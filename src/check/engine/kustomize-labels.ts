@@ -1,0 +1,94 @@
+import { type Json, list, map } from '../../model/values/json';
+
+/** Labels that a kustomization gives to what it builds. */
+export interface AddedLabels {
+  readonly pairs: Record<string, unknown>;
+  /** Whether selectors get them as well, and not only the templates of pods. */
+  readonly selectors: boolean;
+}
+
+const WORKLOADS = ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet'];
+const TERM = ['labelSelector', 'matchLabels'];
+const affinity = (which: string) => [
+  [
+    'spec',
+    'template',
+    'spec',
+    'affinity',
+    which,
+    'preferredDuringSchedulingIgnoredDuringExecution',
+    'podAffinityTerm',
+    ...TERM,
+  ],
+  ['spec', 'template', 'spec', 'affinity', which, 'requiredDuringSchedulingIgnoredDuringExecution', ...TERM],
+];
+
+/** Fields that are made where they are missing. */
+const MADE: ReadonlyArray<readonly [kinds: readonly string[], path: readonly string[]]> = [
+  [
+    ['Service', 'ReplicationController'],
+    ['spec', 'selector'],
+  ],
+  [WORKLOADS, ['spec', 'selector', 'matchLabels']],
+];
+const TEMPLATES: typeof MADE = [
+  [
+    [...WORKLOADS, 'ReplicationController', 'Job'],
+    ['spec', 'template', 'metadata', 'labels'],
+  ],
+  [['CronJob'], ['spec', 'jobTemplate', 'spec', 'template', 'metadata', 'labels']],
+];
+/** Fields that get them only where they are written. */
+const WRITTEN: typeof MADE = [
+  [
+    ['PodDisruptionBudget', 'Job'],
+    ['spec', 'selector', 'matchLabels'],
+  ],
+  [['NetworkPolicy'], ['spec', 'podSelector', 'matchLabels']],
+  [['NetworkPolicy'], ['spec', 'ingress', 'from', 'podSelector', 'matchLabels']],
+  [['NetworkPolicy'], ['spec', 'egress', 'to', 'podSelector', 'matchLabels']],
+  ...[
+    ...affinity('podAffinity'),
+    ...affinity('podAntiAffinity'),
+    ['spec', 'template', 'spec', 'topologySpreadConstraints', ...TERM],
+  ].map((path) => [['Deployment', 'StatefulSet'], path] as const),
+];
+
+/** What a kustomization adds to selectors and pods, in the order in which it does. */
+export function labelsOf({ commonLabels, labels }: Json): AddedLabels[] {
+  const fields = list(labels)
+    .map(map)
+    .filter(({ includeSelectors, includeTemplates }) => includeSelectors === true || includeTemplates === true);
+  const added = fields.map(({ pairs, includeSelectors }) => ({
+    pairs: map(pairs),
+    selectors: includeSelectors === true,
+  }));
+  return [...added, { pairs: map(commonLabels), selectors: true }].filter(({ pairs }) => Object.keys(pairs).length > 0);
+}
+
+/**
+ * Adds labels to selectors and pod templates, as Kustomize does. No rule needs the other labels.
+ *
+ * @see sigs.k8s.io/kustomize/api v0.21.1 internal/konfig/builtinpluginconsts/commonlabels.go, metadatalabels.go
+ */
+export function addLabels(object: Json, { pairs, selectors }: AddedLabels): void {
+  const give = (fields: typeof MADE, made: boolean) => {
+    for (const [kinds, path] of fields) if (kinds.includes(object.kind)) merge(object, path, pairs, made);
+  };
+  give(TEMPLATES, true);
+  if (!selectors) return;
+  give(MADE, true);
+  give(WRITTEN, false);
+}
+
+function merge(at: Json, path: readonly string[], pairs: AddedLabels['pairs'], made: boolean): void {
+  if (Array.isArray(at)) {
+    for (const item of at) merge(item, path, pairs, made);
+    return;
+  }
+  const [key, ...rest] = path;
+  if (at === null || typeof at !== 'object' || ((at[key] ?? undefined) === undefined && !made)) return;
+  at[key] ??= {};
+  if (rest.length > 0) merge(at[key], rest, pairs, made);
+  else if (at[key] === map(at[key])) at[key] = { ...at[key], ...pairs };
+}

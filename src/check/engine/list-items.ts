@@ -1,0 +1,37 @@
+import { isList, isListOfObjects } from './missing-kind';
+import type { FieldPath, Json } from '../../rules/rule';
+
+/** An object of a document, with the path that leads to it. */
+export interface Item {
+  readonly object: Json;
+  readonly path: FieldPath;
+}
+
+/**
+ * The objects of a document: itself, or the items of a `List` or of any list kind; an item without kind and apiVersion
+ * has those of the list.
+ *
+ * @see k8s.io/apimachinery v0.36.3 pkg/apis/meta/v1/unstructured/helpers.go (decodeToList)
+ */
+export function itemsOf(value: Json, path: FieldPath = []): Item[] {
+  if (value === null || typeof value !== 'object') return [];
+  // kubectl refuses such a document, but its objects are still checked.
+  if (Array.isArray(value)) {
+    return path.length === 0 && isListOfObjects(value) ? value.flatMap((item, i) => itemsOf(item, [i])) : [];
+  }
+  const { kind, apiVersion, items } = value;
+  if (!isList(value)) return [{ object: value, path }];
+  return items.flatMap((item: Json, i: number) => {
+    const typed =
+      item &&
+      typeof item === 'object' &&
+      !item.kind &&
+      !item.apiVersion &&
+      typeof kind === 'string' &&
+      kind.endsWith('List') &&
+      kind !== 'List'
+        ? { ...item, apiVersion, kind: kind.slice(0, -'List'.length) }
+        : item;
+    return itemsOf(typed, [...path, 'items', i]);
+  });
+}

@@ -1,0 +1,183 @@
+import { withoutNotes } from './helm-output';
+import { Item, itemsOf } from './list-items';
+import { hasTypeKeys, kindProblems } from './missing-kind';
+import type { Source } from './source';
+import { isTemplated, templateProblem } from './template-text';
+import { addNew } from '../../model/values/collections';
+import { Chunk, documents } from '../../model/yaml/documents';
+import { duplicateKeyProblems } from '../../model/yaml/duplicate-keys';
+import { InputProblem, Unreadable } from '../../model/yaml/input-problem';
+import { CutList, cutList } from '../../model/yaml/large-list';
+import { Locator } from '../../model/yaml/locate';
+import { oddLetters } from '../../model/yaml/odd-letters';
+import { YamlDocument, readDocument } from '../../model/yaml/read-document';
+import type { FieldPath, Json } from '../../rules/rule';
+import { causing, explained } from '../../text/message';
+
+/** An object that was read, and where it is. */
+export interface Loaded {
+  readonly object: Json;
+  readonly source: Source;
+  readonly chunk: Chunk;
+  /** From the top of the document to the object: `items` and an index in a list. */
+  readonly path: FieldPath;
+}
+
+/** A problem of a text, and the object that it is in when that is known. */
+export interface Located {
+  readonly source: Source;
+  readonly problem: InputProblem;
+  readonly object?: Json;
+}
+
+export interface LoadedSource {
+  readonly objects: readonly Loaded[];
+  readonly problems: readonly Located[];
+}
+
+/** Every object of a text. What cannot be read is a problem and leaves the rest readable; a template is not read at all. */
+export function load(source: Source): LoadedSource {
+  const objects: Loaded[] = [];
+  const problems: Located[] = [];
+  const text = withoutNotes(source.text);
+  for (const chunk of documents(text)) {
+    const refuse = (problem: InputProblem, object?: Json) => problems.push({ source, problem, object });
+    if (chunk.problem) {
+      refuse(chunk.problem);
+      continue;
+    }
+    const cut = cutList(chunk);
+    const items = cut && readItems(cut, source);
+    if (items) {
+      for (const { found, document, piece, kinds } of items) {
+        for (const problem of [...documentProblems(document, piece.text), ...letters(piece, found)]) {
+          refuse(inText(problem, piece), found[0]?.object);
+        }
+        for (const { problem, object } of kinds) refuse(inText(problem, piece), object);
+        for (const each of found) objects.push(each);
+      }
+      continue;
+    }
+    let document: YamlDocument;
+    try {
+      document = readDocument(chunk.text);
+    } catch (error) {
+      if (!(error instanceof Unreadable)) throw error;
+      const template = templateProblem(text);
+      if (template) return { objects: [], problems: [{ source, problem: template }] };
+      refuse(inText(error.problem, chunk));
+      continue;
+    }
+    const found = objectsOf(document, source, chunk);
+    if (found.some(({ object }) => isTemplated(object))) {
+      return { objects: [], problems: [{ source, problem: templateProblem(text)! }] };
+    }
+    const kinds = withoutKind(document.value, chunk);
+    const about = found.length === 1 ? found[0].object : undefined;
+    for (const problem of [...documentProblems(document, chunk.text), ...letters(chunk, [...found, ...kinds])]) {
+      refuse(inText(problem, chunk), about);
+    }
+    for (const { problem, object } of kinds) refuse(inText(problem, chunk), object);
+    for (const each of found) objects.push(each);
+  }
+  return { objects, problems };
+}
+
+interface ReadItem {
+  readonly piece: Chunk;
+  readonly document: YamlDocument;
+  readonly found: readonly Loaded[];
+  readonly kinds: readonly WithoutKind[];
+}
+
+/** An object that cannot be applied because it has no kind. */
+interface WithoutKind {
+  readonly problem: InputProblem;
+  readonly object: Json;
+}
+
+function withoutKind(value: Json, { text }: Chunk, within = 0): WithoutKind[] {
+  const found = [...kindProblems(value)];
+  if (found.length === 0) return [];
+  const locator = new Locator(text);
+  return found.map(({ object, path, message, fix }) => ({
+    object,
+    problem: { id: 'input-kind', offset: locator.offset(path.slice(within)), message, fix },
+  }));
+}
+
+/** Suspicious characters are only reported in documents that hold objects. */
+function letters({ text }: Chunk, objects: readonly unknown[]): Iterable<InputProblem> {
+  return objects.length > 0 ? oddLetters(text) : [];
+}
+
+/** The items of a list that was cut; undefined where a piece cannot be read alone, as with an alias of another item. */
+function readItems({ around, items }: CutList, source: Source): ReadItem[] | undefined {
+  try {
+    const list = Object.assign({}, ...around.map(({ text }) => readDocument(text).value ?? {}));
+    if (typeof list.kind !== 'string' || !list.kind.endsWith('List') || list.items !== undefined) return undefined;
+    return items.map((piece) => {
+      const document = readDocument(piece.text);
+      const whole = { ...list, items: document.value };
+      const found = itemsOf(whole)
+        .filter(isObject)
+        .map(({ object, path }): Loaded => ({ object, path: path.slice(1), source, chunk: piece }));
+      return { piece, document, found, kinds: withoutKind(whole, piece, 1) };
+    });
+  } catch (error) {
+    if (error instanceof Unreadable) return undefined;
+    throw error;
+  }
+}
+
+function isObject({ object }: Item): boolean {
+  return typeof object.kind === 'string' && object.kind !== '';
+}
+
+/** The mappings that have a kind, which kubectl would send. Anything else is not a manifest. */
+function objectsOf({ value }: YamlDocument, source: Source, chunk: Chunk): Loaded[] {
+  const seen = new Set<Json>();
+  return (
+    itemsOf(value)
+      .filter(isObject)
+      // Two aliases of one anchor are two objects.
+      .map(({ object, path }) => ({ object: !addNew(seen, object) ? { ...object } : object, path, source, chunk }))
+  );
+}
+
+function* documentProblems({ value, duplicates, unread }: YamlDocument, text: string): Generator<InputProblem> {
+  yield* duplicateKeyProblems(duplicates, text);
+  if (unread !== undefined) {
+    const ended = /^\.\.\.(?:\s|$)/m.test(text.slice(0, unread));
+    yield {
+      id: 'yaml-document-end',
+      offset: unread,
+      hidesObject: hasTypeKeys(text.slice(unread)),
+      ...(ended
+        ? {
+            message: explained('this comes after the end of the document ("...")', 'kubectl never reads it'),
+            fix: 'write --- instead of ...',
+          }
+        : {
+            message: causing(
+              'this is another document, but kubectl never reads it',
+              'it only recognises --- after a line feed (LF)',
+            ),
+            fix: 'save the file with Unix or Windows line endings',
+          }),
+    };
+  }
+  if (value !== undefined && value !== null && typeof value !== 'object') {
+    yield {
+      id: 'yaml-syntax',
+      offset: 0,
+      message: explained('this document is a single value, not a Kubernetes object', 'kubectl rejects it'),
+      fix: 'check the program that wrote this file, or leave the file out',
+    };
+  }
+}
+
+/** Within a chunk that was cut out of a text. */
+function inText(problem: InputProblem, chunk: Chunk): InputProblem {
+  return { ...problem, offset: chunk.start + (problem.offset ?? 0) };
+}

@@ -1,0 +1,41 @@
+import type { Position } from './source';
+import { formatPath } from '../../model/values/json';
+import { type DetailedFinding, messageFields } from '../../rules/details';
+import { docsUrl } from '../../rules/engine';
+import type { FieldPath, Json } from '../../rules/rule';
+import type { Message } from '../../text/message';
+
+type Said = Pick<DetailedFinding, 'ruleId' | 'severity' | 'fix' | 'acknowledgeable' | 'subjects'> & {
+  readonly message: Message;
+};
+export type Name = Pick<DetailedFinding, 'kind' | 'namespace' | 'name'>;
+export type Place = Position & Pick<DetailedFinding, 'file'>;
+
+const text = (value: unknown) => (typeof value === 'string' ? value : '');
+
+/** Kind and name of an object; without the namespace if no source states one. */
+export function named(object: Json, isOpen = false): Name {
+  return {
+    kind: text(object?.kind),
+    namespace: isOpen ? '' : text(object?.metadata?.namespace),
+    name: text(object?.metadata?.name),
+  };
+}
+
+/** A finding about an object, or about a text that holds none. */
+export function made(object: Json, path: FieldPath, said: Said, place: Place | undefined): DetailedFinding {
+  const { ruleId, severity, message, fix, acknowledgeable, subjects } = said;
+  return {
+    ruleId,
+    severity,
+    ...messageFields(message),
+    fix,
+    subjects,
+    apiVersion: text(object?.apiVersion),
+    ...named(object),
+    path: formatPath(path),
+    acknowledgeable,
+    ...place,
+    docsUrl: docsUrl(ruleId),
+  };
+}

@@ -1,0 +1,106 @@
+import picomatch from 'picomatch';
+import { wantsMoreNodes } from './one-node';
+import { SettingPlace, Settings, Suppression } from './settings';
+import { append } from '../../model/values/collections';
+import { messageFields } from '../../rules/details';
+import { docsUrl } from '../../rules/engine';
+import type { Finding } from '../../rules/finding';
+import { ACKNOWLEDGEMENT, Severity } from '../../rules/rule';
+import type { Message } from '../../text/message';
+
+/** Applies the settings to findings, and reports settings that have no effect. */
+export class Suppressor {
+  /** The rule that each suppression and each disabled rule could not hide. */
+  private readonly futile = new Map<SettingPlace, string>();
+  private readonly used = new Set<Suppression>();
+  private readonly byRule = new Map<string, Array<readonly [Suppression, (finding: Finding) => boolean]>>();
+
+  constructor(private readonly settings: Settings) {
+    for (const suppression of settings.suppressions) {
+      const entry = [
+        suppression,
+        matcher(suppression, settings.pathsOf ?? ((file) => [file.replace(/^\.\//, '')])),
+      ] as const;
+      append(this.byRule, suppression.rule, entry);
+    }
+  }
+
+  /** The finding as it is to be reported; undefined where it is accepted or of a rule that is left out. */
+  apply(finding: Finding): Finding | undefined {
+    const { ruleId, acknowledgeable } = finding;
+    const suppressions = (this.byRule.get(ruleId) ?? [])
+      .filter(([, matches]) => matches(finding))
+      .map(([suppression]) => suppression);
+    for (const suppression of suppressions) this.used.add(suppression);
+    const hiding = [this.settings.disabled.get(ruleId), ...suppressions.map(({ at }) => at)].find(
+      (at) => at !== undefined,
+    );
+    if (hiding && acknowledgeable) return undefined;
+    if (hiding) this.futile.set(hiding, ruleId);
+    const own = wantsMoreNodes(finding) ? 'info' : finding.severity;
+    const severity = acknowledgeable ? (this.settings.severities.get(ruleId) ?? own) : own;
+    return severity === finding.severity ? finding : { ...finding, severity };
+  }
+
+  /** Reports settings that hide nothing: the finding cannot be accepted, or there is none. */
+  findings(): Finding[] {
+    const { minor } = this.settings.target;
+    return [
+      ...[...this.futile].map(([at, rule]) =>
+        settingsFinding(
+          at,
+          `${rule} reports something that cannot be applied to Kubernetes 1.${minor}, so suppressing the finding does not help`,
+          `fix what ${rule} reports, and remove the rule from ${at.path}`,
+        ),
+      ),
+      ...this.settings.suppressions
+        .filter((suppression) => !this.used.has(suppression))
+        .map(({ at, rule }) =>
+          settingsFinding(
+            at,
+            `no finding of ${rule} matches this suppression, so it has no effect`,
+            'remove it, or correct its kind, namespace, name and file',
+            'info',
+          ),
+        ),
+    ];
+  }
+}
+
+/** A finding about settings. */
+export function settingsFinding(
+  at: SettingPlace,
+  message: Message,
+  fix: string,
+  severity: Severity = 'error',
+): Finding {
+  return {
+    ruleId: ACKNOWLEDGEMENT,
+    severity,
+    ...messageFields(message),
+    fix,
+    apiVersion: '',
+    kind: '',
+    namespace: '',
+    name: '',
+    acknowledgeable: false,
+    docsUrl: docsUrl(ACKNOWLEDGEMENT),
+    ...at,
+  };
+}
+
+function matcher(
+  { kind, namespace, name, file }: Suppression,
+  pathsOf: (file: string) => readonly string[],
+): (finding: Finding) => boolean {
+  const matches =
+    file === undefined
+      ? () => true
+      : picomatch(file.replace(/^\.\//, ''), { dot: true, basename: !file.includes('/') });
+  const same = (wanted: string | undefined, actual: string) => wanted === undefined || wanted === actual;
+  return (finding) =>
+    same(kind, finding.kind) &&
+    same(namespace, finding.namespace) &&
+    same(name, finding.name) &&
+    (file === undefined || pathsOf(finding.file ?? '').some((path) => matches(path)));
+}

@@ -1,0 +1,27 @@
+import { CHECK_STDIN } from './input-rules';
+import type { InputProblem } from '../../model/yaml/input-problem';
+import type { Json } from '../../rules/rule';
+import { causing } from '../../text/message';
+
+const ACTION = /\{\{|\{%/;
+
+/** Reports an unrendered template; undefined if the text has no template action. */
+export function templateProblem(text: string): InputProblem | undefined {
+  const found = ACTION.exec(text);
+  return found === null
+    ? undefined
+    : {
+        id: 'yaml-template',
+        offset: found.index,
+        message: causing('this is a template, not the YAML that is applied', 'its names and values are not known yet'),
+        fix: `render it first: helm template RELEASE CHART | ${CHECK_STDIN}`,
+      };
+}
+
+/** Whether what names an object is still to be filled in; elsewhere braces may well be text of an application. */
+export function isTemplated(object: Json): boolean {
+  const { apiVersion, kind, metadata } = object;
+  return [apiVersion, kind, metadata?.name, metadata?.namespace].some(
+    (value) => typeof value === 'string' && ACTION.test(value),
+  );
+}

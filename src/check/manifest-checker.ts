@@ -1,0 +1,146 @@
+import type { CheckResult, ForeignRule } from './engine';
+import { loadModule } from '../io/module-file';
+import { checker } from './private/on-demand';
+import { publicFinding } from '../rules/details';
+import { Finding } from '../rules/finding';
+import { describeArgument } from '../workload/validation/describe-argument';
+
+/** Properties for `ManifestChecker`. */
+export interface ManifestCheckerProps {
+  /**
+   * Kubernetes version of your cluster, `1.27` or later.
+   *
+   * You cannot acknowledge a finding about something that the API server of this version rejects. The rules were tested
+   * with the API servers of 1.28 to 1.37. For other versions, a finding tells you that the version is untested.
+   *
+   * @default - all versions that are supported upstream; anything that only some of them reject is a warning
+   */
+  readonly kubernetesVersion?: string;
+  /**
+   * DNS domain of the cluster (`--cluster-domain` of the kubelet).
+   *
+   * @default 'cluster.local'
+   */
+  readonly clusterDomain?: string;
+  /**
+   * Whether the manifests contain every object that they refer to.
+   *
+   * If true, a reference to a missing object is an error. If false, the object might exist in the cluster, so the
+   * finding has the severity `warning` or `info`.
+   *
+   * @default false
+   */
+  readonly closedWorld?: boolean;
+  /**
+   * IDs of the rules to disable.
+   *
+   * You cannot disable a finding about something that the API server rejects. That finding remains, and the attempt to
+   * disable it is reported too.
+   *
+   * @default - none
+   */
+  readonly disable?: string[];
+  /**
+   * Files with your own rules, which run together with the built-in ones. Paths are absolute, or relative to the working directory.
+   *
+   * @default - only the built-in rules
+   */
+  readonly rules?: string[];
+}
+
+/**
+ * Checks any Kubernetes manifests with the rules that also check every `StatefulWorkload`.
+ *
+ * @example
+ *
+ * const findings = new ManifestChecker({ kubernetesVersion: '1.31' }).checkYaml(yaml);
+ */
+export class ManifestChecker {
+  private readonly props: ManifestCheckerProps;
+  private readonly rules: readonly ForeignRule[];
+
+  /**
+   * @param props Kubernetes version and other settings
+   * @throws if a prop is unknown or has the wrong type, if the version is not 1.27 or later, if a rule in `disable` does not
+   * exist, or if a file in `rules` cannot be used
+   */
+  constructor(props: ManifestCheckerProps = {}) {
+    const { ownRules, propProblems } = checker();
+    const problems = propProblems(props, loadModule);
+    if (problems.length > 0) throw new Error(problems.join('\n'));
+    this.props = { ...props };
+    this.rules = ownRules(props, loadModule).rules;
+  }
+
+  /**
+   * Checks a YAML string, which can contain several documents. The YAML is parsed as kubectl parses it.
+   *
+   * Invalid YAML is reported as a finding (`yaml-syntax`, `yaml-template`), not as an exception. Every finding has a
+   * line and a column.
+   *
+   * @param text the manifests
+   * @param file file name for the findings, `-` by default
+   * @throws if `text` or `file` is not a string
+   */
+  public checkYaml(text: string, file?: string): Finding[] {
+    if (typeof text !== 'string') {
+      throw new Error(
+        `checkYaml() was given ${describeArgument(text)}, which is not a string; write checkYaml(readFileSync(file, 'utf8'))`,
+      );
+    }
+    if (file !== undefined && file !== null && typeof file !== 'string') {
+      throw new Error(
+        `checkYaml() was given ${describeArgument(file)} as the file name, which is not a string; leave it out, or pass a path`,
+      );
+    }
+    return this._checkFiles([[file ?? '-', text]]);
+  }
+
+  /**
+   * Checks Kubernetes objects, for example the result of `Testing.synth(chart)`. Objects inside a `List` are checked too. Objects without a kind are
+   * ignored.
+   *
+   * @param objects plain objects; they are not changed
+   * @throws if `objects` is not a list
+   */
+  public checkObjects(objects: any[]): Finding[] {
+    if (!Array.isArray(objects)) {
+      throw new Error(
+        `checkObjects() was given ${describeArgument(objects)}, which is not a list of objects; write checkObjects([object]), or checkObjects(Testing.synth(chart))`,
+      );
+    }
+    return this._judge([], objects).findings.map(publicFinding);
+  }
+
+  /** What the rules say of files, together. @internal */
+  public _checkFiles(texts: ReadonlyArray<readonly [file: string, text: string]>): Finding[] {
+    return this._judge(texts).findings.map(publicFinding);
+  }
+
+  /** What was seen and said of files and objects, together, and the files in which there was nothing. @internal */
+  public _judge(
+    texts: ReadonlyArray<readonly [file: string, text: string]>,
+    objects: any[] = [],
+  ): CheckResult & { readonly empty: readonly string[] } {
+    const check = this.check();
+    const empty = texts.flatMap(([file, text]) => (check.add({ file, text }) ? [] : file));
+    check.addObjects(objects);
+    return { ...check.run(), empty };
+  }
+
+  private check() {
+    const { Check, DEFAULT_SETTINGS, parseDomain, parseMinor, versionsOf } = checker();
+    const { kubernetesVersion, clusterDomain, closedWorld, disable } = this.props;
+    const { target } = DEFAULT_SETTINGS;
+    return new Check({
+      ...DEFAULT_SETTINGS,
+      target: {
+        ...versionsOf(parseMinor(kubernetesVersion)),
+        clusterDomain: parseDomain(clusterDomain ?? target.clusterDomain)!,
+        closedWorld,
+      },
+      rules: this.rules,
+      disabled: new Map((disable ?? []).map((id, i) => [id, { path: `disable[${i}]` }])),
+    });
+  }
+}

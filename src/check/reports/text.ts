@@ -1,0 +1,142 @@
+import { correctedLine } from './corrected-line';
+import { difference, ofItself } from './difference';
+import { Report, counted, subject } from './report';
+import { HIDDEN } from '../../model/secrets';
+import { messageOf } from '../../rules/details';
+import type { Finding } from '../../rules/finding';
+import { blank, wrapped } from '../../text/columns';
+import { partsOf } from '../../text/message';
+import { logged, oneLine, printable } from '../../text/printable';
+
+const COLOURS: Readonly<Record<string, string>> = {
+  error: '31',
+  warning: '33',
+  info: '36',
+  dim: '2',
+  bold: '1',
+  fix: '32',
+};
+/** Longer lines of a source are shown around the column, and so are those that a terminal would break. */
+const WIDTH = 140;
+/** Narrower terminals would show a word a line. */
+const NARROWEST = 40;
+/** The indentation of prose. */
+const INDENT = '  ';
+/** How many further places of one finding a terminal shows. */
+const PLACES = 8;
+
+/** Equivalent findings: the first is printed in full, the others with only their place and what differs. */
+interface Group {
+  readonly what: string;
+  readonly why?: string;
+  readonly first: Finding;
+  readonly others: Array<{ readonly finding: Finding; readonly what: string }>;
+}
+
+/**
+ * One paragraph for findings that say the same. Its first line and those of further places begin with place, severity and rule, which
+ * editors read. For a terminal prose is wrapped and long lists of places are cut; a pipe or a file gets each of them, in lines as long
+ * as they are.
+ */
+export function textReport(report: Report): string {
+  const { findings, summary, unusable, assumed } = report;
+  const { errors, warnings, infos, objects, files, statefulSets, baseline = 0 } = summary;
+  const seen = `${counted(statefulSets, 'StatefulSet')} among ${counted(objects, 'object')} in ${counted(files, 'file')}`;
+  const old = baseline === 0 ? '' : `; ${counted(baseline, 'more finding')} in the baseline`;
+  const total =
+    `${counted(errors, 'error')}, ${counted(warnings, 'warning')}, ${counted(infos, 'info')}: ` +
+    `${seen}${old}${unusable ? '; some of the input could not be read' : ''}`;
+  const judgedFor =
+    assumed === undefined ? [] : [`checked for Kubernetes ${assumed} (set another version with --kubernetes-version)`];
+  const page = new Page(report);
+  return `${[...groups(findings).map((group) => `${page.paragraph(group).join('\n')}\n`), total, ...judgedFor].join('\n')}\n`;
+}
+
+function groups(findings: readonly Finding[]): Group[] {
+  const known = new Map<string, Group>();
+  /** A Service may be wrong for several sets, in the same words. */
+  const printed = new Set<string>();
+  for (const finding of findings) {
+    const { what, why } = partsOf(messageOf(finding));
+    const key = JSON.stringify([
+      finding.severity,
+      finding.ruleId,
+      ofItself(why ?? '', finding.name),
+      ofItself(finding.fix, finding.name),
+    ]);
+    const place = JSON.stringify([key, what, finding.file, finding.line, finding.column, finding.path]);
+    if (printed.size === printed.add(place).size) continue;
+    const group = known.get(key);
+    if (group) group.others.push({ finding, what });
+    else known.set(key, { first: finding, what, why, others: [] });
+  }
+  return [...known.values()];
+}
+
+class Page {
+  private readonly columns?: number;
+
+  constructor(private readonly report: Report) {
+    this.columns = report.width === undefined ? undefined : Math.max(report.width, NARROWEST);
+  }
+
+  paragraph({ first, what, why, others }: Group): string[] {
+    const source = this.report.lineOf(first);
+    // Whoever copied such a line would make the marker their password.
+    const corrected = source.includes(HIDDEN) ? undefined : correctedLine(first, this.report);
+    return [
+      ...this.headed(first, this.columns === undefined ? what : ''),
+      ...excerpt(source, this.report.columnOf(first), Math.min(WIDTH, (this.columns ?? Infinity) - INDENT.length)).map(
+        (text) => this.paint('dim', text),
+      ),
+      ...(this.columns === undefined ? [] : this.prose(what)),
+      ...(why === undefined ? [] : this.prose(why)),
+      ...this.prose(`fix: ${first.fix}`),
+      ...(corrected === undefined ? [] : [this.paint('fix', logged(`+ ${printable(corrected)}`))]),
+      ...this.places(first, what, others),
+    ];
+  }
+
+  private places(first: Finding, printed: string, others: Group['others']): string[] {
+    if (others.length === 0) return [];
+    const shown = this.columns === undefined || others.length <= PLACES + 1 ? others : others.slice(0, PLACES);
+    const left = others.length - shown.length;
+    return [
+      ...this.prose(`also at ${counted(others.length, 'more place')}:`),
+      ...shown.flatMap(({ finding, what }) =>
+        this.headed(finding, this.columns === undefined ? what : difference(printed, first.name, what, finding.name)),
+      ),
+      ...(left === 0 ? [] : this.prose(`… and at ${left} more; --format json lists all of them`)),
+    ];
+  }
+
+  /** Place, severity, rule and object, in this order, and what is wrong there; below them where a terminal would break the line. */
+  private headed(finding: Finding, what: string): string[] {
+    const { file, line, column, path, severity, ruleId } = finding;
+    const place = logged(oneLine(file === undefined ? `${path} `.trimStart() : `${file}:${line}:${column} `));
+    const about = `${ruleId} ${subject(finding)}`.trimEnd();
+    const head = (text: string) => `${this.paint('bold', place)}${this.paint(severity, severity)} ${logged(text)}`;
+    if (what === '') return [head(about)];
+    const isShort =
+      this.columns === undefined || place.length + severity.length + about.length + what.length + 3 <= this.columns;
+    return isShort ? [head(`${about}: ${oneLine(what)}`)] : [head(`${about}:`), ...this.prose(what)];
+  }
+
+  private prose(text: string): string[] {
+    const lines =
+      this.columns === undefined ? [oneLine(text)] : wrapped(oneLine(text), this.columns - 2 * INDENT.length);
+    return lines.map((line, i) => logged(`${INDENT}${i > 0 ? INDENT : ''}${line}`));
+  }
+
+  private paint(style: string, text: string): string {
+    return this.report.colours ? `\u001b[${COLOURS[style]}m${text}\u001b[0m` : text;
+  }
+}
+
+/** The line that a finding points at, and a caret below the column. */
+function excerpt(source: string, column: number, width: number): string[] {
+  if (source.trim() === '') return [];
+  const from = source.length <= width ? 0 : Math.max(0, Math.min(column - 1 - width / 2, source.length - width));
+  const shown = printable(source.slice(from, from + width));
+  return [logged(`  ${shown}`), `  ${blank(shown.slice(0, column - 1 - from))}^`];
+}

@@ -1,0 +1,159 @@
+import { CDK8S_APP } from './cdk8s-app';
+import { NAMESPACE, chartModule, createSecretCommand } from './example';
+import type { Server } from './server';
+import { manualPage } from '../../text/manual';
+
+/** The package that an app uses, as its own manifest tells it. */
+export interface Library {
+  readonly name: string;
+  readonly version: string;
+  readonly peerDependencies: Readonly<Record<string, string>>;
+}
+
+export interface AppFile {
+  /** Path from the folder of the app, with slashes. */
+  readonly fileName: string;
+  readonly text: string;
+}
+
+/** What an app is made of. */
+export interface AppPlan {
+  /** Name of its package, its chart and the file that it writes. */
+  readonly name: string;
+  readonly server: Server;
+  readonly library: Library;
+  /** Where npm takes the library from: a version, a path or a repository. */
+  readonly from: string;
+}
+
+/** What npm 12 installs only where it is told to. */
+const FROM_GIT = /^(git[+:@]|github:|gitlab:|bitbucket:|ssh:|[\w-]+\/[\w.-]+(#|$))|\.git(#|$)/;
+
+const TEST = 'pod names, PVCs, PodDisruptionBudget and start order stay the same';
+const CLAIMS_TEST =
+  'size and StorageClass of the volume claim templates stay the same, because Kubernetes rejects changes to them';
+
+const TEST_OUTDIR = `// Importing main.ts synthesizes the app. In a test, that must not overwrite dist/.
+process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
+`;
+
+/** The guides have users save the last two files, which can contain Secrets. */
+const ALSO_IGNORED = 'tsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n';
+
+/** GitHub and GitLab fold these files in a pull request. Most of their lines are our scripts. */
+const FOLDS_MANIFESTS = 'dist/** linguist-generated gitlab-generated\n';
+
+/** The files of an app as `cdk8s init` gives it, with a server in place of an empty chart, and the rules as its validation. */
+export function appFiles(plan: AppPlan): AppFile[] {
+  const { library, from } = plan;
+  const files: Record<string, string> = {
+    'main.ts': main(plan),
+    'main.test.ts': test(library.name),
+    '__snapshots__/main.test.ts.snap': snapshot(plan.server),
+    'package.json': manifest(plan),
+    'cdk8s.yaml': `${CDK8S_APP['cdk8s.yaml']}validations:\n  - package: ./node_modules/${library.name}\n    version: ${library.version}\n    class: ManifestValidation\n`,
+    'tsconfig.json': CDK8S_APP['tsconfig.json'],
+    'jest.config.js': `${TEST_OUTDIR}\n${CDK8S_APP['jest.config.js']}`,
+    // The manifests are committed, so that `diff --git` has something to compare with.
+    '.gitignore': CDK8S_APP['.gitignore'].replace('dist/\n', '') + ALSO_IGNORED,
+    '.gitattributes': FOLDS_MANIFESTS,
+    '.github/workflows/ci.yml': WORKFLOW,
+    'help': nextSteps(plan),
+    ...(FROM_GIT.test(from) ? { '.npmrc': 'allow-git=root\n' } : {}),
+  };
+  return Object.entries(files).map(([fileName, text]) => ({ fileName, text }));
+}
+
+function main({ name, server, library }: AppPlan): string {
+  const page = manualPage(`software/${server.id}.md`);
+  const comment = `/**\n * ${server.about}.\n *\n * All settings, and how to change them: ${page}\n */\n`;
+  const module = chartModule(server, { packageName: library.name, cdk8s: 'App, Chart', comment });
+  return `${module}\n// Write only manifests to dist/, because the whole directory is applied.\nconst app = new App({ recordConstructMetadata: false });\nnew MyChart(app, '${name}');\napp.synth();\n`;
+}
+
+function test(packageName: string): string {
+  const imports = [
+    "import { Testing } from 'cdk8s';",
+    `import { IdentitySnapshot } from '${packageName}';`,
+    "import { MyChart } from './main';",
+  ];
+  return `${imports.join('\n')}
+
+test('${TEST}', () => {
+  const chart = new MyChart(Testing.app(), 'test-chart');
+  expect(IdentitySnapshot.of(chart).text).toMatchSnapshot();
+});
+
+test('${CLAIMS_TEST}', () => {
+  const sets = Testing.synth(new MyChart(Testing.app(), 'test-chart')).filter(({ kind }) => kind === 'StatefulSet');
+  const claims = [];
+  for (const set of sets) claims.push(...set.spec.volumeClaimTemplates ?? []);
+  expect(JSON.stringify(claims.map((claim) => claim.spec))).toMatchSnapshot();
+});
+`;
+}
+
+/** As jest writes it, so that the first run compares already, in CI too. */
+function snapshot({ identities, claims }: Server): string {
+  const escaped = (text: string) => text.replace(/[\\`]|\$\{/g, '\\$&');
+  return [
+    '// Jest Snapshot v1, https://goo.gl/fbAQLP\n',
+    `exports[\`${TEST} 1\`] = \`\n"${escaped(identities)}"\n\`;\n`,
+    `exports[\`${CLAIMS_TEST} 1\`] = \`"${escaped(claims)}"\`;\n`,
+  ].join('\n');
+}
+
+function manifest({ name, library, from }: AppPlan): string {
+  const { devDependencies, ...rest } = JSON.parse(CDK8S_APP['package.json']);
+  const dependencies = Object.fromEntries(
+    Object.entries({ ...library.peerDependencies, [library.name]: from }).sort(([a], [b]) => (a < b ? -1 : 1)),
+  );
+  return `${JSON.stringify({ ...rest, name, dependencies, devDependencies }, undefined, 2)}\n`;
+}
+
+/** The one that docs/guides/ci.md shows. */
+const WORKFLOW = `name: ci
+on:
+  push: { branches: [main] }
+  pull_request:
+permissions:
+  contents: read
+jobs:
+  manifests:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }
+      - uses: actions/setup-node@v4
+        with: { node-version: 22 }
+      - run: npm ci
+      - run: npm run build
+      - run: npx cdk8s-stateful check dist/ --format github
+      - name: dist/ is committed and up to date
+        run: git add --intent-to-add dist/ && git diff --exit-code --stat dist/
+      - name: the update puts no data at risk
+        if: \${{ !github.event.created }} # the first push has nothing to compare with
+        env:
+          BASE: \${{ github.event_name == 'push' && github.event.before || 'HEAD^' }}
+        run: npx cdk8s-stateful diff --git "$BASE" dist/
+`;
+
+/** What is typed next, each with what it does. */
+export function nextSteps({ name, server, from }: AppPlan): string {
+  const createSecret = createSecretCommand(server);
+  const steps: ReadonlyArray<readonly [command: string, does: string]> = [
+    [
+      'npm install',
+      FROM_GIT.test(from)
+        ? 'takes a few minutes, because npm builds the library from git'
+        : 'installs cdk8s, jest and the library',
+    ],
+    ['npm test', 'compares pod names, PVCs and start order with the snapshot'],
+    ['npm run synth', `checks the manifests and writes dist/${name}.k8s.yaml; commit that too`],
+    [`kubectl create namespace ${NAMESPACE}`, 'if it does not exist yet'],
+    ...(createSecret === undefined ? [] : [[createSecret, ''] as const]),
+    ['kubectl apply -f dist/', `starts ${server.title}`],
+  ];
+  const width = Math.max(...steps.filter(([, does]) => does !== '').map(([command]) => command.length));
+  return steps.map(([command, does]) => `  ${does === '' ? command : `${command.padEnd(width)}   ${does}`}\n`).join('');
+}

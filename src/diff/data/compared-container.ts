@@ -1,0 +1,92 @@
+import { scalar } from './configuration';
+import { releaseIn } from './release';
+import { ContainerConfig } from '../../model/objects/container-config';
+import { type Value, unreadSources } from '../../model/objects/container-inputs';
+import { PodView } from '../../model/objects/pod-view';
+import type { ContainerView } from '../../model/objects/set-view';
+import type { Release } from '../../software/upgrades';
+import type { Configured, Names, Sign } from '../../software/upgrades/upgrades';
+
+/** A container of one pod in one of the two renderings, with the release in its image and the containers beside it. */
+export class ComparedContainer extends ContainerConfig {
+  readonly name: string;
+  readonly image: string;
+  readonly release?: Release;
+  private wholeText?: string;
+  private missing?: readonly string[];
+  private others?: readonly ComparedContainer[];
+
+  constructor(
+    private readonly pod: PodView,
+    holder: ContainerView,
+  ) {
+    super(pod, holder);
+    this.name = scalar(holder.container.name);
+    this.image = scalar(holder.container.image);
+    this.release = releaseIn(pod, holder);
+  }
+
+  /** The same container in another pod of the set. */
+  inPod(ordinal: number): ComparedContainer {
+    const pod = new PodView(this.pod, this.pod.other, ordinal);
+    return new ComparedContainer(pod, pod.containers[this.pod.containers.indexOf(this.holder)]);
+  }
+
+  /** The other containers of its pod. */
+  get neighbours(): readonly ComparedContainer[] {
+    return (this.others ??= this.pod.containers
+      .filter((holder) => holder !== this.holder)
+      .map((holder) => new ComparedContainer(this.pod, holder)));
+  }
+
+  /** They often write the server's configuration. */
+  get initContainers(): readonly ComparedContainer[] {
+    return this.neighbours.filter(({ holder }) => holder.init && !holder.sidecar);
+  }
+
+  /** The ConfigMaps and Secrets that may hold any of its settings, and are not rendered. */
+  get unread(): readonly string[] {
+    return (this.missing ??= unreadSources(this.pod, this.holder).map(({ kind, name }) => `${kind} ${name}`));
+  }
+
+  /** Its image, variables, command line and files as one text, for the conditions of facts. */
+  get text(): string {
+    return (this.wholeText ??= [
+      this.image,
+      ...[...this.variables.values()].map(({ name, value }) => `${name}=${value}`),
+      this.commandLine,
+      ...this.mountedFiles.map(({ value }) => value),
+    ].join('\n'));
+  }
+
+  meets({ matches, unless }: Configured): boolean {
+    return (matches === undefined || this.shows(matches)) && (unless === undefined || !this.shows(unless));
+  }
+
+  /** The different values of a setting. */
+  ownValuesOf(names: Names): Value[] {
+    return distinct(this.writtenValuesOf(names));
+  }
+
+  /** The same, or else what an init container has to write the configuration from. */
+  preparedValuesOf(names: Names): Value[] {
+    const own = this.ownValuesOf(names);
+    return own.length > 0 ? own : distinct(this.initContainers.flatMap((init) => init.writtenValuesOf(names)));
+  }
+
+  /** A ConfigMap or Secret that is not rendered, and may hold what the other container has in plain sight. */
+  unreadSource(other: ComparedContainer): string | undefined {
+    const unread = (one: ComparedContainer) => [one, ...one.initContainers].flatMap((each) => each.unread);
+    const shared = new Set(unread(other));
+    return unread(this).find((source) => !shared.has(source));
+  }
+
+  private shows(sign: Sign): boolean {
+    if (sign === 'server class') return this.release?.isOfClass === true;
+    return sign.test([this, ...this.initContainers].map((each) => each.text).join('\n'));
+  }
+}
+
+function distinct(values: readonly Value[]): Value[] {
+  return [...new Map(values.map((each) => [each.value, each])).values()];
+}

@@ -1,0 +1,90 @@
+import type { ComparedContainer } from './compared-container';
+import { hasOtherConfiguration, scalar, sharedConfiguration } from './configuration';
+import { compareDestructiveSettings, compareRemovedSettings } from './dangerous-settings';
+import { Outcome } from './outcome';
+import { compareOwners } from './owner';
+import { comparePlaces } from './place';
+import { comparePrograms, compareReleaseLines } from './program';
+import { runningContainers, serversAmong, successorOf } from './servers';
+import { compareStored } from './stored';
+import { dataMounts, keepsData } from './volumes';
+import { compareZones } from './zone';
+import type { AppliedBy } from '../../check/engine/applied-by';
+import { VERSION_ANNOTATION } from '../../model/identity/labels';
+import type { SetView } from '../../model/objects/set-view';
+import { type Json, list } from '../../model/values/json';
+import { isSame } from '../engine/differences';
+
+export interface DataOptions {
+  /** Whether the old objects were read from a cluster. */
+  readonly live: boolean;
+  readonly appliedBy?: AppliedBy;
+}
+
+/** What the new pods of a set make of the data that the old ones leave: its place, its format, its owner, and what the server has stored. */
+export function compareData(old: SetView, next: SetView, { live, appliedBy }: DataOptions): Outcome {
+  const outcome = new Outcome();
+  noteOneSidedConfiguration(old, next, live, outcome);
+  const isRenamed = old.name !== next.name || old.namespace !== next.namespace || old.serviceName !== next.serviceName;
+  // Most updates bring patch releases and nothing else, and then no setting needs to be read.
+  const keepsSettings =
+    !isRenamed && !hasOtherConfiguration(old, next) && isSame(withoutPatchLevels(old), withoutPatchLevels(next));
+  const keepsVersion = old.annotations[VERSION_ANNOTATION] === next.annotations[VERSION_ANNOTATION];
+  if (keepsSettings && keepsVersion && isSame(old.pod, next.pod)) return outcome;
+
+  const [before, after] = [runningContainers(old, next), runningContainers(next, old)];
+  for (const container of serversAmong(before)) {
+    const successor = successorOf(container, before, after);
+    if (successor === undefined) {
+      reportRemovedServer(container, next, outcome);
+      continue;
+    }
+    const hasData = dataMounts(container).length > 0;
+    if (hasData) comparePrograms(container, successor, outcome);
+    else compareReleaseLines(container, successor, outcome);
+    if (!keepsSettings || !isSameReleaseLine(container, successor)) {
+      compareRemovedSettings(container, successor, outcome);
+    }
+    if (keepsSettings) continue;
+    if (hasData) {
+      comparePlaces(container, successor, outcome);
+      compareOwners(container, successor, outcome);
+    }
+    compareStored(container, successor, outcome, appliedBy);
+    compareDestructiveSettings(container, successor, outcome);
+  }
+  if (keepsData(old)) compareZones(old, next, outcome);
+  return outcome;
+}
+
+function withoutPatchLevels({ pod }: SetView): Json {
+  const containers = list(pod.containers).map((container) => ({
+    ...container,
+    image: scalar(container?.image).replace(/(:v?\d+(?:\.\d+)?)\.\d+/, '$1'),
+  }));
+  return { ...pod, containers };
+}
+
+function isSameReleaseLine(old: ComparedContainer, next: ComparedContainer): boolean {
+  return isSame(old.release?.version?.slice(0, 2), next.release?.version?.slice(0, 2));
+}
+
+function reportRemovedServer(container: ComparedContainer, next: SetView, outcome: Outcome): void {
+  const [mount] = dataMounts(container);
+  if (mount === undefined) return;
+  const message = `container "${container.name}" is removed, and no other container mounts its data on ${mount.title}`;
+  outcome.hazard('diff-data-moved', next.podPath('containers'), message, { what: mount.volume, values: [] });
+}
+
+/** An object that leaves the manifests is reported as removed, so here only a cluster can have one that the new manifests lack. */
+function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, outcome: Outcome): void {
+  for (const { title, from, to } of sharedConfiguration(old, next)) {
+    if (from === undefined ? to === undefined : to !== undefined || !live) continue;
+    outcome.review(
+      title,
+      from
+        ? 'is only in the old manifests, but the pods still use it; make sure that it stays in the cluster with the same values'
+        : 'is only in the new manifests; make sure that it has the same values as the one that the pods use now',
+    );
+  }
+}

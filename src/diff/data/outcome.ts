@@ -1,0 +1,28 @@
+import type { FieldPath } from '../../rules/rule';
+import { type FieldChange, hazard } from '../engine/change';
+import type { Concern } from '../review/concern';
+
+/** Collects what a change does to the data of one set. */
+export class Outcome {
+  readonly hazards: FieldChange[] = [];
+  readonly concerns: Concern[] = [];
+
+  /** Records a change whose effect on the data the manifests do not show. See `Concern` for the parameters. */
+  review(field: string, message: string, path?: FieldPath, risk?: string): void {
+    this.concerns.push({ topic: 'data', field, message, path, risk });
+  }
+
+  /** @param identity see `FieldChange` */
+  hazard(ruleId: string, path: FieldPath, message: string, identity: FieldChange['identity'], page?: string): void {
+    if (this.hazards.some((known) => known.message === message)) return;
+    this.hazards.push({
+      ...hazard(ruleId, message),
+      path,
+      before: path,
+      from: undefined,
+      to: undefined,
+      identity,
+      page,
+    });
+  }
+}

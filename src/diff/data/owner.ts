@@ -1,0 +1,88 @@
+import type { ComparedContainer } from './compared-container';
+import type { Outcome } from './outcome';
+import { type Mount, dataMounts, mounts } from './volumes';
+import { list, map } from '../../model/values/json';
+import { BITNAMI_USER } from '../../software';
+import { shortName } from '../../software/upgrades';
+
+const ROOT = 0;
+
+/** Whether the new container may write the files of the old one. */
+export function compareOwners(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  const [owner, user] = [ownerOfFiles(old), startsAs(next)];
+  if (user === ROOT || owner === user) return;
+  const written = new Set(dataMounts(old).map(({ volume }) => volume));
+  const mount = dataMounts(next).find(
+    (each) => written.has(each.volume) && !isChowned(next, each, user) && !isSharedByGroup(old, next, each),
+  );
+  if (mount === undefined) return;
+  if (owner === undefined || user === undefined) {
+    const isMirror = runAsUser(old) === runAsUser(next) && shortName(old.image) === shortName(next.image);
+    if (!isMirror) {
+      outcome.review(
+        `container ${next.name}, ${userField(next).at(-1)}`,
+        `container "${next.name}" may no longer be able to write its files: ` +
+          `the user that ${owner === undefined ? old.image : next.image} runs as is not known`,
+        userField(next),
+      );
+    }
+    return;
+  }
+  const cure = next.release?.upgrades.mustOwn
+    ? `${next.release.software.title} must own them, so fsGroup is not enough`
+    : 'nothing changes their owner';
+  const message =
+    `container "${next.name}" runs as user ${user}, but its files on ${mount.title} belong to user ${owner}, ` +
+    `and ${cure}; keep the old user, or add an init container that runs chown -R ${user} ${mount.at} as root`;
+  outcome.hazard('diff-data-owner', userField(next), message, { what: mount.volume, values: [owner, user] });
+}
+
+function runAsUser({ holder, set }: ComparedContainer): number | undefined {
+  return [holder.container.securityContext?.runAsUser, set.pod.securityContext?.runAsUser].find(Number.isInteger);
+}
+
+function userField({ holder, set }: ComparedContainer) {
+  if (holder.container.securityContext?.runAsUser !== undefined) {
+    return [...holder.path, 'securityContext', 'runAsUser'];
+  }
+  return set.pod.securityContext?.runAsUser === undefined
+    ? [...holder.path, 'image']
+    : set.podPath('securityContext', 'runAsUser');
+}
+
+function startsAs(container: ComparedContainer): number | undefined {
+  const { release } = container;
+  const declared = runAsUser(container);
+  if (declared !== undefined || release?.maker === undefined) return declared;
+  if (release.maker === 'bitnami') return BITNAMI_USER.start;
+  const user = release.fact(release.software.users);
+  if (user?.start === 'root') return ROOT;
+  return typeof user?.start === 'number' ? user.start : user?.runAs;
+}
+
+function ownerOfFiles(container: ComparedContainer): number | undefined {
+  const { release, holder } = container;
+  const user = startsAs(container);
+  const usesEntryPoint = list(holder.container.command).length === 0 || container.commandLine.includes('entrypoint');
+  if (user !== ROOT || !release?.upgrades.dropsRoot || release.maker === 'bitnami' || !usesEntryPoint) return user;
+  return release.fact(release.software.users)?.runAs;
+}
+
+function isChowned(next: ComparedContainer, { volume }: Mount, user: number | undefined): boolean {
+  return next.initContainers.some((init) => {
+    if ((runAsUser(init) ?? ROOT) !== ROOT || !mounts(init).some((each) => each.volume === volume)) return false;
+    // A name or a variable may stand for any user.
+    return [...init.text.matchAll(/\bchown(?: +-\S+)* +["']?(\d*)/g)].some(
+      ([, id]) => id === '' || user === undefined || Number(id) === user,
+    );
+  });
+}
+
+/** The kubelet makes all files on a claim writable for `fsGroup`, but with OnRootMismatch only if the group is a new one. */
+function isSharedByGroup(old: ComparedContainer, next: ComparedContainer, { keptBy }: Mount): boolean {
+  const { fsGroup, fsGroupChangePolicy } = map(next.set.pod.securityContext);
+  if (!Number.isInteger(fsGroup) || keptBy === 'node' || keptBy === 'server' || next.release?.upgrades.mustOwn) {
+    return false;
+  }
+  return fsGroupChangePolicy !== 'OnRootMismatch' || fsGroup !== old.set.pod.securityContext?.fsGroup;
+}

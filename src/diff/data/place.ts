@@ -1,0 +1,281 @@
+import type { ComparedContainer } from './compared-container';
+import { scalar } from './configuration';
+import type { Outcome } from './outcome';
+import {
+  EMPTY_DIR,
+  type Location,
+  type Mount,
+  dataMounts,
+  described,
+  isSameLocation,
+  locationOf,
+  mountOf,
+  mounts,
+} from './volumes';
+import type { Value } from '../../model/objects/container-inputs';
+import { claimNames, normalPath } from '../../model/objects/mounts';
+import type { DataDirectory, SettingNames } from '../../software/software';
+import type { Release } from '../../software/upgrades';
+
+const RULE = 'diff-data-moved';
+/** Names of settings that say where unknown software keeps its data. */
+const DATA_SETTING = /data|stor(e|age)|db|wal\b|journal/i;
+const DISPOSABLE = /(^|[^a-z])(logs?|te?mp|cache|backups?|conf(ig)?|certs?|plugins)([^a-z]|$)/i;
+const NAMED_PATH = /(?<![\w.-])([\w.-]+)["']?[ \t:=]+["']?(\/[\w./@-]+)/g;
+
+/** A directory of a container. Its name is that of the setting, and empty for a default. */
+interface Directory extends Value {
+  readonly imageVolume?: string;
+}
+
+/** Whether the new container looks for its data where the old one has left it. */
+export function comparePlaces(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  new Places(old, next, outcome).compare();
+}
+
+/** The directories in which a known server keeps its data, as far as the manifests show them. */
+export function dataDirectoriesOf(container: ComparedContainer): string[] {
+  const directories = directoriesOf(container, container.release!).flat();
+  return [...new Set(directories.filter(({ unknown }) => !unknown).map(({ value }) => value))];
+}
+
+class Places {
+  /** Old mounts that hold a directory of a known server. */
+  private readonly judged = new Set<Mount | undefined>();
+
+  constructor(
+    private readonly old: ComparedContainer,
+    private readonly next: ComparedContainer,
+    private readonly outcome: Outcome,
+  ) {}
+
+  compare(): void {
+    const { old, next } = this;
+    if (old.release && next.release) {
+      // A mirror, or a tag without a version, does not say that the layout is another one.
+      const isVague =
+        old.release.software.id === next.release.software.id &&
+        (!next.release.maker || (!next.release.version && old.release.maker === next.release.maker));
+      const after = directoriesOf(next, isVague ? old.release : next.release);
+      directoriesOf(old, old.release).forEach((before, i) => this.compareDirectories(before, after[i] ?? after[0]));
+    }
+    const all = dataMounts(old);
+    for (const mount of all) {
+      if (!this.judged.has(mount) && !(all.length > 1 && DISPOSABLE.test(mount.at))) this.compareMount(mount);
+    }
+    this.noteCoveredFolders();
+  }
+
+  /** A new volume inside a claim hides that folder of it. */
+  private noteCoveredFolders(): void {
+    const { old, next } = this;
+    for (const mount of mounts(next).filter(({ keptBy, volume }) => keptBy || volume === EMPTY_DIR)) {
+      const outer = mountOf(old, mount.at);
+      if (
+        !outer?.keptBy ||
+        outer.at === mount.at ||
+        outer.volume === mount.volume ||
+        DISPOSABLE.test(mount.at.slice(outer.at.length))
+      ) {
+        continue;
+      }
+      this.outcome.review(
+        `container ${next.name}, mount ${mount.at}`,
+        `container "${next.name}" may have data in ${mount.at}: ${mount.title} now hides that directory of ${outer.title}`,
+        mount.path,
+      );
+    }
+  }
+
+  private compareDirectories(before: readonly Directory[], after: readonly Directory[]): void {
+    const { old, next } = this;
+    if (after.length === 0) {
+      const dropped = before.find(({ name, value }) => name !== '' && locationOf(old, value).keptBy);
+      if (dropped && !next.unreadSource(old) && !next.text.includes(dropped.value)) {
+        this.outcome.hazard(
+          RULE,
+          next.holder.path,
+          `container "${next.name}" no longer sets ${dropped.name}, which pointed to its data directory, so it starts without the data`,
+          { what: dropped.name },
+        );
+      }
+      return;
+    }
+    const isHidden =
+      (before[0]?.name === '' && after[0].name !== '' && old.unreadSource(next)) ||
+      (before[0]?.name && after[0].name === '' && next.unreadSource(old));
+    if (isHidden || [...before, ...after].some(({ unknown }) => unknown)) {
+      if (before[0]?.value !== after[0].value) {
+        this.outcome.review(
+          `container ${next.name}, ${after[0].name || before[0]?.name || 'volumeMounts'}`,
+          `the data directory of container "${next.name}" may change, but the manifests do not show its value`,
+        );
+      }
+      return;
+    }
+    for (const directory of before) {
+      if (!locationOf(old, directory.value, directory.imageVolume).keptBy) continue;
+      this.judged.add(mountOf(old, directory.value));
+      const previous = comparable(old, directory, after[0]);
+      const same = after.find((each) => isSameLocation(previous, comparable(next, each, directory)));
+      if (same) {
+        this.checkWritable(same.value);
+      } else {
+        this.moved(previous, comparable(next, after[0], directory), {
+          ...after[0],
+          secret: directory.secret || after[0].secret,
+        });
+      }
+    }
+  }
+
+  /** Without knowing the software: by the settings that name a path on the mount, or else by the mount path. */
+  private compareMount(mount: Mount): void {
+    const { old, next } = this;
+    const paths = namedPaths(next);
+    const settings = [...namedPaths(old).values()].filter(
+      ({ name, value }) => paths.has(name) && mountOf(old, value) === mount,
+    );
+    const follows = ({ name, value }: Value) =>
+      isSameLocation(locationOf(old, value), locationOf(next, paths.get(name)!.value));
+    const misplaced = settings.find(
+      (each) => DATA_SETTING.test(each.name) && !DISPOSABLE.test(each.name) && !follows(each),
+    );
+    if (misplaced) {
+      const target = paths.get(misplaced.name)!;
+      return this.moved(locationOf(old, misplaced.value), locationOf(next, target.value), {
+        ...target,
+        secret: misplaced.secret || target.secret,
+      });
+    }
+    const there = locationOf(next, mount.at);
+    if (isSameLocation(mount, there)) return this.checkWritable(mount.at);
+    if (settings.some(follows)) return;
+    const elsewhere = mounts(next).find((each) => isSameLocation(each, mount));
+    if (elsewhere && [...paths.values()].some(({ value }) => mountOf(next, value) === elsewhere)) {
+      this.outcome.review(
+        `container ${next.name}, mount ${elsewhere.at}`,
+        `the mount of ${mount.title} moves from ${mount.at} to ${elsewhere.at}, which a new setting points to; ` +
+          'check that the data was in that directory',
+        elsewhere.path,
+      );
+      return;
+    }
+    this.moved(mount, there, ofContainer(next, mount.at));
+  }
+
+  private checkWritable(directory: string): void {
+    const mount = mountOf(this.next, directory);
+    if (mount?.readOnly && !mountOf(this.old, directory)?.readOnly) {
+      this.outcome.hazard(
+        RULE,
+        mount.path,
+        `container "${this.next.name}" can no longer write its data: ${mount.at} is mounted read-only`,
+        { what: 'readOnly', values: [mount.at] },
+      );
+    }
+  }
+
+  private moved(previous: Location, proposed: Location, directory: Directory): void {
+    const { old, next, outcome } = this;
+    const source = mounts(old).find(({ volume }) => volume === previous.volume)!;
+    // The API server refuses a set that loses a claim template, and that is reported.
+    if (previous.keptBy === 'template' && old.set.name === next.set.name && !claimNames(next.set).has(source.name)) {
+      return;
+    }
+    const mover = next.initContainers.find(
+      (init) =>
+        /\b(mv|rsync|cp -\w*[ar]\w*) /.test(init.commandLine) &&
+        mounts(init).some(({ volume }) => volume === previous.volume) &&
+        !old.initContainers.some(({ name }) => name === init.name),
+    );
+    if (mover && proposed.keptBy) {
+      outcome.review(
+        `container ${next.name}, ${directory.name || 'volumeMounts'}`,
+        `container "${next.name}" looks for its data in a different location; check that init container "${mover.name}" moves it there`,
+      );
+      return;
+    }
+    const mount = mountOf(next, directory.value) ?? mounts(next).find(({ volume }) => volume === previous.volume);
+    const path = directory.name === '' ? (mount?.path ?? next.holder.path) : directory.origin;
+    const named = directory.name === '' ? directory.value : `${directory.value} (${directory.name})`;
+    const where = directory.secret
+      ? `in a location that ${directory.name || 'the default'} no longer points to`
+      : `${described(previous)}, but ${named} is now ${described(proposed)}`;
+    const effect = proposed.keptBy
+      ? 'the container starts without its data, or fails to start'
+      : 'the container starts without its data, and loses what it writes when the pod is deleted';
+    const message = `container "${next.name}" stores its data ${where}: ${effect}; keep the old location, or move the data first`;
+    outcome.hazard(RULE, path, message, {
+      what: previous.volume,
+      values: directory.secret ? undefined : [previous.folder, proposed.volume, proposed.folder],
+    });
+  }
+}
+
+/** A value that no single setting gives, so that a hazard points to the container. */
+function ofContainer({ set, holder: { path } }: ComparedContainer, value: string): Value {
+  return { name: '', value, object: set.object, path, origin: path };
+}
+
+/** The location of a directory, at the same depth as one that another setting names. */
+function comparable(container: ComparedContainer, { name, value, imageVolume }: Directory, other: Directory): Location {
+  const offset = name === other.name ? '' : (container.release?.upgrades.layout?.offsets?.[name] ?? '');
+  return locationOf(container, normalPath(`${value}/${offset}`), imageVolume);
+}
+
+/** The data directories of a server, then those of each part that it can keep elsewhere. */
+function directoriesOf(
+  container: ComparedContainer,
+  { software, upgrades: { layout = {} }, fact, maker }: Release,
+): Directory[][] {
+  const applying = software.data?.filter((each) => container.meets(each)) ?? [];
+  const data: Partial<DataDirectory> = fact(applying.filter(({ special }) => special)) ?? fact(applying) ?? {};
+  const workingDir = scalar(container.holder.container.workingDir);
+  const standard = (maker === 'bitnami' && layout.bitnami) || (layout.workingDir && workingDir) || data.directory;
+
+  const find = (names: SettingNames, otherwise: string | undefined, imageVolume: string | undefined): Directory[] => {
+    const own = container.ownValuesOf(names);
+    const values = own.length > 0 ? own : container.preparedValuesOf({ keys: names.keys });
+    const found = values.flatMap((setting) =>
+      setting.value.split(/[,\n]/).flatMap((part): Directory[] => {
+        const value = part.replace(/^[\s[-]+|[\s\]]+$/g, '');
+        if (value.startsWith('/') || setting.unknown) return [{ ...setting, value, imageVolume }];
+        const base = workingDir || (layout.workingDir && standard);
+        if (base) return [{ ...setting, value: normalPath(`${base}/${value}`), imageVolume }];
+        return value.includes('/') ? [{ ...setting, unknown: true }] : [];
+      }),
+    );
+    return found.length > 0 || !otherwise ? found : [{ ...ofContainer(container, otherwise), imageVolume }];
+  };
+
+  const names = {
+    argument: data.argument,
+    settings: [...(layout.settings ?? []), ...(data.settings ?? [])],
+    keys: [...(layout.keys ?? []), ...(data.keys ?? [])],
+  };
+  const main = find(names, standard, maker === 'official' ? data.volume : undefined);
+  const log = fact(software.changes);
+  const parts = (layout.parts ?? []).map((part) => find(part, log?.directory, log?.volume));
+  return [main, ...parts.map((part) => (part.length > 0 ? part : main))];
+}
+
+/** The variables, options and keys whose value is a path, by their names. */
+function namedPaths(container: ComparedContainer): Map<string, Value> {
+  const { workingDir } = container.holder.container;
+  const sources: Value[] = [
+    ...container.mountedFiles,
+    ...[...container.variables.values()].map((variable) => ({
+      ...variable,
+      value: `${variable.name}=${variable.value}`,
+    })),
+    ofContainer(container, `workingDir=${scalar(workingDir)}\n${container.commandLine}`),
+  ];
+  const found = new Map<string, Value>();
+  for (const source of sources.filter(({ value }) => value.includes('/'))) {
+    for (const [, name, value] of source.value.matchAll(NAMED_PATH)) {
+      if (!value.startsWith('//') && !found.has(name)) found.set(name, { ...source, name, value });
+    }
+  }
+  return found;
+}

@@ -1,0 +1,220 @@
+import type { ComparedContainer } from './compared-container';
+import { STEP_RISKS, imageStep } from './image-step';
+import type { Outcome } from './outcome';
+import { pageFor } from './page';
+import { VERSION_ANNOTATION } from '../../model/identity/labels';
+import { parseImage } from '../../software/image';
+import { type Release, shortName } from '../../software/upgrades';
+import { releaseLineOf } from '../../software/upgrades/release-line';
+import { olderMinor, olderPatch, otherMajor, otherMinor, versionOf } from '../../software/upgrades/version';
+
+/** Why a program cannot open the data, or, if `uncertain`, why that is not known. */
+interface Objection {
+  readonly message: string;
+  /** The same without the names of the images. */
+  readonly risk?: string;
+  readonly uncertain?: boolean;
+  readonly page?: string;
+}
+
+/** Whether the new image can open what the old one has written. */
+export function comparePrograms(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  if (next.release?.overruled !== undefined) {
+    outcome.review(
+      `container ${next.name}, image`,
+      `${next.image} may not work in pods that are configured for version ${next.release.overruled}; ` +
+        'the data hazards are based on the image tag',
+      [...next.holder.path, 'image'],
+    );
+  }
+  if (isSameBuild(old, next)) return;
+  const objection = objectionTo(old, next);
+  const isCertain = objection !== undefined && !objection.uncertain;
+  report(isCertain ? objection : (ofUntestedLine(old, next) ?? objection), old, next, outcome);
+}
+
+/** For a server without data, whose scripts and settings must still work with the new release. */
+export function compareReleaseLines(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+  report(ofUntestedLine(old, next), old, next, outcome);
+}
+
+function report(
+  objection: Objection | undefined,
+  old: ComparedContainer,
+  next: ComparedContainer,
+  outcome: Outcome,
+): void {
+  if (objection === undefined) return;
+  if (objection.uncertain) {
+    outcome.review(`container ${next.name}, image`, objection.message, [...next.holder.path, 'image'], objection.risk);
+  } else {
+    const path =
+      old.image === next.image ? ['metadata', 'annotations', VERSION_ANNOTATION] : [...next.holder.path, 'image'];
+    outcome.hazard(
+      'diff-data-format',
+      path,
+      objection.message,
+      { what: 'image', values: [old, next].map(imageWithVersion) },
+      objection.page,
+    );
+  }
+}
+
+/** One tag may stand for several versions, and accepting one step between them must not accept the next. */
+function imageWithVersion({ image, release }: ComparedContainer): string {
+  return release?.declared === undefined ? image : `${image} ${release.declared}`;
+}
+
+/** A mirror, or a digest beside the same tag. */
+function isSameBuild(old: ComparedContainer, next: ComparedContainer): boolean {
+  const [previous, proposed] = [parseImage(old.image), parseImage(next.image)];
+  if (previous.digest !== '' && previous.digest === proposed.digest) return true;
+  const [from, to] = [old.release?.declared, next.release?.declared];
+  if (from !== undefined && to !== undefined && from !== to) return false;
+  const hasMoved = previous.digest !== '' && proposed.digest !== '' && versionOf(proposed.tag) === undefined;
+  const makers = new Set([old, next].flatMap(({ release }) => release?.maker ?? []));
+  return (
+    shortName(old.image) === shortName(next.image) && previous.tag === proposed.tag && makers.size < 2 && !hasMoved
+  );
+}
+
+function objectionTo(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+  const [previous, proposed] = [old.release, next.release];
+  if (!previous || !proposed) return ofUnknown(old, next);
+  if (previous.software.id !== proposed.software.id) return ofOtherServer(previous, proposed);
+  const ofVersion = ofVersions(old, next, previous, proposed);
+  if (ofVersion && !ofVersion.uncertain) return ofVersion;
+  return ofBuilds(old, next, previous, proposed) ?? ofVersion ?? ofUnchangedVersion(old, next);
+}
+
+/** The synth only warns about such a version, so that users need not wait for a release of this library. */
+function ofUntestedLine(
+  { release: previous }: ComparedContainer,
+  { release }: ComparedContainer,
+): Objection | undefined {
+  const lines = release?.software.serverClass?.versions.lines;
+  if (!release?.isOfClass || !release.version || !previous?.version || !lines) return undefined;
+  const [from, to] = [previous.version, release.version].map((version) => releaseLineOf(version, lines));
+  if (to.name === from.name || (to.support !== 'newer' && to.support !== 'open')) return undefined;
+  const { title } = release.software;
+  const subject =
+    to.support === 'newer'
+      ? `${title} ${to.name} is`
+      : `the tag ${to.name} follows the newest ${title} ${to.name}.x, which can be`;
+  return {
+    message:
+      `${subject} newer than the versions that this release of cdk8s-stateful has been tested with: ` +
+      `the pods may not start, and going back to ${from.name} may be impossible; try the update on a server without important data first`,
+  };
+}
+
+/** A tool such as Renovate changes the image of a server class and leaves its `version` as it is. */
+function ofUnchangedVersion(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+  const declared = next.release?.declared;
+  const isUnchanged = declared !== undefined && declared === old.set.annotations[VERSION_ANNOTATION];
+  if (!isUnchanged || isLaterPatch(old, next)) return undefined;
+  return {
+    uncertain: true,
+    message: `${next.image} may no longer contain version ${declared}: the image changes, but the declared version of the server does not`,
+  };
+}
+
+function isLaterPatch(old: ComparedContainer, next: ComparedContainer): boolean {
+  const [from, to] = [old, next].map(({ image }) => versionOf(parseImage(image).tag));
+  if (!from || !to || shortName(old.image) !== shortName(next.image)) return false;
+  return !otherMinor(from, to) && !olderPatch(from, to);
+}
+
+function ofUnknown(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
+  const step = imageStep(old, next);
+  if (step === 'patch') return undefined;
+  return {
+    uncertain: true,
+    message: `${next.image} may not be able to open data written by ${old.image}: ${STEP_RISKS[step]}`,
+    risk: `it has to open the old data, and ${STEP_RISKS[step]}`,
+  };
+}
+
+function titled({ software, version }: Release): string {
+  return [software.title, version?.join('.')].filter(Boolean).join(' ');
+}
+
+function ofOtherServer(previous: Release, proposed: Release): Objection | undefined {
+  const known = proposed.upgrades.opens?.[previous.software.id];
+  if (known) {
+    if (!known.step || !previous.version || !proposed.version) {
+      return {
+        uncertain: true,
+        message: `${titled(proposed)} may not be able to open data written by ${titled(previous)}, which is a different product`,
+      };
+    }
+    if (known.step(previous.version, proposed.version)) return undefined;
+  }
+  return {
+    message: `${titled(proposed)} cannot open data written by ${titled(previous)}; copy the data into a new StatefulSet instead`,
+  };
+}
+
+function ofBuilds(
+  old: ComparedContainer,
+  next: ComparedContainer,
+  previous: Release,
+  proposed: Release,
+): Objection | undefined {
+  const isSameName = shortName(old.image) === shortName(next.image);
+  const isComparable = previous.maker !== undefined && proposed.maker !== undefined;
+  // A mirror's name does not show its maker, and a digest alone not its variant.
+  const [before, after] = [old, next].map(({ image, release }) => {
+    const maker = isComparable ? release!.maker : '';
+    return `${maker} ${shortName(image)}:${parseImage(image).tag} ${release!.declared ?? ''}`;
+  });
+  const build =
+    previous.version &&
+    proposed.version &&
+    proposed.upgrades.builds?.find(({ image }) => image.test(before) !== image.test(after));
+  if (build) {
+    return {
+      message: `${next.image} would have to open data written by ${old.image}: ${build.outcome}`,
+      uncertain: build.uncertain,
+    };
+  }
+  if (isSameName && (!isComparable || previous.maker === proposed.maker)) return undefined;
+  return {
+    uncertain: true,
+    message: `${next.image} may not read the same settings or have the same extensions as ${old.image}`,
+  };
+}
+
+function ofVersions(
+  old: ComparedContainer,
+  next: ComparedContainer,
+  previous: Release,
+  proposed: Release,
+): Objection | undefined {
+  const [from, to] = [previous.version, proposed.version];
+  if (!from || !to) {
+    return {
+      uncertain: true,
+      message: `${next.image} may not be able to open data written by ${old.image}: the tag of ${from ? next.image : old.image} has no version`,
+    };
+  }
+  const step = `${titled(proposed)} would have to open data written by ${from.join('.')}`;
+  const limit = proposed.upgrades.versions.find(
+    (each) => each.step(from, to) && old.meets({ matches: each.matches }) && next.meets({ unless: each.unless }),
+  );
+  if (limit) {
+    const what = limit.cannotOpen ? `${titled(proposed)} cannot open data written by ${from.join('.')}` : step;
+    return { message: `${what}: ${limit.outcome}`, uncertain: limit.uncertain, page: pageFor(limit.page, old, next) };
+  }
+  if (otherMajor(from, to)) {
+    return { uncertain: true, message: `${step}: this is a different major version; read its release notes` };
+  }
+  const hasMinors = !proposed.upgrades.noMinors;
+  if (hasMinors && olderMinor(from, to)) {
+    return { uncertain: true, message: `${step}: it is not known whether this downgrade works` };
+  }
+  if (hasMinors && from.length !== to.length && Math.min(from.length, to.length) === 1) {
+    return { uncertain: true, message: `${step}: one of the tags has no minor version` };
+  }
+  return undefined;
+}

@@ -1,0 +1,28 @@
+import { scalar } from './configuration';
+import { CLASS_ANNOTATION, VERSION_ANNOTATION } from '../../model/identity/labels';
+import type { PodView } from '../../model/objects/pod-view';
+import type { ContainerView, SetView } from '../../model/objects/set-view';
+import { type Json, list, map, text } from '../../model/values/json';
+import { type Release, releaseOf } from '../../software/upgrades';
+import { type ClassServer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
+
+/** The server that a container runs, and its version. */
+export function releaseIn(pod: PodView, { container }: ContainerView): Release | undefined {
+  const server = classServerIn(pod, container);
+  if (server === undefined) return releaseOf(scalar(container.image));
+  const counterpart = pod.other.containers.find((each) => each.container.name === container.name);
+  return releaseOfClass(server, counterpart && classServerIn(pod.other, counterpart.container));
+}
+
+function classServerIn({ annotations }: SetView, container: Json): ClassServer | undefined {
+  const variables = list(container.env).map(map);
+  return classServerOf({
+    className: text(annotations[CLASS_ANNOTATION]),
+    version: text(annotations[VERSION_ANNOTATION]),
+    name: scalar(container.name),
+    image: scalar(container.image),
+    program: text(list(container.command)[0]),
+    hasVariable: (wanted) =>
+      variables.some(({ name, value }) => wanted === name || wanted === `${scalar(name)}=${scalar(value)}`),
+  });
+}

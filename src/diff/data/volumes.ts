@@ -1,0 +1,116 @@
+import type { ComparedContainer } from './compared-container';
+import { scalar } from './configuration';
+import { claimNames, devicesOf, isWithin, mountsOf, normalPath } from '../../model/objects/mounts';
+import type { SetView } from '../../model/objects/set-view';
+import type { FieldPath } from '../../rules/rule';
+
+/** A folder on a volume. */
+export interface Location {
+  /** Identifies the volume, whatever its name in the pod. Hazard ids are made from it, so its wording must not change. */
+  readonly volume: string;
+  /** The volume as a message calls it. */
+  readonly title: string;
+  readonly folder: string;
+  /** What keeps it when the pod is replaced; undefined if nothing does. */
+  readonly keptBy?: 'template' | 'claim' | 'node' | 'server';
+}
+
+export interface Mount extends Location {
+  readonly name: string;
+  readonly at: string;
+  readonly readOnly: boolean;
+  readonly path: FieldPath;
+}
+
+export const EMPTY_DIR = 'an emptyDir';
+const NO_VOLUME: Location = { volume: 'no volume', title: "the container's own file system", folder: '/' };
+/** What pods mount of a node for other reasons than to keep data. */
+const SYSTEM_PATH = /^\/(sys|proc|dev|etc|run|lib|usr|var\/(run|log))(\/|$)/;
+
+function volumeOf(set: SetView, name: string): Location {
+  if (claimNames(set).has(name)) {
+    return { volume: `claim template ${name}`, title: `the volume "${name}"`, folder: '/', keptBy: 'template' };
+  }
+  const { persistentVolumeClaim, hostPath, nfs, emptyDir } = set.volumes.find((volume) => volume.name === name) ?? {};
+  if (persistentVolumeClaim) {
+    const claim = scalar(persistentVolumeClaim.claimName);
+    return { volume: `claim ${claim}`, title: `the PVC "${claim}"`, folder: '/', keptBy: 'claim' };
+  }
+  if (hostPath && !SYSTEM_PATH.test(scalar(hostPath.path))) {
+    return { volume: 'the node', title: "the node's file system", folder: scalar(hostPath.path), keptBy: 'node' };
+  }
+  if (nfs) {
+    const volume = `NFS server ${scalar(nfs.server)}`;
+    return { volume, title: `the ${volume}`, folder: scalar(nfs.path), keptBy: 'server' };
+  }
+  return emptyDir
+    ? { volume: EMPTY_DIR, title: EMPTY_DIR, folder: '/' }
+    : { volume: `volume ${name}`, title: `the pod's volume "${name}"`, folder: '/' };
+}
+
+/** Whether the pods of a set have a volume that outlives them. */
+export function keepsData(set: SetView): boolean {
+  return set.claims.length > 0 || set.volumes.some(({ name }) => volumeOf(set, scalar(name)).keptBy);
+}
+
+const read = new WeakMap<ComparedContainer, readonly Mount[]>();
+
+/** The mounts and block devices of a container, the deepest first. */
+export function mounts(container: ComparedContainer): readonly Mount[] {
+  if (!read.has(container)) {
+    const found = [...mountsOf(container.holder), ...devicesOf(container.holder)].map(
+      ({ name, at, mount, path }): Mount => {
+        const { volume, title, folder, keptBy } = volumeOf(container.set, name);
+        const expanded = container.expanded(scalar(mount.subPathExpr));
+        const below = scalar(mount.subPath) || (expanded.secret ? mount.subPathExpr : expanded.value);
+        return {
+          name,
+          volume,
+          title,
+          keptBy,
+          path,
+          folder: normalPath(`${folder}/${below}`),
+          at: normalPath(at ?? scalar(mount.devicePath)),
+          readOnly: mount.readOnly === true,
+        };
+      },
+    );
+    read.set(
+      container,
+      found.sort((a, b) => b.at.length - a.at.length),
+    );
+  }
+  return read.get(container)!;
+}
+
+/** The mounts on which a container can leave something for the next one. */
+export function dataMounts(container: ComparedContainer): Mount[] {
+  return mounts(container).filter(({ keptBy, readOnly }) => keptBy && !readOnly);
+}
+
+export function mountOf(container: ComparedContainer, directory: string): Mount | undefined {
+  return mounts(container).find(({ at }) => isWithin(directory, at));
+}
+
+/** @param imageVolume a VOLUME of the image, which hides what is mounted above it */
+export function locationOf(container: ComparedContainer, directory: string, imageVolume?: string): Location {
+  const mount = mountOf(container, directory);
+  if (mount === undefined) return NO_VOLUME;
+  if (imageVolume !== undefined && isWithin(directory, imageVolume) && !isWithin(mount.at, imageVolume)) {
+    return { ...NO_VOLUME, volume: "the image's own volume", title: 'the temporary volume that the image declares' };
+  }
+  return {
+    volume: mount.volume,
+    title: mount.title,
+    keptBy: mount.keptBy,
+    folder: normalPath(`${mount.folder}/${normalPath(directory).slice(mount.at.length)}`),
+  };
+}
+
+export function isSameLocation(one: Location, other: Location): boolean {
+  return one.volume === other.volume && one.folder === other.folder;
+}
+
+export function described({ title, folder, keptBy }: Location): string {
+  return !keptBy || folder === '/' ? `on ${title}` : `in the directory ${folder} of ${title}`;
+}

@@ -1,0 +1,78 @@
+import { scalar } from './configuration';
+import type { Outcome } from './outcome';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { isSame } from '../engine/differences';
+
+/** Node labels that volumes are tied to. Drivers and older clusters have their own names for a zone. */
+const TOPOLOGY = { zone: /(^|\/)zone$/, region: /(^|\/)region$/, node: /(^|\/)hostname$/ };
+
+/** Whether the new pods may still run where the volumes of the old ones are. */
+export function compareZones(old: SetView, next: SetView, outcome: Outcome): void {
+  const field = ['nodeSelector', 'affinity', 'nodeName'].find((each) => !isSame(old.pod[each], next.pod[each]));
+  if (field === undefined) return;
+  for (const [what, label] of Object.entries(TOPOLOGY)) {
+    const [before, after] = [termsOf(old, label), termsOf(next, label)];
+    if (isSame(before, after) || after.some((term) => term.length === 0)) continue;
+    const possible = namedIn(before);
+    const lost = possible?.filter((value) => !allows(after, value));
+    if (lost?.length === 0) continue;
+    const isNarrowed = lost !== undefined || (namedIn(after)?.length === 1 && isSpread(old, label));
+    if (!isNarrowed || (what === 'node' && !hasLocalVolumes(old))) {
+      outcome.review(
+        field,
+        `the pods are now restricted to certain ${what}s, and the manifests do not show whether their volumes are available there`,
+        next.podPath(field),
+      );
+      continue;
+    }
+    const left = lost ? `${what} ${lost.join(', ')}` : `some of the ${what}s that they are spread over`;
+    const message =
+      `the pods are no longer allowed to run in ${left}, but volumes do not move, ` +
+      `so a pod whose volume is there cannot start with its data; keep the ${what}, or move the data first`;
+    outcome.hazard('diff-data-zone', next.podPath(field), message, { what, values: [possible, namedIn(after)] });
+  }
+}
+
+interface Requirement {
+  readonly operator: string;
+  readonly values: readonly string[];
+}
+
+/** What a pod requires of a label: all requirements of any one term. */
+function termsOf({ pod }: SetView, label: RegExp): Requirement[][] {
+  const selector = { ...map(pod.nodeSelector), ...(pod.nodeName && { hostname: pod.nodeName }) };
+  const always = Object.entries(selector).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
+  const terms = list(pod.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms);
+  return (terms.length > 0 ? terms : [{}]).map((term) =>
+    [...always, ...list(term?.matchExpressions).map(map)]
+      .filter(({ key, operator }) => label.test(scalar(key)) && ['In', 'NotIn'].includes(operator))
+      .map(({ operator, values }) => ({ operator, values: list(values).map(scalar) })),
+  );
+}
+
+function allows(terms: readonly Requirement[][], value: string): boolean {
+  return terms.some((term) => term.every(({ operator, values }) => values.includes(value) === (operator === 'In')));
+}
+
+/** All values that are allowed; undefined if a term leaves them open. */
+function namedIn(terms: readonly Requirement[][]): string[] | undefined {
+  if (!terms.every((term) => term.some(({ operator }) => operator === 'In'))) return undefined;
+  return [...new Set(terms.flat().flatMap(({ values }) => values))].filter((value) => allows(terms, value));
+}
+
+function isSpread({ pod, replicas }: SetView, label: RegExp): boolean {
+  const rules: Json[] = [
+    ...list(pod.topologySpreadConstraints),
+    ...list(pod.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution),
+  ];
+  return replicas > 1 && rules.some((rule) => label.test(scalar(rule?.topologyKey)));
+}
+
+function hasLocalVolumes({ volumes, claims }: SetView): boolean {
+  return (
+    volumes.some(({ hostPath }) => hostPath) ||
+    claims.some(({ spec }) => /local|hostpath|lvm/.test(scalar(spec?.storageClassName)))
+  );
+}

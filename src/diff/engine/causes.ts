@@ -1,0 +1,137 @@
+import type { FieldChange } from './change';
+import { compareData } from '../data';
+import { type Difference, differences, isSame } from './differences';
+import type { Edit } from './edit';
+import { hunksOf, linesOf, withoutHunk } from './line-differences';
+import { NEW_ERROR } from './new-errors';
+import type { Pair } from './pairs';
+import type { Renderings } from './renderings';
+import { Sets } from './sets';
+import { stableField } from '../../check/engine/baseline';
+import { valueAt } from '../../model/secrets/in-objects';
+import { isMap } from '../../model/values/json';
+import { RULES, judge } from '../../rules/engine';
+import type { FieldPath, Json } from '../../rules/rule';
+import { referencesOf } from '../data/configuration';
+import { fileKindOf } from '../review/files';
+
+/** Whether some objects, in place of the new ones, still have a hazard. */
+type Test = (objects: readonly Json[]) => boolean;
+
+/** These limits keep the cost of a comparison linear. A hazard beyond them points at the field that its message is about. */
+const MOST_SEARCHES = 50;
+const MOST_TESTS = 1000;
+
+/**
+ * Finds the changes that cause a hazard. A hazard is often found at a field that has not changed: at a heap size if the memory limit is
+ * lowered, or at a variable if its Secret changes. So each change is taken back in turn, and those without which the hazard is gone are its causes.
+ */
+export class Causes {
+  private searchesLeft = MOST_SEARCHES;
+  private testsLeft = MOST_TESTS;
+
+  constructor(private readonly renderings: Renderings) {}
+
+  /** @param object the object of the new rendering that has the hazard */
+  of(object: Json, hazard: FieldChange): Edit[] {
+    const test = this.testFor(object, hazard);
+    if (test === undefined || this.searchesLeft-- <= 0) return [];
+    const pairs = this.pairsAround(object);
+    const objectsWith = (replaced?: Pair, replacement?: Json): Json[] =>
+      pairs.flatMap((pair) => (pair === replaced ? replacement : pair.next) ?? []);
+    if (!test(objectsWith())) return [];
+    return pairs
+      .filter(({ old, next }) => !isSame(old, next))
+      .flatMap((pair) => causesIn(pair, (variant) => this.testsLeft-- > 0 && !test(objectsWith(pair, variant))));
+  }
+
+  private testFor(object: Json, { ruleId, identity }: FieldChange): Test | undefined {
+    const { before, after, settings, minor, live } = this.renderings;
+    if (identity === undefined || !after.has(object)) return undefined;
+    if (ruleId === NEW_ERROR) {
+      const rules = RULES.filter(({ id }) => id === identity.what);
+      const target = { ...settings.target, minor, older: undefined };
+      return (objects) =>
+        judge(new Sets(objects).all.objects, rules, target).some(
+          (error) => error.object.kind === object.kind && stableField(error.object, error.path) === identity.values![0],
+        );
+    }
+    const old = this.renderings.predecessorOf(object);
+    if (object.kind !== 'StatefulSet' || old === undefined) return undefined;
+    return (objects) => {
+      const set = objects.find(({ kind }) => kind === 'StatefulSet');
+      const { hazards } = compareData(before.viewOf(old), new Sets(objects).viewOf(set), { live });
+      return hazards.some((other) => other.ruleId === ruleId && isSame(other.identity, identity));
+    };
+  }
+
+  /** The object, its StatefulSet, and the objects that belong to that or that its pods read. */
+  private pairsAround(object: Json): Pair[] {
+    const { before, after, allPairs } = this.renderings;
+    const set = after.of(object);
+    if (set === undefined) return allPairs.filter(({ next }) => next === object);
+    const view = after.viewOf(set);
+    const read = new Set(referencesOf(view).map(({ kind, name }) => `${kind}/${view.namespace}/${name}`));
+    return allPairs.filter(({ old, next }) => {
+      const [each, rendering] = next === undefined ? [old, before] : [next, after];
+      if (read.has(`${each.kind}/${rendering.namespaceOf(each)}/${each.metadata?.name}`)) return true;
+      return next !== undefined && after.of(next) === set;
+    });
+  }
+}
+
+/** @param cures whether the hazard is gone with another version of the object, or without the object */
+function causesIn({ old, next }: Pair, cures: (variant: Json) => boolean): Edit[] {
+  if (!cures(old)) return [];
+  if (old === undefined || next === undefined) return [];
+
+  const causesAmong = (candidates: readonly Difference[]): Edit[] =>
+    candidates.flatMap((difference) => {
+      if (!cures(takenBack(difference, old, next))) return [];
+      const { from, to, path, before } = difference;
+      const smaller = causesAmong(partsOf(difference));
+      if (smaller.length > 0) return smaller;
+      const place = to === undefined ? { object: old, path: before } : { object: next, path };
+      const isFile = ['ConfigMap', 'Secret'].includes(next.kind) && path.length === 2 && path[0] !== 'metadata';
+      if (!isFile) return { from, to, place };
+      const edit = { from, to, place, file: fileKindOf(place, String(to ?? from)) };
+      return smallestPartOfFile(edit, (text) => cures(withValue(next, path, text)));
+    });
+  return causesAmong(differences(old, next));
+}
+
+/** The keys or named items of an added field. */
+function partsOf({ from, to, path, before }: Difference): Difference[] {
+  if (from !== undefined || typeof to !== 'object' || typeof path.at(-1) !== 'string') return [];
+  return differences(isMap(to) ? {} : [], to, before, path).filter((part) => part.path.length > path.length);
+}
+
+/** An edit that has only the lines that matter, if a single run of lines does. */
+function smallestPartOfFile(edit: Edit, cures: (text: string) => boolean): Edit {
+  if (edit.file === 'secret' || typeof edit.from !== 'string' || typeof edit.to !== 'string') return edit;
+  const [old, next] = [linesOf(edit.from), linesOf(edit.to)];
+  const hunks = hunksOf(old, next);
+  if (hunks.length < 2 || hunks.length > MOST_TESTS) return edit;
+  const hunk = hunks.find((each) => cures(withoutHunk(old, next, each)));
+  return hunk === undefined ? edit : { ...edit, from: withoutHunk(old, next, hunk) };
+}
+
+/** The new object without one of its differences. */
+function takenBack({ path, before, from, to }: Difference, old: Json, next: Json): Json {
+  const oldValue = from === undefined ? undefined : valueAt({ object: old, path: before });
+  const isRemovedItem = to === undefined && typeof before.at(-1) === 'number';
+  if (!isRemovedItem) return withValue(next, path, oldValue);
+  const items: Json[] = [...valueAt({ object: next, path })];
+  items.splice(Number(before.at(-1)), 0, oldValue);
+  return withValue(next, path, items);
+}
+
+/** A copy with another value at a path. Undefined removes the key or the item. */
+function withValue(parent: Json, [step, ...rest]: FieldPath, value: Json): Json {
+  const child = rest.length === 0 ? value : withValue(parent[step], rest, value);
+  if (Array.isArray(parent)) {
+    return parent.flatMap((item, i) => (i !== step ? [item] : child === undefined ? [] : [child]));
+  }
+  const { [step]: _replaced, ...others } = parent;
+  return child === undefined ? others : { ...parent, [step]: child };
+}

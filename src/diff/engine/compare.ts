@@ -1,0 +1,69 @@
+import { hazard, none, ofWholeObject } from './change';
+import type { CompareOptions, Comparison } from './comparison';
+import { isSame } from './differences';
+import { notices, unfetchedKindsOf } from './notices';
+import { Renderings } from './renderings';
+import { Results } from './results';
+import type { Json } from '../../rules/rule';
+import { restartingTogether } from '../data/members';
+import { reportAdded } from '../objects/added';
+import { reportRemovedCustomResources } from '../objects/custom-resources';
+import { reportRemovedDependencies, reportRemovedVolumes } from '../objects/needed-objects';
+import { reportRemoved, reportRemovedNamespaces } from '../objects/removed';
+import { reportServerBackups } from '../objects/server-backups';
+import { reportSqlServers } from '../objects/sql-servers';
+import { reportUnchanged, reportUpdated } from '../objects/updated';
+import { reviewUsedObjects } from '../review';
+import { reportOwnParts } from '../review/own-parts';
+
+/**
+ * Finds out what each change between two renderings does to the running workloads, for the API server and the controllers of one minor
+ * version. The old rendering may also be the output of `kubectl get -o yaml`.
+ */
+export function compare(before: readonly Json[], after: readonly Json[], options: CompareOptions): Comparison {
+  const renderings = new Renderings(before, after, options);
+  const results = new Results(renderings);
+  const unfetchedKinds = unfetchedKindsOf(renderings);
+
+  reportOwnParts(renderings, results);
+  reportDuplicates(renderings, results);
+  for (const { old, next } of renderings.paired.pairs) {
+    if (old === undefined) reportAdded(next, unfetchedKinds, renderings, results);
+    else if (next === undefined) reportRemoved(old, renderings, results);
+    else if (isSame(old, next)) reportUnchanged(old, next, renderings, results);
+    else reportUpdated(old, next, renderings, results);
+  }
+  reportNewErrors(results);
+  reportSharedQuorums(renderings, results);
+  reportSqlServers(renderings, results);
+  reportServerBackups(renderings, results);
+  reportRemovedNamespaces(renderings, results);
+  reportRemovedVolumes(renderings, results);
+  reportRemovedDependencies(renderings, results);
+  reviewUsedObjects(renderings, results);
+  reportRemovedCustomResources(renderings, results);
+
+  return results.toComparison(notices(renderings, (object) => results.isReported(object)));
+}
+
+function reportDuplicates({ paired }: Renderings, results: Results): void {
+  const verdict = none(
+    'diff-duplicate',
+    'the new manifests contain this object twice: only the last one is compared, because it is applied last',
+    'warning',
+  );
+  for (const object of paired.repeated) results.add(object, ofWholeObject(verdict));
+}
+
+/** This step comes after the objects, because a change of an object may already explain its error. */
+function reportNewErrors(results: Results): void {
+  for (const [object, errors] of results.newErrors.remaining()) results.addAll(object, errors);
+}
+
+/** Reports StatefulSets that form one quorum and restart at the same time. */
+function reportSharedQuorums({ after }: Renderings, results: Results): void {
+  for (const [set, message] of restartingTogether(after.all.sets, results.podsDownAtOnce)) {
+    const change = ofWholeObject(hazard('diff-quorum-restart', message));
+    results.add(after.original(set.object), { ...change, path: ['spec', 'template'] });
+  }
+}

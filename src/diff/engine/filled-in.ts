@@ -1,0 +1,358 @@
+import { amountOf, written } from './quantity';
+import { isMap, list, map } from '../../model/values/json';
+import { Field, fieldsOf } from '../../rules/fields/known-fields';
+import type { Json } from '../../rules/rule';
+import { parseImage } from '../../software/image';
+
+type Struct = Record<string, any>;
+
+/** What kubectl writes for itself and nobody declares. */
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/**
+ * An object as the API server stores what was declared: with its defaults, without what is empty, and without status and what the
+ * server writes into the metadata. The same for a rendering and for what `kubectl get -o yaml` prints. The object itself is left as it is.
+ *
+ * @param minor without the fields that the API server of this minor version drops
+ * @param drops called whenever one of these fields is there
+ * @see kubernetes v1.37.3 pkg/apis/apps/v1/zz_generated.defaults.go (SetObjectDefaults_StatefulSet)
+ */
+export function filledIn(object: Json, minor?: number, drops?: () => void): Json {
+  const { apiVersion, kind, status: _, ...declared } = map(object);
+  // What an older version of the API was applied as is stored as the newest one.
+  const type = `${String(apiVersion).replace(/v[0-9]\w*$/, 'v1')}/${String(kind)}`;
+  const filled = fieldsOf(type)
+    ? struct({ ...declared, spec: map(declared.spec) }, type, { minor, drops, template: false })
+    : (plain(declared) as Struct);
+  if (type === 'v1/PersistentVolumeClaim' && isMap(filled.spec)) fillDataSources(filled.spec);
+  const { labels, annotations } = map(filled.metadata);
+  const { [LAST_APPLIED]: __, ...noted } = map(annotations);
+  return { ...filled, metadata: { labels: map(labels), annotations: noted } };
+}
+
+/**
+ * The server copies each of these two fields of a PVC into the other. It does not do so in a volume claim template.
+ *
+ * @see kubernetes v1.37.3 pkg/api/persistentvolumeclaim/util.go (NormalizeDataSources)
+ */
+function fillDataSources(spec: Struct): void {
+  if (spec.dataSource) spec.dataSourceRef ??= spec.dataSource;
+  else if (spec.dataSourceRef && !spec.dataSourceRef.namespace) spec.dataSource = spec.dataSourceRef;
+}
+
+interface Where {
+  readonly minor?: number;
+  readonly drops?: () => void;
+  /** Whether it is in a pod template, whose content determines the revision. */
+  readonly template: boolean;
+}
+
+/** Known, and dropped without warning before this minor version: their gates are off. Runs of 1.28.15 and 1.37.3 showed the first of both groups. */
+const GATED: ReadonlyMap<string, number> = new Map([
+  ...[
+    'PodSpec evictionResponders',
+    'EmptyDirVolumeSource mode',
+    'VolumeMount bindMountOptions',
+    'HTTPGetAction protocol',
+    'GRPCAction mode',
+    'Lifecycle stopSignal',
+    'SecretVolumeSource defaultUser',
+  ].map((name) => [name, Infinity] as const),
+  ['Container restartPolicy', 29],
+  ['Container resizePolicy', 33],
+  ['PodSpec resourceClaims', 34],
+  ['ResourceRequirements claims', 34],
+  ['PersistentVolumeClaimSpec volumeAttributesClassName', 34],
+  ['Container restartPolicyRules', 35],
+  ['Volume image', 35],
+]);
+const GATED_KEYS = new Set([...GATED.keys()].map((name) => name.split(' ')[1]));
+
+function isDropped(of: Field | undefined, type: string, key: string, minor: number): boolean {
+  return (
+    of === undefined ||
+    minor < of.since ||
+    minor >= of.until ||
+    (GATED_KEYS.has(key) && minor < (GATED.get(`${type} ${key}`) ?? 0))
+  );
+}
+
+function struct(value: Struct, type: string, where: Where): Struct {
+  const fields = fieldsOf(type)!;
+  const found: Struct = {};
+  for (const key of Object.keys(value)) {
+    const held = value[key];
+    if (held === null || held === undefined) continue;
+    const of = fields.get(key);
+    if (where.minor !== undefined && isDropped(of, type, key, where.minor)) {
+      where.drops?.();
+      continue;
+    }
+    const inside = type === 'PodTemplateSpec' ? { ...where, template: true } : where;
+    const kept =
+      of?.type === undefined
+        ? plain(held, of === undefined ? undefined : '')
+        : of.list && Array.isArray(held)
+          ? held.map((item) => (isMap(item) || item === null ? struct(map(item), of.type!, inside) : item))
+          : !of.list && isMap(held)
+            ? struct(held, of.type, inside)
+            : held;
+    if (!isLeftOut(kept, type, key, of?.type)) found[key] = kept;
+  }
+  quantities(found, type, where.template);
+  DEFAULTS[type]?.(found);
+  return found;
+}
+
+/** Structs that are written whether they hold something or not: `{}` says nothing there. */
+const ALWAYS_THERE = new Set(['ObjectMeta', 'StatefulSetUpdateStrategy', 'VolumeResourceRequirements']);
+
+/** Numbers and booleans for which 0 and false say the same as nothing: no pointers in the types of Go. */
+const ZERO_IS_NOTHING = new Set([
+  'minReadySeconds',
+  'hostNetwork',
+  'hostPID',
+  'hostIPC',
+  'stdin',
+  'stdinOnce',
+  'tty',
+  'initialDelaySeconds',
+  'timeoutSeconds',
+  'periodSeconds',
+  'successThreshold',
+  'failureThreshold',
+  'hostPort',
+  'readOnly',
+  'chapAuthDiscovery',
+  'chapAuthSession',
+  'sslEnabled',
+  'healthCheckNodePort',
+  'publishNotReadyAddresses',
+  'nodePort',
+]);
+const POINTERS = new Set(['AzureDiskVolumeSource', 'CSIVolumeSource', 'ClientIPConfig']);
+
+/** Strings that are pointers or IntOrString in Go, so that '' is stored; with the type where the name alone is ambiguous. */
+const KEEPS_EMPTY = new Set([
+  'storageClassName',
+  'volumeAttributesClassName',
+  'volumeMode',
+  'apiGroup',
+  'runtimeClassName',
+  'initiatorName',
+  'cachingMode',
+  'recursiveReadOnly',
+  'mountPropagation',
+  'gmsaCredentialSpecName',
+  'gmsaCredentialSpec',
+  'runAsUserName',
+  'localhostProfile',
+  'supplementalGroupsPolicy',
+  'fsGroupChangePolicy',
+  'seLinuxChangePolicy',
+  'preemptionPolicy',
+  'nodeAffinityPolicy',
+  'nodeTaintsPolicy',
+  'resourceClaimName',
+  'resourceClaimTemplateName',
+  'hostnameOverride',
+  'procMount',
+  'AzureDiskVolumeSource fsType',
+  'AzureDiskVolumeSource kind',
+  'CSIVolumeSource fsType',
+  'PodDNSConfigOption value',
+  'Container restartPolicy',
+  'ClusterTrustBundleProjection name',
+  'ClusterTrustBundleProjection signerName',
+  'HTTPGetAction port',
+  'TCPSocketAction port',
+]);
+
+/** @see k8s.io/api v0.37.3 core/v1/types.go, apps/v1/types.go: `omitempty` leaves it out of what is stored and hashed */
+function isLeftOut(value: unknown, type: string, key: string, of: string | undefined): boolean {
+  if (value === '') return !KEEPS_EMPTY.has(key) && !KEEPS_EMPTY.has(`${type} ${key}`);
+  if (value === 0 || value === false) return ZERO_IS_NOTHING.has(key) && !POINTERS.has(type);
+  if (Array.isArray(value)) return value.length === 0;
+  if (!isMap(value) || Object.keys(value).length > 0) return false;
+  return of === undefined || ALWAYS_THERE.has(of) || (of === 'ResourceRequirements' && type !== 'PodSpec');
+}
+
+/**
+ * Keys that are the user's: their values stay, whatever they are.
+ *
+ * @param empty what the server reads for null, where it knows that texts are wanted
+ */
+function plain(value: unknown, empty?: ''): unknown {
+  if (Array.isArray(value)) {
+    return value.map((item) => (item === null && empty !== undefined ? empty : plain(item, empty)));
+  }
+  if (!isMap(value)) return value;
+  const kept = { ...value };
+  for (const key of Object.keys(kept)) {
+    const held = kept[key] === null ? empty : plain(kept[key], empty);
+    if (held === undefined) delete kept[key];
+    else kept[key] = held;
+  }
+  return kept;
+}
+
+const TYPES_WITH_QUANTITIES = new Set([
+  'ResourceRequirements',
+  'VolumeResourceRequirements',
+  'PodSpec',
+  'EmptyDirVolumeSource',
+  'ResourceFieldSelector',
+]);
+
+function quantities(found: Struct, type: string, template: boolean): void {
+  if (!TYPES_WITH_QUANTITIES.has(type)) return;
+  const read = template ? written : amountOf;
+  // A null has become '' by now, and the server stores it as 0.
+  const each = (held: unknown) =>
+    Object.fromEntries(Object.entries(map(held)).map(([name, value]) => [name, read(value === '' ? '0' : value)]));
+  for (const key of ['limits', 'requests']) {
+    if (found[key] !== undefined && (type === 'ResourceRequirements' || type === 'VolumeResourceRequirements')) {
+      found[key] = each(found[key]);
+    }
+  }
+  if (type === 'PodSpec' && found.overhead !== undefined) found.overhead = each(found.overhead);
+  if (type === 'EmptyDirVolumeSource' && found.sizeLimit !== undefined) found.sizeLimit = read(found.sizeLimit);
+  if (type === 'ResourceFieldSelector') found.divisor = read(found.divisor ?? '0');
+}
+
+/** Fields of a struct that get a value where none is written. */
+const fill = (values: Struct) => (found: Struct) => {
+  for (const key of Object.keys(values)) found[key] ??= values[key];
+};
+
+function container(found: Struct): void {
+  fill({
+    imagePullPolicy: pullPolicy(found.image),
+    terminationMessagePath: '/dev/termination-log',
+    terminationMessagePolicy: 'File',
+  })(found);
+}
+
+/** @see github.com/distribution/reference v0.6.0 regexp.go, normalize.go L57, reference.go L209 */
+const REFERENCE =
+  /^(?:[a-zA-Z0-9][a-zA-Z0-9.-]*(?::[0-9]+)?\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*(?::\w[\w.-]{0,127})?(?:@[\w+.-]+:[0-9a-fA-F]{32,})?$/;
+const IMAGE_ID = /^[a-f0-9]{64}$/;
+const LONGEST_PATH = 255;
+
+/** @see kubernetes v1.37.3 pkg/util/parsers/parsers.go (ParseImageName): without tag and digest it is `latest`; what is no reference has no tag */
+function pullPolicy(value: unknown): string {
+  const image = String(value ?? '');
+  const { repository, tag, digest } = parseImage(image);
+  if (!REFERENCE.test(image) || IMAGE_ID.test(image) || repository.length > LONGEST_PATH) return 'IfNotPresent';
+  return tag === 'latest' || (tag === '' && digest === '') ? 'Always' : 'IfNotPresent';
+}
+
+function claimTemplates(found: Struct): void {
+  found.volumeClaimTemplates = list(found.volumeClaimTemplates).map((claim) => {
+    const { name, labels, annotations } = map(claim?.metadata);
+    return {
+      metadata: { name, ...(labels && { labels }), ...(annotations && { annotations }) },
+      spec: { volumeMode: 'Filesystem', ...map(claim?.spec) },
+    };
+  });
+}
+
+/** @see kubernetes v1.37.3 pkg/apis/apps/v1/defaults.go (SetDefaults_StatefulSet) */
+function statefulSet(found: Struct): void {
+  fill({ podManagementPolicy: 'OrderedReady', replicas: 1, revisionHistoryLimit: 10 })(found);
+  found.ordinals = { start: 0, ...map(found.ordinals) };
+  const { type = 'RollingUpdate', rollingUpdate } = map(found.updateStrategy);
+  // Whether the struct is there makes no difference to the controller.
+  found.updateStrategy =
+    type === 'RollingUpdate'
+      ? { type, rollingUpdate: { partition: 0, maxUnavailable: 1, ...map(rollingUpdate) } }
+      : { ...map(found.updateStrategy) };
+  found.template = { ...map(found.template), spec: found.template?.spec ?? struct({}, 'PodSpec', { template: true }) };
+  found.persistentVolumeClaimRetentionPolicy = {
+    whenDeleted: 'Retain',
+    whenScaled: 'Retain',
+    ...map(found.persistentVolumeClaimRetentionPolicy),
+  };
+  claimTemplates(found);
+}
+
+function podSpec(found: Struct): void {
+  const account = found.serviceAccountName ?? found.serviceAccount;
+  // The server keeps both the same.
+  delete found.serviceAccount;
+  if (account !== undefined) found.serviceAccountName = account;
+  fill({
+    dnsPolicy: 'ClusterFirst',
+    restartPolicy: 'Always',
+    securityContext: {},
+    terminationGracePeriodSeconds: 30,
+    schedulerName: 'default-scheduler',
+  })(found);
+}
+
+function volume(found: Struct): void {
+  if (Object.keys(found).every((key) => key === 'name')) found.emptyDir = {};
+  if (found.image) found.image = { pullPolicy: pullPolicy(found.image.reference), ...found.image };
+}
+
+/** @see kubernetes v1.37.3 pkg/apis/core/v1/defaults.go (SetDefaults_Service) */
+function service(found: Struct): void {
+  fill({ sessionAffinity: 'None', type: 'ClusterIP' })(found);
+  if (found.sessionAffinity === 'None') delete found.sessionAffinityConfig;
+  if (found.sessionAffinity === 'ClientIP' && found.sessionAffinityConfig?.clientIP?.timeoutSeconds === undefined) {
+    found.sessionAffinityConfig = { clientIP: { timeoutSeconds: 10800 } };
+  }
+  const outside = found.type === 'NodePort' || found.type === 'LoadBalancer';
+  if (outside || list(found.externalIPs).length > 0) fill({ externalTrafficPolicy: 'Cluster' })(found);
+  if (outside || found.type === 'ClusterIP') fill({ internalTrafficPolicy: 'Cluster' })(found);
+  if (found.type === 'LoadBalancer') fill({ allocateLoadBalancerNodePorts: true })(found);
+  // The one says what the first of the others says.
+  const [first] = list(found.clusterIPs);
+  if (first !== undefined) found.clusterIP ??= first;
+  if (list(found.clusterIPs).length === 1 && first === found.clusterIP) delete found.clusterIPs;
+}
+
+function servicePort(found: Struct): void {
+  fill({ protocol: 'TCP' })(found);
+  if (found.targetPort === undefined || found.targetPort === 0) found.targetPort = found.port;
+}
+
+const MODE = fill({ defaultMode: 0o644 });
+
+/** @see kubernetes v1.37.3 pkg/apis/core/v1/defaults.go and pkg/apis/apps/v1/zz_generated.defaults.go */
+export const DEFAULTS: Readonly<Record<string, (found: Struct) => void>> = {
+  StatefulSetSpec: statefulSet,
+  PodSpec: podSpec,
+  Container: container,
+  EphemeralContainer: container,
+  ContainerPort: fill({ protocol: 'TCP', containerPort: 0 }),
+  Probe: fill({ timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 }),
+  HTTPGetAction: fill({ path: '/', scheme: 'HTTP', port: 0 }),
+  TCPSocketAction: fill({ port: 0 }),
+  GRPCAction: fill({ service: '', port: 0 }),
+  SleepAction: fill({ seconds: 0 }),
+  ObjectFieldSelector: fill({ apiVersion: 'v1' }),
+  FileKeySelector: fill({ optional: false }),
+  Volume: volume,
+  SecretVolumeSource: MODE,
+  ConfigMapVolumeSource: MODE,
+  DownwardAPIVolumeSource: MODE,
+  ProjectedVolumeSource: MODE,
+  ServiceAccountTokenProjection: fill({ expirationSeconds: 3600 }),
+  HostPathVolumeSource: fill({ type: '' }),
+  ISCSIVolumeSource: fill({ iscsiInterface: 'default', lun: 0 }),
+  GCEPersistentDiskVolumeSource: fill({ partition: 0 }),
+  AWSElasticBlockStoreVolumeSource: fill({ partition: 0 }),
+  RBDVolumeSource: fill({ pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }),
+  AzureDiskVolumeSource: fill({ cachingMode: 'ReadWrite', fsType: 'ext4', readOnly: false, kind: 'Shared' }),
+  ScaleIOVolumeSource: fill({ storageMode: 'ThinProvisioned', fsType: 'xfs' }),
+  PersistentVolumeClaimSpec: fill({ volumeMode: 'Filesystem' }),
+  ServiceSpec: service,
+  ServicePort: servicePort,
+  // Wanted, but not by a server that leaves pod templates to the pods: without a value they are stored as nothing is written in Go.
+  TopologySpreadConstraint: fill({ maxSkew: 0, topologyKey: '', whenUnsatisfiable: '' }),
+  PreferredSchedulingTerm: fill({ weight: 0, preference: {} }),
+  WeightedPodAffinityTerm: fill({ weight: 0, podAffinityTerm: { topologyKey: '' } }),
+  PodAffinityTerm: fill({ topologyKey: '' }),
+  PersistentVolumeClaimTemplate: fill({ spec: { volumeMode: 'Filesystem' } }),
+};

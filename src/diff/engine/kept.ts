@@ -1,0 +1,104 @@
+import { LAST_APPLIED } from './filled-in';
+import { isMap, list, map, text } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+
+type Struct = Record<string, any>;
+
+/** Set by `kubectl rollout restart`; nobody declares it, and an apply leaves it there. */
+const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
+
+/** Whether the object was read from a server, and not rendered. */
+export function isLive(object: Json): boolean {
+  const { uid, resourceVersion, managedFields } = map(object?.metadata);
+  return Boolean(uid ?? resourceVersion ?? managedFields);
+}
+
+/**
+ * What is declared now, with what an apply leaves of a live object though it is not declared: what others have written into it since.
+ *
+ * @see k8s.io/apimachinery v0.37.3 pkg/util/strategicpatch/patch.go (CreateThreeWayMergePatch): what the last apply did not hold is not deleted
+ */
+export function withKept(live: Json, declared: Json): Json {
+  if (!isLive(live)) return declared;
+  const applied = lastApplied(live);
+  if (applied !== undefined) return merged(live, applied, declared);
+  const metadata = map(declared.metadata);
+  const labels = { ...map(live.metadata.labels), ...map(metadata.labels) };
+  const notes = { ...map(live.metadata.annotations), ...map(metadata.annotations) };
+  const kept = { ...declared, metadata: { ...metadata, labels, annotations: notes } };
+  const restarted = map(live.spec?.template?.metadata?.annotations)[RESTARTED];
+  const template = map(map(declared.spec).template);
+  if (restarted === undefined || Object.keys(template).length === 0) return kept;
+  const annotations = { [RESTARTED]: restarted, ...map(template.metadata?.annotations) };
+  return {
+    ...kept,
+    spec: { ...declared.spec, template: { ...template, metadata: { ...map(template.metadata), annotations } } },
+  };
+}
+
+export function lastApplied(live: Json): Struct | undefined {
+  try {
+    const applied = JSON.parse(text(map(live.metadata.annotations)[LAST_APPLIED]) ?? 'null');
+    return applied === null ? undefined : map(applied);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Members of a union, of which the API takes one: the other is not kept beside a new one. */
+const UNIONS = new Set([
+  'volumes',
+  'updateStrategy',
+  'emptyDir',
+  'livenessProbe',
+  'readinessProbe',
+  'startupProbe',
+  'lifecycle',
+]);
+
+function merged(live: Struct, applied: Struct, declared: Struct): Struct {
+  const found: Struct = { ...declared };
+  for (const key of Object.keys(live)) {
+    const next = declared[key];
+    if (next === undefined && !(key in applied) && key !== 'status') {
+      found[key] = live[key];
+    } else if (isMap(next) && isMap(live[key]) && !UNIONS.has(key)) {
+      found[key] = merged(live[key], map(applied[key]), next);
+    }
+  }
+  return found;
+}
+
+/**
+ * A Service as it is stored: what the server has allocated stays where nothing else is declared. Both have their defaults.
+ *
+ * @see kubernetes v1.37.3 pkg/registry/core/service/storage/storage.go (patchAllocatedValues); `clusterIP: None` is put back too
+ */
+export function withAllocated(old: Json, next: Json): Json {
+  const [before, spec] = [map(old.spec), { ...map(next.spec) }];
+  if (before.type !== 'ExternalName' && spec.type !== 'ExternalName') {
+    for (const key of ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy']) {
+      if (
+        spec[key] === undefined &&
+        before[key] !== undefined &&
+        (key !== 'clusterIPs' || spec.clusterIP === before.clusterIP)
+      ) {
+        spec[key] = before[key];
+      }
+    }
+  }
+  if (before.type === spec.type) spec.healthCheckNodePort ??= before.healthCheckNodePort;
+  if (spec.healthCheckNodePort === undefined) delete spec.healthCheckNodePort;
+  if (!hasNodePorts(before) || !hasNodePorts(spec)) return { ...next, spec };
+  const ports = new Map(list(before.ports).map((port) => [port?.name, port?.nodePort]));
+  const used = new Set(list(spec.ports).map((port) => port?.nodePort));
+  spec.ports = list(spec.ports).map((port) => {
+    const nodePort = port?.nodePort ?? ports.get(port?.name);
+    return port?.nodePort !== undefined || nodePort === undefined || used.has(nodePort) ? port : { ...port, nodePort };
+  });
+  return { ...next, spec };
+}
+
+function hasNodePorts({ type }: Struct): boolean {
+  return type === 'NodePort' || type === 'LoadBalancer';
+}

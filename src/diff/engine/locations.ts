@@ -1,0 +1,45 @@
+import type { Edit } from './edit';
+import { hunksOf, linesOf } from './line-differences';
+import type { Loaded } from '../../check/engine/load';
+import { Places } from '../../check/engine/place';
+import { Lines, type Source } from '../../check/engine/source';
+import type { Finding } from '../../rules/finding';
+import type { Json } from '../../rules/rule';
+
+export type Location = Pick<Finding, 'file' | 'line' | 'column'>;
+
+/** Finds the file, line and column of an edit. */
+export class Locations {
+  private readonly places = new Places();
+  private readonly origins: ReadonlyMap<Json, Loaded>;
+  private readonly lines = new Map<Source, Lines>();
+
+  constructor(loaded: readonly Loaded[]) {
+    this.origins = new Map(loaded.map((each) => [each.object, each]));
+  }
+
+  fileOf(object: Json): string | undefined {
+    return this.origins.get(object)?.source.file;
+  }
+
+  /** Empty if the object was not read from a text. */
+  of({ place }: Pick<Edit, 'place'>): Location {
+    const loaded = this.origins.get(place.object);
+    return loaded === undefined ? {} : { file: loaded.source.file, ...this.places.ofField(loaded, place.path) };
+  }
+
+  /** The same, but the first changed line of a text that is written as a block. */
+  ofChangedLine(edit: Edit): Location {
+    const ofField = this.of(edit);
+    const source = this.origins.get(edit.place.object)?.source;
+    if (source === undefined || typeof edit.to !== 'string' || !edit.to.includes('\n')) return ofField;
+    const next = linesOf(edit.to);
+    const [hunk] = hunksOf(linesOf(typeof edit.from === 'string' ? edit.from : ''), next);
+    const index = Math.min(hunk?.start ?? 0, next.length - 1);
+    const line = ofField.line! + 1 + index;
+    if (!this.lines.has(source)) this.lines.set(source, new Lines(source.text));
+    const written = this.lines.get(source)!.line(line);
+    const isThere = written.trim() !== '' && written.trim() === next[index]?.trim();
+    return isThere ? { ...ofField, line, column: written.search(/\S/) + 1 } : ofField;
+  }
+}

@@ -1,0 +1,151 @@
+import { type FieldChange, hazard, rejected } from './change';
+import { isSame } from './differences';
+import { filledIn } from './filled-in';
+import { nameOf } from './object-names';
+import type { Renderings } from './renderings';
+import { Sets } from './sets';
+import { stableField } from '../../check/engine/baseline';
+import { isPlaceholder } from '../../check/engine/placeholders';
+import { Suppressor } from '../../check/engine/suppressions';
+import { push } from '../../model/objects/selector-index';
+import { type Judged, RULES, judge, withoutConsequences } from '../../rules/engine';
+import type { Finding } from '../../rules/finding';
+import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist';
+import { runAsUserKnown } from '../../rules/pod/run-as-user-known';
+import type { Json, Rule } from '../../rules/rule';
+import { STARTUP_RULES } from '../../rules/startup';
+import { fsGroupKeepsPrivate } from '../../rules/storage/fs-group-keeps-private';
+
+export const NEW_ERROR = 'diff-new-error';
+
+/** Rules whose warnings say that a pod does not start. Those that depend on what else the cluster has are left out. */
+const PREVENTS_START = new Set(
+  [
+    ...STARTUP_RULES.filter(({ scope }) => scope === 'set'),
+    runAsUserKnown,
+    referencedObjectsExist,
+    fsGroupKeepsPrivate,
+  ].map(({ id }) => id),
+);
+
+/** The errors of `check` that only the new rendering has, and its new warnings that a pod does not start. */
+export class NewErrors {
+  private readonly byObject: Map<Json, FieldChange[]>;
+
+  constructor(renderings: Renderings) {
+    this.byObject = findNewErrors(renderings);
+  }
+
+  of(object: Json): readonly FieldChange[] {
+    return this.byObject.get(object) ?? [];
+  }
+
+  /** Leaves out the errors of an object that one of its changes already explains. */
+  drop(object: Json, isExplained: (error: FieldChange) => boolean): void {
+    if (!this.byObject.has(object)) return;
+    const unexplained = this.of(object).filter((error) => !isExplained(error));
+    this.byObject.set(object, unexplained);
+  }
+
+  remaining(): ReadonlyMap<Json, readonly FieldChange[]> {
+    return this.byObject;
+  }
+}
+
+function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
+  const { before, after, live } = renderings;
+  const errors = errorsIn(after, RULES, renderings);
+  if (errors.length === 0) return new Map();
+
+  // The old rendering only needs the rules that the new one breaks.
+  const brokenIds = new Set(errors.map(({ finding }) => finding.ruleId));
+  const brokenRules = RULES.filter(({ id }) => brokenIds.has(id));
+  const old = live ? manifestsOfLiveObjects(renderings, errors) : before;
+  const oldErrors = byPairAndRule(errorsIn(old, brokenRules, renderings), old, renderings);
+
+  const added = new Map<Json, Judged[]>();
+  for (const [key, group] of byPairAndRule(errors, after, renderings)) {
+    for (const error of additionalErrors(group, oldErrors.get(key) ?? [])) {
+      push(added, after.original(error.object), error);
+    }
+  }
+  return new Map([...added].map(([object, found]) => [object, rootCauses(found).map(asChange)]));
+}
+
+function errorsIn(rendering: Sets, rules: readonly Rule[], { settings, minor, fileOf }: Renderings): Judged[] {
+  const target = { ...settings.target, minor, older: undefined };
+  const suppressor = new Suppressor({ ...settings, target });
+  return judge(rendering.all.objects, rules, target).filter(
+    ({ finding, object, path }) =>
+      !isPlaceholder(finding.ruleId, object, path) &&
+      isSerious(suppressor.apply({ ...finding, file: fileOf(rendering.original(object)) })),
+  );
+}
+
+function isSerious(finding: Finding | undefined): boolean {
+  return finding?.severity === 'error' || (finding?.severity === 'warning' && PREVENTS_START.has(finding.ruleId));
+}
+
+/** Groups errors under a key that is the same for an old object and its successor. */
+function byPairAndRule(errors: readonly Judged[], rendering: Sets, { allPairs }: Renderings): Map<string, Judged[]> {
+  const pairIndex = new Map<Json, number>();
+  allPairs.forEach(({ old, next }, index) => pairIndex.set(old, index).set(next, index));
+  const groups = new Map<string, Judged[]>();
+  for (const error of errors) {
+    const owner = rendering.original(error.set?.object ?? error.object);
+    push(groups, `${pairIndex.get(owner)} ${error.finding.ruleId}`, error);
+  }
+  return groups;
+}
+
+/**
+ * The manifests behind the objects of a cluster. Kinds that were not fetched count as unchanged. The API server stores some mistakes in
+ * another form, such as null as an empty string, so a new manifest stands for the live object that it would become.
+ */
+function manifestsOfLiveObjects({ allPairs, after, minor }: Renderings, errors: readonly Judged[]): Sets {
+  const fetchedKinds = new Set(allPairs.map(({ old }) => old?.kind));
+  const refused = new Set(
+    errors.filter(({ finding }) => !finding.acknowledgeable).map(({ object }) => after.original(object)),
+  );
+  return new Sets(
+    allPairs.flatMap(({ old, next }) => {
+      if (old === undefined) return fetchedKinds.has(next.kind) ? [] : next;
+      const isStoredForm =
+        next?.spec !== undefined &&
+        !refused.has(next) &&
+        nameOf(old) === nameOf(next) &&
+        isSame(filledIn(old, minor).spec, filledIn(next, minor).spec);
+      return isStoredForm ? next : old;
+    }),
+  );
+}
+
+/** Errors are counted first, because a renamed container or a moved value has its old error in a new field. */
+function additionalErrors(errors: readonly Judged[], oldErrors: readonly Judged[]): readonly Judged[] {
+  if (errors.length <= oldErrors.length) return [];
+  const oldFields = new Set(oldErrors.map(({ object, path }) => stableField(object, path)));
+  const inOtherFields = errors.filter(({ object, path }) => !oldFields.has(stableField(object, path)));
+  return inOtherFields.length > 0 ? inOtherFields : errors.slice(oldErrors.length);
+}
+
+function rootCauses(errors: readonly Judged[]): Judged[] {
+  const causes = new Set(withoutConsequences(errors.map(({ finding }) => finding)));
+  return errors.filter(({ finding }) => causes.has(finding));
+}
+
+function asChange({ finding: { ruleId, severity, message, fix, acknowledgeable }, object, path }: Judged): FieldChange {
+  const what = severity === 'warning' && PREVENTS_START.has(ruleId) ? 'warning' : 'error';
+  const verdict = (acknowledgeable ? hazard : rejected)(
+    NEW_ERROR,
+    `check finds a new ${what}, ${ruleId}: ${message}; ${fix}`,
+  );
+  return {
+    ...verdict,
+    path,
+    before: path,
+    from: undefined,
+    to: undefined,
+    finding: { ruleId, message: `${message}; ${fix}` },
+    identity: { what: ruleId, values: [stableField(object, path)] },
+  };
+}

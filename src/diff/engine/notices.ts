@@ -1,0 +1,138 @@
+import { replacedByClass } from './copy-advice';
+import type { ObjectChange } from './object-changes';
+import { kindOf } from './pairs';
+import type { Renderings } from './renderings';
+import { subject } from '../../check/reports/report';
+import { DATABASES_COMPONENT } from '../../model/identity/added-databases';
+import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
+import { namespaceOf } from '../../model/objects/object-set';
+import type { Json } from '../../rules/rule';
+import { COPYING_PAGE } from '../../software/copying';
+import { changedPaths, listed } from '../review/concern';
+import { reviewMetadata } from '../review/metadata';
+
+/** Fewer missing objects than this may well have been removed. */
+const MANY = 3;
+/** How many changed fields of an object a note names. */
+const MOST_FIELDS = 3;
+
+/**
+ * Notes about the comparison itself.
+ *
+ * @param isReported whether an object has a hazard or has been reviewed
+ */
+export function notices(renderings: Renderings, isReported: (object: Json) => boolean): string[] {
+  return [
+    ...aboutIncompleteRenderings(renderings),
+    ...aboutUnfetchedKinds(renderings),
+    ...aboutRepeatedObjects(renderings),
+    ...aboutReplacedServers(renderings),
+    ...aboutKeptKeys(renderings),
+    ...aboutOtherObjects(renderings, isReported),
+  ];
+}
+
+/** Kinds that were not fetched from the cluster, so that their objects in the new rendering cannot be compared. */
+export function unfetchedKindsOf({ live, paired: { pairs } }: Renderings): Set<string> {
+  if (!live) return new Set();
+  const fetched = new Set(pairs.map(({ old }) => old?.kind));
+  const rendered = pairs.flatMap(({ next }): string[] => (next === undefined ? [] : [next.kind]));
+  return new Set(rendered.filter((kind) => !fetched.has(kind) && kind !== 'Deployment'));
+}
+
+function aboutIncompleteRenderings({ live, paired: { pairs }, before, after }: Renderings): string[] {
+  // A side without any object is a path that was added or removed as a whole.
+  if (live || before.all.objects.length === 0 || after.all.objects.length === 0) return [];
+  const inOld = pairs.filter(({ old }) => old !== undefined).length;
+  const inNew = pairs.filter(({ next }) => next !== undefined).length;
+  const inBoth = inOld + inNew - pairs.length;
+  const [share, rest] = inBoth === 0 ? ['none', 'these'] : [`only ${inBoth}`, 'the other'];
+  const note = (lacking: string, whole: string, all: number, change: string): string[] =>
+    all - inBoth >= MANY && inBoth * 2 < all
+      ? [
+          `the ${lacking} manifests contain ${share} of the ${all} objects in the ${whole} ones: ` +
+            `if they are incomplete, ${rest} objects only appear to be ${change}`,
+        ]
+      : [];
+  return [...note('new', 'old', inOld, 'removed'), ...note('old', 'new', inNew, 'new')];
+}
+
+function aboutUnfetchedKinds(renderings: Renderings): string[] {
+  const kinds = [...unfetchedKindsOf(renderings)].sort();
+  if (kinds.length === 0) return [];
+  return [
+    `the old objects were read from a cluster and include no ${kinds.join(', no ')}, so new objects of these kinds are not compared`,
+  ];
+}
+
+function aboutRepeatedObjects({ paired: { repeatedBefore } }: Renderings): string[] {
+  if (repeatedBefore.length === 0) return [];
+  const titles = [...new Set(repeatedBefore.map(titleOf))].sort();
+  return [
+    `the old manifests contain ${titles.join(', ')} twice: only the last one is compared, because it was applied last`,
+  ];
+}
+
+function aboutReplacedServers({ paired: { pairs }, live }: Renderings): string[] {
+  const titles = replacedByClass(pairs, live).map(titleOf).sort();
+  if (titles.length === 0) return [];
+  return [
+    `a server class replaces ${titles.join(', ')}: to keep the data, ` +
+      `leave the old server running and copy the data as described in ${COPYING_PAGE}`,
+  ];
+}
+
+function aboutKeptKeys({ keptKeys }: Renderings): string[] {
+  if (keptKeys.length === 0) return [];
+  return [
+    'these generated values are treated as unchanged because Helm applies the manifests, ' +
+      `which is only correct if the chart looks up the existing values: ${keptKeys.join(', ')}`,
+  ];
+}
+
+/** Names the changed objects that no remaining StatefulSet uses, and that the list of changes does not have. */
+function aboutOtherObjects(renderings: Renderings, isReported: (object: Json) => boolean): string[] {
+  const ofOtherKinds = new Set(renderings.paired.others.map(({ old, next }) => next ?? old));
+  const entries = renderings.objectChanges.flatMap((change) => {
+    const object = change.next ?? change.old;
+    const isRemovedDeployment = object.kind === 'Deployment' && change.next === undefined;
+    if (!(ofOtherKinds.has(object) || isRemovedDeployment) || isReported(object) || isHashedJob(object)) return [];
+    const fields = whatChanges(change, renderings);
+    return fields.length === 0 ? [] : `${titleOf(object)} (${listed(fields, MOST_FIELDS)})`;
+  });
+  if (entries.length === 0) return [];
+  const [objects, them] =
+    entries.length === 1 ? ['this object also changes', 'it'] : ['these objects also change', 'them'];
+  return [`${objects}, but diff does not check ${them}: ${entries.sort().join(', ')}`];
+}
+
+/** The changed fields of an object, without the labels and annotations that nothing reads. */
+function whatChanges({ old, next, oldStored, newStored }: ObjectChange, { selectedLabels }: Renderings): string[] {
+  if (old === undefined || next === undefined) return [old === undefined ? 'added' : 'removed'];
+  const [from, to] = [oldStored, newStored].map(withoutMetadata);
+  const metadata = (kind: string, prefix: string, metadataOf: (stored: Json) => Json): string[] =>
+    reviewMetadata({ kind, prefix, from: metadataOf(oldStored), to: metadataOf(newStored) }, selectedLabels).map(
+      ({ field }) => field,
+    );
+  return [
+    ...changedPaths(from, to, MOST_FIELDS),
+    ...metadata(next.kind, '', (stored) => stored.metadata),
+    ...metadata('Pod', 'pod ', (stored) => stored.spec?.template?.metadata),
+  ];
+}
+
+function withoutMetadata(stored: Json): Json {
+  const template = stored.spec?.template;
+  const spec = template?.spec?.containers ? { ...stored.spec, template: { spec: template.spec } } : stored.spec;
+  return { ...stored, metadata: undefined, spec };
+}
+
+/** The Job of a server class that is made from one of its CronJobs. Another one takes its place with each change, which the CronJob shows too. */
+export function isHashedJob({ kind, spec }: Json): boolean {
+  const component = spec?.template?.metadata?.labels?.[APP_COMPONENT];
+  return kind === 'Job' && [BIND_BACKUP_COMPONENT, DATABASES_COMPONENT].includes(component);
+}
+
+function titleOf(object: Json): string {
+  return subject({ kind: kindOf(object), namespace: namespaceOf(object), name: String(object.metadata?.name) });
+}

@@ -1,0 +1,12 @@
+import { namespaceOf } from '../../model/objects/object-set';
+import { map, text } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+
+export function nameOf(object: Json): string {
+  return text(map(object?.metadata).name) ?? '';
+}
+
+/** Kind, namespace and name as one text. */
+export function keyOf(object: Json): string {
+  return `${object.kind}/${namespaceOf(object)}/${nameOf(object)}`;
+}

@@ -1,0 +1,126 @@
+import { keyOf, nameOf } from './object-names';
+import { type Unpaired, grouped, pairRenamed } from './renames';
+import { itemsOf } from '../../check/engine/list-items';
+import { identityOf, namespaceOf } from '../../model/objects/object-set';
+import type { Json } from '../../rules/rule';
+
+/** An object in the old and in the new rendering. One of the two is missing if the object is added or removed. */
+export interface Pair {
+  readonly old?: Json;
+  readonly next?: Json;
+}
+
+export interface Pairs {
+  /** StatefulSets, Deployments, Services, PVCs and PodDisruptionBudgets. */
+  readonly pairs: readonly Pair[];
+  /** Objects of all other kinds. */
+  readonly others: readonly Pair[];
+  /** Objects that the new rendering holds twice. The last one is applied last, so it is the one that is compared. */
+  readonly repeated: readonly Json[];
+  /** Objects that the old rendering holds twice. */
+  readonly repeatedBefore: readonly Json[];
+}
+
+/** The kinds that are compared field by field, with their API groups: other groups have kinds with the same names. */
+const GROUPS: Readonly<Record<string, string>> = {
+  StatefulSet: 'apps',
+  Service: '',
+  PersistentVolumeClaim: '',
+  PodDisruptionBudget: 'policy',
+  Deployment: 'apps',
+};
+
+/** Finds partners among unpaired objects, and records the old object of each new one. */
+type PairingStep = (unpaired: Unpaired, predecessors: Map<Json, Json>) => void;
+
+/** Pairs the objects of two renderings by kind, namespace and name. Lists are flattened. */
+export function paired(before: readonly Json[], after: readonly Json[]): Pairs {
+  const [old, next] = [indexed(before), indexed(after)];
+  return {
+    pairs: pairAll(old.objects, next.objects, [pairWithoutNamespace, pairRenamed]),
+    others: pairAll(old.others, next.others, [pairWithoutNamespace]),
+    repeated: next.repeated,
+    repeatedBefore: old.repeated,
+  };
+}
+
+/** The kind, with its group if the kind alone would be mistaken for another one: `StatefulSet.apps.kruise.io`. */
+export function kindOf(object: Json): string {
+  const kind = String(object.kind);
+  return [undefined, groupOf(object)].includes(GROUPS[kind]) ? kind : `${kind}.${groupOf(object)}`;
+}
+
+interface Indexed {
+  readonly objects: ReadonlyMap<string, Json>;
+  readonly others: ReadonlyMap<string, Json>;
+  readonly repeated: readonly Json[];
+}
+
+function indexed(rendering: readonly Json[]): Indexed {
+  const objects = new Map<string, Json>();
+  const others = new Map<string, Json>();
+  const repeated: Json[] = [];
+  for (const { object } of rendering.flatMap((each) => itemsOf(each))) {
+    if (GROUPS[String(object.kind)] === groupOf(object)) {
+      if (objects.has(keyOf(object))) repeated.push(object);
+      objects.set(keyOf(object), object);
+    } else {
+      const identity = identityOf(object);
+      if (identity !== undefined) others.set(identity, object);
+    }
+  }
+  return { objects, others, repeated };
+}
+
+/** The API group of an object; empty for the core group. */
+export function groupOf(object: Json): string {
+  return /^(.*)\//.exec(String(object.apiVersion))?.[1] ?? '';
+}
+
+/** Pairs the objects that have the same key, and lets each step pair some of the rest. Removed objects come last. */
+function pairAll(
+  before: ReadonlyMap<string, Json>,
+  after: ReadonlyMap<string, Json>,
+  steps: readonly PairingStep[],
+): Pair[] {
+  const predecessors = new Map<Json, Json>();
+  for (const [key, object] of after) {
+    if (before.has(key)) predecessors.set(object, before.get(key));
+  }
+  const unpaired = (): Unpaired => {
+    const taken = new Set(predecessors.values());
+    return {
+      removed: [...before.values()].filter((object) => !taken.has(object)),
+      added: [...after.values()].filter((object) => !predecessors.has(object)),
+    };
+  };
+  for (const step of steps) step(unpaired(), predecessors);
+  return [
+    ...[...after.values()].map((next): Pair => ({ old: predecessors.get(next), next })),
+    ...unpaired().removed.map((old): Pair => ({ old })),
+  ];
+}
+
+/**
+ * A manifest may leave its namespace to the command that applies it. It then stands for the only object with that kind and name, or for the
+ * one in `default`.
+ */
+function pairWithoutNamespace({ removed, added }: Unpaired, predecessors: Map<Json, Json>): void {
+  const kindAndName = (object: Json): string => `${object.kind}/${nameOf(object)}`;
+  const removedByName = grouped(removed, kindAndName);
+  const taken = new Set<Json>();
+  for (const [key, namesakes] of grouped(added, kindAndName)) {
+    for (const object of namesakes) {
+      const candidates = (removedByName.get(key) ?? []).filter(
+        (old) => !taken.has(old) && (namespaceOf(object) === '' || namespaceOf(old) === ''),
+      );
+      const predecessor =
+        candidates.length === 1 && namesakes.length === 1
+          ? candidates[0]
+          : candidates.find((old) => [namespaceOf(old), namespaceOf(object)].includes('default'));
+      if (predecessor === undefined) continue;
+      predecessors.set(object, predecessor);
+      taken.add(predecessor);
+    }
+  }
+}

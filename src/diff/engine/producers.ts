@@ -1,0 +1,66 @@
+import { nameOf } from './object-names';
+import { namespaceOf } from '../../model/objects/object-set';
+import { list, map, text } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+
+/** A Secret or ConfigMap that a controller or Kustomize creates from another object. */
+export interface Product {
+  readonly kind: 'Secret' | 'ConfigMap';
+  readonly name: string;
+  /** Undefined if it may be created in any namespace. */
+  readonly namespace?: string;
+}
+
+const PRODUCES_SECRETS = /Secret|Password|^Certificate$/;
+const NO_PRODUCER = /^Secret$|Store$|^PushSecret$/;
+
+/** What is created from an object such as an ExternalSecret, a SealedSecret or a Certificate. */
+export function productsOf(object: Json): Product[] {
+  const kind = String(object.kind);
+  if (kind === 'Kustomization' || kind === 'Component') {
+    return [...generated('Secret', object.secretGenerator), ...generated('ConfigMap', object.configMapGenerator)];
+  }
+  // The Bundle of trust-manager is copied into many namespaces.
+  if (kind === 'Bundle') {
+    return generated('ConfigMap', [object.metadata]).concat(generated('Secret', [object.metadata]));
+  }
+  if (!PRODUCES_SECRETS.test(kind) || NO_PRODUCER.test(kind)) return [];
+  const namespace = kind.startsWith('Cluster') ? undefined : namespaceOf(object);
+  const names = secretNamesIn(map(object.spec?.externalSecretSpec ?? object.spec));
+  return (names.length > 0 ? names : [nameOf(object)]).map((name) => ({ kind: 'Secret', name, namespace }));
+}
+
+/** The fields in which the usual controllers take the name of the Secret. */
+function secretNamesIn(spec: Json): string[] {
+  return [
+    spec.secretName,
+    spec.target?.name,
+    spec.destination?.name,
+    spec.template?.metadata?.name,
+    spec.managedSecret?.name,
+    spec.managedSecretReference?.secretName,
+    ...list(spec.secretTemplates).map((template) => template?.name),
+    ...list(spec.secretObjects).map((secret) => secret?.secretName),
+  ].flatMap((name) => text(name) || []);
+}
+
+function generated(kind: Product['kind'], generators: unknown): Product[] {
+  return list(generators).map((generator) => ({ kind, name: String(generator?.name) }));
+}
+
+/** Finds the object from which a Secret or ConfigMap is created. */
+export class Producers {
+  private readonly byProduct = new Map<string, Json>();
+
+  constructor(objects: readonly Json[]) {
+    for (const object of objects) {
+      for (const { kind, namespace = '*', name } of productsOf(object)) {
+        this.byProduct.set(`${kind}/${namespace}/${name}`, object);
+      }
+    }
+  }
+
+  of(kind: string, namespace: string, name: string): Json | undefined {
+    return [namespace, '', '*'].flatMap((each) => this.byProduct.get(`${kind}/${each}/${name}`) ?? [])[0];
+  }
+}

@@ -1,0 +1,44 @@
+import { isSame } from './differences';
+import { selects } from '../../model/values/selector';
+import type { Json } from '../../rules/rule';
+
+/** Changes of these the API server refuses, whatever the version. */
+const IMMUTABLE = ['serviceName', 'podManagementPolicy', 'selector', 'volumeClaimTemplates'];
+
+/** From this minor version on the limit of old revisions can be changed. */
+const LIMIT_MUTABLE = 33;
+/** From this minor version on each field has a message of its own. */
+const BY_FIELD = 37;
+
+/**
+ * What the API server of a minor version says of fields of a StatefulSet's spec that cannot be changed, by their names; a long value is `…`.
+ * Both specs have their defaults.
+ *
+ * @see kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L192; v1.37.3 (ValidateStatefulSetUpdate); 1.33 to 1.36: seen on 1.36.3
+ */
+export function refusals(old: Json, next: Json, minor: number): ReadonlyMap<string, string> {
+  const fields = minor < LIMIT_MUTABLE ? [...IMMUTABLE, 'revisionHistoryLimit'] : IMMUTABLE;
+  const changed = fields.filter((field) => !isSame(old[field], next[field]));
+  return new Map(changed.map((field) => [field, minor < BY_FIELD ? ofSpec(minor) : ofField(field, next[field])]));
+}
+
+function ofSpec(minor: number): string {
+  const limit = minor < LIMIT_MUTABLE ? '' : "'revisionHistoryLimit', ";
+  return `spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', ${limit}'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden`;
+}
+
+function ofField(field: string, value: Json = ''): string {
+  return `spec.${field}: Invalid value: ${typeof value === 'string' ? JSON.stringify(value) : '…'}: field is immutable`;
+}
+
+/**
+ * What it says where the pods would no longer be those of the set.
+ *
+ * @see kubernetes v1.37.3 pkg/apis/apps/validation/validation.go L443 (ValidateStatefulSetSpec); v1.28.15 L354
+ */
+export function selectorMismatch({ selector, template }: Json): string | undefined {
+  const labels = template?.metadata?.labels ?? {};
+  return selector === undefined || selects(selector, labels)
+    ? undefined
+    : 'spec.template.metadata.labels: Invalid value: …: `selector` does not match template `labels`';
+}

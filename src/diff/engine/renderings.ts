@@ -1,0 +1,104 @@
+import type { CompareOptions, ShippedScripts } from './comparison';
+import { filledIn } from './filled-in';
+import { withGeneratedValuesKept } from './generated-secrets';
+import { isLive } from './kept';
+import { type ObjectChange, objectChanges } from './object-changes';
+import { keyOf } from './object-names';
+import { type Pair, type Pairs, kindOf, paired } from './pairs';
+import { Producers } from './producers';
+import { Sets } from './sets';
+import { DEFAULT_SETTINGS, type Settings } from '../../check/engine/settings';
+import { isMap } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { SelectedLabels } from '../review/selected-labels';
+
+/** The old and the new rendering, with their objects paired. Every step of a comparison reads this, and none changes it. */
+export class Renderings {
+  readonly minor: number;
+  readonly settings: Settings;
+  readonly fileOf: (object: Json) => string | undefined;
+  readonly shippedScripts: ShippedScripts;
+  readonly paired: Pairs;
+  /** The pairs of all kinds. */
+  readonly allPairs: readonly Pair[];
+  readonly before: Sets;
+  readonly after: Sets;
+  /** Whether the old objects were read from a cluster. */
+  readonly live: boolean;
+  /** The objects other than StatefulSets that are added, removed or changed. */
+  readonly objectChanges: readonly ObjectChange[];
+  readonly selectedLabels: SelectedLabels;
+  /** The keys of Secrets that differ, and are taken as unchanged because Helm keeps generated values. */
+  readonly keptKeys: readonly string[] = [];
+  /** Kustomizations have no name, so they are in no pair. */
+  private readonly kustomizations: Producers;
+  private readonly predecessors = new Map<Json, Json>();
+  private readonly successors = new Map<Json, Json>();
+  private readonly addedObjects = new Map<string, Json>();
+  private readonly withDefaults = new Map<Json, Json>();
+
+  constructor(before: readonly Json[], after: readonly Json[], options: CompareOptions) {
+    this.minor = options.minor;
+    this.settings = options.settings ?? DEFAULT_SETTINGS;
+    this.fileOf = options.fileOf ?? (() => undefined);
+    this.shippedScripts = options.shippedScripts ?? (() => new Map());
+    this.paired = paired(before, after);
+    if (this.settings.appliedBy === 'helm') {
+      const workloads = this.paired.pairs.flatMap(({ next }) => next ?? []);
+      const { pairs: others, keptKeys } = withGeneratedValuesKept(this.paired.others, workloads);
+      this.paired = { ...this.paired, others };
+      this.keptKeys = keptKeys;
+    }
+    this.allPairs = [...this.paired.pairs, ...this.paired.others];
+    this.before = new Sets(this.allPairs.flatMap(({ old }) => old ?? []));
+    this.after = new Sets(this.allPairs.flatMap(({ next }) => next ?? []));
+    this.live = this.paired.pairs.some(({ old }) => isLive(old));
+    const withoutSets = this.allPairs.filter(({ old, next }) => kindOf(next ?? old) !== 'StatefulSet');
+    this.objectChanges = objectChanges(withoutSets, this.live, this.before, this.after);
+    this.selectedLabels = new SelectedLabels(
+      () => [...this.before.all.objects, ...this.after.all.objects],
+      (copy) => this.successorOf(this.before.original(copy)),
+    );
+    this.kustomizations = new Producers(
+      after.filter((object) => object?.metadata?.name === undefined && isMap(object)),
+    );
+    for (const { old, next } of this.allPairs) {
+      if (old === undefined || next === undefined) continue;
+      this.successors.set(old, next);
+      this.predecessors.set(next, old);
+    }
+    for (const { old, next } of this.paired.pairs) {
+      if (old === undefined) this.addedObjects.set(keyOf(next), next);
+    }
+  }
+
+  /** The object of the new rendering that an old object becomes; undefined if it is removed. */
+  successorOf(old: Json): Json | undefined {
+    return this.successors.get(old);
+  }
+
+  /** The object of the old rendering that a new object comes from; undefined if it is added. */
+  predecessorOf(next: Json): Json | undefined {
+    return this.predecessors.get(next);
+  }
+
+  /** Whether a kustomization among the new manifests generates a ConfigMap or Secret. */
+  isGenerated(kind: string, name: string): boolean {
+    return this.kustomizations.of(kind, '', name) !== undefined;
+  }
+
+  /** The added object that has the namespace and the name of an old object, but another kind. */
+  addedAs(kind: string, old: Json): Json | undefined {
+    return this.addedObjects.get(keyOf({ kind, metadata: old.metadata }));
+  }
+
+  /** Those of some old StatefulSets that are not removed, with their defaults filled in. */
+  remaining(oldSets: readonly Json[]): Json[] {
+    return oldSets
+      .filter((set) => this.successors.has(set))
+      .map((set) => {
+        if (!this.withDefaults.has(set)) this.withDefaults.set(set, filledIn(set));
+        return this.withDefaults.get(set);
+      });
+  }
+}

@@ -1,0 +1,182 @@
+import { Acceptances } from './acceptance';
+import { Causes } from './causes';
+import { type Change, type FieldChange, type NotJudged, needsManualSteps } from './change';
+import type { ChangeDetails, Comparison, Forecast, OwnPart, Review } from './comparison';
+import type { ChangePlace } from './edit';
+import { NewErrors } from './new-errors';
+import { nameOf } from './object-names';
+import { namespaceOf } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import type { Json } from '../../rules/rule';
+import type { Procedure } from '../procedures';
+import type { Renderings } from './renderings';
+import { formatPath } from '../../model/values/json';
+import { containersIn } from '../review/class-server';
+import type { Concern } from '../review/concern';
+import { podSpecIn } from '../review/users';
+
+/** Collects what the steps of a comparison find. */
+export class Results {
+  readonly forecasts: Forecast[] = [];
+  readonly procedures: Procedure[] = [];
+  readonly newErrors: NewErrors;
+  /** How many pods of each restarting StatefulSet are down at the same time. */
+  readonly podsDownAtOnce = new Map<SetView, number>();
+  private readonly changes: Change[] = [];
+  private readonly notJudged: NotJudged[] = [];
+  private readonly reviews: Review[] = [];
+  private readonly ownParts: OwnPart[] = [];
+  /** The paths of those parts in each object. */
+  private readonly ownPaths = new Map<Json, Set<string>>();
+  /** What has been said about each StatefulSet: the paths of its hazards and of the concerns about its data, and its concerns as texts. */
+  private readonly covered = new Map<Json, Set<string>>();
+  /** Objects that need no further mention, because they have a hazard or have been reviewed. */
+  private readonly reported = new Set<Json>();
+  private readonly reviewed = new Set<Json>();
+  private readonly details = new Map<Change, ChangeDetails>();
+  private readonly places = new Map<Change, ChangePlace>();
+  private readonly causes: Causes;
+  private readonly acceptances: Acceptances;
+
+  constructor(private readonly renderings: Renderings) {
+    const { before, after, settings } = renderings;
+    this.acceptances = new Acceptances(before.all.objects, after.all.objects, settings.acceptedHazards);
+    this.newErrors = new NewErrors(renderings);
+    this.causes = new Causes(renderings);
+  }
+
+  /** @param procedure the manual steps for the object, which only the changes that need them get */
+  add(object: Json, fieldChange: FieldChange, procedure?: Procedure): void {
+    const { ruleId, severity, effect, page, path, from = null, to = null } = fieldChange;
+    const needsSteps = procedure !== undefined && needsManualSteps(fieldChange) && procedure.ruleIds.includes(ruleId);
+    const change: Change = {
+      ruleId,
+      severity,
+      effect,
+      kind: object.kind,
+      namespace: namespaceOf(object),
+      name: nameOf(object),
+      path: formatPath(path),
+      from,
+      to,
+      message: page === undefined ? fieldChange.message : `${fieldChange.message}; the steps are in ${page}`,
+      procedure: needsSteps ? procedure.steps.map(({ command }) => command) : [],
+      ...(page && { page }),
+      ...(effect === 'hazard' && this.acceptances.of(object, fieldChange, this.renderings.after.has(object))),
+    };
+    this.changes.push(change);
+    this.places.set(change, { object, path });
+    this.details.set(change, this.detailsOf({ object, path }, fieldChange));
+    if (ruleId === 'diff-kind-changed') this.reported.add(object);
+    if (effect === 'hazard' || effect === 'rejected') {
+      this.reported.add(object);
+      // That hazard is about the restart, and says nothing about the field.
+      if (ruleId !== 'diff-template') this.coveredIn(object).add(change.path);
+    }
+  }
+
+  addAll(object: Json, fieldChanges: readonly FieldChange[]): void {
+    for (const fieldChange of fieldChanges) this.add(object, fieldChange);
+  }
+
+  /** Lists changes of a StatefulSet for review, unless something more exact has been said about their fields. */
+  addConcerns(set: Json, concerns: readonly Concern[]): void {
+    for (const concern of concerns) {
+      const { topic, field, message, path } = concern;
+      const covered = this.coveredIn(set);
+      const isAboutData = topic === 'data';
+      const review = this.reviewOf(set, concern);
+      if (this.isOwn(review.places[0])) continue;
+      const isSaid = covered.has(`${field}: ${message}`) || (path && !isAboutData && covered.has(formatPath(path)));
+      this.reviews.push({ ...review, isListed: !isSaid });
+      if (isSaid) continue;
+      covered.add(`${field}: ${message}`);
+      if (path && isAboutData) covered.add(formatPath(path));
+      this.notJudged.push({ namespace: namespaceOf(set), name: nameOf(set), topic, field, message });
+    }
+  }
+
+  /** Later concerns about the part are left out. */
+  addOwnPart(part: OwnPart): void {
+    this.ownParts.push(part);
+    for (const { object, path } of part.places) {
+      this.ownPaths.set(object, (this.ownPaths.get(object) ?? new Set<string>()).add(formatPath(path)));
+      if (path.length === 0 && part.change === 'removed') this.reported.add(object);
+    }
+  }
+
+  markReported(object: Json): void {
+    this.reported.add(object);
+  }
+
+  markReviewed(object: Json): void {
+    this.reviewed.add(object);
+  }
+
+  isReported(object: Json): boolean {
+    return this.reported.has(object);
+  }
+
+  toComparison(notices: readonly string[]): Comparison {
+    const { pairs } = this.renderings.paired;
+    return {
+      changes: this.changes,
+      forecasts: this.forecasts,
+      placeOf: (change) => this.places.get(change),
+      detailsOf: (change) => this.details.get(change)!,
+      isReviewed: (change) => this.reviewed.has(this.places.get(change)?.object),
+      successorOf: (old) => this.renderings.successorOf(old),
+      setOf: (change) => this.setOf(this.places.get(change)?.object),
+      sets: pairs.filter(({ old, next }) => (next ?? old).kind === 'StatefulSet').length,
+      notices: [...notices, ...this.acceptances.notices()],
+      notJudged: this.notJudged,
+      reviews: this.reviews,
+      ownParts: this.ownParts,
+      procedures: this.procedures,
+    };
+  }
+
+  private reviewOf(set: Json, concern: Concern): Omit<Review, 'isListed'> {
+    const { before, after } = this.renderings;
+    const { path, values, covers = [] } = concern;
+    // Concerns are found in views, which have copies of the objects.
+    const inOriginal = (place: ChangePlace): ChangePlace => ({
+      object: after.original(place.object) ?? before.original(place.object) ?? place.object,
+      path: place.path,
+    });
+    const inSet = path === undefined ? [] : [{ object: set, path }];
+    const places = [...(values?.place ? [values.place] : []), ...inSet, ...covers].map(inOriginal);
+    const edit = values && places.length > 0 ? { ...values, place: places[0] } : undefined;
+    const containers = containersIn(podSpecIn(set));
+    const onlyContainer = containers.length === 1 ? containers[0].name : undefined;
+    return { kind: set.kind, namespace: namespaceOf(set), name: nameOf(set), concern, edit, places, onlyContainer };
+  }
+
+  private detailsOf(place: ChangePlace, fieldChange: FieldChange): ChangeDetails {
+    const { from, to, before, finding, effect } = fieldChange;
+    const old = this.renderings.predecessorOf(place.object);
+    const isRemoved = from !== undefined && to === undefined && old !== undefined;
+    const lacksValues = (effect === 'hazard' || effect === 'rejected') && from === undefined && to === undefined;
+    return {
+      edit: { from, to, place: isRemoved ? { object: old, path: before } : place },
+      isRemoval:
+        place.path.length === 0 && this.renderings.before.has(place.object) && !this.renderings.after.has(place.object),
+      causes: lacksValues ? this.causes.of(place.object, fieldChange) : [],
+      finding,
+    };
+  }
+
+  private isOwn(place: ChangePlace | undefined): boolean {
+    return place !== undefined && this.ownPaths.get(place.object)?.has(formatPath(place.path)) === true;
+  }
+
+  private coveredIn(object: Json): Set<string> {
+    if (!this.covered.has(object)) this.covered.set(object, new Set());
+    return this.covered.get(object)!;
+  }
+
+  private setOf(object: Json): Pick<Forecast, 'namespace' | 'name'> | undefined {
+    const set = this.renderings.after.of(object) ?? this.renderings.before.of(object);
+    return set && { namespace: namespaceOf(set), name: nameOf(set) };
+  }
+}

@@ -1,0 +1,135 @@
+import { Producers } from './producers';
+import { joinOmitted } from '../../check/engine/namespaces';
+import { claimKey, claimOwners } from '../../model/objects/claim-names';
+import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
+import { push } from '../../model/objects/selector-index';
+import { SetView } from '../../model/objects/set-view';
+import { list, map, text } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+
+/** The StatefulSets of one rendering as other objects find them; what names no namespace is where the rest is. */
+export class Sets {
+  /** Copies of the objects, with their namespaces filled in. */
+  readonly all: ObjectSet;
+  private readonly objects = new Map<Json, Json>();
+  private readonly namespaces = new Map<Json, string>();
+  private readonly views = new Map<Json, SetView>();
+  private producers?: Producers;
+  private named?: Map<string, Json[]>;
+
+  constructor(objects: readonly Json[]) {
+    const copies = objects.map((object) => ({ ...object }));
+    joinOmitted(copies);
+    copies.forEach((copy, i) => {
+      this.objects.set(copy, objects[i]);
+      this.namespaces.set(objects[i], namespaceOf(copy));
+    });
+    this.all = new ObjectSet(copies);
+    for (const view of this.all.sets) this.views.set(this.original(view.object), view);
+  }
+
+  has(object: Json): boolean {
+    return this.namespaces.has(object);
+  }
+
+  /** The namespace of an object, also if its manifest leaves it out. */
+  namespaceOf(object: Json): string {
+    return this.namespaces.get(object) ?? '';
+  }
+
+  /** The object with this name, or else the one from which a controller creates it. */
+  provider(kind: string, namespace: string, name: string): Json | undefined {
+    this.producers ??= new Producers(this.all.objects);
+    return this.original(this.all.find(kind, namespace, name) ?? this.producers.of(kind, namespace, name));
+  }
+
+  /** The object that one of `all` is a copy of. */
+  original(copy: Json): Json {
+    return this.objects.get(copy);
+  }
+
+  /** A StatefulSet or Deployment, with the objects beside it. */
+  viewOf(object: Json): SetView {
+    return (
+      this.views.get(object) ??
+      new SetView({ ...object, metadata: { ...object.metadata, namespace: this.namespaces.get(object) } }, this.all)
+    );
+  }
+
+  /** The sets that have the names of their pods from a Service. */
+  namedBy(service: Json): readonly Json[] {
+    if (this.named === undefined) {
+      this.named = new Map();
+      for (const set of this.all.sets) {
+        push(this.named, `${set.namespace}/${set.serviceName}`, this.objects.get(set.object));
+      }
+    }
+    return this.named.get(`${this.namespaces.get(service)}/${text(map(service.metadata).name)}`) ?? [];
+  }
+
+  /** The sets whose pods a Service or a budget selects. */
+  selectedBy(object: Json): readonly Json[] {
+    const namespace = this.namespaces.get(object) ?? '';
+    const selector = map(object.spec).selector;
+    return this.objectsOf(
+      object.kind === 'Service'
+        ? this.all.setsServedBy(namespace, selector)
+        : this.all.setsSelectedBy(namespace, selector),
+    );
+  }
+
+  /** The disruption budgets that select the pods of a set. */
+  budgetsOf(set: Json): readonly Json[] {
+    return this.all
+      .budgetsSelecting(this.namespaces.get(set) ?? '', map(map(map(set.spec).template).metadata?.labels))
+      .map((budget) => this.objects.get(budget));
+  }
+
+  /** The set that an object belongs to; of several the first. */
+  of(object: Json): Json | undefined {
+    switch (object.kind) {
+      case 'StatefulSet':
+        return object;
+      case 'Service':
+        return this.namedBy(object)[0] ?? this.selectedBy(object)[0];
+      case 'PodDisruptionBudget':
+        return this.selectedBy(object)[0];
+      case 'PersistentVolumeClaim':
+        return this.ofClaim(object);
+      default:
+        return undefined;
+    }
+  }
+
+  /** The claim template from which a pod of these sets has a claim of that name; undefined if no pod has one. */
+  templateOf(namespace: string, name: string): Json | undefined {
+    const [, prefix = '', ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
+    const owners = claimOwners(this.all).get(claimKey(namespace, prefix)) ?? [];
+    const owner = owners.find(({ set }) => set.start <= Number(ordinal) && Number(ordinal) <= set.last);
+    return owner?.set.claims[owner.index];
+  }
+
+  /** The size of a claim of a set: that of the PVC if it is among the objects, and otherwise that of its template. */
+  claimSize(set: Json, name: string): unknown {
+    const { namespace } = this.viewOf(set);
+    const claim = this.all.find('PersistentVolumeClaim', namespace, name) ?? this.templateOf(namespace, name);
+    return claim?.spec?.resources?.requests?.storage;
+  }
+
+  /** The set whose controller would make a claim of this name: `<template>-<set>-<ordinal>`. */
+  private ofClaim(claim: Json): Json | undefined {
+    const parts = String(map(claim.metadata).name).split('-');
+    for (let i = 1; i < parts.length - 1; i++) {
+      const set = this.all.find('StatefulSet', this.namespaces.get(claim) ?? '', parts.slice(i, -1).join('-'));
+      const template = parts.slice(0, i).join('-');
+      if (list(map(set?.spec).volumeClaimTemplates).some((each) => each?.metadata?.name === template)) {
+        return this.objects.get(set);
+      }
+    }
+    return undefined;
+  }
+
+  private objectsOf(sets: readonly SetView[]): readonly Json[] {
+    return sets.map(({ object }) => this.objects.get(object));
+  }
+}

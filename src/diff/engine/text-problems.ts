@@ -1,0 +1,89 @@
+import { isUnusable, CHECK_STDIN } from '../../check/engine/input-rules';
+import { KUSTOMIZED, kustomized } from '../../check/engine/kustomization';
+import { made } from '../../check/engine/made-finding';
+import { Places } from '../../check/engine/place';
+import { Redactor } from '../../check/engine/redactor';
+import type { Texts } from '../../check/engine/texts';
+import { text } from '../../model/values/json';
+import { messageOf } from '../../rules/details';
+import type { Finding } from '../../rules/finding';
+import { partsOf } from '../../text/message';
+
+export interface Problems {
+  /** Why it cannot be compared: unread objects would be reported as removed. */
+  readonly unusable: readonly string[];
+  /** What of it is compared differently from how it looks. */
+  readonly notes: readonly string[];
+  /** Those of the notes that say that the texts are sources of Kustomize. */
+  readonly aboutKustomize: readonly string[];
+}
+
+const HOLDS_DATA = new Set(['StatefulSet', 'PersistentVolumeClaim']);
+
+/** Texts that hold other objects than it seems; everything else is for `check` to say. */
+const NOTED = new Set([KUSTOMIZED, 'yaml-document-end']);
+
+/**
+ * What is wrong with the texts of a rendering.
+ *
+ * @param which the old or the new one
+ * @param command how it is given through a pipe
+ */
+export function problemsOf(which: string, all: Texts, command: string, mayBeEmpty = false): Problems {
+  const isEmpty = all.loaded.length === 0 && !mayBeEmpty;
+  const redactor = new Redactor(
+    all.sources,
+    all.loaded.map(({ object }) => object),
+  );
+  const places = new Places();
+  const found = [...all.findings(places)].map((finding) => redactor.finding(finding));
+  const line = (finding: Finding) => {
+    const { ruleId, file, line: at, column, message, fix } = finding;
+    const place = ruleId === 'input-unreadable' ? file : `${file}:${at}:${column}`;
+    const problem =
+      ruleId === 'input-without-objects' ? `${partsOf(messageOf(finding)).what}: there is nothing to compare` : message;
+    return `the ${which} manifests, ${place}: ${problem}; ${fix}`.replace(CHECK_STDIN, `cdk8s-stateful ${command}`);
+  };
+  // An object that has no kind, or is not read, would be reported as removed or as new.
+  const broken = withoutPatches(
+    [
+      ...found.filter(({ ruleId }) => ruleId === 'input-kind'),
+      ...all.unreadObjects(places).map((finding) => redactor.finding(finding)),
+      ...(which === 'old' ? unpairable(all, places) : []),
+    ],
+    all,
+  );
+  const reasons = all.unusable ? found.filter(isUnusable) : isEmpty && broken.length === 0 ? found : broken;
+  return {
+    unusable: reasons.map(line),
+    notes: found.filter(({ ruleId }) => NOTED.has(ruleId)).map(line),
+    aboutKustomize: found.filter(({ ruleId }) => ruleId === KUSTOMIZED).map(line),
+  };
+}
+
+/**
+ * Old StatefulSets and PVCs that cannot be paired with their new versions, which would then count as new. In the new manifests, the same
+ * mistake is reported as a removal.
+ */
+function unpairable({ loaded }: Texts, places: Places): Finding[] {
+  return loaded.flatMap((each) => {
+    const { apiVersion, kind, metadata } = each.object;
+    if (!HOLDS_DATA.has(kind) || (text(apiVersion) && text(metadata?.name ?? metadata?.generateName))) return [];
+    const field = text(apiVersion) ? 'metadata.name' : 'apiVersion';
+    const said = {
+      ruleId: 'input-kind',
+      severity: 'error',
+      acknowledgeable: false,
+      message: `this ${kind} has no ${field}, so it cannot be compared`,
+      fix: 'check the spelling and the indentation of that field, or compare with the objects in the cluster',
+    } as const;
+    return made(each.object, [], said, { file: each.source.file, ...places.ofField(each, []) });
+  });
+}
+
+/** A patch of Kustomize is only a part of an object. */
+function withoutPatches(findings: readonly Finding[], { sources }: Texts): readonly Finding[] {
+  if (findings.length === 0) return findings;
+  const patches = new Set<string | undefined>([...kustomized(sources).patches].map(({ file }) => file));
+  return findings.filter(({ file }) => !patches.has(file));
+}

@@ -1,0 +1,150 @@
+import { App } from 'cdk8s';
+import { ManifestComparison } from './manifest-change';
+import type { Settings } from '../check/engine/settings';
+import { assetsNamed } from '../io/assets';
+import { manifestParts } from './private/manifest-parts';
+import { changes } from './private/on-demand';
+import { describeArgument } from '../workload/validation/describe-argument';
+
+/** Properties for `ManifestDiff`. */
+export interface ManifestDiffProps {
+  /**
+   * Kubernetes version of your cluster, `1.27` or later. It determines what the API server rejects, and which pods
+   * restart together.
+   *
+   * @default - the newest supported version
+   */
+  readonly kubernetesVersion?: string;
+  /**
+   * Tool that applies the manifests: `helm`, `argo-cd`, `flux` or `kubectl`. With `helm`, passwords that a chart generates count as unchanged.
+   *
+   * @default - a generated password that differs is a hazard
+   */
+  readonly appliedBy?: string;
+}
+
+/**
+ * Shows what an update does to running StatefulSets.
+ *
+ * It reports which pods restart, what the API server rejects, and what puts data or a quorum at risk. The
+ * `cdk8s-stateful diff` command does the same on the command line.
+ *
+ * @example
+ *
+ * const comparison = new ManifestDiff({ kubernetesVersion: '1.31' }).compareYaml(yaml, yaml);
+ */
+export class ManifestDiff {
+  private readonly minor: number;
+  private readonly settings: Settings;
+
+  /**
+   * @param props Kubernetes version, and the tool that applies the manifests
+   * @throws if the version is not 1.27 or later, or if the tool is not known
+   */
+  constructor(props: ManifestDiffProps = {}) {
+    const { kubernetesVersion, appliedBy } = props ?? {};
+    const { APPLIED_BY_CHOICES, DEFAULT_SETTINGS, isAppliedBy, parseMinor, versionsOf } = changes();
+    const minor = parseMinor(kubernetesVersion);
+    if (kubernetesVersion !== undefined && kubernetesVersion !== null && minor === undefined) {
+      throw new Error(
+        `kubernetesVersion ${describeArgument(kubernetesVersion)} is not a Kubernetes version of 1.27 or later; write for example '1.31'`,
+      );
+    }
+    if (appliedBy !== undefined && appliedBy !== null && !isAppliedBy(appliedBy)) {
+      throw new Error(`appliedBy ${describeArgument(appliedBy)} is not a known tool; ${APPLIED_BY_CHOICES}`);
+    }
+    this.minor = versionsOf(minor).minor;
+    this.settings = { ...DEFAULT_SETTINGS, appliedBy: appliedBy ?? undefined };
+  }
+
+  /**
+   * Compares two YAML strings. The old one can be the output of `kubectl get -o yaml`.
+   *
+   * @param before the running manifests
+   * @param after the new manifests
+   * @throws if one of them cannot be read or contains no object
+   */
+  public compareYaml(before: string, after: string): ManifestComparison {
+    for (const text of [before, after]) {
+      if (typeof text !== 'string') {
+        throw new Error(
+          `compareYaml() was given ${describeArgument(text)}, which is not a string; write compareYaml(readFileSync(file, 'utf8'), …)`,
+        );
+      }
+    }
+    return this._compare(before, after);
+  }
+
+  /**
+   * Compares two lists of Kubernetes objects, for example from `Testing.synth(chart)`.
+   *
+   * @param before the running objects; they are not changed
+   * @param after the new objects
+   * @throws if one of them is not a list or contains no object
+   */
+  public compareObjects(before: any[], after: any[]): ManifestComparison {
+    for (const objects of [before, after]) {
+      if (!Array.isArray(objects)) {
+        throw new Error(
+          `compareObjects() was given ${describeArgument(objects)}, which is not a list of objects; write compareObjects([object], …)`,
+        );
+      }
+    }
+    return this._compare(before, after);
+  }
+
+  /** What changes between anything that holds manifests. @internal */
+  public _compare(before: any, after: any): ManifestComparison {
+    const {
+      changes: found,
+      forecasts,
+      notices,
+      notJudged,
+    } = changes().compareTexts(
+      rendering('old', before),
+      rendering('new', after),
+      this.minor,
+      this.settings,
+      assetsNamed,
+    );
+    return {
+      changes: found.map(({ from, to, file: _, page: _page, procedure, accept, ...change }) => ({
+        ...change,
+        ...(from === null ? {} : { from }),
+        ...(to === null ? {} : { to }),
+        procedure: [...procedure],
+        ...(accept?.annotation && { acceptAnnotation: accept.annotation }),
+      })),
+      forecasts: [...forecasts],
+      notices: [...notices],
+      ...(notJudged.length > 0 && {
+        notJudged: notJudged.map(
+          ({ namespace, name, field, message }) => `${namespace && `${namespace}/`}${name}: ${field}: ${message}`,
+        ),
+      }),
+    };
+  }
+}
+
+function rendering(which: string, manifests: any) {
+  const { objects, texts, apps, problems } = manifestParts([manifests]);
+  for (const app of apps) objects.push(...ofApp(app));
+  if (problems.length > 0) {
+    throw new Error(
+      `the ${which} manifests: ${describeArgument(manifests)} contains no manifests; pass a Chart, an App, a YAML string or objects`,
+    );
+  }
+  const { Texts, problemsOf } = changes();
+  const all = new Texts();
+  for (const [name, text] of texts) all.add({ file: texts.length === 1 ? '-' : name, text });
+  all.settle(objects.length > 0);
+  const { unusable } = problemsOf(which, all, 'diff');
+  if (all.unusable || all.loaded.length + objects.length === 0) {
+    throw new Error(unusable.join('\n') || `the ${which} manifests contain no objects`);
+  }
+  return { loaded: all.loaded, bare: objects };
+}
+
+function ofApp(app: App): any[] {
+  return app.charts.flatMap((chart) => chart.toJson());
+}

@@ -1,0 +1,45 @@
+import { type NeighbourChange, podLabelsOf } from './neighbour-change';
+import { tolerated } from '../../model/identity/quorum';
+import { allowedDisruptions, desiredHealthy } from '../../model/values/budget-arithmetic';
+import { map } from '../../model/values/json';
+import { selects } from '../../model/values/selector';
+import type { Json } from '../../rules/rule';
+import { type FieldChange, type Verdict, hazard, inPlace, none } from '../engine/change';
+import { type Difference, differences } from '../engine/differences';
+import { isQuorum, votersOf } from '../set-changes';
+
+/** The effect of each changed field of a PodDisruptionBudget. None of them is immutable. */
+export function changesOfBudget(change: NeighbourChange): FieldChange[] {
+  return differences(change.old, change.next).map((difference): FieldChange => ({
+    ...difference,
+    ...judge(change, difference),
+  }));
+}
+
+function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Difference): Verdict {
+  if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PDB do not affect evictions');
+  const protectedSets = sets.filter((set) => selects(old.spec?.selector, podLabelsOf(set)));
+  const isStillSelected = (set: Json): boolean => selects(next.spec?.selector, podLabelsOf(set));
+  if (field === 'selector' && protectedSets.length > 0 && !protectedSets.some(isStillSelected)) {
+    return hazard(
+      'diff-pdb-selector',
+      'no running pod has these labels, so a node drain may evict all pods at once until they have been replaced with the new template',
+    );
+  }
+  const endangered = protectedSets.find((set) => isQuorum(set) && keepsMajority(old, set) && !keepsMajority(next, set));
+  if (endangered !== undefined) {
+    return hazard(
+      'diff-pdb-quorum',
+      `the PDB allows so many of the ${endangered.spec.replicas} members to be evicted that the quorum is lost`,
+    );
+  }
+  return inPlace('diff-pdb-mutable', 'applies from the next eviction on; no pod restarts');
+}
+
+function keepsMajority(budget: Json, set: Json): boolean {
+  const { replicas } = set.spec;
+  const spec = map(budget.spec);
+  const field = spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
+  const desired = desiredHealthy(field, spec[field], replicas);
+  return desired !== undefined && allowedDisruptions(desired, replicas) <= tolerated(votersOf(set));
+}

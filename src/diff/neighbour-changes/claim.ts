@@ -1,0 +1,76 @@
+import type { NeighbourChange } from './neighbour-change';
+import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
+import { map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { manualPage } from '../../text/manual';
+import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../engine/change';
+import { type Difference, differences } from '../engine/differences';
+import { LAST_APPLIED } from '../engine/filled-in';
+import { amountOf } from '../engine/quantity';
+
+/** The refusal of a field makes these tools delete the object and create it again. */
+const REFUSED = 'the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data';
+
+const ENTERS_MANIFESTS =
+  "the PVC is now part of the manifests, so kubectl apply --prune, Flux's force option and Argo CD's Replace and Force options " +
+  `can delete it or fail the sync; if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
+
+/** Whether the object is a PVC that `growTo` renders. */
+export function isGrown(object: Json): boolean {
+  return object.kind === 'PersistentVolumeClaim' && GROWN_LABEL in map(object.metadata?.labels);
+}
+
+/**
+ * The effect of removing a PVC from the manifests.
+ *
+ * @see kubectl v0.28.15 pkg/cmd/apply/prune.go L118: only what has the annotation of an apply is pruned
+ */
+export function claimRemoved(claim: Json): Verdict {
+  if (map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT) {
+    return inPlace(
+      'diff-removed',
+      'this PVC is removed from the manifests; it only recorded that a restore finished, and holds no data',
+    );
+  }
+  const annotations = map(claim.metadata?.annotations);
+  const isKept = Object.entries(NEVER_PRUNED).every(([key, value]) => annotations[key] === value);
+  const outcome = isKept
+    ? `Argo CD, Flux and Helm keep it, but kubectl apply --prune deletes it with its data unless you first remove its annotation ${LAST_APPLIED}`
+    : 'pruning deletes it, and also its data unless the volume is retained';
+  return hazard('diff-claim-removed', `the PVC is removed from the manifests: ${outcome}`);
+}
+
+/** The effect of each changed field of a PVC. */
+export function changesOfClaim({ old, next }: Pick<NeighbourChange, 'old' | 'next'>): FieldChange[] {
+  const found = differences(old, withKeptSource(old, next));
+  return found.map((difference): FieldChange => ({ ...difference, ...judge(difference) }));
+}
+
+/** When `restoreClaims()` is removed, the API server copies the source back from `dataSourceRef`, which no apply has written. */
+function withKeptSource(old: Json, next: Json): Json {
+  const { dataSource, dataSourceRef } = map(old.spec);
+  const losesSource = GROWN_LABEL in next.metadata.labels && dataSource && !map(next.spec).dataSourceRef;
+  return losesSource ? { ...next, spec: { ...next.spec, dataSource, dataSourceRef } } : next;
+}
+
+/** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2598-2622 */
+function judge({ path, from, to }: Difference): Verdict {
+  const [top, field] = path;
+  if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
+  if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PVC do not affect its volume');
+  if (field === 'volumeAttributesClassName') {
+    return inPlace('diff-claim-attributes', 'the CSI driver modifies the volume');
+  }
+  if (path.slice(1, 4).join('.') !== 'resources.requests.storage') {
+    return rejected(
+      'diff-claim',
+      `${REFUSED}: spec: Forbidden: spec is immutable after creation except resources.requests…`,
+    );
+  }
+  return Number(amountOf(to)) >= Number(amountOf(from))
+    ? inPlace('diff-claim-size', 'the volume is expanded if its StorageClass allows volume expansion')
+    : rejected(
+        'diff-claim-size',
+        `${REFUSED}: spec.resources.requests.storage: Forbidden: field can not be less than …`,
+      );
+}

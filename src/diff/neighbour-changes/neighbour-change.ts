@@ -1,0 +1,19 @@
+import { map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+
+/** A Service, PodDisruptionBudget or PVC before and after a change, with its defaults. */
+export interface NeighbourChange {
+  readonly old: Json;
+  readonly next: Json;
+  readonly minor: number;
+  /** The running StatefulSets whose pods it selects, with their defaults. */
+  readonly sets: readonly Json[];
+  /** Whether a StatefulSet names it in `serviceName`. */
+  readonly isGoverning: boolean;
+  /** Whether the old manifest has `clusterIP: None` and the new one has no `clusterIP`. */
+  readonly dropsClusterIpNone: boolean;
+}
+
+export function podLabelsOf(set: Json): Record<string, Json> {
+  return map(map(map(set.spec).template).metadata?.labels);
+}

@@ -1,0 +1,103 @@
+import { type NeighbourChange, podLabelsOf } from './neighbour-change';
+import { list } from '../../model/values/json';
+import { mapSelects } from '../../model/values/selector';
+import type { Json } from '../../rules/rule';
+import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../engine/change';
+import { type Difference, differences } from '../engine/differences';
+
+const IMMEDIATE = 'takes effect immediately; no pod restarts';
+
+/** The effect of each changed field of a Service. */
+export function changesOfService(change: NeighbourChange): FieldChange[] {
+  const { old, next, dropsClusterIpNone } = change;
+  const fieldChanges = differences(old, next).map((difference): FieldChange => ({
+    ...difference,
+    ...judge(change, difference),
+  }));
+  const losesNone = dropsClusterIpNone && !fieldChanges.some(({ path }) => path[1] === 'clusterIP');
+  return losesNone ? [...fieldChanges, removalOfNone()] : fieldChanges;
+}
+
+function removalOfNone(): FieldChange {
+  const path = ['spec', 'clusterIP'];
+  const verdict = none(
+    'diff-service-none-removed',
+    'the API server keeps clusterIP: None for the existing Service, ' +
+      'but in a new cluster the Service gets a cluster IP and its pods lose their DNS names',
+    'warning',
+  );
+  return { path, before: path, from: 'None', to: undefined, ...verdict };
+}
+
+function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Verdict {
+  if (top === 'metadata') {
+    return none('diff-metadata', 'the labels and annotations of a Service do not affect its addresses');
+  }
+  const bothSpecs: Json[] = [change.old.spec, change.next.spec];
+  switch (field) {
+    case 'clusterIP':
+    case 'clusterIPs':
+      return judgeClusterIp(change);
+    case 'type':
+      return judgeType(change, to);
+    case 'selector':
+      return judgeSelector(change);
+    case 'healthCheckNodePort':
+      return bothSpecs.every((spec) => spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local')
+        ? refusal('diff-service-health-port', 'spec.healthCheckNodePort: Forbidden: field is immutable')
+        : inPlace('diff-service', IMMEDIATE);
+    case 'loadBalancerClass':
+      return bothSpecs.every((spec) => spec.type === 'LoadBalancer')
+        ? refusal(
+            'diff-service-load-balancer-class',
+            'spec.loadBalancerClass: Invalid value: …: may not change once set',
+          )
+        : inPlace('diff-service', IMMEDIATE);
+    case 'publishNotReadyAddresses':
+      return from === true && change.isGoverning
+        ? inPlace(
+            'diff-service-publish-not-ready',
+            'pods that are not ready no longer have a DNS name, even during a rolling restart',
+            'warning',
+          )
+        : inPlace('diff-service-publish-not-ready', IMMEDIATE);
+    default:
+      return inPlace('diff-service', IMMEDIATE);
+  }
+}
+
+function judgeClusterIp({ next, minor }: NeighbourChange): Verdict {
+  const { type, clusterIP, clusterIPs } = next.spec;
+  if (type === 'ExternalName') {
+    return inPlace('diff-service-cluster-ip', 'a Service of type ExternalName has no cluster IP');
+  }
+  const value = minor < 36 ? '…' : JSON.stringify(list(clusterIPs).length > 0 ? clusterIPs : [clusterIP]);
+  return refusal('diff-service-cluster-ip', `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`);
+}
+
+function judgeType({ next, isGoverning }: NeighbourChange, type: string): Verdict {
+  if (next.spec.clusterIP === 'None' && type !== 'ClusterIP' && type !== 'ExternalName') {
+    return refusal(
+      'diff-service-type',
+      `spec.clusterIPs[0]: Invalid value: "None": may not be set to 'None' for ${type} services`,
+    );
+  }
+  return isGoverning && type === 'ExternalName'
+    ? hazard('diff-service-type', 'the pods of the StatefulSet lose their DNS names')
+    : inPlace('diff-service-type', IMMEDIATE);
+}
+
+function judgeSelector({ old, next, sets }: NeighbourChange): Verdict {
+  const served = sets.filter((set) => mapSelects(old.spec.selector, podLabelsOf(set)));
+  if (served.length === 0 || served.some((set) => mapSelects(next.spec.selector, podLabelsOf(set)))) {
+    return inPlace('diff-service-selector', IMMEDIATE);
+  }
+  return hazard(
+    'diff-service-selector',
+    'no running pod has these labels, so the Service has no endpoints until pods with the new template run',
+  );
+}
+
+function refusal(ruleId: string, messageOfServer: string): Verdict {
+  return rejected(ruleId, `the API server rejects the Service: ${messageOfServer}`);
+}

@@ -1,0 +1,149 @@
+import type { ValueSource } from './chart-values';
+import { entriesOf } from '../../model/objects/config-sources';
+import { namespaceOf } from '../../model/objects/object-set';
+import { isMap, list, map, text } from '../../model/values/json';
+import type { FieldPath, Json } from '../../rules/rule';
+import { nameOf } from '../engine/object-names';
+import { groupOf } from '../engine/pairs';
+import type { Sets } from '../engine/sets';
+
+/** A Helm chart that a controller installs for an object. */
+export interface ChartRelease {
+  /** The last part of the chart's name, path or address. */
+  readonly chart: string;
+  readonly repository: string;
+  /** The name and the namespace of the release, from which the names of its objects are made. */
+  readonly name: string;
+  readonly namespace: string;
+  /** The values that the manifests show. A later source overrides an earlier one. */
+  readonly values: readonly ValueSource[];
+  /** Set if `chart` is only the name of an object that the manifests lack. */
+  readonly isGuess?: boolean;
+}
+
+/** The releases of an Application or ApplicationSet of Argo CD, a HelmRelease of Flux, or a HelmChart of k3s. */
+export function releasesOf(object: Json, rendering: Sets): ChartRelease[] {
+  switch (`${object.kind}.${groupOf(object)}`) {
+    case 'Application.argoproj.io':
+      return ofApplication(object, ['spec']);
+    case 'ApplicationSet.argoproj.io':
+      return applicationsOf(map(object.spec)).flatMap((each) => ofApplication(each, ['spec', 'template', 'spec']));
+    case 'HelmRelease.helm.toolkit.fluxcd.io':
+      return [ofHelmRelease(object, rendering)];
+    case 'HelmChart.helm.cattle.io':
+      return [ofHelmChart(object)];
+    default:
+      return [];
+  }
+}
+
+function ofApplication(application: Json, specPath: FieldPath): ChartRelease[] {
+  const { source, sources, destination } = map(application.spec);
+  // Argo CD ignores `source` if there are `sources`.
+  const isList = list(sources).length > 0;
+  return (isList ? list(sources) : [source]).map(map).flatMap((each, i) => {
+    const chart = chartOfSource(each);
+    if (chart === undefined) return [];
+    const helm = map(each.helm);
+    return {
+      chart: lastPart(chart),
+      repository: text(each.repoURL) ?? '',
+      name: text(helm.releaseName) ?? text(application.metadata?.name) ?? '',
+      namespace: text(map(destination).namespace) ?? '',
+      values: valuesOfSource(helm, [...specPath, ...(isList ? ['sources', i] : ['source']), 'helm']),
+    };
+  });
+}
+
+function valuesOfSource({ valuesObject, values, parameters }: Json, path: FieldPath): ValueSource[] {
+  const inline = valuesObject ? { content: valuesObject, path: [...path, 'valuesObject'] } : { content: values };
+  return [
+    inline,
+    ...list(parameters)
+      .map(map)
+      .map(({ name, value }) => ({ content: { [String(name)]: value } })),
+  ];
+}
+
+/** A chart is named in a Helm repository, is an OCI artifact, or is a directory of a Git repository. */
+function chartOfSource({ chart, repoURL, path, helm }: Json): string | undefined {
+  if (text(chart)) return chart;
+  if (text(repoURL)?.startsWith('oci://')) return repoURL;
+  return helm !== undefined || /(^|\/)(charts?|helm|bitnami)\//.test(text(path) ?? '') ? text(path) : undefined;
+}
+
+/** One Application for each element of the list generators. What other generators give is not in the manifests, so it stays a template. */
+function applicationsOf({ generators, template }: Json): Json[] {
+  const elements = elementsOf(generators);
+  if (elements.length === 0) return [map(template)];
+  const written = JSON.stringify(map(template));
+  return elements.map((element) =>
+    JSON.parse(
+      written.replace(/\{\{ *\.?([\w.-]+) *\}\}/g, (whole, key) =>
+        JSON.stringify(text(element[key]) ?? whole).slice(1, -1),
+      ),
+    ),
+  );
+}
+
+function elementsOf(generators: unknown): Json[] {
+  return list(generators)
+    .map(map)
+    .flatMap((generator) => [
+      ...list(map(generator.list).elements).filter(isMap),
+      ...elementsOf(map(generator.matrix ?? generator.merge).generators),
+    ]);
+}
+
+function ofHelmRelease(object: Json, rendering: Sets): ChartRelease {
+  const { chart, chartRef, releaseName, targetNamespace, values, valuesFrom } = map(object.spec);
+  const namespace = rendering.namespaceOf(object);
+  const target = text(targetNamespace);
+  return {
+    ...(chartRef ? referredChart(map(chartRef), namespace, rendering) : chartOfTemplate(map(map(chart).spec))),
+    name: text(releaseName) ?? (target ? `${target}-${nameOf(object)}` : nameOf(object)),
+    namespace: target ?? namespace,
+    values: [
+      ...list(valuesFrom).map((reference) => referredValues(map(reference), namespace, rendering)),
+      { content: values, path: ['spec', 'values'] },
+    ],
+  };
+}
+
+/** An item of `valuesFrom` names a key of a ConfigMap or a Secret, which has a file of values, or one value for `targetPath`. */
+function referredValues({ kind, name, valuesKey, targetPath }: Json, namespace: string, { all }: Sets): ValueSource {
+  const source = all.find(String(kind), namespace, String(name));
+  const content = source && entriesOf(source).get(text(valuesKey) ?? 'values.yaml')?.content;
+  return { content: text(targetPath) ? { [targetPath]: content } : content };
+}
+
+type Chart = Pick<ChartRelease, 'chart' | 'repository' | 'isGuess'>;
+
+function chartOfTemplate({ chart, sourceRef }: Json): Chart {
+  return { chart: lastPart(text(chart) ?? ''), repository: text(map(sourceRef).name) ?? '' };
+}
+
+/** A `chartRef` names an OCIRepository or a HelmChart of Flux, which is usually called like its chart. */
+function referredChart({ kind, name, namespace }: Json, ownNamespace: string, { all }: Sets): Chart {
+  const source = all.find(String(kind), text(namespace) ?? ownNamespace, String(name));
+  if (source === undefined) return { chart: String(name), repository: '', isGuess: true };
+  const url = text(map(source.spec).url);
+  return url === undefined ? chartOfTemplate(map(source.spec)) : { chart: lastPart(url), repository: url };
+}
+
+function ofHelmChart(object: Json): ChartRelease {
+  const { chart, repo, targetNamespace, valuesContent, set } = map(object.spec);
+  return {
+    chart: lastPart(text(chart) ?? nameOf(object)),
+    repository: text(repo) ?? text(chart) ?? '',
+    name: nameOf(object),
+    namespace: text(targetNamespace) ?? namespaceOf(object),
+    values: [{ content: valuesContent }, { content: set, path: ['spec', 'set'] }],
+  };
+}
+
+/** `redis` of `oci://example.org/charts/redis:1.0.0` and of `https://example.org/redis-1.0.0.tgz`. */
+function lastPart(chart: string): string {
+  const last = chart.split('/').filter(Boolean).at(-1) ?? '';
+  return last.replace(/(?:-v?\d[\w.+-]*)?\.tgz$|[:@].*/, '');
+}

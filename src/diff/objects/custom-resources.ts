@@ -1,0 +1,154 @@
+// Removed custom resources. The manifests do not show what an operator or a chart has made for them, and it is deleted with them.
+import { type ChartRelease, releasesOf } from './chart-releases';
+import { isWithoutPersistence, switchesOf } from './chart-values';
+import { isKept } from './needed-objects';
+import { reportTurnedOff } from './turned-off';
+import { push } from '../../model/objects/selector-index';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { dataOfChart } from '../../software/catalogs/charts';
+import { type Operator, operatorOf } from '../../software/catalogs/operators';
+import { COPYING_PAGE } from '../../software/copying';
+import { hazard, ofWholeObject } from '../engine/change';
+import { nameOf } from '../engine/object-names';
+import { groupOf } from '../engine/pairs';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+
+const RULE_ID = 'diff-database-removed';
+const WAY_OUT = `keep it until its data has been copied, as described in ${COPYING_PAGE}`;
+/** The groups below k8s.io that are not part of the API server. */
+const CUSTOM_K8S_GROUP = /^(gateway\.networking|(group)?snapshot\.storage|autoscaling)\.k8s\.io$/;
+
+/** Reports the databases that go with a custom resource, and lists all other removed ones for review. Call it after the objects that pods use. */
+export function reportRemovedCustomResources(renderings: Renderings, results: Results): void {
+  const successors = new Successors(renderings);
+  for (const { old, next } of renderings.objectChanges) {
+    if (old === undefined || !isCustom(old)) continue;
+    if (next !== undefined) reportReleases(old, next, successors, renderings, results);
+    else reportRemoved(old, successors, renderings, results);
+  }
+  reportTurnedOff(renderings, results);
+}
+
+function reportRemoved(old: Json, successors: Successors, renderings: Renderings, results: Results): void {
+  const { before, after, settings } = renderings;
+  const isLeftAlone = isKept(old, settings.appliedBy) || orphansData(old);
+  // An operator may move to another API group.
+  const namesake = after.all.find(old.kind, before.namespaceOf(old), nameOf(old));
+  const hasMoved =
+    namesake !== undefined && operatorFor(old) !== undefined && operatorFor(namesake) === operatorFor(old);
+  if (!isLeftAlone && !hasMoved) {
+    reportReleases(old, undefined, successors, renderings, results);
+    reportOperatorResource(old, results);
+  }
+  if (results.isReported(old) && !hasMoved) return;
+  review(old, whatRemovalDoes(old, isLeftAlone, hasMoved || successors.takesOver(old)), results);
+}
+
+function operatorFor(object: Json): Operator | undefined {
+  return operatorOf(groupOf(object), object.kind);
+}
+
+function isCustom(object: Json): boolean {
+  const group = groupOf(object);
+  if (object.kind === 'CustomResourceDefinition') return true;
+  return group.includes('.') && (!group.endsWith('.k8s.io') || CUSTOM_K8S_GROUP.test(group));
+}
+
+/** Whether the object tells its controller to leave behind what it has made. */
+function orphansData({ kind, spec, metadata }: Json): boolean {
+  const annotations = map(metadata?.annotations);
+  return (
+    (kind === 'HelmRelease' && spec?.suspend === true) ||
+    spec?.syncPolicy?.preserveResourcesOnDeletion === true ||
+    spec?.deletionPolicy === 'Orphan' ||
+    (Array.isArray(spec?.managementPolicies) &&
+      !['*', 'Delete'].some((each) => spec.managementPolicies.includes(each))) ||
+    annotations['cnrm.cloud.google.com/deletion-policy'] === 'abandon' ||
+    annotations['services.k8s.aws/deletion-policy'] === 'retain'
+  );
+}
+
+function reportOperatorResource(old: Json, results: Results): void {
+  const operator = operatorFor(old);
+  if (operator === undefined) return;
+  const message =
+    `the ${old.kind} is removed from the manifests: once it is pruned, ${operator.title} deletes what it runs for it, ` +
+    `which may include the data; ${WAY_OUT}`;
+  results.add(old, { ...ofWholeObject(hazard(RULE_ID, message)), identity: { what: 'resource', values: [] } });
+}
+
+function reportReleases(old: Json, next: Json, successors: Successors, renderings: Renderings, results: Results): void {
+  for (const release of releasesOf(old, renderings.before)) {
+    const data = dataOfChart(release.chart, release.repository);
+    if (data === undefined || successors.stillInstalls(release, data)) continue;
+    if (isWithoutPersistence(switchesOf(release.values))) continue;
+    // The generators of an ApplicationSet may supply the name.
+    const called = release.name === '' ? 'a release' : `release ${release.name}`;
+    const what =
+      next === undefined
+        ? `the ${old.kind} is removed from the manifests, and with it ${called} of the chart ${release.chart}`
+        : `the ${old.kind} no longer installs the chart ${release.chart} as ${called}${release.namespace && ` in namespace ${release.namespace}`}`;
+    const outcome =
+      next === undefined && old.kind === 'Application' && !hasFinalizer(old)
+        ? `a cascading deletion stops ${data} and may delete its PVCs, and any other leaves it running unmanaged`
+        : `uninstalling it stops ${data} and may delete its PVCs`;
+    const identity = { what: `${release.namespace}/${release.name}`, values: [release.chart] };
+    results.add(next ?? old, { ...ofWholeObject(hazard(RULE_ID, `${what}: ${outcome}; ${WAY_OUT}`)), identity });
+  }
+}
+
+function hasFinalizer({ metadata }: Json): boolean {
+  return list(metadata.finalizers).some((name) => String(name).startsWith('resources-finalizer.argocd.argoproj.io'));
+}
+
+function whatRemovalDoes(old: Json, isLeftAlone: boolean, isTakenOver: boolean): string {
+  if (isLeftAlone) {
+    return 'is removed, and marked so that what it runs stays in the cluster; nothing manages that any more';
+  }
+  if (old.kind === 'CustomResourceDefinition') {
+    return 'is removed; pruning it deletes every object of its kind in the cluster';
+  }
+  return isTakenOver
+    ? 'is replaced by an object that describes the same; make sure that pruning the old one does not delete what the new one takes over'
+    : 'is removed; once it is pruned, its controller may delete what it has created for it, including any data';
+}
+
+function review(old: Json, message: string, results: Results): void {
+  results.addConcerns(old, [{ topic: 'data', field: `${old.kind} ${nameOf(old)}`, message }]);
+  results.markReported(old);
+}
+
+/** Finds what takes the place of a removed object. The new manifests are searched at the first question. */
+class Successors {
+  private releases?: Map<string, ChartRelease[]>;
+
+  constructor(private readonly renderings: Renderings) {}
+
+  /** Whether any object of the new manifests installs the same server under the same name. */
+  stillInstalls(old: ChartRelease, data: string): boolean {
+    return this.releasesLike(old).some(
+      ({ chart, repository, isGuess }) => isGuess || dataOfChart(chart, repository) === data,
+    );
+  }
+
+  /** Whether the new manifests have all the releases of a removed object. */
+  takesOver(old: Json): boolean {
+    const releases = releasesOf(old, this.renderings.before);
+    return releases.length > 0 && releases.every((release) => this.releasesLike(release).length > 0);
+  }
+
+  /** A manifest without a namespace may be applied to any. */
+  private releasesLike({ name, namespace }: ChartRelease): ChartRelease[] {
+    if (this.releases === undefined) {
+      const { after, paired } = this.renderings;
+      this.releases = new Map();
+      for (const release of paired.others.flatMap(({ next }) => (next ? releasesOf(next, after) : []))) {
+        push(this.releases, `${release.namespace}/${release.name}`, release);
+        push(this.releases, `*/${release.name}`, release);
+      }
+    }
+    return (namespace === '' ? ['*'] : [namespace, '']).flatMap((each) => this.releases!.get(`${each}/${name}`) ?? []);
+  }
+}

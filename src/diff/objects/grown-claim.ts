@@ -1,0 +1,25 @@
+import { updateOf } from './update';
+import { withWrittenValues } from './updated';
+import { GROWN_LABEL } from '../../model/identity/labels';
+import { map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import type { FieldChange } from '../engine/change';
+import { nameOf } from '../engine/object-names';
+import type { Renderings } from '../engine/renderings';
+import { changesOfClaim, isGrown } from '../neighbour-changes';
+
+/**
+ * A PVC that `growTo` adds to the manifests is not new if its member runs already. It is compared with the PVC that the controller has created.
+ *
+ * @returns undefined for any other object
+ */
+export function judgeGrownClaim(next: Json, { before, after, minor }: Renderings): FieldChange[] | undefined {
+  const set = isGrown(next) ? after.of(next) : undefined;
+  const template = set && before.templateOf(after.viewOf(set).namespace, nameOf(next));
+  if (template === undefined) return undefined;
+  const { [GROWN_LABEL]: _, ...labels } = map(next.metadata.labels);
+  const created = { ...next, metadata: { ...next.metadata, labels }, spec: template.spec };
+  const update = updateOf(created, next, minor);
+  const changes = changesOfClaim({ old: update.oldStored, next: update.newStored });
+  return changes.map((change) => withWrittenValues(change, update));
+}

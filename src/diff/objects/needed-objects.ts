@@ -1,0 +1,97 @@
+import type { AppliedBy } from '../../check/engine/applied-by';
+import { RECEIPT_SUFFIX } from '../../model/identity/backups';
+import { type Reference, referencesOf } from '../../model/objects/references';
+import type { SetView } from '../../model/objects/set-view';
+import { map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { hazard, inPlace, ofWholeObject } from '../engine/change';
+import { nameOf } from '../engine/object-names';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+
+/** What happens to the pods without an object of each kind. A removed PVC has a hazard of its own, and bound PVCs need no StorageClass. */
+const OUTCOMES: Partial<Record<Reference['kind'], string>> = {
+  ConfigMap: 'a pod that restarts cannot start again',
+  Secret: 'a pod that restarts cannot start again',
+  ServiceAccount: 'the tokens of the running pods stop working, and no new pod can be created',
+  PriorityClass: 'no new pod can be created',
+  RuntimeClass: 'no new pod can be created',
+};
+
+/** The annotation with which each tool leaves a removed object in the cluster. */
+const KEEPS: Readonly<Record<AppliedBy, readonly [key: string, value: RegExp] | undefined>> = {
+  'helm': ['helm.sh/resource-policy', /^keep$/],
+  'argo-cd': ['argocd.argoproj.io/sync-options', /\bPrune=false\b/],
+  'flux': ['kustomize.toolkit.fluxcd.io/prune', /^disabled$/],
+  'kubectl': undefined,
+};
+
+/** Reports objects that leave the manifests while the pods of a StatefulSet still need them. */
+export function reportRemovedDependencies(renderings: Renderings, results: Results): void {
+  const { objectChanges, after, settings } = renderings;
+  if (objectChanges.every(({ old, next }) => next !== undefined && (old === undefined || isBuiltIn(old)))) return;
+  for (const set of after.all.sets) {
+    for (const reference of referencesOf(set)) {
+      const outcome = OUTCOMES[reference.kind];
+      const source = outcome && lostSourceOf(reference, set, renderings);
+      if (!source || results.isReported(source) || isKept(source, settings.appliedBy)) continue;
+      const needed = `${reference.kind} ${reference.name}`;
+      const what =
+        source.kind === reference.kind
+          ? `the ${source.kind} is removed from the manifests`
+          : `${needed} is no longer created from this ${source.kind}`;
+      const message =
+        `${what}, but StatefulSet ${set.name} still needs it: once it is pruned, ${outcome}; keep it, ` +
+        'or accept this hazard if something else creates it';
+      const object = renderings.successorOf(source) ?? source;
+      const identity = { what: needed, values: [] };
+      results.add(object, { ...ofWholeObject(hazard('diff-object-removed', message)), identity });
+      results.markReported(source);
+    }
+  }
+}
+
+/** Reports the PersistentVolumes that leave the manifests. */
+export function reportRemovedVolumes({ objectChanges, after }: Renderings, results: Results): void {
+  const remainingClaims = new Set(after.all.ofKind('PersistentVolumeClaim').map(nameOf));
+  for (const { old, next } of objectChanges) {
+    if (next !== undefined || old.kind !== 'PersistentVolume') continue;
+    const claim = String(map(map(old.spec).claimRef).name);
+    if (claim.endsWith(RECEIPT_SUFFIX) && !remainingClaims.has(claim)) {
+      const message =
+        'the PersistentVolume is removed from the manifests; it only recorded that a restore finished, and holds no data';
+      results.add(old, ofWholeObject(inPlace('diff-removed', message)));
+      continue;
+    }
+    const data =
+      map(old.spec).persistentVolumeReclaimPolicy === 'Delete'
+        ? 'its reclaim policy then deletes the data'
+        : 'the data stays in the storage, but no PVC can be bound to it';
+    const message = `the PersistentVolume is removed from the manifests: pruning deletes it as soon as no PVC uses it, and ${data}`;
+    results.add(old, ofWholeObject(hazard('diff-volume-removed', message)));
+  }
+}
+
+/** A custom resource that stays may still stop creating a Secret, by naming another one. */
+function isBuiltIn({ apiVersion }: Json): boolean {
+  return !/\.[a-z]+\//.test(String(apiVersion)) || String(apiVersion).includes('.k8s.io/');
+}
+
+/** The old object that was, or created, what a pod needs; undefined if the new manifests provide it too, or the old ones did not. */
+function lostSourceOf({ kind, name }: Reference, set: SetView, renderings: Renderings): Json | undefined {
+  const { before, after } = renderings;
+  if (kind === 'ServiceAccount' && name === 'default') return undefined;
+  if (after.provider(kind, set.namespace, name) !== undefined || renderings.isGenerated(kind, name)) return undefined;
+  const oldSet = renderings.predecessorOf(after.original(set.object));
+  const source = before.provider(kind, oldSet ? before.namespaceOf(oldSet) : set.namespace, name);
+  // An object that only gains or loses its namespace is paired with its successor.
+  const successor = source && renderings.successorOf(source);
+  return successor?.kind === kind && nameOf(successor) === name ? undefined : source;
+}
+
+/** If it is not known which tool applies the manifests, the annotation of any tool counts. */
+export function isKept(object: Json, appliedBy: AppliedBy | undefined): boolean {
+  const annotations = map(object.metadata?.annotations);
+  const markers = appliedBy === undefined ? Object.values(KEEPS) : [KEEPS[appliedBy]];
+  return markers.some((marker) => marker?.[1].test(String(annotations[marker[0]])));
+}

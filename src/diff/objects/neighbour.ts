@@ -1,0 +1,38 @@
+import type { Update } from './update';
+import { map } from '../../model/values/json';
+import type { FieldChange } from '../engine/change';
+import { isLive, withAllocated } from '../engine/kept';
+import type { Renderings } from '../engine/renderings';
+import { withOldSpelling } from '../engine/spellings';
+import { type NeighbourChange, changesOfBudget, changesOfClaim, changesOfService } from '../neighbour-changes';
+
+/** Returns the effect of each changed field of a Service, a PodDisruptionBudget or a PVC. */
+export function judgeNeighbour(update: Update, renderings: Renderings): FieldChange[] {
+  const { old, next, oldStored } = update;
+  const newStored = withOldSpelling(
+    { written: old, stored: oldStored, rendering: renderings.before },
+    { written: next, stored: update.newStored, rendering: renderings.after },
+  );
+  const change: NeighbourChange = {
+    old: oldStored,
+    next: newStored,
+    minor: renderings.minor,
+    sets: renderings.remaining(renderings.before.selectedBy(old)),
+    isGoverning: renderings.remaining(renderings.before.namedBy(old)).length > 0,
+    dropsClusterIpNone: map(old.spec).clusterIP === 'None' && !map(next.spec).clusterIP,
+  };
+  switch (next.kind) {
+    case 'Service':
+      return changesOfService({ ...change, next: withAllocated(oldStored, newStored) });
+    case 'PodDisruptionBudget':
+      return changesOfBudget(change);
+    case 'PersistentVolumeClaim': {
+      // A cluster adds the volume and the default class to a PVC, and an apply keeps them. It tries to remove only what an earlier manifest had.
+      if (!isLive(old)) return changesOfClaim(change);
+      const spec = { ...map(oldStored.spec), ...map(newStored.spec) };
+      return changesOfClaim({ ...change, next: { ...newStored, spec } });
+    }
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,117 @@
+import { judgeData } from './data-hazards';
+import { namespaceOf } from '../../model/objects/object-set';
+import type { SetView } from '../../model/objects/set-view';
+import type { Json } from '../../rules/rule';
+import { type Verdict, hazard, inPlace, none, ofWholeObject } from '../engine/change';
+import { filledIn } from '../engine/filled-in';
+import { nameOf } from '../engine/object-names';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+import { claimRemoved } from '../neighbour-changes';
+import { setRemoved } from '../set-changes';
+
+const OTHER_KIND: Readonly<Record<string, string>> = { StatefulSet: 'Deployment', Deployment: 'StatefulSet' };
+
+/** Reports an object that only the old rendering has. */
+export function reportRemoved(old: Json, renderings: Renderings, results: Results): void {
+  const replacement = renderings.addedAs(OTHER_KIND[old.kind], old);
+  const verdict =
+    replacement === undefined ? judgeRemoval(old, renderings) : judgeOtherKind(old, replacement, renderings, results);
+  if (verdict !== undefined) results.add(old, ofWholeObject(verdict));
+}
+
+/** Reports the removed Namespaces that contain a StatefulSet or a PVC. */
+export function reportRemovedNamespaces({ live, before, paired }: Renderings, results: Results): void {
+  if (live) return;
+  const inUse = new Set([
+    ...before.all.sets.map(({ namespace }) => namespace),
+    ...before.all.ofKind('PersistentVolumeClaim').map(namespaceOf),
+  ]);
+  const verdict = hazard(
+    'diff-namespace-removed',
+    'the Namespace is removed from the manifests: pruning deletes it with every StatefulSet and PVC in it, ' +
+      'regardless of their retention policy',
+  );
+  for (const { old, next } of paired.others) {
+    if (next !== undefined || old.kind !== 'Namespace') continue;
+    // A StatefulSet without a namespace may be applied to this one.
+    if (inUse.has(nameOf(old)) || inUse.has('')) results.add(old, ofWholeObject(verdict));
+  }
+}
+
+/** A StatefulSet becomes a Deployment with the same name, or the other way round. */
+function judgeOtherKind(old: Json, next: Json, renderings: Renderings, results: Results): Verdict {
+  const what = `this ${old.kind} becomes a ${next.kind}`;
+  if (!keepsClaims(renderings.before.viewOf(old), renderings.after.viewOf(next))) {
+    return hazard('diff-kind-changed', `${what}: its PVCs and their data are not carried over`);
+  }
+  results.addAll(next, judgeData(old, next, renderings, results));
+  return inPlace(
+    'diff-kind-changed',
+    `${what} that uses the same PVCs; stop the old one first, so that they do not both write`,
+    'warning',
+  );
+}
+
+function keepsClaims(old: SetView, next: SetView): boolean {
+  const [oldClaims, newClaims] = [old, next].map(({ volumes }): string[] =>
+    volumes.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []),
+  );
+  return old.claims.length === 0 && oldClaims.length > 0 && oldClaims.every((claim) => newClaims.includes(claim));
+}
+
+function judgeRemoval(old: Json, renderings: Renderings): Verdict | undefined {
+  if (old.kind === 'Deployment') return undefined;
+  if (renderings.live) return judgeLiveObject(old, renderings);
+  switch (old.kind) {
+    case 'StatefulSet':
+      return setRemoved(nameOf(old), filledIn(old));
+    case 'PersistentVolumeClaim':
+      return claimRemoved(old);
+    case 'Service':
+      return judgeRemovedService(old, renderings);
+    default:
+      return judgeRemovedBudget(old, renderings);
+  }
+}
+
+/** An object that is in the cluster and not in the manifests may never have been part of them. */
+function judgeLiveObject(old: Json, { before }: Renderings): Verdict | undefined {
+  // The StatefulSet controller creates these PVCs, so they are in no manifest.
+  if (old.kind === 'PersistentVolumeClaim' && before.of(old) !== undefined) return undefined;
+  return none(
+    'diff-not-rendered',
+    'exists in the cluster but not in the new manifests: kubectl apply leaves it there, but pruning may delete it',
+  );
+}
+
+function judgeRemovedService(service: Json, renderings: Renderings): Verdict {
+  if (renderings.remaining(renderings.before.namedBy(service)).length > 0) {
+    return hazard(
+      'diff-prune-order',
+      'a StatefulSet that remains gets the DNS names of its pods from this Service, and pruning removes them immediately',
+    );
+  }
+  return inPlace(
+    'diff-removed',
+    'the Service is removed from the manifests: pruning deletes it, and clients that use it can no longer connect',
+  );
+}
+
+function judgeRemovedBudget(budget: Json, renderings: Renderings): Verdict {
+  const hasNoBudgetLeft = (set: Json): boolean => {
+    const successor = renderings.successorOf(set);
+    return successor !== undefined && renderings.after.budgetsOf(successor).length === 0;
+  };
+  const unprotected = renderings
+    .remaining(renderings.before.selectedBy(budget).filter(hasNoBudgetLeft))
+    .find(({ spec }) => spec.replicas > 1);
+  if (unprotected === undefined) {
+    return inPlace('diff-removed', 'the PDB is removed from the manifests, and no StatefulSet needs it');
+  }
+  return hazard(
+    'diff-pdb-removed',
+    `no PDB is left, so a node drain may evict all ${unprotected.spec.replicas} pods at once`,
+    'warning',
+  );
+}

@@ -1,0 +1,67 @@
+import { transitionOf } from './stateful-set';
+import { namespaceOf } from '../../model/objects/object-set';
+import { formatPath } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { inPlace } from '../engine/change';
+import { differences } from '../engine/differences';
+import { filledIn } from '../engine/filled-in';
+import { withKept } from '../engine/kept';
+import { nameOf } from '../engine/object-names';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+import { type Procedure, procedureOfRenamed } from '../procedures';
+import { setRenamed } from '../set-changes';
+
+/** Whether an object has another name or another namespace in the new rendering. */
+export function isRenamed(old: Json, next: Json): boolean {
+  return nameOf(old) !== nameOf(next) || changesNamespace(old, next);
+}
+
+/** Reports a renamed StatefulSet, or an object that is renamed with it. */
+export function reportRenamed(
+  old: Json,
+  next: Json,
+  allowsProcedure: boolean,
+  renderings: Renderings,
+  results: Results,
+): void {
+  const isMoved = changesNamespace(old, next);
+  const [from, to] = [old, next].map((object) =>
+    isMoved ? `${namespaceOf(object)}/${nameOf(object)}` : nameOf(object),
+  );
+  const path = ['metadata', isMoved ? 'namespace' : 'name'];
+  const verdict =
+    next.kind === 'StatefulSet'
+      ? setRenamed(nameOf(old), filledIn(old), isMoved, otherChangedFields(old, next))
+      : inPlace('diff-renamed', 'changes together with its StatefulSet');
+
+  const needsProcedure = allowsProcedure && results.newErrors.of(next).length === 0;
+  const procedure = needsProcedure ? procedureToMoveVolumes(old, next, renderings) : undefined;
+  if (procedure !== undefined) results.procedures.push(procedure);
+  results.add(next, { path, before: path, from, to, ...verdict }, procedure);
+}
+
+/** A manifest without a namespace may be applied to any, so it does not count as moved. */
+function changesNamespace(old: Json, next: Json): boolean {
+  return namespaceOf(old) !== '' && namespaceOf(next) !== '' && namespaceOf(old) !== namespaceOf(next);
+}
+
+function procedureToMoveVolumes(old: Json, next: Json, renderings: Renderings): Procedure | undefined {
+  const [oldStored, newStored] = [old, next].map((set) => filledIn(set, renderings.minor));
+  const transition = transitionOf({ old, next, oldStored, newStored }, renderings);
+  return procedureOfRenamed(transition, { name: nameOf(old), namespace: namespaceOf(old) || transition.namespace });
+}
+
+/** The fields that differ in more than the name and the namespace. Without this list, a new image would start on the old data unnoticed. */
+function otherChangedFields(old: Json, next: Json): string[] {
+  const longestNameFirst = [old, next]
+    .flatMap((set) => [nameOf(set), namespaceOf(set)])
+    .filter((name) => name !== '')
+    .sort((a, b) => b.length - a.length);
+  const withoutNames = (value: unknown): string =>
+    longestNameFirst.reduce((rest, name) => rest.split(name).join('*'), JSON.stringify(value) ?? '');
+  const changed = differences(filledIn(old), filledIn(withKept(old, next))).filter(
+    ({ path, from, to }) => path[0] === 'spec' && (path.includes('image') || withoutNames(from) !== withoutNames(to)),
+  );
+  return [...new Set(changed.map(({ path }) => formatPath(path)))];
+}

@@ -1,0 +1,92 @@
+import type { Update } from './update';
+import { namespaceOf } from '../../model/objects/object-set';
+import { formatPath, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { isOutsideQuorum, membersOf } from '../data/members';
+import { keepsData } from '../data/volumes';
+import { type FieldChange, none } from '../engine/change';
+import { type Difference, differences } from '../engine/differences';
+import { filledIn } from '../engine/filled-in';
+import { withKept } from '../engine/kept';
+import { nameOf } from '../engine/object-names';
+import type { Renderings } from '../engine/renderings';
+import { orderOf } from '../engine/restarts';
+import type { Results } from '../engine/results';
+import type { Transition } from '../procedures';
+import { type Scaling, type SetChange, changesOfSet, releasedPods, restartsOf } from '../set-changes';
+
+/** Returns the effect of each changed field of a StatefulSet, and records which of its pods restart. */
+export function judgeSet(update: Update, renderings: Renderings, results: Results): FieldChange[] {
+  const { old, next, oldStored, newStored } = update;
+  const change: SetChange = {
+    name: nameOf(next),
+    old: oldStored,
+    next: newStored,
+    minor: renderings.minor,
+    dropsReplicas: map(old.spec).replicas !== undefined && map(next.spec).replicas === undefined,
+    ...scalingOf(old, next, renderings),
+  };
+  const fieldChanges = changesOfSet(change);
+  const isRefused = [...fieldChanges, ...results.newErrors.of(next)].some(({ effect }) => effect === 'rejected');
+
+  const restarts = isRefused ? [] : restartsOf(change);
+  if (restarts.length > 0) results.podsDownAtOnce.set(renderings.after.viewOf(next), restarts[0].length);
+  if (fieldChanges.length > 0) {
+    const released = isRefused ? [] : releasedPods(change);
+    results.forecasts.push({
+      namespace: namespaceOf(next),
+      name: change.name,
+      restarts: orderOf(restarts),
+      ...(released.length > 0 && { mayRestart: released.join(', ') }),
+    });
+  }
+  return [
+    ...(isRefused ? fieldChanges.map(asBlockedByRefusal) : fieldChanges),
+    ...droppedFields(update, renderings.minor),
+  ];
+}
+
+/** What a procedure needs to know about a StatefulSet. */
+export function transitionOf(update: Omit<Update, 'hasDroppedFields'>, renderings: Renderings): Transition {
+  const { old, next, oldStored, newStored } = update;
+  return {
+    namespace: namespaceOf(next) || namespaceOf(old),
+    name: nameOf(next),
+    file: renderings.fileOf(next),
+    ...scalingOf(old, next, renderings),
+    old: oldStored,
+    next: newStored,
+    declared: next,
+    oldClaimSize: (claim) => renderings.before.claimSize(old, claim),
+    newClaimSize: (claim) => renderings.after.claimSize(next, claim),
+    minor: renderings.minor,
+  };
+}
+
+function scalingOf(old: Json, next: Json, { before, after }: Renderings): Scaling {
+  const [oldSet, newSet] = [before.viewOf(old), after.viewOf(next)];
+  if (oldSet.spec.replicas === newSet.spec.replicas) return {};
+  return {
+    isStateless: !keepsData(oldSet),
+    isOutsideQuorum: isOutsideQuorum(oldSet, newSet),
+    members: membersOf(oldSet, newSet),
+    newMembers: membersOf(newSet, oldSet),
+  };
+}
+
+/** The API server refuses an object as a whole, so its other changes do not take effect either. */
+function asBlockedByRefusal(fieldChange: FieldChange): FieldChange {
+  if (fieldChange.effect === 'rejected') return fieldChange;
+  return { ...fieldChange, message: `${fieldChange.message} (only once the API server accepts the StatefulSet)` };
+}
+
+/** The differences in fields that this version of the API server does not store. */
+function droppedFields({ old, next, oldStored, newStored, hasDroppedFields }: Update, minor: number): FieldChange[] {
+  if (!hasDroppedFields) return [];
+  const fieldOf = ({ path, before }: Difference): string => formatPath([...before, ...path]);
+  const stored = new Set(differences(oldStored, newStored).map(fieldOf));
+  const verdict = none('diff-unknown-field', `the API server of Kubernetes 1.${minor} drops this field`, 'warning');
+  return differences(filledIn(old), filledIn(withKept(old, next)))
+    .filter((difference) => !stored.has(fieldOf(difference)))
+    .map((difference) => ({ ...difference, ...verdict }));
+}

@@ -1,0 +1,92 @@
+import { judgeData, reportDataLostInRestart } from './data-hazards';
+import { judgeNeighbour } from './neighbour';
+import { reportOldPodsCutOff } from './old-pods';
+import { isRenamed, reportRenamed } from './renamed';
+import { judgeSet, transitionOf } from './stateful-set';
+import { type Update, updateOf } from './update';
+import type { FieldPath, Json } from '../../rules/rule';
+import { type FieldChange, needsManualSteps } from '../engine/change';
+import { isSame } from '../engine/differences';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+import { procedureOf } from '../procedures';
+import { reviewStatefulSet } from '../review';
+
+/** Rules of `check` whose errors say the same as the hazard `diff-data-moved`. */
+const EXPLAINED_BY_MOVED_DATA = new Set([
+  'data-off-claim',
+  'data-path-ephemeral',
+  'vct-unmounted',
+  'mount-root-not-empty',
+]);
+
+/** Reports an object that is the same in both renderings. The ConfigMaps and Secrets of a StatefulSet may still have changed. */
+export function reportUnchanged(old: Json, next: Json, renderings: Renderings, results: Results): void {
+  results.addAll(next, judgeData(old, next, renderings, results));
+  if (next.kind === 'StatefulSet') reviewStatefulSet(old, next, undefined, renderings, results);
+}
+
+/** Reports an object that differs between the renderings. */
+export function reportUpdated(old: Json, next: Json, renderings: Renderings, results: Results): void {
+  const dataHazards = judgeData(old, next, renderings, results);
+  // Every procedure ends with the new pods on the old data, so none is offered if that does not work.
+  const allowsProcedure = next.kind === 'StatefulSet' && dataHazards.length === 0;
+  const update = isRenamed(old, next) ? undefined : updateOf(old, next, renderings.minor);
+  if (update === undefined) reportRenamed(old, next, allowsProcedure, renderings, results);
+  else reportFields(update, allowsProcedure, renderings, results);
+  results.addAll(next, dataHazards);
+  if (dataHazards.some(({ ruleId }) => ruleId === 'diff-data-moved')) {
+    results.newErrors.drop(next, ({ identity }) => EXPLAINED_BY_MOVED_DATA.has(identity!.what));
+  }
+  if (update !== undefined && next.kind === 'StatefulSet') {
+    reportDataLostInRestart(old, next, renderings, results);
+    reportOldPodsCutOff(old, next, renderings, results);
+    reviewStatefulSet(old, next, update, renderings, results);
+  }
+}
+
+function reportFields(update: Update, allowsProcedure: boolean, renderings: Renderings, results: Results): void {
+  const { next } = update;
+  const fieldChanges =
+    next.kind === 'StatefulSet' ? judgeSet(update, renderings, results) : judgeNeighbour(update, renderings);
+  results.newErrors.drop(next, (error) => isExplainedByRefusal(error, fieldChanges));
+
+  const needsProcedure =
+    allowsProcedure && results.newErrors.of(next).length === 0 && fieldChanges.some(needsManualSteps);
+  const procedure = needsProcedure ? procedureOf(transitionOf(update, renderings), fieldChanges) : undefined;
+  if (procedure !== undefined) results.procedures.push(procedure);
+
+  for (const fieldChange of fieldChanges) {
+    if (!isDerivedDefault(fieldChange, update)) results.add(next, withWrittenValues(fieldChange, update), procedure);
+  }
+}
+
+function isExplainedByRefusal(error: FieldChange, fieldChanges: readonly FieldChange[]): boolean {
+  return fieldChanges.some(
+    ({ effect, path }) => effect === 'rejected' && (error.effect === 'rejected' || isSame(path, error.path)),
+  );
+}
+
+/** Whether neither manifest has the field, and only its default follows another field, as `imagePullPolicy` follows the tag. */
+function isDerivedDefault({ before, path, from, to }: FieldChange, { old, next }: Update): boolean {
+  const isWritten = valueAt(old, before) !== undefined || valueAt(next, path) !== undefined;
+  return !isWritten && [from, to].every((value) => value !== undefined && isScalar(value));
+}
+
+/** Shows a value as the manifest spells it, such as `1024Mi`, and not as the API server stores it. */
+export function withWrittenValues(fieldChange: FieldChange, { old, next }: Update): FieldChange {
+  const [from, to] = [valueAt(old, fieldChange.before), valueAt(next, fieldChange.path)];
+  return {
+    ...fieldChange,
+    from: isScalar(from) ? (from ?? fieldChange.from) : fieldChange.from,
+    to: isScalar(to) ? (to ?? fieldChange.to) : fieldChange.to,
+  };
+}
+
+function valueAt(object: Json, path: FieldPath): unknown {
+  return path.reduce<Json>((value, key) => value?.[key], object);
+}
+
+function isScalar(value: unknown): boolean {
+  return value === null || typeof value !== 'object';
+}

@@ -1,0 +1,54 @@
+import { ApiObject, App, Chart } from 'cdk8s';
+import { Construct } from 'constructs';
+import { describeArgument } from '../../workload/validation/describe-argument';
+
+/** The items of a list, and of the lists in it. */
+export interface Parts {
+  readonly objects: any[];
+  /** Each with the name that findings call it by. */
+  readonly texts: Array<[name: string, text: string]>;
+  readonly apps: App[];
+  /** Items that contain nothing to check. */
+  readonly problems: string[];
+  /** Lists that are being read. */
+  readonly open: Set<unknown>;
+}
+
+/** All that a list holds, however deep. */
+export function manifestParts(items: any[]): Parts {
+  const parts: Parts = { objects: [], texts: [], apps: [], problems: [], open: new Set() };
+  gather(items, '', parts);
+  return parts;
+}
+
+function gather(items: any[], list: string, parts: Parts): void {
+  parts.open.add(items);
+  // Holes of a list count too.
+  Array.from(items).forEach((item, i) => {
+    const name = list === '' ? `element ${i}` : `${list}[${i}]`;
+    if (parts.open.has(item)) return void parts.problems.push(`${name} is a list that contains itself`);
+    if (Array.isArray(item)) return gather(item, name, parts);
+    if (typeof item === 'string') return void parts.texts.push([name, item]);
+    if (item instanceof App) return void parts.apps.push(item);
+    const objects = objectsOf(item);
+    if (objects?.length === 0) {
+      return void parts.problems.push(`${name} is ${describeArgument(item)}, which contains no objects`);
+    }
+    const isManifest = Chart.isChart(item) || objects?.every(({ kind }) => typeof kind === 'string' && kind !== '');
+    if (objects === undefined || !isManifest) {
+      return void parts.problems.push(
+        `${name} is ${describeArgument(item)}${objects ? ', an object without a kind' : ''}`,
+      );
+    }
+    for (const object of objects) parts.objects.push(object);
+  });
+  parts.open.delete(items);
+}
+
+/** What a Chart or an ApiObject renders, or the object itself; undefined for what is neither, as other constructs are. */
+export function objectsOf(item: any): any[] | undefined {
+  if (item === null || typeof item !== 'object') return undefined;
+  if (Chart.isChart(item)) return item.toJson();
+  if (ApiObject.isApiObject(item)) return [item.toJson()];
+  return Construct.isConstruct(item) ? undefined : [item];
+}

@@ -1,0 +1,62 @@
+import { changedMembers } from './members';
+import type { Procedure, ManualSteps } from './procedure';
+import { recreated } from './recreated';
+import { renamed } from './renamed';
+import { scaledDown } from './scaled-down';
+import { staged } from './staged';
+import type { Transition } from './transition';
+import { namespaceOf } from '../../model/objects/object-set';
+import type { FieldChange } from '../engine/change';
+import { isQuorum } from '../set-changes';
+
+export type { Procedure, Step } from './procedure';
+export type { Transition } from './transition';
+
+/** Names that need no quotes in a shell, and that the API server takes. */
+const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
+
+/**
+ * The manual steps that lead to the new StatefulSet; undefined if no tested ones exist.
+ *
+ * @param fieldChanges what an apply would do
+ */
+export function procedureOf(transition: Transition, fieldChanges: readonly FieldChange[]): Procedure | undefined {
+  return isUsable(transition) ? withOwner(transition, manualStepsFor(transition, fieldChanges)) : undefined;
+}
+
+function manualStepsFor(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
+  const { old, next, members } = transition;
+  if (fieldChanges.some(({ effect }) => effect === 'rejected')) return recreated(transition);
+  if (old.spec.replicas === next.spec.replicas) return staged(transition, fieldChanges);
+  // Without the server's own steps, removing the pods of a quorum is the outage itself.
+  if (members || isQuorum(next)) return next.spec.replicas > 0 ? changedMembers(transition, fieldChanges) : undefined;
+  return scaledDown(transition, fieldChanges);
+}
+
+/** The same for a set that had another name or namespace. */
+export function procedureOfRenamed(
+  transition: Transition,
+  previous: Pick<Transition, 'name' | 'namespace'>,
+): Procedure | undefined {
+  return isUsable(transition) && isUsable({ ...transition, ...previous })
+    ? withOwner(transition, renamed(transition, previous))
+    : undefined;
+}
+
+/** Whether pods run, and all names can be used in a command. */
+function isUsable({ name, namespace, old, next }: Transition): boolean {
+  const claims = [...old.spec.volumeClaimTemplates, ...next.spec.volumeClaimTemplates].map(
+    (claim) => claim?.metadata?.name,
+  );
+  return (
+    [name, ...claims].every((each) => typeof each === 'string' && NAME.test(each)) &&
+    (namespace === '' || NAME.test(namespace)) &&
+    Number.isInteger(old.spec.ordinals.start) &&
+    Number.isInteger(old.spec.replicas) &&
+    old.spec.replicas > 0
+  );
+}
+
+function withOwner({ declared, name }: Transition, manualSteps: ManualSteps | undefined): Procedure | undefined {
+  return manualSteps && { namespace: namespaceOf(declared), name, ...manualSteps };
+}

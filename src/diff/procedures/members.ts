@@ -1,0 +1,179 @@
+import type { Step, ManualSteps } from './procedure';
+import { quoted } from './shell';
+import { PAUSED, SetCommands, type Transition } from './transition';
+import { claimName, podName } from '../../model/identity/names';
+import { commandLine } from '../../model/objects/container-inputs';
+import type { Json } from '../../rules/rule';
+import type { Joiner, MemberSteps, Names } from '../../software/upgrades/upgrades';
+import type { ComparedContainer } from '../data/compared-container';
+import type { FieldChange } from '../engine/change';
+import { isSame } from '../engine/differences';
+
+/** The pod template often lists the members, so it may change with their number. */
+const MAY_ACCOMPANY = new Set(['diff-metadata', 'diff-template']);
+/** No quorum has more voters, and each one adds several steps. */
+const MOST_MEMBERS = 15;
+
+/**
+ * Members join or leave one at a time, with the server's own commands. The way back is the procedure for the opposite change.
+ *
+ * @returns undefined where no steps are known for the server as it is configured, or something else changes too
+ */
+export function changedMembers(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
+  const { old, next, members, newMembers } = transition;
+  if (!members || !newMembers || Math.max(old.spec.replicas, next.spec.replicas) > MOST_MEMBERS) return undefined;
+  const steps = members.membership.steps?.find(
+    (each) => members.container.meets(each) && newMembers.container.meets(each),
+  );
+  const ruleId = next.spec.replicas > old.spec.replicas ? 'diff-replicas-up' : 'diff-replicas-down';
+  const isPlain = [old, next].every(
+    ({ spec }) => spec.updateStrategy.type === 'RollingUpdate' && !spec.updateStrategy.rollingUpdate?.partition,
+  );
+  const isAlone = fieldChanges.every(
+    (fieldChange) =>
+      fieldChange.ruleId === ruleId || (MAY_ACCOMPANY.has(fieldChange.ruleId) && fieldChange.effect !== 'hazard'),
+  );
+  if (!steps || !isPlain || !isAlone) return undefined;
+  const writer = new MemberWriter(transition, steps, members.container, newMembers.container);
+  const manualSteps = ruleId === 'diff-replicas-up' ? writer.grow() : writer.shrink();
+  return writer.isComplete ? { ruleIds: [ruleId], ...manualSteps, back: [] } : undefined;
+}
+
+class MemberWriter {
+  /** False once a step has needed a setting that cannot be put into a command. */
+  isComplete = true;
+  private readonly commands: SetCommands;
+
+  constructor(
+    private readonly transition: Transition,
+    private readonly server: MemberSteps,
+    private readonly old: ComparedContainer,
+    private readonly next: ComparedContainer,
+  ) {
+    this.commands = new SetCommands(transition);
+  }
+
+  shrink(): Pick<ManualSteps, 'before' | 'steps'> {
+    const {
+      transition: { old, next },
+      commands,
+    } = this;
+    const steps: Step[] = [];
+    for (let size = old.spec.replicas - 1; size >= next.spec.replicas; size--) {
+      const member = this.member(this.old, size, size);
+      steps.push(...this.server.leave(member), {
+        what: `remove the pod ${member.pod}`,
+        command: this.scale(size),
+        ...this.counts('replicas', size),
+      });
+      steps.push(...(this.server.left?.(member) ?? []));
+    }
+    return {
+      before: [PAUSED, commands.ready],
+      steps: [...steps, { what: 'apply the manifests', command: commands.apply, ...this.rolledOut }],
+    };
+  }
+
+  grow(): Pick<ManualSteps, 'before' | 'steps'> {
+    const {
+      transition: { name, old, next },
+      commands,
+      server,
+    } = this;
+    const steps: Step[] = [];
+    const claims: string[] = [];
+    for (let size = old.spec.replicas + 1; size <= next.spec.replicas; size++) {
+      const member = this.member(this.next, size - 1, size);
+      claims.push(
+        ...old.spec.volumeClaimTemplates.map(({ metadata }: Json) => claimName(metadata.name, name, member.ordinal)),
+      );
+      steps.push(...(server.announce?.(member) ?? []), this.start(member), ...(server.join?.(member) ?? []));
+    }
+    const unused = {
+      what: 'the new pods have no PVCs yet; delete any PVCs left by removed members, because those members cannot rejoin',
+      command: `found=$(kubectl get pvc ${claims.join(' ')}${commands.at} --ignore-not-found -o name) && echo "\${found:-none}"`,
+      prints: 'none',
+    };
+    const ready = this.counts('readyReplicas', next.spec.replicas).check;
+    const release = `kubectl patch statefulset ${commands.set} -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'`;
+    const apply = {
+      what: 'once all pods are ready, roll the new manifests out to all of them',
+      command: [ready, commands.apply, ...(server.startWith ? [release] : [])].join(' && '),
+      ...this.rolledOut,
+    };
+    return { before: [PAUSED, commands.ready, ...(claims.length > 0 ? [unused] : [])], steps: [...steps, apply] };
+  }
+
+  /** A partition keeps the settings of the new pod from the running ones. */
+  private start(member: Joiner): Step {
+    const step = {
+      what: `start ${member.pod}; no other pod restarts`,
+      command: this.scale(member.size),
+      ...this.counts('replicas', member.size),
+    };
+    if (!this.server.startWith) return step;
+    const patch = [
+      { op: 'add', path: '/spec/replicas', value: member.size },
+      { op: 'add', path: '/spec/updateStrategy/rollingUpdate', value: { partition: member.size - 1 } },
+      ...this.server.startWith(member).map(([names, value]) => this.replacement(names, value)),
+    ];
+    return {
+      ...step,
+      command: `kubectl patch statefulset ${this.commands.set} --type json -p ${quoted(JSON.stringify(patch))}`,
+    };
+  }
+
+  /** A JSON patch for a setting that is an argument or a variable of its own. */
+  private replacement(names: Names, value: string): object {
+    const setting = this.old.writtenValuesOf(names).at(0);
+    const path = `/${setting?.origin.join('/')}`;
+    const word = commandLine(this.old.holder).find((each) => isSame(each.path, setting?.origin))?.word;
+    if (setting && word?.startsWith(`${setting.name}=`)) {
+      return { op: 'replace', path, value: `${setting.name}=${value}` };
+    }
+    const isOwnVariable =
+      setting?.form === 'variable' && setting.origin.at(-2) === 'env' && !setting.name.endsWith('_FILE');
+    this.isComplete &&= isOwnVariable;
+    return { op: 'replace', path, value: { name: setting?.name, value } };
+  }
+
+  private member(container: ComparedContainer, index: number, size: number): Joiner {
+    const {
+      transition: { name, old },
+      commands,
+    } = this;
+    const ordinal = old.spec.ordinals.start + index;
+    const setting = (names: Names) => {
+      const [first, ...more] = container.inPod(ordinal).ownValuesOf(names);
+      this.isComplete &&=
+        first !== undefined &&
+        more.length === 0 &&
+        !first.secret &&
+        !first.unknown &&
+        quoted(first.value) === first.value;
+      return first?.value ?? '';
+    };
+    return {
+      pod: podName(name, ordinal),
+      ordinal,
+      size,
+      setting,
+      exec: `kubectl exec ${commands.pods[0]}${commands.at} -c ${quoted(this.old.name)} --`,
+    };
+  }
+
+  private scale(replicas: number): string {
+    return `kubectl scale statefulset ${this.commands.set} --replicas=${replicas}`;
+  }
+
+  private counts(field: string, count: number): Pick<Step, 'check' | 'prints'> {
+    return {
+      check: `kubectl wait statefulset/${this.commands.set} --for=jsonpath='{.status.${field}}'=${count} --timeout=10m`,
+      prints: `statefulset.apps/${this.transition.name} condition met`,
+    };
+  }
+
+  private get rolledOut(): Pick<Step, 'check' | 'prints'> {
+    return { check: `kubectl rollout status statefulset/${this.commands.set} && echo ready`, prints: 'ready' };
+  }
+}

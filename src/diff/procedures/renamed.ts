@@ -1,0 +1,184 @@
+import type { Step, ManualSteps } from './procedure';
+import { notTrackedByLabel, PAUSED, Transition, SetCommands } from './transition';
+import type { Json } from '../../rules/rule';
+import { isSame } from '../engine/differences';
+import { isLarger } from '../engine/quantity';
+
+const POLICY = '.spec.persistentVolumeReclaimPolicy';
+const RETAIN = '-p \'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}\'';
+
+/**
+ * The old set stops, and its volumes are bound to the claims of a set with another name or namespace.
+ *
+ * @param previous name and namespace of the old set
+ * @returns undefined where the new set asks for other volumes than the old one has, or where there are none
+ */
+export function renamed(
+  transition: Transition,
+  previous: Pick<Transition, 'name' | 'namespace'>,
+): ManualSteps | undefined {
+  const { old, next } = transition;
+  const [before, after] = [old, next].map(({ spec }) => [
+    spec.replicas,
+    spec.ordinals.start,
+    spec.volumeClaimTemplates.map((claim: Json) => [claim.metadata.name, claim.spec]),
+  ]);
+  if (old.spec.volumeClaimTemplates.length === 0 || !isSame(before, after)) return undefined;
+  if (
+    [old, next].some(({ spec }) => spec.updateStrategy.type !== 'RollingUpdate') ||
+    old.spec.persistentVolumeClaimRetentionPolicy.whenDeleted !== 'Retain'
+  ) {
+    return undefined;
+  }
+  const [from, to] = [new SetCommands({ ...transition, ...previous }), new SetCommands(transition)];
+  // A PVC that asks for more than its reserved volume has would get a new, empty one.
+  const { oldClaimSize, newClaimSize } = transition;
+  if (to.claims.some((claim, i) => isLarger(newClaimSize(claim), oldClaimSize(from.claims[i])))) return undefined;
+  const volumes = new Volumes(from);
+  return {
+    ruleIds: [previous.namespace === transition.namespace ? 'diff-sts-rename' : 'diff-namespace'],
+    before: [
+      PAUSED,
+      ...notTrackedByLabel(old, next),
+      { what: `${to.set} is meant to take over the data of ${from.set}: diff only knows that the two look alike` },
+      {
+        what: 'you have a backup, downtime of all pods is acceptable, and the software can start on its data under new host names',
+      },
+      ...(previous.namespace === transition.namespace
+        ? []
+        : [
+            {
+              what: 'the new namespace exists, with the Secrets and ConfigMaps that the pods need',
+              command: `kubectl get namespace ${transition.namespace} -o name`,
+              prints: `namespace/${transition.namespace}`,
+            },
+          ]),
+      { what: 'the new StatefulSet has no PVCs yet', command: none('pvc', to.claims, to), prints: 'none' },
+      from.retains('whenDeleted'),
+      from.ready,
+    ],
+    steps: [
+      from.kept,
+      volumes.noted,
+      volumes.retained,
+      volumes.released(from, 'old'),
+      volumes.reserved(to, transition.namespace, `\${claim%-${previous.name}-*}-${transition.name}-\${claim##*-}`),
+      {
+        what: 'create the new StatefulSet; this applies everything in the file, so first bring any other renamed StatefulSet in it to this step',
+        command: to.apply,
+        ...volumes.usedBy(to),
+      },
+      volumes.restored,
+    ],
+    back: [
+      volumes.retained,
+      volumes.released(to, 'new'),
+      volumes.reserved(from, '', '$claim'),
+      {
+        what: 'recreate the old StatefulSet; also apply its Services if they were pruned',
+        command: `kubectl get statefulset ${from.set} || kubectl create -f ${from.manifest}`,
+        ...volumes.usedBy(from),
+      },
+      volumes.restored,
+    ],
+  };
+}
+
+/** Prints `none` if the API server answers, and has none of these objects. */
+function none(kind: string, names: readonly string[], { at }: SetCommands): string {
+  return `found=$(kubectl get ${kind} ${names.join(' ')}${at} --ignore-not-found -o name) && echo "\${found:-none}"`;
+}
+
+/** Steps for the volumes of a set. Their names are known only in the cluster, so a file has a line for each. */
+class Volumes {
+  private readonly names: string;
+  private readonly policies: string;
+
+  constructor(private readonly from: SetCommands) {
+    this.names = `awk '{print $1}' ${from.notes}`;
+    this.policies = column(this.names, POLICY);
+  }
+
+  get noted(): Step {
+    const { notes, claims } = this.from;
+    const columns = `.metadata.name,:${POLICY},:.spec.claimRef.namespace,:.spec.claimRef.name`;
+    return {
+      what: 'record the volumes in a file; up to here there is nothing to undo',
+      command: `(set -C; volumes=$(${volumesOf(this.from)}) && ${column('echo $volumes', columns)} > ${notes})`,
+      check: `[ "$(${volumesOf(this.from)})" = "$(${this.names})" ] && grep -c . ${notes}`,
+      prints: String(claims.length),
+    };
+  }
+
+  get retained(): Step {
+    return {
+      what: 'set the reclaim policy of the volumes to Retain, so that they outlive their PVCs',
+      command: `kubectl patch pv $(${this.names}) ${RETAIN}`,
+      check: `${this.policies} | sort -u | xargs`,
+      prints: 'Retain',
+    };
+  }
+
+  get restored(): Step {
+    return {
+      what: 'restore the old reclaim policy of the volumes, if they are bound',
+      // A released volume with the policy Delete is deleted at once.
+      command: `[ "$(${column(this.names, '.status.phase')} | sort -u)" = Bound ] && ${this.each('kubectl patch pv "$volume" -p "spec: {persistentVolumeReclaimPolicy: $policy}"')}`,
+      check: `[ "$(${this.policies})" = "$(awk '{print $2}' ${this.from.notes})" ] && echo same`,
+      prints: 'same',
+    };
+  }
+
+  /** The command asks the claims themselves once more: it would destroy data if the step before had failed unnoticed. */
+  released(target: SetCommands, which: string): Step {
+    const { set, claims, at } = target;
+    const volumes = `kubectl get pvc ${claims.join(' ')}${at} --ignore-not-found -o jsonpath='{..volumeName}'`;
+    const retained = `volumes=$(${volumes}) && { [ -z "$volumes" ] || [ "$(${column('echo $volumes', POLICY)} | sort -u)" = Retain ]; }`;
+    return {
+      what: `delete the ${which} StatefulSet and its PVCs, if all their volumes are retained`,
+      command: `${retained} && kubectl delete statefulset ${set} --cascade=foreground --ignore-not-found && kubectl delete pvc ${claims.join(' ')}${at} --ignore-not-found`,
+      check: none('pvc', claims, target),
+      prints: 'none',
+    };
+  }
+
+  /**
+   * A claim that exists keeps its volume as it is: without the uid it would count as lost.
+   *
+   * @param namespace of the claims; empty for the one that was noted
+   * @param name of each claim, as a shell makes it of the noted one
+   */
+  reserved({ claims }: SetCommands, namespace: string, name: string): Step {
+    const where = namespace || '$namespace';
+    const patch = `spec: {claimRef: {namespace: '${where}', name: '${name}', uid: null, resourceVersion: null}}`;
+    return {
+      what: `reserve the volumes for ${claims[0]} and the other PVCs`,
+      command: this.each(
+        `kubectl get pvc "${name}" -n "${where}" 2>/dev/null || kubectl patch pv "$volume" -p "${patch}"`,
+      ),
+      check: `${column(this.names, '.spec.claimRef.name')} | xargs`,
+      prints: claims.join(' '),
+    };
+  }
+
+  usedBy(target: SetCommands): Pick<Step, 'check' | 'prints'> {
+    const bound = `kubectl wait pvc ${target.claims.join(' ')}${target.at} --for=jsonpath='{.status.phase}'=Bound --timeout=10m`;
+    return {
+      check: `kubectl rollout status statefulset/${target.set} && ${bound} && [ "$(${volumesOf(target)})" = "$(${this.names})" ] && echo same`,
+      prints: 'same',
+    };
+  }
+
+  private each(command: string): string {
+    return `while read -r volume policy namespace claim; do ${command}; done < ${this.from.notes}`;
+  }
+}
+
+/** @param names a command that prints names of volumes: zsh splits what a command prints, and no variable */
+function column(names: string, path: string): string {
+  return `kubectl get pv $(${names}) --no-headers -o custom-columns=:${path}`;
+}
+
+function volumesOf({ claims, at }: SetCommands): string {
+  return `kubectl get pvc ${claims.join(' ')}${at} --no-headers -o custom-columns=:.spec.volumeName`;
+}

@@ -1,0 +1,110 @@
+import type { Step, ManualSteps } from './procedure';
+import { PAUSED, Transition, SetCommands } from './transition';
+import { map } from '../../model/values/json';
+import type { FieldChange } from '../engine/change';
+
+/** Fields that may change in the same step. */
+const MAY_ACCOMPANY = new Set([
+  'diff-metadata',
+  'diff-template',
+  'diff-update-strategy',
+  'diff-min-ready-seconds',
+  'diff-revision-history-limit',
+]);
+
+/**
+ * The new template reaches one member after the other, from the top, each when somebody has seen that the others are well.
+ *
+ * @returns undefined if something else changes with which these steps were not tested, or where the manifest itself names a partition, which an apply would set
+ */
+export function staged(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
+  const { old, next, declared } = transition;
+  const isRolling = [old, next].every(({ spec }) => spec.updateStrategy.type === 'RollingUpdate');
+  const isHeld = map(map(declared.spec.updateStrategy).rollingUpdate).partition !== undefined;
+  if (
+    !isRolling ||
+    isHeld ||
+    !fieldChanges.every(
+      ({ ruleId, effect }) => MAY_ACCOMPANY.has(ruleId) && (effect !== 'hazard' || ruleId === 'diff-template'),
+    )
+  ) {
+    return undefined;
+  }
+  const target = new SetCommands(transition);
+  const count = target.pods.length;
+  const partition = `kubectl get statefulset ${target.set} -o jsonpath='{.spec.updateStrategy.rollingUpdate.partition}'`;
+  const revision = `kubectl get statefulset ${target.set} -o jsonpath='{.status.updateRevision}'`;
+  const hold: Step = {
+    what: 'set the partition so that no pod is updated',
+    command: move(target, count),
+    check: partition,
+    prints: String(count),
+  };
+  const members = target.pods.map((_, i): Step => ({
+    what: `replace ${target.pods[count - 1 - i]}; before the next pod, check in the software itself that all members are healthy`,
+    command: move(target, count - 1 - i),
+    check: `kubectl rollout status statefulset/${target.set} && echo ready`,
+    prints: 'ready',
+  }));
+  return {
+    ruleIds: ['diff-template'],
+    before: [
+      PAUSED,
+      target.ready,
+      {
+        what: 'every pod has been ready for minReadySeconds',
+        command: `kubectl wait statefulset/${target.set} --for=jsonpath='{.status.availableReplicas}'=${count}`,
+        prints: `statefulset.apps/${transition.name} condition met`,
+      },
+    ],
+    steps: [
+      {
+        what: 'record the current revision in a file; an existing file is not overwritten',
+        command: `(set -C; ${revision} > ${target.notes})`,
+        check: `${revision} | diff ${target.notes} - && echo same`,
+        prints: 'same',
+      },
+      {
+        ...hold,
+        what: 'set the partition so that no pod is updated, and check that the manifests do not reset it',
+        check: `${target.apply} --dry-run=server -o yaml | grep -c 'partition: ${count}$'`,
+        prints: '1',
+      },
+      {
+        what: 'apply the manifests; no pod restarts yet',
+        command: target.apply,
+        check: partition,
+        prints: String(count),
+      },
+      {
+        what: 'remove the fields that the new pod template no longer has, because kubectl apply keeps fields that Flux wrote',
+        command: replaceTemplate(transition, target),
+        check: partition,
+        prints: String(count),
+      },
+      ...members,
+    ],
+    back: [
+      hold,
+      {
+        what: 'roll back to the old pod template',
+        // By its name: the one before is another one where nothing was applied yet.
+        command: `kubectl rollout undo statefulset/${target.set} --to-revision="$(kubectl get controllerrevision "$(cat ${target.notes})"${target.at} -o jsonpath='{.revision}')"`,
+        check: partition,
+        prints: String(count),
+      },
+      ...members,
+    ],
+  };
+}
+
+/** Otherwise the next sync removes it, which is a second update that nobody stages. */
+function replaceTemplate({ name, namespace }: Transition, { set, file }: SetCommands): string {
+  const templates = `kubectl create --dry-run=client${file} -o jsonpath='{.kind}/{.metadata.namespace}/{.metadata.name} {.spec.template}{"\\n"}'`;
+  const template = `${templates} | sed -n 's|^StatefulSet/${namespace || '[^/]*'}/${name} ||p' | tail -n 1`;
+  return `kubectl patch statefulset ${set} --type json -p "[{op: replace, path: /spec/template, value: $(${template})}]"`;
+}
+
+function move({ set }: SetCommands, partition: number): string {
+  return `kubectl patch statefulset ${set} -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":${partition}}}}}'`;
+}

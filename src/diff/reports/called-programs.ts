@@ -1,0 +1,68 @@
+import { commandsOf } from '../../model/values/shell-script';
+import { linesOf } from '../engine/line-differences';
+import { listed } from '../review/concern';
+
+/** Words of the shell itself, and programs that every image with a shell has. */
+const ALWAYS_THERE = new Set(
+  (
+    'alias basename break cat cd chgrp chmod chown continue cp cut date declare dirname echo eval exit export false grep head id ln local ls ' +
+    'mkdir mv printf pwd read readonly return rm sed set sh shift sleep sort source stat tail tee test touch tr trap true umask unset wait wc'
+  ).split(' '),
+);
+/** Words after which the name of the program follows. */
+const BEFORE_PROGRAM = /^(exec|command|env|nohup|timeout|!|-.*|\d+s?|\w+\+?=[^]*)$/;
+const SUBSTITUTION = /\$\(([^()][^]*)\)/;
+const DEEPEST = 3;
+const INTERPRETER = /^#! *(?:\S*\/env +(?:-\S+ +)*)?(?:\S*\/)?(\S+)/;
+
+/** What is likely to make the new version of a script fail. */
+export function hintsOnScript(from: string, to: string): string[] {
+  // What a broken command leaves behind is not the name of a program.
+  if (cutsCommand(from, to)) {
+    return ['a command now ends early: the next line only belongs to it if it directly follows a backslash'];
+  }
+  const programs = newlyCalledPrograms(from, to);
+  return programs.length === 0 ? [] : [`it now calls ${listed(programs)}, which the image may not have`];
+}
+
+/** Whether a line that is meant to continue a command has become a command of its own. */
+function cutsCommand(from: string, to: string): boolean {
+  const [old, next] = [from, to].map(codeLinesOf);
+  const continuing = new Set(old.filter(({ continues }) => continues).map(({ text }) => text));
+  const starting = new Set(old.filter(({ continues }) => !continues).map(({ text }) => text));
+  return next.some(({ text, continues }, i) => {
+    if (continues || starting.has(text)) return false;
+    const signs = [text.startsWith('-'), continuing.has(text), next[i - 1]?.text.endsWith('\\')];
+    return signs.filter(Boolean).length >= 2;
+  });
+}
+
+function codeLinesOf(script: string): Array<{ readonly text: string; readonly continues: boolean }> {
+  const lines = linesOf(script).map((line) => (/^\s*#/.test(line) ? '' : line));
+  return lines
+    .map((line, i) => ({ text: line.trim(), continues: i > 0 && lines[i - 1].endsWith('\\') }))
+    .filter(({ text }) => text !== '');
+}
+
+/** The programs that a shell script calls and its old version did not. An image that lacks one of them is a common cause of outages. */
+export function newlyCalledPrograms(from: string, to: string): string[] {
+  const known = new Set(programsOf(from));
+  const isFunction = (name: string): boolean => to.includes(`${name}()`) || to.includes(`${name} ()`);
+  // A name with an underscore is most likely a function of another file. Some programs of Postgres are the exception.
+  const isProgram = (name: string): boolean => /^(pg_)?[a-z][a-z\d.-]*$/.test(name) && !ALWAYS_THERE.has(name);
+  return [...new Set(programsOf(to))].filter((name) => !known.has(name) && isProgram(name) && !isFunction(name));
+}
+
+function programsOf(script: string): string[] {
+  const interpreter = INTERPRETER.exec(script)?.[1];
+  if (interpreter === undefined) return programsIn(script);
+  return [interpreter, ...(interpreter.endsWith('sh') ? programsIn(script) : [])];
+}
+
+function programsIn(script: string, depth = 0): string[] {
+  return (commandsOf(script) ?? []).flatMap(({ words }) => {
+    const program = words[0]?.startsWith('-') ? '' : (words.find((word) => !BEFORE_PROGRAM.test(word)) ?? '');
+    const inner = depth < DEEPEST ? words.flatMap((word) => SUBSTITUTION.exec(word)?.[1] ?? []) : [];
+    return [program.slice(program.lastIndexOf('/') + 1), ...inner.flatMap((each) => programsIn(each, depth + 1))];
+  });
+}

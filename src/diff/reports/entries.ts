@@ -1,0 +1,202 @@
+import type { Entry, Gist, Level, Owner } from './entry';
+import { ownPartEntries } from './own-part-entries';
+import { reviewEntries } from './review-entries';
+import { type Row, type Rows, nameOfPlace } from './rows';
+import { ShownFields } from './shown-fields';
+import { shortenDigests } from './values';
+import { push } from '../../model/objects/selector-index';
+import type { Secrets } from '../../model/secrets';
+import type { FieldPath, Json } from '../../rules/rule';
+import type { Change } from '../engine/change';
+import type { ChangeDetails, Comparison } from '../engine/comparison';
+import { isSame } from '../engine/differences';
+import type { ChangePlace, Edit } from '../engine/edit';
+import { listed } from '../review/concern';
+
+/** Rules that are about the restart of the pods, whichever fields cause it. */
+const ABOUT_RESTART = new Set(['diff-template', 'diff-partition-left']);
+/** How many of those fields are named. */
+const MOST_CAUSES = 2;
+
+/** Sorts the changes and the concerns of a comparison into entries, so that each change is in one of them. */
+export function entriesOf(comparison: Comparison, rows: Rows, secrets: Secrets): Entry[] {
+  return new Sorting(comparison, rows, secrets).entries();
+}
+
+class Sorting {
+  private readonly shown: ShownFields;
+  /** The StatefulSets and messages of the entries about restarts. */
+  private readonly restarts = new Set<string>();
+  /** For each object, the fields that hazards show, with the remarks of those entries. */
+  private readonly remarks = new Map<Json, Array<{ readonly path: FieldPath; readonly texts: string[] }>>();
+  /** The changes of each StatefulSet's pod template. */
+  private templateChanges?: Map<string, Change[]>;
+
+  constructor(
+    private readonly comparison: Comparison,
+    private readonly rows: Rows,
+    private readonly secrets: Secrets,
+  ) {
+    this.shown = new ShownFields(comparison.successorOf);
+  }
+
+  entries(): Entry[] {
+    const { changes, reviews, ownParts } = this.comparison;
+    const isSerious = ({ effect }: Change): boolean => effect === 'hazard' || effect === 'rejected';
+    const serious = changes.filter(isSerious);
+    const hazardEdits = serious
+      .filter((change) => !this.isAboutRestart(change))
+      .flatMap((change) => this.editsOf(change));
+    for (const { place, file } of hazardEdits) if (file === undefined || file === 'secret') this.shown.add(place);
+    const hazards = serious.flatMap((change) => this.ofRule(change, levelOf(change)));
+    const reviewed = reviewEntries(reviews, {
+      hazardEdits,
+      addRemark: (place, text) => this.addRemark(place, text),
+      shown: this.shown,
+      rows: this.rows,
+      secrets: this.secrets,
+    });
+    for (const { places } of ownParts) for (const place of places) this.shown.add(place);
+    const others = changes.filter((change) => !isSerious(change) || ABOUT_RESTART.has(change.ruleId));
+    return [
+      ...hazards,
+      ...reviewed,
+      ...ownPartEntries(ownParts, this.rows),
+      ...others.flatMap((change) => this.ofOtherChange(change, isSerious(change))),
+    ];
+  }
+
+  private ofOtherChange(change: Change, isListed: boolean): Entry[] {
+    const isWarning = change.severity !== 'info' && !isListed;
+    const warnings = isWarning ? this.ofRule(change, 'warning') : [];
+    if (isWarning && !this.isAboutRestart(change)) return warnings;
+    const rest = this.shown.restOf(this.comparison.detailsOf(change).edit);
+    return [...warnings, ...rest.map((edit) => this.ofUnshownEdit(change, edit))];
+  }
+
+  private ofRule(change: Change, level: Level): Entry[] {
+    const { finding } = this.comparison.detailsOf(change);
+    const place = this.comparison.placeOf(change)!;
+    const owner = this.ownerOf(change);
+    if (this.isAboutRestart(change)) {
+      const key = JSON.stringify([owner, change.message]);
+      if (this.restarts.has(key)) return [];
+      this.restarts.add(key);
+    }
+    const { kind, namespace, name, accept, accepted } = change;
+    const remarks = accepted === undefined ? [] : [`reason: ${this.secrets.hideInMessage(accepted)}`];
+    for (const {
+      place: { object, path },
+    } of level === 'warning' ? [] : this.editsOf(change)) {
+      this.remarks.set(object, [...(this.remarks.get(object) ?? []), { path, texts: remarks }]);
+    }
+    return [
+      {
+        owner,
+        level,
+        rows: this.rowsOf(change, level),
+        message: this.messageOf(finding?.message ?? change.message, place),
+        ruleId: finding?.ruleId ?? change.ruleId,
+        remarks,
+        accept: accept && { ...accept, object: { kind, namespace, name } },
+      },
+    ];
+  }
+
+  private addRemark({ object, path }: ChangePlace, text: string): boolean {
+    const ofHazard = this.remarks.get(object)?.find((each) => isSame(each.path, path));
+    ofHazard?.texts.push(`also, ${text}`);
+    return ofHazard !== undefined;
+  }
+
+  private rowsOf(change: Change, level: Level): Row[] {
+    const place = this.comparison.placeOf(change)!;
+    if (this.isAboutRestart(change)) {
+      return [{ ...this.rows.at(place, 'the pod template'), values: this.changesOfTemplate(change) }];
+    }
+    if (level === 'warning' && change.kind === 'StatefulSet' && change.path === '') return [];
+    const edits = this.editsOf(change).filter((edit) => level !== 'warning' || !this.shown.has(edit.place));
+    if (edits.length > 0) return edits.flatMap((edit) => this.rows.of(edit));
+    return [{ ...this.rows.at(place), values: this.comparison.detailsOf(change).isRemoval ? 'removed' : '' }];
+  }
+
+  /** Names the fields that cause a restart. Their values are in their own entries. */
+  private changesOfTemplate({ namespace, name }: Change): string {
+    if (this.templateChanges === undefined) {
+      this.templateChanges = new Map();
+      for (const each of this.comparison.changes) {
+        const isInTemplate = each.kind === 'StatefulSet' && /^spec\.template\.\w+\./.test(each.path);
+        if (isInTemplate) push(this.templateChanges, `${each.namespace}/${each.name}`, each);
+      }
+    }
+    const fields = (this.templateChanges.get(`${namespace}/${name}`) ?? []).map((each) =>
+      nameOfPlace(this.comparison.placeOf(each)!).replace(/^(.*container [^,]+), (.*)/, '$2 of $1'),
+    );
+    if (fields.length === 0) return 'changed';
+    return this.secrets.hideInMessage(`changes in ${listed([...new Set(fields)], MOST_CAUSES)}`);
+  }
+
+  /** A change that no hazard and no concern is about. It is harmless only if diff has reviewed its object. */
+  private ofUnshownEdit(change: Change, edit: Edit): Entry {
+    const owner = this.ownerOf(change);
+    const isWhole = edit.from === undefined && edit.to === undefined;
+    const isAdded = change.ruleId === 'diff-added';
+    const rows = isWhole
+      ? [{ ...this.rows.at(edit.place), values: isAdded ? 'added' : '', added: isAdded ? '' : undefined }]
+      : this.rows.of(edit);
+    const isDescription = change.ruleId === 'diff-metadata' && edit.place.path[1] === 'labels';
+    if (isDescription || (this.comparison.isReviewed(change) && (!isWhole || isAdded))) {
+      return { owner, level: 'harmless', rows, message: '', gist: gistOf(edit.place, rows[0]) };
+    }
+    const message = isAdded ? '' : this.messageOf(change.message, edit.place);
+    return { owner, level: 'change', rows, message };
+  }
+
+  /** What a hazard or a warning is about. */
+  private editsOf(change: Change): readonly Edit[] {
+    const { edit, causes }: ChangeDetails = this.comparison.detailsOf(change);
+    return edit.from === undefined && edit.to === undefined ? causes : [edit];
+  }
+
+  private isAboutRestart({ ruleId, path }: Change): boolean {
+    return (
+      ABOUT_RESTART.has(ruleId) ||
+      (ruleId !== 'diff-new-error' && ['spec.template', 'spec.template.spec'].includes(path))
+    );
+  }
+
+  private messageOf(message: string, place: ChangePlace): string {
+    return shortenDigests(this.secrets.hideInFinding({ message }, place).message);
+  }
+
+  private ownerOf(change: Change): Owner {
+    const { kind, namespace, name } = change;
+    const set = this.comparison.setOf(change);
+    return set === undefined ? { kind, namespace, name } : { kind: 'StatefulSet', ...set };
+  }
+}
+
+function levelOf({ effect, accepted }: Change): Level {
+  if (effect === 'rejected') return 'rejected';
+  return accepted === undefined ? 'hazard' : 'accepted';
+}
+
+function gistOf(place: ChangePlace, { values }: Row): Gist {
+  const { object, path } = place;
+  const named = (text: string): Gist => ({ text, hasValues: false });
+  if (path.length === 0) return named(`new ${nameOfPlace(place)}`);
+  if (path.includes('metadata')) return named(path.includes('annotations') ? 'annotations' : 'labels');
+  const last = String(path.at(-1));
+  if (last === 'image') return { text: `image ${withoutCommonRepository(values)}`, hasValues: true };
+  if (last === 'replicas' || last === 'storage') return { text: `${last} ${values}`, hasValues: true };
+  if (object.kind !== 'StatefulSet') return named(object.kind);
+  const isInContainer = path.length > 5 && /ontainers$/.test(String(path[3]));
+  const field = String(path[1] !== 'template' ? path[1] : path[isInContainer ? 5 : 3]);
+  if (field === 'env') return named(/variable [^,]+/.exec(nameOfPlace(place))?.[0] ?? 'variables');
+  return named(field.endsWith('Probe') ? 'probes' : field);
+}
+
+/** `"a.io/db:1" → "a.io/db:2"` becomes `db:1 → 2`. */
+function withoutCommonRepository(values: string): string {
+  return values.replace(/^"((?:[^"]*\/)?)([^"/:]+):([^"]+)" → "\1\2:([^"]+)"$/, '$2:$3 → $4');
+}

@@ -1,0 +1,196 @@
+import type { ChangedLine } from './changed-lines';
+import type { Entry, Level } from './entry';
+import { fewLines } from './few-lines';
+import { type Part, partsOf } from './parts';
+import {
+  type ChangesReport,
+  HOW_TO_ACCEPT,
+  acceptLinesOf,
+  builtInLine,
+  harmlessLine,
+  restartsOf,
+  totalsOf,
+} from './report';
+import type { Row } from './rows';
+import { MANUAL_STEPS, scriptOf } from './script';
+import { counted, subject } from '../../check/reports/report';
+import { oneLine } from '../../text/printable';
+import type { Procedure } from '../procedures';
+
+/** Nobody sees it, and a workflow finds the comment by it that is to be renewed. */
+export const MARKER = '<!-- cdk8s-stateful diff -->';
+
+/** Letters that a comment of GitHub may have: "Body is too long (maximum is 65536 characters)". */
+const LIMIT = 65536;
+/** Room for the note about what was cut, and for the end of a section. */
+const REST = 300;
+/** How many names or fields, and how many lines of a file, are shown without `--all`. */
+const MOST_ITEMS = 20;
+const MOST_LINES = 40;
+/** The line that counts the harmless changes is about this long. */
+const SUMMARY_LENGTH = 160;
+
+const SECTIONS: ReadonlyArray<readonly [title: string, levels: readonly Level[]]> = [
+  ['Needs action before it is applied', ['rejected', 'hazard']],
+  ['Accepted hazards', ['accepted']],
+  ['Changes to review', ['warning', 'review']],
+  ['Other changes', ['change', 'built-in', 'harmless']],
+];
+
+/** One comment of a pull request, in the order of the text report. */
+export function markdownChanges(report: ChangesReport): string {
+  const parts = partsOf(report.entries(), report);
+  const { counts, seen } = totalsOf(report, parts);
+  const page = new Page();
+  page.add(`${MARKER}\n**${counts}**: ${seen}`);
+  const introduced = new Set<Part>();
+  for (const [title, levels] of SECTIONS) {
+    const items = parts.flatMap((part) => {
+      const entries = part.entries.filter((entry) => levels.includes(sectionLevelOf(entry, part, report)));
+      if (entries.length === 0) return [];
+      const heading = headingOf(part, introduced.has(part), report);
+      introduced.add(part);
+      const [first, ...rest] = itemsOf(entries, report);
+      return [`\n${heading}\n\n${first}`, ...rest];
+    });
+    page.section(title, items);
+  }
+  for (const notice of report.notices) page.add(`\n> ${plain(cut(notice))}`, 'more note');
+  // Behind all that is shown unfolded: a procedure is as long as ten changes.
+  for (const procedure of report.procedures) page.add(script(procedure), 'more script');
+  for (const paragraph of acceptance(parts)) page.add(paragraph, 'more paragraph');
+  return page.text();
+}
+
+/** The line that counts harmless changes follows the other entries of its StatefulSet. */
+function sectionLevelOf({ level }: Entry, { entries }: Part, { showsAll }: ChangesReport): Level {
+  if (level !== 'harmless' || showsAll) return level;
+  return entries.filter((other) => other.level !== 'harmless').at(-1)?.level ?? level;
+}
+
+/** Takes what fits. */
+class Page {
+  private written = '';
+  /** How many did not fit, by what they are called. */
+  private readonly left = new Map<string, number>();
+
+  add(text: string, what = 'more change'): void {
+    const fits = this.left.size === 0 && this.written.length + text.length + 1 <= LIMIT - REST;
+    if (fits) this.written += `${text}\n`;
+    else this.left.set(what, (this.left.get(what) ?? 0) + 1);
+  }
+
+  section(title: string, items: readonly string[]): void {
+    items.forEach((each, i) => this.add(i === 0 ? `\n#### ${title}\n${each}` : each));
+  }
+
+  text(): string {
+    const left = [...this.left].map(([what, count]) => counted(count, what)).join(' and ');
+    return left === ''
+      ? this.written
+      : `${this.written}\n${left} did not fit into this comment. Run \`cdk8s-stateful diff\` without \`--format ` +
+          'markdown` to see everything.\n';
+  }
+}
+
+function headingOf(part: Part, isRepeated: boolean, report: ChangesReport): string {
+  const others = part.sameChanges.map((other) => code(subject(other).slice(other.kind.length + 1)));
+  const also = others.length === 0 ? '' : `; the same changes apply to ${few(others, MOST_ITEMS, report).join(', ')}`;
+  return named(subject(part.owner)) + (isRepeated ? '' : plain(restartsOf(part))) + also;
+}
+
+function itemsOf(entries: readonly Entry[], report: ChangesReport): string[] {
+  const isCounted = ({ level }: Entry): boolean => level === 'harmless' && !report.showsAll;
+  const harmless = entries.filter(isCounted);
+  return [
+    ...entries.filter((entry) => !isCounted(entry)).map((entry) => item(entry, report)),
+    ...(harmless.length === 0 ? [] : [`- ${plain(harmlessLine(harmless, SUMMARY_LENGTH))}`]),
+  ];
+}
+
+function item({ level, rows, message, ruleId, remarks = [] }: Entry, report: ChangesReport): string {
+  if (level === 'built-in' && !report.showsAll) return `- ${plain(builtInLine(message))}`;
+  const label = level === 'review' || level === 'change' ? '' : `**${level}** `;
+  const sentence = ruleId === undefined ? plain(message) : `${plain(message)} (${code(ruleId)})`;
+  const sentences = [sentence, ...remarks.map(plain)].filter((text) => text !== '');
+  const changes = few(
+    rows.map((each) => row(each) + block(each.lines, report)),
+    level === 'review' ? Infinity : MOST_ITEMS,
+    report,
+  );
+  const text = [...changes, ...sentences].reduce((all, line) => `${all}${all.endsWith('```') ? '' : '<br>'}\n${line}`);
+  return `- ${label}${text.replaceAll('\n', '\n  ')}`;
+}
+
+function row({ location, field, values }: Row): string {
+  const { file, line } = location();
+  const change = values === '' ? code(cut(field)) : `${code(cut(field))}: ${code(values)}`;
+  return file === undefined ? change : `${change} (${code(`${file}:${line}`)})`;
+}
+
+/** Each line begins with its sign, so none can end the block. */
+function block(lines: readonly ChangedLine[], report: ChangesReport): string {
+  if (lines.length === 0) return '';
+  const { shown, rest } = fewLines(lines, report.showsAll ? Infinity : MOST_LINES);
+  const signed = shown.map(({ sign, text }) => `${sign} ${oneLine(cut(text.replaceAll('\t', ' ')))}`);
+  return ['', '```diff', ...signed, ...(rest === undefined ? [] : [rest]), '```'].join('\n');
+}
+
+function acceptance(parts: readonly Part[]): string[] {
+  const { groups, alternative } = acceptLinesOf(parts);
+  if (groups.length === 0) return [];
+  return [
+    `\n${HOW_TO_ACCEPT}.`,
+    ...groups.map(({ object, lines }) => {
+      const where =
+        object === undefined ? '`acceptedHazards` in `.cdk8s-stateful.yaml`' : `the annotations of ${named(object)}`;
+      return ['', `In ${where}:`, '', '```yaml', ...lines.map(oneLine), '```'].join('\n');
+    }),
+    ...(alternative === undefined ? [] : [`\n${plain(alternative)}`]),
+  ];
+}
+
+/** The kind as text, and the name as code. */
+function named(title: string): string {
+  const [kind, ...name] = title.split(' ');
+  return `${plain(kind)} ${code(name.join(' '))}`;
+}
+
+function script(procedure: Procedure): string {
+  return [
+    '',
+    `<details><summary>StatefulSet ${plain([procedure.namespace, procedure.name].filter(Boolean).join('/'))}: ${MANUAL_STEPS}</summary>`,
+    '',
+    '```sh',
+    ...scriptOf(procedure),
+    '```',
+    '',
+    '</details>',
+    '',
+  ].join('\n');
+}
+
+function few(lines: readonly string[], most: number, { showsAll }: ChangesReport): readonly string[] {
+  if (showsAll || lines.length <= most + 1) return lines;
+  return [...lines.slice(0, most), `… and ${lines.length - most} more (see --all)`];
+}
+
+/** A notice may name thousands of objects. */
+function cut(text: string): string {
+  return text.length > 1000 ? `${text.slice(0, 1000)}…` : text;
+}
+
+/** A text in which nothing is markup, nobody is called, and no issue is linked. */
+function plain(text: string): string {
+  return oneLine(text)
+    .replace(/[\\`*_[\]<>~|]/g, '\\$&')
+    .replace(/([@#])(?=\w)/g, '$1<!-- -->');
+}
+
+/** A text as code, whatever backticks it has. */
+function code(text: string): string {
+  const one = oneLine(text);
+  const longest = Math.max(0, ...(one.match(/`+/g) ?? []).map(({ length }) => length));
+  const fence = '`'.repeat(longest + 1);
+  return longest === 0 ? `${fence}${one}${fence}` : `${fence} ${one} ${fence}`;
+}

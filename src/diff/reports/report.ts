@@ -1,0 +1,144 @@
+import type { Entry, Level } from './entry';
+import type { Part } from './parts';
+import type { Row } from './rows';
+import { counted, subject } from '../../check/reports/report';
+import { push } from '../../model/objects/selector-index';
+import type { ComparedTexts } from '../engine/compare-texts';
+import { byPodName } from '../engine/restarts';
+
+/** What is written, and where to. */
+export interface ChangesReport extends ComparedTexts {
+  readonly minor: number;
+  /** Whether the user stated the version. */
+  readonly isChosen: boolean;
+  readonly colours: boolean;
+  /**
+   * Columns of the reader's terminal.
+   *
+   * @default - no terminal
+   */
+  readonly width?: number;
+  /** Whether harmless changes are listed, and no list is shortened. */
+  readonly showsAll?: boolean;
+}
+
+/** The first line of a report. */
+export interface Totals {
+  /** It never says "safe": manifests do not show everything. */
+  readonly counts: string;
+  readonly seen: string;
+}
+
+export function totalsOf(report: ChangesReport, parts: readonly Part[]): Totals {
+  const { forecasts, sets, minor, isChosen } = report;
+  const sum = (sizeOf: (part: Part) => number): number =>
+    parts.reduce((total, part) => total + sizeOf(part) * (1 + part.sameChanges.length), 0);
+  const levels: readonly Level[] = ['rejected', 'hazard', 'accepted', 'warning', 'review'];
+  const [rejected, hazards, accepted, warnings, toReview] = levels.map((wanted) =>
+    sum(({ entries }) => entries.filter(({ level }) => level === wanted).length),
+  );
+  const restarting = forecasts.filter(({ restarts }) => restarts !== 'none').length;
+  const possible = forecasts.filter(({ mayRestart }) => mayRestart !== undefined).length;
+
+  const unlessZero = (count: number, what: string, end = ''): string[] =>
+    count === 0 ? [] : [counted(count, what) + end];
+  const counts = [
+    ...unlessZero(rejected, 'rejected change'),
+    ...unlessZero(hazards, 'hazard'),
+    ...unlessZero(accepted, 'hazard', ' accepted'),
+    ...(rejected + hazards > 0 ? [] : [accepted > 0 ? 'no others found' : 'no hazard found']),
+    ...unlessZero(warnings, 'warning'),
+    // An entry may have several changes, of which the same is said.
+    ...(toReview === 0 ? [] : [`${toReview} ${toReview === 1 ? 'entry' : 'entries'} to review`]),
+    ...(restarting + possible === 0 ? ['no restart'] : unlessZero(restarting, 'rolling restart')),
+    ...unlessZero(possible, 'possible restart'),
+  ];
+  const changing = sum(({ owner }) => Number(owner.kind === 'StatefulSet'));
+  const version = `${isChosen ? 'on' : 'assuming'} Kubernetes 1.${minor}`;
+  return { counts: counts.join(', '), seen: `${changing} of ${counted(sets, 'StatefulSet')} changed, ${version}` };
+}
+
+/** The end of a heading. */
+export function restartsOf({ owner: { name }, forecast }: Part): string {
+  if (forecast === undefined) return '';
+  if (forecast.mayRestart !== undefined) return `, may restart ${byPodName(name, forecast.mayRestart)}`;
+  return forecast.restarts === 'none' ? ', no pod restarts' : `, restarts ${byPodName(name, forecast.restarts)}`;
+}
+
+/**
+ * The line that stands for the harmless changes.
+ *
+ * @param room fields without values are only named as far as the line stays within so many characters
+ */
+export function harmlessLine(entries: readonly Entry[], room: number): string {
+  const count = counted(entries.flatMap(({ rows }) => rows).length, 'harmless change');
+  const gists = entries.flatMap(({ gist }) => gist ?? []);
+  const namesOf = (hasValues: boolean): string[] => [
+    ...new Set(gists.filter((gist) => gist.hasValues === hasValues).map(({ text }) => text)),
+  ];
+  const [always, others] = [namesOf(true), namesOf(false)];
+  const lineWith = (most: number): string => {
+    const names = [...always, ...others.slice(0, most), ...(most < others.length ? ['…'] : [])];
+    return `${count} (see --all): ${names.join(', ')}`;
+  };
+  let most = others.length;
+  while (most > 0 && lineWith(most).length > room) most--;
+  return lineWith(most);
+}
+
+/** The line that stands for the changes of a server's own scripts and helper pods. */
+export function builtInLine(summary: string): string {
+  return `built-in parts (see --all): ${summary}`;
+}
+
+/** Lines to copy, and where they go. */
+export interface AcceptLines {
+  /** The object that gets them as annotations; undefined for the settings. */
+  readonly object?: string;
+  readonly lines: readonly string[];
+}
+
+export const HOW_TO_ACCEPT =
+  'If you have made a hazard safe, accept it: copy its line from below, and fill in your reason';
+export const SETTINGS = 'acceptedHazards in .cdk8s-stateful.yaml';
+
+/** For each hazard the line that accepts it: an annotation, or an entry in the settings if its object is removed. */
+export function acceptLinesOf(parts: readonly Part[]): {
+  readonly groups: AcceptLines[];
+  readonly alternative?: string;
+} {
+  const hazards = parts.flatMap(({ entries }) => entries).filter(({ accept }) => accept !== undefined);
+  const byObject = new Map<string, string[]>();
+  for (const { accept, ruleId } of hazards) {
+    const line = accept!.annotation ?? accept!.setting!;
+    // The id of a finding of `check` does not have the name of its rule.
+    const labelled = line.includes(`${ruleId}-`) ? line : `${line} # ${ruleId}`;
+    push(byObject, accept!.annotation === undefined ? '' : subject(accept!.object), labelled);
+  }
+  // The settings come first, so that the sentence about the slash follows the annotations.
+  const sorted = [...byObject].sort(([a], [b]) => Number(a !== '') - Number(b !== ''));
+  const groups = sorted.map(([object, lines]) => ({ object: object || undefined, lines: [...new Set(lines)] }));
+  const annotations = hazards.filter(({ accept }) => accept!.annotation !== undefined);
+  const onlyAnnotations = new Set(annotations.filter(({ accept }) => !accept!.setting).map(({ ruleId }) => ruleId));
+  if (annotations.every(({ accept }) => !accept!.setting)) return { groups };
+  const exception = onlyAnnotations.size === 0 ? '' : `, except for ${[...onlyAnnotations].join(', ')}`;
+  return { groups, alternative: `You can also put the part after the slash under ${SETTINGS}${exception}.` };
+}
+
+/** Rows that only add a value share a line. */
+export function sharedLines(rows: readonly Row[]): Row[][] {
+  const isShort = (row: Row): boolean => row.added !== undefined && row.lines.length === 0;
+  const additions = rows.filter(isShort);
+  return [...rows.filter((row) => !isShort(row)).map((row) => [row]), ...(additions.length > 0 ? [additions] : [])];
+}
+
+/**
+ * The name of a field after that of another, without what they have in common: `container db, variable B (from ConfigMap c)` becomes `B`
+ * after `container db, variable A (from ConfigMap c)`.
+ */
+export function fieldAfter(previous: string | undefined, field: string): string {
+  const owner = /^(.*, )?variable |^.*, /.exec(field)?.[0] ?? '';
+  if (!previous?.startsWith(owner)) return field;
+  const source = / \(from .*\)$/.exec(field)?.[0] ?? '';
+  return field.slice(owner.length, previous.endsWith(source) ? field.length - source.length : undefined);
+}

@@ -1,0 +1,151 @@
+import type { Entry } from './entry';
+import type { Row, Rows } from './rows';
+import type { ShownFields } from './shown-fields';
+import { shortenDigests } from './values';
+import { push } from '../../model/objects/selector-index';
+import type { Secrets } from '../../model/secrets';
+import { formatPath } from '../../model/values/json';
+import type { Topic } from '../engine/change';
+import type { Review } from '../engine/comparison';
+import { isSame } from '../engine/differences';
+import type { ChangePlace, Edit } from '../engine/edit';
+import { type FileUse, listed } from '../review/concern';
+
+interface Context {
+  /** What the entries of hazards show. */
+  readonly hazardEdits: readonly Edit[];
+  /** It has the fields of those edits, and gets the fields of the reviews. */
+  readonly shown: ShownFields;
+  /** Adds a sentence to the hazard at a place, and says whether there is one. */
+  readonly addRemark: (place: ChangePlace, text: string) => boolean;
+  readonly rows: Rows;
+  readonly secrets: Secrets;
+}
+
+/** What most often costs data or keeps a server from starting comes first. */
+const TOPICS: readonly Topic[] = [
+  'data',
+  'version',
+  'credentials',
+  'ownership',
+  'command',
+  'volumes',
+  'settings',
+  'network',
+  'resources',
+  'probes',
+  'scheduling',
+  'rollout',
+  'privileges',
+  'other',
+  'metadata',
+];
+/** Nearly every update of a chart adds something of these topics, so such additions come last. */
+const ROUTINE_IF_ADDED: readonly Topic[] = ['settings', 'privileges', 'metadata'];
+/** What is said about these topics adds to a hazard at the same field. */
+const KEPT_BESIDE_HAZARD: readonly Topic[] = ['data', 'version'];
+
+/** The entries for the concerns, without the changes that a hazard already shows. */
+export function reviewEntries(reviews: readonly Review[], context: Context): Entry[] {
+  const bySet = new Map<string, Review[]>();
+  for (const review of reviews) push(bySet, `${review.kind}/${review.namespace}/${review.name}`, review);
+  const hazardsInFiles = new Map<unknown, Edit[]>();
+  for (const edit of context.hazardEdits.filter(({ file }) => file !== undefined)) {
+    hazardsInFiles.set(edit.place.object, [...(hazardsInFiles.get(edit.place.object) ?? []), edit]);
+  }
+
+  const entries = [...bySet.values()].flatMap((ofSet) =>
+    merged(ofSet).flatMap((review) => entryOf(review, hazardsInFiles, context)),
+  );
+  for (const { places } of reviews) for (const place of places) context.shown.add(place);
+  return entries;
+}
+
+/** A review with what other reviews of the same field know. */
+interface MergedReview extends Review {
+  readonly uses: FileUse[];
+}
+
+/** Several containers may read one file, and a concern about the data leaves its values to the concern that it replaces. */
+function merged(reviews: readonly Review[]): MergedReview[] {
+  const editsByPath = new Map<string, Edit>();
+  for (const { concern, edit } of reviews) if (edit && concern.path) editsByPath.set(formatPath(concern.path), edit);
+
+  const result: MergedReview[] = [];
+  const files = new Map<string, MergedReview>();
+  for (const review of reviews) {
+    const { field, path, uses } = review.concern;
+    const known = uses && files.get(field);
+    if (known) {
+      known.uses.push(...uses());
+    } else if (review.isListed) {
+      const edit =
+        review.edit ?? (review.concern.topic === 'data' && path ? editsByPath.get(formatPath(path)) : undefined);
+      result.push({ ...review, edit, uses: [...(uses?.() ?? [])] });
+      if (uses) files.set(field, result.at(-1)!);
+    }
+  }
+  return result;
+}
+
+function entryOf(review: MergedReview, hazardsInFiles: ReadonlyMap<unknown, Edit[]>, context: Context): Entry[] {
+  const { kind, namespace, name, concern, places, uses } = review;
+  const { shown, rows, secrets } = context;
+  const edit = review.edit && withoutLinesOfHazards(review.edit, hazardsInFiles);
+  const hasNoLinesLeft = edit?.file !== undefined && isSame(edit.from, edit.to);
+  const isShown = hasNoLinesLeft || (places.length > 0 && shown.has(places[0]));
+  if (isShown && !KEPT_BESIDE_HAZARD.includes(concern.topic)) return [];
+
+  const owner = `container ${review.onlyContainer}, `;
+  const shortField =
+    concern.field.startsWith(owner) && concern.field !== `${owner}name`
+      ? concern.field.slice(owner.length)
+      : concern.field;
+  const hasValues = edit !== undefined && !isShown;
+  const field = hasValues && edit.place.path.length === 0 ? undefined : shortField + usersOf(uses);
+  const isOfHazard = (place: ChangePlace): boolean => !KEPT_BESIDE_HAZARD.includes(concern.topic) && shown.has(place);
+  const ownRows = hasValues ? rows.of(edit, field, isOfHazard) : [rowWithoutValues(shortField, places[0], context)];
+  if (ownRows.length === 0) return [];
+  const failure = edit && failureOf(uses, edit);
+  const sentence = failure ?? (edit && concern.risk) ?? concern.message;
+  const message = shortenDigests(secrets.hideInFinding({ message: sentence }).message);
+  if (isShown && context.addRemark(places[0], message)) return [];
+  const isRoutine =
+    ROUTINE_IF_ADDED.includes(concern.topic) &&
+    ownRows.every((row) => row.added !== undefined && row.lines.length === 0);
+  return [
+    {
+      owner: { kind, namespace, name },
+      level: 'review',
+      rows: ownRows,
+      message,
+      isSpecific: failure !== undefined,
+      order: TOPICS.indexOf(concern.topic) + (isRoutine ? TOPICS.length : 0),
+    },
+  ];
+}
+
+/** The edit of a hazard leads from the file without its lines to the new file, so the rest leads from the old file to that. */
+function withoutLinesOfHazards(edit: Edit, hazardsInFiles: ReadonlyMap<unknown, Edit[]>): Edit {
+  const ofHazard = hazardsInFiles.get(edit.place.object)?.find(({ place }) => isSame(place.path, edit.place.path));
+  if (ofHazard === undefined) return edit;
+  // A key may also be read as a variable, which has no lines.
+  return { ...edit, to: edit.file === undefined ? edit.from : ofHazard.from, file: edit.file ?? ofHazard.file };
+}
+
+function rowWithoutValues(field: string, place: ChangePlace | undefined, { rows }: Context): Row {
+  return rows.at(place ?? { object: {}, path: [] }, field);
+}
+
+function usersOf(uses: readonly FileUse[]): string {
+  if (uses.length === 0) return '';
+  const runners = uses.filter(({ failure }) => failure !== undefined);
+  const users = [...new Set((runners.length > 0 ? runners : uses).map(({ user }) => user))];
+  return ` (${runners.length > 0 ? 'run by' : 'mounted in'} ${listed(users, 3)})`;
+}
+
+function failureOf(uses: readonly FileUse[], { to }: Edit): string | undefined {
+  const failure = uses.find((use) => use.failure !== undefined)?.failure;
+  if (failure === undefined) return undefined;
+  return to === undefined ? `if it is still called, ${failure}` : `if it fails, ${failure}`;
+}

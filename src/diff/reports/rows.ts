@@ -1,0 +1,197 @@
+import { hintsOnScript } from './called-programs';
+import { type ChangedLine, changedLineEndings, changedScriptLines, changedSettingLines } from './changed-lines';
+import { fieldName, nameOfItem, withItemNames } from './field-name';
+import { shortenDigests, summary, valuesOf, withoutCommonItems } from './values';
+import { changesSecret } from './without-secrets';
+import { type Field, HIDDEN, type Secrets } from '../../model/secrets';
+import { valueAt } from '../../model/secrets/in-objects';
+import { type Json, isMap, list } from '../../model/values/json';
+import { differences, isSame } from '../engine/differences';
+import type { ChangePlace, Edit } from '../engine/edit';
+import type { Location, Locations } from '../engine/locations';
+
+/** A changed field as a report shows it, without secrets. */
+export interface Row {
+  /** Finding it means parsing the object's text again, so that is only done for the rows that show it. */
+  readonly location: () => Location;
+  readonly field: string;
+  /** The old and the new value. Empty if there are none, or if the lines show them. */
+  readonly values: string;
+  readonly lines: readonly ChangedLine[];
+  /** What is likely to make a changed script or command fail. */
+  readonly hints?: readonly string[];
+  /** The new value alone, if there was nothing before. */
+  readonly added?: string;
+}
+
+/** A longer text of several words is shown in lines, so that nothing of a difference is cut. */
+const LONGEST_VALUE = 80;
+
+/** Turns edits into rows. Every value of a report for people passes through here, and so through the redaction. */
+export class Rows {
+  /** Many StatefulSets may share one ConfigMap, so the lines of each file are compared once. */
+  private readonly ofFiles = new Map<Json, Array<{ readonly edit: Edit; readonly shown: Shown }>>();
+
+  constructor(
+    private readonly secrets: Secrets,
+    private readonly locations: Locations,
+  ) {}
+
+  /**
+   * One row for each of the smallest fields that differ.
+   *
+   * @param isShown whether another entry already has the row of a field
+   */
+  of(edit: Edit, field = nameOfPlace(edit.place), isShown?: (place: ChangePlace) => boolean): Row[] {
+    const row = (name: string, shown: Shown, written = edit): Row => ({
+      location: () => this.locations.ofChangedLine(written),
+      field: this.secrets.hideInMessage(name),
+      ...shown,
+    });
+    if (edit.file !== undefined) return [row(field, this.ofFile(edit))];
+
+    const context = contextOf(edit);
+    const [from, to] = [edit.from, edit.to].map((value) => this.secrets.hideInValue(value, context));
+    const secretChanges = changesSecret(edit, context);
+    const parts = isSame(from, to) ? [] : differences(from, to);
+    if (parts.length === 0) return [row(field, shownValues(from, to, secretChanges))];
+    return parts.flatMap((part, i) => {
+      const [value, path] = part.to === undefined ? [from, part.before] : [to, part.path];
+      const name = joinedNames(field, withItemNames(value, path));
+      const place = { ...edit.place, path: [...edit.place.path, ...path] };
+      if (part.to !== undefined && isShown?.(place)) return [];
+      // Defaults are not written anywhere, and neither is what a review has put together from several fields.
+      const written = part.to !== undefined && valueAt(place) !== undefined ? { ...part, place } : edit;
+      const shown = shownValues(part.from, part.to, secretChanges && i === 0);
+      const added = part.from === undefined ? summary(part.to) : undefined;
+      return { ...row(name, shown, written), added, hints: hintsOnCommand(part, place.path.at(-1) === 'command') };
+    });
+  }
+
+  /** A row that only names a place. */
+  at(place: ChangePlace, field = nameOfPlace(place)): Row {
+    const location = () => this.locations.of({ place });
+    return { location, field: this.secrets.hideInMessage(field), values: '', lines: [] };
+  }
+
+  private ofFile(edit: Edit): Shown {
+    const known = this.ofFiles.get(edit.place.object) ?? [];
+    this.ofFiles.set(edit.place.object, known);
+    const isSameFile = ({ from, to, place }: Edit) =>
+      place.path.at(-1) === edit.place.path.at(-1) && from === edit.from && to === edit.to;
+    const found = known.find((each) => isSameFile(each.edit));
+    if (found !== undefined) return found.shown;
+    const shown = this.contentsOf(edit);
+    known.push({ edit, shown });
+    return shown;
+  }
+
+  private contentsOf(edit: Edit): Shown {
+    const { place, file } = edit;
+    if (edit.to === undefined) return { values: 'removed', lines: [] };
+    if (file === 'secret') return { values: `${HIDDEN} (${edit.from === undefined ? 'added' : 'changed'})`, lines: [] };
+    // Secrets are found in the whole file, because a line alone does not always show that it is one.
+    const [from, to] = [edit.from ?? '', edit.to].map((text) => String(this.secrets.hideInValue(text, place)));
+    const isSingleWord = file === 'settings' && [from, to].every((text) => !/\s/.test(text));
+    if (isSingleWord) return shownValues(edit.from === undefined ? undefined : from, to, changesSecret(edit, place));
+    const isYaml = /\.ya?ml$/.test(String(place.path.at(-1)));
+    const lines = file === 'script' ? changedScriptLines(from, to) : changedSettingLines(from, to, isYaml);
+    if (edit.from === undefined) return { values: 'added', lines };
+    const notes = [changedLineEndings(from, to), noteOnHidden(lines, changesSecret(edit, place) || from === to)];
+    return {
+      values: notes.filter(Boolean).join(', and '),
+      lines,
+      hints: file === 'script' ? hintsOnScript(from, to) : [],
+    };
+  }
+}
+
+type Shown = Pick<Row, 'values' | 'lines' | 'hints'>;
+
+function contextOf({ variable, place, from, to }: Edit): Field {
+  if (variable !== undefined) {
+    const isReference = [from, to].every((value) => value === undefined || isReferenceToValue(value));
+    return { object: { name: variable }, path: [isReference ? 'valueFrom' : 'value'] };
+  }
+  // A whole command line has both fields, and needs no context.
+  const isCommandLine = ['command', 'args'].includes(String(place.path.at(-1))) && isMap(from);
+  return isCommandLine ? { object: {}, path: [] } : place;
+}
+
+function isReferenceToValue(value: Json): boolean {
+  return isMap(value) && Object.keys(value).length > 0 && Object.keys(value).every((key) => key.endsWith('Ref'));
+}
+
+function shownValues(from: Json, to: Json, secretChanges: boolean): Shown {
+  const values = valuesOf({ from: from ?? null, to: to ?? null }, secretChanges);
+  if (to === undefined || isSame(from, to)) return { values, lines: [] };
+  if (isMap(to)) {
+    const command = commandIn(to);
+    if (command === '') return { values, lines: [] };
+    const { exec: _inLines, ...rest } = to;
+    return {
+      values: from === undefined ? valuesOf({ from: null, to: rest }) : values,
+      lines: changedScriptLines('', command),
+    };
+  }
+  const isText = [from ?? '', to].flat().every((item) => typeof item !== 'object');
+  if (!isText || !withoutCommonItems(from ?? '', to).some(isLong)) return { values, lines: [] };
+  const [old, next] = [from ?? [], to].map((value) => [value].flat().join('\n'));
+  const lines = changedScriptLines(old, next);
+  const endings = changedLineEndings(old, next);
+  if (lines.length === 0 && endings === '') return { values, lines };
+  return { values: [endings, noteOnHidden(lines, secretChanges)].filter(Boolean).join(', and '), lines };
+}
+
+function isLong(value: Json): boolean {
+  const text = shortenDigests([value].flat().join(' ')).trim();
+  return text.includes('\n') || (text.length > LONGEST_VALUE && /[\s,]/.test(text));
+}
+
+/** The command line of an added container, probe or hook, unless the value already shows all of it. */
+function commandIn(value: Json): string {
+  const isContainer = value.image !== undefined;
+  const holders = isContainer ? [value] : [value, value.exec, value.postStart?.exec, value.preStop?.exec];
+  const lines = holders.map((holder) => [...list(holder?.command), ...list(holder?.args)].join(' ')).filter(Boolean);
+  return isContainer || lines.some((line) => isLong(line) || line.length > LONGEST_VALUE / 2) ? lines.join('\n') : '';
+}
+
+/** @param isCommand whether the lists begin with a program, which arguments do not */
+function hintsOnCommand({ from, to }: Pick<Edit, 'from' | 'to'>, isCommand: boolean): string[] {
+  if (!Array.isArray(from) || !Array.isArray(to)) return [];
+  const [old, next] = [from, to].map((words) => scriptIn(words.map(String), isCommand));
+  return hintsOnScript(old, next);
+}
+
+/** What a command line runs, as a script: its program, and the script of `sh -c SCRIPT`. */
+function scriptIn(words: readonly string[], isCommand: boolean): string {
+  const option = words.findIndex((word) => /^-[a-z]*c$/.test(word));
+  const isShell = option === 0 || words.slice(0, option).some((word) => /(^|\/)(ba|da|a|k|z)?sh$/.test(word));
+  // A program in another directory may come from a volume.
+  const isOfImage = isCommand && /^((\/usr(\/local)?)?\/s?bin\/)?[\w.-]+$/.test(words[0] ?? '');
+  return [isOfImage ? words[0] : '', option >= 0 && isShell ? (words[option + 1] ?? '') : ''].join('\n');
+}
+
+function noteOnHidden(lines: readonly ChangedLine[], secretChanges: boolean): string {
+  if (!secretChanges) return '';
+  return lines.length === 0 ? 'a hidden part changed' : 'a hidden part changed too';
+}
+
+/** A field may already name what differs in it, as `container db, args` does. */
+function joinedNames(field: string, inner: string): string {
+  if (inner === '') return field;
+  const [, owner] = /^(.*, |)(?:command|args|command and args)$/.exec(field) ?? [];
+  if (owner !== undefined && /^(command|args)/.test(inner)) return owner + inner;
+  if (/^\w+ [^\s,]+$/.test(field)) return `${field}, ${inner}`;
+  return inner.startsWith('[') ? field + inner : `${field}.${inner}`;
+}
+
+/** A StatefulSet is named in the heading, and any other object before its field. */
+export function nameOfPlace(place: ChangePlace): string {
+  const { object, path } = place;
+  const title = `${object.kind} ${nameOfItem(object) ?? ''}`.trim();
+  if (path.length === 0) return title;
+  const isKey = path.length === 2 && ['data', 'stringData', 'binaryData'].includes(String(path[0]));
+  const field = isKey ? `key ${path[1]}` : fieldName(place);
+  return object.kind === 'StatefulSet' ? field : `${title}, ${field}`;
+}

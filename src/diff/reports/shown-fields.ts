@@ -1,0 +1,64 @@
+import { nameOfItem } from './field-name';
+import { isMap } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { differences } from '../engine/differences';
+import type { ChangePlace, Edit } from '../engine/edit';
+
+interface Fields {
+  readonly shown: Set<string>;
+  /** The fields that contain a shown one. */
+  readonly parents: Set<string>;
+}
+
+/** Remembers which fields a report has shown, so that it shows no change twice. A field is the same in both renderings if it has the same names. */
+export class ShownFields {
+  private readonly byObject = new Map<Json, Fields>();
+
+  constructor(private readonly successorOf: (old: Json) => Json | undefined) {}
+
+  add(place: ChangePlace): void {
+    const { shown, parents } = this.fieldsOf(place);
+    const keys = keysOf(place);
+    shown.add(keys.pop()!);
+    for (const key of keys) parents.add(key);
+  }
+
+  /** Whether the field, or one that contains it, has been shown. */
+  has(place: ChangePlace): boolean {
+    const { shown } = this.fieldsOf(place);
+    return shown.size > 0 && keysOf(place).some((key) => shown.has(key));
+  }
+
+  /** The parts of an edit that have not been shown. An added `resources` may have a limit to review and a harmless request. */
+  restOf(edit: Edit): Edit[] {
+    const { from, to, place } = edit;
+    if (this.has(place)) return [];
+    if (!this.fieldsOf(place).parents.has(keysOf(place).at(-1)!)) return [edit];
+    const value = from ?? to;
+    if ((from !== undefined && to !== undefined) || !(isMap(value) || Array.isArray(value))) return [];
+    const empty = Array.isArray(value) ? [] : {};
+    return differences(from ?? empty, to ?? empty, place.path, place.path).flatMap((part) => {
+      const path = to === undefined ? part.before : part.path;
+      const isSmaller = path.length > place.path.length;
+      return isSmaller ? this.restOf({ from: part.from, to: part.to, place: { ...place, path } }) : [];
+    });
+  }
+
+  private fieldsOf({ object }: ChangePlace): Fields {
+    const latest = this.successorOf(object) ?? object;
+    if (!this.byObject.has(latest)) this.byObject.set(latest, { shown: new Set(), parents: new Set() });
+    return this.byObject.get(latest)!;
+  }
+}
+
+/** A key for the object, for each field on the way, and for the field itself. */
+function keysOf({ object, path }: ChangePlace): string[] {
+  const keys = [''];
+  let value = object;
+  for (const step of path) {
+    value = value?.[step];
+    const name = typeof step === 'number' ? (value?.mountPath ?? nameOfItem(value) ?? step) : step;
+    keys.push(`${keys.at(-1)}\n${String(name)}`);
+  }
+  return keys;
+}

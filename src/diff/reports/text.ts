@@ -1,0 +1,221 @@
+import type { ChangedLine } from './changed-lines';
+import { type Entry, type Level, isStopping } from './entry';
+import { fewLines } from './few-lines';
+import { type Part, partsOf, titleOfSet } from './parts';
+import {
+  type ChangesReport,
+  HOW_TO_ACCEPT,
+  SETTINGS,
+  acceptLinesOf,
+  builtInLine,
+  fieldAfter,
+  harmlessLine,
+  restartsOf,
+  sharedLines,
+  totalsOf,
+} from './report';
+import type { Row } from './rows';
+import { MANUAL_STEPS, scriptOf } from './script';
+import { subject } from '../../check/reports/report';
+import { wrapped } from '../../text/columns';
+import { logged, oneLine } from '../../text/printable';
+import type { Procedure } from '../procedures';
+
+const COLOURS: Readonly<Record<Level | ChangedLine['sign'] | 'bold' | 'dim', string>> = {
+  'rejected': '31',
+  'hazard': '31',
+  'accepted': '33',
+  'warning': '33',
+  'review': '33',
+  'change': '36',
+  'built-in': '2',
+  'harmless': '2',
+  '-': '31',
+  '+': '32',
+  '~': '33',
+  'bold': '1',
+  'dim': '2',
+};
+/** Without `--all`, entries of these levels take one line. */
+const COUNTED: readonly Level[] = ['built-in', 'harmless'];
+const COLUMNS_OF_PIPE = 120;
+/** Narrower terminals would show a word a line. */
+const NARROWEST = 40;
+const INDENT = '  ';
+/** How many names or fields, and how many lines of a file, are shown without `--all`. */
+const MOST_ITEMS = 12;
+const MOST_LINES = 40;
+
+/** Totals, then the hazards of all StatefulSets, then their other changes. Procedures and the way to accept a hazard come last. */
+export function textChanges(report: ChangesReport): string {
+  const parts = partsOf(report.entries(), report);
+  const { counts, seen } = totalsOf(report, parts);
+  const page = new Page(report, parts);
+  const paragraphs = [
+    page.prose(`${counts}: ${seen}`, ''),
+    ...blocksOf(parts).map(([part, entries]) => page.block(part, entries)),
+    report.notices.flatMap((notice) => page.prose(`note: ${notice}`, '', INDENT)),
+    ...report.procedures.map((procedure) => page.procedure(procedure)),
+    page.acceptance(parts),
+  ];
+  return paragraphs
+    .filter((lines) => lines.length > 0)
+    .map((lines) => `${lines.join('\n')}\n`)
+    .join('\n');
+}
+
+/** If several StatefulSets have hazards, each gets a second block for its other entries. The last one needs none. */
+function blocksOf(parts: readonly Part[]): Array<[Part, readonly Entry[]]> {
+  const stopped = parts.filter(({ entries }) => entries.some(isStopping));
+  const split = stopped.slice(0, -1);
+  const blocks: Array<[Part, readonly Entry[]]> = [
+    ...split.map((part): [Part, Entry[]] => [part, part.entries.filter(isStopping)]),
+    ...stopped.slice(-1).map((part): [Part, readonly Entry[]] => [part, part.entries]),
+    ...split.map((part): [Part, Entry[]] => [part, part.entries.filter((entry) => !isStopping(entry))]),
+    ...parts.slice(stopped.length).map((part): [Part, readonly Entry[]] => [part, part.entries]),
+  ];
+  return blocks.filter(([, entries]) => entries.length > 0);
+}
+
+class Page {
+  private readonly columns: number;
+  /** What stands before the second line of an entry. */
+  private readonly margin: string;
+
+  constructor(
+    private readonly report: ChangesReport,
+    parts: readonly Part[],
+  ) {
+    this.columns = Math.max(report.width ?? COLUMNS_OF_PIPE, NARROWEST);
+    const levels = new Set(parts.flatMap(({ entries }) => entries.map(({ level }) => level)));
+    if (!report.showsAll) for (const level of COUNTED) levels.delete(level);
+    this.margin = INDENT + ' '.repeat(Math.max(0, ...[...levels].map(({ length }) => length))) + INDENT;
+  }
+
+  block(part: Part, entries: readonly Entry[]): string[] {
+    const isFirst = entries[0] === part.entries[0];
+    const heading = isFirst ? subject(part.owner) + restartsOf(part) : `Other changes of ${subject(part.owner)}`;
+    const isListed = ({ level }: Entry): boolean => this.report.showsAll || !COUNTED.includes(level);
+    const [builtIn, harmless] = COUNTED.map((level) =>
+      entries.filter((entry) => entry.level === level && !isListed(entry)),
+    );
+    const others = this.few(part.sameChanges.map((other) => subject(other).slice(other.kind.length + 1)));
+    const summaries = [
+      ...builtIn.map(({ message }) => builtInLine(message)),
+      ...(harmless.length === 0 ? [] : [harmlessLine(harmless, this.columns - INDENT.length)]),
+    ];
+    return [
+      ...this.prose(heading, '', INDENT).map((line) => this.paint('bold', line)),
+      ...(others.length === 0
+        ? []
+        : this.prose(`the same changes apply to ${others.join(', ')}`, INDENT, INDENT + INDENT)),
+      ...entries.filter(isListed).flatMap((entry) => this.entry(entry)),
+      ...summaries.flatMap((text) => this.prose(text, INDENT, INDENT + INDENT)).map((line) => this.paint('dim', line)),
+    ];
+  }
+
+  procedure(procedure: Procedure): string[] {
+    const heading = this.prose(`${titleOfSet(procedure)}: ${MANUAL_STEPS}:`, '').map((line) =>
+      this.paint('bold', line),
+    );
+    return [...heading, ...scriptOf(procedure).flatMap((line) => this.command(line))];
+  }
+
+  /** The lines to copy are as long as they are. */
+  acceptance(parts: readonly Part[]): string[] {
+    const { groups, alternative } = acceptLinesOf(parts);
+    if (groups.length === 0) return [];
+    return [
+      ...this.prose(`${HOW_TO_ACCEPT}.`, ''),
+      ...groups.flatMap(({ object, lines }) => [
+        ...this.prose(`In ${object === undefined ? SETTINGS : `the annotations of ${object}`}:`, ''),
+        ...lines.map((line) => logged(INDENT + oneLine(line))),
+      ]),
+      ...(alternative === undefined ? [] : this.prose(alternative, '')),
+    ].map((line) => this.paint('dim', line));
+  }
+
+  /** @param first what stands before the first line, and `rest` before the others */
+  prose(text: string, first: string, rest = first): string[] {
+    const whole = oneLine(text);
+    const [head] = wrapped(whole, this.columns - first.length);
+    const tail = whole.length > head.length ? wrapped(whole.slice(head.length + 1), this.columns - rest.length) : [];
+    return [first + head, ...tail.map((line) => rest + line)].map(logged);
+  }
+
+  /** A line of a script: commands are as long as they are, so that they can be copied. */
+  private command(line: string): string[] {
+    const margin = INDENT + INDENT;
+    return line.startsWith('# ') ? this.prose(line.slice(2), `${margin}# `) : [logged(margin + line)];
+  }
+
+  private entry(entry: Entry): string[] {
+    const { level, remarks = [] } = entry;
+    const lines = [...this.changesAndMessage(entry), ...remarks.flatMap((text) => this.prose(text, this.margin))];
+    const label = INDENT + this.paint(level, level) + this.margin.slice(INDENT.length + level.length);
+    return [label + lines[0].slice(this.margin.length), ...lines.slice(1)];
+  }
+
+  /** The changes come first, and then what is said about them: on the same line if there is room. */
+  private changesAndMessage({ level, ruleId, rows: allRows, message }: Entry): string[] {
+    const { margin } = this;
+    // Nothing that is to be reviewed is left out.
+    const rows = level === 'review' ? allRows : this.firstOf(allRows, MOST_ITEMS);
+    const hasLocations = this.report.showsAll === true || ruleId !== undefined;
+    const groups = hasLocations ? rows.map((row) => [row]) : sharedLines(rows);
+    const hanging = (text: string): string[] => this.prose(text, margin, margin + INDENT);
+    const changes = [
+      ...groups.flatMap((group) => [...hanging(textOf(group, hasLocations)), ...this.changedLines(group[0].lines)]),
+      ...(rows.length < allRows.length ? [margin + more(allRows.length - rows.length)] : []),
+    ];
+    if (message === '') return changes;
+    if (ruleId !== undefined) return [...changes, ...this.prose(`${message} (${ruleId})`, margin)];
+
+    const isOneLine = groups.length === 1 && changes.length === 1;
+    const joined = isOneLine ? hanging(`${textOf(rows, hasLocations)}${rows[0].values ? ';' : ':'} ${message}`) : [];
+    return joined.length === 1 ? joined : [...changes, ...this.prose(message, margin)];
+  }
+
+  private changedLines(all: readonly ChangedLine[]): string[] {
+    const { shown, rest } = fewLines(all, this.report.showsAll ? Infinity : MOST_LINES);
+    return [
+      ...shown.flatMap(({ sign, text }) =>
+        this.prose(text.replaceAll('\t', ' '), `${this.margin}${sign} `, this.margin + INDENT + INDENT).map((line) =>
+          this.paint(sign, line),
+        ),
+      ),
+      ...(rest === undefined ? [] : [this.margin + rest]),
+    ];
+  }
+
+  private few(names: readonly string[]): readonly string[] {
+    const shown = this.firstOf(names, MOST_ITEMS);
+    return shown.length < names.length ? [...shown, more(names.length - shown.length)] : names;
+  }
+
+  private firstOf<T>(items: readonly T[], most: number): readonly T[] {
+    return this.report.showsAll || items.length <= most + 1 ? items : items.slice(0, most);
+  }
+
+  private paint(style: keyof typeof COLOURS, text: string): string {
+    return this.report.colours ? `\u001b[${COLOURS[style]}m${text}\u001b[0m` : text;
+  }
+}
+
+function more(count: number): string {
+  return `… and ${count} more (see --all)`;
+}
+
+function textOf(rows: readonly Row[], hasLocations: boolean): string {
+  if (rows.length > 1) {
+    const additions = rows.map(
+      ({ field, added }, i) => fieldAfter(rows[i - 1]?.field, field) + (added && `: ${added}`),
+    );
+    return `new: ${additions.join(', ')}`;
+  }
+  const [{ field, values, location }] = rows;
+  const change = values === '' ? field : `${field}: ${values}`;
+  if (!hasLocations) return change;
+  const { file, line, column } = location();
+  return file !== undefined ? `${change} (${file}:${line}:${column})` : change;
+}

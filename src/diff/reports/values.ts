@@ -1,0 +1,110 @@
+import { equalEnds } from './changed-lines';
+import { nameOfItem } from './field-name';
+import { HIDDEN } from '../../model/secrets';
+import { FieldPath, Json, formatPath, shown } from '../../model/values/json';
+import type { Change } from '../engine/change';
+
+/** A longer value is cut. */
+const LONGEST = 80;
+/** How many fields of a long mapping are shown. */
+const MOST_FIELDS = 8;
+/** How many equal characters are shown on each side of a difference. */
+const CONTEXT = 20;
+
+/**
+ * The old and the new value in one line; empty if there are none.
+ *
+ * @param secretChanges whether they differ in something that is hidden
+ */
+export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChanges = false): string {
+  if (from === null && to === null) return '';
+  if (from === null) return `none → ${summary(to)}`;
+  if (to === null) return `${summary(from)} → none`;
+  const [old, next] = withShortDigests(withoutCommonItems(from, to).map((value) => JSON.stringify(value)));
+  if (old === next && old.includes(HIDDEN)) {
+    const marker = old.indexOf(HIDDEN);
+    return from === HIDDEN
+      ? `${HIDDEN} (changed)`
+      : `${around(old, marker, marker + HIDDEN.length)} (a hidden part changed)`;
+  }
+  const [before, after] = aroundDifference(old, next);
+  // An empty list would say that there was nothing before, or that nothing is left.
+  const both =
+    old === '[]' && from.length > 0
+      ? `gains ${after}`
+      : next === '[]' && to.length > 0
+        ? `loses ${before}`
+        : `${before} → ${after}`;
+  return secretChanges ? `${both} (a hidden part changed too)` : both;
+}
+
+/** Of a variable its value, of a container its image, and of a list of these their names. */
+export function summary(value: Json): string {
+  const isSummarized = Array.isArray(value) && (value.length > 1 || value[0]?.image !== undefined);
+  if (isSummarized && value.every(nameOfItem)) return value.map(nameOfItem).join(', ');
+  const essence = nameOfItem(value) === undefined ? value : (value.value ?? value.valueFrom ?? value.image ?? value);
+  if (typeof essence === 'string') return shown(shortenDigests(essence));
+  if (typeof essence !== 'object' || JSON.stringify(essence).length <= LONGEST) return shown(essence);
+  // Cutting the JSON would hide the last fields, and any of them may be the one that matters.
+  const fields = leavesOf(essence, []);
+  const more = fields.length > MOST_FIELDS ? `, and ${fields.length - MOST_FIELDS} more` : '';
+  return fields.slice(0, MOST_FIELDS).join(', ') + more;
+}
+
+function leavesOf(value: Json, path: FieldPath): string[] {
+  const isListOfValues = Array.isArray(value) && value.every((item) => typeof item !== 'object');
+  if (value === null || typeof value !== 'object' || isListOfValues || Object.keys(value).length === 0) {
+    const shownValue = shown(typeof value === 'string' ? shortenDigests(value) : value);
+    return [path.length === 0 ? shownValue : `${formatPath(path)}: ${shownValue}`];
+  }
+  return Object.entries(value).flatMap(([key, item]) =>
+    leavesOf(item, [...path, Array.isArray(value) ? Number(key) : key]),
+  );
+}
+
+/** Cuts SHA-256 digests and checksums to the twelve digits that container tools show. */
+export function shortenDigests(text: string): string {
+  return text.replace(/\b([0-9a-f]{12})[0-9a-f]{52}\b/g, '$1…');
+}
+
+/** Digests stay whole if only their ends tell two values apart. */
+function withShortDigests([old, next]: string[]): string[] {
+  const short = [old, next].map(shortenDigests);
+  return short[0] === short[1] && old !== next ? [old, next] : short;
+}
+
+/** Of two lists what only one of them has: a command has more arguments than a line can show. */
+export function withoutCommonItems(from: Json, to: Json): Json[] {
+  if (!Array.isArray(from) || !Array.isArray(to)) return [from, to];
+  const [gone, added] = [onlyIn(from, to), onlyIn(to, from)];
+  return gone.length + added.length === 0 ? [from, to] : [gone, added];
+}
+
+/** A value keeps the flag before it, which says what it is. */
+function onlyIn(items: readonly Json[], others: readonly Json[]): Json[] {
+  const known = new Set(others.map((item) => JSON.stringify(item)));
+  const isOwn = items.map((item) => !known.has(JSON.stringify(item)));
+  const isFlag = (item: Json) => typeof item === 'string' && item.startsWith('-');
+  return items.filter(
+    (item, i) => isOwn[i] || (isOwn[i + 1] && isFlag(item) && !item.includes('=') && !isFlag(items[i + 1])),
+  );
+}
+
+function aroundDifference(old: string, next: string): string[] {
+  const [equalStart, equalEnd] = equalEnds(old, next);
+  return [old, next].map((text) => around(text, equalStart, text.length - equalEnd));
+}
+
+/** A long text cut to a part of it with some context. Of a long part both ends are shown. */
+function around(text: string, start: number, end: number): string {
+  if (text.length <= LONGEST) return text;
+  // The beginning says what the value is, for example which flag.
+  const head =
+    start > 2 * CONTEXT ? `${text.slice(0, CONTEXT)}…${text.slice(start - CONTEXT, start)}` : text.slice(0, start);
+  const tail = text.length - end > CONTEXT ? `${text.slice(end, end + CONTEXT)}…` : text.slice(end);
+  const part =
+    end - start > LONGEST
+      ? `${text.slice(start, start + 2 * CONTEXT)}…${text.slice(end - CONTEXT, end)}`
+      : text.slice(start, end);
+  return head + part + tail;
+}

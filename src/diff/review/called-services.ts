@@ -1,0 +1,88 @@
+import { type Concern, keepsAll, listed } from './concern';
+import { push } from '../../model/objects/selector-index';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { referencesOf, scalar } from '../data/configuration';
+import { changedKeys } from '../engine/differences';
+import type { ObjectChange } from '../engine/object-changes';
+import { nameOf } from '../engine/object-names';
+
+/** A name is taken for a host if it stands in a URL, has a port or `.svc`, or is the value of a setting that is named like an address. */
+const HOSTS = [
+  /(?:\/\/|@)([a-z][a-z\d.-]*)/g,
+  /(?<![\w./-])([a-z][a-z\d.-]*):\d{2,5}\b/g,
+  /(?<![\w./-])([a-z][a-z\d.-]*\.svc)\b/g,
+  /(?:host|hostname|server|addr|address|endpoint|service)s?["']?[ \t]*[=: ][ \t]*["']?([a-z][a-z\d.-]*)/gi,
+];
+
+/** Finds the StatefulSets whose variables, command lines or ConfigMaps name a Service as a host. */
+export class Callers {
+  private byService?: Map<string, SetView[]>;
+  /** Many StatefulSets may share one ConfigMap. */
+  private readonly ofConfigMaps = new Map<Json, readonly string[]>();
+
+  constructor(private readonly sets: readonly SetView[]) {}
+
+  of(namespace: string, name: string): readonly SetView[] {
+    if (this.byService === undefined) {
+      this.byService = new Map();
+      for (const set of this.sets) {
+        const services = new Set(this.hostsOf(set).flatMap((host) => servicesMeantBy(host, set.namespace)));
+        for (const service of services) push(this.byService, service, set);
+      }
+    }
+    return this.byService.get(`${namespace}/${name}`) ?? [];
+  }
+
+  private hostsOf(set: SetView): string[] {
+    const texts = set.containers.flatMap(({ container }) => [
+      [...list(container.command), ...list(container.args)].map(scalar).join(' '),
+      ...list(container.env).map((variable) => `${variable?.name}=${scalar(variable?.value)}`),
+    ]);
+    const configMaps = referencesOf(set)
+      .filter(({ kind }) => kind === 'ConfigMap')
+      .flatMap(({ kind, name }) => set.all.find(kind, set.namespace, name) ?? []);
+    return [...texts.flatMap(hostsIn), ...[...new Set(configMaps)].flatMap((each) => this.hostsOfConfigMap(each))];
+  }
+
+  private hostsOfConfigMap(configMap: Json): readonly string[] {
+    if (!this.ofConfigMaps.has(configMap)) {
+      const texts = Object.entries(map(configMap.data)).map(([key, value]) => `${key}=${scalar(value)}`);
+      this.ofConfigMaps.set(configMap, [...new Set(texts.flatMap(hostsIn))]);
+    }
+    return this.ofConfigMaps.get(configMap)!;
+  }
+}
+
+function hostsIn(text: string): string[] {
+  return HOSTS.flatMap((pattern) => [...text.matchAll(pattern)].map(([, host]) => host));
+}
+
+/** `a.b` is Service `a` in namespace `b`, or pod `a` behind Service `b`. */
+function servicesMeantBy(host: string, namespace: string): string[] {
+  const [first, second, third] = host.replace(/\.svc(\..*)?$/, '').split('.');
+  if (second === undefined) return [`${namespace}/${first}`];
+  const [service, serviceNamespace] = third === undefined ? [first, second] : [second, third];
+  // Manifests without a namespace may be applied to the one that the host names.
+  const qualified = `${namespace === '' && /\.svc\b/.test(host) ? '' : serviceNamespace}/${service}`;
+  return third === undefined ? [qualified, `${namespace}/${second}`] : [qualified];
+}
+
+/** Reviews a Service for the pods that connect to it. It may gain ports. */
+export function reviewCalledService({ old, next, oldStored, newStored }: ObjectChange): Concern[] {
+  const concern = (what: string): Concern[] => [
+    {
+      topic: 'network',
+      field: `Service ${nameOf(old)}`,
+      message: `${what}; the settings of the pods use it as a host name, so the pods may no longer reach what is behind it`,
+      covers: [{ object: next ?? old, path: next === undefined ? [] : ['spec'] }],
+    },
+  ];
+  if (next === undefined || nameOf(next) !== nameOf(old)) return concern('is removed');
+  const [from, to] = [map(oldStored.spec), map(newStored.spec)];
+  const fields = changedKeys(from, to).filter((field) =>
+    field === 'ports' ? !keepsAll(from.ports, to.ports) : ['selector', 'externalName'].includes(field),
+  );
+  return fields.length === 0 ? [] : concern(`changes in ${listed(fields.map((field) => `spec.${field}`))}`);
+}

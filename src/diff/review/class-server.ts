@@ -1,0 +1,124 @@
+import { podSpecIn } from './users';
+import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
+import { push } from '../../model/objects/selector-index';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import type { ShippedScripts } from '../engine/comparison';
+import { nameOf } from '../engine/object-names';
+import type { Pair } from '../engine/pairs';
+import type { Renderings } from '../engine/renderings';
+
+/** The folders in which the pods find scripts. Each is a ConfigMap whose name ends with that of the folder. */
+export const SCRIPT_FOLDERS = ['scripts', 'databases'] as const;
+type Folder = (typeof SCRIPT_FOLDERS)[number];
+const MEMBERS = 'members';
+const HELPER_KINDS = ['CronJob', 'Job', 'Deployment'];
+
+export interface Script {
+  readonly folder: Folder;
+  readonly key: string;
+}
+
+/** A server of one of our classes that is in both renderings. */
+export class ClassServer {
+  readonly old: SetView;
+  readonly next: SetView;
+
+  /** @param helpers the workloads of its helper pods, such as the CronJob of its backups */
+  constructor(
+    readonly set: Pair,
+    readonly helpers: readonly Pair[],
+    private readonly shipped: ShippedScripts,
+    private readonly renderings: Renderings,
+  ) {
+    [this.old, this.next] = [renderings.before.viewOf(set.old), renderings.after.viewOf(set.next)];
+  }
+
+  configMap(name: string): Pair {
+    const { before, after } = this.renderings;
+    const find = ({ all, namespace }: SetView) => all.find('ConfigMap', namespace, name);
+    return { old: before.original(find(this.old)), next: after.original(find(this.next)) };
+  }
+
+  scriptsIn(folder: Folder): Pair {
+    return this.configMap(`${this.next.name}-${folder}`);
+  }
+
+  /** Whether a script of the new rendering has exactly the text that this release ships for the server's class. */
+  isShipped({ folder, key }: Script): boolean {
+    const byFolder = this.shipped(key);
+    const ofClass = byFolder.get(String(this.next.annotations[CLASS_ANNOTATION]).toLowerCase());
+    const text = map(this.scriptsIn(folder).next?.data)[key];
+    return ofClass === undefined ? [...byFolder.values()].includes(text) : ofClass === text;
+  }
+
+  /** The script of the server that a container runs directly; undefined for any other command. */
+  scriptRunBy(container: Json, pod: Json): Script | undefined {
+    const program = String(list(container?.command)[0]);
+    const folder = SCRIPT_FOLDERS.find((each) => program.startsWith(`/${each}/`));
+    if (folder === undefined) return undefined;
+    const mounts = list(container.volumeMounts).filter((mount) => String(mount?.mountPath).startsWith(`/${folder}`));
+    if (mounts.length !== 1 || mounts[0].mountPath !== `/${folder}` || mounts[0].subPath !== undefined) {
+      return undefined;
+    }
+    const source = map(list(pod.volumes).find((volume) => volume?.name === mounts[0].name)?.configMap);
+    const isOwn = source.name === `${this.next.name}-${folder}` && list(source.items).every(keepsItsName);
+    return isOwn ? { folder, key: program.slice(`/${folder}/`.length) } : undefined;
+  }
+
+  /** Whether a volume has every script of the new rendering under its own name. */
+  hasAllScripts(volume: Json): boolean {
+    const { name, items } = map(volume?.configMap);
+    if (name !== `${this.next.name}-scripts` || !list(items).every(keepsItsName)) return false;
+    const keys = Object.keys(map(this.scriptsIn('scripts').next?.data)).filter((key) => key !== MEMBERS);
+    const mounted = new Set(list(items).map(({ key }) => key));
+    return items === undefined || (keys.every((key) => mounted.delete(key)) && mounted.size === 0);
+  }
+
+  /** The pod specs of its members and of its helper pods in one rendering. */
+  podsIn(side: keyof Pair): Json[] {
+    return [this[side].pod, ...this.helpers.flatMap((pair) => (pair[side] === undefined ? [] : podSpecIn(pair[side])))];
+  }
+}
+
+/** The pod that tests a backup gets a list of members of its own. */
+function keepsItsName(item: Json): boolean {
+  return typeof item?.key === 'string' && item.mode === undefined && [item.key, MEMBERS].includes(item.path);
+}
+
+export function containersIn(pod: Json): Json[] {
+  return [...list(pod.initContainers), ...list(pod.containers)].map(map);
+}
+
+/** The servers that keep their name and their class. */
+export function classServersIn(renderings: Renderings): ClassServer[] {
+  const { allPairs, before, after, shippedScripts } = renderings;
+  const classOf = (set: Json): unknown => map(set?.metadata?.annotations)[CLASS_ANNOTATION];
+  const sets = allPairs.filter(
+    ({ old, next }) =>
+      old?.kind === 'StatefulSet' && classOf(old) && classOf(old) === classOf(next) && nameOf(old) === nameOf(next),
+  );
+  if (sets.length === 0) return [];
+
+  const helpers = new Map<string, Pair[]>();
+  for (const pair of allPairs) {
+    const [object, rendering] = pair.next === undefined ? [pair.old, before] : [pair.next, after];
+    if (!HELPER_KINDS.includes(object.kind)) continue;
+    const labels = podLabelsIn(object);
+    if (labels[APP_COMPONENT]) push(helpers, `${rendering.namespaceOf(object)}/${labels[APP_PART_OF]}`, pair);
+  }
+  const known = new Map<string, ReadonlyMap<string, string>>();
+  const shipped: ShippedScripts = (name) => known.get(name) ?? known.set(name, shippedScripts(name)).get(name)!;
+  return sets.map((set) => {
+    const candidates = helpers.get(`${after.namespaceOf(set.next)}/${nameOf(set.next)}`) ?? [];
+    // An application may have the same labels, but it does not mount the scripts.
+    const mountsScripts = ({ old, next }: Pair): boolean =>
+      list(podSpecIn(old ?? next).volumes).some((volume) => volume?.configMap?.name === `${nameOf(set.next)}-scripts`);
+    return new ClassServer(set, candidates.filter(mountsScripts), shipped, renderings);
+  });
+}
+
+function podLabelsIn({ spec }: Json): Json {
+  return map((spec?.jobTemplate?.spec ?? spec)?.template?.metadata?.labels);
+}

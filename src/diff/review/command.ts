@@ -1,0 +1,121 @@
+import { CHECK_SETTING, type Concern, listed } from './concern';
+import { harmless } from './harmless';
+import type { ContainerSide } from './set-update';
+import { isLogSetting } from './variables';
+import { list } from '../../model/values/json';
+import { normalScript, significantTokens } from '../../model/values/shell-script';
+import type { Json } from '../../rules/rule';
+import { dataMounts } from '../data/volumes';
+import { isSame } from '../engine/differences';
+
+/** The name of an option. A word such as `-pSecret` is none, because a part of it is a value. */
+const OPTION = /^(?:--[A-Za-z][\w.-]*(?==|$)|-[A-Za-z][\w.-]*(?==)|-[A-Za-z]$|-[a-z]+(?:[.-][a-z]+)+$)/;
+/** Options whose value is a setting of its own, as in `postgres -c work_mem=8MB`. */
+const CARRIES_SETTING = /^-[cE]$/;
+const SHELL = /(^|\/)(ba|da|a|k|z)?sh$/;
+/** The option of a shell that takes a script, alone or with others, as in `-ec`. */
+const TAKES_SCRIPT = /^-[a-z]*c[a-z]*$/;
+const ONE_WORD = /^(["']?)\w[\w.,:=*-]*\1$/;
+
+/** An element of a command line as the program gets it, or the tokens of a shell script. */
+type Part = string | readonly Part[];
+
+/** Reviews `command` and `args`. Its message names options, and never their values. */
+export function reviewCommand(old: ContainerSide, next: ContainerSide): Concern[] {
+  const [from, to] = [partsOf(old.container), partsOf(next.container)];
+  if (isSame(from, to)) return harmless('sameResult');
+  if (isSame(withoutLogValues(from), withoutLogValues(to))) return harmless('diagnostics');
+
+  const [oldOptions, newOptions] = [old, next].map(({ container }) => optionsIn(wordsOf(container)));
+  const changed = [...new Set([...oldOptions.keys(), ...newOptions.keys()])].filter(
+    (name) => !isSame(oldOptions.get(name), newOptions.get(name)),
+  );
+
+  const fields = ['command', 'args'].filter((field) => !isSame(old.container[field], next.container[field]));
+  const field = `${next.title}, ${fields.join(' and ')}`;
+  const names = changed.filter((name) => name !== '');
+  const where = changed.length === 0 ? 'the order, grouping or spacing of its arguments' : listed(names);
+  const what = where === '' ? 'changes' : `changes in ${where}`;
+  const isScript = fields.some((each) => [old, next].some(({ container }) => list(container[each]).some(hasSpaces)));
+  const [oldLine, newLine] = [old, next].map(({ container: { command, args } }) => ({ command, args }));
+  const about = {
+    field,
+    values: { from: oldLine, to: newLine, place: next.placeOf(fields[0]) },
+    covers: fields.map((each) => next.placeOf(each)),
+  };
+  if (!changed.includes('') && !isScript) {
+    return [{ ...about, topic: 'settings', message: `${what}; ${CHECK_SETTING}`, risk: CHECK_SETTING }];
+  }
+  const risk =
+    dataMounts(next.config).length > 0
+      ? 'a new command runs with write access to the data'
+      : 'a new command runs, and the pod does not work if it fails';
+  return [{ ...about, topic: 'command', message: `${what}; ${risk}`, risk }];
+}
+
+function elementsOf(container: Json): string[] {
+  // A command replaces the entry point of the image, and arguments do not, so it matters whether there is one.
+  const start = list(container.command).length > 0 ? ['command:'] : [];
+  return [...start, ...list(container.command), ...list(container.args)].map(String);
+}
+
+/** Only a shell ignores comments and spacing. Every other element reaches its program exactly as it is written. */
+function partsOf(container: Json): Part[] {
+  const elements = elementsOf(container);
+  const script = indexOfScript(elements);
+  return elements.map((element, i) => (i === script ? significantTokens(element) : element));
+}
+
+/** The position of the script in a command line such as `bash -ec SCRIPT`, or -1. */
+function indexOfScript(elements: readonly string[]): number {
+  const shell = elements.findIndex((element) => SHELL.test(element));
+  if (shell < 0) return -1;
+  const isOperand = (element: string, i: number): boolean =>
+    i > shell && !element.startsWith('-') && !/^-[a-z]*o$/.test(elements[i - 1]);
+  const operand = elements.findIndex(isOperand);
+  return elements.slice(shell, operand).some((element) => TAKES_SCRIPT.test(element)) ? operand : -1;
+}
+
+/** All words of the command line, in which to look for the names of options. */
+function wordsOf(container: Json): string[] {
+  return elementsOf(container).flatMap((element) => (hasSpaces(element) ? scriptWords(element) : element));
+}
+
+function scriptWords(script: string): string[] {
+  // The comment makes the parser normalise every script, also one that has no comment of its own.
+  return normalScript(`${script}\n#`).split(/\s+/).filter(Boolean);
+}
+
+function hasSpaces(word: unknown): boolean {
+  return /\s/.test(String(word));
+}
+
+/** The values of each option. All other words are listed under the empty name. */
+function optionsIn(words: readonly string[]): Map<string, string[]> {
+  const options = new Map<string, string[]>();
+  let awaitsValue = '';
+  for (const word of words) {
+    const option = OPTION.exec(word)?.[0];
+    const setting = CARRIES_SETTING.test(awaitsValue) ? /^[a-z][\w.]*(?==)/.exec(word)?.[0] : undefined;
+    const name = option ?? setting ?? (CARRIES_SETTING.test(awaitsValue) ? '' : awaitsValue);
+    if (!CARRIES_SETTING.test(word) && options.get(name)?.push(word) === undefined) options.set(name, [word]);
+    awaitsValue = option === word ? word : '';
+  }
+  return options;
+}
+
+/** Replaces the values of log options. A program may not know an option that is new, so their names stay. */
+function withoutLogValues(parts: readonly Part[]): Part[] {
+  return parts.map((part, i) => {
+    if (typeof part !== 'string') return withoutLogValues(part);
+    const [, name, value] = /^([\w.-]+)=(.*)$/.exec(part) ?? [];
+    if (name !== undefined && isLogValue(name, value)) return `${name}=`;
+    const before = parts[i - 1];
+    const followsOption = typeof before === 'string' && OPTION.exec(before)?.[0] === before;
+    return followsOption && isLogValue(before, part) ? '' : part;
+  });
+}
+
+function isLogValue(name: string, value: string): boolean {
+  return ONE_WORD.test(value) && isLogSetting(name, value);
+}

@@ -1,0 +1,134 @@
+import { harmless } from './harmless';
+import { formatPath, list, shown } from '../../model/values/json';
+import type { FieldPath, Json } from '../../rules/rule';
+import type { Topic } from '../engine/change';
+import { changedKeys, differences, isSame } from '../engine/differences';
+import type { ChangePlace, Edit } from '../engine/edit';
+
+/** A change that is neither a known hazard nor known to be harmless. */
+export interface Concern {
+  readonly topic: Topic;
+  /** The field or key, in the words of a reviewer: `container db, resources.limits.memory`. */
+  readonly field: string;
+  /** How it changes, and what could go wrong. It never holds a value that may be secret. */
+  readonly message: string;
+  /** The field in the new StatefulSet. If a hazard or a more exact concern has the same one, this concern is left out. */
+  readonly path?: FieldPath;
+  /** The part of the message that says what could go wrong. A report that shows the values prints this in place of the message. */
+  readonly risk?: string;
+  /** The old and the new value. Their place is `path` unless they have their own. */
+  readonly values?: Omit<Edit, 'place'> & { readonly place?: ChangePlace };
+  /** Further fields whose changes this concern is about, so that a report does not count them as harmless. */
+  readonly covers?: readonly ChangePlace[];
+  /** For a file: what uses it. */
+  readonly uses?: () => readonly FileUse[];
+}
+
+/** What a container does with a file. */
+export interface FileUse {
+  /** For example `the readiness probe of container db`. */
+  readonly user: string;
+  /** What happens if the file is a script that fails; undefined if the manifests do not show that it runs. */
+  readonly failure?: string;
+}
+
+/** A field with different values. A value is undefined if the field is not set. */
+export interface ChangedValue {
+  readonly field: string;
+  readonly path?: FieldPath;
+  readonly from: Json;
+  readonly to: Json;
+}
+
+/** Classifies the change of one field. It returns no concern if the change is harmless. */
+export type Classifier = (change: ChangedValue) => Concern[];
+
+/** The class of each field of a type of the API. */
+export type Classes = Readonly<Record<string, Classifier>>;
+
+/** How many keys a message names. */
+const MOST_NAMES = 8;
+
+/** The class of a field whose every change is to be reviewed. */
+export function review(topic: Topic, risk: string): Classifier {
+  return ({ field, path, from, to }) => [
+    { topic, field, path, message: `${describeChange(from, to)}; ${risk}`, risk, values: { from, to } },
+  ];
+}
+
+/** Concerns whose paths lead into another object than the StatefulSet. */
+export function inObject(object: Json, concerns: readonly Concern[]): Concern[] {
+  return concerns.map(({ path, values, ...concern }) =>
+    path === undefined || values === undefined
+      ? { ...concern, values }
+      : { ...concern, values: { ...values, place: { object, path } } },
+  );
+}
+
+/** The class of a field that another step compares as part of something larger, such as `env` with `envFrom`. */
+export const comparedElsewhere: Classifier = () => [];
+
+const unknownField = review('other', 'diff does not know what this field does');
+
+/**
+ * Classifies each field in which two mappings differ. A field without a class is to be reviewed.
+ *
+ * @param prefix what stands before the name of a field, such as `container db, `
+ */
+export function classifyFields(classes: Classes, old: Json, next: Json, prefix: string, path?: FieldPath): Concern[] {
+  return changedKeys(old, next).flatMap((key) => {
+    const classify = Object.hasOwn(classes, key) ? classes[key] : unknownField;
+    return classify({ field: prefix + key, path: path && [...path, key], from: old?.[key], to: next?.[key] });
+  });
+}
+
+/**
+ * The paths of the smallest fields that differ, without their values.
+ *
+ * @param most if more fields than this differ, the fields that contain them are named instead
+ */
+export function changedPaths(old: Json, next: Json, most = Infinity): string[] {
+  const paths = differences(old, next).map(({ path, before, to }) => (to === undefined ? before : path));
+  const cutTo = (depth: number): string[] =>
+    [...new Set(paths.map((path) => formatPath(path.slice(0, depth))))].filter((path) => path !== '');
+  let depth = paths.reduce((deepest, path) => Math.max(deepest, path.length), 0);
+  while (depth > 1 && cutTo(depth).length > most) depth--;
+  return cutTo(depth);
+}
+
+/** What to do about a changed setting of which diff knows nothing. */
+export const CHECK_SETTING = 'check that the program accepts this, and still works with its existing data and clients';
+
+/** Shows single values. Of a mapping or a list it names only the fields, because these may hold commands with passwords. */
+export function describeChange(from: Json, to: Json): string {
+  if (typeof from === 'object' || typeof to === 'object') {
+    if (from === undefined) return 'is added';
+    if (to === undefined) return 'is removed';
+    const paths = changedPaths(from, to);
+    return paths.length === 0 ? 'changes' : `changes in ${listed(paths)}`;
+  }
+  if (from === undefined) return `is set to ${shown(to)}`;
+  return to === undefined ? `is no longer ${shown(from)}` : `changes from ${shown(from)} to ${shown(to)}`;
+}
+
+export function listed(names: readonly string[], most = MOST_NAMES): string {
+  if (names.length <= most + 1) return names.join(', ');
+  return `${names.slice(0, most).join(', ')} and ${names.length - most} more`;
+}
+
+/** The class of a list of ports. Ports may be added. */
+export function ports(risk: string): Classifier {
+  return ({ field, path, from, to }) => {
+    const lost = list(from).filter((port) => !keepsAll([port], to));
+    if (lost.length === 0) return harmless('moreAccess');
+    const numbers = lost.map((port) => String(port?.containerPort ?? port?.port));
+    const message = `port ${listed(numbers)} changes or is removed; ${risk}`;
+    return [{ topic: 'network', field, path, message, risk, values: { from, to } }];
+  };
+}
+
+/** Whether the second list still has every item of the first. */
+export function keepsAll(from: Json, to: Json): boolean {
+  if (from === undefined) return true;
+  return Array.isArray(from) && Array.isArray(to) && from.every((item) => to.some((other) => isSame(item, other)));
+}

@@ -1,0 +1,78 @@
+import { containersIn } from './class-server';
+import type { FileUse } from './concern';
+import { PROBE_FAILURES } from './probes';
+import type { ContainerSide } from './set-update';
+import { podSpecIn } from './users';
+import { backupsName, trialRestoreName } from '../../model/identity/backups';
+import type { MountedFile } from '../../model/objects/container-inputs';
+import { isScript } from '../../model/objects/container-scripts';
+import type { SetView } from '../../model/objects/set-view';
+import { list } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+
+interface Runner {
+  readonly title: string;
+  readonly failure: string;
+  readonly words: Json;
+}
+
+/** What runs a script, itself or through other scripts, and last the container that mounts the file. */
+export function usesOf(file: MountedFile, { title, container, config, isInit }: ContainerSide): FileUse[] {
+  if (!isScript(file)) return [{ user: title }];
+  const callers = callersOf(file, config.mountedFiles);
+  const uses = runnersIn(container, isInit)
+    .filter(({ words }) => callers.some((script) => isNamedIn(script, list(words).join(' '))))
+    .map((runner) => ({ user: `${runner.title} of ${title}`, failure: runner.failure }));
+  return [...uses, ...usesByHelpers(callers, config.set), { user: title }];
+}
+
+/** The members of a server class also mount the scripts that only its helper pods run. */
+function usesByHelpers(callers: readonly MountedFile[], { all, namespace, name }: SetView): FileUse[] {
+  return [backupsName(name), trialRestoreName(name)].flatMap((cronJob) => {
+    const pod = podSpecIn(all.find('CronJob', namespace, cronJob) ?? {});
+    const words = containersIn(pod).flatMap(({ command }) => list(command));
+    const isRun = callers.some((script) => isNamedIn(script, words.join(' ')));
+    return isRun ? [{ user: `CronJob ${cronJob}`, failure: 'its Jobs fail' }] : [];
+  });
+}
+
+function runnersIn(container: Json, isInit: boolean): Runner[] {
+  const probe = (kind: keyof typeof PROBE_FAILURES): Runner => ({
+    title: `the ${kind} probe`,
+    failure: PROBE_FAILURES[kind],
+    words: container[`${kind}Probe`]?.exec?.command,
+  });
+  const hook = (name: string, failure: string): Runner => ({
+    title: `the ${name} hook`,
+    failure,
+    words: container.lifecycle?.[name]?.exec?.command,
+  });
+  return [
+    {
+      title: 'the command',
+      failure: `the ${isInit ? 'pod' : 'container'} does not start`,
+      words: [...list(container.command), ...list(container.args)],
+    },
+    probe('liveness'),
+    probe('startup'),
+    probe('readiness'),
+    hook('postStart', 'the container is killed'),
+    hook('preStop', 'the server is stopped without its preparation'),
+  ];
+}
+
+/** A script, and all scripts that lead to it. */
+function callersOf(file: MountedFile, files: readonly MountedFile[]): MountedFile[] {
+  const scripts = files.filter(isScript);
+  const callers = new Set([file]);
+  for (const called of callers) {
+    for (const script of scripts) if (isNamedIn(called, script.value)) callers.add(script);
+  }
+  return [...callers];
+}
+
+/** Whether a text has the name of a file as a word, with or without a folder. */
+export function isNamedIn({ name }: Pick<MountedFile, 'name'>, text: string): boolean {
+  const baseName = name.slice(name.lastIndexOf('/') + 1);
+  return text.includes(baseName) && text.split(/[\s/"'`;|&()<>=,]+/).includes(baseName);
+}

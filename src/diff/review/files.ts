@@ -1,0 +1,114 @@
+import { CHECK_SETTING, type Concern, listed } from './concern';
+import { usesOf } from './file-uses';
+import { harmless } from './harmless';
+import type { ContainerSide, SetUpdate } from './set-update';
+import { CONFIGURATION_FILE, changedSettings } from './setting-names';
+import { CREDENTIAL_RISK, delayOf, isLogSetting } from './variables';
+import type { MountedFile } from '../../model/objects/container-inputs';
+import { isScript } from '../../model/objects/container-scripts';
+import { isSecretName } from '../../model/secrets';
+import { significantTokens } from '../../model/values/shell-script';
+import { dataMounts, mountOf } from '../data/volumes';
+import type { Topic } from '../engine/change';
+import { isSame } from '../engine/differences';
+import type { ChangePlace, FileKind } from '../engine/edit';
+
+const SHELL_SHEBANG = /^#!.*\b(ba|da|a|k|z)?sh\b/;
+/** A word of a file's name, as in `userlist.txt`, `users.acl` and `.pgpass`, but not in `valkey.conf`. */
+const NAMES_CREDENTIALS =
+  /^(user|acl|account|login|netrc)|auth|token|cred|secret|passw|pass$|^(api|access|private|ssh)?key(s|file|tab|ring)?$/i;
+/** ClickHouse's `users.xml` mostly holds limits and profiles, and each password in it stands in an element that says so. */
+const NAMES_ITS_PASSWORDS = /<(clickhouse|yandex)[\s>]/;
+/** A key that is written like a variable is hidden like one, by its name. A server class lists its pods in `members`. */
+const NAMES_ITS_VALUE = /^([A-Z][A-Z\d_]*|members)$/;
+
+/** Reviews the files that a container gets from ConfigMaps and Secrets, by their paths. Its messages name keys, and never their values. */
+export function reviewFiles(old: ContainerSide, next: ContainerSide, update: SetUpdate): Concern[] {
+  const [before, after] = [old, next].map(
+    ({ config }) => new Map(config.mountedFiles.map((file) => [file.name, file])),
+  );
+  // The files of a mount that is added or removed as a whole are not listed one by one.
+  const isOnKeptMount = (path: string): boolean => mountOf(old.config, path)?.at === mountOf(next.config, path)?.at;
+  return [...new Set([...after.keys(), ...before.keys()])]
+    .filter((path) => (before.has(path) && after.has(path)) || isOnKeptMount(path))
+    .flatMap((path) => reviewFile(before.get(path), after.get(path), next, update));
+}
+
+/** A password may stand anywhere in a list of users, and a file with a single word may be one. */
+export function fileKindOf({ object, path }: ChangePlace, content: string): FileKind {
+  const key = String(path.at(-1));
+  if (object.kind === 'Secret' || path[0] === 'binaryData' || isSecretName(key)) return 'secret';
+  if (key.endsWith('.sh') || content.startsWith('#!')) return 'script';
+  if (key.endsWith('.xml') && NAMES_ITS_PASSWORDS.test(content)) return 'settings';
+  const isSingleWord = !/\s/.test(content.trim()) && !CONFIGURATION_FILE.test(key) && !NAMES_ITS_VALUE.test(key);
+  return isSingleWord || key.split(/[^a-z]+/i).some((word) => NAMES_CREDENTIALS.test(word)) ? 'secret' : 'settings';
+}
+
+function reviewFile(
+  from: MountedFile | undefined,
+  to: MountedFile | undefined,
+  container: ContainerSide,
+  update: SetUpdate,
+): Concern[] {
+  const file = (to ?? from)!;
+  const key = String(file.path.at(-1));
+  const field = `${file.object.kind} ${file.object.metadata?.name}, key ${key}`;
+  if (from?.content === to?.content) return harmless('sameResult');
+  const what = from === undefined ? 'is added' : to === undefined ? 'is removed' : 'changes';
+  const concern = (topic: Topic, change: string, ownRisk: string): Concern[] => {
+    const risk = ownRisk + delayOf(update);
+    const kinds = [to, from].flatMap((each) => (each === undefined ? [] : fileKindOf(each, each.content)));
+    const place = { object: file.object, path: file.path };
+    const values = {
+      from: from?.content,
+      to: to?.content,
+      place,
+      file: kinds.includes('secret') ? 'secret' : kinds[0],
+    };
+    return [{ topic, field, message: `${change}; ${risk}`, risk, values, uses: () => usesOf(file, container) }];
+  };
+
+  // In a password, nothing is a comment, and no part of it may be printed as the name of a setting.
+  if (from?.secret || to?.secret || isSecretName(key)) {
+    const risk =
+      from === undefined ? 'the program may begin to use it as a password, a key or a setting' : CREDENTIAL_RISK;
+    return concern('credentials', what, risk);
+  }
+  if (from && to && isSame(significantParts(from), significantParts(to))) return harmless('sameResult');
+  if (isScript(file) || (from && isScript(from))) {
+    const access = dataMounts(container.config).length > 0 ? ' with write access to the data' : '';
+    const risk =
+      to === undefined ? 'check that the container no longer needs it' : `the container may run new commands${access}`;
+    return concern('command', `the script ${what}`, risk);
+  }
+
+  if (from && to && hasOnlyLogChanges(from, to)) return harmless('diagnostics');
+  const settings = from && to ? changedSettings(from, to, container.config) : [];
+  const where = settings.length === 0 ? '' : ` in ${listed(settings)}`;
+  return concern('settings', what + where, CHECK_SETTING);
+}
+
+/** What is left of a file without its comments and blank lines. The first line of a script looks like a comment, but chooses the interpreter. */
+function significantParts(file: MountedFile): string[] {
+  if (!isScript(file)) return significantLines(file.value);
+  const shebang = /^#![^\n]*/.exec(file.content)?.[0] ?? '';
+  if (shebang === '' || SHELL_SHEBANG.test(shebang)) return [shebang, ...significantTokens(file.content)];
+  // In other languages, `;` and `//` may begin a line of code.
+  return [shebang, ...significantLines(file.content.replace(/^[ \t]*#.*$/gm, ''))];
+}
+
+/** A backslash continues a line only if nothing follows it, and a blank line or a comment after it ends the continuation. */
+function significantLines(text: string): string[] {
+  const lines = text.split('\n').map((line) => (line.trimEnd().endsWith('\\') ? line : line.trimEnd()));
+  return lines.filter((line, i) => line !== '' || lines[i - 1]?.endsWith('\\'));
+}
+
+/** This reads lines, because the reader of settings skips what it does not understand. */
+function hasOnlyLogChanges(from: MountedFile, to: MountedFile): boolean {
+  const isLogLine = (line: string): boolean => {
+    const [, name = '', value] = /^\s*"?([\w.-]+)"?[\s:=]+"?(\w+)"?,?$/.exec(line) ?? [];
+    return isLogSetting(name, value);
+  };
+  const [old, next] = [from, to].map((file) => significantLines(file.value).filter((line) => !isLogLine(line)));
+  return isSame(old, next);
+}

@@ -1,0 +1,224 @@
+import { type ClassServer, containersIn } from './class-server';
+import { type Concern, describeChange } from './concern';
+import { repositoryOf } from './image';
+import { podSpecIn } from './users';
+import { list, map } from '../../model/values/json';
+import type { FieldPath, Json } from '../../rules/rule';
+import { BUSYBOX, RCLONE } from '../../software/catalogs/helper-images';
+import { changedKeys, isSame } from '../engine/differences';
+import { nameOf } from '../engine/object-names';
+import type { Pair } from '../engine/pairs';
+
+const RISKS = {
+  foreign: "it runs with access to the server's backups or data, and the pod fails if it does",
+  removed: 'the pod no longer does this part of its work',
+  keep: 'fewer backups are kept, so the next backup deletes the older ones',
+  bucket: 'the pod uses a different bucket or different access to it; check that it reaches the right backups',
+  other: 'if this helper pod then fails, its work is not done',
+};
+/** Variables with which a script would run other programs than its text says. */
+const CHANGES_PROGRAMS = /^(PATH|ENV|BASH_\w+|SHELLOPTS|LD_\w+)$/;
+const OF_BUCKET = /^(BUCKET$|RCLONE_)/;
+/** The fields of a container that only runs a script. */
+const PLAIN_FIELDS = [
+  'name',
+  'image',
+  'imagePullPolicy',
+  'command',
+  'env',
+  'volumeMounts',
+  'resources',
+  'securityContext',
+];
+
+export interface HelperReview {
+  readonly concerns: readonly Concern[];
+  /** Whether something changes that is as this release renders it. */
+  readonly hasOwnChanges: boolean;
+}
+
+/**
+ * Reviews the pod of a helper that is added or changed. The manifests do not show the props, so the pod cannot be rendered again. A change
+ * needs no review if it only makes a container run a shipped script, in an image and with values that the server already had.
+ */
+export function reviewHelperPod(helper: Pair, server: ClassServer, live: boolean): HelperReview {
+  const comparison = new HelperComparison(helper, server, live);
+  comparison.compare();
+  return comparison;
+}
+
+class HelperComparison implements HelperReview {
+  readonly concerns: Concern[] = [];
+  hasOwnChanges = false;
+  private readonly oldPod: Json;
+  private readonly pod: Json;
+  /** The containers that have been reviewed with the StatefulSet, or with an earlier change. */
+  private readonly known: readonly Json[];
+
+  constructor(
+    private readonly helper: Pair,
+    private readonly server: ClassServer,
+    private readonly live: boolean,
+  ) {
+    this.oldPod = helper.old && podSpecIn(helper.old);
+    this.pod = podSpecIn(helper.next);
+    this.known = [...server.podsIn('old'), server.next.pod].flatMap(containersIn);
+  }
+
+  compare(): void {
+    const before = new Map(containersIn(this.oldPod ?? {}).map((container) => [container.name, container]));
+    for (const group of ['initContainers', 'containers']) {
+      list(this.pod[group]).forEach((container, i) => {
+        const old = before.get(container?.name);
+        before.delete(container?.name);
+        if (old === undefined) this.compareAdded(map(container), [group, i]);
+        else this.compareContainers(old, map(container), [group, i]);
+      });
+    }
+    for (const [name, old] of before) this.review(`container ${name}`, ['containers'], old, undefined, RISKS.removed);
+    if (this.oldPod !== undefined) this.comparePods();
+  }
+
+  private compareAdded(container: Json, path: FieldPath): void {
+    // A new pod has its own arguments. A new step could be a second `prune` with a lower number.
+    const fields = this.oldPod === undefined ? [...PLAIN_FIELDS, 'args'] : PLAIN_FIELDS;
+    const isPlain = Object.keys(container).every((field) => fields.includes(field));
+    const oldWords = new Set(containersIn(this.oldPod ?? {}).flatMap(({ command }) => list(command)));
+    const hasNewNumber =
+      this.oldPod && list(container.command).some((word) => /^\d+$/.test(word) && !oldWords.has(word));
+    if (!isPlain || hasNewNumber || !this.runsShippedScript(container) || !this.isKnownImage(container.image)) {
+      return this.review(`container ${container.name}`, path, undefined, container, RISKS.foreign);
+    }
+    this.hasOwnChanges = true;
+    this.compareVariables({}, container, path);
+  }
+
+  private compareContainers(old: Json, next: Json, path: FieldPath): void {
+    const isOwn = this.runsShippedScript(next);
+    for (const key of changedKeys(old, next)) {
+      const [from, to] = [old[key], next[key]];
+      const keepChange = isOwn && key === 'command' ? changeOfKeep(from, to) : 0;
+      const hasKnownImage = key === 'image' && this.isKnownImage(to);
+      const gainsScratch = key === 'volumeMounts' && this.onlyGainsScratch(from, to);
+      if (key === 'env') {
+        this.compareVariables(old, next, path);
+      } else if (key === 'args' && this.setsUpDatabases(next)) {
+        continue;
+      } else if (isOwn && (hasKnownImage || gainsScratch || keepChange > 0)) {
+        this.hasOwnChanges = true;
+      } else {
+        const risk = keepChange < 0 ? RISKS.keep : isOwn ? RISKS.other : RISKS.foreign;
+        this.review(`container ${next.name}, ${key}`, [...path, key], from, to, risk);
+      }
+    }
+  }
+
+  private compareVariables(old: Json, next: Json, path: FieldPath): void {
+    const [before, after] = [old, next].map(({ env }) =>
+      Object.fromEntries(list(env).map((variable) => [variable?.name, variable?.valueFrom ?? variable?.value ?? ''])),
+    );
+    for (const name of changedKeys(before, after)) {
+      const [from, to] = [before[name], after[name]];
+      if (this.live && to?.fieldRef?.fieldPath && to.fieldRef.fieldPath === from?.fieldRef?.fieldPath) continue;
+      const isOfAddedOrRemovedUser = name.startsWith('PASSWORD_OF_') && (from === undefined || to === undefined);
+      if (isOfAddedOrRemovedUser && this.setsUpDatabases(next)) continue;
+      if (from === undefined && this.runsShippedScript(next) && this.mayBeAdded(name, to)) {
+        this.hasOwnChanges = true;
+      } else {
+        const risk = OF_BUCKET.test(name) ? RISKS.bucket : RISKS.other;
+        this.review(`container ${next.name}, variable ${name}`, [...path, 'env'], from, to, risk, name);
+      }
+    }
+  }
+
+  private mayBeAdded(name: string, value: Json): boolean {
+    if (CHANGES_PROGRAMS.test(name)) return false;
+    const knownValues = this.known
+      .flatMap(({ env }) => list(env))
+      .filter((variable) => variable?.name === name)
+      .map((variable) => variable.valueFrom ?? variable.value);
+    if (value.fieldRef !== undefined || knownValues.some((known) => isSame(known, value))) return true;
+    // A new pod brings its own values, but not another bucket than the one that the server has.
+    return this.oldPod === undefined && !(OF_BUCKET.test(name) && knownValues.length > 0);
+  }
+
+  private comparePods(): void {
+    for (const key of changedKeys(this.oldPod, this.pod).filter((field) => !/ontainers$/.test(field))) {
+      const [from, to] = key === 'volumes' ? this.comparedVolumes() : [this.oldPod[key], this.pod[key]];
+      if (isSame(from, to)) continue;
+      const isAsMembers = isSame(to, this.server.next.pod[key]);
+      const gainsScratch = key === 'volumes' && this.onlyGainsScratch(from, to);
+      const isPreference = key === 'affinity' && [from, to].every(onlyPrefers);
+      if (isAsMembers || gainsScratch || isPreference) this.hasOwnChanges = true;
+      else this.review(key, [key], from, to, RISKS.other);
+    }
+  }
+
+  /** The old and the new volumes. A list of all scripts follows their ConfigMap, whose changes are judged by themselves. */
+  private comparedVolumes(): Json[] {
+    const complete = list(this.pod.volumes).filter((volume) => this.server.hasAllScripts(volume));
+    const withoutItems = (volume: Json): Json =>
+      complete.some(({ name }) => name === volume?.name) && volume.configMap
+        ? { ...volume, configMap: { ...volume.configMap, items: [] } }
+        : volume;
+    return [this.oldPod, this.pod].map(({ volumes }) => list(volumes).map(withoutItems));
+  }
+
+  /** Whether a list of volumes or mounts keeps its items, and gains only those of an emptyDir. */
+  private onlyGainsScratch(from: Json, to: Json): boolean {
+    const isScratch = (item: Json): boolean =>
+      !isInImage(item?.mountPath) &&
+      list(this.pod.volumes).some((volume) => volume?.name === item?.name && volume.emptyDir !== undefined);
+    const isIn = (items: Json) => (item: Json) => list(items).some((other) => isSame(item, other));
+    return list(from).every(isIn(to)) && list(to).every((item) => isIn(from)(item) || isScratch(item));
+  }
+
+  private runsShippedScript(container: Json): boolean {
+    const script = this.server.scriptRunBy(container, this.pod);
+    return script !== undefined && this.server.isShipped(script);
+  }
+
+  /** Its arguments are the databases and users of the server, whose changes have a rule of their own. */
+  private setsUpDatabases(container: Json): boolean {
+    return this.runsShippedScript(container) && this.server.scriptRunBy(container, this.pod)!.folder === 'databases';
+  }
+
+  private isKnownImage(image: unknown): boolean {
+    const ofMembers = containersIn(this.server.next.pod).map((container) => container.image);
+    const ofPod = containersIn(this.oldPod ?? {}).map((container) => container.image);
+    const isPinned = (pinned: string): boolean =>
+      repositoryOf(pinned) === repositoryOf(String(image)) && String(image).endsWith(pinned.slice(pinned.indexOf(':')));
+    return [...ofMembers, ...ofPod].includes(image) || [BUSYBOX, RCLONE].some(isPinned);
+  }
+
+  private review(field: string, path: FieldPath, from: Json, to: Json, risk: string, variable?: string): void {
+    // A cluster adds defaults to the old object.
+    if (this.live && to === undefined && variable === undefined && risk !== RISKS.removed) return;
+    const { next } = this.helper;
+    const podPath = next.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec'] : ['spec'];
+    const what = variable === undefined ? describeChange(from, to) : 'changes';
+    this.concerns.push({
+      topic: risk === RISKS.foreign ? 'command' : 'settings',
+      field: `${next.kind} ${nameOf(next)}, ${field}`,
+      message: `${what}; ${risk}`,
+      risk,
+      values: { from, to, variable, place: { object: next, path: [...podPath, 'template', 'spec', ...path] } },
+    });
+  }
+}
+
+/** By how much the last argument of a `prune` step grows, which is `backup.keep`. It is 0 if anything else differs. */
+function changeOfKeep(from: Json, to: Json): number {
+  const [old, next] = [list(from), list(to)];
+  if (next[1] !== 'prune' || !isSame(old.slice(0, -1), next.slice(0, -1))) return 0;
+  return Number(next.at(-1)) - Number(old.at(-1)) || 0;
+}
+
+/** An empty directory there would hide the programs or the settings of the image. */
+function isInImage(mountPath: unknown): boolean {
+  return /^\/(bin|sbin|usr|lib|etc|opt)?(\/|$)/.test(String(mountPath));
+}
+
+function onlyPrefers(affinity: Json): boolean {
+  return !JSON.stringify(affinity ?? {}).includes('"requiredDuring');
+}

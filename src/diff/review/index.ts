@@ -1,0 +1,119 @@
+import { Callers, reviewCalledService } from './called-services';
+import { policiesOf, reviewNetworkAccess } from './network';
+import { rbacObjectsOf, reviewPermissions } from './permissions';
+import { reviewSet } from './stateful-set';
+import { reviewUsedObject } from './used-objects';
+import { Users } from './users';
+import type { SetView } from '../../model/objects/set-view';
+import type { Json } from '../../rules/rule';
+import { hasOtherConfiguration } from '../data/configuration';
+import { isSame } from '../engine/differences';
+import { filledIn } from '../engine/filled-in';
+import { isHashedJob } from '../engine/notices';
+import { nameOf } from '../engine/object-names';
+import { productsOf } from '../engine/producers';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+import { withOldPodSpelling } from '../engine/spellings';
+import type { Update } from '../objects/update';
+
+const RBAC_KINDS = new Set(['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']);
+
+/**
+ * Lists what is to be reviewed in a StatefulSet that is in both renderings. Call it after its hazards are reported.
+ *
+ * @param update undefined if the object itself is unchanged
+ */
+export function reviewStatefulSet(
+  old: Json,
+  next: Json,
+  update: Update | undefined,
+  renderings: Renderings,
+  results: Results,
+): void {
+  const [oldView, newView] = [renderings.before.viewOf(old), renderings.after.viewOf(next)];
+  const isReconfigured = hasOtherConfiguration(oldView, newView);
+  if (update === undefined && !isReconfigured) return;
+  const newStored = update?.newStored ?? filledIn(next, renderings.minor);
+  const setUpdate = {
+    old: { view: oldView, stored: update?.oldStored ?? newStored },
+    next: { view: newView, stored: update ? withOldPodSpelling(update.oldStored, newStored) : newStored },
+    isReconfigured,
+    restarts: results.podsDownAtOnce.has(newView),
+  };
+  results.markReviewed(next);
+  results.addConcerns(next, reviewSet(setUpdate, renderings.selectedLabels));
+}
+
+/** Lists what is to be reviewed in the objects that the remaining StatefulSets use. Call it after all hazards are reported. */
+export function reviewUsedObjects(renderings: Renderings, results: Results): void {
+  const { before, after, selectedLabels } = renderings;
+  const users = new Users(after);
+  for (const change of renderings.objectChanges) {
+    const object = change.next ?? change.old;
+    const namespace = (change.next === undefined ? before : after).namespaceOf(object);
+    if (change.next === undefined && isProvidedInAnotherWay(object, namespace, renderings)) {
+      results.markReported(object);
+    }
+    if (results.isReported(object) || isHashedJob(object)) continue;
+    const versions = [change.next ?? [], change.old ?? []].flat();
+    const sets = [...new Set(versions.flatMap((version) => users.of(version, namespace)))]
+      .map((view) => after.original(view.object))
+      .filter((set) => renderings.predecessorOf(set) !== undefined);
+    if (sets.length === 0) continue;
+    results.markReported(object);
+    results.markReviewed(object);
+    const concerns = reviewUsedObject(change, selectedLabels);
+    for (const set of sets) results.addConcerns(set, concerns);
+  }
+  reviewCalledServices(users, renderings, results);
+  reviewAccess(renderings, results);
+}
+
+/** Reviews the Services of other workloads that the pods connect to. */
+function reviewCalledServices(users: Users, renderings: Renderings, results: Results): void {
+  const { before, after } = renderings;
+  const callers = new Callers(after.all.sets);
+  for (const change of renderings.objectChanges.filter(({ old }) => old?.kind === 'Service')) {
+    const concerns = reviewCalledService(change);
+    if (concerns.length === 0) continue;
+    const namespace = before.namespaceOf(change.old);
+    const served = new Set(users.of(change.old, namespace));
+    for (const view of callers.of(namespace, nameOf(change.old))) {
+      const set = after.original(view.object);
+      if (!served.has(view) && renderings.predecessorOf(set) !== undefined) results.addConcerns(set, concerns);
+    }
+  }
+}
+
+/** For example, a Secret that an ExternalSecret now creates. The object that takes its place is reviewed instead. */
+function isProvidedInAnotherWay(removed: Json, namespace: string, renderings: Renderings): boolean {
+  return [{ kind: removed.kind, name: nameOf(removed) }, ...productsOf(removed)].some(
+    ({ kind, name }) => renderings.after.provider(kind, namespace, name) !== undefined,
+  );
+}
+
+/** NetworkPolicies add up, and so do roles. They are therefore compared for each StatefulSet, and not one by one. */
+function reviewAccess(renderings: Renderings, results: Results): void {
+  const { before, after, live, objectChanges } = renderings;
+  const changedKinds = new Set(objectChanges.map(({ old, next }): string => (next ?? old).kind));
+  const hasOtherRoles = [...RBAC_KINDS].some((kind) => changedKinds.has(kind));
+  const hasOtherPolicies = (old: SetView, next: SetView): boolean =>
+    changedKinds.has('NetworkPolicy') || (!live && !isSame(old.templateLabels, next.templateLabels));
+  for (const { old, next } of renderings.paired.pairs) {
+    if (old?.kind !== 'StatefulSet' || next === undefined) continue;
+    const [oldView, newView] = [before.viewOf(old), after.viewOf(next)];
+    const markReviewed = (objectsOf: (set: SetView) => readonly Json[]): void => {
+      for (const object of objectsOf(oldView)) results.markReported(before.original(object));
+      for (const object of objectsOf(newView)) results.markReported(after.original(object));
+    };
+    if (hasOtherPolicies(oldView, newView)) {
+      results.addConcerns(next, reviewNetworkAccess(oldView, newView));
+      markReviewed(policiesOf);
+    }
+    if (hasOtherRoles) {
+      results.addConcerns(next, reviewPermissions(oldView, newView));
+      markReviewed(rbacObjectsOf);
+    }
+  }
+}

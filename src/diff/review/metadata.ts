@@ -1,0 +1,88 @@
+import { type Concern, review } from './concern';
+import { harmless } from './harmless';
+import type { SelectedLabels } from './selected-labels';
+import { map } from '../../model/values/json';
+import type { FieldPath, Json } from '../../rules/rule';
+import { changedKeys } from '../engine/differences';
+import { nameOf } from '../engine/object-names';
+
+/** Labels that admission, sidecar injection or another controller reads, without a selector in the manifests. */
+const CONTROLLING_LABEL = new RegExp(
+  [
+    'inject',
+    '^(pod-security\\.kubernetes\\.io|admission\\.[^/]+|policy\\.[^/]+|rbac\\.authorization\\.k8s\\.io)/',
+    '(^|\\.)(istio\\.io|linkerd\\.io|kuma\\.io|openshift\\.io|velero\\.io|longhorn\\.io|fluxcd\\.io|k8s\\.aws)/',
+    '^azure\\.workload\\.identity/|^service\\.kubernetes\\.io/|^kueue\\.x-k8s\\.io/',
+  ].join('|'),
+);
+
+/** Annotations that describe an object, or that are only there to restart pods. */
+const DESCRIBING_ANNOTATION = new RegExp(
+  [
+    'checksum|(^|[-/._])(hash|sha\\d*|description|owner|commit|revision|documentation)$',
+    // With the prefix of a controller, a name such as `proxy-version` chooses what runs.
+    '^([^/]*[-._])?version$|/((app|chart|config|build|release)[-._])?version$',
+    '(^|\\.)cdk8s-stateful\\.dev/',
+    '^(prometheus\\.io|meta\\.helm\\.sh|kubectl\\.kubernetes\\.io|app\\.kubernetes\\.io|(config|internal\\.config)\\.kubernetes\\.io)/',
+    '^(kubernetes\\.io/change-cause|argocd\\.argoproj\\.io/tracking-id|helm\\.sh/chart|rollme)$',
+  ].join('|'),
+  'i',
+);
+
+/** Annotations that tell Helm, Argo CD or Flux how to apply and delete an object. */
+const APPLYING_ANNOTATION = /^(helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\.fluxcd\.io)\//;
+
+/** The metadata of an object or a pod template before and after a change. */
+export interface MetadataChange {
+  /** `Pod` for a pod template. */
+  readonly kind: string;
+  /** What stands before the name of a label, such as `Service db, `. */
+  readonly prefix: string;
+  /** @default ['metadata'] */
+  readonly path?: FieldPath;
+  readonly from: Json;
+  readonly to: Json;
+}
+
+/** Reviews labels and annotations. The messages leave out the values of annotations, because they may be whole configurations. */
+export function reviewMetadata(change: MetadataChange, selected: SelectedLabels): Concern[] {
+  const { from, to } = change;
+  return [
+    ...changedKeys(from?.labels, to?.labels).flatMap((key) => reviewLabel(key, change, selected)),
+    ...changedKeys(from?.annotations, to?.annotations).flatMap((key) => reviewAnnotation(key, change)),
+  ];
+}
+
+function reviewLabel(key: string, change: MetadataChange, selected: SelectedLabels): Concern[] {
+  const { kind, prefix, path = ['metadata'], from, to } = change;
+  const versions = [map(from?.labels), map(to?.labels)];
+  const values = versions.map((labels) => labels[key]);
+  const selector = selected.selectorOf(kind, key, versions);
+  if (selector === undefined && !CONTROLLING_LABEL.test(key)) return harmless('description');
+  const risk =
+    selector === undefined
+      ? 'an admission controller, a sidecar injector or another controller reads it, and may reject or change the pods'
+      : `${selector.kind} ${nameOf(selector)} uses it in a selector, and may now match different objects or none`;
+  const label = { field: `${prefix}label ${key}`, path: [...path, 'labels', key], from: values[0], to: values[1] };
+  return review('metadata', risk)(label);
+}
+
+function reviewAnnotation(key: string, { prefix, path = ['metadata'], from, to }: MetadataChange): Concern[] {
+  const isOfController = /sidecar/.test(key) || (CONTROLLING_LABEL.test(key) && !/checksum/.test(key));
+  if (DESCRIBING_ANNOTATION.test(key) && !isOfController) return harmless('description');
+  const [old, next] = [map(from?.annotations)[key], map(to?.annotations)[key]];
+  const what = old === undefined ? 'is added' : next === undefined ? 'is removed' : 'changes';
+  const risk = APPLYING_ANNOTATION.test(key)
+    ? 'it controls when the object is applied, replaced or deleted'
+    : 'a controller may read it, for example to inject a sidecar, grant an identity, make backups or set up a load balancer';
+  return [
+    {
+      topic: 'metadata',
+      field: `${prefix}annotation ${key}`,
+      path: [...path, 'annotations', key],
+      message: `${what}; ${risk}`,
+      risk,
+      values: { from: old, to: next },
+    },
+  ];
+}

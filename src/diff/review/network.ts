@@ -1,0 +1,89 @@
+import { type Concern, keepsAll, listed } from './concern';
+import { harmless } from './harmless';
+import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
+import { closing } from '../../model/objects/network-policies';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { nameOf } from '../engine/object-names';
+import { meaningOf } from '../engine/spellings';
+
+type Direction = 'ingress' | 'egress';
+
+/** A rule of a NetworkPolicy. An empty list allows everything. */
+interface NetworkRule {
+  readonly policy?: string;
+  readonly peers: readonly Json[];
+  readonly ports: readonly Json[];
+}
+
+const ALLOWS_EVERYTHING: NetworkRule = { peers: [], ports: [] };
+
+const RISKS: Readonly<Record<Direction, string>> = {
+  ingress: 'clients, peers or monitoring may no longer reach the pods',
+  egress: 'the pods may no longer reach DNS, their peers, the Kubernetes API or a backup store',
+};
+
+/** Compares what all NetworkPolicies together allow for the pods of a StatefulSet. */
+export function reviewNetworkAccess(old: SetView, next: SetView): Concern[] {
+  return (['ingress', 'egress'] as const).flatMap((direction) => {
+    const [oldPolicies, newPolicies] = [closing(old, direction), closing(next, direction)];
+    const newRules = rulesOf(newPolicies, direction, next);
+    const lost = rulesOf(oldPolicies, direction, old).filter((rule) => !newRules.some((other) => covers(other, rule)));
+    if (lost.every((rule) => isForRemovedHelper(rule, old, next))) return harmless('moreAccess');
+    const isFirst = oldPolicies.length === 0;
+    const names = isFirst ? newPolicies.map(nameOf) : [...new Set(lost.map(({ policy }) => policy!))];
+    const what = isFirst
+      ? 'restricts the pods for the first time'
+      : 'no longer allows all the traffic that it allowed before';
+    const field = `NetworkPolicy ${listed(names)}, spec.${direction}`;
+    const [from, to] = [oldPolicies, newPolicies].map((policies) =>
+      policies.length === 0 ? undefined : policies.flatMap((policy) => list(map(policy.spec)[direction])),
+    );
+    const values = { from, to, place: { object: newPolicies[0], path: ['spec', direction] } };
+    return [
+      {
+        topic: 'network',
+        field,
+        message: `${what}; ${RISKS[direction]}`,
+        risk: `it ${what}; ${RISKS[direction]}`,
+        values,
+      },
+    ];
+  });
+}
+
+/** Whether a rule only allows helper pods of a server class that are removed too. */
+function isForRemovedHelper({ peers }: NetworkRule, old: SetView, next: SetView): boolean {
+  const isRemovedHelper = (peer: Json): boolean => {
+    const labels = map(peer?.podSelector?.matchLabels);
+    const isIn = ({ all, namespace, name }: SetView): boolean =>
+      ['CronJob', 'Deployment'].some((kind) => all.find(kind, namespace, `${name}-${labels[APP_COMPONENT]}`));
+    return labels[APP_PART_OF] === old.name && isIn(old) && !isIn(next);
+  };
+  return old.annotations[CLASS_ANNOTATION] !== undefined && peers.length > 0 && peers.every(isRemovedHelper);
+}
+
+/** The NetworkPolicies that apply to the pods of a StatefulSet. */
+export function policiesOf(set: SetView): Json[] {
+  return [...closing(set, 'ingress'), ...closing(set, 'egress')];
+}
+
+function rulesOf(policies: readonly Json[], direction: Direction, set: SetView): NetworkRule[] {
+  if (policies.length === 0) return [ALLOWS_EVERYTHING];
+  // In a rule for egress, a name is that of a port of the other pod.
+  const ownPorts = direction === 'ingress' ? set.containers.flatMap(({ container }) => list(container.ports)) : [];
+  return policies.flatMap((policy) =>
+    list(map(policy.spec)[direction]).map((rule) => ({
+      policy: nameOf(policy),
+      peers: list(map(rule)[direction === 'ingress' ? 'from' : 'to']).map((peer) => meaningOf('', peer)),
+      ports: list(map(rule).ports).map((port) => meaningOf('', map(port), ownPorts)),
+    })),
+  );
+}
+
+function covers(rule: NetworkRule, other: NetworkRule): boolean {
+  const includes = (all: readonly Json[], some: readonly Json[]): boolean =>
+    all.length === 0 || (some.length > 0 && keepsAll(some, all));
+  return includes(rule.peers, other.peers) && includes(rule.ports, other.ports);
+}

@@ -1,0 +1,208 @@
+import { type ClassServer, SCRIPT_FOLDERS, classServersIn, containersIn } from './class-server';
+import type { Concern } from './concern';
+import { isNamedIn } from './file-uses';
+import { fileKindOf } from './files';
+import { reviewHelperPod } from './helper-pods';
+import { podSpecIn } from './users';
+import { FETCH_CONTAINER, recoveryName } from '../../model/identity/backups';
+import { APP_COMPONENT, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
+import { withoutComments } from '../../model/values/config-entries';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import type { OwnPart } from '../engine/comparison';
+import { changedKeys, isSame } from '../engine/differences';
+import type { ChangePlace } from '../engine/edit';
+import { linesOf } from '../engine/line-differences';
+import { isHashedJob } from '../engine/notices';
+import { nameOf } from '../engine/object-names';
+import type { Pair } from '../engine/pairs';
+import type { Renderings } from '../engine/renderings';
+import type { Results } from '../engine/results';
+
+type Part = Omit<OwnPart, 'set'>;
+
+/** Scripts that the shipped ones name, but only run if a variable or a key of the recovery settings is set. */
+const RUN_ONLY_WITH = new Map([
+  ['restore-once.sh', 'RESTORE_ADDRESS'],
+  ['copy.sh', 'RESTORE_ADDRESS'],
+  ['recovery.sh', 'RECOVERY'],
+  ['load.sh', 'RECOVERY'],
+]);
+const OF_RESTORE = /^(RESTORE_(ADDRESS|SOURCE)|ATTEMPT|SOURCE_(FILE|SERVER|NAMESPACE))$/;
+
+/**
+ * Records the changes of what the server classes bring themselves, which need no review: scripts that equal those in this package, helper
+ * pods that only run them, and such parts that are removed. The rest of a changed helper pod is listed for review. Call it before all other steps.
+ */
+export function reportOwnParts(renderings: Renderings, results: Results): void {
+  for (const server of classServersIn(renderings)) {
+    const parts = [...changedScripts(server), ...removedRestoreSettings(server), ...removedFetchContainer(server)];
+    const concerns = reviewDatabaseScripts(server, parts);
+    const { old: oldScripts, next: scripts } = server.scriptsIn('databases');
+    if (oldScripts && scripts && isSame(oldScripts.metadata, scripts.metadata)) results.markReported(scripts);
+    for (const helper of server.helpers) {
+      const { old, next } = helper;
+      if (isSame(old, next) || isHashedJob(next ?? old) || (renderings.live && !(old && next))) continue;
+      const policy = server.next.all.find('NetworkPolicy', server.next.namespace, nameOf(next ?? old));
+      if (old === undefined && policy) results.markReported(renderings.after.original(policy));
+      if (next === undefined) {
+        parts.push(helperPart(old, 'removed', objectsOfRemovedHelper(old, server, renderings)));
+        continue;
+      }
+      const review = reviewHelperPod(helper, server, renderings.live);
+      concerns.push(...review.concerns);
+      if (review.hasOwnChanges) parts.push(helperPart(next, old === undefined ? 'added' : 'updated', []));
+      if (old === undefined || differsOnlyInPod(helper)) results.markReported(next);
+    }
+    for (const part of parts) results.addOwnPart({ ...part, set: server.set.next });
+    results.addConcerns(server.set.next, withoutRepetitions(concerns));
+  }
+}
+
+function changedScripts(server: ClassServer): Part[] {
+  return SCRIPT_FOLDERS.flatMap((folder) => {
+    const { old, next } = server.scriptsIn(folder);
+    if (old === undefined || next === undefined) return [];
+    const [before, after] = [map(old.data), map(next.data)];
+    return changedKeys(before, after).flatMap((key): Part[] => {
+      const isRemoved = after[key] === undefined;
+      const isList = isListOfPods(after[key], before[key] === undefined, server);
+      if (!(isRemoved ? isUnused(key, server) : isList || server.isShipped({ folder, key }))) return [];
+      const change = isRemoved ? 'removed' : before[key] === undefined ? 'added' : 'updated';
+      return [
+        {
+          kind: isList ? 'setting' : 'script',
+          name: key,
+          change,
+          places: [{ object: isRemoved ? old : next, path: ['data', key] }],
+        },
+      ];
+    });
+  });
+}
+
+/** The members do not mount these scripts, so no other step reviews them. */
+function reviewDatabaseScripts(server: ClassServer, parts: readonly Part[]): Concern[] {
+  const { old, next } = server.scriptsIn('databases');
+  if (old === undefined || next === undefined) return [];
+  const risk = 'a Job runs it as the administrator of the server';
+  return changedKeys(old.data, next.data)
+    .filter((key) => !parts.some(({ name }) => name === key))
+    .map((key) => {
+      const [from, to] = [old, next].map(({ data }) => map(data)[key]);
+      const place = { object: to === undefined ? old : next, path: ['data', key] };
+      const field = `ConfigMap ${nameOf(next)}, key ${key}`;
+      const values = { from, to, place, file: fileKindOf(place, String(to ?? from)) };
+      return { topic: 'command', field, message: `the script changes; ${risk}`, risk, values };
+    });
+}
+
+/** What told the members where to find the data of a removed `restoreFrom`. */
+function removedRestoreSettings(server: ClassServer): Part[] {
+  const { old, next } = server.configMap(recoveryName(server.next.name));
+  const keysIn = (configMap: Json): string[] => Object.keys(map(configMap?.data)).filter((key) => OF_RESTORE.test(key));
+  if (next === undefined || keysIn(next).length > 0) return [];
+  return keysIn(old).map((key) => ({
+    kind: 'setting',
+    name: key,
+    change: 'removed',
+    places: [{ object: old, path: ['data', key] }],
+  }));
+}
+
+/** The classes write such lists beside their scripts. A list that already existed must have every pod. */
+function isListOfPods(text: unknown, isNew: boolean, { next }: ClassServer): boolean {
+  const names = linesOf(String(text));
+  const isInOrder = names.length > 0 && names.every((name, ordinal) => name === `${next.name}-${ordinal}`);
+  return isInOrder && (isNew || names.length === next.replicas);
+}
+
+/** Whether no pod of the server names a script, itself or through the scripts that it runs. */
+function isUnused(key: string, server: ClassServer): boolean {
+  const containers = JSON.stringify(server.podsIn('next').flatMap(containersIn)).replaceAll('\\', ' ');
+  // A pod does not start if the items of a volume name a missing key.
+  const items = server
+    .podsIn('next')
+    .flatMap(({ volumes }) => list(volumes).flatMap((volume) => list(volume?.configMap?.items)));
+  if (items.some((item) => item?.key === key)) return false;
+
+  const isSwitchedOff = isOptionalAndOff(key, server);
+  const scripts = SCRIPT_FOLDERS.flatMap((folder) =>
+    Object.entries(map(server.scriptsIn(folder).next?.data)).map(([name, text]) => ({
+      name,
+      text: withoutComments(String(text)),
+      mayRunIt: !isSwitchedOff || !server.isShipped({ folder, key: name }),
+    })),
+  );
+  const reached = new Set([{ text: containers, mayRunIt: true }]);
+  for (const { text, mayRunIt } of reached) {
+    if (mayRunIt && isNamedIn({ name: key }, text)) return false;
+    for (const script of scripts) if (isNamedIn(script, text)) reached.add(script);
+  }
+  return true;
+}
+
+function isOptionalAndOff(key: string, server: ClassServer): boolean {
+  const setting = RUN_ONLY_WITH.get(key);
+  const variables = containersIn(server.next.pod).flatMap(({ env }) => list(env).map((variable) => variable?.name));
+  const settings = Object.keys(map(server.configMap(recoveryName(server.next.name)).next?.data));
+  return setting !== undefined && ![...variables, ...settings].includes(setting);
+}
+
+/** The container that loads the data of `restoreFrom`. */
+function removedFetchContainer(server: ClassServer): Part[] {
+  const { old, next, set } = server;
+  const isFetch = ({ container }: { container: Json }): boolean => container.name === FETCH_CONTAINER;
+  const fetch = old.containers.find(isFetch);
+  if (fetch === undefined || next.containers.some(isFetch) || !server.scriptRunBy(fetch.container, old.pod)) return [];
+  const keptVolumes = new Set(next.volumes.map(({ name }) => name));
+  const volumes = list(old.pod.volumes).flatMap((volume, i) => {
+    const isOwn = list(fetch.container.volumeMounts).some((mount) => mount?.name === volume?.name);
+    return isOwn && !keptVolumes.has(volume.name) ? [{ object: set.old, path: old.podPath('volumes', i) }] : [];
+  });
+  const places = [{ object: set.old, path: fetch.path }, ...volumes];
+  return [{ kind: 'container', name: FETCH_CONTAINER, change: 'removed', places }];
+}
+
+function helperPart(workload: Json, change: Part['change'], others: readonly Json[]): Part {
+  const places = [workload, ...others].map((object): ChangePlace => ({ object, path: [] }));
+  return { kind: 'helper pod', name: `${workload.kind} ${nameOf(workload)}`, change, places };
+}
+
+/** The removed Services, NetworkPolicy and receipt that only a helper pod has used. */
+function objectsOfRemovedHelper(workload: Json, server: ClassServer, renderings: Renderings): Json[] {
+  const { all, namespace, name } = server.old;
+  const claims = list(podSpecIn(workload).volumes).flatMap(
+    (volume) => all.find('PersistentVolumeClaim', namespace, volume?.persistentVolumeClaim?.claimName) ?? [],
+  );
+  const variables = containersIn(podSpecIn(workload)).flatMap(({ env }) => list(env));
+  const hosts = variables.map((variable) => String(variable?.value).split('.')[0]);
+  const objects = [
+    all.find('Service', namespace, nameOf(workload)),
+    all.find('NetworkPolicy', namespace, nameOf(workload)),
+    ...hosts.filter((host) => host === `${name}-has-data`).map((host) => all.find('Service', namespace, host)),
+    ...claims.filter((claim) => claim.metadata?.labels?.[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT),
+  ];
+  return objects
+    .flatMap((object) => renderings.before.original(object) ?? [])
+    .filter((object) => renderings.successorOf(object) === undefined);
+}
+
+function differsOnlyInPod({ old, next }: Pair): boolean {
+  const withoutPod = (object: Json): string => {
+    const pod = podSpecIn(object);
+    return JSON.stringify(object, (_, value) => (value === pod ? undefined : value));
+  };
+  return withoutPod(old) === withoutPod(next);
+}
+
+/** All steps that use a bucket have the same variables. */
+function withoutRepetitions(concerns: readonly Concern[]): Concern[] {
+  const firsts = new Map<unknown, Concern>();
+  for (const concern of concerns) {
+    const { variable, from, to } = concern.values ?? {};
+    const key = variable === undefined ? concern : JSON.stringify([variable, from, to]);
+    if (!firsts.has(key)) firsts.set(key, concern);
+  }
+  return [...firsts.values()];
+}

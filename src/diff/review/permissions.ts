@@ -1,0 +1,77 @@
+import { type Concern, listed } from './concern';
+import { harmless } from './harmless';
+import { namespaceOf } from '../../model/objects/object-set';
+import { accountOf, roleBindingsOf } from '../../model/objects/permissions';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { nameOf } from '../engine/object-names';
+
+const ANY = '*';
+
+/** One verb on one resource, or a whole role whose rules the manifests do not show. */
+interface Permission {
+  /** The namespace, the API group, the resource, its name and the verb. Each may be `*`. */
+  readonly parts: readonly string[];
+  readonly title: string;
+  /** The role and the binding that grant it. */
+  readonly grantedBy: string;
+}
+
+/** Compares what the ServiceAccount of a StatefulSet may do. */
+export function reviewPermissions(old: SetView, next: SetView): Concern[] {
+  const granted = permissionsOf(next);
+  const lost = permissionsOf(old).filter((permission) => !granted.some((other) => covers(other, permission)));
+  if (lost.length === 0) return harmless('moreAccess');
+  const titles = [...new Set(lost.map(({ title }) => title))];
+  return [
+    {
+      topic: 'privileges',
+      field: listed([...new Set(lost.map(({ grantedBy }) => grantedBy))]),
+      message: `ServiceAccount ${accountOf(next)} loses ${listed(titles)}; the pods may no longer find their peers or elect a leader`,
+    },
+  ];
+}
+
+/** The bindings and the roles that apply to the pods of a StatefulSet. */
+export function rbacObjectsOf(set: SetView): Json[] {
+  return roleBindingsOf(set).flatMap((binding) => [binding, roleOf(binding, set) ?? []].flat());
+}
+
+function roleOf(binding: Json, { all }: SetView): Json | undefined {
+  const { kind, name } = map(binding.roleRef);
+  return all.find(String(kind), namespaceOf(binding), String(name));
+}
+
+function covers({ parts }: Permission, other: Permission): boolean {
+  return parts.every((part, i) => part === ANY || part === other.parts[i]);
+}
+
+function permissionsOf(set: SetView): Permission[] {
+  return roleBindingsOf(set).flatMap((binding) => {
+    const { kind, name } = map(binding.roleRef);
+    const scope = binding.kind === 'ClusterRoleBinding' ? ANY : namespaceOf(binding);
+    const grantedBy = `${kind} ${name} (${binding.kind} ${nameOf(binding)})`;
+    const role = roleOf(binding, set);
+    if (role === undefined || role.aggregationRule) {
+      return [{ parts: [scope, 'role', kind, name, ''], title: `the permissions of ${kind} ${name}`, grantedBy }];
+    }
+    return list(role.rules).flatMap((rule) => permissionsIn(map(rule), scope, grantedBy));
+  });
+}
+
+function permissionsIn(rule: Json, scope: string, grantedBy: string): Permission[] {
+  const orElse = (values: unknown, otherwise: string): string[] =>
+    list(values).length > 0 ? list(values).map((value) => String(value ?? '')) : [otherwise];
+  const permissions: Permission[] = [];
+  for (const group of orElse(rule.apiGroups, '')) {
+    for (const resource of orElse(rule.resources ?? rule.nonResourceURLs, '')) {
+      for (const name of orElse(rule.resourceNames, ANY)) {
+        for (const verb of orElse(rule.verbs, '')) {
+          permissions.push({ parts: [scope, group, resource, name, verb], title: `${verb} on ${resource}`, grantedBy });
+        }
+      }
+    }
+  }
+  return permissions;
+}

@@ -1,0 +1,131 @@
+import { type Classes, type Classifier, type Concern, classifyFields, review } from './concern';
+import { harmless } from './harmless';
+import { isMap, map } from '../../model/values/json';
+import type { FieldPath, Json } from '../../rules/rule';
+
+const confinement = review('privileges', 'the container may be denied system calls or files that it uses');
+
+/** Fields that a container takes from the pod unless it sets them itself. */
+const INHERITED_FIELDS: Classes = {
+  runAsUser: review(
+    'ownership',
+    'the existing files belong to the old user, and the new one may not read or write them',
+  ),
+  runAsGroup: review('ownership', 'the existing files belong to the old group, and new files get a different one'),
+  runAsNonRoot: review(
+    'privileges',
+    'the kubelet does not start an image that runs as root, or an admission controller rejects the pod',
+  ),
+  appArmorProfile: confinement,
+  seLinuxOptions: confinement,
+  seccompProfile: confinement,
+  windowsOptions: confinement,
+};
+
+export const CONTAINER_SECURITY_FIELDS: Classes = {
+  ...INHERITED_FIELDS,
+  allowPrivilegeEscalation: review(
+    'privileges',
+    'programs such as sudo may fail, or an admission controller may reject the pod',
+  ),
+  capabilities: review(
+    'privileges',
+    'an entrypoint that changes file owners, switches users or locks memory may fail, or an admission controller may reject the pod',
+  ),
+  privileged: review(
+    'privileges',
+    'the container may lose access to devices and sysctls, or an admission controller may reject the pod',
+  ),
+  procMount: confinement,
+  readOnlyRootFilesystem: (change) =>
+    change.to === true
+      ? review('privileges', 'the container fails if it writes anywhere outside its volumes')(change)
+      : harmless('moreAccess'),
+};
+
+const groups = review('ownership', 'the containers may lose access to files that belong to a group');
+
+/** @param server the image of the main container, because the reviewer has to know whether it is such a server */
+function classifyFsGroup(server: string): Classifier {
+  const opens = review(
+    'ownership',
+    `the kubelet lets this group write to all files on the volumes, which is slow on a large volume; check that ${server} ` +
+      'accepts that, because Postgres, RabbitMQ and others refuse to start if their private files are open to a group',
+  );
+  const stops = review(
+    'ownership',
+    `the volumes no longer get this group, so ${server} may be unable to write to them`,
+  );
+  return (change) => (change.to === undefined ? stops : opens)(change);
+}
+
+export const POD_SECURITY_FIELDS: Classes = {
+  ...INHERITED_FIELDS,
+  fsGroup: classifyFsGroup('the server'),
+  fsGroupChangePolicy: review(
+    'ownership',
+    'files may keep the wrong group, or each start may be slow on a large volume',
+  ),
+  seLinuxChangePolicy: review(
+    'ownership',
+    'the volumes get their SELinux labels in a different way, and may not be readable',
+  ),
+  supplementalGroups: groups,
+  supplementalGroupsPolicy: groups,
+  sysctls: review('privileges', 'the server may lose a kernel setting that it needs, or the node may reject the pod'),
+};
+
+/** Values that mean the same as leaving the field out. */
+const DEFAULTS: Readonly<Record<string, unknown>> = {
+  allowPrivilegeEscalation: true,
+  fsGroupChangePolicy: 'Always',
+  privileged: false,
+  procMount: 'Default',
+  readOnlyRootFilesystem: false,
+  runAsNonRoot: false,
+};
+
+/** A container with the pod that it is in. */
+export interface ContainerInPod {
+  readonly pod: Json;
+  readonly container: Json;
+}
+
+const POD_CONTEXT: FieldPath = ['spec', 'template', 'spec', 'securityContext'];
+
+/** Reviews the fields that only the pod has. The others are reviewed for each container that they apply to. */
+export function reviewPodSecurity(from: Json, to: Json, image?: string): Concern[] {
+  const [old, next] = [from, to].map((context) => withoutDefaults(pick(context, (key) => !(key in INHERITED_FIELDS))));
+  const fields = { ...POD_SECURITY_FIELDS, ...(image !== undefined && { fsGroup: classifyFsGroup(image) }) };
+  return classifyFields(fields, old, next, 'securityContext.', POD_CONTEXT);
+}
+
+/** Compares the values that are in effect, so a field may move between the pod and the container. */
+export function reviewContainerSecurity(
+  old: ContainerInPod,
+  next: ContainerInPod,
+  prefix: string,
+  path: FieldPath,
+): Concern[] {
+  const isOwn = (key: string): boolean =>
+    [old, next].some(({ container }) => map(container.securityContext)[key] !== undefined);
+  const compare = (isWanted: (key: string) => boolean, fieldPrefix: string, contextPath: FieldPath): Concern[] => {
+    const [from, to] = [old, next].map((side) => pick(effectiveContext(side), isWanted));
+    return classifyFields(CONTAINER_SECURITY_FIELDS, from, to, `${fieldPrefix}securityContext.`, contextPath);
+  };
+  return [...compare(isOwn, prefix, [...path, 'securityContext']), ...compare((key) => !isOwn(key), '', POD_CONTEXT)];
+}
+
+function effectiveContext({ pod, container }: ContainerInPod): Json {
+  const inherited = pick(pod.securityContext, (key) => key in INHERITED_FIELDS);
+  return withoutDefaults({ ...inherited, ...map(container.securityContext) });
+}
+
+function withoutDefaults(context: Record<string, Json>): Json {
+  const isEmpty = (value: Json): boolean => isMap(value) && Object.keys(value).length === 0;
+  return pick(context, (key) => context[key] !== DEFAULTS[key] && !isEmpty(context[key]));
+}
+
+function pick(mapping: Json, isWanted: (key: string) => boolean): Record<string, Json> {
+  return Object.fromEntries(Object.entries(map(mapping)).filter(([key]) => isWanted(key)));
+}

@@ -1,0 +1,83 @@
+import { PodView } from '../../model/objects/pod-view';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import type { FieldPath, Json } from '../../rules/rule';
+import { ComparedContainer } from '../data/compared-container';
+import { comparedContainers } from '../data/servers';
+import type { ChangePlace } from '../engine/edit';
+
+/** A StatefulSet in one of the two renderings. */
+export interface SetSide {
+  readonly view: SetView;
+  /** The object with its defaults, as the API server stores it. */
+  readonly stored: Json;
+}
+
+/** A StatefulSet that is in both renderings. */
+export interface SetUpdate {
+  readonly old: SetSide;
+  readonly next: SetSide;
+  /** Whether the content of a ConfigMap or Secret changes that its pods read. */
+  readonly isReconfigured: boolean;
+  /** Whether the update restarts any of its pods. */
+  readonly restarts: boolean;
+}
+
+/** A container in one of the two renderings. */
+export class ContainerSide {
+  /** For example `init container prepare`. */
+  readonly title: string;
+  readonly isInit: boolean;
+  private knownConfig?: ComparedContainer;
+
+  /**
+   * @param pod the pod spec with its defaults
+   * @param container the container with its defaults
+   */
+  constructor(
+    readonly pod: Json,
+    readonly container: Json,
+    readonly path: FieldPath,
+    private readonly set: SetView,
+    private readonly otherSet: SetView,
+  ) {
+    this.isInit = path.at(-2) === 'initContainers';
+    this.title = `${this.isInit ? 'init container' : 'container'} ${String(container.name)}`;
+  }
+
+  /** Whether it is the first container, which by convention is the server. */
+  get isMain(): boolean {
+    return !this.isInit && this.path.at(-1) === 0;
+  }
+
+  /** The place of the container, or of one of its fields. */
+  placeOf(...fields: FieldPath): ChangePlace {
+    return { object: this.set.object, path: [...this.path, ...fields] };
+  }
+
+  /** Its variables and files as the container gets them. */
+  get config(): ComparedContainer {
+    const { set, otherSet, container, path } = this;
+    return (this.knownConfig ??=
+      comparedContainers(set, otherSet).find(({ holder }) => holder.path.join() === path.join()) ??
+      new ComparedContainer(new PodView(set, otherSet), { container, path, init: this.isInit, sidecar: false }));
+  }
+}
+
+export function podSpecOf({ stored }: SetSide): Json {
+  return map(map(map(stored.spec).template).spec);
+}
+
+/** The old containers and the new ones, each with their init containers. */
+export function containersOf({ old, next }: SetUpdate): [ContainerSide[], ContainerSide[]] {
+  return [containersIn(old, next), containersIn(next, old)];
+}
+
+function containersIn(side: SetSide, other: SetSide): ContainerSide[] {
+  const pod = podSpecOf(side);
+  return ['initContainers', 'containers'].flatMap((field) =>
+    list(pod[field]).map(
+      (container, i) => new ContainerSide(pod, map(container), side.view.podPath(field, i), side.view, other.view),
+    ),
+  );
+}

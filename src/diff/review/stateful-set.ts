@@ -1,0 +1,115 @@
+import { type Classes, type Classifier, type Concern, classifyFields, comparedElsewhere, review } from './concern';
+import { reviewContainers } from './containers';
+import { harmless } from './harmless';
+import { reviewMetadata } from './metadata';
+import { POD_FIELDS } from './pod-fields';
+import { reviewPodSecurity } from './security';
+import type { SelectedLabels } from './selected-labels';
+import { type SetSide, type SetUpdate, podSpecOf } from './set-update';
+import { CLASS_ANNOTATION } from '../../model/identity/labels';
+import { map, text } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { membersOf } from '../data/members';
+import { keepsData } from '../data/volumes';
+import { changedKeys, isSame } from '../engine/differences';
+
+/** Every change of such a field is refused by the API server, or is a hazard. */
+const alwaysStopped = comparedElsewhere;
+
+/** The class of each field of a StatefulSet's spec. A test fails if our description of the API has a field that is missing here. */
+export const SET_FIELDS: Classes = {
+  minReadySeconds: (change) =>
+    (change.to ?? 0) >= (change.from ?? 0)
+      ? harmless('moreTime')
+      : review('rollout', 'a restarted member has less time to catch up before the next one stops')(change),
+  ordinals: alwaysStopped,
+  // A change to Delete is a hazard.
+  persistentVolumeClaimRetentionPolicy: () => harmless('housekeeping'),
+  podManagementPolicy: alwaysStopped,
+  replicas: comparedElsewhere,
+  revisionHistoryLimit: () => harmless('housekeeping'),
+  selector: alwaysStopped,
+  serviceName: alwaysStopped,
+  template: comparedElsewhere,
+  updateStrategy: review(
+    'rollout',
+    'pods that were kept on an earlier template may restart now, or later updates may not reach all pods',
+  ),
+  volumeClaimTemplates: alwaysStopped,
+};
+
+/** Reviews the fields of a StatefulSet, and the variables and files that its containers get. */
+export function reviewSet(update: SetUpdate, selected: SelectedLabels): Concern[] {
+  const [old, next] = [update.old.stored, update.next.stored];
+  const [oldTemplate, newTemplate] = [map(old.spec.template), map(next.spec.template)];
+  const podChanges = !isSame(oldTemplate.spec, newTemplate.spec);
+  const podMetadata = {
+    kind: 'Pod',
+    prefix: 'pod ',
+    path: ['spec', 'template', 'metadata'],
+    from: oldTemplate.metadata,
+    to: newTemplate.metadata,
+  };
+  return [
+    ...(podChanges || update.isReconfigured ? reviewContainers(update) : []),
+    ...(podChanges ? reviewPodFields(update) : []),
+    ...reviewMetadata(podMetadata, selected),
+    ...reviewDownwardLabels(update),
+    ...reviewMetadata({ kind: 'StatefulSet', prefix: '', from: old.metadata, to: next.metadata }, selected),
+    ...classifyFields(SET_FIELDS, old.spec, next.spec, 'spec.', ['spec']),
+    ...reviewScaleUp(update),
+  ];
+}
+
+function reviewPodFields({ old, next }: SetUpdate): Concern[] {
+  const image = text(podSpecOf(next).containers?.[0]?.image);
+  const securityContext: Classifier = ({ from, to }) => reviewPodSecurity(from, to, image);
+  return classifyFields(
+    { ...POD_FIELDS, securityContext },
+    withoutAlias(old),
+    withoutAlias(next),
+    '',
+    next.view.podPath(),
+  );
+}
+
+/** `serviceAccount` is the old name of `serviceAccountName`, and a pod without either runs as `default`. */
+function withoutAlias(side: SetSide): Json {
+  const { serviceAccount, ...pod } = podSpecOf(side);
+  return { ...pod, serviceAccountName: pod.serviceAccountName ?? serviceAccount ?? 'default' };
+}
+
+/** A container may read a label or an annotation of its pod through the downward API. */
+function reviewDownwardLabels({ old, next }: SetUpdate): Concern[] {
+  const [from, to] = [old, next].map(({ stored }) => map(map(stored.spec.template).metadata));
+  const changed = ['labels', 'annotations'].flatMap((group) =>
+    changedKeys(from[group], to[group]).map((key) => ({ group, key, fieldPath: `metadata.${group}['${key}']` })),
+  );
+  if (changed.length === 0) return [];
+  const pod = JSON.stringify(podSpecOf(next));
+  const risk = 'a container reads it through the downward API, and may treat it as a setting';
+  return changed
+    .filter(({ fieldPath }) => pod.includes(fieldPath))
+    .map(({ group, key, fieldPath }) => ({
+      topic: 'settings',
+      field: `pod ${fieldPath}`,
+      path: ['spec', 'template', 'metadata', group, key],
+      message: `changes; ${risk}`,
+      risk,
+      values: { from: from[group]?.[key], to: to[group]?.[key] },
+    }));
+}
+
+/** A scale-down of a StatefulSet with data is a hazard, and so is a scale-up whose pods are known not to join. */
+function reviewScaleUp({ old, next }: SetUpdate): Concern[] {
+  const [from, to] = [old.stored.spec.replicas, next.stored.spec.replicas];
+  if (!(to > from)) return [];
+  const isKnownToJoin = (): boolean =>
+    next.view.annotations[CLASS_ANNOTATION] !== undefined || membersOf(next.view, old.view) !== undefined;
+  if (from === 0 || !keepsData(next.view) || isKnownToJoin()) return harmless('scaling');
+  const risk =
+    next.view.claims.length > 0
+      ? 'the new pods start with empty volumes; unless they copy the data, clients get different answers from different pods'
+      : 'several pods then write to the same volume, or cannot attach it';
+  return review('rollout', risk)({ field: 'spec.replicas', path: ['spec', 'replicas'], from, to });
+}

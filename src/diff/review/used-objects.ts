@@ -1,0 +1,176 @@
+import {
+  type Classes,
+  type Concern,
+  changedPaths,
+  classifyFields,
+  comparedElsewhere,
+  inObject,
+  listed,
+  ports,
+  review,
+} from './concern';
+import { harmless } from './harmless';
+import { reviewMetadata } from './metadata';
+import type { SelectedLabels } from './selected-labels';
+import { AUTOSCALER, RUNS_PODS, TRAFFIC_POLICY, podSpecIn } from './users';
+import { CREDENTIAL_RISK } from './variables';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import type { Topic } from '../engine/change';
+import { isSame } from '../engine/differences';
+import type { Edit } from '../engine/edit';
+import type { ObjectChange } from '../engine/object-changes';
+import { nameOf } from '../engine/object-names';
+
+const exposure = review('network', 'clients may no longer reach the pods, or the pods may be exposed to new clients');
+
+const SERVICE_FIELDS: Classes = {
+  // The API server refuses another address.
+  clusterIP: comparedElsewhere,
+  clusterIPs: comparedElsewhere,
+  ports: ports('clients and peers that use its old number or name no longer reach the pods'),
+  publishNotReadyAddresses: review(
+    'network',
+    'members that are not ready may not find each other, or clients may be sent to them',
+  ),
+  selector: review('network', 'the Service may send clients to other pods, or to none'),
+};
+
+interface Risk {
+  readonly topic: Topic;
+  readonly risk: string;
+}
+
+const RISKS: Readonly<Record<string, Risk>> = {
+  ConfigMap: { topic: 'settings', risk: 'the API server rejects changes to an immutable ConfigMap' },
+  Secret: { topic: 'credentials', risk: 'the API server rejects a change of type, and changes to an immutable Secret' },
+  LimitRange: { topic: 'resources', risk: 'new pods may get different limits, or be rejected' },
+  ResourceQuota: { topic: 'resources', risk: 'a deleted pod may not be recreated' },
+  PersistentVolume: { topic: 'volumes', risk: 'the volume may point to different data, or be deleted with its PVC' },
+  PersistentVolumeClaim: { topic: 'volumes', risk: 'the volume may become slower or unavailable while it is changed' },
+  StorageClass: {
+    topic: 'volumes',
+    risk: 'the API server rejects most changes to a StorageClass, and new PVCs may get different volumes or none',
+  },
+  PodDisruptionBudget: { topic: 'rollout', risk: 'a node drain may evict more pods at once, or be blocked' },
+  PriorityClass: { topic: 'scheduling', risk: 'the pods may be preempted sooner' },
+  RuntimeClass: { topic: 'scheduling', risk: 'the pods may get a different runtime or different nodes' },
+  ServiceAccount: { topic: 'privileges', risk: 'the pods may lose their token or their pull secrets' },
+  Namespace: { topic: 'other', risk: 'it applies to all pods in the namespace' },
+};
+
+/** Kinds that take nothing from running pods when they are added. The content of a ConfigMap or Secret is compared with the data. */
+const HARMLESS_IF_ADDED = new Set([
+  'ConfigMap',
+  'Secret',
+  'Service',
+  'ServiceAccount',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'PriorityClass',
+  'RuntimeClass',
+  'StorageClass',
+]);
+
+/** Reviews an object that a StatefulSet uses. The keys of ConfigMaps and Secrets are reviewed with the containers that read them. */
+export function reviewUsedObject(change: ObjectChange, selected: SelectedLabels): Concern[] {
+  const { old, next, oldStored, newStored } = change;
+  const { kind } = next ?? old;
+  const title = `${kind} ${nameOf(next ?? old)}`;
+  if (next === undefined) return reviewRemoval(old, title);
+  if (RUNS_PODS.has(kind)) return reviewOtherWorkload(change, title);
+  if (old === undefined && HARMLESS_IF_ADDED.has(kind) && !isExposed(next)) return harmless('moreAccess');
+
+  const prefix = `${title}, `;
+  const metadata = inObject(
+    next,
+    reviewMetadata({ kind, prefix, from: oldStored?.metadata, to: newStored.metadata }, selected),
+  );
+  if (old === undefined) {
+    return kind === 'Namespace'
+      ? metadata
+      : [concernOf(next, title, 'is added', { from: undefined, to: newStored.spec })];
+  }
+  if (kind === 'Service') {
+    return [...inObject(next, reviewService(oldStored.spec, newStored.spec, prefix)), ...metadata];
+  }
+
+  const [from, to] = [contentOf(oldStored, old), contentOf(newStored, old)];
+  const paths = changedPaths(from, to);
+  return paths.length === 0
+    ? metadata
+    : [concernOf(next, prefix + listed(paths), 'changes', { from, to }), ...metadata];
+}
+
+function reviewRemoval(old: Json, title: string): Concern[] {
+  const { kind } = old;
+  if (RUNS_PODS.has(kind)) {
+    return [{ topic: 'command', field: title, message: 'is removed; its work on the data stops, such as backups' }];
+  }
+  const message = 'is removed; the pods, their clients or your operations may still depend on it';
+  return [{ topic: riskOf(kind).topic, field: title, message, covers: [{ object: old, path: [] }] }];
+}
+
+function isExposed({ kind, spec }: Json): boolean {
+  return kind === 'Service' && ['NodePort', 'LoadBalancer'].includes(spec?.type);
+}
+
+function reviewService(from: Json, to: Json, prefix: string): Concern[] {
+  const otherFields = Object.fromEntries(Object.keys({ ...from, ...to }).map((field) => [field, exposure]));
+  return classifyFields({ ...otherFields, ...SERVICE_FIELDS }, from, to, `${prefix}spec.`, ['spec']);
+}
+
+/** Another workload that mounts a PVC of the StatefulSet. */
+function reviewOtherWorkload({ old, next }: ObjectChange, title: string): Concern[] {
+  const commandsOf = (workload: Json): Json[] => {
+    const { containers, initContainers, volumes, securityContext } = podSpecIn(workload);
+    const commands = [...list(initContainers), ...list(containers)]
+      .map(map)
+      .map(({ command, args, env, volumeMounts }) => [command, args, env, volumeMounts]);
+    return [commands, volumes, securityContext];
+  };
+  if (old !== undefined && isSame(commandsOf(old), commandsOf(next))) return harmless('unused');
+  const risk = 'it mounts a PVC of these pods, and runs a new command on their data';
+  const message = `${old === undefined ? 'is added' : 'changes'}; ${risk}`;
+  const values = { from: old && podSpecIn(old), to: podSpecIn(next), place: { object: next, path: [] } };
+  return [{ topic: 'command', field: title, message, risk, values }];
+}
+
+/** The fields of an object that no other step compares. */
+function contentOf(stored: Json, old: Json): Json {
+  const { apiVersion: _apiVersion, metadata: _metadata, ...content } = stored;
+  if (old.kind === 'PersistentVolumeClaim') {
+    // A PVC may grow, and the API server refuses all other changes but this one.
+    return { spec: { volumeAttributesClassName: content.spec?.volumeAttributesClassName } };
+  }
+  if (old.kind !== 'ConfigMap' && old.kind !== 'Secret') return content;
+  const { data, binaryData, stringData, type = 'Opaque', immutable = false } = content;
+  const isPullSecret = String(type).includes('docker');
+  return { type, immutable, ...((old.immutable === true || isPullSecret) && { data, binaryData, stringData }) };
+}
+
+function concernOf(object: Json, field: string, what: string, content: Pick<Edit, 'from' | 'to'>): Concern {
+  const { topic, risk } = riskOf(object.kind);
+  const place = { object, path: [] };
+  const concern = { topic, field, message: `${what}; ${risk}`, covers: [place] };
+  // Whatever a Secret is created from may hold its values. The keys of a ConfigMap are shown with the containers that read them.
+  const isShown = topic !== 'credentials' && object.kind !== 'ConfigMap' && content.to !== undefined;
+  return isShown ? { ...concern, risk, values: { ...content, place } } : concern;
+}
+
+function riskOf(kind: string): Risk {
+  if (Object.hasOwn(RISKS, kind)) return RISKS[kind];
+  if (kind === 'Service' || TRAFFIC_POLICY.test(kind)) {
+    return {
+      topic: 'network',
+      risk: 'clients or peers may no longer reach the pods, or the pods may be exposed to new clients',
+    };
+  }
+  if (AUTOSCALER.test(kind)) {
+    return { topic: 'rollout', risk: 'the autoscaler may remove, add or restart pods without regard to their data' };
+  }
+  return {
+    topic: 'credentials',
+    risk: `the Secret or ConfigMap that is created from it may get different values; ${CREDENTIAL_RISK}`,
+  };
+}

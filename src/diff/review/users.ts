@@ -1,0 +1,155 @@
+import { CONTROLLER_LABELS, POD_NAME_LABEL } from '../../model/identity/labels';
+import { CLUSTER_SCOPED, namespaceOf } from '../../model/objects/object-set';
+import { accountOf } from '../../model/objects/permissions';
+import { referencesOf as requiredObjectsOf } from '../../model/objects/references';
+import { push } from '../../model/objects/selector-index';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import { mapSelects } from '../../model/values/selector';
+import type { Json } from '../../rules/rule';
+import { referencesOf } from '../data/configuration';
+import { nameOf } from '../engine/object-names';
+import { productsOf } from '../engine/producers';
+import type { Sets } from '../engine/sets';
+
+/** Custom kinds that restrict the traffic of pods, such as those of Cilium and Istio. */
+export const TRAFFIC_POLICY = /.NetworkPolicy$|^(AuthorizationPolicy|PeerAuthentication)$/;
+export const AUTOSCALER = /PodAutoscaler$|^ScaledObject$/;
+export const RUNS_PODS = new Set(['Job', 'CronJob', 'Pod', 'Deployment', 'DaemonSet']);
+/** Stands for a kind in the index. Its name is the storage class of a PVC that names no volume. */
+const UNBOUND_CLAIM = 'unbound claim';
+
+/** Finds the StatefulSets of the new rendering that an object affects. */
+export class Users {
+  private byReference?: Map<string, SetView[]>;
+  private boundVolumes?: ReadonlySet<string>;
+
+  constructor(private readonly rendering: Sets) {}
+
+  /** @param namespace that of the object, also if its manifest leaves it out */
+  of(object: Json, namespace: string): readonly SetView[] {
+    const { all } = this.rendering;
+    const { kind } = object;
+    const spec = map(object.spec);
+    if (kind === 'Service') {
+      return [...this.ofSelector(namespace, map(spec.selector)), ...this.named(kind, namespace, nameOf(object))];
+    }
+    if (kind === 'PodDisruptionBudget') return all.setsSelectedBy(namespace, spec.selector);
+    if (kind === 'PersistentVolumeClaim') return this.ofClaim(namespace, nameOf(object));
+    if (kind === 'PersistentVolume') return this.ofVolume(object);
+    if (kind === 'LimitRange' || kind === 'ResourceQuota') return this.named('Namespace', '', namespace);
+    if (TRAFFIC_POLICY.test(kind)) return all.setsSelectedBy(namespace, map(spec.endpointSelector ?? spec.selector));
+    if (AUTOSCALER.test(kind)) {
+      const target = map(spec.scaleTargetRef ?? spec.targetRef);
+      return this.named(target.kind, namespace, target.name);
+    }
+    if (RUNS_PODS.has(kind)) {
+      return list(podSpecIn(object).volumes)
+        .flatMap((volume) => volume?.persistentVolumeClaim?.claimName ?? [])
+        .flatMap((claim) => this.ofClaim(namespace, String(claim)));
+    }
+    return [{ kind, name: nameOf(object) }, ...productsOf(object)].flatMap((each) =>
+      this.named(each.kind, namespace, each.name),
+    );
+  }
+
+  /** A Service for one pod selects by a label that the template lacks: the controller adds it, or a script that labels the pod with its name. */
+  private ofSelector(namespace: string, selector: Json): readonly SetView[] {
+    const { all } = this.rendering;
+    const byTemplate = all.setsServedBy(namespace, selector);
+    if (byTemplate.length > 0) return byTemplate;
+
+    const ownersOfPod = (value: unknown): readonly SetView[] =>
+      this.named('StatefulSet', namespace, /^(.+)-\d+$/.exec(String(value))?.[1] ?? '');
+    const labels = Object.entries(selector);
+    const shared = labels.filter(([key, value]) => !CONTROLLER_LABELS.includes(key) && ownersOfPod(value).length === 0);
+    if (shared.length === labels.length) return [];
+    const owners = labels.flatMap(([, value]) => ownersOfPod(value));
+    const matchLabels = Object.fromEntries(shared);
+    if (owners.length > 0) {
+      return owners.filter((set) => shared.length === 0 || mapSelects(matchLabels, set.templateLabels));
+    }
+    // The pod that it names belongs to a StatefulSet that is not in the manifests.
+    return POD_NAME_LABEL in selector ? [] : all.setsSelectedBy(namespace, { matchLabels });
+  }
+
+  private ofClaim(namespace: string, name: string): readonly SetView[] {
+    return [
+      ...this.named('PersistentVolumeClaim', namespace, name),
+      ...this.named('claim template', namespace, name.replace(/-\d+$/, '')),
+    ];
+  }
+
+  private ofVolume(volume: Json): readonly SetView[] {
+    const { claimRef, storageClassName } = map(volume.spec);
+    if (claimRef) return this.ofClaim(String(claimRef.namespace), String(claimRef.name));
+    const bound = this.named('PersistentVolume', '', nameOf(volume));
+    if (bound.length > 0) return bound;
+    this.boundVolumes ??= new Set(
+      this.rendering.all.ofKind('PersistentVolumeClaim').map(({ spec }) => spec?.volumeName),
+    );
+    // A volume that no PVC asks for by name may be bound to any PVC of its class. Having no class is a class too.
+    return this.boundVolumes.has(nameOf(volume)) ? [] : this.named(UNBOUND_CLAIM, '', storageClassName ?? '');
+  }
+
+  private named(kind: string, namespace: string, name: string): readonly SetView[] {
+    if (this.byReference === undefined) {
+      this.byReference = new Map();
+      for (const set of this.rendering.all.sets) {
+        const keys = new Set(objectsNamedBy(set).map((each) => keyOf(each.kind, set.namespace, each.name)));
+        for (const key of keys) push(this.byReference, key, set);
+      }
+    }
+    return this.byReference.get(keyOf(kind, namespace, name)) ?? [];
+  }
+}
+
+export function podSpecIn({ kind, spec }: Json): Json {
+  return map(kind === 'Pod' ? spec : (spec?.jobTemplate?.spec ?? spec)?.template?.spec);
+}
+
+function keyOf(kind: string, namespace: string, name: string): string {
+  return `${kind}/${CLUSTER_SCOPED.has(kind) || kind === UNBOUND_CLAIM ? '' : namespace}/${name}`;
+}
+
+function objectsNamedBy(set: SetView): Array<{ readonly kind: string; readonly name: string }> {
+  const named = (kind: string, names: readonly unknown[]) =>
+    names.filter((name) => name !== undefined).map((name) => ({ kind, name: String(name) }));
+  const claims = set.volumes.flatMap(
+    (volume) =>
+      set.all.find('PersistentVolumeClaim', namespaceOf(set.object), volume.persistentVolumeClaim?.claimName) ?? [],
+  );
+  const specs = [...claims, ...set.claims].map((claim) => map(claim?.spec));
+  return [
+    ...requiredObjectsOf(set),
+    ...referencesOf(set),
+    ...named('StatefulSet', [set.name]),
+    ...named('Namespace', [set.namespace]),
+    ...named('Service', [set.serviceName]),
+    ...named('ServiceAccount', [accountOf(set)]),
+    ...named(
+      'Secret',
+      list(set.pod.imagePullSecrets).map((secret) => secret?.name),
+    ),
+    ...named(
+      'SecretProviderClass',
+      set.volumes.map((volume) => volume.csi?.volumeAttributes?.secretProviderClass),
+    ),
+    ...named(
+      'claim template',
+      set.claims.map((_, i) => `${set.claimNameAt(i)}-${set.name}`),
+    ),
+    ...named(
+      'PersistentVolume',
+      specs.map(({ volumeName }) => volumeName),
+    ),
+    ...named(
+      UNBOUND_CLAIM,
+      specs.filter(({ volumeName }) => !volumeName).map(({ storageClassName }) => storageClassName ?? ''),
+    ),
+    ...named(
+      'StorageClass',
+      claims.map((claim) => claim.spec?.storageClassName),
+    ),
+  ];
+}

@@ -1,0 +1,85 @@
+import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates';
+import { judgeOrdinals, judgeReplicas } from './replicas';
+import { judgeTemplate, judgeUpdateStrategy } from './rollout';
+import type { SetChange } from './set-change';
+import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../engine/change';
+import { type Difference, differences, isSame } from '../engine/differences';
+import { refusals, selectorMismatch } from '../engine/refusals';
+import { replacedPods } from '../engine/restarts';
+
+/** The rule ids of the immutable fields. The oracle sends each such change to real API servers. */
+const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
+  serviceName: 'diff-service-name',
+  selector: 'diff-selector',
+  podManagementPolicy: 'diff-pod-management-policy',
+  revisionHistoryLimit: 'diff-revision-history-limit',
+};
+
+/** The effect of each changed field of a StatefulSet. */
+export function changesOfSet(change: SetChange): FieldChange[] {
+  const refused = refusals(change.old.spec, change.next.spec, change.minor);
+  return withRenamedClaimTemplates(differences(change.old, change.next)).map((difference): FieldChange => ({
+    ...difference,
+    ...(judgeRefusal(change, difference, refused) ?? judgeField(change, difference)),
+  }));
+}
+
+/** The pods that a change replaces, in order. There are none if the API server refuses the StatefulSet. */
+export function restartsOf({ old, next, minor }: SetChange): number[][] {
+  if (isSame(old.spec.template, next.spec.template)) return [];
+  const isRefused = refusals(old.spec, next.spec, minor).size > 0 || selectorMismatch(next.spec) !== undefined;
+  return isRefused ? [] : replacedPods(old.spec, next.spec, minor);
+}
+
+/** @param refused the messages of the API server for the immutable fields that change */
+function judgeRefusal(
+  { next }: SetChange,
+  difference: Difference,
+  refused: ReadonlyMap<string, string>,
+): Verdict | undefined {
+  const [top, field, ...rest] = difference.path.map(String);
+  if (top === 'metadata') return undefined;
+  if (refused.has(field)) {
+    const ruleId = field === 'volumeClaimTemplates' ? claimTemplateRule(difference) : IMMUTABLE_FIELD_RULES[field];
+    return rejected(ruleId, `the API server rejects the whole StatefulSet: ${refused.get(field)}`);
+  }
+  const isPodLabel = field === 'template' && rest[0] === 'metadata' && rest[1] === 'labels';
+  const mismatch = isPodLabel ? selectorMismatch(next.spec) : undefined;
+  return mismatch === undefined
+    ? undefined
+    : rejected('diff-template-labels', `the API server rejects the whole StatefulSet: ${mismatch}`);
+}
+
+function judgeField(change: SetChange, difference: Difference): Verdict {
+  const [top, field] = difference.path;
+  if (top === 'metadata') {
+    return none('diff-metadata', 'the labels and annotations of the StatefulSet itself do not affect its pods');
+  }
+  switch (field) {
+    case 'template':
+      return judgeTemplate(change);
+    case 'replicas':
+      return judgeReplicas(change, difference);
+    case 'ordinals':
+      return judgeOrdinals(change);
+    case 'updateStrategy':
+      return judgeUpdateStrategy(change, difference);
+    case 'minReadySeconds':
+      return inPlace('diff-min-ready-seconds', 'takes effect immediately; no pod restarts');
+    case 'revisionHistoryLimit':
+      return inPlace('diff-revision-history-limit', 'changes how many old revisions are kept; no pod restarts');
+    case 'persistentVolumeClaimRetentionPolicy':
+      return judgeRetentionPolicy(difference);
+    default:
+      return inPlace('diff-field', 'takes effect without a restart');
+  }
+}
+
+function judgeRetentionPolicy({ path, to }: Difference): Verdict {
+  if (to !== 'Delete') return inPlace('diff-retention', 'the PVCs are retained from now on');
+  const message =
+    path[2] === 'whenScaled'
+      ? 'scaling down deletes the PVCs of the removed pods, with their data'
+      : 'deleting the StatefulSet deletes its PVCs, with their data';
+  return hazard('diff-retention-to-delete', message, 'warning');
+}

@@ -1,0 +1,39 @@
+import { MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
+import { ObjectSet } from '../../model/objects/object-set';
+import { meets, needsMajority, valuesOf, voterCount } from '../../model/objects/server-conditions';
+import type { SetView } from '../../model/objects/set-view';
+import { list, map } from '../../model/values/json';
+import type { Json } from '../../rules/rule';
+import { releaseOf } from '../../software/upgrades';
+
+/**
+ * Whether a majority of the members decides: an annotation declares it, the settings show it, or the software is known for it. ConfigMaps are
+ * not read here, so such software counts unless the pod template shows that others vote, as for Kafka brokers with controllers elsewhere.
+ */
+export function isQuorum(set: Json): boolean {
+  if (map(set.metadata?.annotations)[MEMBERS_ANNOTATION] === QUORUM) return true;
+  return list(map(map(set.spec).template).spec?.containers).some((container) => votes(container, set));
+}
+
+/** How many members of a quorum vote. */
+export function votersOf(set: Json): number {
+  return voterCount(viewOf(set));
+}
+
+function votes(container: Json, set: Json): boolean {
+  const software = releaseOf(String(container?.image ?? ''))?.software;
+  const usuallyVotes = software?.decides === 'majority';
+  const voters = software?.voters;
+  if (voters === undefined || (usuallyVotes && voters.some === undefined)) return usuallyVotes;
+
+  const view = viewOf(set);
+  // A StatefulSet with its defaults has no name, so its own pods are recognised among the voters by its Service.
+  const isOwnPod = (address: string): boolean => address.split(/[.:]/).includes(view.serviceName ?? '');
+  const onlyOthersVote =
+    voters.some !== undefined && meets(view, voters.some) && !valuesOf(view, voters.some.list).some(isOwnPod);
+  return needsMajority(view) || (usuallyVotes && !onlyOthersVote);
+}
+
+function viewOf({ metadata, spec }: Json): SetView {
+  return new ObjectSet([{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec }]).sets[0];
+}

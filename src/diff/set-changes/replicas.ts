@@ -1,0 +1,92 @@
+import { isQuorum } from './quorum';
+import type { SetChange } from './set-change';
+import { claimName, podName } from '../../model/identity/names';
+import { tolerated } from '../../model/identity/quorum';
+import { list } from '../../model/values/json';
+import { upToThree } from '../../model/values/up-to-three';
+import { whyNotJoining } from '../data/members';
+import { pageFor } from '../data/page';
+import { type Verdict, hazard, inPlace } from '../engine/change';
+import type { Difference } from '../engine/differences';
+import { ordinalsOnlyIn } from '../engine/restarts';
+
+/** The effect of another `spec.replicas`. */
+export function judgeReplicas(change: SetChange, { from, to }: Difference): Verdict {
+  return to > from ? judgeScaleUp(change, from) : judgeScaleDown(change, from, to);
+}
+
+/** The effect of another `spec.ordinals.start`. */
+export function judgeOrdinals(change: SetChange): Verdict {
+  const { name, old, next } = change;
+  const [added, removed] = [ordinalsOnlyIn(next.spec, old.spec), ordinalsOnlyIn(old.spec, next.spec)];
+  return hazard(
+    'diff-ordinals-start',
+    `pods are replaced by new ones that start empty (added: ${podNames(name, added) ?? 'none'}; removed: ` +
+      `${podNames(name, removed) ?? 'none'})${fateOfClaims(change, removed)}`,
+  );
+}
+
+function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number): Verdict {
+  const added = `new pods: ${podNames(name, ordinalsOnlyIn(next.spec, old.spec))}`;
+  // From zero, the old members come back.
+  const obstacle = from > 0 && newMembers && whyNotJoining(newMembers);
+  return obstacle ? hazard('diff-replicas-up', `${added}; ${obstacle}`) : inPlace('diff-replicas-up', added);
+}
+
+function judgeScaleDown(change: SetChange, from: number, to: number): Verdict {
+  const { name, old, next, dropsReplicas, isStateless, isOutsideQuorum, members, newMembers } = change;
+  const removed = ordinalsOnlyIn(old.spec, next.spec);
+  const what = `removes ${podNames(name, removed) ?? 'pods'}${fateOfClaims(change, removed)}`;
+  if (dropsReplicas) {
+    return hazard(
+      'diff-replicas-removed',
+      `without spec.replicas, the API server scales the StatefulSet to 1, which ${what}`,
+    );
+  }
+
+  const podsVote = (isQuorum(next) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
+  const keepsPods = to > 0;
+  if (isStateless && !podsVote && !members && keepsPods) {
+    return inPlace('diff-replicas-down', `${what}; the StatefulSet stores no data`);
+  }
+
+  const losesMajority = podsVote && from > 1 && removed.length > tolerated(from);
+  const loss = losesMajority ? `${what}; a majority of the ${from} members is removed at once` : what;
+  if (members && keepsPods) {
+    const { shrinks, page } = members.membership;
+    return {
+      ...hazard('diff-replicas-down', `${loss}; ${shrinks}`),
+      page: pageFor(page, members.container, newMembers?.container),
+    };
+  }
+  if (losesMajority) {
+    return hazard('diff-replicas-down', keepsPods ? `${loss}: remove them from the cluster's membership first` : loss);
+  }
+  const advice =
+    podsVote && keepsPods
+      ? "; they may still count toward the quorum, so remove them from the cluster's membership first"
+      : '';
+  return hazard('diff-replicas-down', what + advice, 'warning');
+}
+
+function podNames(set: string, ordinals: readonly number[]): string | undefined {
+  return upToThree(
+    ordinals,
+    () => true,
+    (ordinal) => podName(set, ordinal),
+  );
+}
+
+/** The end of a message that says what happens to the PVCs of removed pods. */
+function fateOfClaims({ name, old, next }: SetChange, ordinals: readonly number[]): string {
+  const [template] = list(old.spec.volumeClaimTemplates);
+  if (template === undefined) return '';
+  const names = upToThree(
+    ordinals,
+    () => true,
+    (ordinal) => claimName(String(template.metadata?.name), name, ordinal),
+  );
+  return next.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete'
+    ? `; their PVCs are deleted with the data, because whenScaled is Delete (${names})`
+    : `; their PVCs are kept (${names}), so scaling up later brings the old data back`;
+}

@@ -1,0 +1,100 @@
+import { isQuorum, votersOf } from './quorum';
+import type { SetChange } from './set-change';
+import { tolerated } from '../../model/identity/quorum';
+import { acknowledged } from '../../model/objects/acknowledged';
+import { parallelUpdateAtOnce } from '../../rules/ordering/parallel-update-at-once';
+import { type Verdict, hazard, inPlace, none, rollingRestart } from '../engine/change';
+import { type Difference, isSame } from '../engine/differences';
+import { UNAVAILABLE_COUNTS, byPodName, orderOf, ordinalsOnlyIn, replacedPods } from '../engine/restarts';
+
+/** The effect of a new pod template: which pods restart, and whether a quorum survives that. */
+export function judgeTemplate(change: SetChange): Verdict {
+  const { name, old, next, minor } = change;
+  const batches = replacedPods(old.spec, next.spec, minor);
+  const remainingPods = old.spec.replicas - ordinalsOnlyIn(old.spec, next.spec).length;
+  const heldPods = remainingPods - batches.flat().length;
+  if (batches.length === 0) return judgeWithoutRestart(change, heldPods);
+
+  const order = `pods restart in this order: ${byPodName(name, orderOf(batches))}`;
+  const hasQuorum = isQuorum(next);
+  const lossOfMajority = hasQuorum ? whyMajorityIsLost(change, batches) : undefined;
+  if (lossOfMajority !== undefined) return hazard('diff-template', `${order}; ${lossOfMajority}`);
+  if (heldPods > 0) {
+    const message = `${order}; the partition keeps ${heldPods} of the pods on the old template`;
+    return rollingRestart('diff-partition-left', message, 'warning');
+  }
+  if (!hasQuorum || next.spec.podManagementPolicy !== 'Parallel') return rollingRestart('diff-template', order);
+  const caveat =
+    minor < UNAVAILABLE_COUNTS
+      ? 'the rollout does not wait for a member that was already not ready'
+      : 'members that are not available are restarted first, all at once';
+  return rollingRestart('diff-template', `${order}; ${caveat}`);
+}
+
+/** The manifests do not show whether a partition or OnDelete still holds pods on an earlier template. */
+export function judgeUpdateStrategy(change: SetChange, { path }: Difference): Verdict {
+  const { name, minor } = change;
+  if (path.length === 4 && path[3] === 'maxUnavailable' && minor < UNAVAILABLE_COUNTS) {
+    return none(
+      'diff-update-strategy',
+      `the API server drops maxUnavailable before Kubernetes 1.${UNAVAILABLE_COUNTS}`,
+    );
+  }
+  const released = releasedPods(change);
+  if (released.length === 0) {
+    return inPlace(
+      'diff-update-strategy',
+      'applies to the next change of the pod template, and to one that a partition still holds back',
+    );
+  }
+  return inPlace(
+    'diff-update-strategy',
+    `these pods are no longer held back, and restart if they still run an earlier template: ${byPodName(name, released.join(', '))}`,
+    'warning',
+  );
+}
+
+/** The ordinals that the old update strategy held and the new one does not, if no new template restarts them anyway. */
+export function releasedPods({ old, next, minor }: SetChange): number[] {
+  if (isSame(old.spec.updateStrategy, next.spec.updateStrategy) || !isSame(old.spec.template, next.spec.template)) {
+    return [];
+  }
+  const neverHeld = new Set(replacedPods(old.spec, old.spec, minor).flat());
+  return replacedPods(old.spec, next.spec, minor)
+    .flat()
+    .filter((ordinal) => !neverHeld.has(ordinal));
+}
+
+function judgeWithoutRestart({ next }: SetChange, heldPods: number): Verdict {
+  const severity = heldPods > 0 ? 'warning' : 'info';
+  if (next.spec.updateStrategy.type === 'OnDelete') {
+    const message = 'no pod restarts: with OnDelete, each pod gets the new template only when it is deleted';
+    return inPlace('diff-template', message, severity);
+  }
+  const message =
+    heldPods > 0
+      ? 'no pod restarts: the partition is higher than the ordinal of every pod'
+      : 'there is no pod to restart';
+  return inPlace('diff-template', message, severity);
+}
+
+/** @param batches the ordinals of the pods that restart together, in order */
+function whyMajorityIsLost({ next, minor }: SetChange, batches: readonly number[][]): string | undefined {
+  const { replicas, podManagementPolicy, minReadySeconds } = next.spec;
+  // With one or two members, every restart interrupts the service, and no setting avoids that.
+  if (!(replicas > 2)) return undefined;
+  const mayBeDown = tolerated(votersOf(next));
+  const downAtOnce = batches[0].length;
+  if (downAtOnce > mayBeDown) {
+    return `${downAtOnce} of ${replicas} members are down at once, so the quorum is lost; set maxUnavailable: 1 to restart one at a time`;
+  }
+  const replacesYoungPodsAtOnce =
+    minor >= UNAVAILABLE_COUNTS && podManagementPolicy === 'Parallel' && minReadySeconds > 0;
+  if (replacesYoungPodsAtOnce && batches.flat().length > mayBeDown && !acknowledged(next, parallelUpdateAtOnce.id)) {
+    return (
+      `but members that have been ready for less than minReadySeconds (${minReadySeconds}) are restarted first, ` +
+      'all at once, which loses the quorum if most of them started recently'
+    );
+  }
+  return undefined;
+}

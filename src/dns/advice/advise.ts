@@ -1,0 +1,135 @@
+import { Advice, AdviceKind, AdviceRefusal, Situation } from './advice';
+import { Explanation, explain } from './explain';
+import { copiedBlocks, gardenerDangers } from './gardener';
+import { inputRefusals } from './input-refusals';
+import {
+  autopathNotes,
+  bundleNotes,
+  configMapNotes,
+  domainNotes,
+  foreignNotes,
+  nodeCacheNotes,
+  probeNotes,
+  restoredNotes,
+  templateNotes,
+} from './notes';
+import { nodeLocalPlan } from './plan/node-local';
+import { operatorField } from './plan/operator-field';
+import { ownServerBlock } from './plan/own-server-block';
+import { nothing, Plan } from './plan/plan';
+import { wholeText } from './plan/whole-text';
+import { Question, question } from './question';
+import { liveSentences } from './reload';
+import { shortened } from './remedy';
+import { patchCache } from '../../model/corefile/edit';
+
+const OWNER =
+  'only one repository can own a Corefile: if several repositories need names in it, let one of them render it, ' +
+  'and have the others give it a list of their Services, with one `<service>.<namespace>` per line';
+
+function plan(asked: Question): Plan {
+  const { platform } = asked.situation;
+  switch (platform.delivery) {
+    case 'no-corefile':
+      return nothing(platform.because, ...platform.notes);
+    case 'own-server-block':
+      return ownServerBlock(asked);
+    case 'dns-operator':
+      return operatorField(asked);
+    default:
+      return wholeText(asked);
+  }
+}
+
+function explained({ situation: { current }, services, front, readings }: Question): Explanation | undefined {
+  return current && explain(current.corefile, front, services, readings);
+}
+
+/** What the new texts say, read like the old ones. */
+function effect(
+  { situation, services, zones, readings, ...asked }: Question,
+  own: Plan,
+  nodeLocalText?: string,
+): Explanation | undefined {
+  const { current } = situation;
+  const copied = own.serverBlock && copiedBlocks(situation, asked.nodeLocalFile, zones);
+  const front = nodeLocalText ?? (copied === undefined ? asked.front : `${asked.front}\n${copied}`);
+  if (own.serverBlock) return explain(`${current?.corefile ?? ''}\n${own.serverBlock.text}`, front, services, readings);
+  if (!current) return undefined;
+  if (own.negativeTtl === undefined) return explain(own.edit?.text ?? current.corefile, front, services, readings);
+  // What the operator renders from its field.
+  const result = patchCache(current.corefile, shortened(zones, own.negativeTtl), readings.coreDns);
+  return result.refusal ? undefined : explain(result.text, front, services, readings);
+}
+
+function refused(asked: Question, refusals: readonly AdviceRefusal[], before?: Explanation): Advice {
+  const {
+    situation: { platform },
+    services,
+    zones,
+  } = asked;
+  return {
+    kind: 'refused',
+    platform,
+    services,
+    zones,
+    reasons: [],
+    dangers: [],
+    costs: [],
+    notes: [],
+    live: [],
+    ...(before && { before }),
+    refusals,
+  };
+}
+
+function notes({ situation, file, nodeLocalFile, services }: Question, after: Explanation | undefined): string[] {
+  const domain = services[0]?.domain;
+  return [
+    ...nodeCacheNotes(situation),
+    ...autopathNotes(after),
+    ...(situation.domainStated ? [] : domainNotes(file, domain)),
+    ...templateNotes(file, domain),
+    ...probeNotes(situation.platform, file),
+    ...configMapNotes(situation),
+    ...restoredNotes(situation, file),
+    ...bundleNotes(situation, file),
+    ...foreignNotes(file, nodeLocalFile),
+  ];
+}
+
+/** Decides what to do about the caches of a cluster: the whole decision, from texts and words alone. */
+export function advise(situation: Situation): Advice {
+  const asked = question(situation);
+  const wrong = inputRefusals(asked);
+  if (wrong.length > 0) return refused(asked, wrong);
+  const before = explained(asked);
+  const own = plan(asked);
+  const front = nodeLocalPlan(asked);
+  const refusals = [...own.refusals, ...front.refusals];
+  if (refusals.length > 0) return refused(asked, refusals, before);
+  const kind: AdviceKind = own.kind === 'nothing' && front.edit ? 'edit' : own.kind;
+  const changes = kind !== 'nothing';
+  const after = changes ? effect(asked, own, front.edit?.text) : before;
+  return {
+    ...own,
+    kind,
+    platform: situation.platform,
+    services: asked.services,
+    zones: asked.zones,
+    reasons: [...own.reasons, ...front.reasons],
+    dangers: own.serverBlock ? gardenerDangers(situation) : [],
+    costs: [
+      ...own.costs,
+      ...front.costs,
+      ...(changes ? situation.platform.notes : []),
+      ...(kind === 'edit' ? [OWNER] : []),
+    ],
+    notes: notes(asked, after),
+    live: changes ? liveSentences(asked.file, situation.platform.live) : [],
+    ...(before && { before }),
+    ...(after && { after }),
+    ...(front.edit && { nodeLocalEdit: front.edit }),
+    refusals,
+  };
+}

@@ -1,0 +1,104 @@
+import { Wait, wait } from './chain';
+import { Readings } from './known-version';
+import { memberName, searchedName, ServiceName, serviceText } from './service-name';
+import { keepsSearched } from '../../model/corefile/autopath';
+import { Corefile } from '../../model/corefile/cst';
+import { parse } from '../../model/corefile/parse';
+
+/** How long the caches keep the members of one Service from finding each other. */
+export interface ServiceWait {
+  readonly service: ServiceName;
+  /** How long a peer that was looked up too early stays invisible. */
+  readonly negative: Wait;
+  /** How long the address of a restarted member is still answered. */
+  readonly positive: Wait;
+}
+
+/** The same for several Services, as data and as sentences. */
+export interface Explanation {
+  readonly services: readonly ServiceWait[];
+  /** One for each different reading. */
+  readonly sentences: readonly string[];
+}
+
+const NAMED = 3;
+
+function describeWait({ seconds, exact, because }: Wait, subject: string, stays: string, gone: string): string {
+  if (seconds === undefined) return `how long ${subject} ${stays} is unknown, because ${because}`;
+  const hedge = exact ? '' : ', as far as the Corefile shows';
+  if (seconds === 0) return `${subject} ${gone}${hedge}, because ${because}`;
+  return `${subject} ${stays} for up to ${seconds} s${hedge}, because ${because}`;
+}
+
+export function negativeSentence(negative: Wait): string {
+  return describeWait(
+    negative,
+    'a peer looked up too early',
+    'stays invisible',
+    'is found as soon as CoreDNS learns of it',
+  );
+}
+
+export function positiveSentence(positive: Wait): string {
+  return describeWait(
+    positive,
+    'the address of a restarted member',
+    'is still returned',
+    'is no longer returned once CoreDNS learns of the new one',
+  );
+}
+
+function who(waits: readonly ServiceWait[], alone: boolean): string {
+  if (alone) return '';
+  const names = waits
+    .slice(0, NAMED)
+    .map(({ service }) => serviceText(service))
+    .join(', ');
+  return waits.length > NAMED ? `${names} and ${waits.length - NAMED} more: ` : `${names}: `;
+}
+
+/** How long the old address of a member is given, under whichever of its names it is asked for. */
+export function positiveWait(coreDns: Corefile, front: Corefile | undefined, service: ServiceName): Wait {
+  const own = wait(coreDns, front, memberName(service), 'success');
+  if (own.seconds === undefined || !keepsSearched(coreDns, searchedName(service))) return own;
+  const searched = wait(coreDns, front, searchedName(service), 'success');
+  if (searched.seconds !== undefined && searched.seconds <= own.seconds) return own;
+  const { version } = coreDns.reading;
+  const because = `autopath${version ? '' : ' in CoreDNS before 1.14.7'} causes the answer for <pod>.<service>.<namespace> to be cached under the first name in the client's search list`;
+  return {
+    ...searched,
+    exact: searched.exact && version !== undefined,
+    because: `${because}; ${searched.because}`,
+    ofShortName: true,
+  };
+}
+
+/** What Corefiles do to the names of some Services. */
+export function explain(
+  corefile: string,
+  nodeLocal: string | undefined,
+  services: readonly ServiceName[],
+  readings?: Readings,
+): Explanation {
+  const [coreDns, front] = [
+    parse(corefile, readings?.coreDns),
+    nodeLocal === undefined ? undefined : parse(nodeLocal, readings?.nodeLocal),
+  ];
+  const waits = services.map((service) => ({
+    service,
+    negative: wait(coreDns, front, memberName(service), 'denial'),
+    positive: positiveWait(coreDns, front, service),
+  }));
+  const groups = new Map<string, ServiceWait[]>();
+  for (const each of waits) {
+    const sentences = JSON.stringify([negativeSentence(each.negative), positiveSentence(each.positive)]);
+    const group = groups.get(sentences);
+    if (group) group.push(each);
+    else groups.set(sentences, [each]);
+  }
+  const sentences = [...groups.values()].flatMap((group) => {
+    const prefix = who(group, groups.size === 1);
+    return [prefix + negativeSentence(group[0].negative), prefix + positiveSentence(group[0].positive)];
+  });
+  return { services: waits, sentences };
+}

@@ -1,0 +1,175 @@
+import { AdviceRefusal } from './advice';
+import { memberName, ServiceName } from './service-name';
+import { fallsThrough, kubernetesOf } from '../../model/corefile/answer-ttl';
+import { Corefile, ServerBlock } from '../../model/corefile/cst';
+import { answering, blockZones, directives } from '../../model/corefile/server-block';
+import { hasForeignPlugin } from '../../model/corefile/start-problem';
+import { hasVariable, ROOT, zoneOf } from '../../model/corefile/zone';
+import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
+
+const REVERSE = /(^|\.)(in-addr|ip6)\.arpa$/;
+/** A word that no domain is, such as REVERSE_CIDRS of a template that nobody filled in. */
+const NO_DOMAIN = /[^-.a-z0-9]/;
+
+function domainsAmong(zones: readonly string[]): readonly string[] {
+  return [...new Set(zones.filter((zone) => zone !== ROOT && !REVERSE.test(zone) && !NO_DOMAIN.test(zone)))];
+}
+
+/** The cluster domains that the kubernetes plugins of a Corefile serve: their zones without those of reverse lookups. */
+export function kubernetesDomains(file: Corefile): readonly string[] {
+  const zones = file.blocks.flatMap((block) =>
+    directives(block, 'kubernetes').flatMap(({ args }) =>
+      args.length > 0 ? args.map(({ text }) => zoneOf(text)) : blockZones(block),
+    ),
+  );
+  return domainsAmong(zones);
+}
+
+function forwardsTo(block: ServerBlock): string {
+  return directives(block, 'forward')
+    .flatMap(({ args }) => args.slice(1).map(({ text }) => text))
+    .join(' ');
+}
+
+/** The cluster domains of a node cache: what it forwards to where reverse lookups of the cluster go, or else not to where outside names go. */
+export function nodeCacheDomains(file: Corefile): readonly string[] {
+  const reverse = file.blocks.find((block) => blockZones(block).some((zone) => REVERSE.test(zone)));
+  const outside = file.blocks.find((block) => blockZones(block).includes(ROOT));
+  const inside = (block: ServerBlock) =>
+    reverse
+      ? forwardsTo(block) === forwardsTo(reverse)
+      : outside !== undefined && forwardsTo(block) !== forwardsTo(outside);
+  return looksLikeNodeCache(file) ? domainsAmong(file.blocks.filter(inside).flatMap(blockZones)) : [];
+}
+
+/** The cluster domains that a text may be for; the first is the likeliest. */
+export function likelyDomains(file: Corefile): readonly string[] {
+  const served = kubernetesDomains(file);
+  const all = served.length > 0 ? served : nodeCacheDomains(file);
+  return all.includes(DEFAULT_CLUSTER_DOMAIN)
+    ? [DEFAULT_CLUSTER_DOMAIN, ...all.filter((each) => each !== DEFAULT_CLUSTER_DOMAIN)]
+    : all;
+}
+
+/** Whether a server block for a name lets it go on to the next plugin where kubernetes does not have it. */
+export function missesFallThrough(file: Corefile, name: string): boolean {
+  return answering(file, zoneOf(name)).some((block) => {
+    const kubernetes = kubernetesOf(block, zoneOf(name));
+    return kubernetes !== undefined && fallsThrough(kubernetes, zoneOf(name));
+  });
+}
+
+/** Refuses a Corefile whose kubernetes plugin serves another domain than the names were declared for. */
+export function domainRefusals(file: Corefile, services: readonly ServiceName[]): AdviceRefusal[] {
+  const variable = file.blocks
+    .flatMap((block) => directives(block, 'kubernetes'))
+    .flatMap(({ args }) => args)
+    .find(({ text }) => hasVariable(text));
+  if (variable) {
+    return [
+      {
+        code: 'environment-variable',
+        where: `Corefile line ${variable.line}`,
+        message: `the zone ${variable.text} of kubernetes depends on the environment of CoreDNS`,
+        fix: 'replace the variable with the zone that the running CoreDNS uses',
+      },
+    ];
+  }
+  const served = kubernetesDomains(file);
+  if (served.length === 0) return [];
+  const others = [...new Set(services.map(({ domain }) => domain))].filter(
+    (domain) => !served.includes(zoneOf(domain)),
+  );
+  return others.map((domain) => ({
+    code: 'cluster-domain',
+    where: 'Corefile',
+    message: `the kubernetes plugin serves ${served.join(' and ')}, but the names are declared for ${domain}: the patch would list zones that are never queried`,
+    fix: `declare the cluster domain ${served[0]}, or provide the Corefile of the cluster that uses ${domain}`,
+  }));
+}
+
+/** Whether plugins that are not known here, of an imported file or a custom build, may answer in a server block. */
+function mayHoldMore(file: Corefile, block: ServerBlock): boolean {
+  return block.imports.some((line) => !line.snippet) || hasForeignPlugin(file, block);
+}
+
+function looksLikeNodeCache(file: Corefile): boolean {
+  return file.tokens.some(
+    ({ text }) => text.includes('__PILLAR__') || text.startsWith('169.254.') || text === 'force_tcp',
+  );
+}
+
+/** Refuses a Corefile in which no kubernetes plugin answers for the names: its change would cure nothing, and take the place of CoreDNS's own text. */
+export function answerRefusals(file: Corefile, services: readonly ServiceName[]): AdviceRefusal[] {
+  const name = services.map(memberName).find((each) => {
+    const blocks = answering(file, zoneOf(each));
+    return !blocks.some((block) => kubernetesOf(block, zoneOf(each)) !== undefined || mayHoldMore(file, block));
+  });
+  if (name === undefined) return [];
+  const [block] = answering(file, zoneOf(name));
+  if (!block) {
+    return [
+      {
+        code: 'zone-not-served',
+        where: 'Corefile',
+        message: `no server block answers for ${name}`,
+        fix: 'provide the Corefile of the server that answers for it',
+      },
+    ];
+  }
+  return [
+    {
+      code: 'no-kubernetes',
+      where: `Corefile line ${block.keys[0].token.line}`,
+      message: `the server block ${block.keys[0].text} has no kubernetes plugin that answers for ${name}`,
+      fix: looksLikeNodeCache(file)
+        ? 'this is the Corefile of a NodeLocal DNSCache: provide the Corefile of CoreDNS, and pass this one as the NodeLocal DNSCache in front of it; or choose the platform node-local-dns'
+        : "provide the Corefile from the ConfigMap of the cluster's CoreDNS",
+    },
+  ];
+}
+
+/** Refuses a Corefile that is not that of a NodeLocal DNSCache, which forwards the names and answers none from the API server. */
+export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName[], what: string): AdviceRefusal[] {
+  const domains = nodeCacheDomains(file);
+  for (const [name, domain] of services.map((service) => [memberName(service), service.domain])) {
+    const blocks = answering(file, zoneOf(name));
+    const where = blocks.length > 0 ? `${what} line ${blocks[0].keys[0].token.line}` : what;
+    if (blocks.some((block) => kubernetesOf(block, zoneOf(name)))) {
+      return [
+        {
+          code: 'no-node-cache',
+          where,
+          message: `the kubernetes plugin answers for ${name} itself: this is not the Corefile of a NodeLocal DNSCache, which forwards to CoreDNS`,
+          fix: 'provide the ConfigMap node-local-dns, or choose the platform of CoreDNS',
+        },
+      ];
+    }
+    const outside =
+      blocks.length > 0 && domains.length > 0 && blocks.every((block) => blockZones(block).includes(ROOT));
+    if (outside && !blocks.some((block) => forwardsTo(block) === forwardsTo(answering(file, domains[0])[0]))) {
+      return [
+        {
+          code: 'cluster-domain',
+          where,
+          message: `this server block answers for ${name}, but forwards to the upstream servers for external names: in this Corefile the cluster domain is ${domains.join(' or ')}, not ${domain}`,
+          fix: `declare the cluster domain ${domains[0]} (--cluster-domain, clusterDomain), or provide the Corefile of the cluster that uses ${domain}`,
+        },
+      ];
+    }
+    if (
+      blocks.some((block) => directives(block, 'forward').length === 0 && !mayHoldMore(file, block)) ||
+      blocks.length === 0
+    ) {
+      return [
+        {
+          code: 'no-node-cache',
+          where,
+          message: `nothing forwards ${name} to CoreDNS: this is not the Corefile of a NodeLocal DNSCache`,
+          fix: 'provide the ConfigMap node-local-dns',
+        },
+      ];
+    }
+  }
+  return [];
+}

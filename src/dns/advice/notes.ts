@@ -1,0 +1,161 @@
+import { Situation } from './advice';
+import { bundledCoreDns } from './bundled-coredns';
+import { Explanation } from './explain';
+import { NODE_CACHE } from './input-refusals';
+import { likelyDomains } from './kubernetes-domain';
+import { Platform } from './platform';
+import { PLATFORMS } from './platforms';
+import { provenBy } from './remedy';
+import { serviceText } from './service-name';
+import { atLeast, DISABLE_SINCE, kubernetesMinor, versionText } from './version';
+import { Corefile } from '../../model/corefile/cst';
+import { directives } from '../../model/corefile/server-block';
+import { foreignPlugins } from '../../model/corefile/start-problem';
+import { domainWord } from '../../model/corefile/template-words';
+import { hasVariable } from '../../model/corefile/zone';
+import { podName } from '../../model/identity/names';
+
+/** The plugins of custom builds, which only the image can prove. */
+export function foreignNotes(file: Corefile | undefined, nodeLocalFile: Corefile | undefined): string[] {
+  return [['Corefile', file] as const, [NODE_CACHE, nodeLocalFile] as const].flatMap(([what, text]) =>
+    text ? foreignPlugins(text).map(({ token, message, fix }) => `${what} line ${token.line}: ${message}; ${fix}`) : [],
+  );
+}
+
+/** A ConfigMap that is another than the platform's. */
+export function configMapNotes({ platform, current }: Situation): string[] {
+  const { metadata } = current ?? {};
+  if (
+    !metadata ||
+    platform.anyConfigMap ||
+    (metadata.name === platform.configMap && metadata.namespace === platform.namespace)
+  ) {
+    return [];
+  }
+  return [
+    `the ConfigMap that you provided is ${metadata.namespace}/${metadata.name}, but ${platform.title} reads ${platform.namespace}/${platform.configMap}, unless the cluster was set up differently`,
+  ];
+}
+
+/** Several zones of kubernetes, of which the pods use one. */
+export function domainNotes(file: Corefile | undefined, domain: string | undefined): string[] {
+  const domains = file ? likelyDomains(file) : [];
+  if (domains.length < 2 || domain === undefined) return [];
+  return [
+    `the Corefile serves ${domains.join(' and ')}, and ${domain} is assumed to be the domain of the pods: check the search line in their /etc/resolv.conf; ` +
+      'if it differs, specify the domain (--cluster-domain, clusterDomain)',
+  ];
+}
+
+/** A template that is read as if it were filled in. */
+export function templateNotes(file: Corefile | undefined, domain: string | undefined): string[] {
+  const word = file?.tokens
+    .map(({ start, end }) => domainWord(file.source.slice(start, end)))
+    .find((found) => found !== undefined);
+  return word === undefined || domain === undefined
+    ? []
+    : [`the Corefile is a template: ${word} is read as ${domain}; fill it in with the same value`];
+}
+
+/** The ports of the probes, the same in every manifest of CoreDNS that was read, and what comes of a probe that nothing answers. */
+const PROBES = {
+  health: { port: 8080, asks: 'alive', fate: 'the pod restarts repeatedly' },
+  ready: { port: 8181, asks: 'ready', fate: 'no pod becomes ready' },
+} as const;
+
+/** What keeps the pods with a text from staying alive or becoming ready. */
+export function probeProblems(
+  { probes }: Platform,
+  file: Corefile | undefined,
+): { readonly message: string; readonly fix: string }[] {
+  if (
+    !probes ||
+    !file ||
+    file.errors.length > 0 ||
+    file.blocks.some(({ imports }) => imports.some((line) => !line.snippet))
+  ) {
+    return [];
+  }
+  return (['health', 'ready'] as const).flatMap((plugin) => {
+    const { port, asks, fate } = PROBES[plugin];
+    const answers = file.blocks
+      .flatMap((block) => directives(block, plugin))
+      .some(
+        ({ args: [address] }) =>
+          address === undefined ||
+          hasVariable(address.text) ||
+          (address.text.endsWith(`:${port}`) && !/^(127\.|localhost:|\[::1\])/.test(address.text)),
+      );
+    return answers
+      ? []
+      : [
+          {
+            message: `the Corefile has no ${plugin} plugin on port ${port}, which ${probes[plugin]} uses to check whether a CoreDNS pod is ${asks}: without it, ${fate}`,
+            fix: `add the ${plugin} plugin to the server block`,
+          },
+        ];
+  });
+}
+
+export function probeNotes(platform: Platform, file: Corefile | undefined): string[] {
+  return probeProblems(platform, file).map(({ message, fix }) => `${message}; ${fix}`);
+}
+
+/** A node cache that is there unless somebody switched it off. */
+export function nodeCacheNotes({
+  platform: { nodeCache, title },
+  nodeLocal,
+  withoutNodeLocal,
+}: Pick<Situation, 'platform' | 'nodeLocal' | 'withoutNodeLocal'>): string[] {
+  if (nodeCache === undefined || nodeLocal || withoutNodeLocal) return [];
+  return [
+    `${title} runs NodeLocal DNSCache on each node by default, so its default cache times are included: provide its Corefile to change it too (--node-local-dns, nodeLocalDns), ` +
+      'or specify that there is none (--no-node-local-dns, withoutNodeLocalDns)',
+  ];
+}
+
+/** Names that autopath has the cache keep where the change does not reach. */
+export function autopathNotes(after: Explanation | undefined): string[] {
+  const found = after?.services.find(({ positive }) => positive.ofShortName);
+  if (!found) return [];
+  return [
+    "in CoreDNS 1.14.6 and earlier, autopath causes an answer to be cached under the first name in the client's search list: " +
+      `a lookup of a member as ${podName(found.service.service, 0)}.${serviceText(found.service)} returns its old address for as long as before; ` +
+      "let the members use each other's full names, or exclude their whole namespace from the caches (--scope namespace, scope)",
+  ];
+}
+
+const CUSTOM = /(^|\/)custom\/\*\.(override|server)$/;
+
+/** A text of a platform that restores its ConfigMap, where another platform is named. */
+export function restoredNotes({ platform, current }: Situation, file: Corefile | undefined): string[] {
+  if (!current || !file || platform.delivery === 'own-server-block') return [];
+  const line = [...file.imports, ...file.blocks.flatMap(({ imports }) => imports)].find(({ pattern }) =>
+    CUSTOM.test(pattern.text),
+  );
+  if (!line) return [];
+  const restoring = PLATFORMS.filter(({ delivery }) => delivery === 'own-server-block');
+  return [
+    `Corefile line ${line.token.line} imports ${line.pattern.text}, as on ${restoring.map(({ title }) => title).join(', ')}, which revert changes to this ConfigMap: ` +
+      `if your cluster is one of them, choose that platform (${restoring.map(({ id }) => id).join(', ')})`,
+  ];
+}
+
+/** A text that the CoreDNS of this Kubernetes would not start with: another may run there, so it is no refusal. */
+export function bundleNotes(
+  {
+    platform: { bundle },
+    kubernetesVersion,
+    coreDnsVersion,
+  }: Pick<Situation, 'platform' | 'kubernetesVersion' | 'coreDnsVersion'>,
+  file: Corefile | undefined,
+): string[] {
+  const minor = kubernetesVersion === undefined ? undefined : kubernetesMinor(kubernetesVersion);
+  const bundled = bundle && minor !== undefined ? bundledCoreDns(bundle, minor) : undefined;
+  const option = provenBy(file);
+  if (!option || !bundled || atLeast(bundled, DISABLE_SINCE) || coreDnsVersion !== undefined) return [];
+  return [
+    `on this platform, Kubernetes 1.${minor} comes with CoreDNS ${versionText(bundled)}, which does not start with ${option.text} on line ${option.line} (added in ${versionText(DISABLE_SINCE)}): ` +
+      'a later version is assumed; check the tag of the CoreDNS image, and specify it (--coredns-version, coreDnsVersion)',
+  ];
+}

@@ -1,0 +1,52 @@
+import { Reading } from '../../../model/corefile/cst';
+import { BlockInfo, patchCache, Unread } from '../../../model/corefile/edit';
+import { AdviceRefusal, Edit } from '../advice';
+import { Current } from '../current';
+import { Remedy } from '../remedy';
+
+/** What became of one Corefile: unchanged, edited, or refused. */
+export interface TextEdit {
+  readonly edit?: Edit;
+  readonly refusals: readonly AdviceRefusal[];
+  /** Imported files that were not read. */
+  readonly unread: Unread;
+  readonly blocks: readonly BlockInfo[];
+}
+
+/** Where a Corefile is if it was given without its ConfigMap, and what messages call it. */
+export interface Place {
+  readonly what: string;
+  readonly configMap: string;
+  readonly namespace: string;
+}
+
+const NONE: Unread = { between: [], inside: [] };
+
+/** Edits the caches of one Corefile. */
+export function editText(
+  current: Current,
+  { request }: Remedy,
+  { what, ...place }: Place,
+  reading: Reading = {},
+): TextEdit {
+  const result = patchCache(current.corefile, request, reading);
+  const refused = (refusal: AdviceRefusal): TextEdit => ({ refusals: [refusal], unread: NONE, blocks: [] });
+  if (result.refusal) {
+    const { code, line, message, fix } = result.refusal;
+    return code === 'no-cache'
+      ? { refusals: [], unread: NONE, blocks: [] }
+      : refused({ code, where: `${what} line ${line}`, message, fix });
+  }
+  const { unread, text, blocks } = result;
+  if (!result.changed) return { refusals: [], unread, blocks };
+  const { name, namespace } = current.metadata ?? { name: place.configMap, namespace: place.namespace };
+  if (current.immutable) {
+    return refused({
+      code: 'immutable',
+      where: `ConfigMap ${namespace}/${name}`,
+      message: 'the ConfigMap is immutable: the API server rejects any change to its data',
+      fix: 'delete it and recreate it without immutable',
+    });
+  }
+  return { edit: { current, name, namespace, text }, refusals: [], unread, blocks };
+}

@@ -1,0 +1,83 @@
+import { CurrentCorefile } from './current-corefile';
+import { DnsPlatform } from './dns-platform';
+import { StatefulWorkload } from '../workload/stateful-workload';
+
+/** The DNS names that CoreDNS should stop caching. */
+export enum DnsScope {
+  /** Only the names of your workloads: `<service>.<namespace>.svc.<cluster domain>`. */
+  SERVICE = 'service',
+  /** All Services in the namespaces of your workloads: `<namespace>.svc.<cluster domain>`. */
+  NAMESPACE = 'namespace',
+  /** All Services in the cluster. This is the default in kubeadm 1.32 and later. */
+  CLUSTER = 'cluster',
+}
+
+/** Properties for `CoreDnsPatch`. */
+export interface CoreDnsPatchProps {
+  /** Where your cluster runs, for example `DnsPlatform.kubeadm()`. It determines the format of the change. */
+  readonly platform: DnsPlatform;
+
+  /**
+   * The current Corefile of your cluster.
+   *
+   * @default - none. You can omit it only on AKS, k3s, DigitalOcean, Gardener and OpenShift, where the change is made
+   * outside the Corefile, and on GKE with kube-dns, which has no Corefile
+   */
+  readonly current?: CurrentCorefile;
+
+  /**
+   * Workloads whose pods must find each other.
+   *
+   * @default - every StatefulWorkload in all charts of the app, including those that you add later
+   */
+  readonly workloads?: StatefulWorkload[];
+
+  /**
+   * Headless Services that other repositories declare for the same cluster, each as `<service>.<namespace>`.
+   *
+   * @default - none
+   */
+  readonly services?: string[];
+
+  /**
+   * Files that list headless Services, one per line, in the format of `CoreDnsPatch.servicesOf`. A `#` starts a
+   * comment.
+   *
+   * @default - none
+   */
+  readonly servicesFiles?: string[];
+
+  /**
+   * DNS domain of the cluster for `services` and `servicesFiles`. Workloads have their own setting.
+   *
+   * @default - the context value ClusterContext.CLUSTER_DOMAIN, otherwise cluster.local
+   */
+  readonly clusterDomain?: string;
+
+  /**
+   * Which names CoreDNS should stop caching.
+   *
+   * @default DnsScope.SERVICE
+   */
+  readonly scope?: DnsScope;
+
+  /**
+   * Whether to stop caching only negative (NXDOMAIN) answers and keep caching addresses.
+   *
+   * This sets `disable denial` without `disable success`. Clients then keep using the old address of a restarted pod
+   * for as long as CoreDNS caches it. The synth fails if `prefetch` or `serve_stale` in the Corefile would defeat this
+   * setting.
+   *
+   * @default false
+   */
+  readonly denialOnly?: boolean;
+
+  /**
+   * Your key in the `coredns-custom` ConfigMap, without the `.server` suffix.
+   *
+   * Every repository that writes to this ConfigMap needs its own key.
+   *
+   * @default - `<service>.<namespace>` of the first Service in alphabetical order
+   */
+  readonly key?: string;
+}

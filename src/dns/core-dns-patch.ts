@@ -1,0 +1,398 @@
+import { join, resolve } from 'path';
+import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
+import { ClusterContext } from '../workload/cluster-context';
+import type { Advice, AdviceRefusal } from './advice/advice';
+import type { Format } from './advice/deliver';
+import type { KubernetesObject } from './advice/delivery/rendered';
+import { targets } from './advice/targets';
+import { CoreDnsPatchProps } from './core-dns-patch-props';
+import { isWithin, writeAll } from '../io/files';
+import { dnsQuestion, serviceOf, workloadsBelow } from './private/dns-question';
+import { dnsAdvice, dnsAnswer, dnsDelivery } from './private/on-demand';
+import { Registry } from '../workload/synth/registry';
+
+interface Outcome {
+  readonly constructs: number;
+  readonly advice?: Advice;
+  readonly refusals: readonly AdviceRefusal[];
+}
+
+/** The patches of each tree, in construction order. */
+const patches = new WeakMap<IConstruct, CoreDnsPatch[]>();
+
+/**
+ * Changes the cluster's DNS caching so that the pods of your StatefulSets find each other immediately.
+ *
+ * CoreDNS caches both addresses and negative (NXDOMAIN) answers. With the default Corefile of kubeadm 1.31 and earlier,
+ * other pods therefore cannot find a new or replaced pod for up to 30 seconds. This construct reads your current
+ * Corefile and generates the change in the format that your platform needs: as a Kubernetes object in its chart, or as
+ * a string in one of its properties. If no change is needed, it generates nothing, and the synth explains why.
+ *
+ * - Put it in a separate chart, because applying it requires permissions in `kube-system`. It covers the workloads of
+ *   all charts.
+ * - Only one repository should change the Corefile of a cluster. That repository can include the Services of other
+ *   repositories with `services` or `servicesFiles`. On platforms with the `coredns-custom` ConfigMap, each repository
+ *   can instead use its own `key` and its own field manager.
+ * - The synth fails if two patches in one app change the same thing, unless they are for different clusters. Clusters
+ *   count as different if their platform, version, current Corefile or `ClusterContext.CLUSTER` differs.
+ * - If the change cannot be generated, the synth fails and describes the manual steps.
+ *
+ * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id
+ * @see https://coredns.io/plugins/cache/
+ * @example
+ *
+ * const dns = new Chart(app, 'cluster-dns');
+ * const patch = new CoreDnsPatch(dns, 'coredns', {
+ *   platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.29' }),
+ *   current: CurrentCorefile.fromFile('coredns.yaml'),
+ * });
+ * patch.addJsonPatch(JsonPatch.add('/metadata/labels', { team: 'platform' }));
+ */
+export class CoreDnsPatch extends Construct {
+  /**
+   * Returns the headless Services of all workloads in a scope, one `<service>.<namespace>` per line.
+   *
+   * Write the result to a file if another repository changes the cluster's DNS for you. That repository reads it with `servicesFiles`.
+   *
+   * @param scope an app, a chart or any construct
+   */
+  public static servicesOf(scope: IConstruct): string {
+    const names = workloadsBelow(scope)
+      .map(serviceOf)
+      .map(({ service, namespace }) => `${service}.${namespace}\n`);
+    return [...new Set(names)].sort().join('');
+  }
+
+  private readonly registry: Registry;
+  private readonly ops: JsonPatch[] = [];
+  private outcome?: Outcome;
+  /** The outcome that the children show. */
+  private shown?: Outcome;
+  private main?: ApiObject;
+  /** Whether the app has asked for the change as text or files, or was told to. */
+  private isHandedOver = false;
+  /** Whether the app has asked if a change is needed or why, or was told. */
+  private isExplained = false;
+
+  /**
+   * @param scope a separate chart for the DNS change
+   * @param id the name of the construct in its scope
+   * @param props platform, current Corefile and options
+   */
+  public constructor(
+    scope: Construct,
+    id: string,
+    private readonly props: CoreDnsPatchProps,
+  ) {
+    super(scope, id);
+    this.registry = Registry.of(this);
+    const all = patches.get(this.node.root) ?? [];
+    patches.set(this.node.root, all);
+    all.push(this);
+    // The last moment before the objects are collected: whatever workload comes before it is seen.
+    this.node.addValidation({ validate: () => this.validate() });
+  }
+
+  /** Whether the cluster's DNS needs a change. @throws if the change cannot be generated */
+  public get isNeeded(): boolean {
+    this.isExplained = true;
+    return this.advice().kind !== 'nothing';
+  }
+
+  /**
+   * Sentences that describe how long DNS caches currently delay finding a pod. Empty if you provided no Corefile.
+   *
+   * @throws if the change cannot be generated
+   */
+  public get today(): string[] {
+    return [...(this.advice().before?.sentences ?? [])];
+  }
+
+  /**
+   * Sentences that describe how long DNS caches delay finding a pod after the change.
+   *
+   * @throws if the change cannot be generated
+   */
+  public get afterwards(): string[] {
+    return [...(this.advice().after?.sentences ?? [])];
+  }
+
+  /**
+   * Sentences that explain why this change was chosen for your platform.
+   *
+   * @throws if the change cannot be generated
+   */
+  public get reasons(): string[] {
+    this.isExplained = true;
+    return [...this.advice().reasons];
+  }
+
+  /**
+   * Sentences that describe the risks and costs of the change, what can revert it, and when it takes effect.
+   *
+   * @throws if the change cannot be generated
+   */
+  public get costs(): string[] {
+    const { dangers, costs, notes, live } = this.advice();
+    return [...dangers, ...costs, ...notes, ...live];
+  }
+
+  /** The Kubernetes object in the chart. Undefined if the platform needs none or there is nothing to change. @throws if the change cannot be generated */
+  public get apiObject(): ApiObject | undefined {
+    this.advice();
+    this.show();
+    return this.main;
+  }
+
+  /** The complete new Corefile. Undefined if the Corefile does not change. @throws if the change cannot be generated */
+  public get corefile(): string | undefined {
+    this.isHandedOver = true;
+    return this.advice().edit?.text;
+  }
+
+  /** The server block for your key in the ConfigMap `coredns-custom`. @throws if the change cannot be generated */
+  public get serverBlock(): string | undefined {
+    return this.advice().serverBlock?.text;
+  }
+
+  /**
+   * A JSON patch of the ConfigMap, for `kubectl patch --type json`. It fails if the Corefile has changed in the meantime.
+   *
+   * @throws if the change cannot be generated
+   */
+  public get jsonPatch(): string | undefined {
+    return this.text('json-patch');
+  }
+
+  /** A Kustomize component with the same JSON patch. @throws if the change cannot be generated */
+  public get kustomizePatch(): string | undefined {
+    return this.text('kustomize');
+  }
+
+  /** A strategic merge patch of the ConfigMap. Other keys stay as they are. @throws if the change cannot be generated */
+  public get strategicMergePatch(): string | undefined {
+    return this.text('strategic-merge');
+  }
+
+  /** The `configurationValues` for the EKS add-on, as JSON. @throws if the change cannot be generated */
+  public get eksConfigurationValues(): string | undefined {
+    return this.text('eks-configuration-values');
+  }
+
+  /** Values for the CoreDNS Helm chart, as YAML. For RKE2, the values in its HelmChartConfig. @throws if the change cannot be generated */
+  public get helmValues(): string | undefined {
+    return this.text('helm-values');
+  }
+
+  /** The fields to add to the cluster spec of kOps, as YAML. @throws if the change cannot be generated */
+  public get kopsSpec(): string | undefined {
+    return this.text('kops');
+  }
+
+  /** The variable for kubespray, as YAML. @throws if the change cannot be generated */
+  public get kubesprayVariables(): string | undefined {
+    return this.text('kubespray');
+  }
+
+  /**
+   * Applies JSON patches to the Kubernetes object in the chart. You can call it before that object exists.
+   *
+   * @param ops patches, in order
+   */
+  public addJsonPatch(...ops: JsonPatch[]): void {
+    this.ops.push(...ops);
+    this.main?.addJsonPatch(...ops);
+  }
+
+  /**
+   * Writes the change to files in every format that your platform supports: patches, values and the Corefile itself.
+   *
+   * Call it after you have declared all workloads.
+   *
+   * @param folder a directory outside the app's output directory, because files in the output directory are applied as
+   * Kubernetes objects
+   * @returns the paths of the files; empty if there is nothing to change
+   * @throws if the change cannot be generated, another patch changes the same thing, an input file would be
+   * overwritten, or `folder` is inside the output directory
+   */
+  public writeFiles(folder: string): string[] {
+    const { outdir } = App.of(this);
+    if (isWithin(outdir, folder)) {
+      throw new Error(
+        `${folder} is inside the output directory ${outdir}: files there are applied as Kubernetes objects, and a patch is not a Kubernetes object; choose a directory outside it`,
+      );
+    }
+    const files = dnsDelivery().deliverAll(this.advice());
+    const [collision] = this.collisions();
+    if (collision) throw new Error(`[${this.node.path}] ${refusalLine(collision)}`);
+    const { current, platform } = this.props;
+    const read = [current, platform._options.nodeLocalDns].map((each) => each && resolve(each._name));
+    const lost = files.map(({ fileName }) => join(folder, fileName)).find((path) => read.includes(resolve(path)));
+    if (lost !== undefined) {
+      throw new Error(
+        `${lost} is an input file and would be overwritten, so the next synth would start from its own output; choose another directory`,
+      );
+    }
+    this.isHandedOver = true;
+    return files.length === 0 ? [] : writeAll(folder, files);
+  }
+
+  private text(format: Format): string | undefined {
+    const advice = this.advice();
+    const { deliver, formatsOf } = dnsDelivery();
+    if (!formatsOf(advice.platform.delivery).includes(format)) return undefined;
+    // A change of the node cache alone is in these two formats only; elsewhere it is a file of its own.
+    const whole = advice.edit !== undefined || format === 'kustomize' || format === 'kops';
+    this.isHandedOver ||= whole;
+    return whole ? deliver(advice, format)[0]?.text : undefined;
+  }
+
+  private advice(): Advice {
+    const { advice, refusals } = this.decide();
+    if (advice === undefined || refusals.length > 0) {
+      throw new Error(
+        `[${this.node.path}] cannot generate the DNS change:\n  ${refusals.map(refusalLine).join('\n  ')}`,
+      );
+    }
+    return advice;
+  }
+
+  /** cdk8s validates an app once for every chart; only another workload calls for another decision. */
+  private decide(): Outcome {
+    const constructs = this.registry.size;
+    if (this.outcome?.constructs !== constructs) {
+      const { situation, refusals } = dnsQuestion(this, this.props);
+      const advice = situation && dnsAdvice().advise(situation);
+      this.outcome = { constructs, advice, refusals: advice?.refusals ?? refusals };
+    }
+    return this.outcome;
+  }
+
+  private validate(): string[] {
+    const refusals = this.show();
+    if (refusals.length > 0) return refusals;
+    const advice = this.advice();
+    if (advice.kind === 'nothing') this.explainEmptyChart(advice);
+    else if (!this.isHandedOver) this.warnUnlessRendered(advice);
+    return [];
+  }
+
+  /** An empty manifest does not show whether the cluster's DNS is fine, or cannot be changed. */
+  private explainEmptyChart(advice: Advice): void {
+    if (this.isExplained) return;
+    this.isExplained = true;
+    const { platform, reasons } = advice;
+    const cannotChange = platform.delivery === 'no-corefile';
+    const headline = cannotChange
+      ? `warning [${this.node.path}] nothing is written, because the cluster's DNS cannot be changed (${platform.title})`
+      : `info [${this.node.path}] nothing is written, because the cluster's DNS needs no change (${platform.title})`;
+    const ways = cannotChange
+      ? ['remove this CoreDnsPatch; if members must find each other immediately, use addPeerServices()']
+      : [`currently, ${dnsAnswer().answer(advice).today}`];
+    process.stderr.write(`${[headline, ...reasons, ...ways].join('\n  ')}\n`);
+  }
+
+  /** An empty manifest reads as "nothing to do", also where the change is no Kubernetes object. */
+  private warnUnlessRendered(advice: Advice): void {
+    if (this.main !== undefined) return;
+    const { deliver, formatsOf } = dnsDelivery();
+    const [format] = formatsOf(advice.platform.delivery);
+    const file = deliver(advice, format).find(({ object }) => object === undefined);
+    if (file === undefined) return;
+    this.isHandedOver = true;
+    process.stderr.write(
+      [
+        `warning [${this.node.path}] the cluster's DNS needs a change that cannot be applied as a manifest (${advice.platform.title})`,
+        `  call writeFiles('dns') on this CoreDnsPatch before app.synth(), which writes dns/${file.fileName}; then, in that directory:`,
+        ...file.how(file.fileName).map((step) => `    ${step}`),
+        '',
+      ].join('\n'),
+    );
+  }
+
+  /** Makes the children what the decision says, and tells what is refused. */
+  private show(): string[] {
+    const outcome = this.decide();
+    if (this.shown !== outcome) {
+      this.shown = outcome;
+      this.main = undefined;
+      for (const { node } of this.node.children) this.node.tryRemoveChild(node.id);
+      if (outcome.advice && outcome.refusals.length === 0) this.render(outcome.advice);
+    }
+    return [...outcome.refusals, ...this.collisions()].map(refusalLine);
+  }
+
+  /** What this patch and an earlier one both change, as far as they may be for one cluster: the second apply would undo the first. */
+  private collisions(): AdviceRefusal[] {
+    const all = patches.get(this.node.root)!;
+    const before = all.slice(0, all.indexOf(this));
+    const own = before.length > 0 ? this.targets() : new Map<string, string>();
+    return before.flatMap((earlier) => {
+      const together = Chart.of(this) === Chart.of(earlier);
+      const theirs = earlier.targets();
+      const [shared] =
+        [...own].find(([what, cluster]) => theirs.has(what) && (together || theirs.get(what) === cluster)) ?? [];
+      if (shared === undefined) return [];
+      return [
+        {
+          code: 'second-patch',
+          where: `${earlier.node.path} and ${this.node.path}`,
+          message: `both change ${shared}: the one that is applied last reverts the other, or prevents CoreDNS from starting`,
+          fix: 'list all Services in one patch; or, if the patches are for different clusters, set ClusterContext.CLUSTER to a different name on each chart',
+        },
+      ];
+    });
+  }
+
+  /** What is changed, each with what tells clusters apart: one of them has one platform, one version and one present text. */
+  private targets(): ReadonlyMap<string, string> {
+    const { advice } = this.decide();
+    const named = this.node.tryGetContext(ClusterContext.CLUSTER);
+    return new Map(
+      (advice ? targets(advice) : []).map(({ what, nodeCache }) => [
+        what,
+        JSON.stringify([named, nodeCache === undefined ? this.known() : nodeCache]),
+      ]),
+    );
+  }
+
+  private known(): unknown[] {
+    const { platform, current } = this.props;
+    const { kubernetesVersion = this.node.tryGetContext(ClusterContext.KUBERNETES_VERSION), coreDnsVersion } =
+      platform._options;
+    return [platform._platform.id, kubernetesVersion, coreDnsVersion, current?._read];
+  }
+
+  private render(advice: Advice): void {
+    const { deliver, formatsOf } = dnsDelivery();
+    const [format] = formatsOf(advice.platform.delivery);
+    const objects = deliver(advice, format).map(({ object }) => object);
+    const front = advice.nodeLocalEdit && objects.pop();
+    const [main] = objects;
+    if (main) {
+      this.main = this.add(main.kind, main);
+      this.main.addJsonPatch(...this.ops);
+    }
+    if (front) this.add('NodeLocalDns', front);
+  }
+
+  private add(id: string, { apiVersion, kind, metadata, ...body }: KubernetesObject): ApiObject {
+    const { labels, annotations } = metadata;
+    const object = new ApiObject(this, id, {
+      apiVersion,
+      kind,
+      metadata: { ...metadata, labels: { ...labels }, annotations: { ...annotations } },
+      ...body,
+    });
+    // cdk8s puts the namespace of the chart into every object, and the API server refuses it in one of the cluster.
+    if (metadata.namespace === undefined && Chart.of(this).namespace !== undefined) {
+      object.addJsonPatch(JsonPatch.remove('/metadata/namespace'));
+    }
+    return object;
+  }
+}
+
+function refusalLine({ code, where, message, fix }: AdviceRefusal): string {
+  return `${code}: ${where}: ${message}; ${fix}`;
+}

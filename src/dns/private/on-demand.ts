@@ -1,0 +1,13 @@
+/* eslint-disable @typescript-eslint/no-require-imports -- an import would load these modules with the library */
+import type * as DnsAdvice from '../advice/advise';
+import type * as DnsAnswer from '../advice/answer';
+import type * as CurrentDns from '../advice/current';
+import type * as DnsDelivery from '../advice/deliver';
+
+// Most apps only declare workloads, and loading modules is a large part of a small synth. The public classes therefore
+// load these modules, and the YAML libraries behind them, when they are first used.
+
+export const currentDns = (): typeof CurrentDns => require('../advice/current');
+export const dnsAdvice = (): typeof DnsAdvice => require('../advice/advise');
+export const dnsAnswer = (): typeof DnsAnswer => require('../advice/answer');
+export const dnsDelivery = (): typeof DnsDelivery => require('../advice/deliver');

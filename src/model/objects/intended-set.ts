@@ -1,0 +1,84 @@
+import { isTypoOf } from './misspelt-names';
+import type { ObjectSet } from './object-set';
+import type { SetView } from './set-view';
+import { CONTROLLER_LABELS } from '../identity/labels';
+import { map } from '../values/json';
+
+/** Labels that many workloads of one application share: to have one in common tells nothing. */
+const SHARED =
+  /(^|\/)(part-of|instance|managed-by|version|chart|release|heritage|env|environment|tier|team|owner|project|stack|stage|layer)$/;
+/** What a program writes on the running pods as their state changes, such as Patroni and Vault: no template has it. */
+const STATE =
+  /^(true|false|master|primary|main|leader|follower|replica|secondary|standby(_leader)?|sync_standby|slave|active|passive|rw|ro|voter)$/;
+/** Keys that are mistaken for each other. */
+const NAME_KEYS = ['app', 'app.kubernetes.io/name', 'k8s-app', 'name'];
+/** How many sets are compared with one selector. */
+const TRIED = 8;
+
+type Labels = Readonly<Record<string, unknown>>;
+
+/** A set that a selector was most likely written for, and the labels that keep it from its pods. */
+export interface Meant {
+  readonly set: SetView;
+  readonly missing: Labels;
+}
+
+/**
+ * The set of a namespace whose pods were most likely meant by a selector that selects nothing.
+ *
+ * @param sameName the set with the name of the selector's object: for it, any other value of a label counts as a mistake
+ */
+export function intendedSet(
+  selector: Labels,
+  all: ObjectSet,
+  namespace: string,
+  sameName?: SetView,
+): Meant | undefined {
+  const candidates = sameName ? [sameName] : [];
+  candidates.push(...setsSharingALabel(selector, all, namespace));
+  if (all.sets.length === 1 && all.sets[0].namespace === namespace) candidates.push(all.sets[0]);
+  for (const set of new Set(candidates)) {
+    const missing = missingIn(set, selector, set === sameName);
+    if (missing !== undefined) return { set, missing: Object.fromEntries(missing) };
+  }
+  return undefined;
+}
+
+/** Undefined if the pods have all the labels, or the selector is not meant for this set. */
+function missingIn(
+  { selector: own, templateLabels }: SetView,
+  selector: Labels,
+  sameName: boolean,
+): Array<[string, unknown]> | undefined {
+  const missing: Array<[string, unknown]> = [];
+  let alike = sameName;
+  for (const [key, wanted] of Object.entries(selector)) {
+    if (CONTROLLER_LABELS.includes(key)) continue;
+    const value = String(wanted);
+    const carried = templateLabels[key];
+    if (carried !== undefined && String(carried) === value) {
+      alike ||= !SHARED.test(key);
+      continue;
+    }
+    // Another rule reports labels of the set's own selector that the template lacks.
+    if (String(map(map(own).matchLabels)[key]) === value || STATE.test(value)) return undefined;
+    const renamed =
+      carried === undefined &&
+      Object.keys(templateLabels).some(
+        (other) => String(templateLabels[other]) === value && !SHARED.test(other) && !(other in selector),
+      );
+    const isTypo = carried !== undefined && isTypoOf(value, String(carried));
+    if (carried !== undefined && !isTypo && !sameName) return undefined;
+    alike ||= renamed || isTypo;
+    missing.push([key, wanted]);
+  }
+  return alike && missing.length > 0 && Object.keys(templateLabels).length > 0 ? missing : undefined;
+}
+
+function setsSharingALabel(selector: Labels, all: ObjectSet, namespace: string): SetView[] {
+  const distinctive = Object.entries(selector).filter(([key]) => !SHARED.test(key) && !CONTROLLER_LABELS.includes(key));
+  return distinctive.flatMap(([key, value]) => {
+    const synonyms = NAME_KEYS.includes(key) ? NAME_KEYS.filter((other) => other !== key) : [];
+    return [key, ...synonyms].flatMap((label) => all.setsServedBy(namespace, { [label]: value }).slice(0, TRIED));
+  });
+}

@@ -1,0 +1,363 @@
+import { referencesOf } from './references';
+import type { SetView } from './set-view';
+import { SOFTWARE } from '../../software';
+import { POD_NAME_ENV } from '../identity/labels';
+import { peerServiceName } from '../identity/names';
+import { withoutComments } from '../values/config-entries';
+import { type FieldPath, type Json, list, map, text } from '../values/json';
+
+/** `<set>-<n>.<service>` as a set spells it: in variables, commands, probes and hooks, and in the ConfigMaps that it reads. */
+export interface PeerName {
+  /** The whole name as written. */
+  readonly name: string;
+  /** The set, or the object that it reads. */
+  readonly object: Json;
+  /** Its part that resolves in the pod's own namespace. */
+  readonly short: string;
+  readonly path: FieldPath;
+  readonly ordinal: number;
+  /** What follows the Service, part by part: the namespace, `svc` and the cluster domain, as far as written. */
+  readonly rest: readonly string[];
+}
+
+/** `<set>-<n>-peer` or `$(POD_NAME)-peer`, with what follows. */
+export interface PeerServiceName extends Omit<PeerName, 'ordinal'> {
+  /** Undefined for the pod's own. */
+  readonly ordinal?: number;
+  /** True when a port or a namespace follows, so that it can be nothing but a host. */
+  readonly host: boolean;
+}
+
+/** A name at the start of a word: set, ordinal, Service, what follows. */
+export const NAME = /(?<![\w.-])([a-z0-9-]+)-(0|[1-9]\d*)\.([a-z0-9-]+)((?:\.[a-z0-9-]+)*)(?![\w-])/g;
+
+/** Whether a match is only the start of a name, which a variable or a template completes: `web-0.web-` in `web-0.web-${ROLE}`. */
+export function isIncomplete({ 0: name, index = 0, input = '' }: RegExpMatchArray): boolean {
+  return name.endsWith('-') || /^(\$[({\w]|\{\{)/.test(input.slice(index + name.length, index + name.length + 2));
+}
+
+/** A name of the shape `<set>-<n>.<service>`, of whichever set. */
+export interface PodName extends PeerName {
+  readonly owner: string;
+  readonly service: string;
+  /** What the list that it is in is called: the variable or the option, and the line. */
+  readonly context: string;
+}
+
+const known = new WeakMap<SetView, readonly PodName[]>();
+const read = new WeakMap<Json, readonly PodName[]>();
+
+/** Every name of the shape `<set>-<n>.<service>` that a set or what it reads spells out; read once, since several rules ask. */
+export function podNames(set: SetView): readonly PodName[] {
+  const found = known.get(set) ?? [...literalsOf(set).flatMap(namesIn), ...objectsRead(set).flatMap(namesOf)];
+  known.set(set, found);
+  return found;
+}
+
+/** The names that the pods of another workload spell out. */
+export function namesOfClient(workload: Json): PodName[] {
+  const jobs: FieldPath = workload.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec'] : ['spec'];
+  const pod: FieldPath = workload.kind === 'Pod' ? ['spec'] : [...jobs, 'template', 'spec'];
+  const spec = pod.reduce<Json>((found, key) => map(found)[key], workload);
+  const containers = ['containers', 'initContainers'].flatMap((field) =>
+    list(map(spec)[field]).map((container, i) => ({ container: map(container), path: [...pod, field, i] })),
+  );
+  return literalsOf({ object: workload, containers }).flatMap(namesIn);
+}
+
+/** Names for a certificate, and hosts that are reached past a proxy: nobody looks them up. */
+export const NO_HOSTS =
+  /alt[-_ ]?names?|(?<![a-z0-9])sans?(?![a-z0-9])|subject[-_]?alt|\bdns(\.\d+|:)|dns[-_]?names|(cert(ificate)?|tls|ssl)[-_]?(hosts?|dns|domains?|names?)|(^|[^-\w])-hostname=|openssl|cfssl|\bcsr\b|no[-_]?proxy|nonproxyhosts/gi;
+
+/** Names of settings that list all members: those of known servers, and generic ones. */
+export const MEMBERSHIP = new RegExp(
+  [
+    'initial[-_]?members',
+    '\\bmembers\\b',
+    '(^|[-_ ])peers?\\b',
+    ...SOFTWARE.flatMap(({ lists }) => lists?.source ?? []),
+  ].join('|'),
+  'gi',
+);
+
+/** Several names in one, as MinIO and shells read them: `web-{0...3}.web`, `web-{0..3}.web`. */
+const RANGE = new RegExp(NAME.source.replace('(0|[1-9]\\d*)', '\\{(\\d{1,4})\\.{2,3}(\\d{1,4})\\}'), 'g');
+/** No list has so many; a limit keeps the check linear. */
+const MANY = 100;
+
+function namesIn({ literal, object, path, called = '' }: Literal): PodName[] {
+  if (!literal.includes('.')) return [];
+  const before = lines(literal);
+  const complete = [...literal.matchAll(NAME)].filter((match) => !isIncomplete(match));
+  const single = complete.map(({ 0: name, 1: owner, 2: ordinal, 3: service, 4: rest, index }) => ({
+    object,
+    path,
+    name,
+    owner,
+    service,
+    ordinal: Number(ordinal),
+    short: `${owner}-${ordinal}.${service}`,
+    rest: parts(rest),
+    context: `${called} ${before(index)}`,
+  }));
+  return [...single, ...(literal.includes('{') ? rangesIn(literal, { object, path }, called) : [])].filter(
+    ({ context }) => {
+      const other = lastOf(NO_HOSTS, context);
+      return other < 0 || other <= lastOf(MEMBERSHIP, context);
+    },
+  );
+}
+
+function rangesIn(literal: string, place: Pick<PeerName, 'object' | 'path'>, called: string): PodName[] {
+  const before = lines(literal);
+  return [...literal.matchAll(RANGE)]
+    .filter((match) => !isIncomplete(match))
+    .flatMap(({ 0: name, 1: owner, 2: first, 3: last, 4: service, 5: rest, index }) => {
+      const context = `${called} ${before(index)}`;
+      return Array.from(
+        { length: Math.min(MANY, Math.max(0, Number(last) - Number(first) + 1)) },
+        (_, i) => Number(first) + i,
+      ).map((ordinal) => ({
+        ...place,
+        name,
+        owner,
+        service,
+        ordinal,
+        short: `${owner}-${ordinal}.${service}`,
+        rest: parts(rest),
+        context,
+      }));
+    });
+}
+
+/** Where a pattern last fits; -1 for nowhere. */
+export function lastOf(pattern: RegExp, haystack: string): number {
+  // matchAll() copies the pattern, which costs more than a search that finds nothing.
+  return haystack.search(pattern) < 0 ? -1 : [...haystack.matchAll(pattern)].at(-1)!.index;
+}
+
+/** Gives the line up to a place, of a long one its head and what is near; places are asked for in their order. */
+function lines(literal: string): (index: number) => string {
+  let start = 0;
+  let end = literal.indexOf('\n');
+  return (index) => {
+    while (end !== -1 && end < index) {
+      start = end + 1;
+      end = literal.indexOf('\n', start);
+    }
+    return index - start <= 400
+      ? literal.slice(start, index)
+      : `${literal.slice(start, start + 100)} ${literal.slice(index - 300, index)}`;
+  };
+}
+
+/** Tells two places of one set apart. */
+export function placeOf({ object, path }: Pick<PeerName, 'object' | 'path'>): string {
+  return [object.kind, map(object.metadata).name, ...path].join('/');
+}
+
+/** The names of a set's own members that it or what it reads spells out. */
+export function peerNames(set: SetView): PodName[] {
+  return podNames(set).filter(({ owner, service }) => owner === set.name && service === set.serviceName);
+}
+
+const listed = new WeakMap<SetView, readonly PodName[]>();
+
+/** The names of a set's members, including bare ones (`web-0`) in a membership list of its containers. */
+export function memberNames(set: SetView): readonly PodName[] {
+  const found = listed.get(set) ?? [
+    ...peerNames(set),
+    ...literalsOf(set).flatMap((literal) => bareNames(set, literal)),
+  ];
+  listed.set(set, found);
+  return found;
+}
+
+function bareNames(
+  { name: owner, serviceName: service = '' }: SetView,
+  { literal, object, path, called = '' }: Literal,
+): PodName[] {
+  if (owner === '' || !literal.includes(`${owner}-`)) return [];
+  const before = lines(literal);
+  const own = [...literal.matchAll(/(?<![\w.-])([a-z0-9-]+)-(0|[1-9]\d*)(?![\w.-])/g)].filter(
+    ([, set]) => set === owner,
+  );
+  // A single one may be the name of anything.
+  return new Set(own.map(([name]) => name)).size < 2
+    ? []
+    : own
+        .map(({ 0: name, 2: ordinal, index }) => ({
+          object,
+          path,
+          name,
+          owner,
+          service,
+          ordinal: Number(ordinal),
+          short: name,
+          rest: [],
+          context: `${called} ${before(index)}`,
+        }))
+        .filter(({ context }) => lastOf(MEMBERSHIP, context) > lastOf(NO_HOSTS, context));
+}
+
+/** The namespace that a name is looked up in: undefined where it may be no name of the cluster, as `web-0.example.com`. */
+export function namespaceOfName(
+  from: { readonly namespace: string },
+  { rest: [namespace, svc] }: PeerName,
+): string | undefined {
+  if (namespace === undefined) return from.namespace;
+  const isClusterName = svc === 'svc' || (svc === undefined && namespace === from.namespace);
+  return isClusterName ? namespace : undefined;
+}
+
+/** As above, for a peer Service: no file in a directory, what follows, a port. */
+const PEER_NAME = new RegExp(
+  `(?<![\\w.-]|(?<!/)/)${peerServiceName(`(?:([a-z0-9-]+)-(0|[1-9]\\d*)|\\$[({]?${POD_NAME_ENV}[)}]?)`)}((?:\\.[a-z0-9-]+)*)(?:(:)(?=[\\d$])|(?![\\w-]))`,
+  'g',
+);
+
+/** The names of peer Services of a set that its own containers spell out. */
+export function peerServiceNames(set: SetView): PeerServiceName[] {
+  return literalsOf(set).flatMap(({ literal, path, object }) =>
+    [...literal.matchAll(PEER_NAME)].flatMap(([whole, owner, ordinal, after, port]) => {
+      const rest = parts(after);
+      const inCluster = rest[1] === 'svc' || (rest.length === 1 && rest[0] === set.namespace);
+      // etcd-0-peer.crt is a file.
+      if ((owner !== undefined && owner !== set.name) || (rest.length > 0 && !inCluster)) return [];
+      const name = port === undefined ? whole : whole.slice(0, -port.length);
+      return [
+        {
+          name,
+          object,
+          short: after === '' ? name : name.slice(0, -after.length),
+          path,
+          ordinal: owner === undefined ? undefined : Number(ordinal),
+          rest,
+          host: inCluster || port !== undefined,
+        },
+      ];
+    }),
+  );
+}
+
+function parts(rest: string): string[] {
+  return rest.split('.').filter(Boolean);
+}
+
+/** A text that a set gives to its containers, and where it is written. */
+export interface Literal {
+  readonly literal: string;
+  readonly object: Json;
+  readonly path: FieldPath;
+  /** The variable or the option that it is the value of. */
+  readonly called?: string;
+}
+
+/** What a shell does not read. */
+const REMARK_OF_SHELL = /(^|[\s;])#.*$/gm;
+
+function withoutRemarks(word: string): string {
+  return word.includes('#') ? word.replace(REMARK_OF_SHELL, '$1') : word;
+}
+
+const COMMANDS: readonly FieldPath[] = [
+  ['command'],
+  ['args'],
+  ...['startupProbe', 'readinessProbe', 'livenessProbe'].map((probe) => [probe, 'exec', 'command']),
+  ...['postStart', 'preStop'].map((hook) => ['lifecycle', hook, 'exec', 'command']),
+];
+
+interface Spelling {
+  readonly object: Json;
+  readonly containers: ReadonlyArray<{ readonly container: Json; readonly path: FieldPath }>;
+}
+
+const spelt = new WeakMap<Spelling, readonly Literal[]>();
+
+/** What the containers of a set spell out: values of variables, words of commands and arguments; read once, since several rules ask. */
+export function literalsOf(of: Spelling): readonly Literal[] {
+  const found = spelt.get(of) ?? readLiterals(of);
+  spelt.set(of, found);
+  return found;
+}
+
+function readLiterals({ object, containers }: Spelling): Literal[] {
+  const found: Literal[] = [];
+  for (const { container, path } of containers) {
+    list(container.env).forEach((env, i) =>
+      found.push({
+        literal: text(env?.value) ?? '',
+        object,
+        path: [...path, 'env', i, 'value'],
+        called: text(env?.name),
+      }),
+    );
+    for (const field of COMMANDS) {
+      if (container[field[0]] === undefined) continue;
+      const words = list(field.reduce<Json>((value, key) => map(value)[key], container));
+      words.forEach((word, i) =>
+        found.push({
+          literal: withoutRemarks(text(word) ?? ''),
+          object,
+          path: [...path, ...field, i],
+          called: calledOf(words, i),
+        }),
+      );
+    }
+  }
+  return found;
+}
+
+/** The word before an argument; for URLs in a row, which are one list, the word before the first. */
+function calledOf(words: readonly Json[], index: number): string | undefined {
+  const isUrl = (i: number) => /^https?:\/\//.test(text(words[i]) ?? '');
+  let first = index;
+  while (index - first < MANY && isUrl(first) && isUrl(first - 1)) first--;
+  return text(words[first - 1]);
+}
+
+/** Every text that a set gives to its containers, also in the ConfigMaps and Secrets that they read. */
+export function textsOf(set: SetView): string[] {
+  const values = objectsRead(set).flatMap((object) => Object.values(map(object.data ?? object.stringData)));
+  return [...literalsOf(set).map(({ literal }) => literal), ...values.flatMap((value) => text(value) ?? [])];
+}
+
+/** The same texts with their paths and names, without comments. */
+export function namedTexts(set: SetView): Literal[] {
+  return [...literalsOf(set), ...objectsRead(set).flatMap(entriesOf)];
+}
+
+/** The ConfigMaps that a set reads, and the Secrets, as far as they are rendered. */
+function objectsRead(set: SetView): Json[] {
+  return [
+    ...new Set(
+      referencesOf(set)
+        .filter(({ kind }) => kind === 'ConfigMap' || kind === 'Secret')
+        .flatMap(({ kind, name }) => set.all.find(kind, set.namespace, name) ?? []),
+    ),
+  ];
+}
+
+/** The names in the texts of a ConfigMap, or of a Secret that is written as text; read once, since many sets may share it. */
+function namesOf(object: Json): readonly PodName[] {
+  const found = read.get(object) ?? entriesOf(object).flatMap(namesIn);
+  read.set(object, found);
+  return found;
+}
+
+const entries = new WeakMap<Json, readonly Literal[]>();
+
+/** The texts of a ConfigMap or a Secret without comments; read once, since many sets may share it. */
+export function entriesOf(object: Json): readonly Literal[] {
+  const field = object.kind === 'Secret' ? 'stringData' : 'data';
+  const found =
+    entries.get(object) ??
+    Object.entries(map(object[field])).map(([entry, value]) => ({
+      literal: withoutComments(text(value) ?? ''),
+      object,
+      path: [field, entry],
+      called: entry,
+    }));
+  entries.set(object, found);
+  return found;
+}

@@ -1,0 +1,199 @@
+import { spansInCommand } from './in-commands';
+import { isLogin } from './in-settings';
+import { spansInText } from './in-text';
+import { spansInYaml } from './in-yaml';
+import { isLiteral, isSecretName, isSecretSetting, isValueKey } from './names';
+import { namesIdentifier, withRandomTokens } from './random-tokens';
+import { HIDDEN, Span, hideSpans, merged, within } from './spans';
+import { passwordsOfPairs } from './user-pairs';
+import { FieldPath, Json, list } from '../values/json';
+
+/** A secret in a manifest: the whole value of the field, or a part of it. */
+export interface FoundSecret {
+  readonly path: FieldPath;
+  readonly value: string;
+}
+
+interface LocatedSecret extends FoundSecret {
+  readonly text: string;
+  readonly start: number;
+}
+
+/** A field of a manifest. */
+export interface Field {
+  readonly object: Json;
+  readonly path: FieldPath;
+}
+
+/** What the place of a value says about it. */
+interface Context {
+  /** `name`: its texts are secret. `value`: so is anything that YAML made of a text, such as `{abc}`. `data`, `entry`: of a Secret, whatever they say. */
+  readonly secretBy?: 'name' | 'value' | 'data' | 'entry';
+  /** For an argument: what of it is secret because of the whole command. */
+  readonly spans?: readonly Span[];
+  /** For arguments: the words that precede them. */
+  readonly program?: string;
+  /** The name of the variable that has this value, or else its key. */
+  readonly name?: string;
+  readonly isVariable?: boolean;
+}
+
+type Visitor = (text: string, spans: readonly Span[], path: FieldPath, context: Context) => void;
+
+const PLAIN: Context = {};
+/** How many arguments before one can make it a secret. */
+const LONGEST_COMMAND = 50;
+/** `--password=` or `PASSWORD=`, at the start of an item. */
+const NAMED_ITEM = /^(-*)([\w.-]+)=/;
+const OPEN_FIELDS_OF_SECRET = new Set(['apiVersion', 'kind', 'metadata', 'type', 'immutable']);
+/** A text that may hold a manifest, as the annotation last-applied-configuration does. */
+const MANIFEST = /\b(?:value|kind)"?:/;
+
+/** The secrets of a manifest; or of a value, as if it stood in a field of one. Paths start at the value. */
+export function secretsIn(value: Json, field?: Field): FoundSecret[] {
+  const found: FoundSecret[] = [];
+  visit(value, contextAt(field), [], (text, spans, path, context) => {
+    for (const { start, end } of spansToHide(text, spans, context)) {
+      found.push({ path: [...path], value: text.slice(start, end) });
+    }
+  });
+  return found;
+}
+
+/** The same without words that only look random, each with the whole text of its field and its place in that text. */
+export function locatedSecretsIn(value: Json, field?: Field): LocatedSecret[] {
+  const found: LocatedSecret[] = [];
+  visit(value, contextAt(field), [], (text, spans, path) => {
+    for (const { start, end } of spans) found.push({ path: [...path], value: text.slice(start, end), text, start });
+  });
+  return found;
+}
+
+/**
+ * A copy of a manifest, or of a value of one of its fields, with the marker in place of each secret.
+ *
+ * @param more finds further secrets in each text
+ */
+export function masked(value: Json, field?: Field, more: (text: string) => Span[] = () => []): Json {
+  // Through JSON, so that two aliases of one anchor become two values.
+  const copy = { value: value !== null && typeof value === 'object' ? JSON.parse(JSON.stringify(value)) : value };
+  visit(copy.value, contextAt(field), ['value'], (text, spans, path, context) => {
+    const all = [...spansToHide(text, spans, context), ...more(text)];
+    if (all.length > 0) {
+      valueAt({ object: copy, path: path.slice(0, -1) })[path[path.length - 1]] = hideSpans(text, all);
+    }
+  });
+  return copy.value;
+}
+
+/** An operation of a JSON patch. Its path does not say which variable or argument it sets, so any may be a secret. */
+export function maskedPatch(operation: Json): Json {
+  const path = String(operation.path);
+  const mayBeSecret =
+    isScalar(operation.value) && (/\/(?:env|args|command|httpHeaders)\//.test(path) || isSecretName(path));
+  return { ...operation, value: mayBeSecret ? HIDDEN : masked(operation.value) };
+}
+
+export function valueAt({ object, path }: Field): Json {
+  return path.reduce<Json>((at, key) => at?.[key], object);
+}
+
+function contextAt(field: Field | undefined): Context {
+  let context = PLAIN;
+  let at = field?.object;
+  for (const key of field?.path ?? []) {
+    if (typeof key === 'string') {
+      context = contextOf(at ?? {}, key, context);
+    } else if (key < list(at).length) {
+      context = contextsOfItems(at.slice(Math.max(0, key - LONGEST_COMMAND), key + 1), context).at(-1)!;
+    }
+    at = at?.[key];
+  }
+  return context;
+}
+
+function contextOf(parent: Json, key: string, outer: Context): Context {
+  if (outer.secretBy === 'data' || outer.secretBy === 'entry') return { secretBy: 'entry' };
+  // A reference to a Secret has its kind too, and a name beside it.
+  const isSecret = (parent.kind === 'Secret' || parent.kind === 'secret') && parent.name === undefined;
+  if (key === 'stringData' || (isSecret && !OPEN_FIELDS_OF_SECRET.has(key))) return { secretBy: 'data' };
+  if (key === 'command') return { program: '' };
+  if (key === 'args') return { program: list(parent.command).filter(isScalar).join(' ') };
+  if (typeof parent.name === 'string' && isValueKey(key)) {
+    return isSecretName(parent.name) ? { secretBy: 'value' } : { name: parent.name, isVariable: true };
+  }
+  if (isScalar(parent[key]) && isLogin(outer.name ?? '', key, String(parent[key]))) return { secretBy: 'name' };
+  // A ConfigMap's keys are often variables.
+  return isSecretName(key) ? { secretBy: 'name' } : { name: key, isVariable: outer.name === 'data' };
+}
+
+function visit(value: Json, context: Context, path: Array<string | number>, visitor: Visitor): void {
+  if (isScalar(value)) {
+    visitor(String(value), spansOf(String(value), context), path, context);
+  } else if (value === null || typeof value !== 'object') {
+    return;
+  } else if (context.secretBy === 'value' || context.secretBy === 'entry' || context.spans !== undefined) {
+    const text = JSON.stringify(value);
+    visitor(text, [{ start: 0, end: text.length }], path, context);
+  } else if (Array.isArray(value)) {
+    contextsOfItems(value, context).forEach((ofItem, i) => {
+      path.push(i);
+      visit(value[i], ofItem, path, visitor);
+      path.pop();
+    });
+  } else {
+    for (const key of Object.keys(value)) {
+      path.push(key);
+      visit(value[key], contextOf(value, key, context), path, visitor);
+      path.pop();
+    }
+  }
+}
+
+function spansToHide(text: string, spans: readonly Span[], { name = '' }: Context): readonly Span[] {
+  const all = withRandomTokens(text, spans);
+  // The name of a file says nothing about its lines.
+  return all !== spans && namesIdentifier(name) && !/\s/.test(text.trim()) ? spans : all;
+}
+
+function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: Context): Span[] {
+  if (text === '') return [];
+  if (secretBy === 'data' || secretBy === 'entry' || (secretBy !== undefined && isLiteral(text))) {
+    return [{ start: 0, end: text.length }];
+  }
+  const own = MANIFEST.test(text) ? spansInYaml(text) : spansInText(text);
+  const pairs = isVariable && !text.trim().includes('\n') ? passwordsOfPairs(name, text) : [];
+  return spans.length + pairs.length === 0 ? own : merged([...own, ...spans, ...pairs]);
+}
+
+/** An item may be a secret by the items before it: `--requirepass`, `x`. Such a secret ends with its item, whatever blanks it has. */
+function contextsOfItems(items: readonly Json[], outer: Context): Context[] {
+  if (!items.some(isScalar)) return items.map(() => outer);
+  const { program = '' } = outer;
+  const words = items.map((item) => (isScalar(item) ? String(item).replace(/[\s"',;\\]/g, '_') || '""' : '_'));
+  const ofCommand = merged(spansInCommand([program, ...words].join(' ')));
+  let end = program.length;
+  return words.map((word, i) => {
+    const start = end + 1;
+    end = start + word.length;
+    const spans = [...within(ofCommand, { start, end }), ...valueOfNamedItem(word, outer)];
+    return spans.length === 0 || isReference(items[i]) ? outer : { ...outer, spans };
+  });
+}
+
+function valueOfNamedItem(item: string, { program }: Context): Span[] {
+  const match = NAMED_ITEM.exec(item);
+  if (match === null) return [];
+  const [{ length: start }, dashes, name] = match;
+  // In a command, `PGPASSWORD=x psql` is a script.
+  const isScript = program !== undefined && dashes === '';
+  return !isScript && isSecretSetting(name, item.slice(start)) ? [{ start, end: item.length }] : [];
+}
+
+function isReference(item: Json): boolean {
+  return typeof item === 'string' && !isLiteral(item);
+}
+
+function isScalar(value: Json): boolean {
+  return typeof value === 'string' || typeof value === 'number';
+}

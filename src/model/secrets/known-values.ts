@@ -1,0 +1,146 @@
+import { secretsIn } from './in-objects';
+import { spansInText } from './in-text';
+import { isLiteral } from './names';
+import type { Span } from './spans';
+import { revealed } from '../../text/invisible';
+import { Json, list, map, text as textOf } from '../values/json';
+
+/** A shorter value occurs by chance. */
+const SHORTEST = 6;
+/** Messages cut a value before it has so many characters. */
+const CUT_WITHIN = 80;
+const REFERENCE = /\$(?:\(\w+\)|\{\w+\}|\w+)/g;
+/** Example passwords and values that are words of every manifest. */
+const COMMON = ['password', 'secret', 'default', 'localhost', 'cluster', 'cluster.local'];
+/** Words of the well-known labels, which fixes name even if the manifests do not. */
+const OF_LABELS = ['kubernetes', 'instance', 'component', 'version', 'hostname', 'topology'];
+/** A value that may be an ordinary word. */
+const WORD = /^[A-Za-z][a-z]{0,15}$/;
+
+/** How a message or a line of YAML may spell a value. */
+export function spellings(value: string): string[] {
+  if (/^[\w.+/=-]+$/.test(value)) return [value];
+  const escaped = JSON.stringify(value).slice(1, -1);
+  return [
+    ...new Set([value, value.trim(), escaped, revealed(value), revealed(escaped), value.replace(/'/g, "''")]),
+  ].filter((each) => each !== '');
+}
+
+/**
+ * The secrets of some manifests, to find them where they are repeated. Left out are values that also name an object, a container or an image:
+ * `image: [hidden]:17` would tell everybody that the password is "postgres". The same goes for a plain word that is part of a key, a selector, or the
+ * name of a port or volume.
+ */
+export class KnownValues {
+  /** By their first characters, so that a search costs the same for any number of them. */
+  private readonly byStart = new Map<string, { readonly lengths: Set<number>; readonly values: Set<string> }>();
+
+  constructor(objects: readonly Json[]) {
+    const values = new Set([
+      ...objects.flatMap(secretValues),
+      ...objects.flatMap(containersOf).flatMap(referredValues),
+    ]);
+    if (values.size === 0) return;
+    const names = new Set([...COMMON, ...objects.flatMap(publicNames)]);
+    const words = [...values].some((value) => WORD.test(value)) ? structuralWords(objects) : new Set();
+    for (const value of values) {
+      if (names.has(value.trim()) || (WORD.test(value) && words.has(value))) continue;
+      if (isLiteral(value)) spellings(value).forEach((each) => this.add(each));
+    }
+  }
+
+  /** Where a text repeats one of the values, or its start up to an ellipsis. */
+  spansIn(text: string): Span[] {
+    const spans: Span[] = [];
+    if (this.byStart.size === 0) return spans;
+    for (let start = 0; start + SHORTEST <= text.length; start++) {
+      const length = this.lengthAt(text, start);
+      if (length === 0 || isPartOfWord(text, { start, end: start + length })) continue;
+      spans.push({ start, end: start + length });
+      start += length - 1;
+    }
+    return spans;
+  }
+
+  private lengthAt(text: string, start: number): number {
+    const known = this.byStart.get(text.slice(start, start + SHORTEST));
+    if (known === undefined) return 0;
+    const [head, rest] = text.slice(start, start + CUT_WITHIN).split('…');
+    if (rest !== undefined && [...known.values].some((value) => value.startsWith(head))) return head.length;
+    return Math.max(
+      0,
+      ...[...known.lengths].filter(
+        (length) => start + length <= text.length && known.values.has(text.slice(start, start + length)),
+      ),
+    );
+  }
+
+  private add(value: string): void {
+    if (value.length < SHORTEST) return;
+    const start = value.slice(0, SHORTEST);
+    const known = this.byStart.get(start) ?? { lengths: new Set(), values: new Set() };
+    known.lengths.add(value.length);
+    known.values.add(value);
+    this.byStart.set(start, known);
+  }
+}
+
+/** `replica` in `replicas` is not the value of a Secret. `-p` is how clients of MySQL take a password. */
+function isPartOfWord(text: string, { start, end }: Span): boolean {
+  if (!WORD.test(text.slice(start, end)) || text[end] === '…') return false;
+  const before = text.slice(Math.max(0, start - 3), start);
+  return /[A-Za-z]/.test(text.charAt(end)) || (/[A-Za-z]$/.test(before) && !/(-p|\\[nrt]|%\w\w)$/.test(before));
+}
+
+/** The words that give the manifests their structure. The keys of a Secret are left out: a misplaced colon makes a password one. */
+function structuralWords(objects: readonly Json[]): Set<string> {
+  const texts = new Set<string>(OF_LABELS);
+  const collect = (value: Json, parent: string): void => {
+    if (value === null || typeof value !== 'object') return;
+    if (Array.isArray(value)) return value.forEach((item) => collect(item, parent));
+    for (const [key, item] of Object.entries(value)) {
+      texts.add(key);
+      const isStructural =
+        /^(selector|matchLabels)$/.test(parent) || (key === 'name' && /^(ports|volumeMounts)$/.test(parent));
+      // A key such as `postgres-password` that the pods ask for. A single word there may be a misplaced password.
+      const isWantedKey =
+        key === 'key' && /^(secretKeyRef|configMapKeyRef|items)$/.test(parent) && /[.-]/.test(String(item));
+      if ((isStructural || isWantedKey) && typeof item === 'string') texts.add(item);
+      collect(item, key);
+    }
+  };
+  for (const object of objects) if (object?.kind !== 'Secret') collect(object, '');
+  return new Set([...texts].flatMap((text) => text.split(/[./-]/)));
+}
+
+function secretValues(object: Json): string[] {
+  return secretsIn(object).flatMap(({ path, value }) => {
+    const plain = object.kind === 'Secret' && path[0] === 'data' ? Buffer.from(value, 'base64').toString() : value;
+    // A Secret may hold a URL or a file with a password in it.
+    return [value, plain, ...spansInText(plain).map(({ start, end }) => plain.slice(start, end))];
+  });
+}
+
+/** A variable of any name is a secret if it is used as one: `--requirepass $(WORD)`. */
+function referredValues(container: Json): string[] {
+  const variables = new Map(list(container?.env).map((variable) => [variable?.name, textOf(variable?.value)]));
+  if (variables.size === 0) return [];
+  const written = JSON.stringify(container);
+  const expanded = written.replace(REFERENCE, (reference) =>
+    JSON.stringify(variables.get(reference.replace(/\W/g, '')) ?? reference).slice(1, -1),
+  );
+  return expanded === written ? [] : secretsIn(JSON.parse(expanded)).map(({ value }) => value);
+}
+
+function containersOf(object: Json): Json[] {
+  const { containers, initContainers } = map(object?.spec?.template?.spec);
+  return [...list(containers), ...list(initContainers)];
+}
+
+function publicNames(object: Json): string[] {
+  const { name, namespace } = map(object?.metadata);
+  const containers = containersOf(object).flatMap((container) => [container?.name, container?.image]);
+  return [name, namespace, ...containers]
+    .filter((each) => typeof each === 'string')
+    .flatMap((each) => [each, ...each.split(/[/:-]/)]);
+}

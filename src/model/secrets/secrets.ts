@@ -1,0 +1,104 @@
+import { QUOTATION, quotedPieces, wholeWords } from './fragments';
+import { Field, masked, secretsIn, valueAt } from './in-objects';
+import { spansInText } from './in-text';
+import { KnownValues } from './known-values';
+import { HIDDEN, Span, hideSpans } from './spans';
+import { mapParts } from '../../text/message';
+import { Json, shown } from '../values/json';
+
+/** The parts of a finding that may quote a manifest. The others identify it, for example in a baseline. */
+const SENTENCES = ['message', 'fix'];
+
+/** Hides the secrets of some manifests in what is said about them. The manifests are not searched before there is something to say. */
+export class Secrets {
+  private known?: KnownValues;
+  private readonly messages = new Map<string, string>();
+
+  constructor(private readonly objects: readonly Json[]) {}
+
+  /** Where a text repeats a secret of the manifests. */
+  repeatedIn(text: string): Span[] {
+    this.known ??= new KnownValues(this.objects);
+    return this.known.spansIn(text);
+  }
+
+  /** The old or new value of a field. */
+  hideInValue(value: Json, field: Field): Json {
+    return masked(value, field, (text) => this.repeatedIn(text));
+  }
+
+  /** A command of ours. It holds no manifest's text but names and addresses, and must still run. */
+  hideInCommand(command: string): string {
+    return hideSpans(
+      command,
+      this.repeatedIn(command).filter(({ start, end }) => !/^[A-Z]?[a-z]+$/.test(command.slice(start, end))),
+    );
+  }
+
+  /** A sentence of ours, which may quote any of the manifests. */
+  hideInMessage(message: string): string {
+    let hidden = this.messages.get(message);
+    if (hidden === undefined) {
+      const repeated = this.repeatedIn(message).filter((span) => !isOwnWord(message, span));
+      // Random tokens are among the known values. A quotation alone does not say whether it is a token or a checksum.
+      hidden = hideSpans(message, repeated).replace(QUOTATION, (whole, quoted) =>
+        whole.replace(quoted, () => hideSpans(quoted, spansInText(quoted))),
+      );
+      this.messages.set(message, hidden);
+    }
+    return hidden;
+  }
+
+  /**
+   * A finding, which may quote pieces of the secrets that it is about.
+   *
+   * @param written the secrets at its place in the source text
+   */
+  hideInFinding<T extends object>(finding: T, field?: Field, written: readonly string[] = []): T {
+    const own = [...written, ...(field === undefined ? [] : secretsAt(field))];
+    const hide = (sentence: string) =>
+      this.hideInMessage(hideOwn(field === undefined ? sentence : this.hideInJson(sentence, field), own));
+    const hidden: Json = { ...finding };
+    const { message, explanation, fix } = hidden;
+    for (const key of SENTENCES) {
+      if (typeof hidden[key] === 'string') hidden[key] = hide(hidden[key]);
+    }
+    if (explanation !== undefined && hidden.message !== message) hidden.explanation = mapParts(explanation, hide);
+    // A corrected line would show what the fix hides.
+    if (hidden.fix !== fix) delete hidden.correction;
+    return hidden;
+  }
+
+  /** A message that shows a whole list or mapping gets a masked one. */
+  private hideInJson(message: string, field: Field): string {
+    if (!/\{"|\["/.test(message)) return message;
+    const value = valueAt(field);
+    return message.replace(shown(value), () => shown(this.hideInValue(value, field)));
+  }
+}
+
+/** The secrets that are the value of a field, a part of it, or one of its items. */
+export function secretsAt(field: Field): string[] {
+  const value = valueAt(field);
+  const near = value !== null && typeof value === 'object' ? withoutNested(value) : value;
+  return secretsIn(near, field).map((secret) => secret.value);
+}
+
+function withoutNested(value: object): Json {
+  if (Array.isArray(value)) return value.filter((item) => typeof item !== 'object');
+  return Object.fromEntries(Object.entries(value).filter(([, item]) => typeof item !== 'object'));
+}
+
+function hideOwn(message: string, secrets: readonly string[]): string {
+  if (secrets.length === 0) return message;
+  const whole = wholeWords(message, secrets).filter((span) => !isOwnWord(message, span));
+  const rest = hideSpans(message, whole);
+  const pieces = quotedPieces(rest, secrets).filter(({ start, end }) => !HIDDEN.includes(rest.slice(start, end)));
+  return hideSpans(rest, pieces);
+}
+
+/** A plain word in a sentence is ours, even if somebody's Secret holds "primary" too. */
+function isOwnWord(message: string, { start, end }: Span): boolean {
+  const isQuoted = message.slice(0, start).split(/(?<!\\)"/).length % 2 === 0;
+  return !isQuoted && /^ ?[a-z]{1,12}$/.test(message.slice(Math.max(0, start - 1), end));
+}

@@ -1,0 +1,17 @@
+/** What a finding is about besides its object and field. Code that relates findings to each other reads these, never the message. */
+export interface Subjects {
+  /** The value of the reported field. The runner fills it in. */
+  readonly value?: unknown;
+  /** The first few other workloads that a selector matches, as kind and name. */
+  readonly workloads?: readonly string[];
+  /** The Service that a wrong `serviceName` probably means. */
+  readonly intendedService?: string;
+  /** The user that an image needs, and the variables that it needs beside it. */
+  readonly imageUser?: { readonly image: string; readonly runAs: number; readonly variables: readonly string[] };
+  /** A claim of another workload, with the path of that construct. */
+  readonly foreignClaim?: { readonly name: string; readonly owner: string };
+  /** The paths of the constructs that made two conflicting objects. */
+  readonly declaredBy?: readonly [string, string];
+  /** The name of an invisible character, and the quoted text that has it. */
+  readonly invisible?: { readonly character: string; readonly text: string };
+}

@@ -1,0 +1,61 @@
+import { Disruption, UnhealthyPodEviction } from '../disruption';
+import { Members } from '../members';
+import { disruptionBudgetSpec } from '../renderers/disruption-budget';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import { Problem } from '../validation/problem';
+
+/** What a budget is derived from, by a workload or alone. */
+export interface BudgetInput {
+  /** A label selector, as in the manifest. */
+  readonly selector: any;
+  readonly replicas: number;
+  readonly disruption?: Disruption;
+  readonly members?: Members;
+  readonly unhealthyPodEviction?: UnhealthyPodEviction;
+}
+
+/** `spec` of the PodDisruptionBudget. */
+export function budgetSpec(input: BudgetInput): any {
+  return disruptionBudgetSpec({
+    intent: (input.disruption ?? Disruption.oneAtATime())._intent ?? {},
+    replicas: input.replicas,
+    selector: input.selector,
+    unhealthyPodEvictionPolicy: evictionPolicy(input),
+  });
+}
+
+function evictionPolicy({ unhealthyPodEviction, members }: BudgetInput): UnhealthyPodEviction | undefined {
+  if (unhealthyPodEviction === UnhealthyPodEviction.UNSET) return undefined;
+  const needEachOther = members?.decidesByMajority || members?.followPrimary;
+  return (
+    unhealthyPodEviction ?? (needEachOther ? UnhealthyPodEviction.IF_HEALTHY_BUDGET : UnhealthyPodEviction.ALWAYS_ALLOW)
+  );
+}
+
+/** Reports a single replica without a choice of disruption. Another rule reports a budget that blocks its eviction. */
+export function singleReplica({
+  replicas,
+  autoscale,
+  disruption,
+}: Pick<StatefulWorkloadProps, 'replicas' | 'autoscale' | 'disruption'>): Problem[] {
+  const fewest = autoscale?.min ?? replicas ?? 1;
+  if (
+    fewest !== 1 ||
+    disruption?._reason !== undefined ||
+    budgetSpec({ selector: {}, replicas: 1, disruption }).minAvailable > 0
+  ) {
+    return [];
+  }
+  const field = autoscale ? 'autoscale.min' : 'replicas';
+  const isDefault = !autoscale && (replicas === undefined || replicas === null);
+  const cause = isDefault ? 'replicas is 1 by default' : `${field} is 1`;
+  return [
+    {
+      ruleId: 'pdb-single-replica',
+      acknowledgeable: true,
+      field,
+      message: `${cause}, and disruption does not say whether a drain may evict the only pod: the PodDisruptionBudget allows it, so draining the pod's node causes an outage`,
+      fix: 'run two replicas or more, or choose what a drain does',
+    },
+  ];
+}

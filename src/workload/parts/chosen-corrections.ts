@@ -1,0 +1,53 @@
+import { CORRECTIONS_AFTER_V1, CORRECTIONS_MISSING } from '../../rules/rule';
+import { Corrections } from '../corrections';
+import { type Declarer, acknowledgementOf } from '../validation/advice';
+import type { Problem } from '../validation/problem';
+
+/** From the oldest to the newest. */
+const SETS = Object.values(Corrections);
+
+/** Decides which corrections a workload gets, and remembers the faults that its pods keep. See docs/decisions/0008. */
+export class ChosenCorrections {
+  private readonly keptFaults = new Set<string>();
+
+  public constructor(private readonly chosen: Corrections | undefined) {}
+
+  /**
+   * Whether to render the corrected pods. Ask only where the answer changes this declaration's pods.
+   *
+   * @param since the set that has the correction
+   * @param fault what goes wrong without it, as a clause for the warning
+   */
+  public corrects(since: Corrections, fault: string): boolean {
+    const corrected = this.includes(since);
+    if (!corrected) this.keptFaults.add(fault);
+    return corrected;
+  }
+
+  /** Whether the user has chosen this set or a later one. */
+  public includes(set: Corrections): boolean {
+    return this.chosen !== undefined && SETS.indexOf(this.chosen) >= SETS.indexOf(set);
+  }
+
+  public problems(declarer: Declarer): Problem[] {
+    const newest = `corrections: Corrections.${SETS[SETS.length - 1].toUpperCase()}`;
+    if (this.chosen !== undefined && !SETS.includes(this.chosen)) {
+      const message = `${JSON.stringify(this.chosen)} is not a valid value for corrections in this release`;
+      return [{ field: 'corrections', message, fix: `write ${newest}` }];
+    }
+    if (this.keptFaults.size === 0) return [];
+    // Whoever once accepted the faults of having no corrections has not accepted those that were found later.
+    const ruleId = this.chosen === undefined ? CORRECTIONS_MISSING : CORRECTIONS_AFTER_V1;
+    const state = this.chosen === undefined ? 'not set' : `Corrections.${this.chosen.toUpperCase()}`;
+    return [
+      {
+        ruleId,
+        severity: 'warning',
+        acknowledgeable: true,
+        field: 'corrections',
+        message: `corrections is ${state}, so the pods have these known problems: ${[...this.keptFaults].join('; ')}`,
+        fix: `write ${newest}, which restarts running pods once; or accept it: ${acknowledgementOf(ruleId, declarer)}`,
+      },
+    ];
+  }
+}

@@ -1,0 +1,196 @@
+import * as kplus from 'cdk8s-plus-28';
+import { inApiSpelling } from './api-spelling';
+import { Braces } from './braces';
+import type { ChosenCorrections } from './chosen-corrections';
+import { claimProblems, duplicateClaim, usableOptions } from './claim-options';
+import { type PodParts, podProblems } from './pod-parts';
+import { ContainerInput, podSpec } from './pod-template';
+import { tolerantly, withoutLimits } from './tolerant-container';
+import type { Target } from '../../rules/rule';
+import { ClaimOptions, ClaimTemplate } from '../claim-template';
+import { compact } from '../renderers/json';
+import { ServicePort, publishedPorts } from '../renderers/service';
+import { spreadConstraints } from '../renderers/spread';
+import { Spread } from '../spread';
+import type { ContainerExtrasOptions, StatefulWorkloadProps } from '../stateful-workload-props';
+import type { Registry } from '../synth/registry';
+import type { Declaration } from '../validation/declaration';
+import { AlreadyReported } from '../validation/problem';
+
+interface Owner extends kplus.Workload {
+  readonly replicas: number;
+  readonly hasAutoscaler: boolean;
+  readonly _target: Target;
+  readonly _corrections: ChosenCorrections;
+}
+
+/** The pod as declared so far: containers, claims, and the fields that cdk8s-plus lacks. */
+export class DeclaredPod {
+  /** By port name: the `appProtocol` of every Service that does not name another one. */
+  public readonly usualAppProtocols: Record<string, string> = {};
+  public readonly braces: Braces;
+  /** Ports that members use among themselves and that no container has to declare. Only the headless Service publishes them. */
+  public readonly memberPorts: ServicePort[] = [];
+  private readonly claims = new Map<string, ClaimTemplate>();
+  /** Claims under a name that was taken. */
+  private readonly doubles: ClaimTemplate[] = [];
+  private readonly said = new Map<kplus.Container, kplus.ContainerProps>();
+  private readonly extras = new Map<kplus.Container, ContainerExtrasOptions>();
+
+  public constructor(
+    private readonly owner: Owner,
+    private readonly props: StatefulWorkloadProps,
+    private readonly recommended: boolean,
+    private readonly declaration: Declaration,
+    private readonly registry: Registry,
+  ) {
+    this.braces = new Braces(owner._corrections, owner.metadata, props.software !== undefined);
+  }
+
+  public get claimNames(): string[] {
+    return [...this.claims.keys()];
+  }
+
+  public get claimTemplates(): any[] {
+    return [...this.claims.values()].map((claim) => claim._toTemplate());
+  }
+
+  public get parts(): PodParts {
+    const { containers, initContainers, volumes } = this.owner;
+    return { containers, initContainers, volumes, claims: this.everyClaim(), extended: [...this.extras.keys()] };
+  }
+
+  /** Containers that were not declared by a call of the workload. */
+  public get attached(): kplus.Container[] {
+    return [...this.owner.containers, ...this.owner.initContainers].filter((container) => !this.said.has(container));
+  }
+
+  /** What Services publish: the ports of containers and sidecars. */
+  public ports(appProtocols: { [name: string]: string } = {}): ServicePort[] {
+    const sidecars = this.owner.initContainers.filter((c) => c.restartPolicy !== undefined);
+    return publishedPorts(
+      [...this.owner.containers, ...sidecars].flatMap((c) => c.ports),
+      { ...this.usualAppProtocols, ...appProtocols },
+    );
+  }
+
+  /** What the headless Service publishes. */
+  public headlessPorts(appProtocols?: { [name: string]: string }): ServicePort[] {
+    const declared = this.ports(appProtocols);
+    const isNew = (port: ServicePort) =>
+      !declared.some(({ name, number }) => name === port.name || number === port.number);
+    return [...declared, ...this.memberPorts.filter(isNew)];
+  }
+
+  public container(
+    call: string,
+    cont: kplus.ContainerProps,
+    add: (props: kplus.ContainerProps) => kplus.Container,
+  ): kplus.Container {
+    const { container, said, problems } = tolerantly(call, cont, (props) => add(withoutLimits(props)));
+    this.said.set(container, said);
+    this.declaration.report(...problems);
+    this.registry.changed();
+    return container;
+  }
+
+  public extend(container: kplus.Container, options: ContainerExtrasOptions): void {
+    this.extras.set(container, { ...this.extras.get(container), ...options });
+    this.registry.changed();
+  }
+
+  public claim(rawName: string, options: ClaimOptions): ClaimTemplate {
+    const name = this.declaration.textOf('claim', rawName);
+    const first = this.claims.get(name);
+    const template = ClaimTemplate._of(
+      this.registry.aside,
+      this.registry.asideId(),
+      name,
+      usableOptions(options),
+      first,
+    );
+    this.declaration.report(...claimProblems(name, options), ...(first ? [duplicateClaim(name)] : []));
+    template._owner = this.owner.node.path;
+    if (first) this.doubles.push(template);
+    else this.claims.set(name, template);
+    this.registry.changed();
+    return template;
+  }
+
+  /** The pod spec as it is in the manifest. */
+  public spec(): any {
+    const spec = this.declaredSpec();
+    return this.declaration.use.inShell ? this.braces.corrected(spec) : spec;
+  }
+
+  /** Whether a text of `selfShell()` needs a correction shows only in the rendered containers, but the warning and the annotation are needed before that. */
+  public inspectScripts(): void {
+    try {
+      if (this.declaration.use.inShell) this.spec();
+    } catch {
+      // The same error is reported when the set is rendered.
+    }
+  }
+
+  private declaredSpec(): any {
+    const { props, owner, recommended } = this;
+    const json = inApiSpelling(this.rendered());
+    const several = owner.replicas > 1 || owner.hasAutoscaler;
+    const spread = props.spread ?? (recommended && several ? Spread.soft() : Spread.none());
+    return podSpec({
+      json,
+      props,
+      recommended,
+      identityEnv: recommended || this.declaration.use.ownIdentity,
+      minor: owner._target.minor,
+      runAs: props.runAs,
+      claims: new Set(this.claims.keys()),
+      shadowed: [...this.claims.values()].flatMap((claim) => claim._shadowed ?? []),
+      volumeNames: owner.volumes.map((volume) => volume.name),
+      containers: this.inputs(owner.containers, json.containers),
+      initContainers: this.inputs(owner.initContainers, json.initContainers),
+      supplementalGroups: props.supplementalGroups,
+      seccompProfile: props.seccompProfile,
+      enableServiceLinks: props.enableServiceLinks ?? (recommended ? false : undefined),
+      topologySpreadConstraints: spreadConstraints(spread._constraints, labelSelector(owner)),
+      fields:
+        compact({
+          priorityClassName: props.priorityClassName,
+          nodeSelector: props.nodeSelector,
+          runtimeClassName: props.runtimeClassName,
+          schedulerName: props.schedulerName,
+          shareProcessNamespace: props.shareProcessNamespace,
+        }) ?? {},
+    });
+  }
+
+  private everyClaim(): ClaimTemplate[] {
+    return [...this.claims.values(), ...this.doubles];
+  }
+
+  /** The pod spec of cdk8s-plus. */
+  private rendered(): any {
+    try {
+      return this.owner._toPodSpec();
+    } catch (e) {
+      throw podProblems(this.parts).length > 0 ? new AlreadyReported() : e;
+    }
+  }
+
+  private inputs(containers: readonly kplus.Container[], rendered: any[] | undefined): ContainerInput[] {
+    return containers.map((container, i) => {
+      const said = this.said.get(container);
+      return {
+        json: rendered![i],
+        declared: said && { props: said },
+        extras: this.extras.get(container) ?? {},
+        devices: this.everyClaim().flatMap((claim) => claim._devicesOf(container)),
+      };
+    });
+  }
+}
+
+/** `spec.selector` of the set, and of what goes by the same pods. */
+export function labelSelector({ matchLabels, matchExpressions }: kplus.Workload): any {
+  return matchExpressions.length === 0 ? { matchLabels } : { matchLabels, matchExpressions };
+}

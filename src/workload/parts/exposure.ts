@@ -1,0 +1,130 @@
+import * as kplus from 'cdk8s-plus-28';
+import { ServicePort } from '../renderers/service';
+import type { ClientServiceOptions } from '../service-options';
+import { Problem } from '../validation/problem';
+
+/** What a Service or a policy asks of the ports of the containers. */
+export interface Exposure {
+  /** The prop or the call. */
+  readonly field: string;
+  /** Names of ports. */
+  readonly ports?: readonly string[];
+  /** Numbers of ports. */
+  readonly numbers?: readonly number[];
+  /** What the list of ports is called; `ports` when absent. */
+  readonly list?: string;
+  /** The effect of naming a port that no container has. */
+  readonly missing?: string;
+  readonly appProtocols?: { readonly [portName: string]: string };
+  /** What comes of a set without any port, where that matters, and what to do then. */
+  readonly portless?: Pick<Problem, 'ruleId' | 'message' | 'fix'>;
+}
+
+/** The rule about fields that a type of Service must and cannot have. */
+const SERVICE_FIELDS = 'service-type-fields';
+
+export const CLIENTS_WITHOUT_PORT = {
+  ruleId: SERVICE_FIELDS,
+  message: 'no container declares a port, and the API server rejects a client Service without one',
+  fix: 'declare the port that clients use on a container',
+};
+
+export const PEERS_WITHOUT_PORT = {
+  ruleId: SERVICE_FIELDS,
+  message: 'no container declares a port, and the API server rejects a Service that has a cluster IP and no port',
+  fix: 'declare the ports that the members use on the containers',
+};
+
+/** Fields of a Service for clients that do not fit its type. */
+export function clientServiceProblems(
+  { type, externalTrafficPolicy, loadBalancerClass }: ClientServiceOptions,
+  call = 'addClientService',
+): Problem[] {
+  if (type === kplus.ServiceType.EXTERNAL_NAME) {
+    return [
+      {
+        ruleId: SERVICE_FIELDS,
+        field: `${call}.type`,
+        message:
+          'a Service of type ExternalName points to an external host instead of pods, and the API server rejects it without a host name',
+        fix: 'choose CLUSTER_IP, NODE_PORT or LOAD_BALANCER',
+      },
+    ];
+  }
+  const balanced = type === kplus.ServiceType.LOAD_BALANCER;
+  const external = balanced || type === kplus.ServiceType.NODE_PORT;
+  return (external || externalTrafficPolicy === undefined) && (balanced || loadBalancerClass === undefined)
+    ? []
+    : [
+        {
+          ruleId: SERVICE_FIELDS,
+          field: call,
+          message:
+            'the type of this Service does not support externalTrafficPolicy or loadBalancerClass: the API server rejects the Service',
+          fix: 'choose type LOAD_BALANCER, or NODE_PORT if you set only externalTrafficPolicy',
+        },
+      ];
+}
+
+/** A Service for clients under the name that every pod has in its FQDN. */
+export function governingName(field: string, name: string): Problem {
+  return {
+    ruleId: 'duplicate-object',
+    field,
+    message: `${JSON.stringify(name)} is the name of the headless Service: one Service would overwrite the other, so either the pods lose their DNS names or the clients lose their address`,
+    fix: 'leave the name out, or choose another one',
+  };
+}
+
+/** What is asked for and is not there, once all containers are known. */
+export function exposureProblems(exposure: Exposure, published: readonly ServicePort[]): Problem[] {
+  const { field, ports, numbers = [], list = 'ports', missing, appProtocols = {}, portless } = exposure;
+  if (portless && published.length === 0) return [{ field, ...portless }];
+  // Most Services publish every port, and name none.
+  if (ports === undefined && exposure.numbers === undefined && exposure.appProtocols === undefined) return [];
+  const names = published.map(({ name }) => name);
+  const portNames = names.join(', ') || 'none';
+  const unknownNames = Object.keys(appProtocols).filter((name) => !names.includes(name));
+  return [
+    ...(ports ?? [])
+      .filter((name) => !names.includes(name))
+      .map((name) => ({
+        field: `${field}.${list}`,
+        message: `${missing}: no container has a port named ${JSON.stringify(name)}`,
+        fix: `use one of the container ports (${portNames}), or add the port to a container`,
+      })),
+    ...numbers
+      .filter((number) => !published.some((port) => port.number === number))
+      .map((number) => ({
+        field: `${field}.${list}`,
+        message: `${missing}: no container has the port ${number}`,
+        fix: `set targetPort to one of the container ports, which are ${published.map((port) => `${port.number} (${port.name})`).join(', ')}; or add the port to a container`,
+      })),
+    ...(ports?.length === 0 && portless
+      ? [
+          {
+            ruleId: SERVICE_FIELDS,
+            field: `${field}.${list}`,
+            message: 'the list is empty: the API server rejects a Service without a port',
+            fix: `list some of the container ports (${portNames}), or leave the list out to expose all of them`,
+          },
+        ]
+      : []),
+    ...(unknownNames.length === 0
+      ? []
+      : [
+          {
+            field,
+            message: `appProtocols has an entry for ${unknownNames.join(', ')}, but no container port has that name, so the entry has no effect`,
+            fix: `use the names of the container ports: ${portNames}`,
+          },
+        ]),
+  ];
+}
+
+/** The ports of these names, or all of them; names that do not exist are reported by `exposureProblems`. */
+export function pick(published: readonly ServicePort[], names: readonly string[] | undefined): ServicePort[] {
+  return names === undefined
+    ? [...published]
+    : names.flatMap((name) => published.find((port) => port.name === name) ?? []);
+}

@@ -1,0 +1,121 @@
+import { isIP } from 'net';
+import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { MAX_NAME } from '../../model/identity/names';
+import { fill, knownMember } from '../../model/identity/template';
+import type { Json } from '../renderers/json';
+import { ServicePort, clientServiceSpec } from '../renderers/service';
+import type { ExternalAddressOptions } from '../service-options';
+import type { PodIdentity, StatefulIdentity } from '../stateful-identity';
+import type { Problem } from '../validation/problem';
+
+const CALL = 'addExternalServices';
+const EXTERNAL_DNS = 'external-dns.alpha.kubernetes.io/hostname';
+const DNS_LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+const LAST_PORT = 65535;
+
+/** @param earlier the host of an earlier call */
+export function externalProblems(
+  options: ExternalAddressOptions,
+  identity: StatefulIdentity,
+  earlier?: string,
+): Problem[] {
+  if (earlier !== undefined) {
+    return [
+      {
+        field: CALL,
+        message: `the pods already have external Services with the hosts ${earlier}, and each pod can have only one`,
+        fix: 'call it once',
+      },
+    ];
+  }
+  return [...hostProblems(options, identity), ...nodePortProblems(options, identity), ...rangeProblems(options)];
+}
+
+function* hostProblems({ host, nodePortBase }: ExternalAddressOptions, identity: StatefulIdentity): Iterable<Problem> {
+  const field = `${CALL}.host`;
+  const hosts = identity.pods.map(({ ordinal }) =>
+    typeof host === 'string' ? fill(host, knownMember(identity._names, ordinal)) : '',
+  );
+  const invalid = hosts.find(
+    (name) => name.length > MAX_NAME || isIP(name) || !name.split('.').every((label) => DNS_LABEL.test(label)),
+  );
+  if (invalid !== undefined) {
+    const fix = "write a lowercase name without a scheme or port, such as 'db-{ordinal}.example.com'";
+    yield { field, message: `${JSON.stringify(invalid)} is not a valid DNS name for a certificate`, fix };
+  } else if (nodePortBase === undefined && new Set(hosts).size < hosts.length) {
+    yield {
+      field,
+      message: `all pods would have the host name ${hosts[0]}, so a client could not reach a specific pod`,
+      fix: 'include {ordinal} or {name} in the host',
+    };
+  }
+}
+
+function* nodePortProblems(
+  { nodePortBase, sourceRanges, loadBalancerClass }: ExternalAddressOptions,
+  identity: StatefulIdentity,
+): Iterable<Problem> {
+  if (nodePortBase === undefined) return;
+  const field = `${CALL}.nodePortBase`;
+  if (
+    !Number.isInteger(nodePortBase) ||
+    nodePortBase < 1 ||
+    identity.pods.some(({ ordinal }) => nodePortBase + ordinal > LAST_PORT)
+  ) {
+    yield {
+      field,
+      message: `${nodePortBase} plus the pod's ordinal is not a valid port number`,
+      fix: "write a number in the cluster's range of node ports, such as 30090",
+    };
+  }
+  if (sourceRanges !== undefined || loadBalancerClass !== undefined) {
+    const message =
+      'sourceRanges and loadBalancerClass do not apply to node ports: the API server rejects the Services';
+    yield { field, message, fix: 'leave them out and use a firewall, or leave nodePortBase out' };
+  }
+}
+
+function* rangeProblems({ sourceRanges }: ExternalAddressOptions): Iterable<Problem> {
+  const field = `${CALL}.sourceRanges`;
+  if (sourceRanges?.length === 0) {
+    yield { field, message: 'an empty list allows all addresses', fix: 'add a range, or leave the list out' };
+  }
+  for (const range of sourceRanges ?? []) {
+    const [, address = '', bits] = /^(.+)\/(\d{1,3})$/.exec(range) ?? [];
+    if (isIP(address) && Number(bits) <= (isIP(address) === 4 ? 32 : 128)) continue;
+    yield {
+      field,
+      message: `${JSON.stringify(range)} is not a valid CIDR range: the API server rejects the Services`,
+      fix: "write for example '203.0.113.0/24'",
+    };
+  }
+}
+
+export function externalAnnotations(
+  { host, annotations }: ExternalAddressOptions,
+  pod: PodIdentity,
+): Record<string, string> {
+  const templates = Object.entries({ [EXTERNAL_DNS]: host, ...annotations });
+  return Object.fromEntries(templates.map(([key, template]) => [key, pod._format(template, `${CALL}.annotations`)]));
+}
+
+/** Clients are sent to this very pod, so there is no other to try while it is not ready. */
+export function externalSpec(
+  options: ExternalAddressOptions,
+  pod: PodIdentity,
+  selector: Record<string, string>,
+  ports: ServicePort[],
+): Json {
+  const { nodePortBase, sourceRanges, loadBalancerClass, externalTrafficPolicy } = options;
+  const nodePort = nodePortBase === undefined ? undefined : nodePortBase + pod.ordinal;
+  return clientServiceSpec({
+    type: nodePort === undefined ? 'LoadBalancer' : 'NodePort',
+    selector: { ...selector, [POD_NAME_LABEL]: pod.name },
+    ports,
+    explicitPorts: ports.map(({ name, number, protocol }) => ({ name, port: number, protocol, nodePort })),
+    publishNotReadyAddresses: true,
+    loadBalancerClass,
+    loadBalancerSourceRanges: sourceRanges,
+    externalTrafficPolicy,
+  });
+}

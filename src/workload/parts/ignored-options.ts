@@ -1,0 +1,62 @@
+import { POD_METADATA_IGNORED } from '../../rules/rule';
+import type { ClientServiceOptions } from '../service-options';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import type { Problem } from '../validation/problem';
+
+/** Reports props that would not reach a manifest. */
+export function ignoredOptions({ podMetadata, headlessService, budget, disruption }: StatefulWorkloadProps): Problem[] {
+  // Rendering these fields would restart the pods of everybody who has set them.
+  const problems = givenExcept(podMetadata, ['labels', 'annotations']).map((key): Problem => ({
+    ruleId: POD_METADATA_IGNORED,
+    severity: 'warning',
+    acknowledgeable: true,
+    field: `podMetadata.${key}`,
+    message: 'this field is not rendered, because podMetadata sets only the labels and annotations of the pods',
+    fix: `leave it out; if the pod template of a running StatefulSet has it, keep it with ${key === 'name' ? 'podTemplateName' : 'a JSON patch'}`,
+  }));
+  if (headlessService?.create === false) {
+    for (const key of givenExcept(headlessService, ['name', 'create'])) {
+      problems.push({
+        field: `headlessService.${key}`,
+        message: 'create is false, so the option has no effect',
+        fix: 'set it where the Service is declared',
+      });
+    }
+  }
+  if (budget && disruption && !disruption._intent) {
+    problems.push({
+      field: 'budget',
+      message: 'Disruption.none() creates no PodDisruptionBudget, so these options have no effect',
+      fix: 'leave them out, or choose another Disruption',
+    });
+  }
+  return [...problems, ...servicePortProblems('headlessService', headlessService ?? {})];
+}
+
+/** Reports ports of a Service that are described in two ways at once. */
+export function servicePortProblems(
+  field: string,
+  { servicePorts, ports, appProtocols }: ClientServiceOptions,
+): Problem[] {
+  if (!servicePorts) return [];
+  const problems = givenExcept({ ports, appProtocols }, []).map((key): Problem => ({
+    field: `${field}.${key}`,
+    message: 'servicePorts lists all ports of the Service, so the option has no effect',
+    fix: 'keep one of the two',
+  }));
+  for (const [i, { targetPort, targetPortName }] of servicePorts.entries()) {
+    if (targetPort === undefined || targetPortName === undefined) continue;
+    problems.push({
+      field: `${field}.servicePorts[${i}]`,
+      message: 'targetPort and targetPortName are both set, but a port can have only one target',
+      fix: 'keep one of the two',
+    });
+  }
+  return problems;
+}
+
+function givenExcept(options: object | undefined, keys: readonly string[]): string[] {
+  return Object.entries(options ?? {})
+    .filter(([key, value]) => value !== undefined && !keys.includes(key))
+    .map(([key]) => key);
+}

@@ -1,0 +1,75 @@
+import type { ApiObject } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import { GROWN_LABEL, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/labels';
+import { claimName } from '../../model/identity/names';
+import type { Json } from '../renderers/json';
+import type { StatefulIdentity } from '../stateful-identity';
+import type { Make } from '../synth/plain-object';
+import type { Problem } from '../validation/problem';
+
+export interface ClaimOwner extends IConstruct {
+  readonly identity: StatefulIdentity;
+  readonly statefulSet: ApiObject;
+  readonly matchLabels: Record<string, string>;
+  _report(...problems: Problem[]): void;
+}
+
+/** The second keeps the app in sync for Argo CD once the claims are no longer rendered. */
+const ANNOTATIONS = { ...NEVER_PRUNED, 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
+
+interface MemberClaim {
+  readonly object: ApiObject;
+  /** The fields of its spec that differ from those of the template. */
+  readonly differences: Record<string, unknown>;
+}
+
+/** The PVCs of single members that are in the manifests. Each is what the controller would create, but larger, filled from a snapshot, or both. */
+export class MemberClaims {
+  private readonly claims = new Map<string, MemberClaim>();
+
+  public constructor(
+    public readonly owner: ClaimOwner,
+    private readonly make: Make,
+  ) {}
+
+  public grow(template: Json, ordinal: number, storage: string): ApiObject {
+    return this.differ(template, ordinal, GROWN_LABEL, { resources: { requests: { storage } } });
+  }
+
+  public restore(template: Json, ordinal: number, snapshot: string): ApiObject {
+    const dataSource = { apiGroup: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshot', name: snapshot };
+    return this.differ(template, ordinal, RESTORED_LABEL, { dataSource, dataSourceRef: undefined });
+  }
+
+  public isRestored(claim: string, ordinal: number): boolean {
+    return this.claims.get(idOf(claim, ordinal))?.differences.dataSource !== undefined;
+  }
+
+  /** @param label says why the PVC is rendered */
+  private differ(template: Json, ordinal: number, label: string, fields: object): ApiObject {
+    const id = idOf(template.metadata.name, ordinal);
+    if (!this.claims.has(id)) this.claims.set(id, this.add(id, template, ordinal));
+    const { object, differences } = this.claims.get(id)!;
+    Object.assign(differences, fields);
+    object.metadata.addLabel(label, this.owner.identity.setName);
+    return object;
+  }
+
+  private add(id: string, { metadata, spec }: Json, ordinal: number): MemberClaim {
+    const { identity, matchLabels, statefulSet } = this.owner;
+    const name = claimName(metadata.name, identity.setName, ordinal);
+    // The controller adds the labels of the selector to the claims that it makes.
+    const labels = { ...metadata.labels, ...matchLabels };
+    const annotations = { ...metadata.annotations, ...ANNOTATIONS };
+    const differences = {};
+    const body = () => ({ ...spec, ...differences });
+    const object = this.make(id, 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, body);
+    // A set that is applied first creates the claims from its template.
+    statefulSet.addDependency(object);
+    return { object, differences };
+  }
+}
+
+function idOf(claim: string, ordinal: number): string {
+  return `Claim-${claim}-${ordinal}`;
+}

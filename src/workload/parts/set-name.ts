@@ -1,0 +1,51 @@
+import type { IConstruct } from 'constructs';
+import { nameFromId } from '../../model/identity/names';
+import type { Problem } from '../validation/problem';
+
+/** The ids that the inner construct of a wrapper usually has. They say nothing about what it runs. */
+const GENERIC_IDS = ['Workload', 'Default', 'Resource'];
+/** Any other name may hold a placeholder that a later tool fills in, so it is left to the rules. */
+const PLAIN_TEXT = /^[\w .-]+$/;
+const LABEL = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/;
+
+/**
+ * The name of a StatefulSet: the given one, or else one from the construct's id. It is never taken from a parent, because renaming that would rename the PVCs.
+ *
+ * @param prop where the user can write a name
+ */
+export function setName(
+  { node }: IConstruct,
+  given: string | undefined,
+  prop: string,
+): { name: string; problems: Problem[] } {
+  const name = given ?? (GENERIC_IDS.includes(node.id) ? undefined : nameFromId(node.id));
+  if (name !== undefined) return { name, problems: [] };
+  const problem = {
+    field: prop,
+    message: `the construct ID ${node.id} is too generic to name the StatefulSet and its PVCs`,
+    fix: `set ${prop}, for example to a name that the caller of your construct passes in`,
+  };
+  return { name: substituteName(node), problems: [problem] };
+}
+
+/** A server names many objects after itself, and each of them would report an invalid name again. */
+export function serverName(server: IConstruct, given: string | undefined): { name: string; problems: Problem[] } {
+  const named = setName(server, given, 'name');
+  const { name } = named;
+  if (typeof name !== 'string' || !PLAIN_TEXT.test(name) || LABEL.test(name)) return named;
+  const words = nameFromId(name)
+    .toLowerCase()
+    .match(/[a-z0-9]+/g) ?? ['db'];
+  const problem = {
+    ruleId: 'sts-name-dns-label',
+    field: 'name',
+    message: `${given === undefined ? 'the construct ID' : 'the name'} ${JSON.stringify(given ?? server.node.id)} cannot name a StatefulSet and its Services`,
+    fix: `set name to lower-case letters, digits and inner hyphens, such as '${words.join('-')}'`,
+  };
+  return { name: substituteName(server.node), problems: [problem] };
+}
+
+/** A valid name that no other workload has, so that the error about the name stays the only one. */
+function substituteName({ addr }: IConstruct['node']): string {
+  return `unnamed-${addr.slice(-6)}`;
+}

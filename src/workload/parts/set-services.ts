@@ -1,0 +1,237 @@
+import { ApiObject } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import type { DeclaredPod } from './declared-pod';
+import { ExposedService } from './exposed-service';
+import {
+  CLIENTS_WITHOUT_PORT,
+  Exposure,
+  PEERS_WITHOUT_PORT,
+  clientServiceProblems,
+  exposureProblems,
+  governingName,
+  pick,
+} from './exposure';
+import { externalAnnotations, externalProblems, externalSpec } from './external-services';
+import { servicePortProblems } from './ignored-options';
+import { policyPeer } from './policy-peer';
+import { POD_NAME_LABEL } from '../../model/identity/labels';
+import { clientServiceName, externalServiceName, peerServiceName } from '../../model/identity/names';
+import { networkPolicySpec } from '../renderers/network-policy';
+import { ServicePort, clientServiceSpec, peerServiceSpec } from '../renderers/service';
+import type {
+  ClientServiceOptions,
+  ExternalServicesOptions,
+  HeadlessServiceOptions,
+  PeerNetworkPolicyOptions,
+  PeerServicesOptions,
+} from '../service-options';
+import type { StatefulIdentity } from '../stateful-identity';
+import type { Make } from '../synth/plain-object';
+import type { Declaration } from '../validation/declaration';
+import { Problem } from '../validation/problem';
+
+interface Owner extends kplus.Workload {
+  readonly statefulSet: ApiObject;
+  readonly identity: StatefulIdentity;
+}
+
+/** Finds what the network policies of a set block although it is needed. */
+export type PolicyCheck = (policies: readonly PeerNetworkPolicyOptions[]) => Problem[];
+
+/** Services and policies in front of a set, and what they ask of its ports. */
+export class SetServices {
+  /** Clients that every policy admits besides its own, each to its ports. Without `client`, everybody. */
+  public readonly admitted: Array<{ readonly client?: kplus.INetworkPolicyPeer; readonly ports: readonly string[] }> =
+    [];
+  /** Upstreams that every policy allows besides its own. */
+  public readonly upstreams: kplus.INetworkPolicyPeer[] = [];
+  /** Run at synth, when all policies are known. */
+  public readonly policyChecks: PolicyCheck[] = [];
+  /** The template of `addExternal()`. */
+  public externalHost?: string;
+  /** What asks for ports by name. */
+  private readonly exposures: Exposure[];
+  private readonly policies: PeerNetworkPolicyOptions[] = [];
+  private peers?: ApiObject[];
+
+  public constructor(
+    private readonly owner: Owner,
+    private readonly declaration: Declaration,
+    private readonly pod: DeclaredPod,
+    private readonly make: Make,
+    private readonly governing: HeadlessServiceOptions,
+  ) {
+    this.exposures = [{ field: 'headlessService', appProtocols: governing.appProtocols }];
+  }
+
+  public get ofEachPod(): boolean {
+    return this.peers !== undefined;
+  }
+
+  /** What is asked for and no container has. */
+  public problems(): Problem[] {
+    const ports = this.pod.ports();
+    return [
+      ...this.exposures.flatMap((exposure) => exposureProblems(exposure, ports)),
+      ...this.policyChecks.flatMap((check) => check(this.policies)),
+    ];
+  }
+
+  /** The ports for which the headless Service has SRV records. */
+  public recordPorts(): ServicePort[] {
+    const { servicePorts } = this.governing;
+    if (!servicePorts) return this.pod.ports();
+    return servicePorts.flatMap(({ name, port, protocol }) =>
+      name === undefined ? [] : { name, number: port, protocol, targetable: false },
+    );
+  }
+
+  public addClient(options: ClientServiceOptions): ApiObject {
+    const { owner, declaration } = this;
+    const name = options.name ?? clientServiceName(owner.name);
+    const field = `addClientService(${JSON.stringify(name)})`;
+    const { ordinal, ports, appProtocols, ...rest } = options;
+    declaration.report(...clientServiceProblems(options), ...servicePortProblems(field, options));
+    if (!options.servicePorts) {
+      this.exposures.push({
+        field,
+        missing: 'the Service would have no target',
+        portless: CLIENTS_WITHOUT_PORT,
+        ports,
+        appProtocols,
+      });
+    }
+    const onePod: { [key: string]: string } =
+      ordinal === undefined ? {} : { [POD_NAME_LABEL]: owner.identity._pod(ordinal, `${field}.ordinal`).name };
+    return this.make(
+      this.freeId('ClientService'),
+      'v1',
+      'Service',
+      { name, labels: rest.labels, annotations: rest.annotations },
+      () =>
+        clientServiceSpec({
+          type: rest.type ?? kplus.ServiceType.CLUSTER_IP,
+          selector: { ...(rest.selector ?? owner.matchLabels), ...onePod },
+          clusterIP: rest.headless ? 'None' : undefined,
+          publishNotReadyAddresses: rest.publishNotReadyAddresses || undefined,
+          explicitPorts: rest.servicePorts,
+          ports: pick(this.pod.ports(appProtocols), ports),
+          sessionAffinity: rest.sticky ? 'ClientIP' : undefined,
+          loadBalancerClass: rest.loadBalancerClass,
+          externalTrafficPolicy: rest.externalTrafficPolicy,
+          ipFamilies: rest.ipFamilies,
+          ipFamilyPolicy: rest.ipFamilyPolicy,
+        }),
+    );
+  }
+
+  public expose({ ports, serviceType, name: customName }: kplus.DeploymentExposeViaServiceOptions): ExposedService {
+    const { owner, declaration, pod } = this;
+    const standard = clientServiceName(owner.name);
+    const field = `exposeViaService(${JSON.stringify(customName ?? standard)})`;
+    const typed = clientServiceProblems({ type: serviceType }, field);
+    const named =
+      customName !== undefined && customName === owner.identity.serviceName ? [governingName(field, customName)] : [];
+    declaration.report(...typed, ...named);
+    this.exposures.push({
+      field,
+      missing: 'the Service would have no target',
+      portless: CLIENTS_WITHOUT_PORT,
+      numbers: ports?.map(({ port, targetPort = port }) => targetPort),
+    });
+    return new ExposedService(owner, this.freeId('ExposedService'), this.make, {
+      // A refused name is not rendered, so that it causes no further findings.
+      name: customName === undefined || named.length > 0 ? standard : customName,
+      type: serviceType === undefined || typed.length > 0 ? kplus.ServiceType.CLUSTER_IP : serviceType,
+      ports,
+      published: () => pod.ports(),
+      report: (problem) => declaration.report(problem),
+    });
+  }
+
+  public addPeers(options: PeerServicesOptions): ApiObject[] {
+    const { owner, declaration } = this;
+    if (this.peers) {
+      declaration.report({
+        field: 'addPeerServices',
+        message:
+          'addPeerServices() is called twice: each pod has only one peer Service, so the options of the second call would be lost',
+        fix: 'call addPeerServices() once, with all options',
+      });
+      return [...this.peers];
+    }
+    const { annotations, appProtocols, ipFamilies, ipFamilyPolicy } = options;
+    this.exposures.push({ field: 'addPeerServices', portless: PEERS_WITHOUT_PORT, appProtocols });
+    const services = (this.peers = [] as ApiObject[]);
+    declaration.use.declarePeers();
+    for (const pod of owner.identity.pods) {
+      services.push(
+        this.make(`PeerService-${pod.ordinal}`, 'v1', 'Service', { name: peerServiceName(pod.name), annotations }, () =>
+          peerServiceSpec({
+            selector: { ...owner.matchLabels, [POD_NAME_LABEL]: pod.name },
+            ports: this.pod.ports(appProtocols),
+            ipFamilies,
+            ipFamilyPolicy,
+          }),
+        ),
+      );
+    }
+    // If a pod started before its Service exists, DNS would cache NXDOMAIN for the name.
+    owner.statefulSet.addDependency(...services);
+    return [...services];
+  }
+
+  public addExternal(options: ExternalServicesOptions): ApiObject[] {
+    const { owner, declaration } = this;
+    const problems = externalProblems(options, owner.identity, this.externalHost);
+    declaration.report(...problems);
+    if (problems.length > 0) return [];
+    const ports = [options.port];
+    this.externalHost = options.host;
+    declaration.use.declareExternal();
+    this.exposures.push({
+      field: 'addExternalServices',
+      list: 'port',
+      missing: 'the Services would have no target',
+      ports,
+    });
+    // Load balancers and kube-proxy often replace the client's address, so a policy cannot tell who it is.
+    this.admitted.push({ ports });
+    return owner.identity.pods.map((pod) => {
+      const metadata = { name: externalServiceName(pod.name), annotations: externalAnnotations(options, pod) };
+      const spec = () => externalSpec(options, pod, owner.matchLabels, pick(this.pod.ports(), ports));
+      return this.make(`ExternalService-${pod.ordinal}`, 'v1', 'Service', metadata, spec);
+    });
+  }
+
+  public addPolicy(options: PeerNetworkPolicyOptions): ApiObject {
+    const { name = this.owner.name, clientPorts } = options;
+    this.policies.push(options);
+    this.exposures.push({
+      field: `addNetworkPolicy(${JSON.stringify(name)})`,
+      list: 'clientPorts',
+      missing: 'the NetworkPolicy would allow no traffic',
+      ports: clientPorts,
+    });
+    return this.make(this.freeId('NetworkPolicy'), 'networking.k8s.io/v1', 'NetworkPolicy', { name }, () =>
+      networkPolicySpec({
+        selector: this.owner.matchLabels,
+        ports: this.pod.ports(),
+        clients: (options.clients ?? []).map(policyPeer).flat(),
+        clientPorts: clientPorts && pick(this.pod.ports(), clientPorts),
+        admitted: this.admitted.map(({ client, ports }) => ({
+          from: client && policyPeer(client),
+          ports: pick(this.pod.ports(), [...ports]),
+        })),
+        upstreams: [...(options.upstreams ?? []), ...this.upstreams].map(policyPeer).flat(),
+        restrictEgress: options.restrictEgress ?? false,
+      }),
+    );
+  }
+
+  private freeId(id: string): string {
+    let free = id;
+    for (let i = 2; this.owner.node.tryFindChild(free); i++) free = `${id}${i}`;
+    return free;
+  }
+}

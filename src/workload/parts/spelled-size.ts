@@ -1,0 +1,63 @@
+import { Size } from 'cdk8s';
+import type * as kplus from 'cdk8s-plus-28';
+import { parseQuantity } from '../../model/values/quantity';
+import { quantity as inLargestUnit } from '../renderers/claim-template';
+
+/** `Size` cannot be subclassed, so the text of an `ExactSize` is kept beside it. */
+const spellings = new WeakMap<Size, string>();
+
+const RESOURCES = [
+  ['memory', 'memory'],
+  ['ephemeralStorage', 'ephemeral-storage'],
+] as const;
+const BOUNDS = [
+  ['request', 'requests'],
+  ['limit', 'limits'],
+] as const;
+
+export function spelledSize(quantity: string): Size {
+  const bytes = parseQuantity(quantity);
+  if (bytes === undefined || bytes < 0) {
+    throw new Error(
+      `ExactSize.of(${JSON.stringify(quantity)}): this is not a valid Kubernetes quantity; write for example '8G', '1500M' or '50Mi'`,
+    );
+  }
+  const size = Size.kibibytes(bytes / 1024);
+  spellings.set(size, String(quantity));
+  return size;
+}
+
+/** The text of an `ExactSize`; undefined for any other size. */
+export function spellingOf(size: Size | undefined): string | undefined {
+  return size && spellings.get(size);
+}
+
+/** The size of a volume as a manifest has it. */
+export function writtenSize(size: Size): string {
+  return spellingOf(size) ?? inLargestUnit(size.toKibibytes());
+}
+
+/** cdk8s-plus refuses fractions of its units, so it gets exact sizes rounded up. `restoreSpellings()` corrects what it renders. */
+export function roundedForPlus(resources: kplus.ContainerResources): kplus.ContainerResources {
+  let rounded = resources;
+  for (const [resource] of RESOURCES) {
+    for (const [bound] of BOUNDS) {
+      const size = resources[resource]?.[bound];
+      if (!size || !spellings.has(size)) continue;
+      const mebibytes = Math.ceil(size.toKibibytes() / 1024);
+      const whole = resource === 'memory' ? Size.mebibytes(mebibytes) : Size.gibibytes(Math.ceil(mebibytes / 1024));
+      rounded = { ...rounded, [resource]: { ...rounded[resource], [bound]: whole } };
+    }
+  }
+  return rounded;
+}
+
+/** Writes the exact sizes of a container into its rendered `resources`. */
+export function restoreSpellings(rendered: any, declared: kplus.ContainerResources): void {
+  for (const [resource, name] of RESOURCES) {
+    for (const [bound, field] of BOUNDS) {
+      const spelling = spellingOf(declared[resource]?.[bound]);
+      if (spelling !== undefined) rendered[field][name] = spelling;
+    }
+  }
+}

@@ -1,0 +1,78 @@
+// Flux's postBuild substitution replaces every `${…}` in a manifest, also those of `selfShell()`. A shell can get the same values without braces.
+import { POD_INDEX_LABEL, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
+
+const SHELL = /(?:^|\/)(?:a|ba|da|k)?sh$/;
+/** `-c`, also among other options as in `-ec`. */
+const RUNS_SCRIPT = /^-[a-z]*c[a-z]*$/;
+/** `-o`, which the name of an option follows, as in `-eo pipefail`. */
+const TAKES_NAME = /^-[a-z]*o[a-z]*$/;
+
+/** What `selfShell()` writes for the name and the ordinal, with the next character if that would become part of a name without braces. */
+const OWN_VALUE = new RegExp(`(?<![$\\\\])\\$\\{${POD_NAME_ENV}(##\\*-)?\\}(?=([\\w\\\\])?)`, 'g');
+/** The last part of the pod's name, by a POSIX shell alone. */
+const ORDINAL_FROM_NAME = `$(IFS=-; for part in $${POD_NAME_ENV}; do :; done; echo "$part")`;
+
+/** The parts of a script that decide whether the shell expands a variable. */
+const PART = new RegExp(
+  [
+    /(?<!<)<<-?[ \t]*(?<quote>['"\\]?)(?<end>\w+)['"]?[^]*?\n\t*\k<end>$/, // a here-document
+    /(?<=^|\s)#.*/,
+    /\\[^]/,
+    /'[^']*'/,
+    /"(?:\\[^]|[^"\\])*"/,
+    /\$*\$\{[^{}]*\}\w?(?:\\\n)?/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gm',
+);
+
+/** A container in whose shell scripts the pod's name and ordinal have no braces: those of its command, probes and hooks. */
+export function containerWithoutBraces(container: any): any {
+  const hasOrdinal = (container.env ?? []).some(
+    ({ name, valueFrom }: any) => name === POD_ORDINAL_ENV && valueFrom?.fieldRef?.fieldPath?.includes(POD_INDEX_LABEL),
+  );
+  const inAction = (action: any) =>
+    action?.exec?.command ? { ...action, exec: { command: withoutBraces(action.exec.command, hasOrdinal) } } : action;
+  const { command = [], args = [], lifecycle } = container;
+  const words = withoutBraces([...command, ...args], hasOrdinal);
+  return {
+    ...container,
+    command: container.command && words.slice(0, command.length),
+    args: container.args && words.slice(command.length),
+    startupProbe: inAction(container.startupProbe),
+    readinessProbe: inAction(container.readinessProbe),
+    livenessProbe: inAction(container.livenessProbe),
+    lifecycle: lifecycle && {
+      ...lifecycle,
+      postStart: inAction(lifecycle.postStart),
+      preStop: inAction(lifecycle.preStop),
+    },
+  };
+}
+
+/**
+ * A command with the same effect, whose shell script has no braces around the pod's name and ordinal. Text that the shell does not expand stays
+ * as it is, since it may be meant for a server that needs the braces.
+ *
+ * @param hasOrdinal whether the container gets its ordinal in a variable
+ */
+export function withoutBraces(words: readonly string[], hasOrdinal = false): string[] {
+  const shell = words.findIndex((word) => SHELL.test(word));
+  const option = shell < 0 ? -1 : words.findIndex((word, at) => at > shell && RUNS_SCRIPT.test(word));
+  const isOption = (at: number) => /^-/.test(words[at]) || TAKES_NAME.test(words[at - 1]);
+  const script = option < 0 ? -1 : words.findIndex((_, at) => at > option && !isOption(at));
+  return words.map((word, at) => (at === script && typeof word === 'string' ? inScript(word, hasOrdinal) : word));
+}
+
+function inScript(script: string, hasOrdinal: boolean): string {
+  const readsOrdinal = hasOrdinal && !script.includes(`${POD_ORDINAL_ENV}=`);
+  const rewritten = (_: string, isOrdinal?: string, next?: string) => {
+    if (isOrdinal && !readsOrdinal) return ORDINAL_FROM_NAME;
+    const variable = `$${isOrdinal ? POD_ORDINAL_ENV : POD_NAME_ENV}`;
+    return next ? `$(echo ${variable})` : variable;
+  };
+  return script.replace(PART, (part: string, quote?: string) =>
+    quote || part.startsWith("'") ? part : part.replace(OWN_VALUE, rewritten),
+  );
+}

@@ -1,0 +1,713 @@
+import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Construct, IConstruct } from 'constructs';
+import { ClaimOptions, ClaimTemplate, RestoreClaimsOptions } from './claim-template';
+import { Members } from './members';
+import { attachedProblems } from './parts/attached';
+import { budgetSpec } from './parts/budget';
+import { ChosenCorrections } from './parts/chosen-corrections';
+import { Configuration } from './parts/configuration';
+import { DeclaredPod, labelSelector } from './parts/declared-pod';
+import { protect } from './parts/deletion-protection';
+import { growClaims } from './parts/grown-claims';
+import { ignoredOptions } from './parts/ignored-options';
+import { MemberClaims } from './parts/member-claims';
+import { ordinalCases } from './parts/ordinal-cases';
+import { podProblems } from './parts/pod-parts';
+import { resolvedProps } from './parts/resolved-props';
+import { restoreClaims } from './parts/restored-claims';
+import { addServer, withSoftware } from './parts/server';
+import { setName } from './parts/set-name';
+import { type PolicyCheck, SetServices } from './parts/set-services';
+import { PeersOptions } from './peers';
+import { PodDefaults } from './pod-defaults';
+import { byOrdinalCommand } from './renderers/by-ordinal';
+import { compact } from './renderers/json';
+import { headlessServiceSpec } from './renderers/service';
+import { statefulSetSpec } from './renderers/stateful-set';
+import {
+  ClientServiceOptions,
+  ExternalServicesOptions,
+  HeadlessServiceOptions,
+  PeerNetworkPolicyOptions,
+  PeerServicesOptions,
+} from './service-options';
+import { StatefulIdentity } from './stateful-identity';
+import { ByOrdinalOptions, ContainerExtrasOptions, StatefulWorkloadProps } from './stateful-workload-props';
+import { declaredEntries, plain } from './synth/plain';
+import { Make, PlainObject } from './synth/plain-object';
+import { Registry } from './synth/registry';
+import { UpdatePolicy } from './update-policy';
+import { unusableRoleProblems } from './validation/api-token';
+import type { AppObjects } from './validation/app-objects';
+import { claimsElsewhere } from './validation/claims-elsewhere';
+import { Declaration } from './validation/declaration';
+import { labelProblems } from './validation/label-problems';
+import type { Problem, SynthCheck } from './validation/problem';
+import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
+import { scaleTarget } from './validation/scale-targets';
+import { Settings, settings } from './validation/settings';
+import * as labels from '../model/identity/labels';
+import type { ObjectSet } from '../model/objects/object-set';
+import { Finding } from '../rules/finding';
+import { Target } from '../rules/rule';
+
+/**
+ * A StatefulSet with its headless Service, volume claim templates and PodDisruptionBudget, whose names, labels,
+ * selectors and ports all match.
+ *
+ * The objects are named after the construct ID or `metadata.name`, so moving the construct in your code does not rename
+ * them. Every synth checks the manifests against the rules and reports all problems at once.
+ *
+ * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
+ */
+export class StatefulWorkload extends kplus.Workload implements kplus.IScalable {
+  /** The API resource type. */
+  public readonly resourceType = 'statefulsets';
+  /** Whether an autoscaler chooses the number of replicas. */
+  public hasAutoscaler: boolean;
+  /** The StatefulSet. It is also `node.defaultChild`. */
+  public readonly statefulSet: ApiObject;
+  /** The PodDisruptionBudget, or undefined with `Disruption.none()`. */
+  public readonly budget?: ApiObject;
+  /** Number of pods: `replicas`, or the minimum number if the workload is autoscaled. */
+  public readonly replicas: number;
+  /** @internal */
+  public readonly _objects: PlainObject[] = [];
+  /** @internal */
+  public readonly _target: Target;
+  /** Set by a server class, whose props findings then name. @internal */
+  public _inServerClass = false;
+  /** @internal */
+  public readonly _corrections: ChosenCorrections;
+  protected readonly apiObject: ApiObject;
+
+  private readonly props: StatefulWorkloadProps;
+  private readonly serviceName: string;
+  private readonly ownService?: ApiObject;
+  private readonly settings: Settings;
+  private readonly members: Members;
+  private readonly recommended: boolean;
+  private readonly selectorLabels: { [key: string]: string };
+  /** Recommended labels of the pods. */
+  private readonly appLabels: { [key: string]: string };
+  private readonly objectLabels: { [key: string]: string };
+  private readonly declaration: Declaration;
+  private readonly registry: Registry;
+  private readonly configuration = new Configuration();
+  private readonly declaredPod: DeclaredPod;
+  private readonly setServices: SetServices;
+  private readonly memberClaims: MemberClaims;
+  private readonly synthChecks: SynthCheck[] = [];
+  /** Whether an autoscaler of cdk8s-plus targets the workload. */
+  private scaled = false;
+  private podMeta?: ApiObjectMetadataDefinition;
+  /** Dropped when a claim or Services for each pod are declared; nothing else in it changes. */
+  private known?: StatefulIdentity;
+
+  /**
+   * @param scope the chart, or a construct in it
+   * @param id name of the construct in its scope, and in lowercase with dashes that of the objects, unless `metadata` has another one
+   * @param props properties of the workload
+   */
+  public constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
+    props = resolvedProps(withSoftware(props));
+    // cdk8s-plus would add containers and volumes before this class is ready, and isolate with a label that hashes the path.
+    const later = { containers: undefined, initContainers: undefined, volumes: undefined };
+    super(scope, id, {
+      ...props,
+      ...later,
+      terminationGracePeriod: wholeSeconds(props.terminationGracePeriod),
+      isolate: false,
+      select: false,
+      spread: false,
+    });
+    this.props = props;
+    this._corrections = new ChosenCorrections(props.corrections);
+    this.settings = settings(this, props.kubernetesVersion, props.clusterDomain);
+    this._target = this.settings.target;
+    this.members = props.members ?? Members.independent();
+    this.recommended = (props.podDefaults ?? PodDefaults.recommended())._on;
+    this.replicas = fewestReplicas(props);
+    this.hasAutoscaler = props.autoscale !== undefined;
+    this.registry = Registry.of(this);
+
+    const { name, problems: ofName } = setName(this, props.metadata?.name, 'metadata.name');
+    const [app, instance] = [props.app?.name ?? name, props.app?.instance ?? name];
+    const parts = definedEntries({
+      [labels.APP_COMPONENT]: props.app?.component,
+      [labels.APP_PART_OF]: props.app?.partOf,
+    });
+    const own = labels.selectorLabels(app, instance, props.untracked ? labels.SET_LABEL : undefined);
+    this.appLabels = { ...own, ...parts };
+    this.objectLabels = props.commonLabels ?? {
+      ...labels.selectorLabels(app, instance),
+      ...parts,
+      [labels.APP_MANAGED_BY]: 'cdk8s',
+      ...props.metadata?.labels,
+    };
+    this.selectorLabels = props.selector ?? own;
+    this.select(kplus.LabelSelector.of({ labels: this.selectorLabels }));
+
+    const governing = props.headlessService ?? {};
+    this.serviceName = governing.name ?? name;
+    if (governing.create !== false) this.ownService = this.addHeadlessService(governing);
+    this.statefulSet = this.object('StatefulSet', 'apps/v1', 'StatefulSet', { ...props.metadata, name }, () =>
+      this.spec(),
+    );
+    this.apiObject = this.statefulSet;
+    this.node.defaultChild = this.statefulSet;
+    this.declaration = new Declaration(this, props, this.settings, this.members, () => this.registry.changed());
+    this.declaration.report(...ofName);
+    this.declaration.report(...labelProblems(this.selectorLabels, props.podMetadata?.labels), ...ignoredOptions(props));
+    this.declaredPod = new DeclaredPod(this, props, this.recommended, this.declaration, this.registry);
+    const make = (...object: Parameters<Make>) => this.object(...object);
+    this.setServices = new SetServices(this, this.declaration, this.declaredPod, make, governing);
+    this.memberClaims = new MemberClaims(this, make);
+    this.budget = this.addBudget(name);
+    if (props.deletionProtection) {
+      const {
+        _target: { minor },
+        declaration: { namespace },
+      } = this;
+      this.declaration.report(...protect(make, { set: name, namespace }, minor, () => this.declaredPod.claimNames));
+    }
+
+    if (props.software !== undefined || props.server !== undefined) {
+      this.declaration.report(...addServer(this, props));
+      this.declaredPod.inspectScripts();
+    }
+    props.volumes?.forEach((volume) => this.addVolume(volume));
+    props.containers?.forEach((c) => this.addContainer(c));
+    props.initContainers?.forEach((c) => this.addInitContainer(c));
+    this.registry.add(this);
+    // A policy of cdk8s-plus that denies everything would keep the members from each other and from DNS.
+    if (props.isolate) this.addNetworkPolicy({ restrictEgress: true });
+  }
+
+  /** The headless Service, which gives each pod its DNS name. Throws with `headlessService: { create: false }`. */
+  public get service(): ApiObject {
+    if (this.ownService) return this.ownService;
+    throw new Error(
+      `${this.node.path} has no Service of its own, because headlessService.create is false; use the object that declares "${this.serviceName}"`,
+    );
+  }
+
+  /** The names that belong to the StatefulSet: pod names, DNS names, PVC names and peer lists. */
+  public get identity(): StatefulIdentity {
+    if (this.known) return this.known;
+    const { props, _target: target } = this;
+    const identity = new StatefulIdentity({
+      setName: this.name,
+      serviceName: this.serviceName,
+      namespace: this.declaration.namespace,
+      clusterDomain: target.clusterDomain,
+      start: props.ordinalsStart,
+      replicas: this.replicas,
+      maxReplicas: props.autoscale?.max,
+      bootstrapSize: this.members.bootstrapSize,
+      bootstrapTogether: this.members.bootstrapTogether,
+      claims: this.declaredPod.claimNames,
+      kubernetesMinor: target.minor,
+      peerServices: this.setServices.ofEachPod,
+      externalHost: this.setServices.externalHost,
+    });
+    identity._watch = this.declaration.use;
+    return (this.known = identity);
+  }
+
+  /** The problems that the rules find in the current objects, except the problems that you have acknowledged. */
+  public get findings(): Finding[] {
+    return [...this.registry.findings(this)];
+  }
+
+  /**
+   * Labels and annotations of the pods.
+   *
+   * Unlike cdk8s-plus, this library does not add the label `cdk8s.io/metadata.addr`, which contains a hash of the
+   * construct path.
+   */
+  public get podMetadata(): ApiObjectMetadataDefinition {
+    if (!this.podMeta) {
+      const { podMetadata } = this.props;
+      const ours = this.recommended ? this.appLabels : {};
+      this.podMeta = new ApiObjectMetadataDefinition({
+        ...podMetadata,
+        labels: { ...ours, ...this.selectorLabels, ...podMetadata?.labels },
+        apiObject: this.apiObject,
+      });
+    }
+    return this.podMeta;
+  }
+
+  /**
+   * Adds a container, and adds its ports to the Services.
+   *
+   * Fields that you do not set are omitted from the manifest, except those that `PodDefaults` adds.
+   *
+   * Mistakes that cdk8s-plus rejects, such as two ports with the same name, are reported during the synth. The invalid
+   * parts are left out of the returned container.
+   *
+   * @param cont the container, as in cdk8s-plus
+   */
+  public addContainer(cont: kplus.ContainerProps): kplus.Container {
+    const { restartPolicy, ...rest } = cont;
+    if (restartPolicy !== undefined) {
+      this.declaration.report({
+        field: `addContainer(${JSON.stringify(cont.name ?? 'main')}).restartPolicy`,
+        message: `restartPolicy ${restartPolicy} is allowed only on an init container: the API server rejects the pod`,
+        fix: 'make it a sidecar with addInitContainer(), or leave restartPolicy out',
+      });
+    }
+    return this.declaredPod.container('addContainer', rest, (props) => super.addContainer(props));
+  }
+
+  /**
+   * Adds an init container, or a sidecar with `restartPolicy: ALWAYS`.
+   *
+   * Mistakes that cdk8s-plus rejects, such as a probe on an init container that is not a sidecar, are reported during
+   * the synth. The invalid parts are left out of the returned container.
+   *
+   * @param cont the container, as in cdk8s-plus
+   */
+  public addInitContainer(cont: kplus.ContainerProps): kplus.Container {
+    return this.declaredPod.container('addInitContainer', cont, (props) => super.addInitContainer(props));
+  }
+
+  /**
+   * Adds a volume to the pods. Mounting a volume already adds it. Two different volumes with the same name are an error at synth.
+   *
+   * @param vol the volume, as in cdk8s-plus
+   */
+  public addVolume(vol: kplus.Volume): void {
+    const known = this.volumes.find((volume) => volume.name === vol.name);
+    if (known === undefined) super.addVolume(vol);
+    if (known !== undefined && known !== vol) {
+      this.declaration.report({
+        ruleId: 'volume-name-unique',
+        field: `volume ${JSON.stringify(vol.name)}`,
+        message: `two volumes are called ${JSON.stringify(vol.name)}: the pod cannot be created`,
+        fix: 'rename one of them, or add the same object once',
+      });
+    }
+    this.registry.changed();
+  }
+
+  /**
+   * Sets fields of a container that cdk8s-plus does not support.
+   *
+   * @param container a container of this workload
+   * @param options the fields
+   */
+  public extendContainer(container: kplus.Container, options: ContainerExtrasOptions): void {
+    this.declaredPod.extend(container, options);
+  }
+
+  /**
+   * Adds a volume claim template, which gives each pod its own PVC named `<name>-<statefulset>-<ordinal>`.
+   *
+   * @param name name of the volume claim template: a DNS label that is unique in the StatefulSet
+   * @param options the size, StorageClass and other options
+   * @returns the template, which you mount on a container with `mount()`
+   */
+  public claim(name: string, options: ClaimOptions): ClaimTemplate {
+    this.known = undefined;
+    const template = this.declaredPod.claim(name, options);
+    if (options?.growTo !== undefined) {
+      const field = this._inServerClass && name === 'data' ? 'growTo' : `claim(${JSON.stringify(name)}).growTo`;
+      growClaims(this.memberClaims, template._toTemplate(), options.growTo, field);
+      this.declaration.use.fromReplicas.push('the list of PVCs that growTo renders');
+    }
+    return template;
+  }
+
+  /**
+   * Restores the PVCs of individual pods, each from its own VolumeSnapshot.
+   *
+   * These PVCs are rendered before the StatefulSet, which then uses them. A PVC that already exists is never restored
+   * again.
+   *
+   * Read docs/guides/snapshots.md first. Flux applies the StatefulSet before the PVCs, and `kubectl apply --prune`
+   * deletes the PVCs when you remove this call.
+   *
+   * @param claim name of a volume claim template that you have already declared; `data` for a server class
+   * @param options the snapshots, and the pods that they belong to
+   * @returns the PVCs, with the construct IDs `Claim-<claim>-<ordinal>`
+   */
+  public restoreClaims(claim: string, options: RestoreClaimsOptions): ApiObject[] {
+    return restoreClaims(this.memberClaims, this.declaredPod.claimTemplates, claim, options);
+  }
+
+  /**
+   * Returns the list of members in the format that your software expects. For placeholders and examples, see
+   * `StatefulIdentity.peers`.
+   *
+   * @param template entry for one member, for example `{name}=https://{fqdn}:2380`
+   * @param options separator and selection
+   */
+  public peers(template: string, options: PeersOptions = {}): string {
+    return this.identity.peers(template, options);
+  }
+
+  /**
+   * Returns a string that contains the pod's own name, for example its address.
+   *
+   * Use it in `command`, `args` and `env`. No shell is needed, because the kubelet expands `$(POD_NAME)`.
+   *
+   * @param template for example `https://{fqdn}:2380`
+   */
+  public self(template: string): string {
+    return this.identity.self(template);
+  }
+
+  /**
+   * Returns a string that contains the pod's own name, for use in a shell script.
+   *
+   * The shell expands `${POD_NAME}`. Unlike `self()`, this method supports arithmetic with the ordinal.
+   *
+   * With `corrections`, shell scripts in the pod template use the same variables without braces, so that Flux does not
+   * substitute them.
+   *
+   * @param template for example `server-id={ordinal+100}`
+   */
+  public selfShell(template: string): string {
+    return this.identity.selfShell(template);
+  }
+
+  /**
+   * Returns the full DNS name of a pod. If the StatefulSet has no pod with this ordinal, the synth fails.
+   *
+   * @param ordinal ordinal of the pod
+   */
+  public fqdn(ordinal: number): string {
+    return this.identity._pod(ordinal, `fqdn(${ordinal})`).fqdn;
+  }
+
+  /**
+   * Returns the full DNS name of a pod's own Service.
+   *
+   * The address of that Service exists before the pod does, and stays the same when the pod is replaced. Requires
+   * `addPeerServices()`. If the StatefulSet has no pod with this ordinal, the synth fails.
+   *
+   * @param ordinal ordinal of the pod
+   * @see StatefulWorkload.addPeerServices
+   */
+  public peerFqdn(ordinal: number): string {
+    return this.identity._pod(ordinal, `peerFqdn(${ordinal})`).peerFqdn;
+  }
+
+  /**
+   * Returns a container command that differs between pods, for example for the first pod and the others. The image needs a shell (`/bin/sh`).
+   * The container's `args` are appended.
+   *
+   * @param options the commands
+   */
+  public byOrdinal(options: ByOrdinalOptions): string[] {
+    const { identity } = this;
+    const { cases, problems } = ordinalCases(options, identity);
+    this.declaration.use.own();
+    this.declaration.report(...problems);
+    return byOrdinalCommand(labels.POD_NAME_ENV, cases, options.others, !this.declaredPod.braces.drops());
+  }
+
+  /**
+   * Adds a Service for clients, with one address for all ready pods.
+   *
+   * You can also select a single pod, keep clients on the same pod, and set IP families and traffic policies. If you need a `Service` of cdk8s-plus,
+   * for example for an Ingress, use `exposeViaService()`.
+   *
+   * @param options name, type and ports
+   */
+  public addClientService(options: ClientServiceOptions = {}): ApiObject {
+    return this.setServices.addClient(options);
+  }
+
+  /**
+   * Adds a Service for clients and returns it as a cdk8s-plus `Service`, like the method of the same name on a
+   * `Deployment`.
+   *
+   * Use it for an `Ingress`, `bind()` or `selectLabel()`. The labels, selector and ports are taken from the
+   * StatefulSet. This Service is separate from the headless Service (`service`).
+   *
+   * @param options the ports, type and name (`<statefulset>-client` by default)
+   * @see StatefulWorkload.addClientService
+   */
+  public exposeViaService(options: kplus.DeploymentExposeViaServiceOptions = {}): kplus.Service {
+    return this.setServices.expose(options);
+  }
+
+  /**
+   * Adds an Ingress for HTTP requests from outside the cluster, and a Service behind it. If the containers have several ports, say which one to use,
+   * for example `{ ports: [{ port: 9200 }] }`.
+   *
+   * @param path path of the requests, for example `/`
+   * @param options options of `exposeViaService()`, the type of the path, and an existing Ingress to extend
+   */
+  public exposeViaIngress(path: string, options: kplus.ExposeDeploymentViaIngressOptions = {}): kplus.Ingress {
+    return this.setServices.expose(options).exposeViaIngress(path, options);
+  }
+
+  /**
+   * Adds a Service for each pod, named `<statefulset>-<ordinal>-peer`, so that DNS caching does not keep members from
+   * finding each other.
+   *
+   * The name and address of each Service exist before the pod does, and stay the same when the pod is replaced, so a
+   * cached DNS answer is never stale. The Services include pods that are not ready. Use them if you cannot change the
+   * cluster's DNS (see `CoreDnsPatch`).
+   *
+   * The Services have no effect until you use their names: write `{peer}` or `{peerFqdn}` in `peers()`, `self()` and
+   * `selfShell()`, or call `peerFqdn(0)`. `tlsNames()` includes their names if you call it after this method.
+   *
+   * Read docs/guides/peer-addresses.md first. Each member adds a Service that every node must handle, connections go
+   * through kube-proxy, and members are reached at an address other than their pod IP. This affects software that
+   * announces or verifies addresses, and members that connect to themselves (hairpin traffic).
+   *
+   * @param options protocols, IP families and annotations
+   * @returns the Services, ordered by ordinal, with the construct ids `PeerService-<ordinal>`
+   * @see kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L455 (the label statefulset.kubernetes.io/pod-name)
+   */
+  public addPeerServices(options: PeerServicesOptions = {}): ApiObject[] {
+    this.known = undefined;
+    return this.setServices.addPeers(options);
+  }
+
+  /**
+   * Adds a Service for each pod, named `<statefulset>-<ordinal>-external`, through which clients outside the cluster
+   * reach that pod.
+   *
+   * The Service forwards traffic even if the pod is not ready. The `host` template gives the DNS name of each Service,
+   * and `tlsNames()` includes these names if you call it after this method. Pass the same template to `self()` to get
+   * the address that a member should advertise.
+   *
+   * The workload's NetworkPolicy leaves this port open to everyone, so the server must require a password on it.
+   *
+   * @param options host, port, and load balancers or node ports
+   * @returns the Services, ordered by ordinal, with the construct ids `ExternalService-<ordinal>`
+   */
+  public addExternalServices(options: ExternalServicesOptions): ApiObject[] {
+    const services = this.setServices.addExternal(options);
+    this.known = undefined;
+    return services;
+  }
+
+  /**
+   * Adds a NetworkPolicy that allows only the members and the clients that you list to connect to the pods.
+   *
+   * Peer Services keep working. Without `clients`, no other pod can connect, even through a client Service.
+   *
+   * @param options which clients can connect to the pods, and what the pods can connect to
+   */
+  public addNetworkPolicy(options: PeerNetworkPolicyOptions = {}): ApiObject {
+    return this.setServices.addPolicy(options);
+  }
+
+  /**
+   * Restarts the pods when the data in a ConfigMap or Secret changes, which Kubernetes does not do by itself.
+   *
+   * The pods are replaced according to `updatePolicy`. They get a hash of the final data in the annotation
+   * `cdk8s-stateful.dev/config-hash`. Names, labels and the order of keys do not affect the hash. Anyone who can read
+   * the pods can test guesses against the hash, so do not use this method for Secrets that are easy to guess.
+   *
+   * @param sources ConfigMaps and Secrets that your app creates, as cdk8s-plus constructs or API objects; objects that
+   * you import by name are not supported
+   */
+  public restartOnChange(...sources: IConstruct[]): void {
+    this.declaration.report(...this.configuration.add(sources));
+    this.registry.changed();
+  }
+
+  /**
+   * Accepts the findings of a rule for this workload, so that they are no longer reported.
+   *
+   * @param ruleId id of the rule, for example `pdb-single-replica`
+   * @param reason why you accept it
+   */
+  public acknowledge(ruleId: string, reason: string): void {
+    this.declaration.acknowledge(ruleId, reason);
+  }
+
+  /**
+   * Returns the labels that select the pods of this StatefulSet, for cdk8s-plus network policies and scheduling rules.
+   */
+  public toPodSelectorConfig(): kplus.PodSelectorConfig {
+    const { namespace } = this.metadata;
+    return {
+      labelSelector: kplus.LabelSelector.of({ labels: this.matchLabels }),
+      namespaces: namespace ? { names: [namespace] } : undefined,
+    };
+  }
+
+  /** Called by a cdk8s-plus autoscaler that targets this workload. You do not need to call it. */
+  public markHasAutoscaler(): void {
+    this.hasAutoscaler = this.scaled = true;
+    this.registry.changed();
+  }
+
+  /** Returns the information that a cdk8s-plus autoscaler needs. You do not need to call it. */
+  public toScalingTarget(): kplus.ScalingTarget {
+    const { apiVersion, kind, name, containers } = this;
+    return { apiVersion, kind, name, containers, replicas: this.props.autoscale ? undefined : this.props.replicas };
+  }
+
+  /** @internal */
+  public _problems(app: AppObjects): readonly Finding[] {
+    const pod = this.declaredPod;
+    const exposed = this.containers.length === 0 ? [] : this.setServices.problems();
+    const { parts } = pod;
+    pod.inspectScripts();
+    const put = [...podProblems(parts), ...claimsElsewhere(this, parts.claims)];
+    return this.declaration.findings(this.setServices.recordPorts(), this.hasAutoscaler, [
+      ...put,
+      ...exposed,
+      ...attachedProblems(pod.attached),
+      ...this.synthChecks.flatMap((check) => check(app)),
+      ...this._corrections.problems(this._inServerClass ? 'server class' : 'workload'),
+    ]);
+  }
+
+  /** @internal */
+  public _autoscalerProblems(scaled: ReadonlySet<string>): readonly Finding[] {
+    return this.scaled || scaled.has(scaleTarget(this.metadata.namespace, this.name))
+      ? []
+      : this.declaration.unscaled();
+  }
+
+  /** @internal */
+  public _tokenProblems(statefulSet: any, permissions: ObjectSet): readonly Finding[] {
+    const { automountServiceAccountToken, serviceAccount } = this.props;
+    const isOurDefault = this.recommended && automountServiceAccountToken === undefined;
+    // A role of the namespace's default account is meant for other pods than those of a server class.
+    const needsNoApi = this._inServerClass && serviceAccount === undefined;
+    return isOurDefault && !needsNoApi ? this.declaration.open(unusableRoleProblems(statefulSet, permissions)) : [];
+  }
+
+  /** Reports mistakes in the props of a construct that is built on this one. @internal */
+  public _report(...problems: Problem[]): void {
+    this.declaration.report(...problems);
+  }
+
+  /** Opens ports to a client in every network policy that the set has or gets. @internal */
+  public _admit(client: kplus.INetworkPolicyPeer, ports: readonly string[]): void {
+    this.setServices.admitted.push({ client, ports });
+    this.registry.changed();
+  }
+
+  /** Lets the pods connect to a peer even if a network policy restricts their egress. @internal */
+  public _allowUpstream(upstream: kplus.INetworkPolicyPeer): void {
+    this.setServices.upstreams.push(upstream);
+    this.registry.changed();
+  }
+
+  /** Adds a TCP port to the headless Service alone, so that the pod template stays as it is. @internal */
+  public _addMemberPort(name: string, number: number): void {
+    this.declaredPod.memberPorts.push({ name, number, appProtocol: 'tcp', targetable: false });
+    this.registry.changed();
+  }
+
+  /** Gives a port this `appProtocol` in every Service that does not name another one. @internal */
+  public _setAppProtocol(port: string, appProtocol: string): void {
+    this.declaredPod.usualAppProtocols[port] = appProtocol;
+    this.registry.changed();
+  }
+
+  /** Checks at synth the network policies that the set has or gets. @internal */
+  public _checkPolicies(check: PolicyCheck): void {
+    this.setServices.policyChecks.push(check);
+  }
+
+  /** Runs checks at each synth, when the whole app is declared. @internal */
+  public _checkAtSynth(...checks: SynthCheck[]): void {
+    this.synthChecks.push(...checks);
+    this.registry.changed();
+  }
+
+  /** The pod spec without patches. @internal */
+  public _podSpec(): any {
+    return this.declaredPod.spec();
+  }
+
+  private object(
+    id: string,
+    apiVersion: string,
+    kind: string,
+    metadata: ApiObjectMetadata,
+    body: () => any,
+    scope: Construct = this,
+  ): ApiObject {
+    const object = new PlainObject(
+      scope,
+      id,
+      apiVersion,
+      kind,
+      {
+        ...metadata,
+        namespace: this.props.metadata?.namespace,
+        labels: { ...this.objectLabels, ...metadata.labels },
+      },
+      body,
+    );
+    this._objects.push(object);
+    this.registry.changed();
+    return object;
+  }
+
+  private addHeadlessService(options: HeadlessServiceOptions): ApiObject {
+    const metadata = { name: this.serviceName, labels: options.labels, annotations: options.annotations };
+    return this.object('Service', 'v1', 'Service', metadata, () =>
+      headlessServiceSpec({
+        selector: options.selector ?? this.matchLabels,
+        ports: this.declaredPod.headlessPorts(options.appProtocols),
+        explicitPorts: options.servicePorts,
+        publishNotReadyAddresses:
+          options.publishNotReadyAddresses ?? (this.members.bootstrapTogether || this.members.followPrimary),
+        ipFamilies: options.ipFamilies,
+        ipFamilyPolicy: options.ipFamilyPolicy,
+      }),
+    );
+  }
+
+  private addBudget(name: string): ApiObject | undefined {
+    const { disruption, unhealthyPodEviction, budget } = this.props;
+    if (disruption && !disruption._intent) return undefined;
+    const { replicas, members } = this;
+    const metadata = { name: budget?.name ?? name, labels: budget?.labels, annotations: budget?.annotations };
+    return this.object('PodDisruptionBudget', 'policy/v1', 'PodDisruptionBudget', metadata, () =>
+      budgetSpec({
+        selector: budget?.selector ? { matchLabels: budget.selector } : labelSelector(this),
+        replicas,
+        members,
+        disruption,
+        unhealthyPodEviction,
+      }),
+    );
+  }
+
+  private spec(): any {
+    const { props } = this;
+    const { labels: podLabels, annotations: said } = plain(declaredEntries(this.podMetadata), true, true) ?? {};
+    const annotations = compact({ ...said, [labels.CONFIG_HASH_ANNOTATION]: this.configuration.hash() });
+    return statefulSetSpec({
+      replicas: this.hasAutoscaler ? undefined : (props.replicas ?? this.replicas),
+      start: props.ordinalsStart ?? 0,
+      serviceName: this.serviceName,
+      podManagementPolicy:
+        props.podManagementPolicy ??
+        (this.members.bootstrapTogether ? kplus.PodManagementPolicy.PARALLEL : kplus.PodManagementPolicy.ORDERED_READY),
+      update: (props.updatePolicy ?? UpdatePolicy.rolling())._model,
+      minReadySeconds: wholeSeconds(props.minReady)?.toSeconds(),
+      revisionHistoryLimit: props.revisionHistoryLimit,
+      retention: props.claimRetention,
+      selector: labelSelector(this),
+      template: {
+        metadata: { name: props.podTemplateName, labels: podLabels, annotations },
+        spec: this.declaredPod.spec(),
+      },
+      claims: this.declaredPod.claimTemplates,
+    });
+  }
+}
+
+/** The entries that have a value. */
+function definedEntries<T>(entries: { [key: string]: T | undefined }): { [key: string]: T } {
+  return compact(entries) ?? {};
+}

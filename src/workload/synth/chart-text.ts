@@ -1,0 +1,119 @@
+import { Yaml } from 'cdk8s';
+import { Scalars, yamlText } from '../output/yaml-text';
+
+/** The marker by which the `yaml` package recognizes a document. The symbol is global, so all copies of the package share it. */
+const DOCUMENT: [PropertyKey, PropertyDescriptor] = [
+  Symbol.for('yaml.node.type'),
+  { value: Symbol.for('yaml.document') },
+];
+
+/** Every shape and kind of text that decides how a manifest is written. */
+const PROBE = {
+  apiVersion: 'v1',
+  kind: 'Probe',
+  spec: {
+    lists: [[1, [true]], [], {}, [[]], { a: { b: ['x', 'y'] }, c: [{ d: 1, e: [{ f: 2 }] }] }],
+    empty: {},
+    none: [],
+    texts: [
+      'db-0',
+      'yes',
+      '1',
+      '',
+      ' a',
+      'a: b',
+      '# a',
+      'a#b',
+      '0755',
+      '1e3',
+      '190:20:30',
+      '2001-01-01',
+      '~',
+      '"',
+      "'",
+      'é',
+      '\t',
+      '- a',
+      '*',
+      'a:',
+      'a '.repeat(200).trim(),
+    ],
+    numbers: [0, -1, 0.5],
+    1: 'a: b',
+  },
+};
+
+/**
+ * Every object is written in one walk, and every scalar is worked out once, by cdk8s itself. cdk8s makes a document of
+ * nodes of each object, which takes most of the time of a synth. What is not plain JSON of one-line scalars is left to it,
+ * and so is everything where its version writes the probe in another way.
+ *
+ * @returns what makes of the JSON of an object one that cdk8s writes as this text, or leaves it as it is
+ * @see cdk8s v2.70.106 src/yaml.ts, Yaml.stringify
+ */
+export function textWriter(): (json: any) => any {
+  const textOf = texts();
+  return (json) => {
+    const text = textOf(json);
+    return text === undefined ? json : new Written(text, json);
+  };
+}
+
+/** Produces the text that cdk8s would write for an object; undefined where cdk8s must do it. */
+function texts(): (json: any) => string | undefined {
+  const stringify = (...docs: unknown[]) => Yaml.stringify(...docs);
+  const scalars = scalarsWrittenBy(stringify);
+  const probe = yamlText(PROBE, scalars);
+  const document = probe === undefined ? PROBE : new Written(probe, PROBE);
+  return document !== PROBE && stringify(document, document) === stringify(PROBE, PROBE)
+    ? (json) => yamlText(json, scalars)
+    : () => undefined;
+}
+
+/** Poses as a document of the `yaml` package, which lets documents serialize themselves. */
+class Written {
+  /** What cdk8s names a file after. */
+  public readonly kind: unknown;
+  public readonly metadata: unknown;
+
+  public constructor(
+    private readonly text: string,
+    { kind, metadata }: any,
+  ) {
+    this.kind = kind;
+    this.metadata = metadata;
+  }
+
+  public toString(): string {
+    return this.text;
+  }
+}
+Object.defineProperty(Written.prototype, ...DOCUMENT);
+
+/** Scalars are written indented, as most are in a manifest: some are written differently in the first column. */
+function scalarsWrittenBy(stringify: (object: unknown) => string): Scalars {
+  const between = (start: string, object: unknown, end: string) => {
+    const text = stringify(object).slice(start.length, -end.length);
+    return text.includes('\n') ? undefined : text;
+  };
+  return {
+    value: once((scalar) => (isPlaceless(scalar) ? between('k:\n  k: ', { k: { k: scalar } }, '\n') : undefined)),
+    key: once((key) => (isPlaceless(key) ? between('k:\n  ', { k: { [`${key}`]: 0 } }, ': 0\n') : undefined)),
+  };
+}
+
+/** Whether a scalar is written the same in any position: it has one line, and does not look like a document marker or a merge key. */
+function isPlaceless(scalar: unknown): boolean {
+  return typeof scalar !== 'string' || (scalar !== '<<' && !/\n|^(?:%|---|\.\.\.)/.test(scalar));
+}
+
+/** A Map treats 0 and -0 as equal; YAML does not. */
+function once(write: (scalar: unknown) => string | undefined): (scalar: unknown) => string | undefined {
+  const known = new Map<unknown, string | undefined>();
+  return (scalar) => {
+    if (Object.is(scalar, -0)) return undefined;
+    let text = known.get(scalar);
+    if (text === undefined && !known.has(scalar)) known.set(scalar, (text = write(scalar)));
+    return text;
+  };
+}

@@ -1,0 +1,40 @@
+import type { ApiObject } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import type { ObjectSet } from '../../model/objects/object-set';
+import type { Finding } from '../../rules/finding';
+import type { Target } from '../../rules/rule';
+import type { StatefulIdentity } from '../stateful-identity';
+import type { AppObjects } from '../validation/app-objects';
+
+/** An API object that is checked as it will be written. */
+export interface JudgedObject extends ApiObject {
+  /** The manifest as it is now, outside any synth. @internal */
+  _render(): any;
+  /** Whether the manifest still equals this one; cheaper than rendering it. @internal */
+  _isUnchanged(known: any): boolean;
+}
+
+/** A construct whose objects are checked: a StatefulWorkload, or a PodDisruptionBudget that stands alone. */
+export interface CheckedConstruct extends IConstruct {
+  /** @internal */
+  readonly _objects: readonly JudgedObject[];
+  /** @internal */
+  readonly _target: Target;
+  /** Problems of the declaration itself, found without rendering. @internal */
+  _problems(app: AppObjects): readonly Finding[];
+  /** Problems that depend on which sets the autoscalers of the chart scale. Only workloads have it. @internal */
+  _autoscalerProblems?(scaled: ReadonlySet<string>): readonly Finding[];
+  /** Problems that depend on the roles that the chart binds. Only workloads have it. @internal */
+  _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
+}
+
+/** A StatefulWorkload. */
+export interface CheckedWorkload extends CheckedConstruct {
+  readonly identity: StatefulIdentity;
+  /** @internal */
+  readonly _inServerClass: boolean;
+}
+
+export function isWorkload(construct: CheckedConstruct): construct is CheckedWorkload {
+  return construct._autoscalerProblems !== undefined;
+}

@@ -1,0 +1,56 @@
+import { Chart } from 'cdk8s';
+import { acknowledged } from '../../rules/engine';
+import { Finding } from '../../rules/finding';
+import { ClusterContext } from '../cluster-context';
+import type { CheckedConstruct } from '../synth/checked-construct';
+
+/** A StatefulSet as it is written, and who declared it. */
+export interface RenderedSet {
+  readonly construct: CheckedConstruct;
+  readonly json: any;
+}
+
+const RULE = 'duplicate-object';
+
+/**
+ * Sets that two charts of an app declare with one namespace and name. Only different clusters make that right, and the app
+ * need not say where a chart goes: a warning, and none where the charts are for different targets or clusters, or name no namespace.
+ */
+export function acrossCharts(
+  sets: Iterable<RenderedSet>,
+): Array<{ readonly construct: CheckedConstruct; readonly finding: Finding }> {
+  const first = new Map<string, RenderedSet>();
+  const found: Array<{ construct: CheckedConstruct; finding: Finding }> = [];
+  for (const set of sets) {
+    const { construct, json } = set;
+    const { name, namespace } = json.metadata ?? {};
+    if (json.kind !== 'StatefulSet' || !name || !namespace) continue;
+    const key = JSON.stringify([construct.node.tryGetContext(ClusterContext.CLUSTER), namespace, name]);
+    const other = first.get(key);
+    if (!other) first.set(key, set);
+    if (!other || other.construct._target !== construct._target || Chart.of(other.construct) === Chart.of(construct)) {
+      continue;
+    }
+    if ([json, other.json].some((one) => acknowledged(one, RULE) !== undefined)) continue;
+    const charts = [other, set].map((one) => JSON.stringify(Chart.of(one.construct).node.path)).join(' and ');
+    found.push({
+      construct,
+      finding: {
+        ruleId: RULE,
+        severity: 'warning',
+        message:
+          `the charts ${charts} both declare StatefulSet ${JSON.stringify(name)} in namespace ${JSON.stringify(namespace)}: ` +
+          'if both are applied to one cluster, the second silently overwrites the first',
+        fix: 'give one of them another name or namespace; or, if the charts are for different clusters, set ClusterContext.CLUSTER to a different name on each chart, or acknowledge this finding',
+        apiVersion: json.apiVersion,
+        kind: json.kind,
+        namespace,
+        name,
+        path: 'metadata.name',
+        acknowledgeable: true,
+        constructPath: construct.node.path,
+      },
+    });
+  }
+  return found;
+}

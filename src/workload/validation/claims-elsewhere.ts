@@ -1,0 +1,45 @@
+import * as kplus from 'cdk8s-plus-28';
+import { Problem } from './problem';
+import { claimPrefix } from '../../model/identity/names';
+import type { ClaimTemplate } from '../claim-template';
+import type { CheckedConstruct } from '../synth/checked-construct';
+
+type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContainers'>;
+
+/**
+ * Finds claims of a set that a cdk8s-plus pod, such as a Deployment's, mounts: it would get an empty directory. Other sets report
+ * this themselves.
+ */
+export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly ClaimTemplate[]): Problem[] {
+  const volumes = [...new Set(claims.map((claim) => claim._volume))];
+  const own = volumes.reduce((sum, volume) => sum + mounting(owner, volume).length, 0);
+  // The whole app is looked through only where a claim was given to somebody else.
+  if (claims.reduce((sum, claim) => sum + claim._mountCount, 0) <= own) return [];
+  const { path, root } = owner.node;
+  const pods = root.node
+    .findAll()
+    .filter(
+      (one) => 'containers' in one && 'initContainers' in one && !('_autoscalerProblems' in one),
+    ) as unknown as Pod[];
+  return pods.flatMap((pod) =>
+    volumes.flatMap((volume) =>
+      mounting(pod, volume)
+        .slice(0, 1)
+        .map((container) => ({
+          field: `claim(${JSON.stringify(volume.name)}).mount`,
+          message:
+            `container ${JSON.stringify(container.name)} of ${pod.node.path} mounts the volume claim template ${JSON.stringify(volume.name)} of another workload, ${path}: ` +
+            'each pod would get an empty directory instead',
+          subjects: { foreignClaim: { name: volume.name, owner: path } },
+          fix: `mount it in a container of ${path}; to use the volume of one member, refer to its PVC by name: ${claimPrefix(volume.name, owner.name)}-<ordinal>`,
+        })),
+    ),
+  );
+}
+
+/** The containers that mount a volume, once for each mount. */
+function mounting({ containers, initContainers }: Pod, volume: kplus.Volume): kplus.Container[] {
+  return [...containers, ...initContainers].flatMap((container) =>
+    container.mounts.filter((mount) => mount.volume === volume).map(() => container),
+  );
+}

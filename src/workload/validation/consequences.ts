@@ -1,0 +1,53 @@
+import type { Subjects } from '../../model/values/subjects';
+import { type DetailedFinding, messageFields } from '../../rules/details';
+import { andVariables } from '../../rules/pod/run-as-user-known';
+import { declaringWorkloads, isTwin, withoutConsequences } from '../../rules/runner/consequences';
+import { causing } from '../../text/message';
+
+/** Keeps only the causes among the findings of each declaration. */
+export function causesOnly<T>(findings: Map<T, readonly DetailedFinding[]>): void {
+  // A claim that another workload mounts by mistake is reported there, and not also as unmounted.
+  const foreignClaims = [...findings.values()].flat().flatMap(({ subjects }) => subjects?.foreignClaim ?? []);
+  const mountedElsewhere = new Set(foreignClaims.map(({ owner, name }) => `${owner}/${name}`));
+  const isMountedElsewhere = ({ ruleId, constructPath, subjects }: DetailedFinding) =>
+    ruleId === 'vct-unmounted' && mountedElsewhere.has(`${constructPath}/${subjects?.value}`);
+
+  for (const [construct, list] of findings) {
+    const causes = withoutConsequences(list.filter((finding) => !isMountedElsewhere(finding)));
+    findings.set(construct, causes.map(forDeclaration));
+  }
+}
+
+/** Adapts a manifest finding for the author of a declaration. */
+function forDeclaration(finding: DetailedFinding): DetailedFinding {
+  const { ruleId, severity, subjects } = finding;
+  // The reader of a manifest may not know where the server listens, but the author of a declaration does.
+  if (ruleId === 'probe-port-exists' && severity === 'info') return { ...finding, severity: 'warning' };
+  if (subjects?.imageUser && severity === 'warning') return missingUser(finding, subjects.imageUser);
+  if (isTwin(finding)) return duplicateWorkload(finding);
+  return finding;
+}
+
+/** A manifest sets the user id in three places, a declaration in one. */
+function missingUser(
+  finding: DetailedFinding,
+  { image, runAs, variables }: NonNullable<Subjects['imageUser']>,
+): DetailedFinding {
+  const isOfPod = finding.path.startsWith('spec.template.spec.securityContext');
+  const prop = isOfPod ? `runAs: ${runAs}` : `securityContext: { user: ${runAs} } in addContainer()`;
+  const message = causing(
+    `${image} runs as user ${runAs}, but your code sets no user`,
+    'the kubelet does not start a container that might run as root',
+  );
+  return { ...finding, ...messageFields(message), fix: `write ${prop}${andVariables(variables)}` };
+}
+
+function duplicateWorkload(finding: DetailedFinding): DetailedFinding {
+  const paths = declaringWorkloads(finding);
+  if (!paths) return finding;
+  const message = causing(
+    `${paths.join(' and ')} both declare the workload ${JSON.stringify(finding.name)}`,
+    'when they are applied, the last one silently overwrites the first',
+  );
+  return { ...finding, ...messageFields(message), fix: 'give one of them another name or namespace' };
+}

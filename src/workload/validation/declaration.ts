@@ -1,0 +1,220 @@
+import { ApiObject } from 'cdk8s';
+import { IConstruct } from 'constructs';
+import { acknowledgementProblems, hasReason } from './acknowledgements';
+import { describeArgument } from './describe-argument';
+import { Holder, emptyEntries } from './entries';
+import { IdentityUse } from './identity-use';
+import { Problem, declared } from './problem';
+import { scaleProblems } from './scale-problems';
+import { Settings } from './settings';
+import {
+  BOOTSTRAP_ANNOTATION,
+  IGNORE_ANNOTATION,
+  MEMBERS_ANNOTATION,
+  QUORUM,
+  REPLICAS_ANNOTATION,
+  ignoreLines,
+} from '../../model/identity/labels';
+import { acknowledged } from '../../rules/engine';
+import { Finding } from '../../rules/finding';
+import { AUTOSCALER_DERIVED, AUTOSCALER_MISSING, RANGE_UNSTATED } from '../../rules/rule';
+import { Members } from '../members';
+import { singleReplica } from '../parts/budget';
+import { NamespaceToken, tokenProblems } from '../parts/resolved-props';
+import { ServicePort } from '../renderers/service';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
+import { resolvedValue } from '../synth/tokens';
+
+interface Owner extends IConstruct, Holder {
+  readonly statefulSet: ApiObject;
+  readonly replicas: number;
+}
+
+/** The size that a bootstrap list has when nobody says otherwise. */
+const USUAL_SIZE = 3;
+
+/** What a declaration states besides the manifests: intent, acknowledgements, and what is wrong with either. */
+export class Declaration {
+  /** Which names of the set were handed out. */
+  public readonly use: IdentityUse;
+  private readonly place: NamespaceToken;
+  private readonly acknowledged = new Map<string, string>();
+  private readonly fixed = new Map<string, Problem>();
+  private nameless = 1;
+
+  public constructor(
+    private readonly owner: Owner,
+    private readonly props: StatefulWorkloadProps,
+    settings: Settings,
+    private readonly members: Members,
+    private readonly changed: () => void,
+  ) {
+    this.use = new IdentityUse((problem) => this.report(problem), changed);
+    const { metadata } = owner.statefulSet;
+    this.place = new NamespaceToken(metadata);
+    if (members.decidesByMajority) {
+      metadata.addAnnotation(MEMBERS_ANNOTATION, QUORUM);
+      this.use.fromReplicas.push('the quorum');
+    }
+    if (members.bootstrapTogether) {
+      metadata.addAnnotation(BOOTSTRAP_ANNOTATION, `together, ${members.bootstrapSize ?? owner.replicas}`);
+      if (members.decidesByMajority) {
+        this.acknowledge('parallel-update-drops-quorum', 'the members bootstrap together, which needs Parallel');
+      }
+    }
+    if (props.autoscale) metadata.addAnnotation(REPLICAS_ANNOTATION, `${props.autoscale.min}-${props.autoscale.max}`);
+    for (const { field, value, breaks, fix } of settings.problems) {
+      this.report({ ruleId: 'target', field, message: `${value} is not valid: ${breaks}`, fix });
+    }
+    const disruption = props.disruption;
+    const { majority, everyMember, minAvailable, maxUnavailable } = disruption?._intent ?? {};
+    if (majority || everyMember || minAvailable !== undefined || typeof maxUnavailable === 'string') {
+      this.use.fromReplicas.push('the PodDisruptionBudget');
+    }
+    if (disruption?._reason !== undefined) {
+      for (const ruleId of disruption._acknowledges) this.acknowledge(ruleId, disruption._reason);
+    }
+    for (const [ruleId, reason] of Object.entries(props.acknowledge ?? {})) this.acknowledge(ruleId, reason);
+    this.report(...scaleProblems(props, members));
+  }
+
+  /** The namespace that names are made with; undefined where none is said. */
+  public get namespace(): string | undefined {
+    return this.place.ask();
+  }
+
+  /** Returns a string argument; for any other value, a substitute so that checking can continue. */
+  public textOf(call: string, value: unknown): string {
+    const known = resolvedValue(value);
+    if (typeof known === 'string') return known;
+    this.report({
+      field: call,
+      message: `expected a string as the name, got ${describeArgument(known)}`,
+      fix: 'write the name as a string',
+    });
+    return `${call}-${this.nameless++}`;
+  }
+
+  /** Accepts what a rule says; written into the StatefulSet's annotation. */
+  public acknowledge(ruleId: string, reason: string): void {
+    if (!hasReason(reason)) {
+      this.report(...acknowledgementProblems([[ruleId, reason]]));
+      return;
+    }
+    this.acknowledged.set(ruleId, reason);
+    this.write();
+    this.changed();
+  }
+
+  /** Records problems that no later call can solve, without duplicates. */
+  public report(...problems: readonly Problem[]): void {
+    for (const problem of problems) {
+      const key = `${problem.field} ${problem.message}`;
+      if (!this.fixed.has(key)) this.changed();
+      this.fixed.set(key, problem);
+    }
+  }
+
+  /**
+   * Everything that is wrong with the declaration as it is.
+   *
+   * @param ports what the containers publish
+   * @param autoscaled whether an autoscaler targets the workload
+   * @param late problems that a later call may still solve
+   */
+  public findings(ports: readonly ServicePort[], autoscaled: boolean, late: readonly Problem[]): Finding[] {
+    this.write();
+    const asked = [
+      ...acknowledgementProblems([...this.acknowledged]),
+      ...this.use.problems(ports),
+      ...this.derivations(autoscaled),
+    ];
+    return this.open([...this.fixed.values(), ...asked, ...this.missing(), ...late]);
+  }
+
+  /** Values that were not there when they were needed. */
+  private missing(): Problem[] {
+    const { selector, nodeSelector } = this.props;
+    return [
+      ...this.place.problems(),
+      ...tokenProblems(this.props),
+      ...emptyEntries(this.owner, { selector, nodeSelector }),
+    ];
+  }
+
+  /** What is wrong where nothing scales an autoscaled set. */
+  public unscaled(): Finding[] {
+    const { autoscale } = this.props;
+    return !autoscale
+      ? []
+      : this.open([
+          {
+            ruleId: AUTOSCALER_MISSING,
+            severity: 'warning',
+            acknowledgeable: true,
+            field: 'autoscale',
+            message:
+              `${autoscale.min} to ${autoscale.max} replicas are declared, but no HorizontalPodAutoscaler in the chart targets the StatefulSet: ` +
+              'spec.replicas is omitted, so the StatefulSet starts with 1 replica and stays at 1',
+            fix: `add a HorizontalPodAutoscaler that targets the workload; or, if it is created elsewhere, acknowledge('${AUTOSCALER_MISSING}', '<where>')`,
+          },
+        ]);
+  }
+
+  /** The annotation: lines that somebody put there by hand stay, ours follow. */
+  private write(): void {
+    if (this.acknowledged.size === 0) return;
+    const standing = String(this.annotations()[IGNORE_ANNOTATION] ?? '').split('\n');
+    const others = standing.filter((line) => line.trim() !== '' && !this.acknowledged.has(line.split(':')[0].trim()));
+    this.owner.statefulSet.metadata.addAnnotation(
+      IGNORE_ANNOTATION,
+      [...others, ignoreLines(this.acknowledged)].join('\n'),
+    );
+  }
+
+  /** Drops the problems that the annotation acknowledges. */
+  public open(problems: readonly Problem[]): Finding[] {
+    const { statefulSet, node } = this.owner;
+    const stands = ({ ruleId, acknowledgeable }: Problem) =>
+      !acknowledgeable || acknowledged({ metadata: { annotations: this.annotations() } }, ruleId!) === undefined;
+    return problems.filter(stands).map((problem) => declared(statefulSet, node.path, problem));
+  }
+
+  private annotations(): Record<string, unknown> {
+    return this.owner.statefulSet.metadata.toJson()?.annotations ?? {};
+  }
+
+  /** Reports values derived from a replica count that may change. */
+  private derivations(autoscaled: boolean): Problem[] {
+    const {
+      owner: { replicas },
+      members,
+      props,
+      use,
+    } = this;
+    const found: Problem[] = [];
+    if (use.bootstrapListed && members.bootstrapSize === undefined && replicas !== USUAL_SIZE && replicas > 1) {
+      found.push({
+        ruleId: RANGE_UNSTATED,
+        acknowledgeable: true,
+        field: 'members.bootstrapSize',
+        message:
+          `the list of initial members has ${replicas} entries, but bootstrapSize is not set: ` +
+          'the list would change when you scale up, which restarts every member, and members with different lists can form two clusters',
+        fix: `write bootstrapSize: ${replicas} for a new StatefulSet, or the number of members that it was first started with`,
+      });
+    }
+    if (autoscaled && !props.autoscale && use.fromReplicas.length > 0) {
+      found.push({
+        ruleId: AUTOSCALER_DERIVED,
+        acknowledgeable: true,
+        field: 'replicas',
+        message: `an autoscaler changes the number of pods, but ${[...new Set(use.fromReplicas)].join(', ')} is computed for a fixed number (${replicas}), and would be wrong after scaling`,
+        fix: 'write autoscale: { min, max } instead of replicas, or remove the autoscaler',
+      });
+    }
+    // What an autoscaler makes of an unstated number is not known.
+    if (!autoscaled || props.autoscale) found.push(...singleReplica(props));
+    return found;
+  }
+}

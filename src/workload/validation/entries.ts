@@ -1,0 +1,73 @@
+import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Problem } from './problem';
+import { addNew } from '../../model/values/collections';
+import { ENTRY_WITHOUT_VALUE } from '../../rules/rule';
+import { declaredEntries } from '../synth/plain';
+import { resolvedValue } from '../synth/tokens';
+
+/** The maps of a workload with user-chosen keys. Entries without a value are not rendered, so rules cannot find them. */
+export interface Holder {
+  readonly _objects: readonly ApiObject[];
+  readonly podMetadata: ApiObjectMetadataDefinition;
+  readonly containers: readonly kplus.Container[];
+  readonly initContainers: readonly kplus.Container[];
+}
+
+const isMissing = (value: unknown) => (resolvedValue(value) ?? undefined) === undefined;
+
+const isUnset = (variable: kplus.EnvValue | undefined) =>
+  variable?.valueFrom === undefined && isMissing(variable?.value);
+
+/** Labels, annotations and variables that are named and have no value, each reported once. */
+export function emptyEntries(holder: Holder, selectors: Readonly<Record<string, object | undefined>>): Problem[] {
+  const maps = [...Object.entries(selectors), ...metadataOf(holder)];
+  const containers = [...holder.containers, ...holder.initContainers];
+  const found = [
+    ...maps.flatMap(([field, entries]) => entriesWithoutValue(field, entries)),
+    ...containers.flatMap(unsetVariables),
+  ];
+  // The first one is where it was written: labels of the selector are those of the pods too.
+  const reported = new Set<string>();
+  return found.filter(({ message }) => addNew(reported, message));
+}
+
+/** Labels and annotations by the props that they are written in. */
+function metadataOf({ _objects: objects, podMetadata }: Holder): Array<[field: string, entries: object | undefined]> {
+  const all = [
+    ['podMetadata', podMetadata] as const,
+    ...objects.map((object) => ['metadata', object.metadata] as const),
+  ];
+  return all.flatMap(([field, record]) => {
+    const { labels, annotations } = declaredEntries(record);
+    return [
+      [`${field}.labels`, labels],
+      [`${field}.annotations`, annotations],
+    ];
+  });
+}
+
+function unsetVariables({ name: container, env }: kplus.Container): Problem[] {
+  return Object.entries(env.variables)
+    .filter(([, variable]) => isUnset(variable))
+    .map(([name]) => ({
+      ...RULE,
+      field: `envVariables[${JSON.stringify(name)}]`,
+      message: `environment variable ${JSON.stringify(name)} of container ${JSON.stringify(container)} has no value: the server would get an empty string`,
+      fix: "pass a string to EnvValue.fromValue(), using '' for an empty value; or leave the variable out",
+    }));
+}
+
+/** What is named in a map and has no value. */
+export function entriesWithoutValue(field: string, entries: object | undefined): Problem[] {
+  return Object.entries(entries ?? {})
+    .filter(([, value]) => isMissing(value))
+    .map(([key]) => ({
+      ...RULE,
+      field: `${field}[${JSON.stringify(key)}]`,
+      message: `${JSON.stringify(key)} has no value: it would be silently omitted`,
+      fix: 'give it a value, or leave the key out',
+    }));
+}
+
+const RULE = { ruleId: ENTRY_WITHOUT_VALUE, acknowledgeable: true };

@@ -1,0 +1,146 @@
+import { Problem } from './problem';
+import { IdentityWatch, Refusal } from '../../model/identity/watch';
+import { upToThree } from '../../model/values/up-to-three';
+import { PEER_SERVICES_UNUSED } from '../../rules/rule';
+import { ServicePort } from '../renderers/service';
+
+/** Tracks the names that were handed out, which must match what is finally rendered. */
+export class IdentityUse implements IdentityWatch {
+  /** What was derived from the number of replicas. */
+  public readonly fromReplicas: string[] = [];
+  /** Whether a list of the first members was rendered. */
+  public bootstrapListed = false;
+  /** Whether a pod fills in its own name. */
+  public ownIdentity = false;
+  /** Whether a text of `selfShell()` was handed out. */
+  public inShell = false;
+  /** What names peer Services, whether or not there are any. */
+  private readonly peersNamed = new Set<string>();
+  private peersDeclared = false;
+  private certificateWithoutPeers = false;
+  private certificateNamed = false;
+  private readonly records = new Map<string, { readonly port: string; readonly protocol: string }>();
+  private readonly said = new Set<string>();
+
+  public constructor(
+    private readonly report: (problem: Problem) => void,
+    private readonly changed: () => void,
+  ) {}
+
+  public derived(what: string, bootstrap: boolean): void {
+    this.once(`derived ${bootstrap} ${what}`, () => this.fromReplicas.push(what));
+    this.bootstrapListed ||= bootstrap;
+  }
+
+  public own(): void {
+    this.once('own', () => (this.ownIdentity = true));
+  }
+
+  public ownInShell(): void {
+    this.own();
+    this.once('shell', () => (this.inShell = true));
+  }
+
+  public peer(what: string): void {
+    this.once(`peer ${what}`, () => this.peersNamed.add(what));
+  }
+
+  public certificate(): void {
+    this.certificateNamed = true;
+    if (!this.peersDeclared) this.once('certificate', () => (this.certificateWithoutPeers = true));
+  }
+
+  public srv(port: string, protocol: string): void {
+    const record = `${port}/${protocol}`;
+    this.once(`srv ${record}`, () => this.records.set(record, { port, protocol }));
+  }
+
+  public refused(refusal: Refusal): void {
+    this.report(refusal);
+  }
+
+  /** Every member has a Service of its own. */
+  public declarePeers(): void {
+    this.peersDeclared = true;
+    this.derived('the number of peer Services', false);
+  }
+
+  /** Every member has a name outside the cluster. */
+  public declareExternal(): void {
+    this.derived('the number of external Services', false);
+    if (!this.certificateNamed) return;
+    this.report({
+      field: 'identity.tlsNames',
+      message:
+        'tlsNames() was called before addExternalServices(): the certificate would lack the external host names, so clients outside the cluster would reject it',
+      fix: 'call addExternalServices() before tlsNames()',
+    });
+  }
+
+  /** A token says the same whenever it is rendered: only the first time is a change. */
+  private once(what: string, note: () => void): void {
+    if (this.said.has(what)) return;
+    this.said.add(what);
+    note();
+    this.changed();
+  }
+
+  /** Reports names that the final ports and Services do not provide. */
+  public problems(published: readonly ServicePort[]): Problem[] {
+    return [...this.peerProblems(), ...this.recordProblems(published)];
+  }
+
+  private peerProblems(): Problem[] {
+    const named = upToThree(
+      this.peersNamed,
+      () => true,
+      (what) => what,
+    );
+    if (!this.peersDeclared && named !== undefined) {
+      return [
+        {
+          field: 'addPeerServices',
+          message: `${named}: no peer Services are declared, so the name never resolves and the members never find each other`,
+          fix: 'call addPeerServices() on the workload, before or after this call; or use {fqdn} to refer to the pods directly',
+        },
+      ];
+    }
+    if (this.peersDeclared && this.certificateWithoutPeers) {
+      return [
+        {
+          field: 'identity.tlsNames',
+          message:
+            'tlsNames() was called before addPeerServices(): the certificate would lack the names of the peer Services, so connections to those names would fail verification',
+          fix: 'call addPeerServices() before tlsNames()',
+        },
+      ];
+    }
+    if (!this.peersDeclared || named !== undefined) return [];
+    return [
+      {
+        ruleId: PEER_SERVICES_UNUSED,
+        severity: 'warning',
+        acknowledgeable: true,
+        field: 'addPeerServices',
+        message:
+          'nothing uses the names of the peer Services, so the members still find each other by pod DNS names, whose addresses change',
+        fix: `refer to the members with {peer} or {peerFqdn} in templates, or with peerFqdn(); or, if the names are used elsewhere, acknowledge('${PEER_SERVICES_UNUSED}', '<where>')`,
+      },
+    ];
+  }
+
+  /** An SRV record is there for a named port of the headless Service and for nothing else. */
+  private recordProblems(published: readonly ServicePort[]): Problem[] {
+    if (this.records.size === 0) return [];
+    const known = published.map(({ name, protocol = 'TCP' }) => ({ name, protocol }));
+    return [...this.records.values()]
+      .filter(
+        ({ port, protocol }) => !known.some((one) => one.name === port && one.protocol === protocol.toUpperCase()),
+      )
+      .map(({ port, protocol }) => ({
+        field: `identity.srv(${JSON.stringify(port)})`,
+        message: `no container has a ${protocol.toUpperCase()} port named ${JSON.stringify(port)}: the headless Service has no such SRV record, and the name never resolves`,
+        fix: `use the name of a container port: ${known.map(({ name, protocol: of }) => `${name} (${of})`).join(', ') || 'none'}`,
+      }));
+  }
+}

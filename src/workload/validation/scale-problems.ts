@@ -1,0 +1,116 @@
+import { Duration } from 'cdk8s';
+import { Problem } from './problem';
+import { MAX_ORDINAL, partitionOffset } from '../../model/identity/ordinals';
+import { Members } from '../members';
+import type { ReplicaRange, StatefulWorkloadProps } from '../stateful-workload-props';
+
+/** Numbers of a declaration that do not fit each other, or that no manifest can hold. */
+export function scaleProblems(props: StatefulWorkloadProps, members: Members): Problem[] {
+  return [
+    ...rangeProblems(props),
+    ...bootstrapProblems(props, members),
+    ...updateProblems(props),
+    ...durationProblems(props),
+  ];
+}
+
+/** The fewest pods that a declaration asks for. */
+export function fewestReplicas({ autoscale, replicas }: StatefulWorkloadProps): number {
+  return autoscale?.min ?? replicas ?? 1;
+}
+
+/** A duration in whole seconds, rounded up, to go on with; `durationProblems` reports the difference. */
+export function wholeSeconds(duration: Duration | undefined): Duration | undefined {
+  return duration && Duration.seconds(Math.ceil(duration.toSeconds({ integral: false })));
+}
+
+function whole(value: number, least: number): boolean {
+  return Number.isInteger(value) && value >= least;
+}
+
+function isRange({ min, max }: ReplicaRange): boolean {
+  return whole(min, 1) && whole(max, min) && max <= MAX_ORDINAL;
+}
+
+function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Problem[] {
+  const found: Problem[] = [];
+  if (autoscale && replicas !== undefined) {
+    found.push({
+      ruleId: 'replicas-or-autoscale',
+      field: 'replicas',
+      message: 'replicas and autoscale are both set: each apply would override the autoscaler',
+      fix: 'leave out replicas',
+    });
+  }
+  if (autoscale && !isRange(autoscale)) {
+    found.push({
+      ruleId: 'replicas-or-autoscale',
+      field: 'autoscale',
+      message: `{ min: ${autoscale.min}, max: ${autoscale.max} } is not a valid range of replicas`,
+      fix: 'write integers, with min at least 1 and max at least min',
+    });
+  }
+  return found;
+}
+
+function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Members): Problem[] {
+  const replicas = fewestReplicas(props);
+  // Another rule reports an invalid replica count.
+  if (bootstrapSize === undefined || !whole(replicas, 0) || (whole(bootstrapSize, 1) && bootstrapSize <= replicas)) {
+    return [];
+  }
+  return [
+    {
+      ruleId: 'bootstrap-size',
+      field: 'members.bootstrapSize',
+      message: `bootstrapSize is ${bootstrapSize} with ${replicas} replicas: the list of initial members would be empty or include members that do not exist`,
+      fix: `write the number of members that the StatefulSet was first started with, from 1 to ${replicas}`,
+    },
+  ];
+}
+
+/** An ordinal outside the set, which the manifest shows as an offset. */
+function updateProblems(props: StatefulWorkloadProps): Problem[] {
+  const from = props.updatePolicy?._model.fromOrdinal;
+  const start = props.ordinalsStart ?? 0;
+  const most = props.autoscale?.max ?? props.replicas ?? 1;
+  if (from === undefined || !Number.isInteger(from) || !whole(start, 0) || !whole(most, 1)) return [];
+  const last = start + most - 1;
+  if (from < start) {
+    return [
+      {
+        ruleId: 'update-strategy-valid',
+        field: 'updatePolicy.fromOrdinal',
+        message: `fromOrdinal is ${from}, but the lowest ordinal is ${start}: the partition would be ${partitionOffset(from, start)}, and the API server rejects the StatefulSet`,
+        fix: `write an ordinal from ${start} to ${last}, or leave it out to update every pod`,
+      },
+    ];
+  }
+  if (from > last) {
+    return [
+      {
+        ruleId: 'partition-below-replicas',
+        severity: 'warning',
+        acknowledgeable: true,
+        field: 'updatePolicy.fromOrdinal',
+        message: `fromOrdinal is ${from}, but the highest ordinal is ${last}: no pod is ever updated, and a deleted pod is recreated from the old revision`,
+        fix: `write an ordinal from ${start} to ${last}, or acknowledge that updates are held back`,
+      },
+    ];
+  }
+  return [];
+}
+
+function durationProblems({ minReady, terminationGracePeriod }: StatefulWorkloadProps): Problem[] {
+  const fields: ReadonlyArray<readonly [prop: string, field: string, value: Duration | undefined]> = [
+    ['minReady', 'minReadySeconds', minReady],
+    ['terminationGracePeriod', 'terminationGracePeriodSeconds', terminationGracePeriod],
+  ];
+  return fields
+    .filter(([, , value]) => value !== undefined && !Number.isInteger(value.toSeconds({ integral: false })))
+    .map(([prop, field, value]) => ({
+      field: prop,
+      message: `${value!.toSeconds({ integral: false })} seconds is not a whole number: the API server accepts only an integer for ${field}`,
+      fix: `write Duration.seconds(${wholeSeconds(value)!.toSeconds()})`,
+    }));
+}

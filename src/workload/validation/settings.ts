@@ -1,0 +1,54 @@
+import { IConstruct } from 'constructs';
+import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
+import { Target } from '../../rules/rule';
+import { parseDomain, parseMinor, versionsOf } from '../../rules/runner/target';
+import { ClusterContext } from '../cluster-context';
+import { resolvedValue } from '../synth/tokens';
+
+/** The cluster that a declaration is for, with what is wrong about it. */
+export interface Settings {
+  readonly target: Target;
+  readonly problems: ReadonlyArray<{
+    readonly field: string;
+    readonly value: string;
+    readonly breaks: string;
+    readonly fix: string;
+  }>;
+}
+
+const shared = new Map<string, Settings>();
+
+/** Reads props first, then the construct context, then the defaults. */
+export function settings(scope: IConstruct, version: string | undefined, domain: string | undefined): Settings {
+  const wantedVersion = resolvedValue(version ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION));
+  const wantedDomain =
+    resolvedValue(domain ?? scope.node.tryGetContext(ClusterContext.CLUSTER_DOMAIN)) ?? DEFAULT_CLUSTER_DOMAIN;
+  const key = `${typeof wantedVersion} ${wantedVersion} ${typeof wantedDomain} ${wantedDomain}`;
+  let known = shared.get(key);
+  if (!known) shared.set(key, (known = read(wantedVersion, wantedDomain)));
+  return known;
+}
+
+/** Equal settings share one object, so that members can be grouped by their target. */
+function read(wantedVersion: unknown, wantedDomain: unknown): Settings {
+  const problems = [];
+  const minor = wantedVersion === undefined ? undefined : parseMinor(wantedVersion);
+  if (wantedVersion !== undefined && minor === undefined) {
+    problems.push({
+      field: 'kubernetesVersion',
+      value: JSON.stringify(wantedVersion),
+      breaks: 'the rules cannot tell what the API server of that version accepts',
+      fix: 'write 1.27 or a later 1.x version, as a string',
+    });
+  }
+  const clusterDomain = parseDomain(wantedDomain);
+  if (clusterDomain === undefined) {
+    problems.push({
+      field: 'clusterDomain',
+      value: JSON.stringify(wantedDomain),
+      breaks: 'no name in that domain can resolve',
+      fix: "write the kubelet's --cluster-domain, for example cluster.local",
+    });
+  }
+  return { target: { ...versionsOf(minor), clusterDomain: clusterDomain ?? DEFAULT_CLUSTER_DOMAIN }, problems };
+}

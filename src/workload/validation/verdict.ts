@@ -1,0 +1,209 @@
+import { Chart } from 'cdk8s';
+import type * as kplus from 'cdk8s-plus-28';
+import { type RenderedSet, acrossCharts } from './across-charts';
+import { permissionsIn } from './api-token';
+import { AppObjects } from './app-objects';
+import { causesOnly } from './consequences';
+import { type Neighbour, neighbours } from './neighbours';
+import { AlreadyReported, declared } from './problem';
+import { scaleTargets } from './scale-targets';
+import { isClusterDns } from '../../model/objects/cluster-dns-config';
+import { Secrets } from '../../model/secrets';
+import { type DetailedFinding, messageFields, messageOf } from '../../rules/details';
+import { RULES, budgetsOver, identityOf, judge, emptyCache } from '../../rules/engine';
+import { Finding } from '../../rules/finding';
+import { Target } from '../../rules/rule';
+import type { Judged, CleanSets } from '../../rules/runner/run';
+import { withSuffix } from '../../text/message';
+import type { JudgedObject, CheckedConstruct } from '../synth/checked-construct';
+import { attempt } from '../synth/plain';
+
+/** The findings for all constructs of a construct tree, and the objects that were checked. */
+export interface Verdict {
+  readonly rendered: ReadonlyMap<JudgedObject, any>;
+  readonly findings: ReadonlyMap<CheckedConstruct, readonly Finding[]>;
+  /** The other objects of each chart, as they were checked. */
+  readonly neighbours: ReadonlyMap<Chart, readonly Neighbour[]>;
+  readonly failed: boolean;
+}
+
+type Findings = Map<CheckedConstruct, Finding[]>;
+
+/** The objects of our constructs in one chart. */
+interface RenderedChart {
+  /** The JSON of every object that could be rendered, with its origin. */
+  readonly origins: ReadonlyMap<any, { readonly construct: CheckedConstruct; readonly object: JudgedObject }>;
+  /** The JSON of each construct whose objects were all rendered: half a set would only earn findings about the missing half. */
+  readonly groups: readonly any[][];
+}
+
+/** Renders every object once and runs the rules, chart by chart. */
+export function judgeCharts(all: readonly CheckedConstruct[]): Verdict {
+  const rendered = new Map<JudgedObject, any>();
+  const around = new Map<Chart, readonly Neighbour[]>();
+  const sets: RenderedSet[] = [];
+  const appObjects = new AppObjects();
+  const findings: Findings = new Map(all.map((construct) => [construct, [...construct._problems(appObjects)]]));
+  const cleanSets = new Map<Target, CleanSets>(all.map((construct) => [construct._target, emptyCache()]));
+  for (const [chart, constructs] of byChart(all)) {
+    const rulesReported = ruleIdsOf(constructs, findings);
+    const ours = renderChart(constructs, findings);
+    for (const [json, { construct, object }] of ours.origins) {
+      rendered.set(object, json);
+      if (json.kind === 'StatefulSet') sets.push({ construct, json });
+    }
+    const others = neighbours(chart);
+    around.set(chart, others);
+    const scaled = scaleTargets(others.map(({ json }) => json));
+    for (const construct of constructs) {
+      findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled) ?? []));
+    }
+    addTokenProblems(ours, others, findings);
+    judgeChart({ constructs, ours, others, rulesReported }, cleanSets, findings);
+  }
+  for (const { construct, finding } of acrossCharts(sets)) findings.get(construct)!.push(finding);
+  causesOnly(findings);
+  const failed = [...findings.values()].some((list) => list.some((f) => f.severity === 'error'));
+  return { rendered, neighbours: around, findings, failed };
+}
+
+function addTokenProblems(ours: RenderedChart, others: readonly Neighbour[], findings: Findings): void {
+  const permissions = permissionsIn(others.map(({ json }) => json));
+  if (permissions === undefined) return;
+  for (const [json, { construct }] of ours.origins) {
+    if (json.kind !== 'StatefulSet') continue;
+    findings.get(construct)!.push(...(construct._tokenProblems?.(json, permissions) ?? []));
+  }
+}
+
+function ruleIdsOf(constructs: readonly CheckedConstruct[], findings: Findings): Map<CheckedConstruct, Set<string>> {
+  return new Map(
+    constructs.map((construct) => [construct, new Set(findings.get(construct)!.map(({ ruleId }) => ruleId))]),
+  );
+}
+
+/** Adds a finding for each object that cannot be rendered. */
+function renderChart(constructs: readonly CheckedConstruct[], findings: Findings): RenderedChart {
+  const origins = new Map<any, { construct: CheckedConstruct; object: JudgedObject }>();
+  const groups: any[][] = [];
+  for (const construct of constructs) {
+    const group: any[] = [];
+    let isComplete = true;
+    for (const object of construct._objects) {
+      try {
+        const json = object._render();
+        origins.set(json, { construct, object });
+        group.push(json);
+      } catch (e) {
+        if (!(e instanceof AlreadyReported)) findings.get(construct)!.push(unrendered(construct, object, e as Error));
+        isComplete = false;
+      }
+    }
+    if (isComplete) groups.push(group);
+  }
+  return { origins, groups };
+}
+
+interface ChartToJudge {
+  readonly constructs: readonly CheckedConstruct[];
+  readonly ours: RenderedChart;
+  readonly others: readonly Neighbour[];
+  /** The rules that each declaration has reported itself, which are not repeated for its manifest. */
+  readonly rulesReported: ReadonlyMap<CheckedConstruct, ReadonlySet<string>>;
+}
+
+/** Adds what the rules find to the findings of each construct, and hides secrets in all of them. */
+function judgeChart(
+  { constructs, ours, others, rulesReported }: ChartToJudge,
+  cleanSets: ReadonlyMap<Target, CleanSets>,
+  findings: Findings,
+): void {
+  const ourObjects = ours.groups.flat();
+  const objects = [
+    ...ourObjects,
+    ...withoutUnrelatedBudgets(
+      ourObjects,
+      others.map(({ json }) => json),
+    ),
+  ];
+  const otherPaths = new Map(others.map(({ json, path }) => [json, path]));
+  const pathOf = (json: any) => ours.origins.get(json)?.object.node.path ?? otherPaths.get(json);
+  const ownerOf = (json: any) => ours.origins.get(json)?.construct;
+
+  const secrets = new Secrets(objects);
+  for (const construct of constructs) {
+    findings.set(
+      construct,
+      findings.get(construct)!.map((finding) => secrets.hideInFinding(finding)),
+    );
+  }
+  for (const target of targets(constructs)) {
+    for (const judged of judge(objects, RULES, target, cleanSets.get(target), others.length === 0 ? ours.groups : [])) {
+      const owner = ownerOf(judged.object) ?? ownerOf(judged.set?.object);
+      // A ConfigMap of cluster DNS concerns every construct of the chart: the first one reports it.
+      const construct = owner ?? (isClusterDns(judged.object) ? constructs[0] : undefined);
+      if (!construct || construct._target !== target || rulesReported.get(construct)!.has(judged.finding.ruleId)) {
+        continue;
+      }
+      const path = owner ? owner.node.path : (pathOf(judged.object) ?? construct.node.path);
+      findings.get(construct)!.push(secrets.hideInFinding(located(judged, path, pathOf), judged));
+    }
+  }
+}
+
+/** Charts may go to different clusters, so objects of two charts are never compared. */
+function byChart(constructs: readonly CheckedConstruct[]): Map<Chart, CheckedConstruct[]> {
+  const charts = new Map<Chart, CheckedConstruct[]>();
+  for (const construct of constructs) {
+    const chart = Chart.of(construct);
+    const found = charts.get(chart);
+    if (found) found.push(construct);
+    else charts.set(chart, [construct]);
+  }
+  return charts;
+}
+
+/** Without budgets for pods that are not seen here, such as those of another chart, unless they take the name of one of ours. */
+function withoutUnrelatedBudgets(objects: readonly any[], others: readonly any[]): readonly any[] {
+  const isBudget = (object: any) => object.kind === 'PodDisruptionBudget';
+  if (!others.some(isBudget)) return others;
+  const ours = budgetsOver(objects);
+  const names = new Set(objects.filter(isBudget).map(identityOf));
+  return others.filter((object) => !isBudget(object) || ours(object) || names.has(identityOf(object)));
+}
+
+function targets(constructs: readonly CheckedConstruct[]): Set<Target> {
+  return new Set(constructs.map((construct) => construct._target));
+}
+
+/** Adds the declaration to a finding. If two objects are at fault, the message names both declarations. */
+function located(
+  { finding, object, related }: Judged,
+  constructPath: string,
+  pathOf: (json: any) => string | undefined,
+): DetailedFinding {
+  if (!related) return { ...finding, constructPath };
+  const declaredBy = [pathOf(related) ?? '', pathOf(object) ?? ''] as const;
+  const message = withSuffix(messageOf(finding), ` (declared by ${declaredBy.join(' and ')})`);
+  return { ...finding, ...messageFields(message), subjects: { ...finding.subjects, declaredBy }, constructPath };
+}
+
+function unrendered(construct: CheckedConstruct, object: JudgedObject, error: Error): Finding {
+  const what =
+    object.kind === 'StatefulSet' ? (unrenderableContainer(construct) ?? 'the StatefulSet') : `the ${object.kind}`;
+  return declared(object, construct.node.path, {
+    ruleId: 'renders',
+    field: '',
+    message: `${what} cannot be rendered: ${error.message.replace(/\.$/, '')}`,
+    fix: 'correct the error that this message describes',
+  });
+}
+
+/** The container that cannot be rendered, if it is one. */
+function unrenderableContainer(construct: CheckedConstruct): string | undefined {
+  const { containers = [], initContainers = [] } = construct as Partial<kplus.AbstractPod>;
+  const found = [...containers, ...initContainers].find(
+    (container) => attempt(() => container._toKube()) === undefined,
+  );
+  return found && `container ${JSON.stringify(found.name)}`;
+}

@@ -1,0 +1,188 @@
+import { manifest } from './manifests';
+import { Check } from '../../src/check/engine/check';
+import { load } from '../../src/check/engine/load';
+import { made, named } from '../../src/check/engine/made-finding';
+import { wantsMoreNodes } from '../../src/check/engine/one-node';
+import { Places } from '../../src/check/engine/place';
+import { DEFAULT_SETTINGS } from '../../src/check/engine/settings';
+import { Lines } from '../../src/check/engine/source';
+import { summaryOf, withBaseline } from '../../src/check/engine/summary';
+import { versionNotice } from '../../src/check/engine/version-notice';
+import { Finding } from '../../src/rules/finding';
+
+describe('made finding', () => {
+  test('an object is called by kind, namespace and name, whatever it holds', () => {
+    expect(named({ kind: 'Service', metadata: { name: 'db', namespace: 'prod' } })).toEqual({
+      kind: 'Service',
+      namespace: 'prod',
+      name: 'db',
+    });
+    expect(named({ kind: 1, metadata: null })).toEqual({ kind: '', namespace: '', name: '' });
+  });
+
+  test('a finding has the object, the field, the place and the page of its rule', () => {
+    const said = { ruleId: 'yaml-syntax', severity: 'error', message: 'm', fix: 'f', acknowledgeable: false } as const;
+    expect(
+      made({ apiVersion: 'v1', kind: 'Service' }, ['spec', 'ports', 0], said, { file: 'a.yaml', line: 2, column: 3 }),
+    ).toMatchObject({
+      ...said,
+      apiVersion: 'v1',
+      kind: 'Service',
+      path: 'spec.ports[0]',
+      file: 'a.yaml',
+      line: 2,
+      column: 3,
+      docsUrl: expect.stringContaining('yaml-syntax'),
+    });
+  });
+});
+
+describe('one node', () => {
+  const mild = (ruleId: string, file?: string) => wantsMoreNodes({ ruleId, file } as Finding);
+
+  test('a budget and spread over nodes are asked of a cluster on one machine as an info alone', () => {
+    expect(
+      ['minikube/db.yaml', 'deploy/overlays/kind/db.yaml', 'rabbitmq-kind.yaml', 'k3d-dev/x.yml'].map((file) =>
+        mild('pdb-present', file),
+      ),
+    ).toEqual([true, true, true, true]);
+    expect(mild('spread-present', 'minikube/db.yaml')).toBe(true);
+  });
+
+  test('other findings, and other files, stay as they are', () => {
+    expect(mild('governing-service-exists', 'minikube/db.yaml')).toBe(false);
+    expect(
+      ['prod/db.yaml', 'by-kind/db.yaml', 'kinds/db.yaml', 'mankind.yaml', 'kind-service.yaml', undefined].map((file) =>
+        mild('pdb-present', file),
+      ),
+    ).toEqual(Array(6).fill(false));
+  });
+});
+
+describe('place', () => {
+  const source = {
+    file: 'x.yaml',
+    text: 'kind: A\nspec: {x: 1}\n---\nkind: List\nitems:\n- kind: B\n  spec:\n    y: 2\n',
+  };
+
+  test('a field of any object is placed in the whole text, in any order', () => {
+    const places = new Places();
+    const [a, b] = load(source).objects;
+    expect([
+      places.ofField(b, ['spec', 'y']),
+      places.ofField(a, ['spec', 'x']),
+      places.ofField(b, ['spec', 'z']),
+    ]).toEqual([
+      { line: 8, column: 8 },
+      { line: 2, column: 11 },
+      { line: 7, column: 3 },
+    ]);
+  });
+
+  test('a line is given without its end', () => {
+    expect([new Lines(source.text).line(3), new Lines(source.text).line(99)]).toEqual(['---', '']);
+  });
+
+  test('a word of a text of several lines is placed on its own line', () => {
+    const text = { file: 'x.yaml', text: 'kind: A\n---\nkind: B\nargs:\n- |\n  a\n  --x db-7.db\n' };
+    const [, b] = load(text).objects;
+    expect([new Places().ofField(b, ['args', 0], 'db-7.db'), new Places().ofField(b, ['args', 0])]).toEqual([
+      { line: 7, column: 7 },
+      { line: 5, column: 3 },
+    ]);
+  });
+});
+
+describe('summary', () => {
+  test('findings are counted by severity, and sets among the objects', () => {
+    const findings: any[] = ['error', 'warning', 'warning', 'info'].map((severity) => ({ severity }));
+    expect(summaryOf(findings, 3, [{ kind: 'StatefulSet' }, { kind: 'Service' }])).toEqual({
+      files: 3,
+      objects: 2,
+      statefulSets: 1,
+      errors: 1,
+      warnings: 2,
+      infos: 1,
+    });
+  });
+
+  test('what a baseline has counts apart from the others', () => {
+    const findings: any[] = ['error', 'warning', 'warning', 'info'].map((severity) => ({ severity }));
+    expect(withBaseline(summaryOf(findings, 3, []), findings.slice(1, 3))).toEqual({
+      files: 3,
+      objects: 0,
+      statefulSets: 0,
+      errors: 1,
+      warnings: 0,
+      infos: 1,
+      baseline: 2,
+    });
+  });
+});
+
+describe('unseen causes', () => {
+  function told(changes: Readonly<Record<string, string>>): string[][] {
+    const run = new Check(DEFAULT_SETTINGS);
+    run.add({ file: 'x.yaml', text: manifest(changes) });
+    return run
+      .run()
+      .findings.filter(({ message, fix }) => `${message}${fix}`.includes('U+'))
+      .map(({ severity, ruleId, fix }) => [severity, ruleId, fix]);
+  }
+
+  test('a number with a letter that nobody sees is one error, and its cure is to take the letter out', () => {
+    expect(told({ 'replicas: 3': 'replicas: 3\u00a0' })).toEqual([
+      [
+        'error',
+        'integer-fields',
+        'remove the no-break space (U+00A0) from "3\\u00a0": it is invisible, but Kubernetes reads it',
+      ],
+    ]);
+  });
+
+  test('a kind with such a letter is told of once', () => {
+    expect(told({ 'kind: StatefulSet': 'kind: StatefulSet\u200b' })).toEqual([
+      [
+        'error',
+        'api-version-served',
+        'remove the zero-width space (U+200B) from "StatefulSet\\u200b": it is invisible, but Kubernetes reads it',
+      ],
+    ]);
+  });
+
+  test('a letter that no rule minds is told of for itself', () => {
+    expect(
+      told({ 'example.org/db:1.2.3': 'example.org/db:1.2.3\u200b' }).map(([severity, rule]) => `${severity} ${rule}`),
+    ).toEqual(['warning yaml-odd-letter']);
+  });
+});
+
+describe('version notice', () => {
+  test('of the versions that the rules were tested against nothing is said', () => {
+    expect([28, 30, 37].flatMap(versionNotice)).toEqual([]);
+  });
+
+  test('an older and a newer version are judged like the nearest one that is known, and that is said', () => {
+    expect(
+      [27, 38].flatMap(versionNotice).map(({ severity, ruleId, message }) => `${severity} ${ruleId}: ${message}`),
+    ).toEqual([
+      'info input-version: Kubernetes 1.27 is older than the versions that the rules were tested against (1.28 to 1.37): it is assumed to reject what 1.28 rejects, and features that it lacks may not be reported',
+      'info input-version: Kubernetes 1.38 is newer than the versions that the rules were tested against (1.28 to ' +
+        '1.37): it is assumed to reject what 1.37 rejects, and anything else that it rejects may not be reported; ' +
+        'every finding can be acknowledged, because this version may accept what earlier ones rejected',
+    ]);
+  });
+
+  test('a run says it, and leaves it out where it is disabled', () => {
+    const said = (disabled: ReadonlyMap<string, { readonly path: string }>) => {
+      const check = new Check({ ...DEFAULT_SETTINGS, target: { clusterDomain: 'cluster.local', minor: 40 }, disabled });
+      check.add({ file: 'x.yaml', text: manifest() });
+      return check
+        .run()
+        .findings.filter(({ ruleId }) => ruleId === 'input-version')
+        .map(({ file, path }) => [file, path]);
+    };
+    expect(said(new Map())).toEqual([[undefined, 'kubernetesVersion']]);
+    expect(said(new Map([['input-version', { path: '--disable' }]]))).toEqual([]);
+  });
+});

@@ -1,0 +1,616 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'fs';
+import { tmpdir } from 'os';
+import { join } from 'path';
+import { ApiObject, App, Chart, Size, Testing } from 'cdk8s';
+import { Validation, ValidationContext } from 'cdk8s-cli/plugins';
+import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
+import { manifest, manifestWithClaim } from './manifests';
+import {
+  ManifestAssertions,
+  ManifestChecker,
+  ManifestCheckerProps,
+  ManifestDiff,
+  ManifestValidation,
+  Software,
+  StatefulWorkload,
+} from '../../src';
+import { manifestParts, objectsOf } from '../../src/diff/private/manifest-parts';
+
+const BROKEN = manifest({ 'clusterIP: None': 'clusterIP: 10.0.0.7' });
+
+describe('manifest assertions', () => {
+  const GADGET = { apiVersion: 'example.org/v1', kind: 'Gadget', metadata: { name: 'x' } };
+  const set = (replicas: number) => ({
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: { name: 'db' },
+    spec: {
+      replicas,
+      serviceName: 'db',
+      selector: { matchLabels: { app: 'db' } },
+      template: {
+        metadata: { labels: { app: 'db' } },
+        spec: { restartPolicy: 'Never', containers: [{ name: 'db', image: 'x:1' }] },
+      },
+    },
+  });
+
+  test('a sound text passes', () => {
+    expect(() => ManifestAssertions.expectNoErrors(manifest())).not.toThrow();
+  });
+
+  test('fails on a text with errors, and lists them with their places', () => {
+    expect(() => ManifestAssertions.expectNoErrors(BROKEN)).toThrow(
+      /^the manifests have 1 finding:\n  8:14 error governing-service-headless: Service prod\/db spec\.clusterIP: .+; .+$/,
+    );
+  });
+
+  test('fails on warnings where none are wanted', () => {
+    expect(() => ManifestAssertions.expectNoWarnings(manifest())).toThrow(/warning pdb-present: StatefulSet prod\/db/);
+  });
+
+  test('props reach the rules', () => {
+    expect(() => ManifestAssertions.expectNoErrors(BROKEN, { disable: ['governing-service-headless'] })).not.toThrow();
+  });
+
+  test('fails on a Chart, an App, an object and a list of objects alike', () => {
+    const app = new App();
+    const chart = new Chart(app, 'test');
+    new ApiObject(chart, 'db', set(3));
+    for (const manifests of [chart, app, set(3), [set(3)]]) {
+      expect(() => ManifestAssertions.expectNoErrors(manifests)).toThrow(/restart-policy-always/);
+    }
+  });
+
+  test('charts of an app are judged each for itself: equal names in two of them are no collision', () => {
+    const app = new App();
+    for (const id of ['a', 'b']) {
+      for (const object of [
+        {
+          apiVersion: 'v1',
+          kind: 'Service',
+          metadata: { name: 'db' },
+          spec: { clusterIP: 'None', selector: { app: 'db' }, ports: [{ name: 'x', port: 1 }] },
+        },
+        {
+          ...set(3),
+          spec: {
+            ...set(3).spec,
+            template: { ...set(3).spec.template, spec: { containers: [{ name: 'db', image: 'x:1' }] } },
+          },
+        },
+      ]) {
+        new ApiObject(new Chart(app, `${id}-${object.kind.toLowerCase()}`), 'x', object);
+      }
+    }
+    expect(() => ManifestAssertions.expectNoErrors(app)).not.toThrow();
+  });
+
+  test('fails on what holds no manifests, since nothing would be checked', () => {
+    expect(() => ManifestAssertions.expectNoErrors(undefined)).toThrow(
+      'undefined contains no manifests, so nothing would be checked; pass a Chart, an App, a YAML string or objects',
+    );
+    expect(() => ManifestAssertions.expectNoErrors(3)).toThrow('3 contains no manifests');
+  });
+
+  test.each<[string, (chart: Chart) => any]>([
+    ['a Chart', (chart) => chart],
+    ['an App', (chart) => App.of(chart)],
+    ['an ApiObject', (chart) => chart.node.findChild('db')],
+    ['a text', () => JSON.stringify(set(3))],
+    ['a list', () => [set(3)]],
+    ['a list in a list', () => [GADGET, [set(3)]]],
+    ['a List', () => ({ apiVersion: 'v1', kind: 'List', items: [set(3)] })],
+  ])('fails on %s with errors behind a sound object of a list', (_, broken) => {
+    const chart = new Chart(new App(), 'test');
+    new ApiObject(chart, 'db', set(3));
+    expect(() => ManifestAssertions.expectNoErrors([GADGET, broken(chart)])).toThrow(/restart-policy-always/);
+  });
+
+  test('a text in a list is called by its place', () => {
+    expect(() => ManifestAssertions.expectNoErrors([GADGET, [BROKEN]])).toThrow(
+      /^the manifests have 1 finding:\n  element 1\[0\]:8:14 error governing-service-headless: /,
+    );
+  });
+
+  test('a list is one set of objects: what one element names may be another', () => {
+    const [service, statefulSet] = manifest().split('---\n');
+    const settings = { closedWorld: true };
+    expect(() => ManifestAssertions.expectNoErrors([statefulSet], settings)).toThrow(/governing-service-exists/);
+    expect(() => ManifestAssertions.expectNoErrors([statefulSet, [service]], settings)).not.toThrow();
+  });
+
+  test('fails on every element that is nothing to judge, and names it', () => {
+    const chart = new Chart(new App(), 'test');
+    const construct = new Construct(chart, 'db');
+    expect(() =>
+      ManifestAssertions.expectNoErrors([GADGET, null, [undefined, 3], {}, '# nothing', construct, () => 1]),
+    ).toThrow(
+      new Error(
+        [
+          'element 1 is null',
+          'element 2[0] is undefined',
+          'element 2[1] is 3',
+          'element 3 is {}, an object without a kind',
+          'element 5 is the Construct "test/db"',
+          'element 6 is the function',
+          'element 4 is a string that contains no Kubernetes object',
+          'so it would not be checked; pass a Chart, an App, a YAML string or objects, or leave it out',
+        ].join('\n'),
+      ),
+    );
+  });
+
+  test('fails on a construct that is neither Chart, App nor ApiObject, whose kind is no manifest', () => {
+    const chart = new Chart(new App(), 'test');
+    const construct = Object.assign(new Construct(chart, 'db'), { apiVersion: 'apps/v1', kind: 'StatefulSet' });
+    expect(() => ManifestAssertions.expectNoErrors(construct)).toThrow(
+      'the Construct "test/db" contains no manifests, so nothing would be checked; pass a Chart',
+    );
+  });
+
+  test('fails on manifests without an object, since there was nothing to check', () => {
+    const empty = new App();
+    new Chart(empty, 'empty');
+    for (const manifests of [
+      '',
+      '# nothing\n',
+      '---\na: 1\n',
+      [],
+      {},
+      [[]],
+      new Chart(new App(), 'empty'),
+      new App(),
+      empty,
+    ]) {
+      for (const assertion of [ManifestAssertions.expectNoErrors, ManifestAssertions.expectNoWarnings]) {
+        expect(() => assertion(manifests)).toThrow(
+          /^the manifests contain no objects, so there was nothing to check; pass /,
+        );
+      }
+    }
+  });
+
+  test('objects that no rule reads are judged, and so is an app with a chart that holds nothing', () => {
+    const app = new App();
+    new Chart(app, 'empty');
+    new ApiObject(new Chart(app, 'gadgets'), 'x', {
+      apiVersion: 'example.org/v1',
+      kind: 'Gadget',
+      metadata: { name: 'x' },
+    });
+    expect(() => ManifestAssertions.expectNoErrors(app)).not.toThrow();
+    expect(() => ManifestAssertions.expectNoErrors('kind: Gadget\n')).not.toThrow();
+  });
+
+  test('fails on a text that cannot be read with what is wrong about it', () => {
+    expect(() => ManifestAssertions.expectNoErrors('a: b: c')).toThrow(
+      /^the manifests have 1 finding:\n  1:5 error yaml-syntax: this is not valid YAML: /,
+    );
+  });
+
+  test('fails on a chart without objects and on a list that stands in itself, among what can be judged', () => {
+    const list: any[] = [GADGET, new Chart(new App(), 'empty')];
+    list.push(list);
+    expect(() => ManifestAssertions.expectNoErrors(list)).toThrow(
+      /^element 1 is the Chart "empty", which contains no objects\nelement 2 is a list that contains itself\n/,
+    );
+  });
+
+  test('an update that only restarts pods is safe, and one that the API server refuses or that removes members is not', () => {
+    const changed = (from: string, to: string) => () =>
+      ManifestAssertions.expectSafeUpdate(manifestWithClaim(), manifestWithClaim({ [from]: to }));
+    expect(changed('db:1.2.3', 'db:1.2.4')).not.toThrow();
+    expect(changed('serviceName: db', 'serviceName: x')).toThrow(
+      new Error(
+        'the manifests have 1 change to review before applying:\n  rejected diff-service-name: StatefulSet prod/db spec.serviceName: the API server rejects the whole StatefulSet: spec.serviceName: Invalid value: "x": field is immutable',
+      ),
+    );
+    expect(changed('replicas: 3', 'replicas: 2')).toThrow('hazard diff-replicas-down');
+  });
+
+  test('fails on restarts where none are wanted, and on nothing else', () => {
+    const changed = (from: string, to: string) => () =>
+      ManifestAssertions.expectNoRestarts([manifest()], manifest({ [from]: to }));
+    expect(changed('db:1.2.3', 'db:1.2.4')).toThrow(
+      'the manifests have 1 change that would restart pods:\n  rolling-restart diff-template: StatefulSet prod/db spec.template.spec.containers[0].image: pods restart in this order: db-2, db-1, db-0',
+    );
+    expect(changed('replicas: 3', 'replicas: 5')).not.toThrow();
+    expect(() => ManifestAssertions.expectNoRestarts(manifest(), 3)).toThrow(
+      'the new manifests: 3 contains no manifests; pass a Chart, an App, a YAML string or objects',
+    );
+  });
+});
+
+describe('manifest checker', () => {
+  const errors = (findings: any[]) =>
+    findings
+      .filter(({ severity }) => severity === 'error')
+      .map(({ ruleId, file, line, column }) => ({ ruleId, file, line, column }));
+
+  test('a text is judged with places, under the name that it is given', () => {
+    const checker = new ManifestChecker();
+    expect(errors(checker.checkYaml(BROKEN))).toEqual([
+      { ruleId: 'governing-service-headless', file: '-', line: 8, column: 14 },
+    ]);
+    expect(errors(checker.checkYaml(BROKEN, 'deploy.yaml'))).toEqual([
+      { ruleId: 'governing-service-headless', file: 'deploy.yaml', line: 8, column: 14 },
+    ]);
+    expect(errors(checker.checkYaml(manifest()))).toEqual([]);
+  });
+
+  test('a text that cannot be read is a finding and no exception', () => {
+    expect(errors(new ManifestChecker().checkYaml('a: b: c'))).toEqual([
+      { ruleId: 'yaml-syntax', file: '-', line: 1, column: 5 },
+    ]);
+  });
+
+  test('objects are judged without places, and left as they are', () => {
+    const objects: any[] = [
+      {
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata: { name: 'db', namespace: 'default' },
+        spec: { clusterIP: '10.0.0.7', publishNotReadyAddresses: true, selector: { app: 'db' }, ports: [{ port: 1 }] },
+      },
+      {
+        apiVersion: 'apps/v1',
+        kind: 'StatefulSet',
+        metadata: { name: 'db' },
+        spec: {
+          serviceName: 'db',
+          selector: { matchLabels: { app: 'db' } },
+          template: { metadata: { labels: { app: 'db' } }, spec: { containers: [{ name: 'db', image: 'x:1' }] } },
+        },
+      },
+    ];
+    const before = JSON.stringify(objects);
+    expect(errors(new ManifestChecker().checkObjects(objects))).toEqual([
+      { ruleId: 'governing-service-headless', file: undefined, line: undefined, column: undefined },
+    ]);
+    expect(errors(new ManifestChecker().checkObjects([{ kind: 'List', items: objects }]))).toHaveLength(1);
+    expect(JSON.stringify(objects)).toBe(before);
+  });
+
+  test('junk among the objects is passed over', () => {
+    expect(new ManifestChecker().checkObjects([null, 3, 'x', [], {}, { kind: 5 }, { kind: '' }])).toEqual([]);
+  });
+
+  test('fails on what is not a string and no list, and says what to write', () => {
+    const checker = new ManifestChecker();
+    expect(() => checker.checkYaml(undefined as any)).toThrow(
+      new Error("checkYaml() was given undefined, which is not a string; write checkYaml(readFileSync(file, 'utf8'))"),
+    );
+    expect(() => checker.checkYaml(Buffer.from('a: 1') as any)).toThrow(
+      'checkYaml() was given a Buffer, which is not a string',
+    );
+    expect(() => checker.checkObjects({ kind: 'Service' } as any)).toThrow(
+      new Error(
+        'checkObjects() was given {"kind":"Service"}, which is not a list of objects; write checkObjects([object]), or checkObjects(Testing.synth(chart))',
+      ),
+    );
+    expect(() => checker.checkObjects(new Chart(new App(), 'test') as any)).toThrow(
+      'checkObjects() was given the Chart "test", which is not a list of objects',
+    );
+  });
+
+  test('the output of a workload is judged as at synth', () => {
+    const chart = new Chart(new App(), 'test', { namespace: 'prod' });
+    const workload = new StatefulWorkload(chart, 'db', { replicas: 3, runAs: 1000 });
+    workload
+      .claim('data', { storage: Size.gibibytes(1) })
+      .mount(workload.addContainer({ image: 'example.org/db:1', ports: [{ name: 'sql', number: 5432 }] }), '/data');
+    const ids = (findings: readonly any[]) => findings.map(({ ruleId }) => ruleId).sort();
+    expect(ids(new ManifestChecker().checkObjects(Testing.synth(chart)))).toEqual(ids(workload.findings));
+  });
+
+  test('version, world and disabled rules reach the rules', () => {
+    const [, set] = manifest({
+      '          ports:': '          volumeMounts: [{name: gone, mountPath: /x}]\n          ports:',
+    }).split('---\n');
+    const findings = new ManifestChecker({
+      kubernetesVersion: '1.34',
+      closedWorld: true,
+      disable: ['pdb-present'],
+    }).checkYaml(set);
+    const found = (id: string) => findings.find(({ ruleId }) => ruleId === id);
+    expect([
+      found('mount-volume-exists')!.acknowledgeable,
+      found('governing-service-exists')!.severity,
+      found('pdb-present'),
+    ]).toEqual([false, 'error', undefined]);
+  });
+
+  test('fails on leaving out what the API server of the version rejects, and keeps the finding', () => {
+    const text = manifest({
+      '          ports:': '          volumeMounts: [{name: gone, mountPath: /x}]\n          ports:',
+    });
+    const left = (kubernetesVersion: string) =>
+      new ManifestChecker({ kubernetesVersion, disable: ['mount-volume-exists'] })
+        .checkYaml(text)
+        .filter(({ severity }) => severity === 'error')
+        .map(({ ruleId, path }) => `${ruleId} ${path}`);
+    expect(left('1.28')).toEqual([]);
+    expect(left('1.34')).toEqual([
+      'acknowledgement disable[0]',
+      'mount-volume-exists spec.template.spec.containers[0].volumeMounts[0].name',
+    ]);
+  });
+
+  test('the domain of the cluster decides which host names are in it', () => {
+    const text = manifest({
+      '          ports:': '          args: [--join=db-0.db.prod.svc.corp.example]\n          ports:',
+    });
+    const domain = (clusterDomain?: string) =>
+      new ManifestChecker({ clusterDomain }).checkYaml(text).some(({ ruleId }) => ruleId === 'peer-list-domain');
+    expect([domain(), domain('corp.example'), domain('corp.example.')]).toEqual([true, false, false]);
+  });
+
+  test.each([
+    [
+      { kubernetesVersion: '2' },
+      'kubernetesVersion "2" is not a Kubernetes version of 1.27 or later; write a version such as \'1.31\'',
+    ],
+    [
+      { closedworld: true } as any,
+      'there is no property "closedworld", for example closedWorld; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules',
+    ],
+    [
+      { clusterDomain: 'a b' },
+      'clusterDomain "a b" is not a valid domain, so no name under it can resolve; write the cluster domain of the kubelet, for example cluster.local',
+    ],
+    [{ disable: ['pdb-presnt'] }, 'disable lists pdb-presnt: there is no such rule, for example pdb-present'],
+    [
+      { disable: 'pdb-present' as any, closedWorld: 1 as any },
+      'disable "pdb-present" is not a list of rule ids; write them in a list, for example [pdb-present]\nclosedWorld 1 is neither true nor false; write true or false',
+    ],
+  ])('fails on %j', (props, message) => {
+    expect(() => new ManifestChecker(props)).toThrow(message);
+  });
+
+  test('rules of an organisation are named by their files, and can be disabled and acknowledged', () => {
+    const rules = ['examples/platform-template/platform/rules.js'];
+    const found = (disable: string[], text = manifest()) =>
+      new ManifestChecker({ rules, disable })
+        .checkYaml(text)
+        .filter(({ ruleId }) => ruleId.includes('/'))
+        .map(({ ruleId, kind }) => `${ruleId} ${kind}`);
+    expect(found([])).toEqual(['acme/mandatory-labels Service', 'acme/mandatory-labels StatefulSet']);
+    expect(found(['acme/mandatory-labels'])).toEqual([]);
+    expect(() => ManifestAssertions.expectNoErrors(manifest(), { rules })).toThrow(
+      'error acme/mandatory-labels: Service prod/db metadata.labels: there is no label',
+    );
+  });
+
+  test('fails on a file of rules that cannot be used, and on rules of it that do not exist', () => {
+    expect(() => new ManifestChecker({ rules: ['gone.js'], disable: ['acme/x'] })).toThrow(
+      /^rules\[0\] gone\.js: there is no such file: .*gone\.js; correct its path\ndisable lists acme\/x: there is no such rule/,
+    );
+    expect(() => new ManifestChecker({ rules: 'gone.js' as any })).toThrow(
+      'rules "gone.js" is not a list of files; write their paths in a list, for example [rules/acme.js]',
+    );
+  });
+
+  test('a declaration acknowledges a rule of an organisation, which only its own check knows', () => {
+    const chart = new Chart(new App(), 'test', { namespace: 'prod' });
+    const workload = new StatefulWorkload(chart, 'cache', {
+      software: Software.REDIS,
+      replicas: 3,
+      acknowledge: { 'acme/storage-class': 'filled anew at each start' },
+    });
+    expect(workload.findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+    const ids = new ManifestChecker({ rules: ['examples/platform-template/platform/rules.js'] })
+      .checkObjects(Testing.synth(chart))
+      .map(({ ruleId }) => ruleId);
+    expect([
+      ids.includes('acme/storage-class'),
+      ids.includes('acme/mandatory-labels'),
+      ids.includes('acknowledgement'),
+    ]).toEqual([false, true, false]);
+  });
+});
+
+describe('manifest diff', () => {
+  const chart = (replicas: number, image = 'example.org/db:1') => {
+    const made = new Chart(new App(), 'test', { namespace: 'prod' });
+    new StatefulWorkload(made, 'db', { replicas, runAs: 1000 }).addContainer({
+      image,
+      ports: [{ name: 'sql', number: 5432 }],
+      readiness: kplus.Probe.fromTcpSocket({ port: 5432 }),
+    });
+    return made;
+  };
+
+  test('two texts are compared, with the place in the new one', () => {
+    const { changes, forecasts, notices } = new ManifestDiff().compareYaml(
+      manifest(),
+      manifest({ 'db:1.2.3': 'db:1.2.4' }),
+    );
+    expect(changes).toEqual([
+      {
+        ruleId: 'diff-template',
+        severity: 'info',
+        effect: 'rolling-restart',
+        kind: 'StatefulSet',
+        namespace: 'prod',
+        name: 'db',
+        path: 'spec.template.spec.containers[0].image',
+        from: 'example.org/db:1.2.3',
+        to: 'example.org/db:1.2.4',
+        message: 'pods restart in this order: db-2, db-1, db-0',
+        procedure: [],
+        line: 31,
+        column: 18,
+      },
+    ]);
+    expect([forecasts, notices]).toEqual([[{ namespace: 'prod', name: 'db', restarts: '2, 1, 0' }], []]);
+  });
+
+  test('what two charts render is compared', () => {
+    const { changes } = new ManifestDiff().compareObjects(Testing.synth(chart(3)), Testing.synth(chart(0)));
+    expect(changes.map(({ effect, path, from, to }) => [effect, path, from, to])).toContainEqual([
+      'hazard',
+      'spec.replicas',
+      3,
+      0,
+    ]);
+  });
+
+  test('the version decides what is refused', () => {
+    const effects = (kubernetesVersion: string) =>
+      new ManifestDiff({ kubernetesVersion })
+        .compareYaml(manifest(), manifest({ 'replicas: 3': 'replicas: 3\n  revisionHistoryLimit: 3' }))
+        .changes.map(({ effect }) => effect);
+    expect([effects('1.32'), effects('1.33')]).toEqual([['rejected'], ['in-place']]);
+  });
+
+  test('fails on what cannot be compared, and says what to write', () => {
+    const diff = new ManifestDiff();
+    expect(() => new ManifestDiff({ kubernetesVersion: '2' })).toThrow(
+      'kubernetesVersion "2" is not a Kubernetes version of 1.27 or later; write for example \'1.31\'',
+    );
+    expect(() => diff.compareYaml(manifest(), undefined as any)).toThrow(
+      'compareYaml() was given undefined, which is not a string',
+    );
+    expect(() => diff.compareObjects([], {} as any)).toThrow(
+      'compareObjects() was given {}, which is not a list of objects',
+    );
+    expect(() => diff.compareYaml(manifest(), 'a: b: c')).toThrow('the new manifests, -:1:5: ');
+    expect(() => diff.compareYaml('', manifest())).toThrow('the input contains no Kubernetes object');
+    expect(() => diff.compareObjects([], [{ kind: 'A' }])).toThrow('the old manifests contain no objects');
+  });
+});
+
+describe('manifest validation', () => {
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'validation-'));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  async function validate(texts: Readonly<Record<string, string>>, props?: ManifestCheckerProps) {
+    const files = Object.entries(texts).map(([name, text]) => {
+      writeFileSync(join(folder, name), text);
+      return join(folder, name);
+    });
+    const context = new ValidationContext(files, 'cdk8s-stateful', '1.2.3', { db: { path: 'my-app/db' } });
+    const plugin: Validation = new ManifestValidation(props);
+    await plugin.validate(context);
+    return context.report;
+  }
+
+  test('errors fail the synth, with rule, place, construct and a way out', async () => {
+    const report = await validate({ 'a.k8s.yaml': manifest({ 'clusterIP: None': 'clusterIP: 10.0.0.7' }) });
+    expect(report.success).toBe(false);
+    expect(
+      report.toJson().violations.find(({ ruleName }) => ruleName === 'governing-service-headless (error)'),
+    ).toEqual({
+      ruleName: 'governing-service-headless (error)',
+      recommendation: expect.stringContaining('is not headless'),
+      fix: expect.stringMatching(/^set clusterIP: None.*\(https:.*docs\/rules\/governing-service-headless\.md\)$/),
+      violatingConstructs: [
+        {
+          resourceName: 'db',
+          manifestPath: join(folder, 'a.k8s.yaml'),
+          locations: ['Service spec.clusterIP (line 8, column 14)'],
+          constructPath: 'my-app/db',
+        },
+      ],
+    });
+  });
+
+  test('warnings are reported and do not fail the synth; infos are left out', async () => {
+    const report = await validate({ 'a.k8s.yaml': manifest() });
+    expect(report.success).toBe(true);
+    const { violations, summary } = report.toJson();
+    expect(violations.map(({ ruleName }) => ruleName)).toContain('pdb-present (warning)');
+    expect(violations.every(({ ruleName }) => ruleName.endsWith('(warning)'))).toBe(true);
+    expect(summary).toMatchObject({
+      status: 'success',
+      metadata: { errors: '0', warnings: String(violations.length) },
+    });
+  });
+
+  test('an error of a rule of the organisation fails the synth, and leads to no page where it names none', async () => {
+    const report = await validate(
+      { 'a.k8s.yaml': manifest() },
+      { rules: ['examples/platform-template/platform/rules.js'] },
+    );
+    expect(report.success).toBe(false);
+    expect(report.toJson().violations.find(({ ruleName }) => ruleName === 'acme/mandatory-labels (error)')?.fix).toBe(
+      'declare it in a TeamChart, or write the labels',
+    );
+  });
+
+  test('all manifests of the app are one set of objects', async () => {
+    const [service, set] = manifest().split('---\n');
+    const report = await validate({ 'a.k8s.yaml': set, 'b.k8s.yaml': service }, { closedWorld: true });
+    expect(report.success).toBe(true);
+  });
+
+  test('the properties of cdk8s.yaml reach the rules', async () => {
+    const [, set] = manifest().split('---\n');
+    expect((await validate({ 'a.k8s.yaml': set }, { closedWorld: true })).success).toBe(false);
+    expect(
+      (await validate({ 'a.k8s.yaml': set }, { closedWorld: true, disable: ['governing-service-exists'] })).success,
+    ).toBe(true);
+  });
+
+  test('fails on properties that are unknown or of the wrong type, all at once', () => {
+    const properties: any = {
+      kubernetesversion: '1.31',
+      kubernetesVersion: 1.3,
+      closedWorld: 'yes',
+      clusterDomain: 5,
+      disable: 'pdb-present',
+    };
+    expect(() => new ManifestValidation(properties)).toThrow(
+      new Error(
+        [
+          'the properties of ManifestValidation cannot be used:',
+          '  there is no property "kubernetesversion", for example kubernetesVersion; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules',
+          '  kubernetesVersion 1.3 is not a Kubernetes version of 1.27 or later; write it in quotes, because YAML reads 1.30 as 1.3',
+          '  closedWorld "yes" is neither true nor false; write true or false',
+          '  clusterDomain 5 is not a string; write the cluster domain of the kubelet, for example cluster.local',
+          '  disable "pdb-present" is not a list of rule ids; write them in a list, for example [pdb-present]',
+        ].join('\n'),
+      ),
+    );
+    expect(() => new ManifestValidation(['1.31'] as any)).toThrow(
+      'expected a mapping of properties, got ["1.31"]; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, each with a value',
+    );
+    expect(() => new ManifestValidation(null as any)).not.toThrow();
+  });
+
+  test('what is about a property goes to stderr, since the report is about manifests', async () => {
+    const written: string[] = [];
+    const stderr = jest.spyOn(process.stderr, 'write').mockImplementation((text) => {
+      written.push(String(text));
+      return true;
+    });
+    const report = await validate({ 'a.k8s.yaml': manifest() }, { kubernetesVersion: '1.40' }).finally(() =>
+      stderr.mockRestore(),
+    );
+    expect(written).toEqual([
+      expect.stringMatching(
+        /^info input-version: Kubernetes 1\.40 is newer than .+ it is assumed to reject what 1\.37 rejects.+\n$/,
+      ),
+    ]);
+    expect(report.success).toBe(true);
+  });
+});
+
+describe('manifest parts', () => {
+  test('a list is read however deep, and what holds no manifest is a problem', () => {
+    const app = new App();
+    const { objects, texts, apps, problems } = manifestParts([{ kind: 'A' }, [{ kind: 'B' }, 'kind: C'], app, 3, {}]);
+    expect([objects, texts, apps]).toEqual([[{ kind: 'A' }, { kind: 'B' }], [['element 1[1]', 'kind: C']], [app]]);
+    expect(problems).toEqual(['element 3 is 3', 'element 4 is {}, an object without a kind']);
+  });
+
+  test('a construct that is no chart renders nothing by itself', () => {
+    const app = new App();
+    expect([objectsOf(new Chart(app, 'x')), objectsOf(app), objectsOf(3)]).toEqual([[], undefined, undefined]);
+  });
+});

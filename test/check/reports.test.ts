@@ -1,0 +1,634 @@
+import { readdirSync, readFileSync } from 'fs';
+import { join } from 'path';
+import { manifest } from './manifests';
+import { BROKEN, SOUND, TEXTS, UNKNOWN_VERSION, written, writtenWith } from './reports/written';
+import { Check } from '../../src/check/engine/check';
+import { CheckResult } from '../../src/check/engine/check-result';
+import { correctionIn, splitMessage } from '../../src/check/engine/foreign-wording';
+import { correctedLine } from '../../src/check/reports/corrected-line';
+import { difference } from '../../src/check/reports/difference';
+import { lineHashes } from '../../src/check/reports/line-hashes';
+import { counted, subject } from '../../src/check/reports/report';
+import { leftOut } from '../../src/check/reports/sarif';
+import { scalarLength } from '../../src/check/reports/scalar-length';
+import { wrapped } from '../../src/text/columns';
+import { partsOf } from '../../src/text/message';
+
+describe('columns', () => {
+  test('lines are broken at blanks, before they are too long', () => {
+    expect(wrapped('one two three four', 9)).toEqual(['one two', 'three', 'four']);
+    expect(wrapped('one two', 7)).toEqual(['one two']);
+  });
+
+  test('a word that is too long stays whole', () => {
+    expect(wrapped('see https://example.org/page now', 10)).toEqual(['see', 'https://example.org/page', 'now']);
+  });
+
+  test('letters that take two columns count as two', () => {
+    expect(wrapped('日本 日本', 8)).toEqual(['日本', '日本']);
+    expect(wrapped('日本 日本', 9)).toEqual(['日本 日本']);
+  });
+});
+
+describe('corrected line', () => {
+  const PAGES = join(__dirname, '../../docs/rules');
+
+  function judged(text: string): CheckResult {
+    const check = new Check();
+    check.add({ file: 'x.yaml', text });
+    return check.run();
+  }
+
+  /** Every example of a violation whose fix is one line, with the text that has this line. */
+  const corrected = readdirSync(PAGES).flatMap((page) => {
+    const [, text] = /^## Incorrect\n[^]*?```yaml\n([^]*?)^```$/m.exec(readFileSync(join(PAGES, page), 'utf8')) ?? [];
+    if (text === undefined) return [];
+    const result = judged(text);
+    return result.findings.flatMap((finding) => {
+      const line = correctedLine(finding, result);
+      if (line === undefined) return [];
+      const lines = text.split('\n');
+      // A key without a value gets another line below it.
+      const isAdded = /^\s*\w+:$/.test(lines[finding.line! - 1]);
+      lines.splice(finding.line! - (isAdded ? 0 : 1), isAdded ? 0 : 1, line);
+      return [{ id: finding.ruleId, path: finding.path, line: line.trim(), text: lines.join('\n') }];
+    });
+  });
+
+  test('many fixes are one line', () => {
+    expect(corrected.length).toBeGreaterThan(25);
+    expect(corrected.map(({ id, line }) => `${id} ${line}`)).toEqual(
+      expect.arrayContaining([
+        'cluster-ip-none-case clusterIP: None',
+        'pdb-never-evictable maxUnavailable: 1',
+        'unknown-field minReadySeconds: 10',
+        'pdb-unhealthy-policy unhealthyPodEvictionPolicy: AlwaysAllow',
+        'text-fields env: [{ name: MYSQL_TCP_PORT, value: "3306" }]',
+      ]),
+    );
+  });
+
+  test.each(corrected)('with $line the finding of $id is gone', ({ id, path, text }) => {
+    expect(judged(text).findings.filter((finding) => finding.ruleId === id && finding.path === path)).toEqual([]);
+  });
+
+  test('no line is shown that is too long to read, as of JSON without line ends', () => {
+    const line = (blanks: number) =>
+      correctedLine({ correction: { word: 'a', by: 'b' }, path: 'x' } as any, {
+        lineOf: () => `x: a${' '.repeat(blanks)}`,
+      });
+    expect([line(0), line(1000)]).toEqual(['x: b', undefined]);
+  });
+
+  test.each([
+    [
+      'the fix is more than a line',
+      'spec:\n  clusterIP: 10.0.0.7\n',
+      'write clusterIP: None, and a second Service',
+      'spec.clusterIP',
+    ],
+    ['the value has parts below it', 'spec:\n  clusterIP:\n    a: 1\n', 'write clusterIP: None', 'spec.clusterIP'],
+    ['the map that it belongs to is written in one line', 'spec: {a: 1}\n', 'write clusterIP: None', 'spec.clusterIP'],
+  ])('no line is shown where %s', (_, text, fix, path) => {
+    const lines = text.split('\n');
+    const at = Math.max(
+      lines.findIndex((line) => line.includes('clusterIP')),
+      0,
+    );
+    const column = /[a-z]\w*:(?: (?=\d))?/.exec(lines[at])!;
+    const finding: any = {
+      correction: correctionIn(fix),
+      path,
+      line: at + 1,
+      column: column.index + 1 + (column[0].endsWith(' ') ? column[0].length : 0),
+    };
+    expect(correctedLine(finding, { lineOf: ({ line }) => lines[line! - 1] ?? '' })).toBeUndefined();
+  });
+
+  test('a name is corrected where it stands alone, and not one of a list whose others are as wrong', () => {
+    const line = (source: string) =>
+      correctedLine({ correction: { word: 'a-0.old.svc', by: 'a-0.new' }, path: 'spec.x[0]' } as any, {
+        lineOf: () => source,
+      });
+    expect([line('- --host=a-0.old.svc:80'), line('- a-0.old.svc,a-1.old.svc')]).toEqual([
+      '- --host=a-0.new:80',
+      undefined,
+    ]);
+  });
+
+  test.each([
+    ['podManagementPolicy: parallel', 'podManagementPolicy: Parallel'],
+    ['updateStrategy: { type: "onDelete" }', 'updateStrategy: { type: OnDelete }'],
+  ])('%s is corrected to the value that was meant, not to the first valid one', (written, line) => {
+    const result = judged(`apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: a }\nspec:\n  ${written}\n`);
+    expect(
+      result.findings.filter((finding) => finding.line === 5).map((finding) => correctedLine(finding, result)),
+    ).toEqual([`  ${line}`]);
+  });
+});
+
+describe('difference', () => {
+  const TOLD = 'container "redis" of the 3 pods has no probe';
+
+  test.each([
+    ['nothing, where both say the same', TOLD, ''],
+    ['the name that differs, with the word before it', 'container "web" of the 3 pods has no probe', 'container "web"'],
+    ['a number with what it counts', 'container "redis" of the 5 pods has no probe', 'the 5 pods'],
+    [
+      'all from the first to the last word that differ',
+      'container "web" of the 5 pods has no probe',
+      'container "web" of the 5 pods',
+    ],
+    ['the whole text, where it says less', 'container "redis" of the 3', 'container "redis" of the 3'],
+  ])('%s', (_, text, expected) => {
+    expect(difference(TOLD, 'cache', text, 'cache')).toBe(expected);
+  });
+
+  test('what names its own object says the same as another one that does', () => {
+    expect(difference('"a" is not headless', 'a', '"b" is not headless', 'b')).toBe('');
+    expect(difference('no "x" for this', 'a', 'no "b" for this', 'b')).toBe('no "b"');
+  });
+
+  test('a number that is a name stands for itself', () => {
+    expect(difference('nodePort 1 is taken', '', 'nodePort 2 is taken', '')).toBe('nodePort 2');
+  });
+});
+
+describe('github', () => {
+  test('findings and their summary look like this', () => {
+    expect(written('github', TEXTS)).toMatchSnapshot();
+  });
+
+  test('no findings look like this', () => {
+    expect(written('github', SOUND)).toMatchSnapshot();
+  });
+
+  test('commas and colons of a file name and line breaks of a message are escaped', () => {
+    const command = written('github', BROKEN)
+      .split('\n')
+      .find((text) => text.includes('yaml-syntax'))!;
+    expect(command).toMatch(/^::error file=b%2C1\.yaml,line=1,col=5,title=yaml-syntax::/);
+  });
+
+  test('what is said of the settings stands in no file', () => {
+    expect(written('github', SOUND, false, UNKNOWN_VERSION)).toMatch(
+      /^::notice title=input-version::Kubernetes 1\.40 is newer /,
+    );
+  });
+});
+
+describe('json', () => {
+  test('findings and their summary look like this', () => {
+    expect(written('json', TEXTS)).toMatchSnapshot();
+  });
+
+  test('no findings look like this', () => {
+    expect(written('json', SOUND)).toMatchSnapshot();
+  });
+
+  test('findings have the fields that readers rely on, in this order', () => {
+    const { findings, summary } = JSON.parse(written('json', BROKEN));
+    for (const finding of findings) {
+      expect(Object.keys(finding)).toEqual([
+        'ruleId',
+        'severity',
+        'message',
+        'fix',
+        'apiVersion',
+        'kind',
+        'namespace',
+        'name',
+        'path',
+        'file',
+        'line',
+        'column',
+        'docsUrl',
+      ]);
+    }
+    expect(summary).toEqual({
+      files: 2,
+      objects: 2,
+      statefulSets: 1,
+      errors: 2,
+      warnings: expect.any(Number),
+      infos: expect.any(Number),
+    });
+  });
+});
+
+describe('junit', () => {
+  test('findings and their summary look like this', () => {
+    expect(written('junit', TEXTS)).toMatchSnapshot();
+  });
+
+  test('no findings look like this', () => {
+    expect(written('junit', SOUND)).toMatchSnapshot();
+  });
+
+  test('only what fails the run is a failure', () => {
+    const text = written('junit', BROKEN);
+    expect([text.match(/<failure /g)?.length, text.match(/^<testsuites [^>]*failures="2"/m)?.length]).toEqual([2, 1]);
+  });
+
+  test('what is said of the settings stands in no file', () => {
+    const text = written('junit', SOUND, false, UNKNOWN_VERSION);
+    expect(text).toContain('<testsuite name="settings" tests="1" failures="0" errors="0" skipped="1">');
+    expect(text).toContain('<skipped>info: kubernetesVersion&#10;Kubernetes 1.40 is newer ');
+    expect(text).not.toContain('undefined');
+  });
+
+  test('warnings and infos are skipped tests, whose text readers show', () => {
+    const text = written('junit', TEXTS);
+    expect(text).toContain('<skipped>warning: ./deploy/x.yaml:6:14&#10;the key &quot;a&quot; appears twice');
+    expect(text).toContain('<testsuite name="./deploy/x.yaml" tests="2" failures="1" errors="0" skipped="1">');
+  });
+
+  test('every finding has a unique name in its class, with signs and without, since GitLab takes equal ones for one', () => {
+    const twice = 'kind: A\nmetadata: {name: a}\nx: {a: 1, a: 2, b: 1, b: 2, "b-": 1, "b-": 2}\n';
+    const text = written('junit', {
+      'x.yaml': twice,
+      'y.yaml': twice,
+      'z.yaml': 'kind: A\nmetadata: {name: b}\nx: 1\nx: 2\n',
+    });
+    const names = [...text.matchAll(/classname="([^"]+)" name="([^"]+)"/g)].map(([, classname, name]) =>
+      `${classname}_${name}`.replace(/[^0-9A-Za-z]/g, '-'),
+    );
+    expect([names.length, new Set(names).size]).toEqual([7, 7]);
+    expect(text).toContain('name="A b"');
+  });
+
+  test('a finding that shares its name with one of another file says its own', () => {
+    const text = written('junit', { 'x.yaml': 'kind: A\nx: 1\nx: 2\n', 'y.yaml': 'kind: A\nx: 1\nx: 2\n' });
+    expect([...text.matchAll(/ name="(A[^"]*)"/g)].map(([, name]) => name)).toEqual(['A in x.yaml', 'A in y.yaml']);
+  });
+});
+
+describe('line hashes', () => {
+  const hashes = (text: string, ...lines: number[]) => [...lineHashes(text, new Set(lines))];
+
+  // Expected values are those of codeql-action, src/fingerprints.ts, for the same texts.
+  test('a line has the hash that the upload to code scanning computes', () => {
+    expect(hashes('kind: A\r\n  kind: B\n', 1, 2)).toEqual([
+      [1, '2af1551edb0f8602:1'],
+      [2, 'b87739dc1e1f386f:1'],
+    ]);
+  });
+
+  test('lines that go on alike are told from each other by their number', () => {
+    expect(hashes('a\n'.repeat(120), 1, 2, 3)).toEqual([
+      [1, '83d4df87b9db256:1'],
+      [2, '83d4df87b9db256:2'],
+      [3, '83d4df87b9db256:3'],
+    ]);
+  });
+
+  test('a line stays the same where others move, and one that is not there has none', () => {
+    const [[, before]] = hashes('a: 1\nb: 2\n', 2);
+    expect(hashes('# new\n\na: 1\n   b: 2\n', 4)).toEqual([[4, before]]);
+    expect(hashes('a: 1\n', 7)).toEqual([]);
+  });
+});
+
+describe('parts', () => {
+  test.each([
+    [
+      'clusterIP is not set, so "db" is not headless; its name resolves to one IP',
+      'clusterIP is not set, so "db" is not headless',
+      'its name resolves to one IP',
+    ],
+    ['no budget selects the 3 pods: drains may evict all', 'no budget selects the 3 pods', 'drains may evict all'],
+    ['replicas is 0: no pod runs; claims stay', 'replicas is 0: no pod runs', 'claims stay'],
+    ['"a; b" is no name', '"a; b" is no name', undefined],
+    [
+      '"zk-0.zk": the pods have other names; it never resolves',
+      '"zk-0.zk": the pods have other names',
+      'it never resolves',
+    ],
+    [
+      'container "redis": it sleeps too long (60 s; 30 are left): it is killed',
+      'container "redis": it sleeps too long (60 s; 30 are left)',
+      'it is killed',
+    ],
+    [
+      'the selector {"app":"a very long… matches more; it counts wrong',
+      'the selector {"app":"a very long… matches more',
+      'it counts wrong',
+    ],
+    [
+      'line 7, column 11: "30{" is one word, so no block opens here: CoreDNS exits',
+      'line 7, column 11: "30{" is one word, so no block opens here',
+      'CoreDNS exits',
+    ],
+  ])('%s', (message, what, why) => {
+    expect(partsOf(splitMessage(message))).toEqual({ what, ...(why !== undefined && { why }) });
+  });
+});
+
+describe('report', () => {
+  const about = (kind: string, namespace: string, name: string) => subject({ kind, namespace, name } as any);
+
+  test('an object is told by kind, namespace and name, as far as it has them', () => {
+    expect([
+      about('Service', 'prod', 'db'),
+      about('Service', '', 'db'),
+      about('Service', 'prod', ''),
+      about('', '', ''),
+    ]).toEqual(['Service prod/db', 'Service db', 'Service', '']);
+    expect(about('Service', 'prod', 'db\n::error::x')).toBe('Service prod/db\\n::error::x');
+  });
+
+  test('one is one, and any other number is many', () => {
+    expect([counted(0, 'error'), counted(1, 'error'), counted(2, 'error')]).toEqual([
+      '0 errors',
+      '1 error',
+      '2 errors',
+    ]);
+  });
+});
+
+describe('sarif', () => {
+  test('findings and their summary look like this', () => {
+    expect(written('sarif', TEXTS)).toMatchSnapshot();
+  });
+
+  test('no findings look like this', () => {
+    expect(written('sarif', SOUND)).toMatchSnapshot();
+  });
+
+  test('every result names a rule of the list, a relative address and a place', () => {
+    const {
+      runs: [
+        {
+          tool: { driver },
+          results,
+        },
+      ],
+    } = JSON.parse(written('sarif', BROKEN));
+    for (const result of results) {
+      expect(driver.rules[result.ruleIndex].id).toBe(result.ruleId);
+      const { artifactLocation, region } = result.locations[0].physicalLocation;
+      expect(artifactLocation.uri).toMatch(/^(deploy\/x\.yaml|b,1\.yaml)$/);
+      expect(region.startLine).toBeGreaterThanOrEqual(1);
+    }
+  });
+
+  test('the fingerprint of a finding stays when lines move', () => {
+    const prints = (text: string) =>
+      JSON.parse(written('sarif', { 'x.yaml': text })).runs[0].results.map(
+        ({ partialFingerprints }: any) => partialFingerprints['field/v1'],
+      );
+    expect(prints(`# a\n# b\n${BROKEN['./deploy/x.yaml']}`)).toEqual(prints(BROKEN['./deploy/x.yaml']));
+  });
+
+  test('what is said of the settings stands in no file', () => {
+    const { results } = JSON.parse(written('sarif', SOUND, false, UNKNOWN_VERSION)).runs[0];
+    expect(results).toMatchObject([
+      {
+        ruleId: 'input-version',
+        level: 'note',
+        locations: [{ physicalLocation: { artifactLocation: { uri: 'arguments' } } }],
+      },
+    ]);
+  });
+
+  test('a result ends where its key or value does, and has the hash by which GitHub knows its line again', () => {
+    const { results } = JSON.parse(written('sarif', { 'x.yaml': 'kind: A\nx: {a: 1, "a": 2}\n' })).runs[0];
+    expect(results[0].locations[0].physicalLocation.region).toEqual({
+      startLine: 2,
+      startColumn: 11,
+      endLine: 2,
+      endColumn: 14,
+    });
+    expect(results[0].partialFingerprints.primaryLocationLineHash).toMatch(/^[0-9a-f]+:1$/);
+  });
+
+  test('a rule brings its page along: why it matters, and all of it as help', () => {
+    const page = (id: string) => `## Why\n\nWhat ${id}\nbreaks.\n\n## Correct\n\nx`;
+    const [rule] = JSON.parse(written('sarif', BROKEN, false, {}, page)).runs[0].tool.driver.rules;
+    expect(rule).toMatchObject({
+      fullDescription: { text: `What ${rule.id} breaks.` },
+      help: { markdown: `${page(rule.id)}\n\nMore: ${rule.helpUri}` },
+    });
+  });
+
+  test('of more results than code scanning shows, the worst are written, and what was left out is said', () => {
+    const many = `${BROKEN['./deploy/x.yaml']}---\nkind: A\n${'x: 1\n'.repeat(5100)}`;
+    const [{ results, invocations }] = JSON.parse(written('sarif', { 'x.yaml': many })).runs;
+    expect([results.length, results[0].level, invocations[0].toolExecutionNotifications[0].message.text]).toEqual([
+      5000,
+      'error',
+      expect.stringMatching(
+        /^code scanning only shows 5000 results of a run, so these are the most severe of 510\d; left out: 10\d warnings, \d infos?$/,
+      ),
+    ]);
+    expect(leftOut([])).toBeUndefined();
+  });
+
+  test('results are new where there is a baseline, whose own are left out: code scanning opens an alert for each result, suppressed or not', () => {
+    const states = (text: string) => JSON.parse(text).runs[0].results.map(({ baselineState }: any) => baselineState);
+    expect([states(writtenWith('sarif', 0)), states(written('sarif', TEXTS))]).toEqual([
+      ['new', 'new', 'new'],
+      [undefined, undefined, undefined],
+    ]);
+  });
+});
+
+describe('scalar length', () => {
+  test.each([
+    ['None', 4],
+    ['None # no address', 4],
+    ['"a, b" }', 6],
+    ["'it''s' }", 7],
+    ['a b, c: 1}', 3],
+    ['None }', 4],
+    ['spec:', 4],
+    ['[a, b]', 6],
+    ['', 0],
+  ])('of what a line goes on with, %s, the first %i letters are the key or value', (rest, length) => {
+    expect(scalarLength(rest)).toBe(length);
+  });
+});
+
+describe('text', () => {
+  test('findings and their summary look like this', () => {
+    expect(written('text', TEXTS)).toMatchSnapshot();
+  });
+
+  test('no findings look like this', () => {
+    expect(written('text', SOUND)).toMatchSnapshot();
+  });
+
+  test('a finding is place, severity, rule, object and what is wrong in one line; then the source, a caret, why it hurts, and the fix', () => {
+    const lines = written('text', BROKEN).split('\n');
+    const at = lines.findIndex((text) => text.includes('governing-service-headless'));
+    expect(lines[at]).toBe(
+      './deploy/x.yaml:8:14 error governing-service-headless Service prod/db: clusterIP is "10.0.0.7", so "db" is not headless',
+    );
+    expect(lines.slice(at + 1, at + 3)).toEqual(['    clusterIP: 10.0.0.7', '               ^']);
+    expect(lines[at + 3]).toMatch(/^  its name resolves to one virtual IP /);
+    expect(lines[at + 4]).toMatch(/^  fix: set clusterIP: None, /);
+    expect(lines[at + 5]).toBe('');
+  });
+
+  test('on a terminal what is wrong stands below the place, and prose is broken at its width', () => {
+    const lines = written('text', BROKEN, false, {}, undefined, 60).split('\n');
+    const at = lines.findIndex((text) => text.includes('governing-service-headless'));
+    expect(lines.slice(at, at + 6)).toEqual([
+      './deploy/x.yaml:8:14 error governing-service-headless Service prod/db',
+      '    clusterIP: 10.0.0.7',
+      '               ^',
+      '  clusterIP is "10.0.0.7", so "db" is not headless',
+      '  its name resolves to one virtual IP instead of the pod',
+      '    IPs, and whether per-pod DNS names resolve depends on',
+    ]);
+  });
+
+  test('a terminal that is narrower than words are long is written to as one of 40 columns', () => {
+    expect(written('text', BROKEN, false, {}, undefined, 3)).toBe(written('text', BROKEN, false, {}, undefined, 40));
+  });
+
+  const gadgets = (count: number, key = () => 'a') =>
+    Object.fromEntries(
+      Array.from({ length: count }, (_, i) => [
+        `${i}.yaml`,
+        `kind: Gadget\nmetadata: {name: g${i}}\n${key()}: 1\n${key()}: 2\n`,
+      ]),
+    );
+  const PLACE = /^(\d+)\.yaml:4:1 warning yaml-duplicate-key Gadget g\1(?:: (.*))?$/;
+
+  test('findings that say the same are told once, and each further place in a line that begins as any finding does', () => {
+    const lines = written('text', gadgets(30)).split('\n');
+    expect(lines.filter((line) => line.startsWith('  fix: '))).toEqual(['  fix: remove one of the two']);
+    expect(lines).toContain('  also at 29 more places:');
+    expect(lines.flatMap((line) => PLACE.exec(line)?.[2] ?? [])).toEqual(
+      Array.from({ length: 30 }, () => 'the key "a" appears twice in one mapping'),
+    );
+  });
+
+  test('findings whose texts name their own object say the same', () => {
+    const sets = ['a', 'b']
+      .map((name) =>
+        manifest()
+          .split('---\n')[1]
+          .replace(/\bdb\b/g, name),
+      )
+      .join('---\n');
+    const lines = written('text', { 'x.yaml': sets }).split('\n');
+    expect(lines.filter((line) => line.includes('add a headless Service'))).toEqual([
+      expect.stringContaining('Service "a" to the manifests'),
+    ]);
+    expect(lines.filter((line) => line.includes('Service "b" is not in the manifests')).length).toBe(1);
+  });
+
+  test('what is wrong at one place for a set that is there twice is told once', () => {
+    const [service, set] = manifest({ 'selector: {app: db}': 'selector: {app: other}' }).split('---\n');
+    const lines = written('text', { 'service.yaml': service, 'a.yaml': set, 'b.yaml': set }).split('\n');
+    expect(lines.filter((line) => line.startsWith('service.yaml:'))).toEqual([
+      expect.stringContaining('error service-selector-matches-template Service prod/db: '),
+    ]);
+  });
+
+  test('on a terminal a long list of places is cut, with the number of what is left, and has what is its own', () => {
+    let made = 0;
+    const lines = written(
+      'text',
+      gadgets(30, () => (made++ < 40 ? 'a' : 'b')),
+      false,
+      {},
+      undefined,
+      100,
+    ).split('\n');
+    const places = lines.filter((line) => PLACE.test(line));
+    expect(places.length).toBe(9);
+    expect(places[8]).toBe('8.yaml:4:1 warning yaml-duplicate-key Gadget g8');
+    expect(lines).toContain('  … and at 21 more; --format json lists all of them');
+    const ten = written('text', gadgets(10), false, {}, undefined, 100);
+    expect(ten.split('\n').filter((line) => PLACE.test(line)).length).toBe(10);
+    made = 0;
+    expect(
+      written(
+        'text',
+        gadgets(2, () => (made++ < 2 ? 'a' : 'b')),
+        false,
+        {},
+        undefined,
+        100,
+      ),
+    ).toContain('\n1.yaml:4:1 warning yaml-duplicate-key Gadget g1: key "b"\n');
+  });
+
+  test('where the fix is one line, that line is shown as it should stand', () => {
+    const lines = written('text', { 'x.yaml': manifest({ 'clusterIP: None': 'clusterIP: none # no address' }) }).split(
+      '\n',
+    );
+    const fix = lines.indexOf('  fix: write clusterIP: None with a capital N');
+    expect(lines[fix + 1]).toBe('+   clusterIP: None # no address');
+  });
+
+  test('colours change nothing but colours', () => {
+    // eslint-disable-next-line no-control-regex
+    expect(written('text', BROKEN, true).replace(/\u001b\[[0-9]+m/g, '')).toBe(written('text', BROKEN));
+    expect(written('text', BROKEN, true)).toContain('\u001b[31merror\u001b[0m');
+  });
+
+  test('tabs before the column stay tabs, so that the caret stands below it', () => {
+    expect(written('text', { 'x.yaml': '{\n\t"kind": "A", "kind": "B"}\n' })).toContain(
+      '  \t"kind": "A", "kind": "B"}\n  \t             ^',
+    );
+  });
+
+  test.each([
+    ['日本語', 6],
+    ['ひらカナ한글', 12],
+    ['，（）', 6],
+    ['𠮷😀', 4],
+    ['ｶﾅ', 2],
+    ['é', 1],
+    ['e\u0301', 1],
+    ['ж→', 2],
+  ])(
+    'letters as wide as in %s count as many columns as a terminal gives them, so that the caret stands below the key',
+    (letters, columns) => {
+      const [, source, caret] = written('text', { 'x.yaml': `{kind: A, x: "${letters}", y: 1, y: 2}\n` }).split('\n');
+      expect(source).toBe(`  {kind: A, x: "${letters}", y: 1, y: 2}`);
+      expect(caret).toBe(`${' '.repeat('  {kind: A, x: "", y: 1, '.length + columns)}^`);
+    },
+  );
+
+  test('a very long line is shown around the column', () => {
+    const shown = written('text', {
+      'x.yaml': `{kind: A, x: "${'a'.repeat(500)}", y: 1, y: 2, z: "${'b'.repeat(500)}"}\n`,
+    }).split('\n');
+    expect(shown[1].length).toBeLessThanOrEqual(142);
+    expect(shown[1][shown[2].indexOf('^')]).toBe('y');
+  });
+
+  test('a line that a terminal would break is shown around the column, so that the caret stands below it', () => {
+    const text = `{kind: A, x: "${'a'.repeat(100)}", y: 1, y: 2}\n`;
+    const shown = written('text', { 'x.yaml': text }, false, {}, undefined, 60).split('\n');
+    expect(shown[1].length).toBeLessThanOrEqual(60);
+    expect(shown[1][shown[2].indexOf('^')]).toBe('y');
+    expect(written('text', { 'x.yaml': text }).split('\n')[1]).toBe(`  ${text.trimEnd()}`);
+  });
+
+  test('nothing that a terminal obeys gets out of a manifest', () => {
+    // eslint-disable-next-line no-control-regex
+    expect(written('text', { 'x.yaml': 'kind: "\\e[31mA"\nx: 1\nx: 2\n' })).not.toMatch(/[\u0000-\u0009\u000b-\u001f]/);
+  });
+
+  test('what is said of the settings stands in no file', () => {
+    expect(written('text', SOUND, false, UNKNOWN_VERSION)).toMatch(
+      /^kubernetesVersion info input-version: Kubernetes 1\.40 is newer /,
+    );
+  });
+
+  test('the line of the counts says how many findings are in the baseline', () => {
+    const counts = (baseline: number) => writtenWith('text', baseline).split('\n').at(-3);
+    expect([0, 1, 2].map(counts)).toEqual(
+      ['', '; 1 more finding in the baseline', '; 2 more findings in the baseline'].map(
+        (more) =>
+          `2 errors, 1 warning, 0 infos: 0 StatefulSets among 1 object in 2 files${more}; some of the input could not be read`,
+      ),
+    );
+  });
+});

@@ -1,0 +1,536 @@
+import { manifest } from './manifests';
+import { acknowledgementProblems } from '../../src/check/engine/acknowledgements';
+import { Baseline, KnownFinding, stableField } from '../../src/check/engine/baseline';
+import { catalogue } from '../../src/check/engine/catalogue';
+import { Check } from '../../src/check/engine/check';
+import { ConfigError, readConfig } from '../../src/check/engine/config';
+import { propProblems } from '../../src/check/engine/prop-problems';
+import { ruleIds } from '../../src/check/engine/rule-ids';
+import { DEFAULT_SETTINGS, Settings } from '../../src/check/engine/settings';
+import { Suppressor } from '../../src/check/engine/suppressions';
+import { Finding } from '../../src/rules/finding';
+import { OF_DECLARATIONS } from '../../src/rules/rule';
+
+describe('acknowledgements', () => {
+  /** The usual set, with this annotation. */
+  function checked(ignore: string) {
+    const check = new Check();
+    check.add({
+      file: 'x.yaml',
+      text: manifest({
+        '  labels: {app: db}\nspec:\n  serviceName': `  labels: {app: db}\n  annotations:\n    cdk8s-stateful.dev/ignore: ${ignore}\nspec:\n  serviceName`,
+      }),
+    });
+    return check.run();
+  }
+
+  const KNOWN = new Set(['pdb-present', 'pdb-quorum']);
+  const problems = (ignore: unknown) =>
+    acknowledgementProblems({ metadata: { annotations: { 'cdk8s-stateful.dev/ignore': ignore } } }, KNOWN).map(
+      ({ message }) => String(message),
+    );
+
+  test('lines with a rule and a reason are in order, and so are empty ones', () => {
+    expect(problems('pdb-present: one node\n\n  pdb-quorum :  a test: really\n')).toEqual([]);
+  });
+
+  test.each([
+    ['pdb-present', '"pdb-present": an acknowledgement without a reason has no effect'],
+    ['pdb-present:  ', '"pdb-present": an acknowledgement without a reason has no effect'],
+    ['pdb-presnt: x', '"pdb-presnt": there is no rule with this id: the acknowledgement has no effect'],
+    [': x', '"": there is no rule with this id: the acknowledgement has no effect'],
+  ])('fails on the line %j', (line, message) => {
+    expect(problems(line)).toEqual([message]);
+  });
+
+  test('lines of a block are one acknowledgement each', () => {
+    const { findings } = checked('|-\n      pdb-present: one\n      readiness-probe-present: two');
+    expect(
+      findings.filter(({ ruleId }) => /^(pdb-present|readiness-probe-present|acknowledgement)$/.test(ruleId)),
+    ).toEqual([]);
+  });
+
+  test.each([
+    ["'pdb-present: one; readiness-probe-present: two'"],
+    ['>-\n      pdb-present: one\n      readiness-probe-present: two'],
+    ["'pdb-present: one, readiness-probe-present : two'"],
+  ])('warns of a second acknowledgement in the reason of the first, which counts for nothing: %j', (written) => {
+    const { findings } = checked(written);
+    expect(
+      findings
+        .filter(({ ruleId }) => /^(pdb-present|readiness-probe-present|acknowledgement)$/.test(ruleId))
+        .map(({ severity, ruleId, message }) => [severity, ruleId, message.slice(0, 90)]),
+    ).toEqual([
+      [
+        'warning',
+        'acknowledgement',
+        '"pdb-present": the reason contains the acknowledgement of readiness-probe-present, which h',
+      ],
+      ['warning', 'readiness-probe-present', expect.anything()],
+    ]);
+  });
+
+  test('a reason may hold colons, and words that are no rule', () => {
+    expect(problems('pdb-present: see: https://example.org/a:b; note: pdb-quorum is another matter')).toEqual([]);
+  });
+
+  test('the value of the members annotation counts letter by letter, and any other is a warning', () => {
+    const annotated = (key: string, value: unknown) =>
+      acknowledgementProblems({ metadata: { annotations: { [key]: value } } }, KNOWN).map(
+        ({ severity, message }) => `${severity}: ${message}`,
+      );
+    expect(annotated('cdk8s-stateful.dev/members', 'quorum')).toEqual([]);
+    for (const value of ['Quorum', 'QUORUM', ' quorum', '', 3]) {
+      expect(annotated('cdk8s-stateful.dev/members', value)).toEqual([
+        `warning: cdk8s-stateful.dev/members is ${JSON.stringify(value)}, which is not a valid value: the members are treated as independent`,
+      ]);
+    }
+  });
+
+  test('an annotation of ours that no rule reads is a warning, and those of others are passed over', () => {
+    const annotations = {
+      'cdk8s-stateful.dev/ignores': 'pdb-present: x',
+      'cdk8s-stateful.dev/bootstrap': 'together, 3',
+      'cdk8s-stateful.dev/replicas': '3-5',
+      'example.org/members': 'Quorum',
+    };
+    expect(acknowledgementProblems({ metadata: { annotations } }, KNOWN)).toEqual([
+      {
+        severity: 'warning',
+        path: ['metadata', 'annotations', 'cdk8s-stateful.dev/ignores'],
+        message: 'no rule reads the annotation cdk8s-stateful.dev/ignores',
+        fix: 'write one of cdk8s-stateful.dev/ignore, cdk8s-stateful.dev/members, cdk8s-stateful.dev/bootstrap, cdk8s-stateful.dev/replicas',
+      },
+    ]);
+  });
+
+  test('an annotation that is not a string, and an object without any, are left to other rules', () => {
+    expect([problems(3), problems(undefined), acknowledgementProblems({}, KNOWN)]).toEqual([[], [], []]);
+  });
+});
+
+describe('baseline', () => {
+  const known = (changes: Partial<KnownFinding> = {}): KnownFinding => ({
+    file: 'deploy/db.yaml',
+    rule: 'pdb-present',
+    object: 'StatefulSet prod/db',
+    field: 'spec.replicas',
+    ...changes,
+  });
+  const FIELDS = ['a', 'b', 'c'].map((field) => known({ field }));
+  const [A, B, C] = FIELDS;
+  const read = (text: string) => Baseline.read('b.jsonl', text);
+
+  test('the file is a line with its version and one a finding, in the order of their parts', () => {
+    const text = `${Baseline.of([known({ file: 'z.yaml' }), known(), known({ rule: 'a-rule' }), known()])}`;
+    expect(text.split('\n').slice(1)).toEqual([
+      '{"file":"deploy/db.yaml","rule":"a-rule","object":"StatefulSet prod/db","field":"spec.replicas"}',
+      '{"file":"deploy/db.yaml","rule":"pdb-present","object":"StatefulSet prod/db","field":"spec.replicas","count":2}',
+      '{"file":"z.yaml","rule":"pdb-present","object":"StatefulSet prod/db","field":"spec.replicas"}',
+      '',
+    ]);
+    expect(JSON.parse(text.split('\n')[0]).version).toBe(1);
+  });
+
+  test('what the first release wrote is read', () => {
+    const text =
+      '{"version":1,"note":"x"}\n{"file":"-","rule":"pdb-present","object":"StatefulSet db","field":"spec.replicas","count":2}\n';
+    expect(read(text).compare([known({ file: '-', object: 'StatefulSet db' })]).old.size).toBe(1);
+    expect(read(text).size).toBe(2);
+  });
+
+  test('a baseline is read as it was written, whatever names are like, and by Windows too', () => {
+    const odd = Baseline.of([
+      known({ file: 'a "b"/ü\u2028.yaml', object: 'Service \\n', field: 'data["a: b"]' }),
+      known(),
+      known(),
+    ]);
+    expect(read(`${odd}`)).toEqual(odd);
+    expect(read(`${odd}`.replace(/\n/g, '\r\n'))).toEqual(odd);
+  });
+
+  test('where two branches recorded, the lines of both are the findings of both', () => {
+    const [ours, theirs] = [Baseline.of([A, B, B]), Baseline.of([B, C])];
+    expect(read(`${ours}${theirs}`).size).toBe(4);
+    expect(`${read(`${ours}${theirs}`)}`).toBe(`${Baseline.of([A, B, B, C])}`);
+  });
+
+  test('findings of the same field are old, in whatever order they come', () => {
+    const { old, gone } = Baseline.of([A, B]).compare([C, B, A]);
+    expect([...old]).toEqual([B, A]);
+    expect(gone.size).toBe(0);
+  });
+
+  test('of one rule and object, a finding of another field takes the place of one that is gone', () => {
+    expect([...Baseline.of([A, B]).compare([C, A]).old]).toEqual([A, C]);
+    expect([
+      ...Baseline.of([A]).compare([
+        { ...C, object: 'StatefulSet prod/other' },
+        { ...C, rule: 'other' },
+        { ...C, file: 'other' },
+      ]).old,
+    ]).toEqual([]);
+  });
+
+  test('as many findings are old as were recorded, and no more', () => {
+    const same = [known(), known(), known()];
+    expect(Baseline.of(same.slice(1)).compare(same).old.size).toBe(2);
+    expect(Baseline.of(same).compare(same.slice(1)).gone.size).toBe(1);
+  });
+
+  test('what is gone can be taken out, and the rest stays', () => {
+    const baseline = Baseline.of([A, B, B]);
+    expect(baseline.without(baseline.compare([B]).gone)).toEqual(Baseline.of([B]));
+  });
+
+  test.each([
+    ['', 'b.jsonl:1:1 the file is empty; delete the file and run --record-baseline again'],
+    ['kind: Service\n', 'b.jsonl:1:1 this line is not a JSON object; delete the file and run --record-baseline again'],
+    [
+      '{"findings":[]}\n',
+      'b.jsonl:1:1 this file is not a baseline, because it does not begin with a version; pass a different file, or delete the file and run --record-baseline again',
+    ],
+    [
+      '{"version":2}\n',
+      'b.jsonl:1:1 a later release of cdk8s-stateful wrote this baseline, and this release only reads format version 1; install the later release',
+    ],
+    [
+      `${Baseline.of([A])}<<<<<<< HEAD\n`,
+      'b.jsonl:3:1 this is a merge conflict marker; keep the lines of both sides, and delete this line',
+    ],
+    [
+      `${Baseline.of([])}{"file":"a","rule":1}\n`,
+      'b.jsonl:2:1 expected a finding with the strings file, rule, object, field; delete the file and run --record-baseline again',
+    ],
+  ])('fails on %j', (text, message) => {
+    expect(() => read(text)).toThrow(message);
+  });
+
+  test('a field is known by the names of list items, and by their numbers where they have none', () => {
+    const object = {
+      spec: { containers: [{ name: 'a' }, { name: 'my-db', args: ['x'] }], claims: [{ metadata: { name: 'data' } }] },
+    };
+    expect(stableField(object, ['spec', 'containers', 1, 'args', 0])).toBe('spec.containers["my-db"].args[0]');
+    expect(stableField(object, ['spec', 'claims', 0, 'spec'])).toBe('spec.claims.data.spec');
+    expect(stableField(object, ['spec', 'gone', 2, 'x'])).toBe('spec.gone[2].x');
+  });
+});
+
+describe('config', () => {
+  const FILE = '.cdk8s-stateful.yaml';
+  const BROKEN = manifest({ 'clusterIP: None': 'clusterIP: 10.0.0.7' });
+
+  function check(config: string, text = BROKEN, file = 'deploy/x.yaml') {
+    const run = new Check(readConfig(FILE, config));
+    run.add({ file, text });
+    return run
+      .run()
+      .findings.filter(({ severity }) => severity === 'error')
+      .map(({ file: of, line, column, ruleId }) => `${of}:${line}:${column} ${ruleId}`);
+  }
+
+  const HEADLESS = 'deploy/x.yaml:8:14 governing-service-headless';
+
+  test('every setting is read', () => {
+    const settings = readConfig(
+      FILE,
+      `kubernetesVersion: '1.31'
+clusterDomain: corp.example
+closedWorld: true
+disable: [pdb-present]
+severities: {replicas-zero: error}
+suppressions:
+  - {rule: pdb-present, reason: a test, kind: StatefulSet, namespace: prod, name: db, file: deploy/**}
+`,
+    );
+    expect({ ...settings, disabled: [...settings.disabled], severities: [...settings.severities] }).toEqual({
+      target: { minor: 31, clusterDomain: 'corp.example', closedWorld: true },
+      disabled: [['pdb-present', { path: 'disable[0]', file: FILE, line: 4, column: 11 }]],
+      severities: [['replicas-zero', 'error']],
+      suppressions: [
+        {
+          rule: 'pdb-present',
+          reason: 'a test',
+          kind: 'StatefulSet',
+          namespace: 'prod',
+          name: 'db',
+          file: 'deploy/**',
+          at: { path: 'suppressions[0]', file: FILE, line: 7, column: 5 },
+        },
+      ],
+      findings: [],
+    });
+  });
+
+  test('an empty file changes nothing', () => {
+    expect(check('# nothing yet\n')).toEqual([HEADLESS]);
+  });
+
+  test.each([
+    ['kind: Service', []],
+    ['name: db', []],
+    ['namespace: prod', []],
+    ['file: deploy/**', []],
+    ["file: '*.yaml'", []],
+    ['kind: StatefulSet', [HEADLESS]],
+    ['name: other', [HEADLESS]],
+    ['file: other/**', [HEADLESS]],
+  ])('a suppression narrowed down by %s leaves %j', (narrowing, left) => {
+    expect(
+      check(`suppressions:\n- rule: governing-service-headless\n  reason: a proxy in front\n  ${narrowing}\n`),
+    ).toEqual(left);
+  });
+
+  test('a severity of its own takes the place of the rule’s', () => {
+    expect(check('severities: {governing-service-headless: warning}')).toEqual([]);
+  });
+
+  test('fails on a suppression without a reason, and suppresses nothing', () => {
+    expect(
+      check('suppressions:\n- rule: governing-service-headless\n- rule: governing-service-headless\n  reason: " "\n'),
+    ).toEqual([`${FILE}:2:3 acknowledgement`, `${FILE}:4:11 acknowledgement`, HEADLESS]);
+  });
+
+  test('fails on rules that do not exist, wherever they are named', () => {
+    expect(
+      check('disable: [gone]\nseverities: {away: error}\nsuppressions: [{rule: lost, reason: x}]\n', manifest()),
+    ).toEqual([`${FILE}:1:11 acknowledgement`, `${FILE}:2:20 acknowledgement`, `${FILE}:3:23 acknowledgement`]);
+  });
+
+  test('fails on a suppression of what the API server rejects, and keeps the finding', () => {
+    const text = manifest({ 'kind: StatefulSet\nmetadata:\n  name: db': 'kind: StatefulSet\nmetadata:\n  name: DB' });
+    expect(check('suppressions: [{rule: sts-name-dns-label, reason: x}]', text)).toEqual([
+      `${FILE}:1:16 acknowledgement`,
+      expect.stringContaining('sts-name-dns-label'),
+    ]);
+  });
+
+  test('fails on leaving out what the API server rejects, and keeps the finding', () => {
+    const text = manifest({ 'kind: StatefulSet\nmetadata:\n  name: db': 'kind: StatefulSet\nmetadata:\n  name: DB' });
+    expect(check('disable: [pdb-present, sts-name-dns-label]', text)).toEqual([
+      `${FILE}:1:24 acknowledgement`,
+      expect.stringContaining('sts-name-dns-label'),
+    ]);
+  });
+
+  test('a suppression that hides nothing is told as an info, and one that hides something beside another is not', () => {
+    const run = new Check(
+      readConfig(
+        FILE,
+        'suppressions:\n- {rule: governing-service-headless, reason: x}\n- {rule: governing-service-headless, reason: x, name: db}\n- {rule: governing-service-headless, reason: x, name: dv}\n',
+      ),
+    );
+    run.add({ file: 'x.yaml', text: BROKEN });
+    const about = run.run().findings.filter(({ ruleId }) => ruleId === 'acknowledgement');
+    expect(about.map(({ severity, line, message }) => [severity, line, message])).toEqual([
+      ['info', 4, 'no finding of governing-service-headless matches this suppression, so it has no effect'],
+    ]);
+  });
+
+  test('a severity does not hide what the API server rejects', () => {
+    const text = manifest({ 'kind: StatefulSet\nmetadata:\n  name: db': 'kind: StatefulSet\nmetadata:\n  name: DB' });
+    expect(check('severities: {sts-name-dns-label: info}', text)).toEqual([
+      expect.stringContaining('sts-name-dns-label'),
+    ]);
+  });
+
+  test.each([
+    'kubernetesVersion: 1.30',
+    '\uFEFF# ü\r\nkubernetesVersion:   1.30 # prod\r\n',
+    '{ "kubernetesVersion": 1.30 }',
+  ])('reads the version of %j as 1.30, and not as the number 1.3', (config) => {
+    expect(readConfig(FILE, config).target.minor).toBe(30);
+  });
+
+  test('refuses the version 1.3, and points from the severity off to disable', () => {
+    expect(() => readConfig(FILE, 'kubernetesVersion: 1.3')).toThrow('"1.3" is not a Kubernetes version');
+    expect(() => readConfig(FILE, 'severities: { pdb-present: off }')).toThrow('or list the rule under disable');
+  });
+
+  test('fails on everything that cannot be followed, at once and with places', () => {
+    const config =
+      'kubernetesVersion: 1.20\nclosedworld: true\nclosedWorld: 1\ndisable: pdb-present\nseverities: {replicas-zero: fatal}\nsuppressions:\n- reason: x\n- {rule: pdb-present, reason: x, path: y}\n';
+    expect(() => readConfig(FILE, config)).toThrow(ConfigError);
+    expect(() => readConfig(FILE, config)).toThrow(
+      new ConfigError(
+        [
+          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, acceptedHazards, appliedBy`,
+          `${FILE}:1:20 kubernetesVersion: "1.20" is not a Kubernetes version of 1.27 or later; write a version such as '1.31'`,
+          `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
+          `${FILE}:4:10 disable: expected a list of rule ids; write one id per line, each after a dash`,
+          `${FILE}:5:29 severities["replicas-zero"]: "fatal" is not a severity; write one of error, warning, info`,
+          `${FILE}:7:3 suppressions[0]: this suppression names no rule; write "rule: <id>" with the id that the finding shows`,
+          `${FILE}:8:40 suppressions[1].path: "path" is not a known filter, or its value is not a string; write rule, reason, and any of kind, namespace, name, file`,
+        ].join('\n'),
+      ),
+    );
+  });
+
+  test.each([
+    ['a: b: c\n', /:1:5 this is not valid YAML: bad indentation of a mapping entry$/],
+    ['- a\n', /expected a mapping of settings/],
+  ])('fails on %j', (config, message) => {
+    expect(() => readConfig(FILE, config)).toThrow(message);
+  });
+
+  test.each(['a b', 'Cluster.Local', 'a..b', '', 'cluster_local', 'https://x'])(
+    'fails on the domain %j, under which no name resolves',
+    (domain) => {
+      expect(() => readConfig(FILE, `clusterDomain: ${JSON.stringify(domain)}\n`)).toThrow(
+        new ConfigError(
+          `${FILE}:1:16 clusterDomain: ${JSON.stringify(domain)} is not a valid domain, so no name under it can resolve; write the cluster domain of the kubelet, for example cluster.local`,
+        ),
+      );
+    },
+  );
+
+  test('a domain is taken without the dots around it', () => {
+    expect(readConfig(FILE, 'clusterDomain: corp.example.\n').target.clusterDomain).toBe('corp.example');
+  });
+
+  test('fails on one id twice in the list of disabled rules, since another may have been meant', () => {
+    expect(() => readConfig(FILE, 'disable:\n- pdb-present\n- quorum-size\n- pdb-present\n')).toThrow(
+      new ConfigError(
+        `${FILE}:4:3 disable[2]: "pdb-present" is already in the list; remove one of the two, or correct the id`,
+      ),
+    );
+  });
+
+  test.each(['---', '...\n---'])(
+    'fails on a second document behind %j, whose settings would not be read',
+    (between) => {
+      const first = `# ours\n---\nclosedWorld: true\n${between}\n`;
+      expect(() => readConfig(FILE, `${first}disable: [pdb-present]\n`)).toThrow(
+        new RegExp(
+          `^${FILE}:\\d+:1 a second YAML document begins here, but only one is read; put all settings in one document, without --- between them$`,
+        ),
+      );
+      expect(readConfig(FILE, `${first}# nothing\n`).target.closedWorld).toBe(true);
+    },
+  );
+
+  test('fails on a setting that appears twice, since one of the two would not be read', () => {
+    expect(() => readConfig(FILE, 'disable: [pdb-present]\nclosedWorld: true\ndisable: [quorum-size]\n')).toThrow(
+      new ConfigError(`${FILE}:3:1 "disable" appears twice, but only one is read; remove one of them`),
+    );
+  });
+});
+
+describe('prop problems', () => {
+  test('props that are left out, empty or as they should be have no problem', () => {
+    expect(
+      [
+        undefined,
+        null,
+        {},
+        { kubernetesVersion: undefined, disable: null },
+        {
+          kubernetesVersion: 1.31,
+          clusterDomain: 'a.b',
+          closedWorld: false,
+          disable: ['pdb-present', 'yaml-duplicate-key'],
+        },
+      ].flatMap((props) => propProblems(props)),
+    ).toEqual([]);
+  });
+
+  test('fails on an unknown prop, and says which one may be meant', () => {
+    expect(propProblems({ disabled: [] })).toEqual([
+      'there is no property "disabled", for example disable; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules',
+    ]);
+  });
+
+  test('fails on texts and lists in place of props, and names what can be said', () => {
+    expect(propProblems('1.31')).toEqual([
+      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, each with a value',
+    ]);
+    expect(propProblems({ disable: [3] })).toEqual([
+      'disable [3] is not a list of rule ids; write them in a list, for example [pdb-present]',
+    ]);
+  });
+
+  test('fails on one id twice, since another may have been meant', () => {
+    expect(propProblems({ disable: ['pdb-present', 'quorum-size', 'pdb-present'] })).toEqual([
+      'disable lists pdb-present twice: remove one of the two, or correct the id',
+    ]);
+  });
+
+  test('fails on what is not valid JSON, in words', () => {
+    expect(propProblems({ closedWorld: 10n })).toEqual([
+      'closedWorld 10n is neither true nor false; write true or false',
+    ]);
+  });
+});
+
+describe('rule ids', () => {
+  test('whatever can be acknowledged can be named: rules, what is said of texts, and of declarations', () => {
+    const listed = catalogue(28)
+      .map(({ id }) => id)
+      .filter((id) => id !== 'acknowledgement');
+    expect([...ruleIds()].sort()).toEqual([...listed, ...OF_DECLARATIONS].sort());
+  });
+});
+
+describe('suppressions', () => {
+  const FINDING: Finding = {
+    ruleId: 'a',
+    severity: 'error',
+    message: 'm',
+    fix: 'f',
+    apiVersion: 'v1',
+    kind: 'Service',
+    namespace: 'prod',
+    name: 'db',
+    path: '',
+    acknowledgeable: true,
+    file: './deploy/a/x.yaml',
+  };
+  const at = { path: 'suppressions[0]', file: 'c.yaml', line: 1, column: 1 };
+  const suppressor = (settings: Partial<Settings>) => new Suppressor({ ...DEFAULT_SETTINGS, ...settings });
+  const accepted = (narrowing: object, finding: Partial<Finding> = {}) =>
+    suppressor({ suppressions: [{ rule: 'a', reason: 'r', at, ...narrowing }] }).apply({ ...FINDING, ...finding }) ===
+    undefined;
+
+  test('a suppression accepts findings of its rule, as far as it is not narrowed down', () => {
+    expect([
+      accepted({}),
+      accepted({}, { ruleId: 'b' }),
+      accepted({ kind: 'Service', namespace: 'prod', name: 'db' }),
+      accepted({ name: 'other' }),
+    ]).toEqual([true, false, true, false]);
+  });
+
+  test.each([
+    ['deploy/**', true],
+    ['**/x.yaml', true],
+    ['*.yaml', true],
+    ['x.yaml', true],
+    ['deploy/*.yaml', false],
+    ['y.yaml', false],
+  ])('the file %s accepts: %s', (file, expected) => {
+    expect(accepted({ file })).toBe(expected);
+  });
+
+  test('what no reason makes work is kept, and the suppression is a finding, once', () => {
+    const futile = suppressor({ suppressions: [{ rule: 'a', reason: 'r', at }] });
+    const rejected = { ...FINDING, acknowledgeable: false };
+    expect([futile.apply(rejected), futile.apply(rejected)]).toEqual([rejected, rejected]);
+    expect(futile.findings()).toEqual([
+      expect.objectContaining({
+        ruleId: 'acknowledgement',
+        severity: 'error',
+        file: 'c.yaml',
+        line: 1,
+        path: 'suppressions[0]',
+      }),
+    ]);
+  });
+
+  test('a severity of the settings counts, except for what no reason makes work', () => {
+    const milder = suppressor({ severities: new Map([['a', 'info']]) });
+    expect([milder.apply(FINDING)!.severity, milder.apply({ ...FINDING, acknowledgeable: false })!.severity]).toEqual([
+      'info',
+      'error',
+    ]);
+  });
+});

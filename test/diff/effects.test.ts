@@ -1,0 +1,453 @@
+import { filledIn } from '../../src/diff/engine/filled-in';
+import { refusals, selectorMismatch } from '../../src/diff/engine/refusals';
+import { atOnce, byPodName, orderOf, ordinalsOnlyIn, replacedPods } from '../../src/diff/engine/restarts';
+import { changesOfBudget, changesOfClaim, changesOfService, NeighbourChange } from '../../src/diff/neighbour-changes';
+import { changesOfSet, isQuorum, restartsOf, setRemoved, setRenamed } from '../../src/diff/set-changes';
+
+describe('neighbour changes', () => {
+  const set = filledIn({
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: { name: 'db', annotations: { 'cdk8s-stateful.dev/members': 'quorum' } },
+    spec: { replicas: 3, serviceName: 'db', template: { metadata: { labels: { app: 'db' } } } },
+  });
+  const change = (kind: string, old: object, next: object, more: Partial<NeighbourChange> = {}): NeighbourChange => {
+    const [before, after] = [old, next].map((spec) =>
+      filledIn({ apiVersion: kind === 'PodDisruptionBudget' ? 'policy/v1' : 'v1', kind, spec }),
+    );
+    return { old: before, next: after, minor: 36, sets: [set], isGoverning: true, dropsClusterIpNone: false, ...more };
+  };
+  const service = (next: object, old: object = {}, more = {}) =>
+    changesOfService(
+      change(
+        'Service',
+        { clusterIP: 'None', selector: { app: 'db' }, ...old },
+        { clusterIP: 'None', selector: { app: 'db' }, ...old, ...next },
+        more,
+      ),
+    ).map(({ effect, ruleId }) => `${effect} ${ruleId}`);
+
+  test('the address of a Service cannot change between None and an IP; 1.36 says so in these words', () => {
+    const [{ effect, message }] = changesOfService(change('Service', { clusterIP: '10.0.0.1' }, { clusterIP: 'None' }));
+    expect([effect, message]).toEqual([
+      'rejected',
+      'the API server rejects the Service: spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set',
+    ]);
+  });
+
+  test('a headless Service cannot become a NodePort; as an ExternalName it loses the names of the pods', () => {
+    expect(service({ type: 'NodePort' })).toContain('rejected diff-service-type');
+    expect(service({ type: 'ExternalName' })).toContain('hazard diff-service-type');
+  });
+
+  test('clusterIP: None that is no longer written stays, and is told', () => {
+    expect(service({}, {}, { dropsClusterIpNone: true })).toEqual(['none diff-service-none-removed']);
+  });
+
+  test('a selector that no running pod fits empties the Service', () => {
+    expect(service({ selector: { app: 'web' } })).toEqual(['hazard diff-service-selector']);
+    expect(service({ selector: { app: 'db' } }, { selector: { app: 'db', tier: 'x' } })).toEqual([
+      'in-place diff-service-selector',
+    ]);
+  });
+
+  test('ports and names of members that are not ready change at once', () => {
+    expect(service({ ports: [{ port: 80 }] })).toEqual(['in-place diff-service']);
+    expect(service({ publishNotReadyAddresses: false }, { publishNotReadyAddresses: true })).toEqual([
+      'in-place diff-service-publish-not-ready',
+    ]);
+  });
+
+  const budget = (old: object, next: object) =>
+    changesOfBudget(
+      change(
+        'PodDisruptionBudget',
+        { selector: { matchLabels: { app: 'db' } }, ...old },
+        { selector: { matchLabels: { app: 'db' } }, ...next },
+      ),
+    ).map(({ effect }) => effect);
+
+  test('a budget that no longer keeps a majority, or selects no running pod, is a hazard', () => {
+    expect(budget({ maxUnavailable: 1 }, { maxUnavailable: 2 })).toEqual(['hazard']);
+    expect(budget({ maxUnavailable: 1 }, { maxUnavailable: 0 })).toEqual(['in-place']);
+    expect(budget({ maxUnavailable: 1 }, { maxUnavailable: 1, selector: { matchLabels: { app: 'web' } } })).toEqual([
+      'hazard',
+    ]);
+  });
+
+  test('a claim may grow, and changes in nothing else (v1.28.15 validation.go L2254-2266)', () => {
+    const claim = (storage: string, more: object = {}) => ({ resources: { requests: { storage } }, ...more });
+    const effects = (next: object) =>
+      changesOfClaim(change('PersistentVolumeClaim', claim('1Gi'), next)).map(({ effect }) => effect);
+    expect([
+      effects(claim('1024Mi')),
+      effects(claim('2Gi')),
+      effects(claim('1G')),
+      effects(claim('1Gi', { storageClassName: 'fast' })),
+    ]).toEqual([[], ['in-place'], ['rejected'], ['rejected']]);
+  });
+
+  test('the port that tells a load balancer which nodes are healthy never changes (a run of 1.28.15)', () => {
+    const local = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };
+    const effects = (policy: object) =>
+      changesOfService(
+        change('Service', { ...local, ...policy }, { ...local, ...policy, healthCheckNodePort: 30500 }),
+      ).map(({ effect }) => effect);
+    expect([effects({}), effects({ externalTrafficPolicy: 'Cluster' })]).toEqual([['rejected'], ['in-place']]);
+  });
+
+  test('who balances the load never changes while somebody does (a run of 1.28.15 and 1.37.3)', () => {
+    const effects = (type: string) =>
+      changesOfService(
+        change('Service', { type, loadBalancerClass: 'example.org/a' }, { type, loadBalancerClass: 'example.org/b' }),
+      ).map(({ effect }) => effect);
+    expect([effects('LoadBalancer'), effects('ClusterIP')]).toEqual([['rejected'], ['in-place']]);
+  });
+});
+
+describe('refusals', () => {
+  const old = {
+    serviceName: 'db',
+    podManagementPolicy: 'OrderedReady',
+    revisionHistoryLimit: 10,
+    selector: { matchLabels: { app: 'db' } },
+    volumeClaimTemplates: [],
+  };
+
+  test('before 1.33 the limit of old revisions is immutable, and the message names no revisionHistoryLimit (v1.28.15 validation.go L192)', () => {
+    const said =
+      "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
+    expect([...refusals(old, { ...old, revisionHistoryLimit: 3 }, 32)]).toEqual([['revisionHistoryLimit', said]]);
+    expect([...refusals(old, { ...old, revisionHistoryLimit: 3 }, 33)]).toEqual([]);
+  });
+
+  test('from 1.33 to 1.36 the message names it', () => {
+    expect(refusals(old, { ...old, serviceName: 'x' }, 36).get('serviceName')).toBe(
+      "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden",
+    );
+  });
+
+  test('from 1.37 on each field has its own message', () => {
+    expect([...refusals(old, { ...old, serviceName: 'x', volumeClaimTemplates: [{}] }, 37)]).toEqual([
+      ['serviceName', 'spec.serviceName: Invalid value: "x": field is immutable'],
+      ['volumeClaimTemplates', 'spec.volumeClaimTemplates: Invalid value: …: field is immutable'],
+    ]);
+  });
+
+  test('labels of the pods must be those that the set selects', () => {
+    expect(selectorMismatch({ ...old, template: { metadata: { labels: { app: 'db', tier: 'x' } } } })).toBeUndefined();
+    expect(selectorMismatch({ ...old, template: { metadata: { labels: { app: 'web' } } } })).toBe(
+      'spec.template.metadata.labels: Invalid value: …: `selector` does not match template `labels`',
+    );
+  });
+});
+
+describe('restarts', () => {
+  const rolling = (rollingUpdate: object = {}) => ({ type: 'RollingUpdate', rollingUpdate });
+  const five = { replicas: 5, updateStrategy: rolling() };
+  const order = (old: object, next: object, minor = 36) => orderOf(replacedPods(old, next, minor));
+
+  test('a new template replaces the pods from the highest ordinal down, one by one', () => {
+    expect(order(five, five)).toBe('4, 3, 2, 1, 0');
+    expect(order(five, { ...five, podManagementPolicy: 'Parallel' }, 37)).toBe('4, 3, 2, 1, 0');
+  });
+
+  test('a partition is counted from the first pod on, not from ordinal 0', () => {
+    expect(order(five, { ...five, updateStrategy: rolling({ partition: 3 }) })).toBe('4, 3');
+    const shifted = { replicas: 3, ordinals: { start: 5 } };
+    expect(order(shifted, { ...shifted, updateStrategy: rolling({ partition: 2 }) })).toBe('7');
+    expect(order(five, { ...five, updateStrategy: rolling({ partition: 9 }) })).toBe('none');
+  });
+
+  test('with OnDelete no pod is replaced', () => {
+    expect(order(five, { ...five, updateStrategy: { type: 'OnDelete' } })).toBe('none');
+  });
+
+  test('pods that a change adds or removes are not replaced', () => {
+    expect(order(five, { ...five, replicas: 3 })).toBe('2, 1, 0');
+    expect(order({ ...five, replicas: 2 }, five)).toBe('1, 0');
+    expect(order({ ...five, replicas: 0 }, five)).toBe('none');
+  });
+
+  test('maxUnavailable counts from 1.37 on: 4+3, 2+1, 0 as a run of 1.37.3 showed, one by one before', () => {
+    const two = { ...five, updateStrategy: rolling({ maxUnavailable: 2 }) };
+    expect(order(five, two, 37)).toBe('4+3, 2+1, 0');
+    expect(order(five, two, 36)).toBe('4, 3, 2, 1, 0');
+  });
+
+  test('a percentage of pods is rounded down, to 1 at least', () => {
+    expect([atOnce('50%', 5), atOnce('10%', 5), atOnce(undefined, 5), atOnce('much', 5), atOnce(3, 5)]).toEqual([
+      2, 1, 1, 1, 3,
+    ]);
+  });
+
+  test('text that only contains a percentage is none', () => {
+    expect([atOnce('-50%', 10), atOnce('50%x', 10)]).toEqual([1, 1]);
+  });
+
+  test('ordinals that one spec has and the other has not', () => {
+    expect(ordinalsOnlyIn({ replicas: 5 }, { replicas: 3 })).toEqual([3, 4]);
+    expect(ordinalsOnlyIn({ replicas: 3 }, { replicas: 3, ordinals: { start: 2 } })).toEqual([0, 1]);
+  });
+
+  test('when ordinals.start moves, only the pods of both ranges are replaced', () => {
+    const fromTwo = { ...five, ordinals: { start: 2 } };
+    expect(order(fromTwo, five)).toBe('4, 3, 2');
+    expect(order(five, fromTwo)).toBe('4, 3, 2');
+    expect(ordinalsOnlyIn(fromTwo, five)).toEqual([5, 6]);
+  });
+
+  test('a percentage is one of the replicas, and the last step ends at the first pod, wherever the ordinals start', () => {
+    const spec = { replicas: 5, ordinals: { start: 10 }, updateStrategy: rolling({ maxUnavailable: '40%' }) };
+    expect(order(spec, spec, 37)).toBe('14+13, 12+11, 10');
+  });
+
+  test('an order of more than nine steps names the first three and the last', () => {
+    expect(byPodName('db', '10, 9, 8, 7, 6, 5, 4, 3, 2, 1')).toBe('db-10, db-9, db-8, …, db-1');
+    expect(byPodName('db', '8, 7, 6, 5, 4, 3, 2, 1, 0')).toBe('db-8, db-7, db-6, db-5, db-4, db-3, db-2, db-1, db-0');
+  });
+});
+
+describe('set changes', () => {
+  const claim = (name: string, spec: object = {}, metadata: object = {}) => ({
+    metadata: { name, ...metadata },
+    spec: { resources: { requests: { storage: '1Gi' } }, ...spec },
+  });
+  const template = (image = 'db:1', app = 'db') => ({
+    metadata: { labels: { app } },
+    spec: { containers: [{ name: 'db', image }] },
+  });
+  const set = (spec: object = {}, annotations: object = {}) =>
+    filledIn({
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name: 'db', annotations },
+      spec: {
+        replicas: 3,
+        serviceName: 'db',
+        selector: { matchLabels: { app: 'db' } },
+        template: template(),
+        volumeClaimTemplates: [claim('data')],
+        ...spec,
+      },
+    });
+  const change = (old: object, next: object, minor = 36, dropsReplicas = false) => ({
+    name: 'db',
+    old,
+    next,
+    minor,
+    dropsReplicas,
+  });
+  const told = (next: object, minor = 36, old = set()) =>
+    changesOfSet(change(old, next, minor)).map(({ effect, ruleId }) => `${effect} ${ruleId}`);
+  const said = (next: object, minor = 36, old = set(), dropsReplicas = false) =>
+    changesOfSet(change(old, next, minor, dropsReplicas)).map(({ message }) => message);
+
+  test('fields that both 1.28 and 1.36 refused when they were changed are rejected', () => {
+    for (const minor of [28, 36, 37]) {
+      expect(told(set({ serviceName: 'x' }), minor)).toEqual(['rejected diff-service-name']);
+      expect(told(set({ podManagementPolicy: 'Parallel' }), minor)).toEqual(['rejected diff-pod-management-policy']);
+      expect(told(set({ selector: { matchLabels: {} } }), minor)).toEqual(['rejected diff-selector']);
+      expect(
+        told(set({ volumeClaimTemplates: [claim('data', { resources: { requests: { storage: '2Gi' } } })] }), minor),
+      ).toEqual(['rejected diff-vct-size']);
+      expect(told(set({ volumeClaimTemplates: [claim('data', { storageClassName: 'fast' })] }), minor)).toEqual([
+        'rejected diff-vct-class-or-mode',
+      ]);
+      expect(told(set({ volumeClaimTemplates: [claim('data', {}, { labels: { a: 'b' } })] }), minor)).toEqual([
+        'rejected diff-vct-metadata',
+      ]);
+      expect(told(set({ volumeClaimTemplates: [claim('data'), claim('logs')] }), minor)).toEqual([
+        'rejected diff-vct-add',
+      ]);
+      expect(told(set({ volumeClaimTemplates: [] }), minor)).toEqual(['rejected diff-vct-remove']);
+      expect(told(set({ template: template('db:1', 'web') }), minor)).toEqual(['rejected diff-template-labels']);
+    }
+  });
+
+  test('a claim template with another name is a rename, also where it asks for something else besides', () => {
+    expect(told(set({ volumeClaimTemplates: [claim('store')] }))).toEqual(['rejected diff-vct-rename']);
+    expect(told(set({ volumeClaimTemplates: [claim('store', { storageClassName: 'fast' })] }))).toEqual([
+      'rejected diff-vct-rename',
+      'rejected diff-vct-class-or-mode',
+    ]);
+    const two = set({ volumeClaimTemplates: [claim('data'), claim('logs', { storageClassName: 'slow' })] });
+    const changed = changesOfSet(
+      change(two, set({ volumeClaimTemplates: [claim('journal', { storageClassName: 'slow' }), claim('data')] })),
+    );
+    expect(changed.map(({ ruleId, from, to }) => [ruleId, from, to])).toEqual(
+      [
+        ['diff-vct-rename', 'logs', 'journal'],
+        ['diff-sts-immutable', ['data'], ['data']],
+      ].slice(0, 1),
+    );
+  });
+
+  test('pods that other ordinals take away are not kept on the old template by a partition', () => {
+    expect(told(set({ ordinals: { start: 1 }, template: template('db:2') }))).toEqual([
+      'hazard diff-ordinals-start',
+      'rolling-restart diff-template',
+    ]);
+  });
+
+  test('the limit of old revisions can be changed from 1.33 on', () => {
+    expect([32, 33].map((minor) => told(set({ revisionHistoryLimit: 3 }), minor)[0])).toEqual([
+      'rejected diff-revision-history-limit',
+      'in-place diff-revision-history-limit',
+    ]);
+  });
+
+  test('fields that hold without a restart', () => {
+    expect(told(set({ minReadySeconds: 5 }))).toEqual(['in-place diff-min-ready-seconds']);
+    expect(told(set({ updateStrategy: { type: 'OnDelete' } }))[0]).toBe('in-place diff-update-strategy');
+    expect(told(set({}, { team: 'a' }))).toEqual(['none diff-metadata']);
+    expect(told(set({ replicas: 5 }))).toEqual(['in-place diff-replicas-up']);
+  });
+
+  test('maxUnavailable is dropped before 1.37', () => {
+    const next = set({ updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } });
+    expect([told(next, 36), told(next, 37)]).toEqual([
+      ['none diff-update-strategy'],
+      ['in-place diff-update-strategy'],
+    ]);
+  });
+
+  test('a new template restarts the pods that partition and strategy leave to it', () => {
+    expect(said(set({ template: template('db:2') }))).toEqual(['pods restart in this order: db-2, db-1, db-0']);
+    const staged = { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 2 } } };
+    expect(said(set({ ...staged, template: template('db:2') }), 36, set(staged))).toEqual([
+      'pods restart in this order: db-2; the partition keeps 2 of the pods on the old template',
+    ]);
+    const manual = { updateStrategy: { type: 'OnDelete' } };
+    expect(told(set({ ...manual, template: template('db:2') }), 36, set(manual))).toEqual(['in-place diff-template']);
+  });
+
+  test('an update that takes the majority of a quorum at once is a hazard', () => {
+    const quick = { podManagementPolicy: 'Parallel', updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } };
+    const quorum = { 'cdk8s-stateful.dev/members': 'quorum' };
+    const [old, next] = [set(quick, quorum), set({ ...quick, template: template('db:2') }, quorum)];
+    expect([told(next, 36, old), told(next, 37, old)]).toEqual([
+      ['rolling-restart diff-template'],
+      ['hazard diff-template'],
+    ]);
+  });
+
+  test('from 1.37 on a Parallel quorum with minReadySeconds may lose all members that are ready for less, unless that is acknowledged', () => {
+    const slow = { podManagementPolicy: 'Parallel', minReadySeconds: 30 };
+    const quorum = { 'cdk8s-stateful.dev/members': 'quorum' };
+    const acknowledged = { ...quorum, 'cdk8s-stateful.dev/ignore': 'parallel-update-at-once: we wait a minute' };
+    const effects = (minor: number, annotations: object) =>
+      told(set({ ...slow, template: template('db:2') }, annotations), minor, set(slow, annotations));
+    expect([effects(36, quorum), effects(37, quorum), effects(37, acknowledged), effects(37, {})]).toEqual([
+      ['rolling-restart diff-template'],
+      ['hazard diff-template'],
+      ['rolling-restart diff-template'],
+      ['rolling-restart diff-template'],
+    ]);
+  });
+
+  test('fewer replicas take the highest ordinals, and whenScaled decides about the data', () => {
+    expect(said(set({ replicas: 1 }))).toEqual([
+      'removes db-1, db-2; their PVCs are kept (data-db-1, data-db-2), so scaling up later brings the old data back',
+    ]);
+    const policy = { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } };
+    expect(said(set({ ...policy, replicas: 2 }), 36, set(policy))).toEqual([
+      'removes db-2; their PVCs are deleted with the data, because whenScaled is Delete (data-db-2)',
+    ]);
+  });
+
+  test('replicas that are no longer written scale the set to 1', () => {
+    expect(said(set({ replicas: undefined }), 36, set(), true)[0]).toMatch(
+      /^without spec\.replicas, the API server scales the StatefulSet to 1, which removes db-1, db-2/,
+    );
+  });
+
+  test('another first ordinal, and claims that are deleted from now on, are hazards', () => {
+    expect(told(set({ ordinals: { start: 2 } }))).toEqual(['hazard diff-ordinals-start']);
+    expect(told(set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }))).toEqual([
+      'hazard diff-retention-to-delete',
+    ]);
+    expect(told(set(), 36, set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }))).toEqual([
+      'in-place diff-retention',
+    ]);
+  });
+
+  test('no pod restarts where the server refuses the set, or the template stays', () => {
+    expect(restartsOf(change(set(), set({ template: template('db:2') })))).toEqual([[2], [1], [0]]);
+    expect(restartsOf(change(set(), set({ template: template('db:2'), serviceName: 'x' })))).toEqual([]);
+    expect(restartsOf(change(set(), set({ minReadySeconds: 1 })))).toEqual([]);
+  });
+
+  test('etcd decides by majority, also where nobody declares it', () => {
+    expect([isQuorum(set({ template: template('quay.io/coreos/etcd:v3.5.0') })), isQuorum(set())]).toEqual([
+      true,
+      false,
+    ]);
+  });
+
+  test('what becomes of the claims of a set that goes', () => {
+    expect(setRemoved('db', set()).message).toBe(
+      'the StatefulSet is removed from the manifests: pruning deletes its pods; its PVCs are left behind (data-db-0, …)',
+    );
+    expect(
+      setRenamed('db', set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }), false).message,
+    ).toContain('its PVCs are deleted with their data, because whenDeleted is Delete');
+  });
+
+  test('whenScaled: Delete warns of a scale-down, and whenDeleted: Delete of a deletion', () => {
+    expect(
+      ['whenScaled', 'whenDeleted'].flatMap((when) =>
+        said(set({ persistentVolumeClaimRetentionPolicy: { [when]: 'Delete' } })),
+      ),
+    ).toEqual([
+      'scaling down deletes the PVCs of the removed pods, with their data',
+      'deleting the StatefulSet deletes its PVCs, with their data',
+    ]);
+  });
+
+  test('a lower partition and the end of OnDelete name the pods that may restart, and a higher partition names none', () => {
+    const held = set({ updateStrategy: { rollingUpdate: { partition: 2 } } });
+    expect(said(set(), 36, held)).toEqual([
+      'these pods are no longer held back, and restart if they still run an earlier template: db-1, db-0',
+    ]);
+    expect(said(set(), 36, set({ updateStrategy: { type: 'OnDelete' } }))[0]).toMatch(
+      /earlier template: db-2, db-1, db-0$/,
+    );
+    expect(said(held)).toEqual([
+      'applies to the next change of the pod template, and to one that a partition still holds back',
+    ]);
+  });
+
+  const votes = (image: string, env: Record<string, string> = {}) =>
+    isQuorum(
+      set({
+        template: {
+          spec: {
+            containers: [{ name: 'db', image, env: Object.entries(env).map(([name, value]) => ({ name, value })) }],
+          },
+        },
+      }),
+    );
+
+  test('Kafka is a quorum unless its pods are brokers whose controllers are elsewhere', () => {
+    const kafka = (roles: string, owner: string) =>
+      votes('apache/kafka:4.0.0', {
+        KAFKA_PROCESS_ROLES: roles,
+        KAFKA_CONTROLLER_QUORUM_VOTERS: `0@${owner}-0.${owner}:9093,1@${owner}-1.${owner}:9093,2@${owner}-2.${owner}:9093`,
+      });
+    expect(kafka('broker', 'controllers')).toBe(false);
+    expect([
+      kafka('broker,controller', 'db'),
+      kafka('controller', 'db'),
+      kafka('broker', 'db'),
+      votes('apache/kafka:4.0.0'),
+    ]).toEqual([true, true, true, true]);
+  });
+
+  test('MariaDB is a quorum only with Galera', () => {
+    expect([votes('mariadb:11.4', { CLUSTER_ADDRESS: 'gcomm://db-0.db,db-1.db' }), votes('mariadb:11.4')]).toEqual([
+      true,
+      false,
+    ]);
+  });
+});

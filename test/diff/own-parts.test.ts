@@ -1,0 +1,147 @@
+import { Cron, Size } from 'cdk8s';
+import {
+  Bucket,
+  BucketCredentials,
+  Corrections,
+  Credentials,
+  Postgres,
+  type PostgresProps,
+  RestoreSource,
+} from '../../src';
+import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { textChanges } from '../../src/diff/reports/text';
+import { assetsNamed } from '../../src/io/assets';
+import { rendered } from '../servers/support';
+
+const credentials = Credentials.fromSecretName('password');
+const backup = (keep = 7, name = 'backups') => ({
+  backup: {
+    schedule: Cron.daily(),
+    keep,
+    bucket: Bucket.s3({ name, credentials: BucketCredentials.fromSecretName('s3') }),
+    verify: Cron.weekly(),
+  },
+});
+const RESTORE = { restoreFrom: RestoreSource.fromServer({ host: 'old', credentials }) };
+
+function postgres(props: Partial<PostgresProps> = {}, databases = ['shop']): any[] {
+  return rendered((chart) => {
+    const server = new Postgres(chart, 'db', {
+      version: '17.10',
+      corrections: Corrections.V2,
+      replicas: 1,
+      storage: Size.gibibytes(5),
+      credentials,
+      ...backup(),
+      ...props,
+    });
+    for (const name of databases) server.addDatabase(name, { credentials: Credentials.fromSecretName(name) });
+  }).objects;
+}
+
+/** The usual server, with one of its objects changed by hand. */
+function edited(kind: string, name: string, edit: (object: any) => unknown): any[] {
+  const objects = postgres();
+  edit(objects.find((object) => object.kind === kind && object.metadata.name === name));
+  return objects;
+}
+
+const withLine = (configMap: string, key: string) =>
+  edited('ConfigMap', configMap, ({ data }) => (data[key] += 'rm -r /old\n'));
+const withBackupPod = (edit: (pod: any) => unknown) =>
+  edited('CronJob', 'db-backup', ({ spec }) => edit(spec.jobTemplate.spec.template.spec));
+
+function compared(old: any[], next: any[], showsAll = false) {
+  const report = compareTexts({ loaded: [], bare: old }, { loaded: [], bare: next }, 37, undefined, assetsNamed);
+  const text = textChanges({ ...report, minor: 37, isChosen: true, colours: false, showsAll });
+  return { fields: report.notJudged.map(({ field }) => field), lines: text.trimEnd().split('\n').slice(3) };
+}
+
+describe('what a server class brings itself takes one line and needs no review', () => {
+  test('when restoreFrom is removed', () => {
+    expect(compared(postgres(RESTORE), postgres())).toEqual({
+      fields: [],
+      lines: ['  built-in parts (see --all): Deployment db-restore, 6 scripts, 3 settings removed'],
+    });
+  });
+
+  test('when restoreFrom is removed from a server that loaded it in an init container', () => {
+    const { fields, lines } = compared(postgres({ ...RESTORE, backup: undefined }), postgres({ backup: undefined }));
+    expect(fields).toEqual([]);
+    expect(lines[0]).toMatch(
+      /^ {2}built-in parts \(see --all\): container fetch-backup, Deployment db-restore, \d scripts removed$/,
+    );
+  });
+
+  test.each([
+    ['db-scripts', 'start.sh'],
+    ['db-databases', 'databases.sh'],
+  ])('when a script of %s becomes that of this release', (configMap, key) => {
+    expect(compared(withLine(configMap, key), postgres())).toEqual({
+      fields: [],
+      lines: ['  built-in parts (see --all): 1 script as this release renders them'],
+    });
+  });
+
+  test.each<[string, () => any[]]>([
+    ['more backups are kept', () => postgres(backup(30))],
+    ['the helper pods follow the server to a patch release', () => postgres({ version: '17.11' })],
+    ['a database is added', () => postgres({}, ['shop', 'blog'])],
+    ['the list of members follows the replicas', () => postgres({ replicas: 2 })],
+  ])('when %s', (_, next) => {
+    expect(compared(postgres(), next()).fields).toEqual([]);
+  });
+
+  test('and --all names each part', () => {
+    expect(compared(withLine('db-scripts', 'start.sh'), postgres(), true).lines[0]).toBe(
+      '  built-in  script start.sh: updated',
+    );
+  });
+});
+
+test.each<[string, () => any[], string]>([
+  ['another text of a script', () => withLine('db-scripts', 'start.sh'), 'ConfigMap db-scripts, key start.sh'],
+  [
+    'another text of a script of the databases',
+    () => withLine('db-databases', 'databases.sh'),
+    'ConfigMap db-databases, key databases.sh',
+  ],
+  [
+    'a removed script that another one calls',
+    () => edited('ConfigMap', 'db-scripts', ({ data }) => delete data['lib.sh']),
+    'ConfigMap db-scripts, key lib.sh',
+  ],
+  [
+    'a list of other members',
+    () => edited('ConfigMap', 'db-scripts', ({ data }) => (data.members = 'db-0\ndb-1\n')),
+    'ConfigMap db-scripts, key members',
+  ],
+  ['a lower keep', () => postgres(backup(2)), 'CronJob db-backup, container prune, command'],
+  [
+    'another bucket',
+    () => postgres(backup(7, 'other')),
+    'CronJob db-backup, container upload-to-bucket, variable BUCKET',
+  ],
+  [
+    "a user's container",
+    () => withBackupPod(({ containers }) => containers.push({ name: 'mine', image: 'busybox:1.37.0' })),
+    'CronJob db-backup, container mine',
+  ],
+  [
+    'a foreign image',
+    () => withBackupPod(({ containers }) => (containers[0].image = 'example.org/a:1')),
+    'CronJob db-backup, container prune, image',
+  ],
+  [
+    'another search path',
+    () => withBackupPod(({ containers }) => containers[0].env.push({ name: 'PATH', value: '/a' })),
+    'CronJob db-backup, container prune, variable PATH',
+  ],
+  [
+    'a removed step',
+    () => withBackupPod(({ initContainers }) => initContainers.pop()),
+    'CronJob db-backup, container upload-to-bucket',
+  ],
+])('%s is listed for review', (_, next, field) => {
+  expect(compared(postgres(), next()).fields).toContain(field);
+});

@@ -1,0 +1,693 @@
+import { compared as comparedTexts } from './reports/compared';
+import { type Short, rendering } from './short-set';
+import { needsManualSteps } from '../../src/diff/engine/change';
+import { compare } from '../../src/diff/engine/compare';
+import { compareTexts } from '../../src/diff/engine/compare-texts';
+import { markdownChanges } from '../../src/diff/reports/markdown';
+import { textChanges } from '../../src/diff/reports/text';
+import { valuesOf } from '../../src/diff/reports/values';
+import { CONTAINER_FIELDS } from '../../src/diff/review/containers';
+import { POD_FIELDS } from '../../src/diff/review/pod-fields';
+import { probeFields } from '../../src/diff/review/probes';
+import { CONTAINER_SECURITY_FIELDS, POD_SECURITY_FIELDS } from '../../src/diff/review/security';
+import { SET_FIELDS } from '../../src/diff/review/stateful-set';
+import { fieldsOf } from '../../src/rules/fields/known-fields';
+
+const object = (kind: string, name: string, fields: object = {}, metadata: object = {}, apiVersion = 'v1') => ({
+  apiVersion,
+  kind,
+  metadata: { name, namespace: 'prod', ...metadata },
+  ...fields,
+});
+
+/** The fields that are listed for review. */
+const fieldsIn = (old: object[], next: object[]) =>
+  compare(old, next, { minor: 37 }).notJudged.map(({ field }) => field);
+const listed = (old: Short, next: Short) => fieldsIn(rendering(old), rendering({ ...old, ...next }));
+const listedBeside = (old: object[], next: object[], set: Short = {}) =>
+  fieldsIn([...rendering(set), ...old], [...rendering(set), ...next]);
+const messageOf = (old: Short, next: Short) =>
+  compare(rendering(old), rendering({ ...old, ...next }), { minor: 37 })
+    .notJudged.map(({ message }) => message)
+    .join('\n');
+
+const container = (fields: object): Short => ({ container: fields });
+const pod = (fields: object): Short => ({ pod: fields });
+
+describe('every field of the API has a class', () => {
+  test.each([
+    ['StatefulSetSpec', SET_FIELDS],
+    ['PodSpec', POD_FIELDS],
+    ['Container', CONTAINER_FIELDS],
+    ['PodSecurityContext', POD_SECURITY_FIELDS],
+    ['SecurityContext', CONTAINER_SECURITY_FIELDS],
+    ['Probe', probeFields('')],
+  ])('%s', (type, classes) => {
+    expect(Object.keys(classes).sort()).toEqual([...fieldsOf(type)!.keys()].sort());
+  });
+
+  /** For each field below a type, its path and a value of that type in which only this field is set. */
+  function* examplesOf(type: string, value: unknown): Generator<[path: string, example: object]> {
+    for (const [name, field] of fieldsOf(type)!) {
+      const inner: Iterable<[string, unknown]> =
+        field.type === undefined ? [['', value]] : examplesOf(field.type, value);
+      for (const [path, example] of inner) {
+        yield [path ? `${name}.${path}` : name, { [name]: field.list ? [example] : example }];
+      }
+    }
+  }
+
+  /** Lowering a number is the dangerous direction for most fields, so each goes from 2 to 1. */
+  function silentFields(type: string, wrap: (example: any) => Short, skipped: readonly string[]): string[] {
+    const lower = new Map(examplesOf(type, 1));
+    const silent = [...examplesOf(type, 2)]
+      .filter(([path]) => !skipped.includes(path.split('.')[0]))
+      .filter(([path, higher]) => {
+        const { changes, notJudged } = compare(rendering(wrap(higher)), rendering(wrap(lower.get(path))), {
+          minor: 37,
+        });
+        // The values have the wrong types, so errors of `check` say nothing here.
+        const own = changes.filter(({ ruleId }) => ruleId !== 'diff-new-error');
+        const reachesPods = own.some(({ ruleId }) => ruleId === 'diff-template');
+        return reachesPods && notJudged.length === 0 && !own.some(needsManualSteps);
+      });
+    return [...new Set(silent.map(([path]) => path.replace(/(preferred)During.*/, '$1')))];
+  }
+
+  test('a report never counts a field as harmless that it lists for review, and shows its values', () => {
+    const faults = (type: string, wrap: (example: any) => Short, skipped: readonly string[]): string[] => {
+      const lower = new Map(examplesOf(type, 1));
+      return [...examplesOf(type, 2)]
+        .filter(([path]) => !skipped.includes(path.split('.')[0]))
+        .filter(([path, higher]) => {
+          const [old, next] = [higher, lower.get(path)].map((example) => ({
+            loaded: [],
+            bare: rendering(wrap(example)),
+          }));
+          const entries = compareTexts(old, next, 37).entries();
+          const reviews = entries.filter(({ level }) => level === 'review');
+          const hasValues = reviews.some(
+            ({ rows, message }) => rows.some(({ values }) => values !== '') || /\b1\b/.test(message),
+          );
+          return reviews.length > 0 && (!hasValues || entries.some(({ level }) => level === 'harmless'));
+        })
+        .map(([path]) => path);
+    };
+    expect(faults('PodSpec', pod, ['containers', 'initContainers', 'volumes'])).toEqual([]);
+    expect(faults('Container', container, ['env', 'envFrom', 'volumeMounts', 'volumeDevices'])).toEqual([]);
+  });
+
+  test('a change of a field of the pod spec is silent only if it is on the harmless list', () => {
+    expect(silentFields('PodSpec', pod, ['containers', 'initContainers', 'ephemeralContainers', 'volumes'])).toEqual([
+      'affinity.nodeAffinity.preferred',
+      'affinity.podAffinity.preferred',
+      'affinity.podAntiAffinity.preferred',
+    ]);
+  });
+});
+
+describe('a field of the StatefulSet', () => {
+  const memory = (limit: string) => container({ resources: { limits: { memory: limit } } });
+  const probe = (fields: object) => container({ livenessProbe: { tcpSocket: { port: 1 }, ...fields } });
+  const script = (text: string) => container({ command: ['sh', '-c', text] });
+  const pinned = (image: string, digit: string): Short => ({ image: `${image}@sha256:${digit.repeat(64)}` });
+  const sidecar = (image: string) => pod({ initContainers: [{ name: 'helper', image }] });
+  const template = (metadata: object): Short => {
+    const [{ spec }] = rendering({});
+    return { spec: { template: { ...spec.template, metadata: { ...spec.template.metadata, ...metadata } } } };
+  };
+  const scratch = (emptyDir: object): Short => ({
+    container: { volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }] },
+    pod: { volumes: [{ name: 'tmp', emptyDir }] },
+  });
+
+  test.each<[string, string, Short, Short]>([
+    ['a first memory limit', 'container server, resources.limits.memory', {}, memory('192Mi')],
+    ['a lower one', 'container server, resources.limits.memory', memory('1Gi'), memory('1000Mi')],
+    [
+      'a lower CPU request',
+      'container server, resources.requests.cpu',
+      container({ resources: { requests: { cpu: 1 } } }),
+      container({ resources: { requests: { cpu: '900m' } } }),
+    ],
+    [
+      'a read-only root',
+      'container server, securityContext.readOnlyRootFilesystem',
+      {},
+      container({ securityContext: { readOnlyRootFilesystem: true } }),
+    ],
+    [
+      'dropped capabilities',
+      'container server, securityContext.capabilities',
+      {},
+      container({ securityContext: { capabilities: { drop: ['ALL'] } } }),
+    ],
+    ['a new fsGroup', 'securityContext.fsGroup', {}, pod({ securityContext: { fsGroup: 1000 } })],
+    ['another group', 'securityContext.runAsGroup', {}, pod({ securityContext: { runAsGroup: 5 } })],
+    ['another account', 'serviceAccountName', {}, pod({ serviceAccountName: 'other' })],
+    ['no token', 'automountServiceAccountToken', {}, pod({ automountServiceAccountToken: false })],
+    ['a shorter grace period', 'terminationGracePeriodSeconds', {}, pod({ terminationGracePeriodSeconds: 5 })],
+    ['a lost toleration', 'tolerations', pod({ tolerations: [{ key: 'db' }] }), pod({})],
+    ['a first liveness probe', 'container server, livenessProbe', {}, probe({})],
+    ['a stricter one', 'container server, livenessProbe.failureThreshold', probe({}), probe({ failureThreshold: 1 })],
+    [
+      'a first request below the limit',
+      'container server, resources.requests.memory',
+      memory('4Gi'),
+      container({ resources: { limits: { memory: '4Gi' }, requests: { memory: '64Mi' } } }),
+    ],
+    [
+      'another version of an extension',
+      'container server, image',
+      { image: 'postgis/postgis:15-3.4' },
+      { image: 'postgis/postgis:15-3.5' },
+    ],
+    ['another digest of a major version', 'container server, image', pinned('db:1', 'a'), pinned('db:1', 'b')],
+    [
+      'the format of a commit log',
+      'container server, variable COMMIT_LOG_FORMAT',
+      {},
+      { env: { COMMIT_LOG_FORMAT: 'json' } },
+    ],
+    ['an unknown log format', 'container server, args', { args: ['--log-format=v1'] }, { args: ['--log-format=v2'] }],
+    [
+      'the version of an injected proxy',
+      'pod annotation config.linkerd.io/proxy-version',
+      {},
+      template({ annotations: { 'config.linkerd.io/proxy-version': 'a' } }),
+    ],
+    ['an option', 'container server, args', { args: ['--cache=1'] }, { args: ['--cache=2'] }],
+    ['a script', 'container server, command', script('serve'), script('rm -f /data/lock; serve')],
+    [
+      'a hook',
+      'container server, lifecycle',
+      {},
+      container({ lifecycle: { postStart: { exec: { command: ['a'] } } } }),
+    ],
+    ['a new init container', 'init container helper', {}, sidecar('busybox:1.36')],
+    ['a removed one', 'init container helper', sidecar('busybox:1.36'), pod({})],
+    ['a major version of it', 'init container helper, image', sidecar('busybox:1.36'), sidecar('busybox:2.0')],
+    ['a minor version before 1.0', 'init container helper, image', sidecar('tool:0.1.0'), sidecar('tool:0.2.0')],
+    ['another variant', 'container server, image', { image: 'stolon:v0.13.0-pg10' }, { image: 'stolon:v0.13.0-pg12' }],
+    ['another registry', 'container server, image', {}, { image: 'example.com/db:1.0.0' }],
+    [
+      'a minor version of a known server',
+      'container server, image',
+      { image: 'redis:7.2.1' },
+      { image: 'redis:7.4.1' },
+    ],
+    ['a variable', 'container server, variable MODE', {}, { env: { MODE: 'a' } }],
+    ['a key in a file', 'ConfigMap db, key server.conf', { file: 'a: 1' }, { file: 'a: 2' }],
+    ['a mounted key', 'Secret auth, key master', { secret: { master: 'a' } }, { secret: { master: 'b' } }],
+    [
+      'a Secret that cannot be read',
+      'container server, envFrom',
+      {},
+      container({ envFrom: [{ secretRef: { name: 'other' } }] }),
+    ],
+    ['a size limit', 'container server, mount /tmp', scratch({}), scratch({ sizeLimit: '1Mi' })],
+    [
+      'sidecar injection',
+      'pod label sidecar.istio.io/inject',
+      {},
+      template({ labels: { 'app': 'db', 'sidecar.istio.io/inject': 'true' } }),
+    ],
+    [
+      'an unknown annotation',
+      'pod annotation example.org/role',
+      {},
+      template({ annotations: { 'example.org/role': 'a' } }),
+    ],
+    ['OnDelete', 'spec.updateStrategy', {}, { spec: { updateStrategy: { type: 'OnDelete' } } }],
+    ['more pods of unknown software', 'spec.replicas', { replicas: 1 }, { replicas: 2 }],
+  ])('%s is listed as %s', (_, field, old, next) => {
+    expect(listed(old, next)).toEqual([field]);
+  });
+
+  test.each<[string, Short, Short]>([
+    ['a higher limit', memory('1000Mi'), memory('1Gi')],
+    ['a first request', {}, container({ resources: { requests: { memory: '1Gi' } } })],
+    [
+      'a request that gives way to the limit',
+      container({ resources: { limits: { memory: '1Gi' }, requests: { memory: '64Mi' } } }),
+      memory('1Gi'),
+    ],
+    ['a patch release of an extension', { image: 'db:15-3.4.1' }, { image: 'db:15-3.4.2' }],
+    ['another digest of a minor version', pinned('db:1.2', 'a'), pinned('db:1.2', 'b')],
+    ['another digest of a major version of Postgres', pinned('postgres:17', 'a'), pinned('postgres:17', 'b')],
+    ['a log format', { env: { LOG_FORMAT: 'text' } }, { env: { LOG_FORMAT: 'json' } }],
+    ['an annotation with the version', {}, template({ annotations: { 'example.org/app-version': '2' } })],
+    ['a patch release', {}, { image: 'example.org/db:1.0.1' }],
+    ['a new build', { image: 'bitnami/redis:7.4.1-debian-12-r1' }, { image: 'bitnami/redis:7.4.1-debian-12-r9' }],
+    ['a patch release of Postgres', { image: 'postgres:17.1-alpine3.20' }, { image: 'postgres:17.2-alpine3.21' }],
+    ['a minor version of a helper', sidecar('busybox:1.36'), sidecar('busybox:1.37')],
+    ['a more patient probe', probe({}), probe({ failureThreshold: 9, initialDelaySeconds: 5 })],
+    ['a comment in a script', script('serve'), script('# Start it.\nserve')],
+    ['a comment in a file', { file: 'a: 1' }, { file: '# one\na: 1\n\n' }],
+    [
+      'a log level',
+      { args: ['--log-level', 'info'], env: { LOG_LEVEL: 'a' }, file: 'loglevel a' },
+      { args: ['--log-level', 'debug'], env: { LOG_LEVEL: 'b' }, file: 'loglevel b' },
+    ],
+    [
+      'a value that moves into a Secret',
+      { env: { MODE: 'a' }, secret: { mode: 'a' } },
+      { env: { MODE: { secretKeyRef: { name: 'auth', key: 'mode' } } } },
+    ],
+    [
+      'a user that moves to the container',
+      pod({ securityContext: { runAsUser: 5 } }),
+      { pod: {}, container: { securityContext: { runAsUser: 5, privileged: false } } },
+    ],
+    [
+      'a version label and a checksum',
+      {},
+      template({ labels: { app: 'db', version: '2' }, annotations: { 'checksum/config': 'a' } }),
+    ],
+    ['a new port', {}, container({ ports: [{ containerPort: 1 }] })],
+  ])('%s is not listed', (_, old, next) => {
+    expect(listed(old, next)).toEqual([]);
+  });
+
+  test('a ConfigMap with a hash in its name is compared by its content', () => {
+    const withHash = (hash: string, file: string) => {
+      const [set, configMap] = rendering({ file });
+      set.spec.template.spec.volumes[0].configMap.name = configMap.metadata.name = `db-${hash}`;
+      return [set, configMap];
+    };
+    expect(fieldsIn(withHash('a', 'a: 1'), withHash('b', 'a: 1'))).toEqual([]);
+    expect(fieldsIn(withHash('a', 'a: 1'), withHash('b', 'a: 2'))).toEqual(['ConfigMap db-b, key server.conf']);
+  });
+
+  test('a message has the value that matters, and the names of the options and keys that change', () => {
+    expect(messageOf({}, memory('192Mi'))).toMatch(/^is set to "192Mi"; the container is killed/);
+    expect(
+      messageOf({ args: ['-c', 'a=1', '--b', '1', '--c=1'] }, { args: ['-c', 'a=2', '--b', '2', '--c=1'] }),
+    ).toMatch(/^changes in a, --b; /);
+    expect(messageOf({ file: 'a: 1\nb:\n  c: 1' }, { file: 'a: 1\nb:\n  c: 2' })).toMatch(
+      /^changes in b\.c; .*no pod restarts now/,
+    );
+  });
+
+  test('a major version of an unknown image is told apart from a minor one', () => {
+    expect(messageOf({}, { image: 'example.org/db:2.0.0' })).toContain('this is a new major version');
+    expect(messageOf({}, { image: 'example.org/db:1.1.0' })).toContain('this is a new minor version');
+  });
+
+  test('a field that has a hazard is not listed as well', () => {
+    expect(listed({ image: 'postgres:16.4', at: '/var/lib/postgresql/data' }, { image: 'postgres:17.1' })).toEqual([]);
+  });
+
+  test('no entry shows a password, wherever it stands', () => {
+    const withPassword = (password: string) => ({
+      bare: rendering({
+        args: [`-p${password}`, '--auth', password],
+        env: { URL: `db://me:${password}@db` },
+        file: `${password}\npassword: ${password}`,
+        secret: { conf: `${password} a` },
+      }),
+      loaded: [],
+    });
+    const { notJudged } = compareTexts(withPassword('FAKEfirst'), withPassword('FAKEsecond'), 37);
+    expect([notJudged.length, JSON.stringify(notJudged)]).toEqual([4, expect.not.stringContaining('FAKE')]);
+  });
+});
+
+describe('a command', () => {
+  const sh = (script: string) => ['sh', '-c', script];
+  const listedFor = (old: string[], next: string[]) => listed({ args: old }, { args: next });
+
+  test.each<[string, string[], string[]]>([
+    ['arguments are joined', ['--dir', '/data'], ['--dir /data']],
+    ['a script is split', sh('serve --dir /data'), ['sh', '-c', 'serve', '--dir', '/data']],
+    ['lines are folded', sh('echo starting\nexec serve\n'), sh('echo starting exec serve\n')],
+    ['a here-document loses its indentation', sh('cat <<E\na:\n  b: 1\nE\nserve'), sh('cat <<E\na:\nb: 1\nE\nserve')],
+    ['the end of a here-document is indented', sh('cat <<E\na\nE\nserve'), sh('cat <<E\na\n  E\nserve')],
+    ['a comment interrupts a continued line', sh('serve \\\n --dir /data'), sh('serve \\\n # Data.\n --dir /data')],
+    ['spaces in quotes change', sh('serve "a b"'), sh('serve "a  b"')],
+    ['Python is indented differently', ['python', '-c', 'if a:\n b\n c'], ['python', '-c', 'if a:\n b\nc']],
+    ['what only looks like a comment changes', ['--motd=a #1'], ['--motd=a #2']],
+    ['a log level changes and lines are folded', sh('a\nserve --log-level info'), sh('a serve --log-level debug')],
+    ['a log level swallows the next option', ['--log-level=info', '--sync'], ['--log-level=debug --sync']],
+  ])('is listed if %s', (_, old, next) => {
+    expect(listedFor(old, next)).toEqual(['container server, args']);
+  });
+
+  test.each<[string, string[], string[]]>([
+    ['a comment at the end of a line changes', sh('serve # a'), sh('serve # b')],
+    ['a line is continued', sh('a && serve --dir /data'), sh('a &&\n\n  serve \\\n  --dir /data\n')],
+    [
+      'a script gets a comment after options',
+      ['bash', '-eo', 'pipefail', '-c', 'a'],
+      ['bash', '-eo', 'pipefail', '-c', '# b\na'],
+    ],
+    ['a log level in a script changes', sh('serve --log-level=info\nb'), sh('serve --log-level=debug\nb')],
+  ])('is not listed if %s', (_, old, next) => {
+    expect(listedFor(old, next)).toEqual([]);
+  });
+});
+
+describe('a mounted file', () => {
+  const messagesFor = (name: string, old: string, next: string, short: Short = {}) => {
+    const [from, to] = [old, next].map((content) => {
+      const [set, configMap] = rendering(short);
+      return [set, { ...configMap, data: { [name]: content } }];
+    });
+    return compare(from, to, { minor: 37 }).notJudged.map(({ message }) => message.split(';')[0]);
+  };
+
+  test.each([
+    ['another interpreter', 'run.sh', '#!/bin/bash\nserve', '#!/bin/sh\nserve'],
+    ['a lost first line', 'run', '#!/bin/bash\nserve', 'serve'],
+    ['a blank line after a backslash', 'run.sh', 'serve \\\n  -a', 'serve \\\n\n  -a'],
+    ['a space after a backslash', 'run.sh', 'serve \\\n  -a', 'serve \\ \n  -a'],
+    ['another comment in a here-document', 'run.sh', 'cat <<E\n#!/bin/sh\nE', 'cat <<E\n#!/bin/bash\nE'],
+    ['a continued setting that is cut off', 'list', 'a=1,\\\n  2', 'a=1,\\\n\n  2'],
+  ])('with %s is listed', (_, name, old, next) => {
+    expect(messagesFor(name, old, next)).toEqual([name === 'list' ? 'changes' : 'the script changes']);
+  });
+
+  test.each(['#!/bin/sh', '#!/usr/bin/env python3'])(
+    'that begins with %s may get comments and blank lines',
+    (first) => {
+      expect(messagesFor('run', `${first}\na\nb`, `${first}\n# One.\na\n\nb\n`)).toEqual([]);
+    },
+  );
+
+  test.each([
+    ['tokens.csv', 'correct-horse,admin,1', 'purple-monkey,admin,1'],
+    ['ha.cfg', 'hunter2blue admin', 'hunter3green admin'],
+    ['ha.cfg', 'correct-horse admin', 'correct-horse reader'],
+    ['users.json', '{"correct-horse":"a"}', '{"correct-horse":"b"}'],
+    ['app.json', '{"correct-horse":"a"}', '{"purple-monkey":"a"}'],
+    ['app.json', '{"Xw47leakedB9":"a"}', '{"Xw47leakedB9":"b"}'],
+  ])('%s with %s does not have a possible password named as a setting', (name, old, next) => {
+    expect(messagesFor(name, old, next)).toEqual(['changes']);
+  });
+
+  test('that a known server reads has its new settings named', () => {
+    const redis = { image: 'redis:7.4.1', args: ['redis-server', '/etc/server/redis.conf'] };
+    expect(messagesFor('redis.conf', 'hz 10', 'hz 20\nio-threads 2', redis)).toEqual(['changes in hz, io-threads']);
+  });
+});
+
+describe('a Service for one pod', () => {
+  const listedFor = (selector: object) => {
+    const [old, next] = [1, 2].map((targetPort) =>
+      object('Service', 'one', { spec: { selector, ports: [{ port: 1, targetPort }] } }),
+    );
+    return listedBeside([old], [next]);
+  };
+
+  test.each([
+    { 'statefulset.kubernetes.io/pod-name': 'db-0' },
+    { 'app': 'db', 'apps.kubernetes.io/pod-index': '0' },
+    { 'apps.kubernetes.io/pod-index': '0' },
+    { app: 'db', pod: 'db-0' },
+  ])('is reviewed if it selects %j', (selector) => {
+    expect(listedFor(selector)).toEqual(['Service one, spec.ports']);
+  });
+
+  test.each([
+    { 'statefulset.kubernetes.io/pod-name': 'other-0' },
+    { 'app': 'other', 'apps.kubernetes.io/pod-index': '0' },
+    { app: 'db', role: 'proxy' },
+  ])('is not reviewed if it selects %j', (selector) => {
+    expect(listedFor(selector)).toEqual([]);
+  });
+});
+
+describe('an object that the StatefulSet uses', () => {
+  const policy = (...ports: number[]) =>
+    object(
+      'NetworkPolicy',
+      'db',
+      { spec: { podSelector: {}, ingress: [{ ports: ports.map((port) => ({ port })) }] } },
+      {},
+      'networking.k8s.io/v1',
+    );
+  const RBAC = 'rbac.authorization.k8s.io/v1';
+  const rights = (...verbs: string[]) => [
+    object('Role', 'peers', { rules: [{ apiGroups: [''], resources: ['endpoints'], verbs }] }, {}, RBAC),
+    object(
+      'RoleBinding',
+      'db',
+      { roleRef: { kind: 'Role', name: 'peers' }, subjects: [{ kind: 'ServiceAccount', name: 'default' }] },
+      {},
+      RBAC,
+    ),
+  ];
+  const service = (spec: object = {}, metadata = {}) =>
+    object('Service', 'db', { spec: { selector: { app: 'db' }, ports: [{ name: 'a', port: 1 }], ...spec } }, metadata);
+  const monitor = object(
+    'ServiceMonitor',
+    'db',
+    { spec: { selector: { matchLabels: { team: 'a' } } } },
+    {},
+    'monitoring.coreos.com/v1',
+  );
+  const namespace = (labels: object) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'prod', labels } });
+  const external = (key: string) =>
+    object(
+      'ExternalSecret',
+      'any',
+      { spec: { target: { name: 'auth' }, dataFrom: [{ extract: { key } }] } },
+      {},
+      'external-secrets.io/v1',
+    );
+  const account = (annotations: object) => object('ServiceAccount', 'default', {}, { annotations });
+  const job = object(
+    'Job',
+    'repair',
+    { spec: { template: { spec: { volumes: [{ name: 'a', persistentVolumeClaim: { claimName: 'data-db-0' } }] } } } },
+    {},
+    'batch/v1',
+  );
+  const volume = (path: string) =>
+    object('PersistentVolume', 'one', {
+      spec: { claimRef: { namespace: 'prod', name: 'data-db-0' }, local: { path } },
+    });
+
+  test.each<[string, string, object[], object[]]>([
+    ['a first NetworkPolicy', 'NetworkPolicy db, spec.ingress', [], [policy(1)]],
+    ['a closed port', 'NetworkPolicy db, spec.ingress', [policy(1, 2)], [policy(1)]],
+    ['a lost verb', 'Role peers (RoleBinding db)', rights('get', 'list'), rights('get')],
+    ['a removed binding', 'Role peers (RoleBinding db)', rights('get'), [rights('get')[0]]],
+    [
+      'another target port',
+      'Service db, spec.ports',
+      [service()],
+      [service({ ports: [{ name: 'a', port: 1, targetPort: 2 }] })],
+    ],
+    [
+      'a label that a selector reads',
+      'Service db, label team',
+      [service({}, { labels: { team: 'a' } }), monitor],
+      [service(), monitor],
+    ],
+    [
+      'a label that admission reads',
+      'Namespace prod, label pod-security.kubernetes.io/enforce',
+      [namespace({})],
+      [namespace({ 'pod-security.kubernetes.io/enforce': 'restricted' })],
+    ],
+    ['another source of a Secret', 'ExternalSecret any, spec.dataFrom', [external('a')], [external('b')]],
+    [
+      'a lost cloud identity',
+      'ServiceAccount default, annotation eks.amazonaws.com/role-arn',
+      [account({ 'eks.amazonaws.com/role-arn': 'a' })],
+      [account({})],
+    ],
+    ['a Job on its PVC', 'Job repair', [], [job]],
+    ['another path of its volume', 'PersistentVolume one, spec.local.path', [volume('/a')], [volume('/b')]],
+    ['a load balancer', 'Service db', [], [service({ type: 'LoadBalancer' })]],
+    [
+      'a first budget',
+      'PodDisruptionBudget db',
+      [],
+      [
+        object(
+          'PodDisruptionBudget',
+          'db',
+          { spec: { selector: { matchLabels: { app: 'db' } }, maxUnavailable: 1 } },
+          {},
+          'policy/v1',
+        ),
+      ],
+    ],
+    ['a LimitRange', 'LimitRange small', [], [object('LimitRange', 'small')]],
+  ])('%s is listed as %s', (_, field, old, next) => {
+    expect(listedBeside(old, next)).toEqual([field]);
+  });
+
+  test.each<[string, object[], object[]]>([
+    ['an opened port', [policy(1)], [policy(1, 2)]],
+    ['a policy that allows everything', [], [policy()]],
+    ['more rights', rights('get'), rights('*')],
+    [
+      'a new port of the Service',
+      [service()],
+      [
+        service({
+          ports: [
+            { name: 'a', port: 1 },
+            { name: 'b', port: 2 },
+          ],
+        }),
+      ],
+    ],
+    ['a label that nothing reads', [service(), monitor], [service({}, { labels: { chart: '2' } }), monitor]],
+  ])('%s is not mentioned', (_, old, next) => {
+    const { notJudged, notices } = compare([...rendering({}), ...old], [...rendering({}), ...next], { minor: 37 });
+    expect([notJudged, notices]).toEqual([[], []]);
+  });
+
+  test.each<[string, object, object, string[]]>([
+    ['its claim template names', { volumeName: 'one' }, {}, ['PersistentVolume one, spec.nfs.path']],
+    ['has no class, like its claims', {}, {}, ['PersistentVolume one, spec.nfs.path']],
+    ['has another class', {}, { storageClassName: 'slow' }, []],
+    ['its claim template does not name', { volumeName: 'two' }, {}, []],
+  ])('a changed PersistentVolume that %s', (_, claim, spec, expected) => {
+    const [old, next] = ['/a', '/b'].map((path) => [
+      object('PersistentVolume', 'one', { spec: { ...spec, nfs: { path } } }),
+    ]);
+    const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: claim }];
+    expect(listedBeside(old, next, { spec: { volumeClaimTemplates } })).toEqual(expected);
+  });
+
+  describe('a Service of another workload', () => {
+    const zk = (...ports: number[]) =>
+      object('Service', 'zk', {
+        spec: { selector: { app: 'zk' }, ports: ports.map((port) => ({ name: `p${port}`, port })) },
+      });
+
+    test.each<Short>([
+      { env: { ZK: 'zk:2181' } },
+      { env: { ZK_HOST: 'zk' } },
+      { args: ['--join=zk-0.zk.prod.svc.cluster.local'] },
+      { file: 'url: http://zk.prod/a' },
+    ])('is listed if it goes or loses a port, and the pods have %j', (set) => {
+      expect([[], [zk(1)], [zk(1, 2181)]].map((next) => listedBeside([zk(2181)], next, set))).toEqual([
+        ['Service zk'],
+        ['Service zk'],
+        [],
+      ]);
+    });
+
+    test.each<Short>([{ env: { MODE: 'zk' } }, { env: { ZK: 'zk.other.svc:2181' } }])(
+      'may go if the pods have %j',
+      (set) => {
+        expect(listedBeside([zk(2181)], [], set)).toEqual([]);
+      },
+    );
+  });
+
+  test('an object that it does not use is named in a note with its changed keys, unless only labels differ', () => {
+    const other = (name: string, data: object, version: string) =>
+      object('ConfigMap', name, { data }, { labels: { version } });
+    const [old, next] = [1, 2].map((n) => [
+      ...rendering({}),
+      other('a', { same: '', size: `${n}` }, `${n}`),
+      other('b', {}, `${n}`),
+    ]);
+    expect(compare(old, next, { minor: 37 }).notices).toEqual([
+      'this object also changes, but diff does not check it: ConfigMap prod/a (data.size)',
+    ]);
+  });
+});
+
+describe('the report', () => {
+  const reportOf = (old: object[], next: object[]) => ({
+    ...compareTexts({ loaded: [], bare: old }, { loaded: [], bare: next }, 37),
+    minor: 37,
+    isChosen: true,
+    colours: false,
+  });
+
+  test('says each sentence once, for all fields and all StatefulSets', () => {
+    const sets = (env: Record<string, string>) => ['a', 'b'].flatMap((name) => rendering({ name, env }));
+    expect(textChanges(reportOf(sets({}), sets({ ONE: '1', TWO: '2' })))).toContain(`
+  the same changes apply to prod/b
+  review  new: variable ONE: "1", TWO: "2"
+          check that the program accepts this`);
+  });
+
+  test('says that a StatefulSet is removed', () => {
+    expect(textChanges(reportOf(rendering({}), []))).toMatch(
+      /\n {2}hazard {2}StatefulSet db: removed\n[^]+\(diff-sts-removed\)/,
+    );
+  });
+
+  test('says that a change of labels or annotations restarts no pod', () => {
+    expect(textChanges(reportOf(rendering({}), rendering({ metadata: { annotations: { a: 'b' } } })))).toContain(
+      'StatefulSet prod/db, no pod restarts\n  review  annotation a: none → "b"\n',
+    );
+  });
+
+  test('says that the PVC of a finished restore holds no data', () => {
+    const labels = { 'app.kubernetes.io/component': 'restore-receipt' };
+    const receipt = object('PersistentVolumeClaim', 'receipt', {}, { labels });
+    expect(textChanges(reportOf([...rendering({}), receipt], rendering({})))).toContain(
+      'it only recorded that a restore finished, and holds no data',
+    );
+  });
+
+  test('says what to check about a variable, a mount and a script', () => {
+    expect(messageOf({ env: { A: '1' } }, { env: { A: '2' } })).toBe(
+      'the value changes; check that the program accepts this, and still works with its existing data and clients',
+    );
+    const mounting = (mountPath: string): Short => ({
+      container: { volumeMounts: [{ name: 'files', mountPath }] },
+      pod: { volumes: [{ name: 'files', configMap: { name: 'files' } }] },
+    });
+    expect(messageOf(mounting('/a'), mounting('/b')).split('\n')).toEqual([
+      'it moves here from /a; the files of volume "files" are no longer at the old path, so the program must look for them at the new one',
+    ]);
+    const unmounted = { ...mounting('/a'), container: { volumeMounts: [] } };
+    expect([messageOf(unmounted, mounting('/a')), messageOf(mounting('/a'), unmounted)]).toEqual([
+      'volume "files" is now mounted here, and hides any files that were at this path',
+      'volume "files" is no longer mounted here, so its files are not at this path, and writes there may fail',
+    ]);
+    const [without, withScript] = [{}, { 'copy.sh': '#!/bin/sh\ncp a b' }].map((data) => [
+      ...rendering(mounting('/a')),
+      object('ConfigMap', 'files', { data }),
+    ]);
+    expect(textChanges(reportOf(withScript, without))).toContain(
+      'key copy.sh (mounted in container server): removed\n          check that the container no longer needs it',
+    );
+    expect(textChanges(reportOf(without, withScript))).toContain(
+      'key copy.sh (mounted in container server): added\n          + #!/bin/sh\n          + cp a b\n          the container may run new commands',
+    );
+  });
+
+  test('does not mention a StatefulSet in which only labels differ', () => {
+    const report = reportOf(rendering({}), rendering({ metadata: { labels: { chart: '2' } } }));
+    expect([report.changes.length, textChanges(report) + markdownChanges(report)]).toEqual([
+      1,
+      expect.not.stringContaining('prod/db'),
+    ]);
+  });
+
+  test('does not say that no pod restarts when OnDelete is left', () => {
+    const report = reportOf(rendering({ spec: { updateStrategy: { type: 'OnDelete' } } }), rendering({}));
+    expect(textChanges(report)).toMatch(
+      /^no hazard found, .*1 possible restart: [^]*\nStatefulSet prod\/db, may restart db-2, db-1, db-0\n/,
+    );
+    expect(markdownChanges(report)).toContain('StatefulSet `prod/db`, may restart db-2, db-1, db-0\n');
+  });
+
+  test('keeps the last value of a long mapping, and shortens digests', () => {
+    const requests = { 'cpu': '100m', 'ephemeral-storage': '50Mi', 'memory': '128Mi' };
+    expect(valuesOf({ from: null, to: { requests, limits: { memory: '192Mi' } } })).toMatch(
+      /, limits\.memory: "192Mi"$/,
+    );
+    const text = textChanges(comparedTexts({ 'db:1.2.3': `db:2.0.0@sha256:${'0123456789abcdef'.repeat(4)}` }));
+    expect(text.match(/sha256:\w+…?/g)).toEqual(['sha256:0123456789ab…']);
+  });
+
+  test.each(['FAKE-one', 'postgres'])('names the key that a Secret has lost, if the password is %s', (password) => {
+    const env = { DB_PASSWORD: { secretKeyRef: { name: 'auth', key: 'postgres-password' } } };
+    const [old, next] = ['postgres-password', 'password'].map((key) => rendering({ env, secret: { [key]: password } }));
+    expect(textChanges(reportOf(old, next))).toContain('has no key "postgres-password"');
+  });
+});

@@ -1,0 +1,490 @@
+import * as fc from 'fast-check';
+import { adviceFor, codes, DEFAULTS, NODE_LOCAL, text, ZONE } from './situations';
+import { Situation } from '../../../src/dns/advice/advice';
+import { bundledCoreDns } from '../../../src/dns/advice/bundled-coredns';
+import { formatsOf } from '../../../src/dns/advice/deliver';
+import { helmValues, lostComments } from '../../../src/dns/advice/helm-servers';
+import { HelmValues, renderHelmServers } from '../../../src/dns/advice/helm-template';
+import { knownVersion, readings } from '../../../src/dns/advice/known-version';
+import { isNodeCacheImage, nodeCacheName, nodeCacheVersion } from '../../../src/dns/advice/node-cache-image';
+import { lostOptions, lostPlugins, serverBlock, serverBlockRefusals } from '../../../src/dns/advice/own-server-block';
+import { platformOf, PLATFORMS } from '../../../src/dns/advice/platforms';
+import { atLeast, coreDnsVersion, kubernetesMinor, versionText } from '../../../src/dns/advice/version';
+import { Directive } from '../../../src/model/corefile/cst';
+import { parse } from '../../../src/model/corefile/parse';
+import { corefiles } from '../../model/corefile/arbitraries';
+import { corefile, kubeadm } from '../../model/corefile/corefiles';
+
+describe('bundled coredns', () => {
+  test.each<[number, unknown]>([
+    [8, undefined],
+    [10, [1, 0, 6]],
+    [13, [1, 2, 6]],
+    [15, [1, 3, 1]],
+    [18, [1, 6, 7]],
+    [19, [1, 7, 0]],
+    [22, [1, 8, 4]],
+    [26, [1, 9, 3]],
+    [27, [1, 10, 1]],
+    [28, [1, 10, 1]],
+    [29, [1, 11, 1]],
+    [32, [1, 11, 3]],
+    [36, [1, 14, 2]],
+    [40, [1, 14, 2]],
+  ])('kubeadm 1.%i comes with CoreDNS %j or later', (minor, version) =>
+    expect(bundledCoreDns('kubeadm', minor)).toEqual(version),
+  );
+
+  test.each<[number, unknown]>([
+    [24, undefined],
+    [26, [1, 9, 3]],
+    [27, [1, 10, 1]],
+    [33, [1, 10, 1]],
+  ])('EKS 1.%i comes with CoreDNS %j or later', (minor, version) =>
+    expect(bundledCoreDns('eks', minor)).toEqual(version),
+  );
+});
+
+describe('gardener', () => {
+  /** The end of the text of Gardener's node cache: pkg/component/networking/nodelocaldns/resources.go. */
+  const OWN_CACHE = `${NODE_LOCAL}import generated-config/custom-server-block.server\n`;
+  const outcome = (more: Partial<Situation>) => {
+    const advice = adviceFor('gardener', more);
+    return [advice.kind, codes(advice).join(), advice.dangers.length];
+  };
+
+  /** The tags of gardener/gardener whose node cache imports the server blocks as they are. */
+  test.each(['1.131.0', 'v1.132.0', '1.133', '1.140.2', '1.144.6'])(
+    'fails for Gardener %s, whose node cache would not start with the server block',
+    (gardenerVersion) => {
+      expect(outcome({ gardenerVersion })).toEqual(['refused', 'node-cache-copies', 0]);
+      expect(outcome({ gardenerVersion, withoutNodeLocal: true })).toEqual(['own-server-block', '', 0]);
+    },
+  );
+
+  test.each(['1.130.5', '1.131.1', '1.145.0', 'v1.149.3'])('Gardener %s takes the server block', (gardenerVersion) => {
+    expect(outcome({ gardenerVersion })).toEqual(['own-server-block', '', 0]);
+  });
+
+  test('without a version the danger is told, unless there is no node cache', () => {
+    expect(outcome({})).toEqual(['own-server-block', '', 1]);
+    expect(outcome({ withoutNodeLocal: true })).toEqual(['own-server-block', '', 0]);
+    expect(adviceFor('aks').dangers).toEqual([]);
+  });
+
+  test('fails for the text of a node cache that copies, unless the version tells that it copies a forward', () => {
+    const nodeLocal = text(OWN_CACHE);
+    expect(outcome({ nodeLocal })).toEqual(['refused', 'node-cache-copies', 0]);
+    const advice = adviceFor('gardener', { nodeLocal, gardenerVersion: '1.145.1' });
+    expect([advice.kind, advice.nodeLocalEdit]).toEqual(['own-server-block', undefined]);
+    expect(advice.after!.services).toMatchObject([{ negative: { seconds: 0 }, positive: { seconds: 0 } }]);
+  });
+
+  test('fails for a version that is none, or of another platform', () => {
+    expect(codes(adviceFor('gardener', { gardenerVersion: 'new' }))).toEqual(['gardener-version']);
+    expect(codes(adviceFor('kubeadm', { gardenerVersion: '1.145' }))).toEqual(['gardener-version']);
+  });
+});
+
+describe('helm servers', () => {
+  const said = (text: string, domain?: string) =>
+    helmValues(text, domain === undefined ? {} : { domain }) as HelmValues;
+  const words = (text: string) => {
+    const { blocks, imports, errors } = parse(text);
+    const full = ({ tokens }: Directive) =>
+      tokens
+        .map((token) => token.text)
+        .join(' ')
+        .replace(' { }', '');
+    return [
+      blocks.map(({ keys, directives, imports: own }) => [
+        keys.map((key) => key.text),
+        directives.map(full),
+        own.map(({ pattern }) => pattern.text),
+      ]),
+      imports.map(({ pattern }) => pattern.text),
+      errors,
+    ];
+  };
+
+  test('servers hold the zones, the port and each plugin with its arguments and options', () => {
+    expect(said(kubeadm('cache 30 {\n       disable denial a.test\n    }')).servers).toEqual([
+      {
+        zones: [{ zone: '.', use_tcp: true }],
+        port: 53,
+        plugins: [
+          { name: 'errors' },
+          { name: 'health', configBlock: 'lameduck 5s' },
+          { name: 'ready' },
+          {
+            name: 'kubernetes',
+            parameters: 'cluster.local in-addr.arpa ip6.arpa',
+            configBlock: 'pods insecure\nfallthrough in-addr.arpa ip6.arpa\nttl 30',
+          },
+          { name: 'prometheus', parameters: ':9153' },
+          { name: 'forward', parameters: '. /etc/resolv.conf', configBlock: 'max_concurrent 1000' },
+          { name: 'cache', parameters: '30', configBlock: 'disable denial a.test' },
+          { name: 'loop' },
+          { name: 'reload' },
+          { name: 'loadbalance' },
+        ],
+      },
+    ]);
+  });
+
+  test('several zones, schemes, ports, and imports have their place', () => {
+    const text = 'import x/*.server\ndns://a.test:5300, b.test:53 {\n import x/*.override\n log\n}\n';
+    expect(said(text)).toEqual({
+      extraConfig: { import: { parameters: 'x/*.server' } },
+      servers: [
+        {
+          zones: [
+            { zone: 'a.test:5300', scheme: 'dns://' },
+            { zone: 'b.test', use_tcp: true },
+          ],
+          port: 53,
+          plugins: [{ name: 'import', parameters: 'x/*.override' }, { name: 'log' }],
+        },
+      ],
+    });
+    expect(renderHelmServers(said(text), {})).toBe(
+      'import x/*.server\ndns://a.test:5300 b.test:53 {\n    import  x/*.override\n    log \n}\n',
+    );
+  });
+
+  test('RKE2 puts the cluster domain in front by itself, so it is left out', () => {
+    const rke2 = (kubernetes: string) => said(`.:53 {\n ${kubernetes}\n}\n`, 'cluster.local').servers[0].plugins[0];
+    expect(rke2('kubernetes cluster.local cluster.local in-addr.arpa')).toEqual({
+      name: 'kubernetes',
+      parameters: 'cluster.local in-addr.arpa',
+    });
+    expect(rke2('kubernetes cluster.local in-addr.arpa')).toEqual({ name: 'kubernetes', parameters: 'in-addr.arpa' });
+    expect(rke2('kubernetes cluster.local')).toEqual({ name: 'kubernetes', parameters: 'cluster.local' });
+    const text = corefile('RKE2', 'cache   30');
+    expect(words(renderHelmServers(said(text, 'cluster.local'), { domain: 'cluster.local' }))).toEqual(words(text));
+  });
+
+  test('comments in an option block stay, others are named', () => {
+    const text = '# top\n.:53 {\n log # why\n cache 30 { # brace\n  # inside\n  keepttl # end\n }\n}\n';
+    expect(said(text).servers[0].plugins[1].configBlock).toBe('# brace\n # inside\n keepttl # end');
+    expect(lostComments(text, said(text))).toEqual(['# top', '# why']);
+  });
+
+  test.each<[string, string, string]>([
+    ['a key without a port', '. {\n whoami\n}\n', 'the chart cannot express the key . without a port'],
+    ['a snippet', '(a) {\n whoami\n}\n.:53 {\n import a\n}\n', 'the chart does not support snippets such as (a)'],
+    ['two imports', 'import a/*.x\nimport b/*.x\n.:53 {\n whoami\n}\n', 'the chart supports only one import'],
+    ['a quoted text of several lines', '.:53 {\n log "a\nb"\n}\n', 'a quoted string spans several lines'],
+    ['a key with a blank', '"a b:53" {\n whoami\n}\n', 'they would render a different Corefile'],
+    ['what CoreDNS refuses', '.:53 {\n whoami\n}\nimport x {\n whoami\n}\n', 'Import takes only one argument'],
+  ])('fails for %s', (_, text, message) => {
+    expect(helmValues(text)).toMatchObject({
+      code: 'helm-values',
+      where: expect.stringMatching(/^Corefile/),
+      message: expect.stringContaining(message),
+      fix: expect.any(String),
+    });
+  });
+
+  test('what any Corefile becomes renders the same words, or is refused', () => {
+    let values = 0;
+    fc.assert(
+      fc.property(corefiles, fc.constantFrom(undefined, 'cluster.local'), (text, domain) => {
+        const ported = text.replace(/^(\S*(?:, \S+)?) \{/gm, (line, key: string) =>
+          key.includes(':53') ? line : `${key}:53 {`,
+        );
+        const found = helmValues(ported, { domain });
+        if ('code' in found) return;
+        values++;
+        const once = (told: unknown) =>
+          JSON.parse(
+            JSON.stringify(told).replaceAll('kubernetes cluster.local cluster.local', 'kubernetes cluster.local'),
+          );
+        expect(once(words(renderHelmServers(found, { domain })))).toEqual(words(ported));
+      }),
+      { numRuns: 500 },
+    );
+    expect(values).toBeGreaterThan(100);
+  });
+});
+
+describe('helm template', () => {
+  const servers = [
+    {
+      zones: [{ zone: 'a.test' }, { zone: 'b.test', scheme: 'dns://' }],
+      port: 53,
+      plugins: [
+        { name: 'kubernetes', parameters: 'in-addr.arpa', configBlock: 'ttl 30\npods insecure' },
+        { name: 'loop' },
+      ],
+    },
+  ];
+
+  test('the port stands behind the last zone, and options are indented line by line', () => {
+    expect(renderHelmServers({ servers }, {})).toBe(
+      'a.test dns://b.test:53 {\n    kubernetes  in-addr.arpa {\n            ttl 30\n            pods insecure\n        }\n    loop \n}\n',
+    );
+  });
+
+  test('RKE2 puts the cluster domain in front of the arguments of kubernetes', () => {
+    expect(renderHelmServers({ servers }, { domain: 'cluster.local' })).toContain(
+      'kubernetes   cluster.local  in-addr.arpa {',
+    );
+  });
+
+  test('what stands between the server blocks comes first', () => {
+    expect(renderHelmServers({ extraConfig: { import: { parameters: 'x/*.server' } }, servers: [] }, {})).toBe(
+      'import x/*.server\n',
+    );
+  });
+});
+
+describe('known version', () => {
+  test('what was told comes before what the Kubernetes version tells', () => {
+    const told = { platform: platformOf('kubeadm')!, kubernetesVersion: '1.29' };
+    expect(knownVersion({ ...told, coreDnsVersion: '1.9.3' })?.version).toEqual([1, 9, 3]);
+    expect(knownVersion(told)).toEqual({
+      version: [1, 11, 1],
+      name: 'CoreDNS 1.11.1',
+      from: 'CoreDNS 1.11.1 or later, which comes with Kubernetes 1.29 on this platform,',
+    });
+    expect(knownVersion({ ...told, platform: platformOf('kops')! })).toBeUndefined();
+  });
+
+  test('the text of a node cache is read by the CoreDNS in its image', () => {
+    expect(knownVersion({ platform: platformOf('node-local-dns')!, coreDnsVersion: '1.22.13' })).toMatchObject({
+      version: [1, 7, 0],
+      name: expect.stringContaining('1.22.13'),
+    });
+    expect(readings({ coreDnsVersion: '1.11.1', nodeLocalCoreDnsVersion: '1.22.13' }, 'a.test')).toEqual({
+      coreDns: { version: [1, 11, 1], domain: 'a.test' },
+      nodeLocal: { version: [1, 7, 0], domain: 'a.test' },
+    });
+    expect(readings({}, undefined)).toEqual({ coreDns: {}, nodeLocal: {} });
+  });
+});
+
+describe('node cache image', () => {
+  /** go.mod of kubernetes/dns at each tag. */
+  test.each<[string, string]>([
+    ['1.16.0', '1.7.0'],
+    ['1.20.0', '1.8.3'],
+    ['1.21.0', '1.7.0'],
+    ['1.21.4', '1.7.0'],
+    ['1.22.13', '1.7.0'],
+    ['1.22.14', '1.10.0'],
+    ['1.22.28', '1.10.0'],
+    ['1.23.1', '1.10.0'],
+    ['1.24.0', '1.11.3'],
+    ['1.26.4', '1.11.3'],
+    ['1.26.5', '1.12.2'],
+    ['1.26.7', '1.13.1'],
+    ['1.27.0', '1.13.1'],
+    ['registry.k8s.io/dns/k8s-dns-node-cache:1.22.13', '1.7.0'],
+    ['host:5000/dns/k8s-dns-node-cache:1.15.13@sha256:0a1b', '1.6.7'],
+    ['rancher/hardened-dns-node-cache:1.26.4-build20250814', '1.11.3'],
+    ['k8s-dns-node-cache:1.15.0', '1.2.6'],
+  ])('the node cache %s contains CoreDNS %s', (tag, version) => {
+    expect(nodeCacheVersion(tag)?.version.join('.')).toBe(version);
+    expect(nodeCacheVersion(tag)?.tag).toBeDefined();
+  });
+
+  test('the version of CoreDNS itself is taken as it is, and anything else for none', () => {
+    expect(['1.7.0', '1.11.1', '1.15.0'].map((version) => nodeCacheVersion(version))).toEqual([
+      { version: [1, 7, 0] },
+      { version: [1, 11, 1] },
+      { version: [1, 15, 0] },
+    ]);
+    expect(nodeCacheVersion('latest')).toBeUndefined();
+    expect([nodeCacheName({ version: [1, 7, 0] }), nodeCacheName({ version: [1, 7, 0], tag: '1.22.13' })]).toEqual([
+      'CoreDNS 1.7.0',
+      'CoreDNS 1.7.0, which NodeLocal DNSCache 1.22.13 contains,',
+    ]);
+  });
+
+  test.each<[string, boolean]>([
+    ['1.22.13', true],
+    ['1.26.7', true],
+    ['registry.k8s.io/dns/k8s-dns-node-cache:1.15.0', true],
+    ['1.15.0', false],
+    ['1.17.0', false],
+    ['registry.k8s.io/coredns/coredns:v1.22.0', false],
+    ['latest', false],
+  ])('%s in the place of the version of CoreDNS is an image of the node cache: %s', (text, is) =>
+    expect(isNodeCacheImage(text)).toBe(is),
+  );
+});
+
+describe('own server block', () => {
+  const AKS = parse(DEFAULTS.aks!);
+
+  test('zones share one server block, and so one set of watches, on the port of the main one', () => {
+    expect(serverBlock([ZONE, 'etcd.prod.svc.cluster.local'], ['cluster.local'], AKS, 1))
+      .toBe(`${ZONE}:53 etcd.prod.svc.cluster.local:53 {
+    errors
+    ready
+    prometheus :9153
+    kubernetes cluster.local {
+        ttl 5
+    }
+    loadbalance
+}
+`);
+  });
+
+  test("the port is the platform's where no Corefile tells it, and a bind is taken over", () => {
+    expect(serverBlock([ZONE], ['cluster.local'], undefined, 8053).split('\n')[0]).toBe(`${ZONE}:8053 {`);
+    expect(serverBlock([ZONE], ['cluster.local'], parse('. {\n bind 10.0.0.1 eth0\n}'), 53)).toContain(
+      '\n    bind 10.0.0.1 eth0\n',
+    );
+  });
+
+  test.each<[string, string | undefined, string[]]>([
+    ['the usual ones without a Corefile', undefined, ['ready', 'prometheus :9153']],
+    ['left out if the main server block has none', '. {\n kubernetes\n}', []],
+    [
+      'copied with their addresses and options',
+      '. {\n prometheus {$POD_IP}:9253\n ready :8282 {\n  monitor continuously\n }\n}',
+      ['prometheus {$POD_IP}:9253', 'ready :8282 {', '    monitor continuously', '}'],
+    ],
+  ])('the plugins ready and prometheus are %s', (_, text, lines) => {
+    const block = serverBlock([ZONE], ['cluster.local'], text === undefined ? undefined : parse(text), 53).split('\n');
+    expect(block.slice(2, block.indexOf('    kubernetes cluster.local {'))).toEqual(lines.map((line) => `    ${line}`));
+  });
+
+  test('the API server is reached as by the main server block, and the same is served', () => {
+    const kubernetes = (...options: string[]) => parse(DEFAULTS.aks!.replace('ttl 30', options.join('\n')));
+    const options = [
+      'endpoint https://10.0.0.1:6443',
+      'tls cert "a key" ca # files',
+      'kubeconfig /etc/kube admin',
+      'namespaces prod test',
+      'labels app in (a, b)',
+      'namespace_labels team=a',
+      'endpoint_pod_names',
+      'ignore empty_service',
+      'apiserver_qps 5',
+    ];
+    expect(
+      serverBlock([ZONE], ['cluster.local'], kubernetes(...options, 'ttl 60'), 53)
+        .split('\n')
+        .slice(4, 15),
+    ).toEqual([
+      '    kubernetes cluster.local {',
+      '        endpoint https://10.0.0.1:6443',
+      '        tls cert "a key" ca',
+      '        kubeconfig /etc/kube admin',
+      '        namespaces prod test',
+      '        labels app in (a, b)',
+      '        namespace_labels team=a',
+      '        endpoint_pod_names',
+      '        ignore empty_service',
+      '        apiserver_qps 5',
+      '        ttl 5',
+    ]);
+    expect(lostOptions(kubernetes(...options), [ZONE])).toEqual([]);
+    expect(lostOptions(kubernetes('noendpoints', 'multicluster clusterset.local'), [ZONE])).toEqual([
+      'noendpoints',
+      'multicluster',
+    ]);
+    expect([lostOptions(undefined, [ZONE]), lostOptions(parse('. {\n kubernetes\n}'), [ZONE])]).toEqual([[], []]);
+  });
+
+  test('what the zones lose is what the main server block does beyond the usual', () => {
+    expect(lostPlugins(parse('. {\n errors\n hosts\n rewrite a\n rewrite b\n cache\n log\n}'), [ZONE])).toEqual([
+      'hosts',
+      'rewrite',
+      'log',
+    ]);
+    expect(lostPlugins(undefined, [ZONE])).toEqual([]);
+  });
+
+  test('fails beside a Corefile that imports no server blocks or has one of the zone', () => {
+    const codes = (text: string) => serverBlockRefusals(parse(text), [ZONE]).map(({ code }) => code);
+    expect(serverBlockRefusals(AKS, [ZONE])).toEqual([]);
+    expect(codes('. {\n import custom/*.server\n}')).toEqual(['no-server-import']);
+    expect(codes(`${ZONE} {\n whoami\n}\n`)).toEqual(['no-server-import', 'zone-already-served']);
+  });
+});
+
+describe('platforms', () => {
+  test('the platforms are these', () => {
+    expect(PLATFORMS.map(({ id, delivery }) => `${id}: ${delivery}`)).toEqual([
+      'kubeadm: config-map',
+      'kind: config-map',
+      'minikube: config-map',
+      'talos: config-map',
+      'self-managed: config-map',
+      'node-local-dns: config-map',
+      'eks: eks-add-on',
+      'rke2: helm-chart-config',
+      'helm: helm-values',
+      'kops: kops-cluster',
+      'kubespray: kubespray-variable',
+      'openshift: dns-operator',
+      'aks: own-server-block',
+      'k3s: own-server-block',
+      'doks: own-server-block',
+      'gardener: own-server-block',
+      'gke-kube-dns: no-corefile',
+      'gke-cloud-dns: no-setting',
+      'eks-auto: config-map',
+    ]);
+  });
+
+  test('each has a word of its own, a reason and a source', () => {
+    expect(new Set(PLATFORMS.map(({ id }) => id)).size).toBe(PLATFORMS.length);
+    expect(PLATFORMS.filter(({ because, source, title }) => because === '' || source === '' || title === '')).toEqual(
+      [],
+    );
+    expect(platformOf('gardener')?.port).toBe(8053);
+    expect(platformOf('nowhere')).toBeUndefined();
+  });
+
+  test('every delivery but none has a format', () => {
+    expect(PLATFORMS.filter(({ delivery }) => formatsOf(delivery).length === 0).map(({ id }) => id)).toEqual([
+      'gke-cloud-dns',
+    ]);
+  });
+});
+
+describe('version', () => {
+  test.each<[string, unknown]>([
+    ['1.11.3', [1, 11, 3]],
+    ['v1.11.1-eksbuild.4', [1, 11, 1]],
+    ['1.9', [1, 9, 0]],
+    [' 1.9.4 ', [1, 9, 4]],
+    ['registry.k8s.io/coredns/coredns:v1.11.1', [1, 11, 1]],
+    ['host:5000/eks/coredns:v1.10.1-eksbuild.4', [1, 10, 1]],
+    ['coredns:1.9.3@sha256:ab', [1, 9, 3]],
+    ['host:5000/coredns', undefined],
+    ['coredns:latest', undefined],
+    ['coredns@sha256:0a1b', undefined],
+    ['1', undefined],
+    ['latest', undefined],
+    ['', undefined],
+    ['1.9.x', undefined],
+  ])('the version %j of CoreDNS is %j', (given, version) => expect(coreDnsVersion(given)).toEqual(version));
+
+  test.each<[string, unknown]>([
+    ['1.29', 29],
+    ['v1.29.4', 29],
+    ['1.28.5-eks-1', 28],
+    ['v1.31.2+k3s1', 31],
+    ['2.1', undefined],
+    ['29', undefined],
+    ['1.29.x', undefined],
+  ])('Kubernetes %j has the minor %j', (given, minor) => expect(kubernetesMinor(given)).toBe(minor));
+
+  test('versions are compared part by part', () => {
+    const later = (a: string, b: string) => atLeast(coreDnsVersion(a)!, coreDnsVersion(b)!);
+    expect([
+      later('1.9.4', '1.9.4'),
+      later('1.10.0', '1.9.4'),
+      later('2.0.0', '1.9.4'),
+      later('1.9.3', '1.9.4'),
+      later('1.8.9', '1.9.4'),
+    ]).toEqual([true, true, true, false, false]);
+    expect(versionText([1, 9, 4])).toBe('1.9.4');
+  });
+});

@@ -1,0 +1,473 @@
+import * as fc from 'fast-check';
+import { parse as yamlParse } from 'yaml';
+import { ETCD, NODE_LOCAL, REDIS, situation, text } from './situations';
+import { Current, fromConfigMap, readCurrent, Unusable } from '../../../src/dns/advice/current';
+import { configMap } from '../../../src/dns/advice/delivery/config-map';
+import { inputRefusals } from '../../../src/dns/advice/input-refusals';
+import {
+  domainRefusals,
+  kubernetesDomains,
+  likelyDomains,
+  missesFallThrough,
+  nodeCacheDomains,
+  nodeCacheRefusals,
+} from '../../../src/dns/advice/kubernetes-domain';
+import { question } from '../../../src/dns/advice/question';
+import {
+  isService,
+  memberName,
+  readService,
+  searchedName,
+  serviceLines,
+  zonesOf,
+} from '../../../src/dns/advice/service-name';
+import { yamlText } from '../../../src/dns/advice/yaml-text';
+import { parse } from '../../../src/model/corefile/parse';
+import { corefiles, soup } from '../../model/corefile/arbitraries';
+import { corefile, kubeadm, platforms } from '../../model/corefile/corefiles';
+
+describe('current', () => {
+  const TEXT = kubeadm('cache 30');
+  const FETCHED = {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: {
+      name: 'coredns',
+      namespace: 'kube-system',
+      labels: { 'eks.amazonaws.com/component': 'coredns' },
+      annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}', 'a.test/b': 'c' },
+      resourceVersion: '7',
+      uid: 'x',
+      managedFields: [],
+    },
+    data: { 'Corefile': TEXT, 'example.db': 'zone\n' },
+  };
+  const read = (text: string) => readCurrent(text) as Current & Partial<Unusable>;
+
+  test("a ConfigMap as fetched gives its Corefile, its other keys, and the metadata that is not the API server's", () => {
+    expect(read(yamlText(FETCHED))).toEqual({
+      corefile: TEXT,
+      otherData: { 'example.db': 'zone\n' },
+      immutable: false,
+      metadata: {
+        name: 'coredns',
+        namespace: 'kube-system',
+        labels: { 'eks.amazonaws.com/component': 'coredns' },
+        annotations: { 'a.test/b': 'c' },
+      },
+    });
+  });
+
+  test('JSON is read as YAML is', () => expect(read(JSON.stringify(FETCHED, undefined, 4)).corefile).toBe(TEXT));
+
+  test('binary keys stay, and an immutable ConfigMap is told', () => {
+    expect(read(yamlText({ ...FETCHED, binaryData: { x: 'AA==' }, immutable: true }))).toMatchObject({
+      binaryData: { x: 'AA==' },
+      immutable: true,
+    });
+  });
+
+  test('the namespace is kube-system where the ConfigMap has none', () => {
+    expect(
+      read(yamlText({ kind: 'ConfigMap', metadata: { name: 'coredns' }, data: { Corefile: TEXT } })).metadata,
+    ).toEqual({ name: 'coredns', namespace: 'kube-system' });
+  });
+
+  test('a List, and several documents, give their one ConfigMap with a Corefile', () => {
+    const other = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'other' }, data: { x: 'y' } };
+    expect(read(yamlText({ apiVersion: 'v1', kind: 'List', items: [other, FETCHED] })).metadata?.name).toBe('coredns');
+    expect(read(`${yamlText(other)}---\n${yamlText(FETCHED)}---\n`).metadata?.name).toBe('coredns');
+    expect(read(yamlText({ apiVersion: 'v1', kind: 'List', items: [FETCHED] })).corefile).toBe(TEXT);
+  });
+
+  test.each(platforms)('the Corefile of %s is not valid YAML object', (platform) => {
+    const text = corefile(platform, 'cache 30');
+    expect(read(text)).toEqual({ corefile: text, otherData: {}, immutable: false });
+  });
+
+  test.each([
+    '.\nwhoami',
+    'a.test {\n whoami\n}',
+    '# only: a comment\n. {\n whoami\n}\n',
+    '. {\n template IN TXT x.test {\n  answer "{{ .Name }} 5 IN TXT a: b"\n }\n}',
+  ])('the Corefile %j is not valid YAML object', (text) => expect(read(text).corefile).toBe(text));
+
+  test.each<[string, string, string]>([
+    ['nothing', '', 'the input is empty'],
+    ['blanks', ' \n\n', 'the input is empty'],
+    ['YAML of something else', 'a: 1\nb: 2\n', 'the object is a map without a kind instead of a ConfigMap'],
+    ['a Secret', yamlText({ ...FETCHED, kind: 'Secret' }), 'the object is a Secret instead of a ConfigMap'],
+    [
+      'a ConfigMap without a Corefile',
+      yamlText({ ...FETCHED, data: { 'a': 'b', 'c.d': 'e' } }),
+      'the ConfigMap coredns has no value for the key Corefile: it has a, c.d',
+    ],
+    [
+      'a ConfigMap without data',
+      yamlText({ kind: 'ConfigMap', metadata: { name: 'coredns' } }),
+      'the ConfigMap coredns has no value for the key Corefile: it has no data',
+    ],
+    [
+      'a Corefile that is a number',
+      yamlText({ ...FETCHED, data: { Corefile: 5 } }),
+      'the Corefile of the ConfigMap coredns is a number, not a string',
+    ],
+    [
+      'a Corefile in binaryData',
+      yamlText({ ...FETCHED, data: {}, binaryData: { Corefile: 'AA==' } }),
+      'the ConfigMap coredns has its Corefile in binaryData',
+    ],
+    [
+      'an empty Corefile',
+      yamlText({ ...FETCHED, data: { Corefile: '\n' } }),
+      'the Corefile is empty: CoreDNS would serve its built-in default',
+    ],
+    ['an empty List', 'apiVersion: v1\nkind: List\nitems: []\n', 'the YAML contains no object'],
+    [
+      'a List without it',
+      yamlText({ kind: 'List', items: [{ kind: 'Secret' }, { kind: 'ConfigMap' }] }),
+      'none of the 2 objects is a ConfigMap with the key Corefile',
+    ],
+    [
+      'a List with two',
+      yamlText({ kind: 'List', items: [FETCHED, { ...FETCHED, metadata: {} }] }),
+      '2 ConfigMaps have the key Corefile: coredns, one without a name',
+    ],
+    ['broken YAML', 'apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n x\n  - "\n', 'the YAML cannot be read'],
+    [
+      'too many aliases',
+      `kind: &a [x]\nb: &b [${'*a,'.repeat(50)}]\nc: &c [${'*b,'.repeat(50)}]\nd: [${'*c,'.repeat(50)}]\n`,
+      'the YAML cannot be read',
+    ],
+  ])('fails for %s', (_, text, message) => {
+    expect(read(text).unusable).toContain(message);
+    expect(read(text).fix).not.toBe('');
+  });
+
+  test('fails for a Corefile where a ConfigMap was promised', () => {
+    expect(fromConfigMap(TEXT)).toMatchObject({
+      unusable: expect.stringMatching(/^the YAML (cannot be read|contains no object)/),
+    });
+    expect(fromConfigMap('')).toMatchObject({ unusable: 'the input is empty' });
+  });
+});
+
+describe('input refusals', () => {
+  const codes = (...args: Parameters<typeof situation>) =>
+    inputRefusals(question(situation(...args))).map(({ code }) => code);
+
+  test('a sound question is refused nothing', () =>
+    expect(codes('kubeadm', { kubernetesVersion: '1.29', coreDnsVersion: '1.11.1' })).toEqual([]));
+
+  test('fails for everything that is wrong, at once', () => {
+    expect(
+      codes('aks', {
+        services: [{ ...REDIS, namespace: 'a b' }],
+        kubernetesVersion: 'x',
+        coreDnsVersion: 'y',
+        scope: 'cluster',
+      }),
+    ).toEqual(['service-name', 'kubernetes-version', 'coredns-version', 'scope']);
+  });
+
+  test('fails for another domain only once the rest is sound', () => {
+    const current = text(kubeadm('cache').replaceAll('cluster.local', 'a.test'));
+    expect(codes('kubeadm', { current })).toEqual(['cluster-domain']);
+    expect(codes('kubeadm', { current, kubernetesVersion: 'x' })).toEqual(['kubernetes-version']);
+  });
+
+  test('fails for a node cache in front of the node cache', () => {
+    expect(codes('node-local-dns', { nodeLocal: text(NODE_LOCAL) })).toEqual(['node-local-twice']);
+    expect(codes('kubeadm', { nodeLocal: text(NODE_LOCAL) })).toEqual([]);
+  });
+
+  test('fails for the tag of a node cache in the place of the version of CoreDNS, and for one that the text contradicts', () => {
+    expect(codes('kubeadm', { coreDnsVersion: '1.22.13' })).toEqual(['coredns-version']);
+    const current = text(NODE_LOCAL.replace('denial 9984 5', 'disable denial'));
+    expect(codes('node-local-dns', { current, nodeLocalCoreDnsVersion: '1.22.13' })).toEqual(['coredns-version']);
+    expect(codes('node-local-dns', { current, nodeLocalCoreDnsVersion: '1.22.14' })).toEqual([]);
+  });
+
+  test('a text of an old CoreDNS is refused nothing once its version is told', () => {
+    const current = text(
+      '.:53 {\n kubernetes cluster.local {\n  upstream\n }\n proxy . /etc/resolv.conf\n cache 30\n}\n',
+    );
+    expect([
+      codes('self-managed', { current, coreDnsVersion: '1.4.0' }),
+      codes('kubeadm', { current, kubernetesVersion: '1.13' }),
+    ]).toEqual([[], []]);
+    expect(
+      inputRefusals(question(situation('self-managed', { current }))).map(({ code, fix }) => [
+        code,
+        fix.includes('if an older CoreDNS runs with it, specify its version'),
+      ]),
+    ).toEqual([
+      ['plugin-arguments', true],
+      ['unknown-plugin', true],
+    ]);
+  });
+
+  test('fails for a template whose zones were not filled in', () => {
+    const node = NODE_LOCAL.replace('cluster.local:53', '{{ KubeDNS.Domain }}:53');
+    expect(codes('node-local-dns', { current: text(node) })).toEqual(['template']);
+    expect(
+      codes('kubeadm', { current: text(kubeadm('cache 30').replace('cluster.local', '{{ dns_domain }}')) }),
+    ).toEqual(['template']);
+  });
+
+  test('a version that was told is not asked for again', () => {
+    const current = text('.:53 {\n kubernetes cluster.local\n proxy . /etc/resolv.conf\n cache 30\n}\n');
+    expect(
+      inputRefusals(question(situation('self-managed', { current, coreDnsVersion: '1.6.7' }))).map(({ fix }) => fix),
+    ).toEqual(['write forward, with the same zone and addresses']);
+  });
+});
+
+describe('kubernetes domain', () => {
+  const domains = (kubernetes: string, key = '.') => kubernetesDomains(parse(`${key} {\n ${kubernetes}\n}`));
+
+  test('the domain is the zone of kubernetes that is not for reverse lookups', () => {
+    expect(domains('kubernetes cluster.local in-addr.arpa ip6.arpa 10.0.0.0/8')).toEqual(['cluster.local']);
+    expect(kubernetesDomains(parse(corefile('kOps', 'cache')))).toEqual(['cluster.local']);
+    expect(kubernetesDomains(parse(corefile('RKE2', 'cache')))).toEqual(['cluster.local']);
+    expect(domains('kubernetes', 'k8s.example.org:53')).toEqual(['k8s.example.org']);
+  });
+
+  test('a Corefile that does not tell the domain tells none', () => {
+    expect(domains('kubernetes')).toEqual([]);
+    expect(domains('forward . 1.1.1.1')).toEqual([]);
+  });
+
+  test('fails for names of another domain', () => {
+    const file = parse('. {\n kubernetes k8s.example.org in-addr.arpa\n}');
+    expect(domainRefusals(file, [REDIS, ETCD])).toEqual([
+      {
+        code: 'cluster-domain',
+        where: 'Corefile',
+        message:
+          'the kubernetes plugin serves k8s.example.org, but the names are declared for cluster.local: the patch would list zones that are never queried',
+        fix: 'declare the cluster domain k8s.example.org, or provide the Corefile of the cluster that uses cluster.local',
+      },
+    ]);
+    expect(domainRefusals(file, [{ ...REDIS, domain: 'k8s.example.org' }])).toEqual([]);
+    expect(domainRefusals(parse('. {\n forward . 1.1.1.1\n}'), [REDIS])).toEqual([]);
+  });
+
+  test('fails for a domain from the environment', () => {
+    expect(domainRefusals(parse('. {\n kubernetes {$DOMAIN}\n}'), [REDIS])).toMatchObject([
+      { code: 'environment-variable', where: 'Corefile line 2' },
+    ]);
+  });
+
+  test('a fallthrough for all or for the domain lets misses of the names go on', () => {
+    const through = (option: string) =>
+      missesFallThrough(
+        parse(`. {\n kubernetes cluster.local {\n  ${option}\n }\n}`),
+        'redis-0.redis.prod.svc.cluster.local',
+      );
+    expect(['fallthrough', 'fallthrough cluster.local', 'fallthrough .'].map(through)).toEqual([true, true, true]);
+    expect(['fallthrough in-addr.arpa ip6.arpa', 'ttl 30', 'fallthrough uster.local'].map(through)).toEqual([
+      false,
+      false,
+      false,
+    ]);
+  });
+
+  test('of several zones cluster.local is the likeliest domain, else the first', () => {
+    const likely = (zones: string) => likelyDomains(parse(`. {\n kubernetes ${zones}\n}`));
+    expect([
+      likely('corp.test cluster.local in-addr.arpa'),
+      likely('b.test a.test'),
+      likely('CLUSTER_DOMAIN REVERSE_CIDRS'),
+    ]).toEqual([['cluster.local', 'corp.test'], ['b.test', 'a.test'], []]);
+  });
+
+  test('the domain of a node cache is what it forwards to where reverse lookups go', () => {
+    const own = NODE_LOCAL.replace('cluster.local', 'corp.test');
+    const stub = 'example.org:53 {\n forward . 192.0.2.1\n}\n';
+    expect([
+      nodeCacheDomains(parse(NODE_LOCAL)),
+      nodeCacheDomains(parse(own)),
+      nodeCacheDomains(parse(stub + own)),
+      likelyDomains(parse(own)),
+    ]).toEqual([['cluster.local'], ['corp.test'], ['corp.test'], ['corp.test']]);
+    expect(nodeCacheDomains(parse(corefile('kubeadm to 1.31', 'cache 30')))).toEqual([]);
+  });
+
+  test('fails for names that a node cache sends to the servers for outside names', () => {
+    const refused = (text: string) =>
+      nodeCacheRefusals(parse(text), [REDIS], 'Corefile').map(({ code, fix }) => `${code}: ${fix.slice(0, 36)}`);
+    expect([refused(NODE_LOCAL.replace('cluster.local', 'corp.test')), refused(NODE_LOCAL)]).toEqual([
+      ['cluster-domain: declare the cluster domain corp.test'],
+      [],
+    ]);
+  });
+
+  test('fails for the text of CoreDNS itself in the place of that of a node cache, whatever else it forwards', () => {
+    const own = `corp.test:53 {\n forward . 192.0.2.1 {\n  force_tcp\n }\n}\n${corefile('kubeadm to 1.31', 'cache 30')}`;
+    expect(nodeCacheRefusals(parse(own), [REDIS], 'Corefile').map(({ code }) => code)).toEqual(['no-node-cache']);
+  });
+});
+
+describe('service name', () => {
+  test('a Service is said as <service>.<namespace>', () => {
+    expect(readService(' redis.prod ', 'cluster.local')).toEqual(REDIS);
+    for (const wrong of ['redis', 'redis.prod.svc', 'Redis.prod', 'redis.', '.prod', 'redis.pr_od', '9redis.prod']) {
+      expect(readService(wrong, 'cluster.local')).toBeUndefined();
+    }
+  });
+
+  test('a name that DNS cannot hold is none', () => {
+    expect(isService(REDIS)).toBe(true);
+    expect(isService({ ...REDIS, domain: 'cluster.local.' })).toBe(false);
+    expect(isService({ ...REDIS, service: 'x'.repeat(64) })).toBe(false);
+    expect(isService({})).toBe(false);
+  });
+
+  test('the zones of a scope are named once, in order', () => {
+    expect(zonesOf([REDIS, ETCD, REDIS], 'service')).toEqual([
+      'etcd.prod.svc.cluster.local',
+      'redis.prod.svc.cluster.local',
+    ]);
+    expect(zonesOf([REDIS, ETCD], 'namespace')).toEqual(['prod.svc.cluster.local']);
+    expect(zonesOf([REDIS, { ...ETCD, namespace: 'x' }], 'cluster')).toEqual(['cluster.local']);
+  });
+
+  test('a member is called like a pod of the Service', () =>
+    expect(memberName(REDIS)).toBe('redis-0.redis.prod.svc.cluster.local'));
+
+  test('a file of names may have comments, blank lines and any line ends', () => {
+    expect(serviceLines('# ours\r\nredis.prod # cache\r\n\n  etcd.prod\n')).toEqual([
+      { text: 'redis.prod', line: 2 },
+      { text: 'etcd.prod', line: 4 },
+    ]);
+  });
+
+  test('a search list begins with the namespace of the client', () =>
+    expect(searchedName(REDIS)).toBe('redis-0.redis.prod.prod.svc.cluster.local'));
+});
+
+describe('yaml text', () => {
+  const config = (text: string) => ({ kind: 'ConfigMap', data: { Corefile: text, other: 'x: y' } });
+  const back = (text: string) => yamlParse(yamlText(config(text)));
+
+  test('a Corefile is a block literal', () => {
+    const [, first, second] = yamlText({ Corefile: kubeadm('cache 30') }).split('\n');
+    expect(yamlText({ Corefile: kubeadm('cache 30') }).startsWith('Corefile: |\n')).toBe(true);
+    expect([first, second]).toEqual(['  .:53 {', '      errors']);
+  });
+
+  test.each<[string, string]>([
+    ['a missing last newline', '. {\n}'],
+    ['several last newlines', '. {\n}\n\n\n'],
+    ['a long line', `. {\n ${'x '.repeat(500)}y\n}\n`],
+    ['letters of other scripts', '# é 中\n. {\n}\n'],
+  ])('a text with %s stays a literal', (_, text) => {
+    expect(yamlText({ text })).toMatch(/^text: \|[-+]?\n/);
+    expect(yamlParse(yamlText({ text }))).toEqual({ text });
+  });
+
+  test.each<[string, string]>([
+    ['trailing blanks', '. {\n cache 30 \n}\n'],
+    ['a tab at the start of a line', '. {\n\tcache\n}\n'],
+    ['CRLF', '. {\r\n cache\r\n}\r\n'],
+    ['a lone CR', '. {\r}\n'],
+    ['a BOM', '\ufeff. {\n}\n'],
+    ['a blank first', ' . {\n}\n'],
+    ['a newline first', '\n. {\n}\n'],
+    ['a line separator', '. {\n "\u2028"\n}\n'],
+    ['a next-line character', '. {\u0085}\n'],
+    ['a bell', '. {\n "\u0007"\n}\n'],
+    ['nothing but newlines', '\n\n'],
+  ])('a text with %s is quoted on one line', (_, text) => {
+    expect(yamlText({ text })).toMatch(/^text: ".*"\n$/);
+    expect(yamlParse(yamlText({ text }))).toEqual({ text });
+  });
+
+  test('any Corefile comes back byte for byte', () => {
+    fc.assert(
+      fc.property(fc.oneof(corefiles, soup, fc.string({ unit: 'binary' })), (text) => {
+        expect(back(text)).toEqual(config(text));
+      }),
+      { numRuns: 1000 },
+    );
+  });
+
+  test('the printed text is stable', () => {
+    fc.assert(
+      fc.property(corefiles, (text) => {
+        expect(yamlText(back(text))).toBe(yamlText(config(text)));
+      }),
+    );
+  });
+
+  test.each([
+    'yes',
+    'Yes',
+    'YES',
+    'no',
+    'No',
+    'NO',
+    'on',
+    'On',
+    'ON',
+    'off',
+    'Off',
+    'OFF',
+    'y',
+    'Y',
+    'n',
+    'N',
+    'true',
+    'False',
+    'null',
+    'Null',
+    '~',
+    '',
+    '1_000',
+    '12:30:45',
+    '1:2',
+    '190:20:30.15',
+    '017',
+    '0o17',
+    '0O1_7',
+    '0b1',
+    '0B1',
+    '0x1F',
+    '0X1f',
+    '1e3',
+    '1.5',
+    '+12',
+    '.inf',
+    '.NaN',
+    '2001-01-01',
+    '2001-12-14t21:59:43.10-05:00',
+    '=',
+    '<<',
+  ])('the text %j stays a text as key and as value, for a reader of YAML 1.1 too', (word) => {
+    const object = { labels: { [word]: word }, list: [word] };
+    const printed = yamlText(object);
+    expect(printed.match(/"/g)).toHaveLength(6);
+    for (const version of ['1.1', '1.2'] as const) expect(yamlParse(printed, { version })).toEqual(object);
+  });
+
+  test('labels and data of a fetched ConfigMap keep their quotes', () => {
+    const printed = configMap({
+      name: 'coredns',
+      namespace: 'kube-system',
+      text: 'on',
+      current: {
+        corefile: '',
+        immutable: false,
+        otherData: { y: 'n', hosts: '12:30:45' },
+        metadata: { name: 'coredns', namespace: 'kube-system', labels: { managed: 'yes' } },
+      },
+    }).text;
+    expect(printed.split('\n').filter((line) => /"/.test(line))).toEqual([
+      '    managed: "yes"',
+      '  Corefile: "on"',
+      '  "y": "n"',
+      '  hosts: "12:30:45"',
+    ]);
+  });
+});

@@ -1,0 +1,248 @@
+import { DEFAULTS, ETCD, NODE_LOCAL, REDIS, situation, text, ZONE } from './situations';
+import { nodeLocalPlan } from '../../../src/dns/advice/plan/node-local';
+import { operatorField } from '../../../src/dns/advice/plan/operator-field';
+import { ownServerBlock } from '../../../src/dns/advice/plan/own-server-block';
+import { isCured, unreadReasons } from '../../../src/dns/advice/plan/plan';
+import { editText } from '../../../src/dns/advice/plan/text-edit';
+import { wholeText } from '../../../src/dns/advice/plan/whole-text';
+import { question } from '../../../src/dns/advice/question';
+import { remedy, Remedy } from '../../../src/dns/advice/remedy';
+import { corefile, kubeadm } from '../../model/corefile/corefiles';
+
+describe('node local', () => {
+  const plan = (more: object) => nodeLocalPlan(question(situation('kubeadm', more)));
+
+  test('no cache in front, and one that lets go already, need nothing', () => {
+    expect(plan({})).toEqual({ refusals: [], reasons: [], costs: [] });
+    expect(plan({ nodeLocal: text(NODE_LOCAL.replace('denial 9984 5', 'denial 9984 1')) }).edit).toBeUndefined();
+  });
+
+  test('its reasons and costs are told as its own', () => {
+    const { reasons, costs } = plan({ nodeLocal: text(NODE_LOCAL) });
+    expect([...reasons, ...costs].filter((line) => !line.startsWith('NodeLocal DNSCache: '))).toEqual([]);
+    expect(costs.at(-1)).toBe(
+      'NodeLocal DNSCache: if the addon manager reconciles its ConfigMap, it reverts the change',
+    );
+  });
+
+  test('kubespray is told to write its ConfigMap anew', () => {
+    const kubespray = nodeLocalPlan(question(situation('kubespray', { nodeLocal: text(NODE_LOCAL) })));
+    expect(kubespray.costs.at(-1)).toBe(
+      "NodeLocal DNSCache: kubespray's playbook rewrites this ConfigMap on every run, which reverts the change: apply it again after each run",
+    );
+  });
+
+  test('fails with its own place', () => {
+    expect(plan({ nodeLocal: text('. {\n cache {$X}\n forward . 1.1.1.1\n}') }).refusals).toMatchObject([
+      { code: 'environment-variable', where: 'NodeLocal DNSCache, Corefile line 2' },
+    ]);
+  });
+});
+
+describe('operator field', () => {
+  test('one second, unless the Corefile has it', () => {
+    const plan = (more: object) => operatorField(question(situation('openshift', more)));
+    expect([plan({}).negativeTtl, plan({ current: undefined }).negativeTtl]).toEqual([1, 1]);
+    expect(plan({ current: text(corefile('OpenShift', 'cache 900 {\n denial 9984 1\n}')) })).toMatchObject({
+      kind: 'nothing',
+      costs: [],
+    });
+  });
+});
+
+describe('own server block', () => {
+  const plan = (more: object = {}) => ownServerBlock(question(situation('aks', more)));
+
+  test('all zones share one server block under the key of the first', () => {
+    const { kind, serverBlock } = plan({ services: [REDIS, ETCD] });
+    expect([kind, serverBlock?.key, serverBlock?.text.split('\n')[0]]).toEqual([
+      'own-server-block',
+      'etcd.prod.server',
+      'etcd.prod.svc.cluster.local:53 redis.prod.svc.cluster.local:53 {',
+    ]);
+    expect(plan({ key: 'team-a' }).serverBlock?.key).toBe('team-a.server');
+  });
+
+  test('a key that is named after the first Service is told to move with it', () => {
+    const told = (more: object) =>
+      plan(more).costs.some((cost) =>
+        cost.startsWith('the key and the field manager are named after the first Service'),
+      );
+    expect([told({}), told({ key: 'team-a' })]).toEqual([true, false]);
+  });
+
+  test('options of kubernetes that are not taken over are told', () => {
+    const costs = (option: string) =>
+      plan({ current: text(DEFAULTS.aks!.replace('ttl 30', option)) }).costs.filter((cost) =>
+        cost.startsWith('these options of the kubernetes plugin'),
+      );
+    expect([costs('noendpoints'), costs('namespaces prod')]).toEqual([
+      ['these options of the kubernetes plugin in the main server block are not copied: noendpoints'],
+      [],
+    ]);
+  });
+
+  test('fails beside a Corefile that imports no server block', () => {
+    expect(
+      plan({ current: text('. {\n kubernetes cluster.local\n cache\n}') }).refusals.map(({ code }) => code),
+    ).toEqual(['no-server-import']);
+  });
+});
+
+describe('plan', () => {
+  const cured = (cache: string, coreDnsVersion: string, denialOnly = false) => {
+    const asked = question(situation('kubeadm', { coreDnsVersion, denialOnly, current: text(kubeadm(cache)) }));
+    return isCured(asked.file, asked, remedy(asked.situation, asked.zones, undefined));
+  };
+  const block = (...options: string[]) => `cache 30 {\n${options.join('\n')}\n}`;
+
+  test('cured is what keeps neither answer, where the caches can be switched off', () => {
+    expect([
+      cured('cache 30', '1.11.1'),
+      cured(block('disable denial'), '1.11.1'),
+      cured(block('disable denial', 'disable success'), '1.11.1'),
+    ]).toEqual([false, false, true]);
+    expect([cured(block(`disable denial ${ZONE}`, `disable success ${ZONE}`), '1.11.1'), cured('', '1.11.1')]).toEqual([
+      true,
+      true,
+    ]);
+    expect([
+      cured(block('disable denial'), '1.11.1', true),
+      cured(block('disable denial', 'serve_stale'), '1.11.1', true),
+    ]).toEqual([true, false]);
+  });
+
+  test('cured is one second, where they can only be shortened', () => {
+    expect([
+      cured(block('denial 9984 1'), '1.8.0'),
+      cured(block('denial 9984 2'), '1.8.0'),
+      cured('cache {$TTL}', '1.8.0'),
+    ]).toEqual([true, false, false]);
+  });
+
+  test('a text that CoreDNS refuses, or none, is not cured', () => {
+    const asked = question(situation('kubeadm', { coreDnsVersion: '1.11.1', current: text('. {') }));
+    const cure = remedy(asked.situation, asked.zones, undefined);
+    expect([isCured(asked.file, asked, cure), isCured(undefined, asked, cure)]).toEqual([false, false]);
+  });
+
+  test('files that were not read are named, if there are any', () => {
+    expect(unreadReasons({ between: [], inside: [] })).toEqual([]);
+    expect(unreadReasons({ between: ['a/*.server', 'b'], inside: ['a/*.override'] })).toEqual([
+      'not read: a/*.server, b; a server block in one of them may answer instead',
+      'not read: a/*.override; plugins in one of them may answer first',
+    ]);
+  });
+});
+
+describe('text edit', () => {
+  const CURE: Remedy = { disables: true, request: { zones: [ZONE], disable: ['denial'] }, reason: '', costs: [] };
+  const PLACE = { what: 'Corefile', configMap: 'coredns', namespace: 'kube-system' };
+  const edited = (given: Parameters<typeof editText>[0]) => editText(given, CURE, PLACE);
+
+  test('the edit goes where the Corefile came from, or where the platform has it', () => {
+    const current = text(kubeadm('cache 30'));
+    expect(edited(current).edit).toMatchObject({
+      current,
+      name: 'coredns',
+      namespace: 'kube-system',
+      text: kubeadm(`cache 30 {\n       disable denial ${ZONE}\n    }`),
+    });
+    expect(edited({ ...current, metadata: { name: 'dns', namespace: 'infra' } }).edit).toMatchObject({
+      name: 'dns',
+      namespace: 'infra',
+    });
+  });
+
+  test('no cache, and a cache as requested, need no edit', () => {
+    expect(edited(text(kubeadm('')))).toEqual({ refusals: [], unread: { between: [], inside: [] }, blocks: [] });
+    expect(edited(text(kubeadm('cache {\n disable denial\n}'))).edit).toBeUndefined();
+  });
+
+  test('fails for an immutable ConfigMap, but only if it would change', () => {
+    expect(edited({ ...text(kubeadm('cache 30')), immutable: true }).refusals).toMatchObject([
+      { code: 'immutable', where: 'ConfigMap kube-system/coredns' },
+    ]);
+    expect(edited({ ...text(kubeadm('')), immutable: true }).refusals).toEqual([]);
+  });
+
+  test('fails with the line of the text', () => {
+    expect(edited(text(kubeadm('cache {$TTL}'))).refusals).toEqual([
+      {
+        code: 'environment-variable',
+        where: 'Corefile line 16',
+        message: '{$TTL} depends on the environment of CoreDNS',
+        fix: 'replace the variable with its value',
+      },
+    ]);
+  });
+});
+
+describe('whole text', () => {
+  const plan = (id: string, more: object) => wholeText(question(situation(id, { coreDnsVersion: '1.11.1', ...more })));
+
+  test('an edit comes with the reason of the fix and that of the platform', () => {
+    const { kind, reasons } = plan('kubeadm', {});
+    expect([kind, reasons[0].slice(0, 27), reasons[1]]).toEqual([
+      'edit',
+      'CoreDNS 1.11.1 supports dis',
+      'kubeadm keeps a changed Corefile in its ConfigMap',
+    ]);
+  });
+
+  test('a cache of other zones needs no edit', () => {
+    expect(plan('kubeadm', { current: text(kubeadm('cache 30 example.org')) })).toMatchObject({
+      kind: 'nothing',
+      refusals: [],
+    });
+  });
+
+  test('an upgrade takes out what others disabled too, since it stops at every line', () => {
+    const before = { aboutToUpgrade: true, kubernetesVersion: '1.30' };
+    const edited = plan('kubeadm', {
+      ...before,
+      current: text(kubeadm('cache 30 {\n      disable denial a.test\n    }')),
+    });
+    expect(edited.edit?.text).toBe(kubeadm('cache 30 {\n      denial 9984 1\n    }'));
+    expect(plan('kubeadm', { ...before, current: text(kubeadm('whoami')) }).kind).toBe('nothing');
+  });
+
+  test('fails before an edit where an upgrade would stop at what is there', () => {
+    expect(
+      plan('kubeadm', { aboutToUpgrade: true, current: text(kubeadm('cache {\n disable denial\n}')) }).refusals,
+    ).toMatchObject([{ code: 'upgrade-refuses-disable', where: 'Corefile line 17' }]);
+  });
+
+  test('fails for an EKS add-on whose pods would not stay alive or become ready', () => {
+    const current = text(DEFAULTS.eks!.replace(/ +ready\n/, ''));
+    expect(plan('eks', { current })).toMatchObject({
+      kind: 'refused',
+      refusals: [{ code: 'no-probe', fix: 'add the ready plugin to the server block' }],
+    });
+    expect(plan('eks', { current: text('.:53 {\n kubernetes cluster.local\n cache 30\n}\n') }).refusals).toHaveLength(
+      2,
+    );
+    expect(plan('eks', {}).kind).toBe('edit');
+  });
+
+  test('a file beside the Corefile of the EKS add-on is told to be lost', () => {
+    const current = text(DEFAULTS.eks!.replace('cache 30', 'hosts /etc/coredns/own.db\n    cache 30'));
+    expect(plan('eks', { current }).costs).toContainEqual(
+      expect.stringMatching(/^the add-on mounts only the Corefile key, but the Corefile also reads own\.db/),
+    );
+  });
+
+  test('files that the values of a chart cannot bring along are told', () => {
+    const current = text(kubeadm('hosts /etc/coredns/own.db\n    cache 30'));
+    const costs = (more: object) =>
+      plan('helm', { current: { ...current, ...more } }).costs.filter((cost) => /own\.db|binary/.test(cost));
+    const metadata = { name: 'coredns', namespace: 'kube-system' };
+    expect(costs({})).toEqual([
+      'the Corefile reads own.db from its own directory, where the chart mounts only zoneFiles: provide the whole ConfigMap, so that the values include these files',
+    ]);
+    expect(costs({ metadata, otherData: { 'own.db': 'x' } })).toEqual([]);
+    expect(costs({ metadata, binaryData: { 'x.bin': 'AA==' } })).toEqual([
+      'the Helm values cannot hold the binary keys of the ConfigMap: x.bin',
+    ]);
+  });
+});

@@ -1,0 +1,433 @@
+import { claimOwners } from '../../../src/model/objects/claim-names';
+import { dataPlaces } from '../../../src/model/objects/data-place';
+import { keepsData } from '../../../src/model/objects/keeps-data';
+import {
+  claimNames,
+  claimsByName,
+  devicesOf,
+  mountsOf,
+  normalPath,
+  onWindows,
+  usedVolumes,
+} from '../../../src/model/objects/mounts';
+import { beginsEmpty, isForLocalCluster } from '../../../src/model/objects/nothing-to-lose';
+import { ObjectSet } from '../../../src/model/objects/object-set';
+import { storageClassOf } from '../../../src/model/objects/storage-class';
+import { volatileData } from '../../../src/model/objects/volatile-data';
+import { sound, SoundSet } from '../../rules/harness';
+
+describe('claim names', () => {
+  const named = (name: string, claim: string, spec: any = {}) => {
+    const { set } = sound();
+    set.metadata.name = name;
+    set.spec.volumeClaimTemplates[0].metadata.name = claim;
+    Object.assign(set.spec, spec);
+    return set;
+  };
+  const owners = (...sets: any[]) =>
+    [...claimOwners(new ObjectSet(sets))].map(([key, found]) => [
+      key,
+      ...found.map(({ set, claim, first, last }) => `${claim} of ${set.name}, ${first} to ${last}`),
+    ]);
+
+  test('two sets whose claims have one name stand under one key', () => {
+    expect(owners(named('b', 'data-a'), named('a-b', 'data'))).toEqual([
+      ['prod/data-a-b', 'data-a of b, 0 to 2', 'data of a-b, 0 to 2'],
+    ]);
+  });
+
+  test('a set that is scaled to zero still owns its first ordinal', () => {
+    expect(owners(named('a', 'data', { replicas: 0, ordinals: { start: 4 } }))).toEqual([
+      ['prod/data-a', 'data of a, 4 to 4'],
+    ]);
+  });
+
+  test('names that are missing own nothing', () => {
+    expect(owners(named('', 'data'), named('a', ''))).toEqual([]);
+  });
+});
+
+describe('data place', () => {
+  function directory(container: object): string | undefined {
+    const { pod, objects } = sound();
+    pod.containers = [container];
+    const [set] = new ObjectSet(objects).sets;
+    return dataPlaces(set, set.containers[0])[0]?.directory;
+  }
+
+  test('a server keeps its data where its image says, unless a variable or an option moves it', () => {
+    expect([
+      directory({ image: 'mysql:8.4' }),
+      directory({ image: 'postgres:17', env: [{ name: 'PGDATA', value: '/pg' }] }),
+      directory({ image: 'mysql:8.4', args: ['--datadir=/sql'] }),
+      directory({ image: 'mongo:8.0', command: ['mongod', '--dbpath', '/db'] }),
+      directory({ image: 'mysql:8.4', command: ['sh', '-c', 'exec mysqld --datadir=/sql'] }),
+      directory({ image: 'quay.io/coreos/etcd:v3.6.5' }),
+    ]).toEqual(['/var/lib/mysql', '/pg', '/sql', '/db', '/sql', '/var/lib/etcd']);
+  });
+
+  test('a place that is given by a reference or in a branch of a script is not known, and neither is that of another image', () => {
+    expect([
+      directory({ image: 'postgres:17', env: [{ name: 'PGDATA', valueFrom: {} }] }),
+      directory({ image: 'postgres:17', env: [{ name: 'PGDATA', value: '$(ROOT)/pg' }] }),
+      directory({ image: 'mysql:8.4', command: ['sh', '-c', 'if true; then mysqld --datadir=/sql; fi'] }),
+      directory({ image: 'quay.io/coreos/etcd:v3.4.0' }),
+      directory({ image: 'example/api' }),
+      directory({}),
+    ]).toEqual(Array(6).fill(undefined));
+  });
+});
+
+describe('keeps data', () => {
+  /** Whether the first container of the sound set keeps data after a change. */
+  function keeps(change: (s: ReturnType<typeof sound>) => void = () => undefined): boolean {
+    const s = sound();
+    change(s);
+    const [set] = new ObjectSet(s.objects).sets;
+    return keepsData(set, set.containers[0]);
+  }
+
+  test('a container keeps data where a claim of its member is mounted, or is its device', () => {
+    expect(keeps()).toBe(true);
+    expect(
+      keeps(({ container }) => {
+        container.volumeMounts = [];
+        container.volumeDevices = [{ name: 'data', devicePath: '/dev/data' }];
+      }),
+    ).toBe(true);
+  });
+
+  test('it keeps none on another volume, or in a set without claims', () => {
+    expect(
+      keeps(({ container }) => {
+        container.volumeMounts[0].name = 'scratch';
+      }),
+    ).toBe(false);
+    expect(
+      keeps(({ set }) => {
+        set.spec.volumeClaimTemplates = [];
+      }),
+    ).toBe(false);
+  });
+});
+
+describe('mounts', () => {
+  function set(change: (s: ReturnType<typeof sound>) => void = () => undefined) {
+    const s = sound();
+    change(s);
+    return new ObjectSet(s.objects).sets[0];
+  }
+
+  test('mounts and devices of a container tell name, path and place', () => {
+    const {
+      containers: [holder],
+    } = set(({ container }) => {
+      container.volumeDevices = [{ name: 'raw', devicePath: '/dev/a' }];
+    });
+    expect(mountsOf(holder).map(({ name, at, path }) => [name, at, path.slice(-2).join()])).toEqual([
+      ['data', '/usr/share/nginx/html', 'volumeMounts,0'],
+    ]);
+    expect(devicesOf(holder).map(({ name, path }) => [name, path.slice(-2).join()])).toEqual([
+      ['raw', 'volumeDevices,0'],
+    ]);
+  });
+
+  test('a volume is used by a mount or a device of any container', () => {
+    expect(
+      [
+        ...usedVolumes(
+          set(({ pod, container }) => {
+            container.volumeDevices = [{ name: 'raw' }];
+            pod.initContainers = [{ name: 'i', volumeMounts: [{ name: 'x' }] }];
+          }),
+        ),
+      ].sort(),
+    ).toEqual(['data', 'raw', 'x']);
+  });
+
+  test('of several claims with one name the last one counts', () => {
+    const twice = set(({ set: object, claim }) =>
+      object.spec.volumeClaimTemplates.push({ ...claim, spec: { volumeMode: 'Block' } }, {}),
+    );
+    expect([...claimNames(twice)]).toEqual(['data']);
+    expect(claimsByName(twice).get('data')?.spec.volumeMode).toBe('Block');
+  });
+
+  test.each([
+    ['/a/', '/a'],
+    ['//a//b', '/a/b'],
+    ['/a/./b/../c', '/a/c'],
+    ['/..', '/'],
+    ['a', '/a'],
+  ])('%s is %s', (path, normal) => {
+    expect(normalPath(path)).toBe(normal);
+  });
+
+  test('pods are for Windows where they say so', () => {
+    expect(
+      [
+        set(),
+        set(({ pod }) => {
+          pod.os = { name: 'windows' };
+        }),
+        set(({ pod }) => {
+          pod.nodeSelector = { 'kubernetes.io/os': 'windows' };
+        }),
+      ].map(onWindows),
+    ).toEqual([false, true, true]);
+  });
+});
+
+describe('nothing to lose', () => {
+  const after = (change: (s: SoundSet) => void) => {
+    const s = sound();
+    change(s);
+    return new ObjectSet(s.objects).sets[0];
+  };
+
+  test('an image that is never pulled, and a class of minikube, tell of a cluster on one machine; a class of several nodes does not', () => {
+    const ofClass = (provisioner: string) =>
+      isForLocalCluster(
+        after(({ objects, claim }) => {
+          claim.spec.storageClassName = 'fast';
+          objects.push({
+            apiVersion: 'storage.k8s.io/v1',
+            kind: 'StorageClass',
+            metadata: { name: 'fast' },
+            provisioner,
+          });
+        }),
+      );
+    expect([
+      ofClass('k8s.io/minikube-hostpath'),
+      ofClass('rancher.io/local-path'),
+      isForLocalCluster(after(() => undefined)),
+    ]).toEqual([true, false, false]);
+    const pulled = (imagePullPolicy: string) =>
+      isForLocalCluster(
+        after(({ container }) => {
+          container.imagePullPolicy = imagePullPolicy;
+        }),
+      );
+    expect([pulled('Never'), pulled('IfNotPresent')]).toEqual([true, false]);
+  });
+
+  test('a cache without a claim begins empty; one with a claim, and a server that copies its data, do not', () => {
+    const empty = (image: string, claims?: []) =>
+      beginsEmpty(
+        after(({ set, container }) => {
+          container.image = image;
+          set.spec.volumeClaimTemplates = claims ?? set.spec.volumeClaimTemplates;
+        }),
+      );
+    expect([empty('memcached:1.6', []), empty('memcached:1.6'), empty('redis:8.2', [])]).toEqual([true, false, false]);
+  });
+});
+
+describe('storage class', () => {
+  test('a volume has the class of its annotation before that of its field', () => {
+    const annotations = { 'volume.beta.kubernetes.io/storage-class': 'old' };
+    expect(storageClassOf({ metadata: { annotations }, spec: { storageClassName: 'fast' } })).toBe('old');
+    expect(storageClassOf({ metadata: {}, spec: { storageClassName: 'fast' } })).toBe('fast');
+  });
+
+  test('no class is said by an empty name, and nothing is said by none', () => {
+    expect(storageClassOf({ spec: { storageClassName: '' } })).toBe('');
+    expect(storageClassOf({ spec: {} })).toBeUndefined();
+    expect(storageClassOf(null)).toBeUndefined();
+  });
+});
+
+describe('volatile data', () => {
+  function volatile(mountPath: string, source: any, claims = false, more: (s: any) => void = () => undefined) {
+    const s = sound();
+    if (!claims) delete s.set.spec.volumeClaimTemplates;
+    s.pod.volumes = [{ name: 'data', ...source }];
+    s.container.volumeMounts = [{ name: 'data', mountPath }];
+    more(s);
+    return volatileData(new ObjectSet(s.objects).sets[0]).map(({ directory, source: kind }) => [directory, kind]);
+  }
+
+  test.each(['/var/lib/postgresql/data', '/var/lib/mysql/', '/bitnami/redis/data', '/bitnami/kafka'])(
+    '%s on an emptyDir is data that goes with the pod',
+    (path) => {
+      expect(volatile(path, { emptyDir: {} })).toEqual([[path.replace(/\/$/, ''), 'emptyDir']]);
+    },
+  );
+
+  test('hostPath and ephemeral volumes do not follow the member either', () => {
+    expect([
+      volatile('/var/lib/etcd', { hostPath: { path: '/x' } }),
+      volatile('/var/lib/etcd', { ephemeral: {} }),
+    ]).toEqual([[['/var/lib/etcd', 'hostPath']], [['/var/lib/etcd', 'ephemeral']]]);
+  });
+
+  test("other paths, other volumes and a volume that a claim template replaces are nobody's mistake", () => {
+    expect([
+      volatile('/cache', { emptyDir: {} }),
+      volatile('/var/lib/mysql', { configMap: {} }),
+      volatile('/var/lib/mysql', { emptyDir: {} }, true),
+    ]).toEqual([[], [], []]);
+  });
+
+  test('a claim elsewhere does not keep the data, and one below the directory does', () => {
+    const beside = (path: string) =>
+      volatile('/var/lib/mysql', { emptyDir: {} }, true, ({ pod, container, claim }) => {
+        claim.metadata.name = 'store';
+        container.volumeMounts.push({ name: 'store', mountPath: path });
+        pod.volumes[0].name = 'data';
+      });
+    expect([beside('/backup'), beside('/var/lib/mysql/data')]).toEqual([[['/var/lib/mysql', 'emptyDir']], []]);
+  });
+
+  test('a volume without a source is an emptyDir', () => {
+    expect([volatile('/var/lib/mysql', {}), volatile('/var/lib/mysql', { emptyDir: null })]).toEqual([
+      [['/var/lib/mysql', 'emptyDir']],
+      [['/var/lib/mysql', 'emptyDir']],
+    ]);
+  });
+
+  const certain = (mountPath: string, container: any) => {
+    const s = sound();
+    delete s.set.spec.volumeClaimTemplates;
+    s.pod.volumes = [{ name: 'data', emptyDir: {} }];
+    Object.assign(s.container, { ports: [], ...container, volumeMounts: [{ name: 'data', mountPath }] });
+    return volatileData(new ObjectSet(s.objects).sets[0]).map((found) => found.certain);
+  };
+
+  test('image, program or port tell that the server itself is there, and the path alone does not', () => {
+    expect([
+      certain('/var/lib/mysql', { image: 'registry.example/mariadb:11' }),
+      certain('/var/lib/mysql', { image: 'own/db:1', command: ['/usr/sbin/mysqld'] }),
+      certain('/var/lib/postgresql/data', { image: 'own/accounts:1', ports: [{ containerPort: 5432 }] }),
+      certain('/var/lib/mysql', { image: 'own/accounts:1' }),
+      certain('/var/lib/mysql', { image: 'own/app:1', args: ['--db=mysql://db'] }),
+      certain('/var/lib/mysql', { image: 'own/mysql-backup:1' }),
+      certain('/var/lib/postgresql/data', {
+        image: 'postgres:17',
+        command: ['sh', '-c', 'while true; do pg_dump -h db > /backup/x; sleep 3600; done'],
+      }),
+    ]).toEqual([[true], [true], [true], [false], [false], [false], [false]]);
+  });
+
+  test.each([
+    [
+      'a router of MongoDB',
+      '/data/db',
+      {
+        image: 'percona/percona-server-mongodb:7.0',
+        command: ['/opt/percona/ps-entry.sh'],
+        args: ['mongos', '--port=27017'],
+      },
+    ],
+    [
+      'a router that a shell starts',
+      '/data/db',
+      { image: 'mongo:7', command: ['sh', '-c', 'exec mongos --configdb cfg/c-0.c'] },
+    ],
+    ['a proxy', '/var/lib/mysql', { image: 'percona/haproxy:2.8' }],
+    ['an agent of a monitor', '/var/lib/mysql', { image: 'percona/pmm-client:3' }],
+    ['an exporter', '/var/lib/mysql', { image: 'prom/mysqld-exporter:v0.15' }],
+    [
+      'a node of Elasticsearch that only coordinates',
+      '/usr/share/elasticsearch/data',
+      { image: 'elasticsearch:8.15.0', env: [{ name: 'node.roles', value: '[ ]' }] },
+    ],
+    [
+      'one of Bitnami',
+      '/bitnami/elasticsearch/data',
+      {
+        image: 'bitnamilegacy/elasticsearch:8.18.0',
+        env: [
+          { name: 'ELASTICSEARCH_IS_DEDICATED_NODE', value: 'yes' },
+          { name: 'ELASTICSEARCH_NODE_ROLES', value: '' },
+        ],
+      },
+    ],
+  ])('%s keeps no data', (_, mountPath, container) => {
+    expect(certain(mountPath, container)).toEqual([]);
+  });
+
+  test('a node of Elasticsearch with roles that keep data keeps it, and one that is told no roles has all', () => {
+    const node = (...env: any[]) => certain('/usr/share/elasticsearch/data', { image: 'elasticsearch:8.15.0', env });
+    expect([
+      node({ name: 'node.roles', value: 'ingest,data_hot' }),
+      node({ name: 'node.roles', value: 'master' }),
+      node(),
+      node({ name: 'ELASTICSEARCH_NODE_ROLES', value: '' }),
+    ]).toEqual([[true], [true], [true], [true]]);
+  });
+
+  test('what a container may only read is the data of another one', () => {
+    expect(
+      volatile('/var/lib/mysql', { emptyDir: {} }, false, ({ container }) => {
+        container.volumeMounts[0].readOnly = true;
+      }),
+    ).toEqual([]);
+  });
+
+  test('a directory of the node stays with the only member that is kept there, and with several or elsewhere it does not', () => {
+    const pinned = (pod: any, replicas = 1) =>
+      volatile('/var/lib/mysql', { hostPath: { path: '/x' } }, false, (s) => {
+        s.set.spec.replicas = replicas;
+        Object.assign(s.pod, pod);
+      }).length;
+    const affinity = (values: string[]) => ({
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: {
+          nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values }] }],
+        },
+      },
+    });
+    const nodeSelector = { 'kubernetes.io/hostname': 'node-1' };
+    expect([
+      pinned({ nodeSelector }),
+      pinned({ affinity: affinity(['node-1']) }),
+      pinned({ nodeName: 'node-1' }),
+    ]).toEqual([0, 0, 0]);
+    expect([
+      pinned({ nodeSelector }, 3),
+      pinned({ affinity: affinity(['node-1', 'node-2']) }),
+      pinned({ nodeSelector: { zone: 'a' } }),
+      pinned({}),
+    ]).toEqual([1, 1, 1, 1]);
+  });
+
+  test.each([
+    ['a client', '/var/lib/postgresql/data', { image: 'postgres:16', command: ['pg_basebackup', '-D', '/x'] }],
+    [
+      'a shell that asks',
+      '/var/lib/postgresql/data',
+      { image: 'postgres:16', command: ['sh', '-c', 'while sleep 60; do psql -h db; done'] },
+    ],
+    ['a shell that waits', '/var/lib/postgresql/data', { image: 'postgres:16', command: ['tail', '-f', '/dev/null'] }],
+    [
+      'a proxy in the image of the server',
+      '/var/lib/etcd',
+      { image: 'etcd:3.6', command: ['etcd', 'grpc-proxy', 'start'] },
+    ],
+    ['who reads its log', '/var/lib/mysql', { image: 'busybox', command: ['tail', '-F', '/var/lib/mysql/slow.log'] }],
+    ['an operator', '/var/lib/mysql', { image: 'mysql/mysql-operator:9' }],
+    ['an interface', '/var/lib/kafka', { image: 'provectuslabs/kafka-ui:1' }],
+    ['a program that keeps nothing in an image of Bitnami', '/bitnami/nginx', { image: 'bitnami/nginx:1' }],
+  ])('%s is not known to be the server', (_, mountPath, container) => {
+    expect(certain(mountPath, container)).toEqual([false]);
+  });
+
+  test('a node of Elasticsearch whose roles may stand in a file is not known to keep data', () => {
+    const s = sound();
+    delete s.set.spec.volumeClaimTemplates;
+    s.pod.volumes = [
+      { name: 'data', emptyDir: {} },
+      { name: 'config', configMap: { name: 'es' } },
+    ];
+    Object.assign(s.container, {
+      image: 'elasticsearch:8.14.0',
+      volumeMounts: [
+        { name: 'data', mountPath: '/usr/share/elasticsearch/data' },
+        { name: 'config', mountPath: '/usr/share/elasticsearch/config/elasticsearch.yml' },
+      ],
+    });
+    expect(volatileData(new ObjectSet(s.objects).sets[0]).map((found) => found.certain)).toEqual([false]);
+  });
+});

@@ -1,0 +1,325 @@
+import {
+  Secrets,
+  hideInText,
+  isSecretName,
+  isSecretSetting,
+  literalPasswordsIn,
+  masked,
+  secretsIn,
+  spansInYaml,
+} from '../../../src/model/secrets';
+import { hideSpans } from '../../../src/model/secrets/spans';
+
+const planted = (text: string) => text.replace(/§/g, 'Zq7-x9Kw');
+const hidden = (text: string) => text.replace(/§/g, '[hidden]');
+
+test.each([
+  'POSTGRES_PASSWORD',
+  'PGPASSWORD',
+  'MYSQL_PWD',
+  'RABBITMQ_DEFAULT_PASS',
+  'RABBITMQ_ERLANG_COOKIE',
+  'AWS_SECRET_ACCESS_KEY',
+  'NEO4J_AUTH',
+  'REDISCLI_AUTH',
+  'apiKey',
+  'VAULT_DEV_ROOT_TOKEN_ID',
+  'MONGODB_REPLICA_SET_KEY',
+  'KAFKA_CLIENT_PASSWORDS',
+  'SECRET_KEY_BASE',
+  '--requirepass',
+  'ssl.keystore.password',
+  'Authorization',
+])('%s names a secret', (name) => {
+  expect(isSecretName(name)).toBe(true);
+});
+
+test.each([
+  'POSTGRES_PASSWORD_FILE',
+  'POSTGRES_HOST_AUTH_METHOD',
+  'secretName',
+  'topologyKey',
+  'tagKeys',
+  'key',
+  'num_tokens',
+  'ETCD_INITIAL_CLUSTER_TOKEN',
+  'CACHE_BYPASS',
+  'external-secrets.io/owner',
+])('%s names no secret', (name) => {
+  expect(isSecretName(name)).toBe(false);
+});
+
+test('switches, references and paths are no secrets', () => {
+  expect(
+    ['', 'yes', '$(OTHER)', '${OTHER}', '/run/secrets/db', '$ecret', '${A:-b}'].filter((value) =>
+      isSecretSetting('PASSWORD', value),
+    ),
+  ).toEqual(['$ecret', '${A:-b}']);
+});
+
+test.each([
+  'postgres://app:§@db:5432/app',
+  'redis://:§@a,redis://:§@b',
+  'jdbc:mysql://db/app?user=a&password=§&ssl=true',
+  'host=db password=§ user=a',
+  'root:§@tcp(db)/',
+  '--password=§',
+  '-Dssl.keyStorePassword=§ -Xmx1g',
+  'redis-server --requirepass § --port 1',
+  'redis-cli -h db -a § ping',
+  'mysqladmin -P3306 -uroot -p§ ping',
+  'mongosh -u a -p "§"',
+  'curl -u elastic:§ localhost',
+  'etcdctl --user=root:§ get',
+  'PGPASSWORD=§ psql',
+  "export API_TOKEN='§'; run",
+  'rabbitmqctl add_user a §',
+  'port 1\nmasterauth §\n',
+  'default_pass = §\nport = 1',
+  'auth:\n  password: §\n  user: a',
+  '{"token":"§","a":1}',
+  '<password>§</password> <a>',
+  'user a on >§ ~*',
+  "CREATE USER a WITH PASSWORD '§';",
+  "ALTER USER a IDENTIFIED BY '§'",
+  'required password="§" user_admin="§";',
+  'Bearer §',
+  '-----BEGIN PRIVATE KEY-----§-----END',
+  'jdbc:oracle:thin:app/§@db',
+  'createUser({user:"a",pwd:"§"})',
+  'db:5432:*:app:§',
+  'htpasswd -b file app §',
+  'openssl -passin pass:§',
+  'app:§@db:5432/app',
+  'echo "§" > .erlang.cookie',
+  'mysqladmin -u root password §',
+  'aws configure set aws_secret_access_key §',
+  'aws configure set default.aws_session_token "§" --profile a; aws configure set region eu-west-1',
+  'rclone config create r s3 provider AWS secret_access_key § region a',
+  'rclone config create r azureblob account a \\\n  key §',
+  '"[r]\\ntype = azureblob\\nkey = §\\n"',
+  'npm config set //registry.example.org/:_authToken §',
+  'redis-server --user app on >§ --port 1',
+  "redis-cli ACL SETUSER app '>§' '<§' allkeys >/dev/null",
+  'user app >§ >§ on +@all',
+  'export SFTP_USERS="app:§"',
+  'BROKER=app:§ run',
+  'proxy --basic-user app:§ --listen a:80',
+  'tool -u app -p § run',
+  'ldapsearch -D cn=admin -w § -b dc=a',
+  'mosquitto_pub -p 1883 -P § -t a',
+  'mosquitto_passwd -b file app §',
+  'influx backup -t § out',
+  'smbclient //a/b -U app%§',
+  'http -a app:§ example.org',
+  'mongosh -p§',
+  'vault operator unseal §',
+  'mc admin user add s3 app §',
+  'redis-cli AUTH app §',
+  'redis-cli AUTH "$(id -un)" §',
+  'redis-cli AUTH § > out',
+  'redis-cli AUTH "§" | grep OK',
+  'echo "AUTH app §" | redis-cli',
+  ': "${DB_PASSWORD:=§}"; run',
+  '$CLI -a § ping',
+  '[ -n "$REDIS_CLI" -a -f a ]',
+  'curl -suelastic:§ localhost',
+  'stats auth admin:§',
+  'zkCli.sh addauth digest bob:§',
+  'sqlplus -s system/§@db',
+  'neo4j-admin dbms set-initial-password §',
+  '<name>ssl.keystore.password</name>\n<value>§</value>\n<name>size</name>\n<value>big</value>',
+  '<property name="password" value="§"/><entry key="token">§</entry><password replace="1">§</password>',
+  'a:\n  users:\n    bob: §\n    max: 10\n    al:\n      role: admin\n  size: big',
+  'users:\n- bob: §\n- name: al\nserviceAccounts:\n  server: db',
+  '{"users": {"bob": "§", "al": "§"}, "size": "big"}',
+  'curl -H "Authorization: Bearer §" -X DELETE "http://es/logs"',
+  'curl -H "Authorization: Bearer $T" -X DELETE http://es/logs',
+  "curl -H 'X-Api-Key: §' -X DELETE http://es/logs",
+  'psql -U app -p 5432',
+  'id --user app >out',
+  'docker run --user 1000:1000 --user root:root a',
+  'KAFKA_SUPER_USERS=User:admin LISTENERS=CLIENT:SASL_SSL DB=db:5432 BASE=redis:alpine',
+  'kubectl config set-context a --user b',
+  'postgres:17@sha256:0123456789abcdef',
+  'secret:\n  secretName: login',
+  'redis-cli -a "$REDIS_PASSWORD" -p 6379',
+  'mkdir -p /var/lib/mysql',
+  'http://auth:8080/a@b',
+  'mongod --auth --port 1',
+  'echo ${AUTH:-}',
+  '1@kafka-0:9093:Id,2@kafka-1:9093',
+])('a text loses its secrets and nothing else: %j', (text) => {
+  expect(hideInText(planted(text))).toBe(hidden(text));
+});
+
+test.each([
+  '- name: PASSWORD\n  value: §\n- name: A\n  value: b',
+  '- value: §\n  name: PASSWORD',
+  '[{name: A, value: b}, {name: TOKEN, value: "§"}]',
+  '- name: PASSWORD\n\tvalue §',
+  '- --requirepass\n- §\n- --port',
+  '["redis-cli", "-a", "§", "ping"]',
+  'data:\n  a: §\n    §\nb: §\nkind: Secret',
+  '{"kind":"Secret","data":{"a":"§","b":§},"type":"Opaque"}',
+  '- name: USERS\n  value: app:§',
+  '["aws", "configure", "set", "aws_secret_access_key", "§"]',
+  '- --user\n- app\n- "on"\n- ">§"',
+  'kind: ConfigMap\ndata:\n  a: b',
+  'secret: {secretName: login}',
+])('YAML loses its secrets and nothing else, valid or not: %j', (text) => {
+  expect(hideSpans(planted(text), spansInYaml(planted(text)))).toBe(hidden(text));
+});
+
+test('a value below users is hidden, but is not evidence enough for a warning', () => {
+  const object = { users: { bob: 'Zq7-x9Kw', role: 'admin' }, file: 'users:\n  bob: Zq7-x9Kw' };
+  expect(masked(object)).toEqual({ users: { bob: '[hidden]', role: 'admin' }, file: 'users:\n  bob: [hidden]' });
+  expect(literalPasswordsIn(object)).toEqual([]);
+});
+
+test('an argument is hidden whole, and the manifest stays as it is', () => {
+  const container = { command: ['redis-cli'], args: ['-a', 'a "b", c', 'ping'], env: [{ name: 'PIN', value: 1234 }] };
+  expect(masked(container)).toEqual({
+    command: ['redis-cli'],
+    args: ['-a', '[hidden]', 'ping'],
+    env: [{ name: 'PIN', value: '[hidden]' }],
+  });
+  expect(secretsIn(container)).toEqual([
+    { path: ['args', 1], value: 'a "b", c' },
+    { path: ['env', 0, 'value'], value: '1234' },
+  ]);
+});
+
+test.each([
+  [['aws', 'configure', 'set', 'aws_secret_access_key', '§']],
+  [['rclone', 'config', 'create', 'r', 's3', 'secret_access_key', '§', 'region', 'a']],
+  [['redis-server', '--user', 'app', 'on', '>§', '~*']],
+  [['sqlcmd', '-S', 'db', '-P', '§']],
+])('the command %j loses its password and nothing else', (command) => {
+  expect(masked({ command: command.map(planted) })).toEqual({ command: command.map(hidden) });
+});
+
+test.each([
+  ['USERS', 'app:§,other:§'],
+  ['UPSTREAM', 'app:§'],
+  ['IMAGE', 'app:RC-1b'],
+  ['PEERS', 'db-0:2888:3888,db-1:2888:3888'],
+  ['AUTH_SUBJECT', 'system:serviceaccount:prod:db'],
+])('the variable %s=%s loses the passwords of its pairs and nothing else', (name, value) => {
+  expect(masked({ name, value: planted(value) })).toEqual({ name, value: hidden(value) });
+});
+
+describe('a word that looks like a random token', () => {
+  const digest = '9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08';
+
+  test.each([
+    'h7Kq2Vx9Lm',
+    'wJ4lrXUtnF/K7MDzNG+bPxRfiCY3kq==',
+    'x8k2m9q4w7z1c5v3b6n0',
+    'x7$Kp!9zQ@2mW#4v',
+    '3f2b8c1e-7a4d-4e9b-b6c5-0d1e2f3a4b5c',
+    digest,
+  ])('%s is hidden as an argument of any program', (token) => {
+    expect(hideInText(`./register ${token} now`)).toBe('./register [hidden] now');
+    expect(masked({ args: [token] })).toEqual({ args: ['[hidden]'] });
+  });
+
+  test('is hidden as a part of a URL', () => {
+    expect(hideInText('https://ping.example.org/checks/q8Zr3TkW1xNv7Bd2/start')).toBe(
+      'https://ping.example.org/checks/[hidden]/start',
+    );
+  });
+
+  test.each([
+    `postgres:17@sha256:${digest}`,
+    `checksum/config: ${digest}`,
+    `echo "${digest}  tool.tgz" | sha256sum -c`,
+    `example.org/app:${digest.slice(0, 40)}`,
+    'cluster.id=MkU3OEVBNTcwNTJENDM2Qk',
+    'pvc-3f2b8c1e-7a4d-4e9b-b6c5-0d1e2f3a4b5c vol-0a1b2c3d4e5f67890 settings-5t7h9k2m4b',
+    '-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -Dlog4j2.formatMsgNoLookups=true',
+    'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 RELEASE.2024-01-16T16-07-38Z date +%Y%m%dT%H%M%SZ',
+  ])('is not seen in %s', (text) => {
+    expect(hideInText(text)).toBe(text);
+  });
+
+  test('stays where its key says that it is a checksum or a name', () => {
+    const metadata = { name: 'x8k2m9q4w7z1c5v3b6n0', annotations: { 'checksum/config': digest } };
+    expect(masked({ metadata })).toEqual({ metadata });
+  });
+
+  test('is not reported as a literal password', () => {
+    expect(literalPasswordsIn({ args: ['h7Kq2Vx9Lm'] })).toEqual([]);
+  });
+});
+
+test('a message loses the values of Secrets, decoded or cut too, and keeps names and its own words', () => {
+  const secrets = new Secrets([
+    {
+      kind: 'Secret',
+      metadata: { name: 'orders' },
+      data: { a: 'WnE3LXg5S3c=' },
+      stringData: { b: 'orders', c: 'primary' },
+    },
+  ]);
+  expect(secrets.hideInMessage('the primary of "orders" has Zq7-x9Kw, "primary" and "Zq7-x9…')).toBe(
+    'the primary of "orders" has [hidden], "[hidden]" and "[hidden]…',
+  );
+});
+
+test('a plain word stays readable where the manifests use it as a key or selector, and inside other words', () => {
+  const secrets = new Secrets([
+    { kind: 'ConfigMap', data: { 'board.json': '{"tagKeys":"instance","apiKey":"metrics"}' } },
+    { kind: 'Secret', stringData: { a: 'replica', b: 'frontend', c: 'dragon' } },
+    { kind: 'Service', spec: { selector: { tier: 'frontend' }, ports: [{ name: 'metrics' }] } },
+  ]);
+  const message = 'app.kubernetes.io/instance, "replicas", "frontend" and "metrics"';
+  expect(secrets.hideInMessage(message)).toBe(message);
+  expect(secrets.hideInMessage('"replica", "x-dragon1" and "-pdragon"')).toBe(
+    '"[hidden]", "x-[hidden]1" and "-p[hidden]"',
+  );
+});
+
+const passwordsIn = (script: string) => literalPasswordsIn({ data: { 'start.sh': script } }).length;
+
+test.each([
+  '[[ -f $F ]] && export DB_PASSWORD="$(< "${DB_PASSWORD_FILE}")"',
+  'export REDISCLI_AUTH=`cat $FILE`',
+  'password_aux="${ROOT_PASSWORD:-}"\nexport REDISCLI_AUTH=$password_aux',
+  'REDISCLI_AUTH="${SENTINEL_PASSWORD:-$REDIS_PASSWORD}" redis-cli ping',
+  'echo "REDISCLI_AUTH="\\$REDIS_PASSWORD" redis-cli"',
+  'requirepass replace-default-auth',
+  'required password="controller-password-placeholder";',
+  'wsrep_sst_auth="root:"',
+  '# masterauth <master-password>\n#\n# More.',
+  '# requirepass foobared',
+  '# Without masterauth, SLAVEOF fails.',
+])('%j holds no literal password', (script) => {
+  expect(passwordsIn(script)).toBe(0);
+});
+
+test.each([
+  'export DB_PASSWORD=§',
+  'export DB_PASSWORD="${DB_PASSWORD:-§}"',
+  'export DB_PASSWORD="$(echo § | base64 -d)"',
+  'export DB_PASSWORD="$PREFIX-§"',
+  'export A_PASSWORD="$(< "$FILE")" B_PASSWORD=§',
+  'export DB_PASSWORD=$ecret',
+  '# requirepass §',
+  '# requirepass dragon',
+  '# The old password: § until May',
+  '# AUTH <password> is sent first.\nrequirepass §',
+  '# <password>§</password>',
+  'requirepass foobared',
+])('%j holds a literal password', (script) => {
+  expect(passwordsIn(planted(script))).toBeGreaterThan(0);
+});
+
+test('a variable holds a literal password unless it names a Secret, and a digest is one unless its name says checksum', () => {
+  const digest = 'ab12'.repeat(16);
+  const env = Object.entries({ WEBHOOK_SECRET: 'cert', CLIENT_SECRET: digest, PASSWORD: 'cert' }).map(
+    ([name, value]) => ({ name, value }),
+  );
+  const found = literalPasswordsIn({ env, annotations: { 'checksum/secret': digest } }, new Set(['cert']));
+  expect(found.map(({ path }) => path.join('.'))).toEqual(['env.1.value', 'env.2.value']);
+});

@@ -1,0 +1,486 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { AliasBudget } from '../../../src/model/yaml/alias-budget';
+import { decode } from '../../../src/model/yaml/decode';
+import { documents } from '../../../src/model/yaml/documents';
+import { Unreadable } from '../../../src/model/yaml/input-problem';
+import { oddLetters } from '../../../src/model/yaml/odd-letters';
+import { plainScalar } from '../../../src/model/yaml/plain-scalar';
+import { readDocument } from '../../../src/model/yaml/read-document';
+import { taggedScalar } from '../../../src/model/yaml/tagged-scalar';
+import {
+  anchorName,
+  isAlias,
+  isInline,
+  isMapping,
+  isPlain,
+  isQuoted,
+  isScalar,
+  scalarText,
+  tagOf,
+  yamlEvents,
+} from '../../../src/model/yaml/yaml-events';
+import { explained } from '../../../src/text/message';
+
+describe('alias budget', () => {
+  /** A budget after a document of so many nodes, a tenth of them below the anchor `a`. */
+  function after(nodes: number): AliasBudget {
+    const budget = new AliasBudget();
+    for (let i = 0; i < nodes * 0.9; i++) budget.count();
+    budget.open('a');
+    for (let i = 0; i < nodes * 0.1; i++) budget.count();
+    budget.close('a');
+    return budget;
+  }
+
+  const spendable = (budget: AliasBudget, most: number) => {
+    let times = 0;
+    while (times < most && budget.spend('a')) times++;
+    return times;
+  };
+
+  test('a small document may consist of aliases nearly alone, up to some 400,000 nodes', () => {
+    // Each alias of this one stands for 101 nodes.
+    expect(spendable(after(1000), 10_000)).toBe(4043);
+  });
+
+  test('a large document may be blown up to a few times its size', () => {
+    expect(spendable(after(400_000), 100)).toBe(26);
+    expect(spendable(after(4_000_000), 100)).toBe(1);
+  });
+
+  test('the first hundred nodes from aliases are free', () => {
+    expect(spendable(after(10), 100)).toBe(100);
+  });
+
+  test('an alias counts what the aliases inside its anchor stand for', () => {
+    const budget = after(10);
+    const paid = Array.from({ length: 9 }, (_, level) => {
+      budget.open(`a${level}`);
+      const all = Array.from({ length: 10 }, () => budget.spend(level === 0 ? 'a' : `a${level - 1}`)).every(Boolean);
+      budget.close(`a${level}`);
+      return all;
+    });
+    expect([paid[0], paid[8]]).toEqual([true, false]);
+  });
+});
+
+describe('decode', () => {
+  const bytes = (...values: number[]) => Uint8Array.from(values);
+  const utf16 = (text: string) => Buffer.from(text, 'utf16le');
+
+  test('text in UTF-8 is read, and a byte order mark is taken off', () => {
+    expect([decode(bytes(0xc3, 0xa9)), decode(bytes(0xef, 0xbb, 0xbf, 0x61)), decode(bytes())]).toEqual(['é', 'a', '']);
+  });
+
+  test('a byte order mark of UTF-16 tells how the rest is read, as `>` of Windows PowerShell writes it', () => {
+    expect([decode(utf16('\ufeffkind: Ä\r\n')), decode(utf16('\ufeffkind: Ä\r\n').swap16())]).toEqual([
+      'kind: Ä\r\n',
+      'kind: Ä\r\n',
+    ]);
+  });
+
+  test('a letter of another encoding is lost alone: kubectl applies a sign in its place', () => {
+    expect(decode(Buffer.from('# drei Stück\nreplicas: 3\n', 'latin1'))).toBe('# drei St\ufffdck\nreplicas: 3\n');
+  });
+
+  test.each([
+    [
+      'UTF-16 without a byte order mark',
+      utf16('kind: A\n'),
+      'the file is UTF-16 without a byte order mark, which kubectl rejects',
+    ],
+    [
+      'UTF-16 without a byte order mark, big end first',
+      utf16('kind: A\n').swap16(),
+      'the file is UTF-16 without a byte order mark, which kubectl rejects',
+    ],
+    ['UTF-32', bytes(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0), 'the file is UTF-32, which kubectl rejects'],
+    ['UTF-32, big end first', bytes(0, 0, 0xfe, 0xff, 0, 0, 0, 0x61), 'the file is UTF-32, which kubectl rejects'],
+    ['zero bytes', bytes(0x61, 0, 0x62), 'byte 1 is 0, so this is not a text file'],
+    [
+      'a picture',
+      bytes(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 0x0d),
+      'byte 8 is 0, so this is not a text file',
+    ],
+  ])('fails on %s', (_, given, message) => {
+    expect(decode(given)).toMatchObject({ id: 'input-not-text', message });
+  });
+});
+
+describe('odd letters', () => {
+  const told = (text: string) => [...oddLetters(text)].map(({ id, offset, message }) => `${offset} ${id}: ${message}`);
+
+  test('a letter that nobody sees is told in names, numbers, keys and commands, at its place', () => {
+    expect(told('replicas: 3\u00a0\n')).toEqual([
+      '11 yaml-odd-letter: "3\\u00a0" contains a no-break space (U+00A0), which is invisible but which Kubernetes reads as part of the value',
+    ]);
+    expect(told('name: d\u200bb\n')).toEqual([
+      '7 yaml-odd-letter: "d\\u200bb" contains a zero-width space (U+200B), which is invisible but which Kubernetes reads as part of the value',
+    ]);
+    expect(told('\u00a0\u00a0x: 1\n')).toEqual([
+      '0 yaml-odd-letter: "\\u00a0\\u00a0x" contains a no-break space (U+00A0), which is invisible but which Kubernetes reads as part of the key',
+    ]);
+    expect(told('args: ["run --x\u00a0y"]\n')).toHaveLength(1);
+    expect(told('args:\n- |\n  one\n  two --x\u00a0y\n')).toEqual([
+      expect.stringMatching(/^25 .*: "two --x\\u00a0y" contains/),
+    ]);
+  });
+
+  test('texts for people keep theirs: annotations, files in a ConfigMap, other languages, comments, and escapes that were meant', () => {
+    for (const text of [
+      'annotations: {a: b\u00a0}',
+      'data:\n  a: |\n    b\u00a0c\n',
+      'x: déjà\u00a0vu',
+      'x: a text\u00a0for people',
+      'x: 👨\u200d💻',
+      'a: 1 # b\u00a0c',
+      'a: "b\\u00a0"',
+    ]) {
+      expect([text, told(`${text}\n`)]).toEqual([text, []]);
+    }
+  });
+
+  test('quotes and dashes of a word processor are told where the keyboard has others', () => {
+    expect(told('image: “redis”\n')).toEqual([
+      '7 yaml-odd-letter: "“redis”" has typographic quotes, which Kubernetes reads as part of the value',
+    ]);
+    expect(told('args: [–port=1]\n')).toEqual([
+      '7 yaml-odd-letter: "–port=1" has a typographic dash, which Kubernetes reads as part of the value',
+    ]);
+    expect(told('args: ["––port"]\n')).toEqual([
+      '8 yaml-odd-letter: "––port" has a typographic dash, which Kubernetes reads as part of the value',
+    ]);
+    expect(told('args: ["a – b", "she said “no”"]\nannotations: {a: “b”}\n')).toEqual([]);
+  });
+
+  test('a letter that was lost is told in every value, and in no comment', () => {
+    expect(told('a: Stra\ufffde # \ufffd\n')).toEqual([
+      '7 yaml-lost-letter: "Stra\ufffde" has a character that is invalid in the encoding of the file; the applied value has \ufffd in its place',
+    ]);
+    expect(told('annotations: {a: Stra\ufffde}\n')).toHaveLength(1);
+  });
+});
+
+describe('plain scalar', () => {
+  test.each([
+    ['yes', true],
+    ['Off', false],
+    ['y', true],
+    ['yEs', 'yEs'],
+    ['', null],
+    ['~', null],
+    ['null', null],
+    ['0755', 493],
+    ['08', 8],
+    ['0o17', 15],
+    ['0x1F', 31],
+    ['0b101', 5],
+    ['-0b11', -3],
+    ['1_000', 1000],
+    ['+5', 5],
+    ['-0', 0],
+    ['.5', 0.5],
+    ['.30_6', 0.306],
+    ['5.', 5],
+    ['1e3', 1000],
+    ['1e999', '1e999'],
+    ['.12e930', '.12e930'],
+    ['.433E9_7', 4.33e96],
+    ['.', '.'],
+    ['.e', '.e'],
+    ['1:30', '1:30'],
+    ['2001-01-01', '2001-01-01'],
+    ['1.28.15', '1.28.15'],
+    ['10Gi', '10Gi'],
+    ['50%', '50%'],
+    ['<<', '<<'],
+    ['-', '-'],
+    ['9223372036854775807', 2 ** 63],
+    ['+9223372036854775808', 2 ** 63],
+    ['18446744073709551616', 2 ** 64],
+  ])('%j means %j', (text, value) => {
+    expect(plainScalar(text)).toBe(value);
+  });
+
+  test('infinity and not-a-number are numbers here, and refused where JSON is made', () => {
+    expect([plainScalar('.inf'), plainScalar('-.INF'), plainScalar('.NaN')]).toEqual([Infinity, -Infinity, NaN]);
+  });
+});
+
+describe('read document', () => {
+  interface Reading {
+    readonly name: string;
+    readonly text?: string;
+    /** A file that is not UTF-8 text. */
+    readonly base64?: string;
+    readonly documents: unknown[];
+    readonly refused: boolean;
+  }
+
+  /** Recorded by `npm run test:all -- yaml --write` from k8s.io/apimachinery v0.36.3, which is what kubectl reads with. */
+  const KUBECTL: Reading[] = JSON.parse(readFileSync(join(__dirname, 'kubectl.json'), 'utf8'));
+
+  function read(text: string): Pick<Reading, 'documents' | 'refused'> {
+    const found: unknown[] = [];
+    try {
+      for (const { text: document, problem } of documents(text)) {
+        if (problem) return { documents: found, refused: true };
+        const { value } = readDocument(document);
+        if (value !== undefined && value !== null) found.push(value);
+      }
+    } catch (error) {
+      expect(error).toBeInstanceOf(Unreadable);
+      return { documents: found, refused: true };
+    }
+    return { documents: found, refused: false };
+  }
+
+  const problem = (text: string) => {
+    try {
+      return readDocument(text);
+    } catch (error) {
+      return (error as Unreadable).problem;
+    }
+  };
+
+  test.each(KUBECTL)('is read as kubectl reads it: $name', ({ text, base64 = '', documents: expected, refused }) => {
+    const given = decode(text === undefined ? Buffer.from(base64, 'base64') : Buffer.from(text));
+    const ours = typeof given === 'string' ? read(given) : { documents: [], refused: true };
+    expect(ours.refused).toBe(refused);
+    // kubectl gives the document before a bad separator up as well. JSON.parse gives __proto__ as an own key, and so must we.
+    if (!refused) expect(JSON.parse(JSON.stringify(ours.documents))).toEqual(expected);
+  });
+
+  test('a key that appears twice is told with the place of the later one', () => {
+    expect(readDocument('a: 1\nb:\n  c: 1\n  c: 2\na: 2\n').duplicates).toEqual([
+      { key: 'c', offset: 17 },
+      { key: 'a', offset: 22 },
+    ]);
+  });
+
+  test('a key that a merge brings and that is written too is no duplicate', () => {
+    expect(readDocument('x: &x {a: 1}\ny:\n  <<: *x\n  a: 2\n').duplicates).toEqual([]);
+  });
+
+  test('keys that are equal as JSON are duplicates, whatever they look like', () => {
+    expect(readDocument('1: a\n"1": b\non: c\ntrue: d\n').duplicates.map(({ key }) => key)).toEqual(['1', 'true']);
+  });
+
+  test('what stands behind the end of the document is told, and an empty end is not', () => {
+    expect(readDocument('a: 1\n...\nb: 2\n').unread).toBe(9);
+    expect(readDocument('a: 1\n...\n# done\n').unread).toBeUndefined();
+  });
+
+  test('fails on brackets that open deeper than any object, and says so', () => {
+    expect(problem('['.repeat(100_000))).toMatchObject({
+      id: 'yaml-syntax',
+      message: explained('the document is nested more than 500 levels deep', 'no Kubernetes object is that deep'),
+    });
+  });
+
+  test('fails on aliases that stand for billions of nodes, at once', () => {
+    const lines = ['a: &a [x, x, x, x, x, x, x, x, x]'];
+    for (let i = 1; i < 12; i++) {
+      lines.push(
+        `${String.fromCharCode(97 + i)}: &${String.fromCharCode(97 + i)} [${Array(9)
+          .fill(`*${String.fromCharCode(96 + i)}`)
+          .join(', ')}]`,
+      );
+    }
+    expect(problem(lines.join('\n'))).toMatchObject({
+      message: explained('aliases expand this document to many times its size', 'kubectl rejects the whole file'),
+    });
+  });
+
+  test('accepts a few thousand aliases of a small mapping, as generated manifests have them', () => {
+    const text = `x: &x {a: 1, b: 2}\nlist:\n${'- *x\n'.repeat(3000)}`;
+    expect((readDocument(text).value as any).list).toHaveLength(3000);
+  });
+
+  test.each([
+    ['a:\n\tb: 1\n', 'indent with spaces, because YAML does not allow tabs there', 3],
+    ['a: b: c\n', 'correct the line, or quote the value if it is a string', 4],
+    ['a: *b\n', 'write &b before the value that it should refer to, or quote it if it is a string', 3],
+    ['a: &a [*a]\n', 'write &a before the value that it should refer to, or quote it if it is a string', 7],
+    ['a:\n  <<: 1\n', 'point it to the anchor of a mapping', 9],
+    ['a: .nan\n', 'quote it if it is a string', 3],
+    ['a: !!int x\n', 'remove the tag', 3],
+    ['a: !!binary "?"\n', 'encode the value, or remove the tag', 3],
+    ['{a: b}: c\n', 'quote the key, or quote the value if its braces or brackets are part of a string', 0],
+    [' a: "x\\/y"\n', 'write the character itself', 4],
+  ])('fails on %j with a way out and a place', (text, fix, offset) => {
+    expect(problem(text)).toMatchObject({ id: 'yaml-syntax', fix, offset });
+  });
+
+  test('reads what Helm, kubectl and cdk8s write', () => {
+    expect(
+      readDocument(
+        [
+          '# Source: db/templates/set.yaml',
+          'kind: StatefulSet',
+          'labels:',
+          '  app.kubernetes.io/name: "db"  # a comment',
+          '  ',
+          'nothing:',
+          'containers:',
+          '- image: redis:8.2',
+          '  tty: yes',
+          '  mode: 0755',
+          '  resources: {}',
+          '  env: []',
+          '  args:',
+          '    - --url=http://db#0 now',
+          "    - '1'",
+          '    - |',
+          '      if true; then',
+          '',
+          '        # run',
+          '',
+          '    - |-',
+          '      a: b',
+          '',
+        ].join('\n'),
+      ).value,
+    ).toEqual({
+      kind: 'StatefulSet',
+      labels: { 'app.kubernetes.io/name': 'db' },
+      nothing: null,
+      containers: [
+        {
+          image: 'redis:8.2',
+          tty: true,
+          mode: 493,
+          resources: {},
+          env: [],
+          args: ['--url=http://db#0 now', '1', 'if true; then\n\n  # run\n', 'a: b'],
+        },
+      ],
+    });
+  });
+});
+
+describe('tagged scalar', () => {
+  test.each([
+    ['!!int', '3', 3],
+    ['!!int', '0x10', 16],
+    ['!!float', '3', 3],
+    ['!!float', '.5', 0.5],
+    ['!!bool', 'yes', true],
+    ['!!null', '', null],
+    ['!!str', '5', '5'],
+    ['!foo', '5', '5'],
+    ['!!timestamp', '2001-01-01', '2001-01-01'],
+    ['!!binary', 'aGk=', 'hi'],
+  ])('%s %j is %j', (tag, text, value) => {
+    expect(taggedScalar(tag, text, 0)).toBe(value);
+  });
+
+  test.each([
+    ['!!int', '1.5'],
+    ['!!int', 'x'],
+    ['!!bool', 'maybe'],
+    ['!!null', 'x'],
+    ['!!float', 'x'],
+    ['!!binary', '?'],
+  ])('fails on %s %j', (tag, text) => {
+    expect(() => taggedScalar(tag, text, 7)).toThrow(/kubectl rejects the whole file$/);
+  });
+});
+
+describe('yaml events', () => {
+  const scalars = (given: string) => {
+    const { text, events } = yamlEvents(given);
+    return events.filter(isScalar).map((event) => ({
+      text: scalarText(text, event),
+      plain: isPlain(event),
+      quoted: isQuoted(event),
+      inline: isInline(event),
+      tag: tagOf(text, event),
+      anchor: anchorName(text, event),
+    }));
+  };
+
+  test('a scalar tells its text, its quotes, its tag and its anchor', () => {
+    expect(scalars('[a, "b\\n", &x \'c\', !!str 5, !<tag:yaml.org,2002:int> "6"]')).toEqual([
+      { text: 'a', plain: true, quoted: false, inline: true, tag: '', anchor: undefined },
+      { text: 'b\n', plain: false, quoted: true, inline: true, tag: '', anchor: undefined },
+      { text: 'c', plain: false, quoted: true, inline: true, tag: '', anchor: 'x' },
+      { text: '5', plain: false, quoted: false, inline: true, tag: '!!str', anchor: undefined },
+      { text: '6', plain: false, quoted: true, inline: true, tag: '!!int', anchor: undefined },
+    ]);
+  });
+
+  test('a block and a value that is not written stand beside no key', () => {
+    expect(
+      scalars('a: |\n  x\nb:\n')
+        .filter(({ inline }) => !inline)
+        .map(({ text }) => text),
+    ).toEqual(['x\n', '']);
+  });
+
+  test('mappings and aliases are told apart', () => {
+    const { events, text } = yamlEvents('a: &x {b: 1}\nc: *x\n');
+    expect([events.filter(isMapping).length, events.filter(isAlias).map((event) => anchorName(text, event))]).toEqual([
+      2,
+      ['x'],
+    ]);
+  });
+
+  test('offsets are those of the text that was given, also where a line was joined to the one before', () => {
+    const given = 'x:\n  a: [\n    1, # one\n    2\n  ]\n  b: 3\n';
+    const { events } = yamlEvents(given);
+    expect(events.filter(isScalar).map(({ valueStart, valueEnd }) => given.slice(valueStart, valueEnd))).toEqual([
+      'x',
+      'a',
+      '1',
+      '2',
+      'b',
+      '3',
+    ]);
+  });
+
+  test.each([
+    ['a:\n\tb: 1\n', 3, 'indent with spaces, because YAML does not allow tabs there'],
+    [`a: ${'['.repeat(600)}`, 502, 'look for brackets that are never closed'],
+    ['a: [1\n', 6, 'correct the line, or quote the value if it is a string'],
+  ])('fails on %j at its place, with a way out', (text, offset, fix) => {
+    expect(() => yamlEvents(text)).toThrow(
+      expect.objectContaining({ problem: expect.objectContaining({ id: 'yaml-syntax', offset, fix }) }),
+    );
+  });
+
+  test.each([
+    ['a no-break space before a value', 'a: 1\nb:\u00a03\nc: {d: 1}\n', 7, 'there is a no-break space (U+00A0) here'],
+    ['one in each line of a list', 'a:\n-\u00a0b\n-\u00a0c\n', 4, 'there is a no-break space (U+00A0) here'],
+    [
+      'a byte order mark of a file that was joined',
+      'a: 1\n\ufeff---\nb: 2\n',
+      5,
+      'there is a byte order mark (U+FEFF) here',
+    ],
+    ['a full-width colon behind a key', 'a: 1\nb\uff1a2\nc: 3\n', 6, 'there is a full-width colon (U+FF1A) here'],
+    ['the fence of a Markdown block', '```yaml\na: 1\n```\n', 0, 'a Markdown code fence is not valid YAML'],
+    ['a control character', 'a: b\u001a\n', 4, 'the control character U+001A is not allowed in YAML'],
+  ])('fails on %s, which is named at its place', (_, text, offset, message) => {
+    const problem = () => {
+      try {
+        return yamlEvents(text);
+      } catch (error) {
+        return (error as Unreadable).problem;
+      }
+    };
+    expect(problem()).toMatchObject({ id: 'yaml-syntax', offset, message: { what: expect.stringContaining(message) } });
+  });
+
+  test('an error that no such letter makes is told as it is', () => {
+    for (const text of [
+      '# pour déjà\u00a0vu\na: b: c\n',
+      'a: b: c # 👨\u200d💻\n',
+      '# \u200b\na: b: c\n',
+      '# b\uff1a\na: b: c\n',
+    ]) {
+      expect(() => yamlEvents(text)).toThrow('bad indentation of a mapping entry');
+    }
+  });
+});

@@ -1,0 +1,152 @@
+import { Chart, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { parse } from 'yaml';
+import {
+  ClaimOptions,
+  Corrections,
+  Credentials,
+  ExactSize,
+  ManifestChecker,
+  Nats,
+  Postgres,
+  Prometheus,
+  StatefulWorkloadProps,
+} from '../../src';
+import { chart, db, mistakes, refusal, rendered, ruleIds, set, yaml } from '../support';
+
+const TWENTY = { growTo: Size.gibibytes(20) };
+
+/** The set `db`, with a second claim template `log` of 5 GiB. */
+function withLog(claim: Partial<ClaimOptions> = {}, props: StatefulWorkloadProps = {}) {
+  const made = db(props);
+  made.workload.claim('log', { storage: Size.gibibytes(5), ...claim }).mount(made.container, '/log');
+  return made;
+}
+
+function sizes(scope: Chart): Record<string, string> {
+  const claims = Testing.synth(scope).filter(({ kind }) => kind === 'PersistentVolumeClaim');
+  return Object.fromEntries(claims.map(({ metadata, spec }) => [metadata.name, spec.resources.requests.storage]));
+}
+
+describe('growTo of a claim', () => {
+  test('each PVC is that of the template, with the new size, the labels of the selector and the annotations against pruning', () => {
+    const claim = { ...TWENTY, storageClassName: 'fast', labels: { tier: 'hot' }, annotations: { a: 'b' } };
+    const objects = rendered(withLog(claim, { selector: { app: 'db' } }).chart);
+    const { metadata, spec } = objects['PersistentVolumeClaim/log-db-1'];
+    expect(metadata).toMatchObject({
+      namespace: 'prod',
+      labels: { 'app': 'db', 'tier': 'hot', 'cdk8s-stateful.dev/grown': 'db' },
+    });
+    expect(metadata.annotations).toEqual({
+      'a': 'b',
+      'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
+      'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
+      'helm.sh/resource-policy': 'keep',
+      'kustomize.toolkit.fluxcd.io/prune': 'disabled',
+    });
+    expect(spec).toEqual({
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '20Gi' } },
+      storageClassName: 'fast',
+      volumeMode: 'Filesystem',
+    });
+  });
+
+  test('the StatefulSet is the same as without it, and comes after the PVCs', () => {
+    const { chart: scope } = withLog(TWENTY);
+    expect(set(scope)).toEqual(set(withLog().chart));
+    const kinds = Testing.synth(scope).map(({ kind }) => kind);
+    expect(kinds.lastIndexOf('PersistentVolumeClaim')).toBe(kinds.indexOf('StatefulSet') - 1);
+  });
+
+  test('the PVCs follow replicas and ordinalsStart', () => {
+    expect(sizes(withLog(TWENTY, { replicas: 2, ordinalsStart: 5 }).chart)).toEqual({
+      'log-db-5': '20Gi',
+      'log-db-6': '20Gi',
+    });
+  });
+
+  test('neither the synth nor check finds a mistake', () => {
+    const { chart: scope, workload } = withLog(TWENTY, { untracked: true });
+    expect([mistakes(workload), new ManifestChecker().checkYaml(yaml(scope))]).toEqual([[], []]);
+  });
+
+  test('check still reports such a PVC if it is smaller than the template', () => {
+    const edited = yaml(withLog(TWENTY, { untracked: true }).chart).replace('20Gi', '2Gi');
+    expect(new ManifestChecker().checkYaml(edited)).toMatchObject([{ ruleId: 'pvc-preexisting', name: 'log-db-0' }]);
+  });
+
+  test.each([
+    [Size.mebibytes(5120), '5Gi'],
+    [ExactSize.of('6G'), '6G'],
+  ])('a size from storage on is accepted (%#)', (growTo, written) => {
+    expect(sizes(withLog({ growTo }).chart)['log-db-0']).toBe(written);
+  });
+
+  test.each<[Partial<ClaimOptions>, string]>([
+    [{ growTo: Size.gibibytes(4) }, '4Gi is less than storage, which is 5Gi, and a volume cannot shrink'],
+    [{ growTo: ExactSize.of('5G') }, '5G is less than storage, which is 5Gi'],
+    [{ growTo: Size.gibibytes(NaN) }, 'the size is NaN'],
+    [{ growTo: '20Gi' as any }, 'write a Size, for example growTo: Size.gibibytes(10)'],
+    [{ ...TWENTY, storageClassName: '' }, 'refuses to resize a PVC that has no StorageClass'],
+  ])('a size or class with which no volume can grow is refused (%#)', (claim, message) => {
+    const text = refusal(withLog(claim).chart);
+    expect(text).toContain(message);
+    expect(text).toContain('claim("log").growTo');
+  });
+
+  test('a PVC that is also restored is rendered once, with its snapshot and the new size', () => {
+    const { chart: scope, workload } = withLog(TWENTY);
+    workload.restoreClaims('log', { snapshot: 'friday', ordinals: [0] });
+    expect(sizes(scope)).toEqual({ 'log-db-0': '20Gi', 'log-db-1': '20Gi', 'log-db-2': '20Gi' });
+    expect(rendered(scope)['PersistentVolumeClaim/log-db-0']).toMatchObject({
+      metadata: { labels: { 'cdk8s-stateful.dev/grown': 'db', 'cdk8s-stateful.dev/restored': 'db' } },
+      spec: { dataSource: { name: 'friday' } },
+    });
+    expect(rendered(scope)['PersistentVolumeClaim/log-db-1'].spec.dataSource).toBeUndefined();
+  });
+
+  test('an autoscaled set gets PVCs up to its maximum, with a warning', () => {
+    const { chart: scope, workload } = withLog(TWENTY, { replicas: undefined, autoscale: { min: 2, max: 3 } });
+    expect(Object.keys(sizes(scope))).toEqual(['log-db-0', 'log-db-1', 'log-db-2']);
+    expect(ruleIds(workload, 'warning')).toContain('claim-growth-autoscaled');
+  });
+
+  test('an autoscaler without autoscale is refused, since its new pods would get the old size', () => {
+    const { chart: scope, workload } = withLog(TWENTY, { replicas: undefined });
+    const metrics = [kplus.Metric.resourceCpu(kplus.MetricTarget.averageValue(1))];
+    new kplus.HorizontalPodAutoscaler(scope, 'scaler', { target: workload, maxReplicas: 5, metrics });
+    expect(workload.findings.find(({ ruleId }) => ruleId === 'autoscaler-derived')?.message).toContain('growTo');
+  });
+});
+
+describe('growTo of a server class', () => {
+  const COMMON = { corrections: Corrections.V2, storage: Size.gibibytes(10) };
+  const credentials = Credentials.fromSecretName('login');
+  const declared = (Server: any, props: object) => {
+    const scope = chart();
+    return { scope, server: new Server(scope, 'db', { ...COMMON, ...props }) };
+  };
+
+  test.each([
+    ['Postgres', Postgres, { version: '17.10-trixie', credentials }],
+    ['Nats', Nats, { version: '2.14.5', credentials }],
+    ['Prometheus', Prometheus, { version: '3.13.2' }],
+  ])('%s renders the PVCs of its members, and the same StatefulSet', (_, Server, props) => {
+    const { scope, server } = declared(Server, { ...props, ...TWENTY, replicas: 3 });
+    expect(sizes(scope)).toEqual({ 'data-db-0': '20Gi', 'data-db-1': '20Gi', 'data-db-2': '20Gi' });
+    expect(set(scope)).toEqual(set(declared(Server, { ...props, replicas: 3 }).scope));
+    expect(server.workload.findings).toEqual([]);
+  });
+
+  test('Prometheus keeps samples in 80 % of the new size', () => {
+    const { scope } = declared(Prometheus, { version: '3.13.2', ...TWENTY });
+    const config = parse(rendered(scope)['ConfigMap/db-config'].data['prometheus.yml']);
+    expect(config.storage.tsdb.retention.size).toBe('16384MB');
+  });
+
+  test('a size below storage is refused under the name of the prop', () => {
+    const { server } = declared(Postgres, { version: '17.10-trixie', credentials, growTo: Size.gibibytes(9) });
+    expect(server.workload.findings).toMatchObject([{ severity: 'error', path: 'growTo' }]);
+  });
+});

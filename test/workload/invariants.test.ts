@@ -1,0 +1,393 @@
+import { Chart, Size, Testing, Yaml } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
+import * as fc from 'fast-check';
+import { chart, db, refusal, ruleIds } from '../support';
+import { build, Declaration, declarations, render, sound } from './arbitraries/declaration';
+import {
+  ExternalTrafficPolicy,
+  IpFamily,
+  IpFamilyPolicy,
+  Spread,
+  StatefulWorkload,
+  StatefulWorkloadProps,
+  TerminationMessagePolicy,
+  UpdatePolicy,
+} from '../../src';
+
+describe('declarations', () => {
+  const renderings = new Map<string, ReturnType<typeof render>>();
+  /** Every law is held against the same declarations, which are rendered once. */
+  function once(d: ReturnType<typeof sound>): ReturnType<typeof render> {
+    const key = JSON.stringify(d);
+    return renderings.get(key) ?? renderings.set(key, render(d)).get(key)!;
+  }
+
+  const law = (check: (rendered: ReturnType<typeof render>, d: ReturnType<typeof sound>) => void) => () =>
+    fc.assert(
+      fc.property(declarations.map(sound), (d) => check(once(d), d)),
+      { numRuns: 60 },
+    );
+
+  test(
+    'a sound declaration has no error and no warning that it did not choose',
+    law(({ workload }) => {
+      const chosen = ['min-ready-seconds-parallel', 'quorum-size'];
+      expect(workload.findings.filter((f) => f.severity !== 'info' && !chosen.includes(f.ruleId))).toEqual([]);
+    }),
+  );
+
+  test(
+    'serviceName is the headless Service, in the same namespace',
+    law(({ service, set }) => {
+      expect(set.spec.serviceName).toBe(service.metadata.name);
+      expect(set.metadata.namespace).toBe(service.metadata.namespace);
+      expect(service.spec.clusterIP).toBe('None');
+    }),
+  );
+
+  test(
+    'set, Service and budget select exactly the labels of the pods',
+    law(({ service, set, budget }) => {
+      const { labels } = set.spec.template.metadata;
+      for (const selector of [set.spec.selector.matchLabels, service.spec.selector, budget.spec.selector.matchLabels]) {
+        expect(Object.keys(selector).length).toBeGreaterThan(0);
+        expect(labels).toMatchObject(selector);
+        expect(Object.values(selector)).toContain(set.metadata.name);
+      }
+    }),
+  );
+
+  test(
+    'a budget never blocks every drain and never takes the majority',
+    law(({ budget, set }, d) => {
+      const { minAvailable, maxUnavailable } = budget.spec;
+      const allowed = minAvailable === undefined ? maxUnavailable : d.replicas - minAvailable;
+      expect([minAvailable, maxUnavailable].filter((v) => v !== undefined)).toEqual([expect.any(Number)]);
+      expect(allowed).toBeGreaterThanOrEqual(1);
+      if (d.quorum) expect(d.replicas - allowed).toBeGreaterThan(d.replicas / 2);
+      expect(set.spec.replicas).toBe(d.replicas);
+    }),
+  );
+
+  test(
+    'claims are called <claim>-<set>-<ordinal>, and every template is mounted',
+    law(({ workload, set }, d) => {
+      expect(workload.identity.pods.map((pod) => pod.claims)).toEqual(
+        Array.from({ length: d.replicas }, (_, i) => d.claims.map((claim) => `${claim}-${d.name}-${d.start + i}`)),
+      );
+      const mounts = set.spec.template.spec.containers
+        .flatMap((c: any) => c.volumeMounts ?? [])
+        .map((m: any) => m.name);
+      expect((set.spec.volumeClaimTemplates ?? []).map((c: any) => c.metadata.name)).toEqual([...d.claims]);
+      expect([...mounts].sort()).toEqual([...d.claims].sort());
+      expect(set.spec.template.spec.volumes).toBeUndefined();
+    }),
+  );
+
+  test(
+    'labels have at most 63 characters, names at most 253, and the revision label still fits',
+    law(({ workload, set }, d) => {
+      const labels = Object.values(set.spec.template.metadata.labels) as string[];
+      expect(Math.max(...labels.map((l) => l.length))).toBeLessThanOrEqual(63);
+      expect(`${d.name}-${'9'.repeat(10)}`.length).toBeLessThanOrEqual(63);
+      for (const pod of workload.identity.pods) {
+        expect(pod.name.length).toBeLessThanOrEqual(63);
+        expect(Math.max(pod.fqdn.length, ...pod.claims.map((c) => c.length))).toBeLessThanOrEqual(253);
+        expect(pod.fqdn.split('.').every((part) => part.length <= 63)).toBe(true);
+      }
+    }),
+  );
+
+  test(
+    'the Service has every container port once, named, under its own number',
+    law(({ service }, d) => {
+      const ports = service.spec.ports ?? [];
+      expect(ports.map((p: any) => p.port).sort()).toEqual([...d.ports].sort());
+      expect(ports.every((p: any) => p.port === p.targetPort && p.name)).toBe(true);
+    }),
+  );
+
+  test(
+    'peer lists name every member of the first start: <set>-<n>=<set>-<n>.<service>.<namespace>.svc.<domain>, from the first ordinal on',
+    law(({ set }, d) => {
+      const known = Array.from(
+        { length: d.replicas },
+        (_, i) => `${d.name}-${d.start + i}=${d.name}-${d.start + i}.${d.name}.${d.namespace}.svc.${d.domain}`,
+      );
+      expect(set.spec.template.spec.containers.map((c: any) => c.args[0])).toEqual(
+        Array(d.containers).fill(known.join(',')),
+      );
+    }),
+  );
+
+  test(
+    'each pod fills its own name into what is said of itself',
+    law(({ set }, d) => {
+      expect(set.spec.template.spec.containers.map((c: any) => c.args[1])).toEqual(
+        Array(d.containers).fill(`$(POD_NAME).${d.name}.${d.namespace}.svc.${d.domain}`),
+      );
+    }),
+  );
+
+  test(
+    'members that bootstrap together start in parallel and are published, others are not',
+    law(({ service, set }, d) => {
+      expect([set.spec.podManagementPolicy, service.spec.publishNotReadyAddresses]).toEqual(
+        d.together ? ['Parallel', true] : ['OrderedReady', undefined],
+      );
+    }),
+  );
+
+  test(
+    'the partition leaves exactly the ordinals below it alone',
+    law(({ set }, d) => {
+      const partition = set.spec.updateStrategy.rollingUpdate.partition;
+      expect(partition).toBe(Math.min(d.from, d.replicas - 1));
+    }),
+  );
+
+  test('a synth twice gives the same bytes', () => {
+    fc.assert(
+      fc.property(declarations.map(sound), (d) => {
+        const chart = new Chart(Testing.app(), 'test');
+        build(chart, d);
+        expect(Yaml.stringify(...Testing.synth(chart))).toBe(Yaml.stringify(...Testing.synth(chart)));
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test('the construct path is irrelevant', () => {
+    const paths = fc.array(fc.stringMatching(/^[a-z]{1,8}$/), { maxLength: 4 });
+    fc.assert(
+      fc.property(declarations.map(sound), paths, fc.stringMatching(/^[a-z]{1,8}$/), (d, path, chartId) => {
+        const at = (id: string, ids: string[]) => {
+          const chart = new Chart(Testing.app(), id);
+          build(
+            ids.reduce<Construct>((scope, name) => new Construct(scope, name), chart),
+            d,
+          );
+          return Yaml.stringify(...Testing.synth(chart));
+        };
+        expect(at(chartId, path)).toBe(at('test', []));
+      }),
+      { numRuns: 40 },
+    );
+  });
+});
+
+describe('peer services', () => {
+  const POD_NAME = 'statefulset.kubernetes.io/pod-name';
+
+  /** A declaration with peer Services; a Service with an address needs a port. */
+  const withPeers = declarations.map(sound).map((d) => ({ ...d, ports: d.ports.length > 0 ? d.ports : [80] }));
+
+  function render(d: Declaration) {
+    const chart = new Chart(Testing.app(), 'test');
+    const workload = build(chart, d);
+    const services = workload.addPeerServices();
+    const objects = Testing.synth(chart);
+    const names = new Set(services.map((service) => service.name));
+    return {
+      workload,
+      objects,
+      set: objects.find((o) => o.kind === 'StatefulSet'),
+      peers: objects.filter((o) => o.kind === 'Service' && names.has(o.metadata.name)),
+    };
+  }
+
+  const renderings = new Map<string, ReturnType<typeof render>>();
+  /** Every law is held against the same declarations, which are rendered once. */
+  function once(d: Declaration): ReturnType<typeof render> {
+    const key = JSON.stringify(d);
+    return renderings.get(key) ?? renderings.set(key, render(d)).get(key)!;
+  }
+
+  const law = (check: (rendered: ReturnType<typeof render>, d: Declaration) => void) => () =>
+    fc.assert(
+      fc.property(withPeers, (d) => check(once(d), d)),
+      { numRuns: 50 },
+    );
+
+  test(
+    'a sound declaration with peer Services has no error and no warning that it did not choose',
+    law(({ workload }) => {
+      const chosen = ['min-ready-seconds-parallel', 'quorum-size', 'peer-services-unused'];
+      expect(workload.findings.filter((f) => f.severity !== 'info' && !chosen.includes(f.ruleId))).toEqual([]);
+    }),
+  );
+
+  test(
+    'each pod has one Service, and each Service selects one pod name and the labels of the pod',
+    law(({ workload, set, peers }, d) => {
+      expect(peers.map((service) => service.spec.selector[POD_NAME])).toEqual(
+        Array.from({ length: d.replicas }, (_, i) => `${d.name}-${d.start + i}`),
+      );
+      expect(peers.map((service) => service.metadata.name)).toEqual(workload.identity.pods.map((pod) => pod.peerName));
+      for (const { spec } of peers) {
+        const { [POD_NAME]: _, ...others } = spec.selector;
+        expect(set.spec.template.metadata.labels).toMatchObject(others);
+      }
+    }),
+  );
+
+  test(
+    'names of Services are unique, DNS labels that start with a letter, and resolve below the namespace',
+    law(({ workload, objects, peers }, d) => {
+      const services = objects.filter((o) => o.kind === 'Service').map((o) => o.metadata.name);
+      expect(new Set(services).size).toBe(d.replicas + 1);
+      for (const service of peers) expect(service.metadata.name).toMatch(/^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/);
+      expect(workload.identity.pods.map((pod) => pod.peerFqdn)).toEqual(
+        peers.map((service) => `${service.metadata.name}.${d.namespace}.svc.${d.domain}`),
+      );
+    }),
+  );
+
+  test(
+    'a Service has an address, publishes before readiness, and remaps no port',
+    law(({ peers }, d) => {
+      for (const { spec } of peers) {
+        expect([spec.type, spec.clusterIP, spec.publishNotReadyAddresses]).toEqual(['ClusterIP', undefined, true]);
+        expect(spec.ports.map((port: any) => port.port).sort()).toEqual([...d.ports].sort());
+        expect(spec.ports.every((port: any) => port.port === port.targetPort)).toBe(true);
+      }
+    }),
+  );
+
+  test('growing adds Services at the end and changes no byte of those that were there, shrinking takes them away again', () => {
+    fc.assert(
+      fc.property(withPeers, fc.integer({ min: 1, max: 5 }), (d, more) => {
+        const [small, large] = [d, { ...d, replicas: d.replicas + more }].map((of) =>
+          render(of).peers.map((service) => Yaml.stringify(service)),
+        );
+        expect(large.slice(0, small.length)).toEqual(small);
+        expect(large.length - small.length).toBe(more);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test(
+    'every Service comes before the set that needs it',
+    law(({ objects, peers }) => {
+      const at = objects.findIndex((o) => o.kind === 'StatefulSet');
+      for (const service of peers) expect(objects.indexOf(service)).toBeLessThan(at);
+    }),
+  );
+});
+
+describe('refused props', () => {
+  /** Props that a pod or the API server refuses, and the rule that says so before anything is written. */
+  const REFUSED: ReadonlyArray<readonly [what: string, props: StatefulWorkloadProps, rule: string]> = [
+    ['a user id below 0', { runAs: -1 }, 'pod-security-ids'],
+    ['an fsGroup below 0', { securityContext: { fsGroup: -1 } }, 'pod-security-ids'],
+    ['a supplemental group below 0', { supplementalGroups: [-5] }, 'pod-security-ids'],
+    ['a node label that no node can have', { nodeSelector: { 'bad key!': 'x y' } }, 'template-pod-valid'],
+    ['a priority class that cannot exist', { priorityClassName: 'Bad Name' }, 'template-pod-valid'],
+    ['a runtime class that cannot exist', { runtimeClassName: 'A_B' }, 'template-pod-valid'],
+    ['a spread over no label', { spread: Spread.of({ topologyKey: '' }) }, 'spread-valid'],
+    ['a spread without skew', { spread: Spread.of({ topologyKey: 'zone', maxSkew: 0 }) }, 'spread-valid'],
+    [
+      'two spreads over one label',
+      { spread: Spread.of({ topologyKey: 'zone' }, { topologyKey: 'zone', maxSkew: 2 }) },
+      'spread-valid',
+    ],
+    ['minDomains that need not hold', { spread: Spread.of({ topologyKey: 'zone', minDomains: 2 }) }, 'spread-valid'],
+    ['one IP family twice', { headlessService: { ipFamilies: [IpFamily.IPV4, IpFamily.IPV4] } }, 'service-ip-families'],
+    [
+      'two IP families on a single stack',
+      { headlessService: { ipFamilies: [IpFamily.IPV4, IpFamily.IPV6], ipFamilyPolicy: IpFamilyPolicy.SINGLE_STACK } },
+      'service-ip-families',
+    ],
+    [
+      'an update that takes no pod',
+      { updatePolicy: UpdatePolicy.rolling({ maxUnavailable: 0 }) },
+      'max-unavailable-valid',
+    ],
+    [
+      'a selector with a version',
+      {
+        selector: {
+          'app.kubernetes.io/name': 'db',
+          'app.kubernetes.io/instance': 'db',
+          'app.kubernetes.io/version': '1.2',
+        },
+      },
+      'selector-labels-stable',
+    ],
+    ['a namespace that cannot exist', { metadata: { namespace: 'Bad_NS' } }, 'object-name-valid'],
+  ];
+
+  test.each(REFUSED)('fails %s', (_, props, rule) => {
+    const { chart: scope, workload } = db(props);
+    expect([...new Set(ruleIds(workload))]).toEqual([rule]);
+    expect(refusal(scope)).toContain(`[test/db] ${rule}: `);
+  });
+
+  test('warns of a scheduler that hardly exists', () => {
+    expect(ruleIds(db({ schedulerName: 'Bad Name!' }).workload, 'warning')).toEqual(['template-pod-valid']);
+  });
+
+  const AFTER: ReadonlyArray<
+    readonly [what: string, change: (w: StatefulWorkload, c: kplus.Container) => void, rule: string]
+  > = [
+    [
+      'a client Service that stands for no name',
+      (w) => w.addClientService({ type: kplus.ServiceType.EXTERNAL_NAME }),
+      'service-type-fields',
+    ],
+    [
+      'a traffic policy in lower case',
+      (w) =>
+        w.addClientService({
+          type: kplus.ServiceType.NODE_PORT,
+          externalTrafficPolicy: 'local' as ExternalTrafficPolicy,
+        }),
+      'service-type-fields',
+    ],
+    ['a NetworkPolicy that cannot exist', (w) => w.addNetworkPolicy({ name: 'Bad_Name' }), 'object-name-valid'],
+    [
+      'a source that would be dropped',
+      (w, c) => w.claim('old', { storage: Size.gibibytes(1), dataSource: { kind: 'Bad', name: '' } }).mount(c, '/old'),
+      'vct-data-source',
+    ],
+    [
+      'two devices at one path',
+      (w, c) =>
+        ['a', 'b'].forEach((name) =>
+          w
+            .claim(name, { storage: Size.gibibytes(1), volumeMode: kplus.PersistentVolumeMode.BLOCK })
+            .attach(c, '/dev/xvda'),
+        ),
+      'volume-device-valid',
+    ],
+    [
+      'a device at a relative path',
+      (w, c) =>
+        w
+          .claim('a', { storage: Size.gibibytes(1), volumeMode: kplus.PersistentVolumeMode.BLOCK })
+          .attach(c, 'dev/xvda'),
+      'volume-device-valid',
+    ],
+    [
+      'a termination message policy of no meaning',
+      (w, c) => w.extendContainer(c, { terminationMessagePolicy: 'file' as TerminationMessagePolicy }),
+      'template-pod-valid',
+    ],
+  ];
+
+  test.each(AFTER)('fails %s', (_, change, rule) => {
+    const { chart: scope, workload, container } = db();
+    change(workload, container);
+    expect([...new Set(ruleIds(workload))]).toEqual([rule]);
+    expect(refusal(scope)).toContain(`[test/db] ${rule}: `);
+  });
+
+  test('warns of a key that the ConfigMap of the chart has not', () => {
+    const { chart: scope, workload, container } = db({}, chart());
+    const settings = new kplus.ConfigMap(scope, 'settings', { metadata: { name: 'settings' }, data: { a: '1' } });
+    container.env.addVariable('B', kplus.EnvValue.fromConfigMap(settings, 'b'));
+    expect(ruleIds(workload, 'warning')).toEqual(['referenced-objects-exist']);
+  });
+});

@@ -1,0 +1,653 @@
+import { ApiObject, Chart, Duration, JsonPatch, Lazy, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
+import {
+  Disruption,
+  ExternalTrafficPolicy,
+  IpFamily,
+  IpFamilyPolicy,
+  Members,
+  Software,
+  StatefulWorkload,
+  StatefulWorkloadProps,
+  UnhealthyPodEviction,
+} from '../../../src';
+import { budgetSpec } from '../../../src/workload/parts/budget';
+import { claimProblems, duplicateClaim, usableOptions } from '../../../src/workload/parts/claim-options';
+import { policyPeer } from '../../../src/workload/parts/policy-peer';
+import { chart, db, refusal, rendered, set, yaml } from '../../support';
+
+describe('attached', () => {
+  const warnings = (container: kplus.Container) => {
+    const { workload } = db();
+    workload.attachContainer(container);
+    return workload.findings.filter((f) => f.ruleId === 'plus-defaults');
+  };
+
+  test('a container that is attached is told which defaults of cdk8s-plus came along', () => {
+    expect(warnings(new kplus.Container({ name: 'two', image: 'example/two:1', portNumber: 8080 }))).toMatchObject([
+      {
+        severity: 'warning',
+        path: 'attachContainer("two")',
+        acknowledgeable: true,
+        message:
+          'the container has these cdk8s-plus defaults: limits of 1500m CPU and 2048Mi memory, imagePullPolicy Always, a read-only root filesystem, ' +
+          'a startup probe on port 8080 that gives up after 30 seconds; with them, a database can be killed at its memory limit, restarted during recovery, or unable to write',
+        fix: 'use addContainer() with the same props, which renders only the fields that you set',
+      },
+    ]);
+  });
+
+  test('what was said is not named', () => {
+    const props = {
+      name: 'two',
+      image: 'example/two:1',
+      resources: { memory: { limit: Size.gibibytes(4) } },
+      securityContext: { readOnlyRootFilesystem: false },
+    };
+    expect(warnings(new kplus.Container(props))[0].message).toContain('cdk8s-plus defaults: imagePullPolicy Always; ');
+    expect(warnings(new kplus.Container({ ...props, imagePullPolicy: kplus.ImagePullPolicy.IF_NOT_PRESENT }))).toEqual(
+      [],
+    );
+  });
+
+  test('a container that is declared is not told anything, and the warning can be acknowledged', () => {
+    const { workload } = db();
+    expect(workload.findings.filter((f) => f.ruleId === 'plus-defaults')).toEqual([]);
+    workload.attachContainer(new kplus.Container({ name: 'two', image: 'example/two:1' }));
+    workload.acknowledge('plus-defaults', 'a web front end');
+    expect(workload.findings.filter((f) => ['plus-defaults', 'acknowledgement'].includes(f.ruleId))).toEqual([]);
+  });
+});
+
+describe('budget', () => {
+  const selector = { matchLabels: { app: 'web' } };
+
+  test('without a wish one pod may be away, and a broken one always', () => {
+    expect(budgetSpec({ selector, replicas: 3 })).toEqual({
+      maxUnavailable: 1,
+      selector,
+      unhealthyPodEvictionPolicy: 'AlwaysAllow',
+    });
+  });
+
+  test('members that decide by majority keep an unready one while the budget is short, unless something else is said', () => {
+    const members = Members.quorum();
+    expect(budgetSpec({ selector, replicas: 3, members }).unhealthyPodEvictionPolicy).toBe('IfHealthyBudget');
+    expect(
+      budgetSpec({ selector, replicas: 3, members, unhealthyPodEviction: UnhealthyPodEviction.ALWAYS_ALLOW })
+        .unhealthyPodEvictionPolicy,
+    ).toBe('AlwaysAllow');
+  });
+
+  test('what a disruption means is counted in the pods that there are', () => {
+    expect(budgetSpec({ selector, replicas: 5, disruption: Disruption.keepMajority() }).minAvailable).toBe(3);
+    expect(budgetSpec({ selector, replicas: 5, disruption: Disruption.atMostPercent(50) }).maxUnavailable).toBe(3);
+  });
+});
+
+describe('claim options', () => {
+  const fields = (options: any) => claimProblems('data', options).map(({ field }) => field);
+
+  test('fails a missing size and two sources together', () => {
+    const dataSource = { kind: 'VolumeSnapshot', name: 'a' };
+    expect(fields({ dataSource, dataSourceRef: dataSource })).toEqual([
+      'claim("data").storage',
+      'claim("data").dataSourceRef',
+    ]);
+  });
+
+  test('fails a fraction of a kibibyte, and takes every whole number in any unit', () => {
+    expect(fields({ storage: Size.mebibytes(0.3) })).toEqual(['claim("data").storage']);
+    for (const storage of [Size.kibibytes(1), Size.gibibytes(0.5), Size.tebibytes(1.5), Size.pebibyte(2)]) {
+      expect(fields({ storage })).toEqual([]);
+    }
+  });
+
+  test('what can be rendered is left alone, and what cannot gets a size to go on with', () => {
+    const options = { storage: Size.gibibytes(2), storageClassName: 'fast' };
+    expect(usableOptions(options)).toBe(options);
+    const usable = usableOptions({ storageClassName: 'fast' } as any);
+    expect([usable.storage.toMebibytes(), usable.storageClassName]).toEqual([1024, 'fast']);
+  });
+
+  test('a second claim is told under the rule for it', () => {
+    expect(duplicateClaim('data')).toMatchObject({
+      ruleId: 'vct-duplicate-name',
+      field: 'claim("data")',
+      fix: 'give each volume claim template a unique name',
+    });
+  });
+
+  test('a size that a Lazy has is that size, and one that is NaN is told as missing', () => {
+    const storage: any = Lazy.any({ produce: () => Size.gibibytes(2) });
+    expect(fields({ storage })).toEqual([]);
+    expect(usableOptions({ storage }).storage.toGibibytes()).toBe(2);
+    expect(claimProblems('data', { storage: Size.gibibytes(NaN) })).toMatchObject([
+      { field: 'claim("data").storage', message: 'the size is NaN: a number that it is computed from is missing' },
+    ]);
+  });
+});
+
+describe('deletion protection', () => {
+  function of(props: StatefulWorkloadProps, namespace?: string) {
+    const chart = new Chart(Testing.app(), 'chart', { namespace });
+    const workload = new StatefulWorkload(chart, 'redis', { replicas: 3, ...props });
+    return {
+      chart,
+      workload,
+      problems: workload.findings
+        .filter(({ ruleId }) => ruleId === 'declaration')
+        .map(({ path, message, fix }) => `${path}: ${message}; ${fix}`),
+    };
+  }
+
+  const policies = (objects: any[]) => objects.filter(({ kind }) => kind.startsWith('ValidatingAdmissionPolicy'));
+
+  test('a protected set has a policy and a binding, which are in no namespace, and know claims that are declared later', () => {
+    const { chart, workload } = of({ deletionProtection: true, runAs: 999 }, 'cache');
+    workload
+      .addContainer({
+        image: 'redis:8.2.1',
+        ports: [{ name: 'redis', number: 6379 }],
+        readiness: kplus.Probe.fromTcpSocket({ port: 6379 }),
+      })
+      .mount('/data', workload.claim('late', { storage: Size.gibibytes(1) }));
+    const [policy, binding] = policies(chart.toJson());
+    expect([policy.metadata.namespace, binding.metadata.namespace]).toEqual([undefined, undefined]);
+    expect([policy.metadata.name, binding.spec.policyName]).toEqual([
+      'redis.cache.deletion-protection',
+      'redis.cache.deletion-protection',
+    ]);
+    expect(policy.spec.matchConditions[0].expression).toContain('^(late)-redis-');
+  });
+
+  test('the namespace may stand in the metadata of the set', () => {
+    expect(of({ deletionProtection: true, metadata: { namespace: 'db' } }).problems).toEqual([]);
+  });
+
+  test('who does not ask for protection gets none', () => {
+    const made = (props: StatefulWorkloadProps) => of(props, 'cache').workload.node.children.map(({ node }) => node.id);
+    expect(made({})).toEqual(['Service', 'StatefulSet', 'PodDisruptionBudget']);
+    expect(made({ deletionProtection: false })).toEqual(['Service', 'StatefulSet', 'PodDisruptionBudget']);
+  });
+
+  test('without a namespace, or before Kubernetes 1.30, protection is refused in one go', () => {
+    expect(of({ deletionProtection: true, kubernetesVersion: '1.29' }).problems).toEqual([
+      'deletionProtection: the StatefulSet has no namespace: the policy is cluster-scoped, so it would also protect StatefulSets with the same name in other namespaces; ' +
+        'set namespace in the props of the chart, or set metadata.namespace',
+      'deletionProtection: Kubernetes 1.29 has no v1 ValidatingAdmissionPolicy, so nothing would protect the StatefulSet; leave deletionProtection out before Kubernetes 1.30',
+    ]);
+    expect(of({ deletionProtection: true, kubernetesVersion: '1.30' }, 'cache').problems).toEqual([]);
+  });
+});
+
+describe('exposed service', () => {
+  const LABELS = { 'app.kubernetes.io/instance': 'db', 'app.kubernetes.io/name': 'db' };
+
+  /** The only line of a refusal, after the construct and the rule. */
+  function refused(scope: Chart): string {
+    const [, line, ...others] = refusal(scope).split('\n');
+    expect(others).toEqual([]);
+    return line.trim();
+  }
+
+  test('the Service has labels, selector and ports of the set, and the name of one for clients', () => {
+    const it = db();
+    const service = it.workload.exposeViaService();
+    expect(service).toBeInstanceOf(kplus.Service);
+    expect([service.name, service.port, service.node.path]).toEqual(['db-client', 5432, 'test/db/ExposedService']);
+    expect(rendered(it.chart)['Service/db-client']).toEqual({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: {
+        labels: { ...LABELS, 'app.kubernetes.io/managed-by': 'cdk8s' },
+        name: 'db-client',
+        namespace: 'prod',
+      },
+      spec: {
+        ports: [{ name: 'sql', port: 5432, protocol: 'TCP', targetPort: 5432 }],
+        selector: LABELS,
+        type: 'ClusterIP',
+      },
+    });
+  });
+
+  test('name, type and ports are chosen as on a Deployment, and a port keeps the name that its container gives it', () => {
+    const it = db();
+    it.workload.exposeViaService({
+      name: 'sql',
+      serviceType: kplus.ServiceType.LOAD_BALANCER,
+      ports: [{ port: 80, targetPort: 5432 }],
+    });
+    expect(rendered(it.chart)['Service/sql'].spec).toEqual({
+      ports: [{ name: 'sql', port: 80, protocol: 'TCP', targetPort: 5432 }],
+      selector: LABELS,
+      type: 'LoadBalancer',
+    });
+  });
+
+  test('it follows containers and labels that come later, and keeps what was said on it', () => {
+    const it = db();
+    const service = it.workload.exposeViaService();
+    service.bind(80, { name: 'web', targetPort: 5432 });
+    service.selectLabel('role', 'primary');
+    service.metadata.addAnnotation('a', 'b');
+    ApiObject.of(service).addJsonPatch(JsonPatch.add('/spec/ipFamilyPolicy', 'PreferDualStack'));
+    it.container.addPort({ name: 'metrics', number: 9100 });
+    it.workload.select(kplus.LabelSelector.of({ labels: { tier: 'data' } }));
+    it.workload.podMetadata.addLabel('tier', 'data');
+    const { metadata, spec } = rendered(it.chart)['Service/db-client'];
+    expect(metadata.annotations).toEqual({ a: 'b' });
+    expect(spec.selector).toEqual({ ...LABELS, role: 'primary', tier: 'data' });
+    expect(spec.ipFamilyPolicy).toBe('PreferDualStack');
+    expect(spec.ports.map(({ name, port, targetPort }: any) => [name, port, targetPort])).toEqual([
+      ['web', 80, 5432],
+      ['sql', 5432, 5432],
+      ['metrics', 9100, 9100],
+    ]);
+  });
+
+  test('an Ingress leads to it, in the namespace and with the labels of the set; further paths go into the same one', () => {
+    const it = db({ metadata: { namespace: 'data' } });
+    const service = it.workload.exposeViaService({ name: 'web' });
+    expect(service.exposeViaIngress('/b', { pathType: kplus.HttpIngressPathType.EXACT })).toBe(
+      service.exposeViaIngress('/a'),
+    );
+    const backend = { service: { name: 'web', port: { number: 5432 } } };
+    expect(rendered(it.chart)['Ingress/web']).toEqual({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'Ingress',
+      metadata: { labels: { ...LABELS, 'app.kubernetes.io/managed-by': 'cdk8s' }, name: 'web', namespace: 'data' },
+      spec: {
+        rules: [
+          {
+            http: {
+              paths: [
+                { backend, path: '/a', pathType: 'Prefix' },
+                { backend, path: '/b', pathType: 'Exact' },
+              ],
+            },
+          },
+        ],
+      },
+    });
+  });
+
+  test('the workload makes both at once, and an Ingress of cdk8s-plus takes the Service as any other', () => {
+    const it = db();
+    it.container.addPort({ name: 'http', number: 8080 });
+    const ingress = new kplus.Ingress(it.chart, 'Ingress', { metadata: { name: 'shared' } });
+    expect(it.workload.exposeViaIngress('/', { ports: [{ port: 8080 }], ingress })).toBe(ingress);
+    const all = it.workload.exposeViaService({ name: 'all' });
+    ingress.addHostRule('db.example.com', '/', kplus.IngressBackend.fromService(all, { port: 8080 }));
+    const backends = rendered(it.chart)['Ingress/shared'].spec.rules.map(
+      (rule: any) => rule.http.paths[0].backend.service,
+    );
+    expect(backends).toEqual([
+      { name: 'db-client', port: { number: 8080 } },
+      { name: 'all', port: { number: 8080 } },
+    ]);
+  });
+
+  test('no construct path reaches Service or Ingress', () => {
+    const flat = chart();
+    db({}, flat).workload.exposeViaIngress('/');
+    const nested = chart();
+    db({}, new Construct(nested, 'deep') as Chart).workload.exposeViaIngress('/');
+    expect(yaml(nested)).toBe(yaml(flat));
+  });
+
+  test('it is held against the rules with the set', () => {
+    const it = db();
+    it.workload.exposeViaService().bind(81);
+    expect(refused(it.chart)).toMatch(
+      /^\[test\/db\] service-multiport-names: Service prod\/db-client spec\.ports\[0\]\.name: /,
+    );
+  });
+
+  test('it never is the Service that gives the pods their names', () => {
+    const it = db();
+    it.workload.exposeViaService({ name: 'db' });
+    expect(refused(it.chart)).toBe(
+      '[test/db] duplicate-object: StatefulSet prod/db exposeViaService("db"): "db" is the name of the headless Service: ' +
+        'one Service would overwrite the other, so either the pods lose their DNS names or the clients lose their address; leave the name out, or choose another one',
+    );
+    const sound = db();
+    sound.workload.exposeViaService();
+    expect(rendered(sound.chart)['StatefulSet/db'].spec.serviceName).toBe('db');
+  });
+
+  test('fails an Ingress that has no single port to lead to, and says what to write', () => {
+    const several = db();
+    several.container.addPort({ name: 'metrics', number: 9100 });
+    several.workload.exposeViaIngress('/x');
+    expect(refused(several.chart)).toBe(
+      '[test/db] declaration: StatefulSet prod/db exposeViaIngress("/x"): the Service has the ports 5432 (sql), 9100 (metrics), ' +
+        'but an Ingress routes to only one; expose only the HTTP port, for example with exposeViaIngress("/x", { ports: [{ port: 5432 }] }) on the workload',
+    );
+  });
+
+  test('fails an Ingress that is declared before any port', () => {
+    const scope = chart();
+    const workload = new StatefulWorkload(scope, 'db', { replicas: 3 });
+    workload.exposeViaIngress('/');
+    workload.addContainer({
+      image: 'example/db:1',
+      ports: [{ name: 'http', number: 80 }],
+      readiness: kplus.Probe.fromTcpSocket({ port: 80 }),
+    });
+    expect(refused(scope)).toBe(
+      '[test/db] declaration: StatefulSet prod/db exposeViaIngress("/"): no container has declared a port yet, ' +
+        'and an Ingress needs a port number; call addContainer() with its ports first, or pass ports: [{ port: 8080 }]',
+    );
+  });
+
+  test('fails an Ingress of another namespace, which would never find the Service', () => {
+    const it = db();
+    const ingress = new kplus.Ingress(it.chart, 'Ingress', { metadata: { name: 'edge', namespace: 'edge' } });
+    it.workload.exposeViaIngress('/', { ingress });
+    expect(refused(it.chart)).toContain('the Ingress is in namespace "edge" and the Service in "prod"');
+  });
+
+  test('fails a port that no container has, and a type without pods, once each', () => {
+    const unknown = db();
+    unknown.workload.exposeViaService({ ports: [{ port: 80 }] });
+    expect(refused(unknown.chart)).toBe(
+      '[test/db] declaration: StatefulSet prod/db exposeViaService("db-client").ports: the Service would have no target: ' +
+        'no container has the port 80; set targetPort to one of the container ports, which are 5432 (sql); or add the port to a container',
+    );
+    const external = db();
+    external.workload.exposeViaService({ serviceType: kplus.ServiceType.EXTERNAL_NAME });
+    expect(refused(external.chart)).toMatch(
+      /^\[test\/db\] service-type-fields: StatefulSet prod\/db exposeViaService\("db-client"\)\.type: a Service of type ExternalName points to an external host/,
+    );
+  });
+});
+
+describe('exposure', () => {
+  const errors = (use: (it: ReturnType<typeof db>) => void, props: object = {}) => {
+    const it = db(props);
+    use(it);
+    return it.workload.findings
+      .filter((f) => f.severity === 'error')
+      .map(({ ruleId, path, message, fix }) => [ruleId, path, message, fix]);
+  };
+
+  test('fails a port that no container has, by Service, field and effect', () => {
+    expect(errors(({ workload }) => workload.addClientService({ name: 'web', ports: ['sql', 'http'] }))).toEqual([
+      [
+        'declaration',
+        'addClientService("web").ports',
+        'the Service would have no target: no container has a port named "http"',
+        'use one of the container ports (sql), or add the port to a container',
+      ],
+    ]);
+  });
+
+  test('fails a port of a network policy in the same way', () => {
+    expect(errors(({ workload }) => workload.addNetworkPolicy({ clientPorts: ['http'] }))).toEqual([
+      [
+        'declaration',
+        'addNetworkPolicy("db").clientPorts',
+        'the NetworkPolicy would allow no traffic: no container has a port named "http"',
+        'use one of the container ports (sql), or add the port to a container',
+      ],
+    ]);
+  });
+
+  test('fails an empty list of ports', () => {
+    expect(errors(({ workload }) => workload.addClientService({ ports: [] }))).toEqual([
+      [
+        'service-type-fields',
+        'addClientService("db-client").ports',
+        'the list is empty: the API server rejects a Service without a port',
+        'list some of the container ports (sql), or leave the list out to expose all of them',
+      ],
+    ]);
+  });
+
+  test('fails protocols of ports that do not exist, in every kind of Service', () => {
+    const appProtocols = { sql: 'tcp', zz: 'http' };
+    expect(
+      errors(
+        ({ workload }) => {
+          workload.addClientService({ appProtocols });
+          workload.addPeerServices({ appProtocols });
+        },
+        { headlessService: { appProtocols } },
+      ).map(([, path, message]) => [path, message]),
+    ).toEqual(
+      ['headlessService', 'addClientService("db-client")', 'addPeerServices'].map((path) => [
+        path,
+        'appProtocols has an entry for zz, but no container port has that name, so the entry has no effect',
+      ]),
+    );
+  });
+
+  test('a port may come after the Service that names it', () => {
+    expect(
+      errors(({ workload, container }) => {
+        workload.addClientService({ ports: ['late'], appProtocols: { late: 'http' } });
+        container.addPort({ name: 'late', number: 8080 });
+      }),
+    ).toEqual([]);
+  });
+
+  test('fails ExternalName, which has no pods', () => {
+    expect(errors(({ workload }) => workload.addClientService({ type: kplus.ServiceType.EXTERNAL_NAME }))).toEqual([
+      [
+        'service-type-fields',
+        'addClientService.type',
+        'a Service of type ExternalName points to an external host instead of pods, and the API server rejects it without a host name',
+        'choose CLUSTER_IP, NODE_PORT or LOAD_BALANCER',
+      ],
+    ]);
+  });
+
+  test('a Service for clients takes a traffic policy where its type has one, and IP families', () => {
+    const { chart, workload } = db();
+    workload.addClientService({
+      type: kplus.ServiceType.NODE_PORT,
+      externalTrafficPolicy: ExternalTrafficPolicy.LOCAL,
+      ipFamilies: [IpFamily.IPV6, IpFamily.IPV4],
+      ipFamilyPolicy: IpFamilyPolicy.REQUIRE_DUAL_STACK,
+    });
+    expect(rendered(chart)['Service/db-client'].spec).toEqual({
+      type: 'NodePort',
+      externalTrafficPolicy: 'Local',
+      ipFamilies: ['IPv6', 'IPv4'],
+      ipFamilyPolicy: 'RequireDualStack',
+      ports: [{ name: 'sql', port: 5432, targetPort: 'sql', protocol: 'TCP' }],
+      selector: { 'app.kubernetes.io/name': 'db', 'app.kubernetes.io/instance': 'db' },
+    });
+  });
+});
+
+describe('policy peer', () => {
+  const labels = { app: 'web' };
+
+  test('a range of addresses stays one', () => {
+    expect(policyPeer(kplus.NetworkPolicyIpBlock.ipv4(chart(), 'b', '198.18.0.0/15'))).toEqual([
+      { ipBlock: { cidr: '198.18.0.0/15' } },
+    ]);
+  });
+
+  test('pods are named by their labels, in the namespace of the policy or in each one that is named', () => {
+    const scope = chart();
+    const namespaces = kplus.Namespaces.select(scope, 'n', { names: ['a', 'b'] });
+    expect(policyPeer(kplus.Pods.select(scope, 'here', { labels }))).toEqual([
+      { podSelector: { matchLabels: labels } },
+    ]);
+    expect(policyPeer(kplus.Pods.select(scope, 'there', { labels, namespaces }))).toEqual(
+      ['a', 'b'].map((name) => ({
+        podSelector: { matchLabels: labels },
+        namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
+      })),
+    );
+  });
+
+  test('namespaces may be selected by labels', () => {
+    const scope = chart();
+    const namespaces = kplus.Namespaces.select(scope, 'n', { labels: { team: 'x' } });
+    expect(policyPeer(kplus.Pods.select(scope, 'pods', { labels, namespaces }))).toEqual([
+      { podSelector: { matchLabels: labels }, namespaceSelector: { matchLabels: { team: 'x' } } },
+    ]);
+  });
+});
+
+describe('server', () => {
+  function of(props: StatefulWorkloadProps) {
+    const scope = chart();
+    const workload = new StatefulWorkload(scope, 'db', { replicas: 3, ...props });
+    const mistakes = workload.findings.filter(({ ruleId }) => !ruleId.startsWith('software-'));
+    return { scope, workload, problems: mistakes.map(({ path, message, fix }) => `${path}: ${message}; ${fix}`) };
+  }
+
+  const container = (props: StatefulWorkloadProps) => set(of(props).scope).spec.template.spec.containers[0];
+  const values = ({ env }: any) =>
+    Object.fromEntries(env.map(({ name, value, valueFrom }: any) => [name, value ?? valueFrom]));
+
+  test('what the author writes of the set stands in place of ours, and an undefined value does not', () => {
+    const { spec } = set(
+      of({ software: Software.KAFKA, runAs: 2000, terminationGracePeriod: Duration.minutes(5), untracked: undefined })
+        .scope,
+    );
+    expect(spec.template.spec).toMatchObject({
+      securityContext: { runAsUser: 2000, fsGroup: 2000 },
+      terminationGracePeriodSeconds: 300,
+    });
+    expect(Object.keys(spec.selector.matchLabels)).toContain('cdk8s-stateful.dev/set');
+  });
+
+  test('members that are said of the same kind keep what the server needs of them', () => {
+    const { spec, metadata } = set(
+      of({ software: Software.ZOOKEEPER, replicas: 5, members: Members.quorum({ bootstrapSize: 5 }) }).scope,
+    );
+    expect([spec.podManagementPolicy, metadata.annotations['cdk8s-stateful.dev/bootstrap']]).toEqual([
+      'Parallel',
+      'together, 5',
+    ]);
+  });
+
+  test('what the author writes of the server stands in place of ours; variables, ports and resources are merged', () => {
+    const zookeeper = container({
+      software: Software.ZOOKEEPER,
+      server: {
+        image: 'registry.example/zookeeper:3.9.6',
+        envVariables: {
+          ZOO_AUTOPURGE_PURGEINTERVAL: kplus.EnvValue.fromValue('1'),
+          ZOO_TICK_TIME: kplus.EnvValue.fromValue('3000'),
+        },
+        ports: [{ name: 'metrics', number: 7000 }],
+        resources: { memory: { request: Size.gibibytes(4) } },
+      },
+    });
+    expect(zookeeper).toMatchObject({
+      name: 'zookeeper',
+      image: 'registry.example/zookeeper:3.9.6',
+      resources: { requests: { cpu: '200m', memory: '4Gi' } },
+    });
+    expect(values(zookeeper)).toMatchObject({
+      ZOO_AUTOPURGE_PURGEINTERVAL: '1',
+      ZOO_TICK_TIME: '3000',
+      ZOO_STANDALONE_ENABLED: 'false',
+    });
+    expect(zookeeper.ports.map(({ name }: any) => name)).toEqual(['client', 'server', 'election', 'metrics']);
+  });
+
+  test('args follow ours, and with a command of the author ours are left out', () => {
+    const args = ['--quota-backend-bytes=8589934592'];
+    expect(container({ software: Software.ETCD, server: { args } }).args.slice(-2)).toEqual([
+      '--strict-reconfig-check=true',
+      ...args,
+    ]);
+    expect(container({ software: Software.ETCD, server: { command: ['etcd'], args } }).args).toEqual(args);
+  });
+
+  test('the claim is as large as the author says, and of the class', () => {
+    const { spec } = set(
+      of({ software: Software.REDIS, server: { claim: { storage: Size.gibibytes(100), storageClassName: 'fast' } } })
+        .scope,
+    );
+    expect(spec.volumeClaimTemplates[0].spec).toMatchObject({
+      storageClassName: 'fast',
+      resources: { requests: { storage: '100Gi' } },
+    });
+  });
+
+  test('the password comes from the Secret, and reaches whoever has to know it', () => {
+    const secretKeyRef = { name: 'redis', key: 'password' };
+    const redis = container({ software: Software.REDIS, server: { passwordSecret: 'redis' } });
+    expect(values(redis).REDISCLI_AUTH).toEqual({ secretKeyRef });
+    expect(redis.args.slice(-4)).toEqual(['--requirepass', '$(REDISCLI_AUTH)', '--masterauth', '$(REDISCLI_AUTH)']);
+  });
+
+  test('fails MySQL without a password, and says the line that is missing', () => {
+    const { problems, scope } = of({ software: Software.MYSQL });
+    expect(problems).toEqual([
+      "server.passwordSecret: mysql has no password, and does not create its database without one; write server: { passwordSecret: '<name>' } with the name of a Secret that has the password in the key password",
+    ]);
+    expect(refusal(scope)).toContain('server.passwordSecret');
+    expect(
+      of({
+        software: Software.MYSQL,
+        server: { envVariables: { MYSQL_ALLOW_EMPTY_PASSWORD: kplus.EnvValue.fromValue('yes') } },
+      }).problems,
+    ).toEqual([]);
+  });
+
+  test('fails a name that there is not, and options of a server that nobody names', () => {
+    expect(of({ software: 'oracle' as Software }).problems[0]).toMatch(
+      /^software: "oracle" is not a supported value for software; write one of zookeeper, kafka, /,
+    );
+    expect(of({ server: { image: 'x:1' } }).problems[0]).toMatch(/^server: software is not set/);
+  });
+
+  test('fails a Secret that the server is not told of', () => {
+    expect(of({ software: Software.ETCD, server: { passwordSecret: 'etcd' } }).problems[0]).toMatch(
+      /^server\.passwordSecret: this library does not configure a password for etcd/,
+    );
+  });
+
+  test('a container that is added stands beside the server', () => {
+    const { workload, scope } = of({ software: Software.REDIS });
+    workload.addContainer({ name: 'exporter', image: 'example/exporter:1' });
+    expect(set(scope).spec.template.spec.containers.map(({ name }: any) => name)).toEqual(['redis', 'exporter']);
+  });
+});
+
+describe('set services', () => {
+  test('each further Service or policy is a construct of its own', () => {
+    const { chart, workload, container } = db();
+    container.addPort({ name: 'metrics', number: 9100 });
+    const services = [
+      workload.addClientService(),
+      workload.addClientService({ name: 'db-metrics', ports: ['metrics'] }),
+    ];
+    const policies = [
+      workload.addNetworkPolicy(),
+      workload.addNetworkPolicy({ name: 'db-metrics', clientPorts: ['metrics'] }),
+    ];
+    expect([...services, ...policies].map((object) => object.node.id)).toEqual([
+      'ClientService',
+      'ClientService2',
+      'NetworkPolicy',
+      'NetworkPolicy2',
+    ]);
+    expect(rendered(chart)['Service/db-metrics'].spec.ports.map((port: any) => port.port)).toEqual([9100]);
+  });
+
+  test('the Services of single pods are written before the set that waits for them', () => {
+    const { chart, workload } = db();
+    workload.addPeerServices();
+    expect(Testing.synth(chart).map(({ kind, metadata }) => `${kind}/${metadata.name}`)).toEqual([
+      'Service/db',
+      'Service/db-0-peer',
+      'Service/db-1-peer',
+      'Service/db-2-peer',
+      'StatefulSet/db',
+      'PodDisruptionBudget/db',
+    ]);
+  });
+});

@@ -1,0 +1,242 @@
+import { execFileSync } from 'child_process';
+import { Size, Testing, Yaml } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import {
+  Corrections,
+  ManifestChecker,
+  ManifestDiff,
+  Software,
+  StatefulWorkload,
+  StatefulWorkloadProps,
+} from '../../src';
+import { rendered } from '../servers/support';
+
+const V1 = { corrections: Corrections.V1 };
+const FOR_FLUX = /\$[${]/;
+
+type Container = (set: StatefulWorkload) => Partial<kplus.ContainerProps>;
+
+const declared = (container: Container, props: StatefulWorkloadProps = {}) =>
+  rendered((chart) => {
+    const set = new StatefulWorkload(chart, 'my-db', { replicas: 13, runAs: 999, ...props });
+    const server = set.addContainer({
+      image: 'example.com/db:1',
+      ports: [{ name: 'db', number: 1 }],
+      ...container(set),
+    });
+    set.claim('data', { storage: Size.gibibytes(1) }).mount(server, '/data');
+    return set;
+  });
+const warnsOfFlux = ({ server }: ReturnType<typeof declared>) =>
+  server.findings.some(({ ruleId }) => ruleId === 'corrections-missing');
+
+/** What the container's command prints in the pod of this ordinal. */
+function output({ pod }: ReturnType<typeof declared>, ordinal: number): string {
+  const [{ command, args = [], env }] = pod.containers;
+  const hasOrdinal = env.some(({ name }: any) => name === 'POD_ORDINAL');
+  return execFileSync(command[0], [...command.slice(1), ...args], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+    env: { PATH: process.env.PATH, POD_NAME: `my-db-${ordinal}`, ...(hasOrdinal && { POD_ORDINAL: `${ordinal}` }) },
+  }).trim();
+}
+
+describe('byOrdinal()', () => {
+  const container: Container = (set) => ({
+    command: set.byOrdinal({
+      first: ['echo', 'first'],
+      ordinals: { 2: ['sh', '-c', set.selfShell('echo {name} {ordinal+1}')] },
+      others: ['echo', 'other'],
+    }),
+    args: ['argument'],
+  });
+
+  test('with the corrections, Flux finds nothing to replace, and each pod runs its command', () => {
+    const corrected = declared(container, V1);
+    expect(corrected.yaml).not.toMatch(FOR_FLUX);
+    expect([0, 2, 10, 12].map((ordinal) => output(corrected, ordinal))).toEqual([
+      'first argument',
+      'my-db-2 3',
+      'other argument',
+      'other argument',
+    ]);
+    expect(warnsOfFlux(corrected)).toBe(false);
+  });
+
+  test('without them, the command is the released one, and there is a warning', () => {
+    const released = declared(container);
+    expect(released.pod.containers[0].command[2]).toMatch(/^case "\$\{POD_NAME##\*-\}" in\n0\) /);
+    expect(warnsOfFlux(released)).toBe(true);
+  });
+
+  test("a user's variable stays for Flux", () => {
+    const { pod } = declared((set) => ({ command: set.byOrdinal({ others: ['echo', '${DOMAIN}'] }) }), V1);
+    expect(pod.containers[0].command[2]).toBe(`case "$POD_NAME" in\n*) exec echo '\${DOMAIN}' "$@" ;;\nesac`);
+  });
+});
+
+describe('selfShell()', () => {
+  test('the script is found behind an option that takes a name', () => {
+    const set = declared((own) => ({ command: ['bash', '-c', '-o', 'pipefail', own.selfShell('echo {name}')] }), V1);
+    expect(set.pod.containers[0].command[4]).not.toMatch(FOR_FLUX);
+    expect(output(set, 12)).toBe('my-db-12');
+  });
+
+  const SCRIPTS = [
+    ['echo {fqdn}', 'my-db-12.my-db.prod.svc.cluster.local'],
+    ['echo {name}_data {ordinal}th "{name}{ordinal}"', 'my-db-12_data 12th my-db-1212'],
+    ['echo {ordinal+100} "{ordinal-1}"', '112 11'],
+    [`# the pod's name\necho "it's {name}" '' {ordinal}`, "it's my-db-12  12"],
+    ["cat <<END\nit's '{name}'\nEND\necho {ordinal}", "it's 'my-db-12'\n12"],
+    ['POD_ORDINAL={ordinal+1}; echo $POD_ORDINAL {ordinal}', '13 12'],
+    ['echo "$(echo {name})" $(echo {ordinal})', 'my-db-12 12'],
+  ];
+
+  describe.each(['sh', 'bash'])('in a script of %s', (shell) => {
+    test.each(SCRIPTS)('%j prints the same without braces', (script, expected) => {
+      const container: Container = (set) => ({ command: [shell, '-ec'], args: [set.selfShell(script)] });
+      const corrected = [V1, { ...V1, kubernetesVersion: '1.27' }].map((props) => declared(container, props));
+      for (const { yaml } of corrected) expect(yaml).not.toMatch(FOR_FLUX);
+      expect([declared(container), ...corrected].map((each) => output(each, 12))).toEqual([
+        expected,
+        expected,
+        expected,
+      ]);
+    });
+  });
+
+  test('probes and hooks are corrected too', () => {
+    const container: Container = (set) => {
+      const command = ['sh', '-c', set.selfShell('test -e {name}')];
+      const [probe, hook] = [kplus.Probe.fromCommand(command), kplus.Handler.fromCommand(command)];
+      return { startup: probe, readiness: probe, liveness: probe, lifecycle: { postStart: hook, preStop: hook } };
+    };
+    expect(declared(container, V1).yaml.match(/test -e \$POD_NAME$/gm)).toHaveLength(5);
+    expect(warnsOfFlux(declared(container))).toBe(true);
+  });
+
+  test.each([
+    [['elasticsearch', '-Enode.name={name}']],
+    [['sh', '-c', 'exec "$@"', 'sh', '-Enode.name={name}']],
+    [['sh', '-c', "echo 'node.name: {name}' > config"]],
+    [['sh', '-c', "cat <<'END' > config\nnode.name: {name}\nEND"]],
+    [['sh', '-c', 'echo "node.name: \\{name}" \\{name} ${name} > config']],
+  ])('%j keeps its braces, since no shell reads them, and gets no warning', (words) => {
+    const container: Container = (set) => ({ command: words.map((word) => set.selfShell(word)) });
+    expect(declared(container, V1).pod).toEqual(declared(container).pod);
+    expect(warnsOfFlux(declared(container))).toBe(false);
+  });
+
+  test('a script that was written without it stays as it is', () => {
+    const { pod } = declared(() => ({ command: ['sh', '-c', 'echo ${POD_NAME}'] }), V1);
+    expect(pod.containers[0].command[2]).toBe('echo ${POD_NAME}');
+  });
+});
+
+describe('check and diff read the corrected scripts like the released ones', () => {
+  const script = (image: string, template: string): Container => {
+    return (set) => ({ image, command: ['sh', '-c', set.selfShell(template)] });
+  };
+  const redis = (args: string[]): Container => {
+    return (set) => ({
+      image: 'redis:8.2',
+      command: set.byOrdinal({ first: ['redis-server'], others: ['redis-server', '--replicaof', set.fqdn(0), '1'] }),
+      args,
+    });
+  };
+  const CONTAINERS: Array<[string, Container]> = [
+    ['Redis', redis(['--appendonly', 'yes'])],
+    ['a peer Service that is missing', script('example.com/db:1', 'exec db --advertise={name}-peer.prod.svc:1')],
+    ['MariaDB', script('mariadb:11.8', 'exec mariadbd --datadir=/data/{name}_db --server-id={ordinal+100}')],
+    [
+      'ZooKeeper',
+      script('zookeeper:3.9.5', 'ZOO_MY_ID={ordinal+1} exec /docker-entrypoint.sh zkServer.sh start-foreground'),
+    ],
+    [
+      'Kafka',
+      script(
+        'apache/kafka:4.3.1',
+        'export KAFKA_NODE_ID={ordinal} KAFKA_LOG_DIRS=/data/{name}; exec /etc/kafka/docker/run',
+      ),
+    ],
+    [
+      'etcd',
+      script(
+        'bitnami/etcd:3.6.1',
+        'exec etcd --name={name} --data-dir=/data/{ordinal} --advertise-client-urls=http://{fqdn}:1',
+      ),
+    ],
+    ['a wrong Service', script('example.com/db:1', 'exec db --advertise=http://{name}.missing.prod.svc:1')],
+  ];
+
+  test.each(CONTAINERS)('%s gets the same findings, and the correction is a rolling update', (_, container) => {
+    const [released, corrected] = [{}, V1].map((props) => yamlOf(container, props));
+    const ruleIds = (yaml: string) => new ManifestChecker().checkYaml(yaml).map(({ ruleId }) => ruleId);
+    expect(ruleIds(corrected)).toEqual(ruleIds(released));
+    expect(new ManifestDiff().compareYaml(released, corrected).changes.map(({ effect }) => effect)).toEqual([
+      'rolling-restart',
+    ]);
+  });
+
+  test.each<[string, Container, Container]>([
+    [
+      'a data directory by name',
+      script('mariadb:11.8', 'exec mariadbd --datadir=/data/{name}'),
+      script('mariadb:11.8', 'exec mariadbd --datadir=/data/{name}_db'),
+    ],
+    [
+      'a data directory by ordinal',
+      script('mariadb:11.8', 'exec mariadbd --datadir=/data/db'),
+      script('mariadb:11.8', 'exec mariadbd --datadir=/data/{ordinal}'),
+    ],
+    ['an argument after byOrdinal()', redis(['--dir', '/data']), redis(['--dir', '/data/other'])],
+  ])('with the corrections, diff sees that %s moves the data', (_, before, after) => {
+    const { changes } = new ManifestDiff().compareYaml(yamlOf(before, V1), yamlOf(after, V1));
+    expect(changes.map(({ ruleId }) => ruleId)).toContain('diff-data-moved');
+  });
+
+  test('the name of a peer Service counts as used', () => {
+    const { server } = declared((set) => {
+      set.addPeerServices();
+      return script('example.com/db:1', 'exec db --advertise={peerFqdn}:1')(set);
+    }, V1);
+    expect(server.findings.map(({ ruleId }) => ruleId)).not.toContain('peer-services-unused');
+  });
+
+  /** The container is put into a valid set afterwards, since the synth would refuse the mistakes that some of them have. */
+  function yamlOf(container: Container, props: StatefulWorkloadProps): string {
+    const aside = new StatefulWorkload(Testing.chart(), 'my-db', {
+      replicas: 13,
+      metadata: { namespace: 'prod' },
+      ...props,
+    });
+    aside.addContainer({ image: 'none', ...container(aside) });
+    const [{ image, command, args }] = aside._podSpec().containers;
+    const { objects, pod } = declared(() => ({}));
+    Object.assign(pod.containers[0], { image, command, args });
+    return Yaml.stringify(...objects);
+  }
+});
+
+describe('a set that is declared by software', () => {
+  const bySoftware = (software: Software, props = {}) =>
+    rendered((chart) => {
+      const server = [Software.MYSQL, Software.POSTGRES].includes(software) ? { passwordSecret: 'password' } : {};
+      return new StatefulWorkload(chart, 'db', { software, replicas: 3, server, ...props });
+    });
+
+  test('the annotation is there before any synth', () => {
+    const { statefulSet } = new StatefulWorkload(Testing.chart(), 'db', { software: Software.ZOOKEEPER, ...V1 });
+    expect(statefulSet.toJson().metadata.annotations['kustomize.toolkit.fluxcd.io/substitute']).toBe('disabled');
+  });
+
+  test.each(Object.values(Software))('%s keeps its pods, and Flux skips it if there are braces in them', (software) => {
+    const [released, corrected] = [{}, V1].map((props) => bySoftware(software, props).object('StatefulSet'));
+    expect(corrected.spec).toEqual(released.spec);
+    const hasBraces = ['kafka', 'mysql', 'postgres', 'redis', 'zookeeper'].includes(software);
+    expect(FOR_FLUX.test(JSON.stringify(released))).toBe(hasBraces);
+    expect(corrected.metadata.annotations?.['kustomize.toolkit.fluxcd.io/substitute']).toBe(
+      hasBraces ? 'disabled' : undefined,
+    );
+  });
+});

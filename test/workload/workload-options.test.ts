@@ -1,0 +1,527 @@
+import { App, Chart, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import {
+  ClusterContext,
+  Disruption,
+  ExternalTrafficPolicy,
+  IpFamily,
+  IpFamilyPolicy,
+  Members,
+  PeerSelection,
+  PodDefaults,
+  Software,
+  Spread,
+  StatefulIdentity,
+  StatefulWorkload,
+  UnhealthyPodEviction,
+  UpdatePolicy,
+  WhenUnsatisfiable,
+} from '../../src';
+import { chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
+
+describe('cluster context', () => {
+  function inContext(context: Record<string, unknown>) {
+    const app = Testing.app();
+    for (const [key, value] of Object.entries(context)) app.node.setContext(key, value);
+    return new Chart(app as App, 'test', { namespace: 'prod' });
+  }
+
+  test('an app says its version and cluster domain once for all workloads', () => {
+    const scope = inContext({
+      [ClusterContext.KUBERNETES_VERSION]: 'v1.27.3',
+      [ClusterContext.CLUSTER_DOMAIN]: 'k8s.example.org.',
+    });
+    const { workload } = db({}, scope);
+    expect(workload.fqdn(0)).toBe('db-0.db.prod.svc.k8s.example.org');
+    expect(pod(scope).containers[0].env.map((e: any) => e.name)).toEqual(['POD_NAME']);
+  });
+
+  test("a workload's own props win", () => {
+    const scope = inContext({ [ClusterContext.CLUSTER_DOMAIN]: 'k8s.example.org' });
+    expect(db({ clusterDomain: 'other.example.org' }, scope).workload.identity.serviceFqdn).toBe(
+      'db.prod.svc.other.example.org',
+    );
+  });
+
+  test('the version decides what the API server rejects', () => {
+    const digit = (kubernetesVersion: string) => ruleIds(db({ kubernetesVersion }, undefined, '0db').workload);
+    expect([digit('1.28'), digit('1.36')]).toEqual([['service-name-dns1035'], []]);
+  });
+
+  test('fails a version and a domain that are none', () => {
+    const message = refusal(db({ kubernetesVersion: '28', clusterDomain: 'a b' }).chart);
+    expect(message).toContain('target: StatefulSet prod/db kubernetesVersion: "28" is not valid');
+    expect(message).toContain('target: StatefulSet prod/db clusterDomain: "a b" is not valid');
+  });
+});
+
+describe('disruption', () => {
+  const budget = (disruption: Disruption | undefined, replicas = 5, more: any = {}) => {
+    const { minAvailable, maxUnavailable } =
+      rendered(db({ replicas, disruption, ...more }).chart)['PodDisruptionBudget/db']?.spec ?? {};
+    return { minAvailable, maxUnavailable };
+  };
+
+  test.each([
+    ['one at a time, unless something else is said', undefined, { maxUnavailable: 1 }],
+    ['one at a time', Disruption.oneAtATime(), { maxUnavailable: 1 }],
+    ['the bare majority of five', Disruption.keepMajority(), { minAvailable: 3 }],
+    ['a number that stays', Disruption.keepAtLeast(4), { minAvailable: 4 }],
+    ['a percentage that stays, rounded up', Disruption.keepAtLeastPercent(50), { minAvailable: 3 }],
+    ['a number that may be away', Disruption.atMost(2), { maxUnavailable: 2 }],
+    ['a percentage that may be away, rounded up', Disruption.atMostPercent(30), { maxUnavailable: 2 }],
+    ['an outage', Disruption.allowOutage('a cache'), { maxUnavailable: 1 }],
+    ['every member, so that nothing drains', Disruption.blockDrains('by hand'), { minAvailable: 5 }],
+  ])('a budget in whole numbers: %s', (_, disruption, spec) => {
+    expect(budget(disruption)).toEqual({ minAvailable: undefined, maxUnavailable: undefined, ...spec });
+  });
+
+  test('majorities are the smallest number above the half', () => {
+    expect([3, 4, 5, 7].map((replicas) => budget(Disruption.keepMajority(), replicas).minAvailable)).toEqual([
+      2, 3, 3, 4,
+    ]);
+  });
+
+  test('no budget at all is a choice with a reason, which acknowledges its absence', () => {
+    const { chart, workload } = db({ disruption: Disruption.none('the operator has one') });
+    expect(Object.keys(rendered(chart))).toEqual(['Service/db', 'StatefulSet/db']);
+    expect(rendered(chart)['StatefulSet/db'].metadata.annotations).toEqual({
+      'cdk8s-stateful.dev/ignore': 'pdb-present: the operator has one',
+    });
+    expect(ruleIds(workload, 'warning')).toEqual([]);
+  });
+
+  test('fails drains that are blocked without a reason, and accepts them with one', () => {
+    expect(ruleIds(db({ disruption: Disruption.keepAtLeast(3) }).workload)).toEqual(['pdb-never-evictable']);
+    expect(ruleIds(db({ disruption: Disruption.blockDrains('by hand, on Mondays') }).workload)).toEqual([]);
+  });
+
+  test('fails a quorum of two without an explicit choice, and accepts the outage with a reason', () => {
+    const members = Members.quorum();
+    expect(ruleIds(db({ replicas: 2, members }).workload)).toContain('pdb-quorum');
+    expect(
+      ruleIds(db({ replicas: 2, members, disruption: Disruption.allowOutage('a test bed') }).workload),
+    ).not.toContain('pdb-quorum');
+  });
+
+  test('when an unready pod may be evicted is what the API calls it', () => {
+    const policy = (unhealthyPodEviction: UnhealthyPodEviction) =>
+      rendered(db({ unhealthyPodEviction }).chart)['PodDisruptionBudget/db'].spec.unhealthyPodEvictionPolicy;
+    expect([policy(UnhealthyPodEviction.ALWAYS_ALLOW), policy(UnhealthyPodEviction.IF_HEALTHY_BUDGET)]).toEqual([
+      'AlwaysAllow',
+      'IfHealthyBudget',
+    ]);
+  });
+});
+
+describe('members', () => {
+  const MEMBERS = 'cdk8s-stateful.dev/members';
+  const BOOTSTRAP = 'cdk8s-stateful.dev/bootstrap';
+
+  function of(members?: Members, replicas = 3) {
+    const { chart, workload } = db({ members, replicas });
+    const objects = rendered(chart);
+    const { metadata, spec } = objects['StatefulSet/db'];
+    return {
+      workload,
+      annotations: metadata.annotations,
+      template: spec.template.metadata.annotations,
+      policy: spec.podManagementPolicy,
+      published: objects['Service/db'].spec.publishNotReadyAddresses,
+      eviction: objects['PodDisruptionBudget/db'].spec.unhealthyPodEvictionPolicy,
+    };
+  }
+
+  test('members are independent unless something else is said: nothing is annotated, a broken pod never holds up a drain', () => {
+    for (const members of [undefined, Members.independent()]) {
+      expect(of(members)).toMatchObject({
+        annotations: undefined,
+        policy: 'OrderedReady',
+        published: undefined,
+        eviction: 'AlwaysAllow',
+      });
+    }
+  });
+
+  test('a quorum is an annotation of the set, never of its pods, and an unready member stays while the budget is short', () => {
+    expect(of(Members.quorum())).toMatchObject({
+      annotations: { [MEMBERS]: 'quorum' },
+      template: undefined,
+      policy: 'OrderedReady',
+      eviction: 'IfHealthyBudget',
+    });
+  });
+
+  test('followers of a primary start after it, find it while it loads, and stay while it is away', () => {
+    expect(of(Members.primary())).toMatchObject({
+      annotations: undefined,
+      policy: 'OrderedReady',
+      published: true,
+      eviction: 'IfHealthyBudget',
+    });
+  });
+
+  test('what is said of members adds to what is known of their kind, and another kind stands alone', () => {
+    const known = Members.quorum({ bootstrapTogether: true });
+    const five = Members.quorum({ bootstrapSize: 5 })._or(known);
+    expect([five.decidesByMajority, five.bootstrapTogether, five.bootstrapSize]).toEqual([true, true, 5]);
+    const alone = Members.independent()._or(known);
+    expect([alone.decidesByMajority, alone.bootstrapTogether]).toEqual([false, false]);
+  });
+
+  test('members that bootstrap together start in parallel and are published before they are ready, by one word', () => {
+    expect(of(Members.independent({ bootstrapTogether: true }))).toMatchObject({
+      annotations: { [BOOTSTRAP]: 'together, 3' },
+      policy: 'Parallel',
+      published: true,
+    });
+  });
+
+  test('a quorum that bootstraps together has acknowledged the price of Parallel', () => {
+    const { annotations, workload } = of(Members.quorum({ bootstrapTogether: true }));
+    expect(annotations['cdk8s-stateful.dev/ignore']).toBe(
+      'parallel-update-drops-quorum: the members bootstrap together, which needs Parallel',
+    );
+    expect(ruleIds(workload, 'warning')).toEqual([]);
+  });
+
+  test('the number of members at the first start is kept when the set has grown', () => {
+    expect(of(Members.independent({ bootstrapTogether: true, bootstrapSize: 3 }), 5).annotations).toEqual({
+      [BOOTSTRAP]: 'together, 3',
+    });
+  });
+
+  test('what was said can be read back', () => {
+    const members = Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 });
+    expect([members.decidesByMajority, members.bootstrapTogether, members.bootstrapSize]).toEqual([true, true, 3]);
+    const plain = Members.independent();
+    expect([plain.decidesByMajority, plain.bootstrapTogether, plain.bootstrapSize]).toEqual([false, false, undefined]);
+  });
+});
+
+describe('named software', () => {
+  test('one line is a whole declaration: a Service, a StatefulSet with its claim, and a budget', () => {
+    const scope = chart();
+    new StatefulWorkload(scope, 'zk', { software: Software.ZOOKEEPER, replicas: 3 });
+    const objects = rendered(scope);
+    expect(Object.keys(objects)).toEqual(['Service/zk', 'StatefulSet/zk', 'PodDisruptionBudget/zk']);
+    expect(objects['StatefulSet/zk'].spec.volumeClaimTemplates).toHaveLength(1);
+  });
+});
+
+describe('peers', () => {
+  const list = (members?: PeerSelection, props: any = {}) =>
+    db({ replicas: 5, ...props }).workload.identity.peers('{ordinal}', { members });
+
+  test('a list names every member, or those that were chosen, ascending', () => {
+    expect(list()).toBe('0,1,2,3,4');
+    expect(list(PeerSelection.all())).toBe('0,1,2,3,4');
+    expect(list(PeerSelection.first())).toBe('0');
+    expect(list(PeerSelection.first(2))).toBe('0,1');
+    expect(list(PeerSelection.others(2))).toBe('0,1,3,4');
+    expect(list(PeerSelection.only(3, 1, 3))).toBe('1,3');
+  });
+
+  test('a selection follows the first ordinal of the set', () => {
+    expect(list(PeerSelection.first(2), { ordinalsStart: 5 })).toBe('5,6');
+    expect(list(PeerSelection.others(5), { ordinalsStart: 5 })).toBe('6,7,8,9');
+  });
+
+  test('members that bootstrap together are listed as they were at the first start, unless all are asked for', () => {
+    const members = Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 });
+    expect(list(undefined, { members })).toBe('0,1,2');
+    expect(list(PeerSelection.bootstrap(), { members })).toBe('0,1,2');
+    expect(list(PeerSelection.all(), { members })).toBe('0,1,2,3,4');
+  });
+
+  test('an autoscaled set lists the members that always exist', () => {
+    expect(list(undefined, { replicas: undefined, autoscale: { min: 2, max: 9 } })).toBe('0,1');
+  });
+
+  test('the separator stands between two members and nowhere else', () => {
+    const { identity } = db().workload;
+    expect(identity.peers('{host}', { separator: ' ' })).toBe('db-0.db db-1.db db-2.db');
+    expect(identity.peers('{name}', { separator: '' })).toBe('db-0db-1db-2');
+    expect(identity.peers('{name}', { separator: ',', members: PeerSelection.first() })).toBe('db-0');
+  });
+
+  test('fails a member that the set has not: at synth where a workload is asked, at once where an identity stands alone', () => {
+    const { workload, chart: scope } = db({ replicas: 5 });
+    workload.identity.peers('{ordinal}', { members: PeerSelection.only(5) });
+    expect(refusal(scope)).toContain('[test/db] ordinal-unknown: ');
+    const alone = new StatefulIdentity({ setName: 'db', serviceName: 'db', replicas: 5 });
+    expect(() => alone.peers('{ordinal}', { members: PeerSelection.only(5) })).toThrow(/ordinal 5/);
+  });
+});
+
+describe('pod defaults', () => {
+  const of = (podDefaults?: PodDefaults, more: any = {}) => pod(db({ podDefaults, ...more }).chart);
+
+  test('the recommended defaults meet the level restricted and tell each pod who it is', () => {
+    const spec = of();
+    expect(spec.securityContext).toEqual({
+      runAsNonRoot: true,
+      runAsUser: 1000,
+      runAsGroup: 1000,
+      fsGroup: 1000,
+      fsGroupChangePolicy: 'OnRootMismatch',
+      seccompProfile: { type: 'RuntimeDefault' },
+    });
+    expect(spec.containers[0].securityContext).toEqual({
+      allowPrivilegeEscalation: false,
+      capabilities: { drop: ['ALL'] },
+    });
+    expect([spec.automountServiceAccountToken, spec.enableServiceLinks]).toEqual([false, false]);
+    expect(spec.containers[0].env.map((e: any) => [e.name, e.valueFrom.fieldRef.fieldPath])).toEqual([
+      ['POD_NAME', 'metadata.name'],
+      ['POD_ORDINAL', "metadata.labels['apps.kubernetes.io/pod-index']"],
+    ]);
+  });
+
+  test('a version without the label of the ordinal gets the name alone', () => {
+    expect(of(undefined, { kubernetesVersion: '1.27' }).containers[0].env.map((e: any) => e.name)).toEqual([
+      'POD_NAME',
+    ]);
+  });
+
+  test('there is no default limit, pull policy, read-only root or startup probe', () => {
+    const [container] = of().containers;
+    expect(
+      ['resources', 'imagePullPolicy', 'startupProbe', 'livenessProbe'].filter((field) => field in container),
+    ).toEqual([]);
+    expect('readOnlyRootFilesystem' in container.securityContext).toBe(false);
+  });
+
+  test('a volume is writable without a user id too', () => {
+    expect(of(undefined, { runAs: undefined }).securityContext).toEqual({
+      runAsNonRoot: true,
+      fsGroup: 1000,
+      fsGroupChangePolicy: 'OnRootMismatch',
+      seccompProfile: { type: 'RuntimeDefault' },
+    });
+  });
+
+  test('without defaults the template holds what was said and nothing more', () => {
+    const { chart } = db({ podDefaults: PodDefaults.none(), runAs: undefined, selector: { app: 'x' } });
+    const { template } = set(chart).spec;
+    expect(template.metadata).toEqual({ labels: { app: 'x' } });
+    expect(template.spec).toEqual({
+      containers: [
+        {
+          image: 'example/db:1',
+          name: 'main',
+          ports: [{ containerPort: 5432, name: 'sql' }],
+          volumeMounts: [{ mountPath: '/data', name: 'data' }],
+          readinessProbe: { failureThreshold: 3, tcpSocket: { port: 5432 } },
+        },
+      ],
+    });
+  });
+
+  test('each default gives way to the field of its name', () => {
+    const spec = of(undefined, {
+      enableServiceLinks: true,
+      automountServiceAccountToken: true,
+      securityContext: { ensureNonRoot: false, fsGroup: 5 },
+    });
+    expect([spec.enableServiceLinks, spec.automountServiceAccountToken]).toEqual([true, true]);
+    expect([spec.securityContext.runAsNonRoot, spec.securityContext.fsGroup]).toEqual([false, 5]);
+  });
+});
+
+describe('service options', () => {
+  test('the headless Service takes name, families, protocols, annotations and the choice to publish', () => {
+    const { chart } = db({
+      headlessService: {
+        name: 'db-headless',
+        publishNotReadyAddresses: true,
+        appProtocols: { sql: 'example.com/sql' },
+        ipFamilies: [IpFamily.IPV6, IpFamily.IPV4],
+        ipFamilyPolicy: IpFamilyPolicy.PREFER_DUAL_STACK,
+        annotations: { a: 'b' },
+      },
+    });
+    const service = rendered(chart)['Service/db-headless'];
+    expect(service.metadata.annotations).toEqual({ a: 'b' });
+    expect(service.spec).toEqual({
+      clusterIP: 'None',
+      ipFamilies: ['IPv6', 'IPv4'],
+      ipFamilyPolicy: 'PreferDualStack',
+      ports: [{ appProtocol: 'example.com/sql', name: 'sql', port: 5432, protocol: 'TCP', targetPort: 5432 }],
+      publishNotReadyAddresses: true,
+      selector: { 'app.kubernetes.io/instance': 'db', 'app.kubernetes.io/name': 'db' },
+      type: 'ClusterIP',
+    });
+    expect(rendered(chart)['StatefulSet/db'].spec.serviceName).toBe('db-headless');
+  });
+
+  test('families and policies are what the API calls them', () => {
+    expect([Object.values(IpFamily), Object.values(IpFamilyPolicy)]).toEqual([
+      ['IPv4', 'IPv6'],
+      ['SingleStack', 'PreferDualStack', 'RequireDualStack'],
+    ]);
+  });
+
+  test('a Service for clients takes type, ports, stickiness, class, policy, protocols and annotations', () => {
+    const { chart, workload, container } = db();
+    container.addPort({ name: 'metrics', number: 9100 });
+    workload.addClientService({
+      name: 'db-read',
+      type: kplus.ServiceType.LOAD_BALANCER,
+      ports: ['sql'],
+      sticky: true,
+      loadBalancerClass: 'example.com/internal',
+      externalTrafficPolicy: ExternalTrafficPolicy.LOCAL,
+      appProtocols: { sql: 'example.com/sql' },
+      annotations: { a: 'b' },
+    });
+    const { metadata, spec } = rendered(chart)['Service/db-read'];
+    expect(metadata.annotations).toEqual({ a: 'b' });
+    expect(spec).toEqual({
+      externalTrafficPolicy: ExternalTrafficPolicy.LOCAL,
+      loadBalancerClass: 'example.com/internal',
+      ports: [{ appProtocol: 'example.com/sql', name: 'sql', port: 5432, protocol: 'TCP', targetPort: 'sql' }],
+      selector: { 'app.kubernetes.io/instance': 'db', 'app.kubernetes.io/name': 'db' },
+      sessionAffinity: 'ClientIP',
+      type: 'LoadBalancer',
+    });
+  });
+
+  test('without options it has the name of the set and every port, for ready pods alone', () => {
+    const { chart, workload } = db();
+    workload.addClientService();
+    expect(rendered(chart)['Service/db-client'].spec).toEqual({
+      ports: [{ name: 'sql', port: 5432, protocol: 'TCP', targetPort: 'sql' }],
+      selector: { 'app.kubernetes.io/instance': 'db', 'app.kubernetes.io/name': 'db' },
+      type: 'ClusterIP',
+    });
+  });
+
+  test('a Service for one pod asks for its name too', () => {
+    const { chart, workload } = db();
+    workload.addClientService({ name: 'db-primary', ordinal: 0 });
+    expect(rendered(chart)['Service/db-primary'].spec.selector['statefulset.kubernetes.io/pod-name']).toBe('db-0');
+  });
+
+  test('a NetworkPolicy lets members and named clients in, and out to members and DNS', () => {
+    const { chart, workload } = db();
+    const client = kplus.Pods.select(chart, 'clients', { labels: { app: 'web' } });
+    workload.addNetworkPolicy({ name: 'db-closed', clients: [client], clientPorts: ['sql'], restrictEgress: true });
+    const members = {
+      podSelector: { matchLabels: { 'app.kubernetes.io/instance': 'db', 'app.kubernetes.io/name': 'db' } },
+    };
+    expect(rendered(chart)['NetworkPolicy/db-closed'].spec).toEqual({
+      ...members,
+      policyTypes: ['Ingress', 'Egress'],
+      ingress: [
+        { from: [members] },
+        { from: [{ podSelector: { matchLabels: { app: 'web' } } }], ports: [{ port: 5432, protocol: 'TCP' }] },
+      ],
+      egress: [
+        { to: [members] },
+        {
+          ports: [
+            { port: 53, protocol: 'UDP' },
+            { port: 53, protocol: 'TCP' },
+          ],
+        },
+      ],
+    });
+  });
+});
+
+describe('spread', () => {
+  const constraints = (spread?: Spread, more: any = {}) =>
+    pod(db({ spread, ...more }).chart).topologySpreadConstraints?.map(
+      ({ labelSelector: _, ...constraint }: any) => constraint,
+    );
+  const HOST = { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway' };
+  const ZONE = { maxSkew: 1, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' };
+
+  test('pods are spread softly over hosts and zones, unless there is one, or nothing is defaulted', () => {
+    expect(constraints()).toEqual([HOST, ZONE]);
+    expect(constraints(Spread.soft())).toEqual([HOST, ZONE]);
+    expect(constraints(undefined, { replicas: 1, disruption: Disruption.allowOutage('a test') })).toBeUndefined();
+    expect(constraints(undefined, { podDefaults: PodDefaults.none() })).toBeUndefined();
+    expect(
+      constraints(undefined, {
+        replicas: undefined,
+        autoscale: { min: 1, max: 3 },
+        disruption: Disruption.allowOutage('a test'),
+      }),
+    ).toEqual([HOST, ZONE]);
+  });
+
+  test('a host each is hard, and zones stay soft', () => {
+    expect(constraints(Spread.perHost())).toEqual([{ ...HOST, whenUnsatisfiable: 'DoNotSchedule' }, ZONE]);
+  });
+
+  test("constraints of one's own take the place of the default", () => {
+    expect(
+      constraints(
+        Spread.of({
+          topologyKey: 'rack',
+          maxSkew: 2,
+          whenUnsatisfiable: WhenUnsatisfiable.DO_NOT_SCHEDULE,
+          minDomains: 3,
+        }),
+      ),
+    ).toEqual([{ maxSkew: 2, minDomains: 3, topologyKey: 'rack', whenUnsatisfiable: 'DoNotSchedule' }]);
+    expect(constraints(Spread.none())).toBeUndefined();
+  });
+
+  test('a constraint counts the pods of this set, whatever its selector is', () => {
+    const { chart } = db({ selector: { app: 'x' } });
+    expect(pod(chart).topologySpreadConstraints.map((c: any) => c.labelSelector)).toEqual([
+      { matchLabels: { app: 'x' } },
+      { matchLabels: { app: 'x' } },
+    ]);
+  });
+});
+
+describe('update policy', () => {
+  const strategy = (updatePolicy?: UpdatePolicy, more: any = {}) =>
+    set(db({ updatePolicy, ...more }).chart).spec.updateStrategy;
+
+  test('an update rolls over all pods, unless something else is said', () => {
+    expect(strategy()).toEqual({ type: 'RollingUpdate' });
+    expect(strategy(UpdatePolicy.rolling())).toEqual({ type: 'RollingUpdate' });
+  });
+
+  test('the ordinal from which pods are updated becomes the offset that the API counts', () => {
+    expect(strategy(UpdatePolicy.rolling({ fromOrdinal: 2 }))).toEqual({
+      type: 'RollingUpdate',
+      rollingUpdate: { partition: 2 },
+    });
+    expect(strategy(UpdatePolicy.rolling({ fromOrdinal: 6 }), { ordinalsStart: 5 })).toEqual({
+      type: 'RollingUpdate',
+      rollingUpdate: { partition: 1 },
+    });
+    expect(strategy(UpdatePolicy.rolling({ fromOrdinal: 0 }))).toEqual({
+      type: 'RollingUpdate',
+      rollingUpdate: { partition: 0 },
+    });
+  });
+
+  test('fails an ordinal from which no pod would ever be updated, or one before the first', () => {
+    expect(ruleIds(db({ updatePolicy: UpdatePolicy.rolling({ fromOrdinal: 3 }) }).workload, 'warning')).toEqual([
+      'partition-below-replicas',
+    ]);
+    expect(ruleIds(db({ ordinalsStart: 5, updatePolicy: UpdatePolicy.rolling({ fromOrdinal: 4 }) }).workload)).toEqual([
+      'update-strategy-valid',
+    ]);
+  });
+
+  test('several at once are written as said, for the versions that know the field', () => {
+    const props = { updatePolicy: UpdatePolicy.rolling({ maxUnavailable: 2 }), kubernetesVersion: '1.37' };
+    expect(strategy(props.updatePolicy, props)).toEqual({
+      type: 'RollingUpdate',
+      rollingUpdate: { maxUnavailable: 2 },
+    });
+    expect(ruleIds(db(props).workload, 'warning')).toEqual([]);
+  });
+
+  test('a pod that is updated by hand has no parameters', () => {
+    expect(strategy(UpdatePolicy.onDelete())).toEqual({ type: 'OnDelete' });
+  });
+});
