@@ -13,7 +13,7 @@ export interface WorkloadUnderTest {
   readonly container: kplus.Container;
 }
 
-/** A sound workload `db` of three members with a port, a readiness probe and a mounted claim. */
+/** A valid workload `db` of three members with a port, a readiness probe and a mounted claim. */
 export function db(props: StatefulWorkloadProps = {}, scope = chart(), id = 'db'): WorkloadUnderTest {
   const workload = new StatefulWorkload(scope, id, { replicas: 3, runAs: 1000, ...props });
   const container = workload.addContainer({

@@ -4,7 +4,7 @@ import { basename } from 'path';
 import { adopted, objectsIn, revisionsIn } from './adopted';
 import { PatchCount } from './patch-count';
 import { keepProgram } from './programs';
-import { Adoption, Refusal, isStatefulSet } from '../../src/adopt';
+import { Adoption, AdoptionError, isStatefulSet } from '../../src/adopt';
 import { corpusPath } from '../../test/corpus/corpus';
 import { ApiError } from '../control-plane/api-error';
 import type { ControlPlane } from '../control-plane/control-plane';
@@ -86,7 +86,7 @@ async function adoptFile(plane: ControlPlane, file: string, namespace: string, t
     tally.adopted += sets;
     tally.unpatched += adoption.sets.filter(({ patches }) => patches.length === 0).length;
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof AdoptionError)) throw error;
     console.log(`${basename(file)} is refused: ${error.reasons[0]}`);
   }
 }

@@ -2,7 +2,7 @@ import assert from 'assert/strict';
 import { readFileSync } from 'fs';
 import { basename } from 'path';
 import type { Adoption } from '../../src/adopt';
-import type { Patch } from '../../src/adopt/patches';
+import type { PatchOperation } from '../../src/adopt/patches';
 import { corpusPath } from '../../test/corpus/corpus';
 
 /** What so many repositories need gets a prop. */
@@ -38,7 +38,7 @@ export class PatchCount {
 }
 
 /** The field without indices, and for volumes with their type. */
-function kindsOf({ op, path, value }: Patch): string[] {
+function kindsOf({ op, path, value }: PatchOperation): string[] {
   const field = path.filter((key) => typeof key === 'string').join('.');
   if (!field.endsWith('.volumes')) return [`${op} ${field}`];
   return [value].flat().map((volume) => `${op} ${field}.${Object.keys(volume).find((key) => key !== 'name')}`);

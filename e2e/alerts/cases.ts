@@ -16,7 +16,7 @@ import {
 } from '../../src';
 
 export interface AlertCase extends AlertTest {
-  readonly law: string;
+  readonly description: string;
   readonly declare: (chart: Chart) => unknown;
 }
 
@@ -110,7 +110,7 @@ function exited(container: string, code: number): Series {
 
 const JOB_CASES: readonly AlertCase[] = [
   {
-    law: 'a restore raises an alert for six hours',
+    description: 'a restore raises an alert for six hours',
     declare: recovering,
     series: { ...HEALTHY, ...exited('fetch-backup', 80) },
     firing: {
@@ -121,13 +121,13 @@ const JOB_CASES: readonly AlertCase[] = [
     },
   },
   {
-    law: 'a failed rollback raises an alert, and the exit code of another container raises none',
+    description: 'a failed rollback raises an alert, and the exit code of another container raises none',
     declare: recovering,
     series: { ...HEALTHY, ...exited('fetch-backup', 81), ...exited('postgres', 80) },
     firing: { '12m': [warning('ServerRollbackFailed', { pod: 'db-0' })] },
   },
   {
-    law: 'a failed backup raises an alert until a later one succeeds',
+    description: 'a failed backup raises an alert until a later one succeeds',
     declare: postgres,
     series: {
       ...HEALTHY,
@@ -137,7 +137,7 @@ const JOB_CASES: readonly AlertCase[] = [
     firing: { '11m': [], '20m': [warning('ServerBackupFailed')], '39m': [warning('ServerBackupFailed')], '41m': [] },
   },
   {
-    law: 'a failed trial restore raises an alert, also if none has ever succeeded',
+    description: 'a failed trial restore raises an alert, also if none has ever succeeded',
     declare: postgres,
     series: { ...HEALTHY, ...job('db-verify', 600, `_x12 ${always(1)}`) },
     firing: { '11m': [], '20m': [warning('ServerTrialRestoreFailed')] },
@@ -148,7 +148,7 @@ const JOB_CASES: readonly AlertCase[] = [
     },
   },
   {
-    law: 'a Job that still runs, and failed Jobs of other servers and namespaces, raise none',
+    description: 'a Job that still runs, and failed Jobs of other servers and namespaces, raise none',
     declare: postgres,
     series: {
       ...HEALTHY,
@@ -159,14 +159,14 @@ const JOB_CASES: readonly AlertCase[] = [
     firing: { '30m': [] },
   },
   {
-    law: 'a daily backup is overdue 31 hours after the last success',
+    description: 'a daily backup is overdue 31 hours after the last success',
     declare: postgres,
     step: '5m',
     series: { ...HEALTHY, [succeeded('db-backup')]: `_x24 ${always(2 * HOUR)}` },
     firing: { '33h': [], '33h15m': [BACKUP_OVERDUE] },
   },
   {
-    law: 'a backup and a trial restore that have never succeeded are overdue, each by its own schedule',
+    description: 'a backup and a trial restore that have never succeeded are overdue, each by its own schedule',
     declare: postgres,
     step: '5m',
     series: HEALTHY,
@@ -178,7 +178,7 @@ const JOB_CASES: readonly AlertCase[] = [
     },
   },
   {
-    law: 'a CronJob that was deleted and created again is not overdue at once',
+    description: 'a CronJob that was deleted and created again is not overdue at once',
     declare: postgres,
     step: '5m',
     series: {
@@ -192,9 +192,13 @@ const JOB_CASES: readonly AlertCase[] = [
 
 export const CASES: readonly AlertCase[] = [
   ...JOB_CASES,
-  ...JOB_CASES.map((each) => ({ ...each, law: `on OpenShift, ${each.law}`, series: onOpenShift(each.series) })),
+  ...JOB_CASES.map((each) => ({
+    ...each,
+    description: `on OpenShift, ${each.description}`,
+    series: onOpenShift(each.series),
+  })),
   {
-    law: 'a volume that is more than 85 % full raises an alert, and those of other servers none',
+    description: 'a volume that is more than 85 % full raises an alert, and those of other servers none',
     declare: postgres,
     series: {
       ...HEALTHY,
@@ -211,13 +215,13 @@ export const CASES: readonly AlertCase[] = [
     },
   },
   {
-    law: 'the volume of the backups raises it too, although it is mounted only for two minutes',
+    description: 'the volume of the backups raises it too, although it is mounted only for two minutes',
     declare: postgres,
     series: { ...HEALTHY, ...volume('db-backup', '5 5 stale', '100 100 stale') },
     firing: { '2h': [warning('ServerVolumeNearlyFull', { persistentvolumeclaim: 'db-backup' })] },
   },
   {
-    law: 'a member that stays away raises an alert, and neither a restart nor a parked server does',
+    description: 'a member that stays away raises an alert, and neither a restart nor a parked server does',
     declare: postgres,
     series: {
       ...HEALTHY,
@@ -227,13 +231,13 @@ export const CASES: readonly AlertCase[] = [
     firing: { '4m': [], '15m': [], '31m': [warning('ServerMemberMissing')], '60m': [] },
   },
   {
-    law: 'a missing cache is critical, since it is the only member',
+    description: 'a missing cache is critical, since it is the only member',
     declare: (chart) => Redis.cache(chart, 'db', { ...WATCHED, version: '8.8.0', memory: Size.mebibytes(256) }),
     series: { [READY]: always(0), [REPLICAS]: always(1) },
     firing: { '40m': [{ alertname: 'ServerMemberMissing', severity: 'critical' }] },
   },
   {
-    law: 'without kube-state-metrics, an alert says that the others cannot fire',
+    description: 'without kube-state-metrics, an alert says that the others cannot fire',
     declare: postgres,
     series: {},
     firing: {
@@ -244,7 +248,7 @@ export const CASES: readonly AlertCase[] = [
     },
   },
   {
-    law: 'a replica of MySQL that is more than a minute behind raises an alert',
+    description: 'a replica of MySQL that is more than a minute behind raises an alert',
     declare: (chart) => new MySql(chart, 'db', { ...COMMON, version: '8.4.10' }),
     series: {
       ...HEALTHY,
@@ -255,7 +259,7 @@ export const CASES: readonly AlertCase[] = [
     firing: { '11m': [warning('ServerReplicaLagging', { pod: 'db-2' })] },
   },
   {
-    law: 'a member of etcd that stops applying raises an alert, and one that is a few entries behind none',
+    description: 'a member of etcd that stops applying raises an alert, and one that is a few entries behind none',
     declare: (chart) => new Etcd(chart, 'db', { ...COMMON, version: '3.6.16' }),
     series: {
       ...HEALTHY,
@@ -267,7 +271,7 @@ export const CASES: readonly AlertCase[] = [
     firing: { '15m': [warning('ServerReplicaLagging', { pod: 'db-2' })] },
   },
   {
-    law: 'a broker of Kafka with partitions that lack a replica raises an alert',
+    description: 'a broker of Kafka with partitions that lack a replica raises an alert',
     declare: (chart) => new Kafka(chart, 'db', { ...COMMON, version: '4.3.1' }),
     series: {
       ...HEALTHY,

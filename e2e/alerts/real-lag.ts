@@ -115,7 +115,7 @@ async function scrape(port: number): Promise<Scrape> {
 
 function lagCase(replica: string, declare: AlertCase['declare'], scraped: Series, labels: object): AlertCase {
   return {
-    law: `a real ${replica} raises an alert once it has fallen behind, and none while it is idle or follows`,
+    description: `a real ${replica} raises an alert once it has fallen behind, and none while it is idle or follows`,
     declare,
     series: { ...HEALTHY, ...scraped },
     firing: { '19m': [], '39m': [], '50m': [], '52m': [warning('ServerReplicaLagging', labels)] },

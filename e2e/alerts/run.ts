@@ -35,13 +35,13 @@ function renderWithHelm(folder: string): void {
   runTool(helmBinary(), 'template', folder);
 }
 
-async function passes(law: string, check: () => unknown): Promise<boolean> {
+async function passes(description: string, check: () => unknown): Promise<boolean> {
   try {
     await check();
-    console.log(`passed: ${law}`);
+    console.log(`passed: ${description}`);
     return true;
   } catch (error) {
-    console.log(`FAILED: ${law}\n${(error as Error).message}`);
+    console.log(`FAILED: ${description}\n${(error as Error).message}`);
     return false;
   }
 }
@@ -53,7 +53,7 @@ async function main(): Promise<number> {
     const cases = [...CASES, await realPostgres(run), await realRedis(run)];
     const results = await Promise.all([
       ...cases.map((each, index) =>
-        passes(each.law, () => runPromtool(run.folder.file(`case-${index}`), ruleOf(each.declare), each)),
+        passes(each.description, () => runPromtool(run.folder.file(`case-${index}`), ruleOf(each.declare), each)),
       ),
       passes('Helm accepts the templates in the annotations', () => renderWithHelm(run.folder.file('chart'))),
       passes('the CronJob counts a backup that the command of the guide starts', startBackupByHand),

@@ -86,7 +86,7 @@ async function providerOf(pod: Pod, endpoint: string, provider = 'Other'): Promi
   return output.split('\n')[0];
 }
 
-const CASES: ReadonlyArray<readonly [law: string, StoreOptions, (pod: Pod) => Promise<void>]> = [
+const CASES: ReadonlyArray<readonly [description: string, StoreOptions, (pod: Pod) => Promise<void>]> = [
   ['a bucket with SSE-KMS gets a backup, and a damaged download is refused', { kms: true }, comesBackChecked],
   ['the same holds for a backup that is sent in parts', { kms: true }, (pod) => comesBackChecked(pod, IN_PARTS)],
   ['a damaged upload fails', { kms: true, damagesUploads: true }, uploadFails],
@@ -128,13 +128,13 @@ const CASES: ReadonlyArray<readonly [law: string, StoreOptions, (pod: Pod) => Pr
 ];
 
 async function main(): Promise<void> {
-  for (const [law, options, check] of CASES) {
+  for (const [description, options, check] of CASES) {
     const pod = new Pod(await Store.start(options));
     try {
       await check(pod);
-      console.log(`ok      ${law}`);
+      console.log(`ok      ${description}`);
     } catch (error) {
-      console.log(`FAILED  ${law}\n${(error as Error).message}`);
+      console.log(`FAILED  ${description}\n${(error as Error).message}`);
       process.exitCode = 1;
     } finally {
       pod.store.stop();

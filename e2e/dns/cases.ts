@@ -11,7 +11,7 @@ import {
   OWN_SERVER_BLOCK,
   SHORT_CACHE,
   SHORT_DENIAL,
-  SHORT_DENIAL_TOLD,
+  SHORT_DENIAL_KNOWN_VERSION,
 } from './fix';
 import { ALL_KEPT } from './other-names';
 import { PLATFORMS, platformOf } from '../../src/dns/advice/platforms';
@@ -121,7 +121,7 @@ export const CASES: readonly DnsCase[] = [
   FIXED,
   ...kubeadmOn('1.11.1', DISABLE_BOTH),
   ...kubeadmOn('1.10.1', DISABLE_BOTH),
-  ...kubeadmOn('1.8.0', SHORT_DENIAL_TOLD),
+  ...kubeadmOn('1.8.0', SHORT_DENIAL_KNOWN_VERSION),
   nodeLocal('node-local', 'none', NONE, false, BEHIND_NODE_CACHE.none),
   // The worst moment: the node's cache asks again just before the one behind it forgets.
   { ...nodeLocal('node-local-quiet', 'none, asked again after 9 s', NONE, false, BEHIND_NODE_CACHE.worst), quiet: 9 },

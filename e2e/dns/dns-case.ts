@@ -8,7 +8,7 @@ import {
   OWN_SERVER_BLOCK,
   SHORT_CACHE,
   SHORT_DENIAL,
-  SHORT_DENIAL_TOLD,
+  SHORT_DENIAL_KNOWN_VERSION,
 } from './fix';
 import { ALL_KEPT, OtherNames } from './other-names';
 import { CoreDnsVersion } from '../build/programs';
@@ -65,7 +65,7 @@ export function promised(fix: Fix, ttl: 5 | 30): Promised {
       return { newName: AT_ONCE, changedAddress: kept, ...all };
     // The price: denials of all names of the server block are kept for a second only.
     case SHORT_DENIAL:
-    case SHORT_DENIAL_TOLD:
+    case SHORT_DENIAL_KNOWN_VERSION:
     case OPERATOR:
       return {
         newName: ONE_SECOND,

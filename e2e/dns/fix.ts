@@ -10,20 +10,20 @@ import { ServerText } from '../core-dns/server-text';
 export interface Fix {
   readonly name: string;
   /** Whether the versions are told; unknown, they are taken for old ones. */
-  readonly told: boolean;
+  readonly versionsKnown: boolean;
   readonly denialOnly?: boolean;
 }
 
-export const NONE: Fix = { name: 'none', told: true };
-export const DISABLE_BOTH: Fix = { name: 'disable success + denial', told: true };
-export const DISABLE_DENIAL: Fix = { name: 'disable denial', told: true, denialOnly: true };
-export const SHORT_DENIAL: Fix = { name: 'denial 9984 1', told: false };
+export const NONE: Fix = { name: 'none', versionsKnown: true };
+export const DISABLE_BOTH: Fix = { name: 'disable success + denial', versionsKnown: true };
+export const DISABLE_DENIAL: Fix = { name: 'disable denial', versionsKnown: true, denialOnly: true };
+export const SHORT_DENIAL: Fix = { name: 'denial 9984 1', versionsKnown: false };
 /** The same for a version that knows nothing else. */
-export const SHORT_DENIAL_TOLD: Fix = { ...SHORT_DENIAL, told: true };
-export const OWN_SERVER_BLOCK: Fix = { name: 'server block without cache', told: true };
-export const OPERATOR: Fix = { name: 'operator, negativeTTL 1s', told: true };
+export const SHORT_DENIAL_KNOWN_VERSION: Fix = { ...SHORT_DENIAL, versionsKnown: true };
+export const OWN_SERVER_BLOCK: Fix = { name: 'server block without cache', versionsKnown: true };
+export const OPERATOR: Fix = { name: 'operator, negativeTTL 1s', versionsKnown: true };
 /** The cure of those who write of the thirty seconds, which nobody is advised to: everything is kept for five. */
-export const SHORT_CACHE: Fix = { name: 'cache 5', told: true };
+export const SHORT_CACHE: Fix = { name: 'cache 5', versionsKnown: true };
 
 /** A cluster's DNS: the Corefile of a platform, and perhaps a cache on each node in front of it. */
 export interface ClusterDns {
@@ -50,7 +50,7 @@ const current = (corefile: string) => ({ corefile, otherData: {}, immutable: fal
  */
 export function fixedDns(
   dns: ClusterDns,
-  { name, told, denialOnly }: Fix,
+  { name, versionsKnown, denialOnly }: Fix,
   version: CoreDnsVersion,
   service: string,
 ): FixedDns {
@@ -62,10 +62,10 @@ export function fixedDns(
     services: [{ service: serviceName, namespace, domain: 'cluster.local' }],
     scope: 'service',
     denialOnly,
-    ...(told && { coreDnsVersion: version }),
+    ...(versionsKnown && { coreDnsVersion: version }),
     ...(dns.nodeLocal !== undefined && {
       nodeLocal: current(dns.nodeLocal),
-      ...(told && { nodeLocalCoreDnsVersion: version }),
+      ...(versionsKnown && { nodeLocalCoreDnsVersion: version }),
     }),
   };
   const advice = advise(situation);

@@ -1,6 +1,6 @@
+import { DeliveredSet } from './delivered-set';
 import { Fate } from './fate';
 import { Named, Result, result } from './result';
-import { Site } from './site';
 
 /** What has become of the objects that a set has made. */
 export interface Seen {
@@ -15,7 +15,7 @@ export type Promised = Pick<Seen, 'claims'> & Partial<Seen>;
 export interface Happening {
   readonly id: string;
   readonly what: string;
-  readonly act: (site: Site) => Promise<void>;
+  readonly act: (fixture: DeliveredSet) => Promise<void>;
   /** Of the set with `untracked: true`. */
   readonly untracked: Promised;
 }
@@ -31,21 +31,26 @@ export const HAPPENINGS: readonly Happening[] = [
   {
     id: 'orphan',
     what: 'StatefulSet is recreated with `--cascade=orphan`',
-    act: (site) => site.orphan(),
+    act: (fixture) => fixture.orphan(),
     // They go on, and the new set takes them.
     untracked: { claims: 'kept', pods: 'kept' },
   },
   {
     id: 'recreate',
     what: 'StatefulSet is recreated to change an immutable field',
-    act: (site) => site.recreate(),
+    act: (fixture) => fixture.recreate(),
     untracked: { claims: 'kept', pods: 'kept' },
   },
-  { id: 'out', what: 'StatefulSet is removed from git', act: (site) => site.takeOut(), untracked: { claims: 'kept' } },
+  {
+    id: 'out',
+    what: 'StatefulSet is removed from git',
+    act: (fixture) => fixture.takeOut(),
+    untracked: { claims: 'kept' },
+  },
   {
     id: 'application',
     what: 'app is deleted',
-    act: (site) => site.deleteApplication(),
+    act: (fixture) => fixture.deleteApplication(),
     untracked: { claims: 'kept' },
   },
 ];

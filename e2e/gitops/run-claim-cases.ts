@@ -1,15 +1,15 @@
 import { ClaimCase, judged } from './claim-cases';
 import { Controller, LIMIT } from './controller';
+import { Living, DeliveredSet } from './delivered-set';
 import { fate } from './fate';
 import { REPLICAS, volumes } from './rendered-set';
 import { failed, Result } from './result';
-import { Living, Site } from './site';
 import { ControlPlane } from '../control-plane/control-plane';
 import { waitFor } from '../process/wait';
 
 /** A set to which something has happened. */
 interface Done {
-  readonly site: Site;
+  readonly fixture: DeliveredSet;
   readonly before: Living;
 }
 
@@ -24,7 +24,7 @@ export async function runClaimCases(
 ): Promise<Result[]> {
   await plane.apply(volumes(cases.length * REPLICAS));
   const done = new Map(
-    cases.map((each) => [each, happen(new Site(plane, controller, each.name, each.untracked), each)]),
+    cases.map((each) => [each, happen(new DeliveredSet(plane, controller, each.name, each.untracked), each)]),
   );
   const lost = Promise.allSettled(
     cases.filter(({ promised }) => promised.claims === 'deleted').map(async (each) => whenLost(await done.get(each)!)),
@@ -32,10 +32,10 @@ export async function runClaimCases(
   return Promise.all(
     cases.map(async (each) => {
       try {
-        const { site, before } = await done.get(each)!;
+        const { fixture, before } = await done.get(each)!;
         await lost;
-        await site.whenSettled();
-        const after = await site.living();
+        await fixture.whenSettled();
+        const after = await fixture.living();
         return judged(each, { claims: fate(before.claims, after.claims), pods: fate(before.pods, after.pods) });
       } catch (error) {
         return failed(each, error as Error);
@@ -44,17 +44,17 @@ export async function runClaimCases(
   );
 }
 
-async function happen(site: Site, { happening }: ClaimCase): Promise<Done> {
-  const before = await site.start();
-  await happening.act(site);
-  return { site, before };
+async function happen(fixture: DeliveredSet, { happening }: ClaimCase): Promise<Done> {
+  const before = await fixture.start();
+  await happening.act(fixture);
+  return { fixture, before };
 }
 
-async function whenLost({ site, before }: Done): Promise<void> {
+async function whenLost({ fixture, before }: Done): Promise<void> {
   await waitFor(
-    `the claims of ${site.name} to be deleted`,
+    `the claims of ${fixture.name} to be deleted`,
     LIMIT,
-    async () => fate(before.claims, (await site.living()).claims) === 'deleted',
+    async () => fate(before.claims, (await fixture.living()).claims) === 'deleted',
     500,
   );
 }

@@ -113,7 +113,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
 }
 
 /** Tells of a case when it ends: the table comes minutes later. */
-function told(result: Result): Result {
+function printed(result: Result): Result {
   console.error(`  ${result.name}: ${result.why ?? result.seen}`);
   return result;
 }
@@ -132,26 +132,26 @@ async function runUnder(
     const volumes = await Volumes.start(plane.client, CLASS);
     await prepareForApps(plane);
     const controller = await tool.start(plane, binary, sources);
-    const results = (await runClaimCases(plane, controller, claims)).map(told);
+    const results = (await runClaimCases(plane, controller, claims)).map(printed);
     results.push(
-      ...(await Promise.all(procedures.map((each) => runProcedure(plane, tool, controller, each).then(told)))),
+      ...(await Promise.all(procedures.map((each) => runProcedure(plane, tool, controller, each).then(printed)))),
     );
     results.push(
       ...(await Promise.all([
-        ...manifests.map((each) => staysSynced(controller, each).then(told)),
-        ...(clusterDns ? [keepsClusterDns(plane, controller).then(told)] : []),
+        ...manifests.map((each) => staysSynced(controller, each).then(printed)),
+        ...(clusterDns ? [keepsClusterDns(plane, controller).then(printed)] : []),
       ])),
     );
     // Only now, since the PVCs of the cases above would get this class too.
     const waitingVolumes = await Volumes.start(plane.client, WAITING_CLASS, true);
     results.push(
       ...(await Promise.all([
-        ...apps.map((each) => becomesHealthy(plane, tool, controller, each).then(told)),
-        ...(laterApplies ? [survivesLaterApplies(plane, controller).then(told)] : []),
-        ...(addedDatabases ? [addsDatabases(plane, controller).then(told)] : []),
+        ...apps.map((each) => becomesHealthy(plane, tool, controller, each).then(printed)),
+        ...(laterApplies ? [survivesLaterApplies(plane, controller).then(printed)] : []),
+        ...(addedDatabases ? [addsDatabases(plane, controller).then(printed)] : []),
       ])),
     );
-    results.push(...(await Promise.all(growth.map((each) => runGrowth(plane, controller, each).then(told)))));
+    results.push(...(await Promise.all(growth.map((each) => runGrowth(plane, controller, each).then(printed)))));
     waitingVolumes.stop();
     volumes.stop();
     await kubelet.stop();

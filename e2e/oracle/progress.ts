@@ -3,7 +3,7 @@ const EVERY = 5000;
 /** A line on stderr now and then, since a run takes minutes. */
 export class Progress {
   private done = 0;
-  private told = Date.now();
+  private reported = Date.now();
 
   public constructor(
     private readonly name: string,
@@ -14,8 +14,8 @@ export class Progress {
 
   public step(): void {
     this.done++;
-    if (Date.now() - this.told < EVERY) return;
-    this.told = Date.now();
+    if (Date.now() - this.reported < EVERY) return;
+    this.reported = Date.now();
     console.error(`${this.name}: ${this.done} of ${this.total}`);
   }
 }

@@ -6,7 +6,7 @@ import { basename, join, resolve } from 'path';
 import { compileFunction } from 'vm';
 import { App, Chart, Size } from 'cdk8s';
 import { pack } from './user-start';
-import { SERVERS, Server, declaration } from '../../src/cli/templates';
+import { SERVERS, TemplateServer, declaration } from '../../src/cli/templates';
 import { runTool } from '../build/cached-folder';
 import { linterBinary } from '../build/linters';
 
@@ -16,7 +16,7 @@ const SCRIPTS = readdirSync(join(ROOT, 'assets'), { recursive: true, encoding: '
 );
 
 /** The scripts that the example of a server gives its pods, by name. */
-function scriptsOf(server: Server, library: object): Array<[name: string, text: string]> {
+function scriptsOf(server: TemplateServer, library: object): Array<[name: string, text: string]> {
   const chart = new Chart(new App(), 'chart', { namespace: 'prod' });
   compileFunction(declaration(server), [], { contextExtensions: [{ ...library, Size }] }).call(chart);
   const { data = {} } = chart.toJson().find(({ metadata }) => metadata.name === `${server.id}-scripts`) ?? {};

@@ -1,6 +1,6 @@
 import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { factsOf, unlistedChanges } from './facts';
-import { LOGIN, NewServer, OldServer, PASSWORD, Site, fromServer } from './servers';
+import { LOGIN, NewServer, OldServer, PASSWORD, Fixture, fromServer } from './servers';
 import { EVENT_TRIGGER } from './sources';
 import { succeeded } from '../databases/postgres';
 import { waitFor } from '../process/wait';
@@ -23,56 +23,59 @@ async function asShop(server: NewServer, statements: string): Promise<string> {
   return succeeded(await server.as('shop', 'shop', statements));
 }
 
-async function keepsBytes(site: Site, command: string): Promise<void> {
+async function keepsBytes(fixture: Fixture, command: string): Promise<void> {
   const old = await OldServer.start(
-    site,
+    fixture,
     'postgres',
     `CREATE DATABASE bytes TEMPLATE template0 ENCODING SQL_ASCII LOCALE 'C';
      \\connect bytes
      CREATE TABLE raw AS SELECT convert_from('\\xfce4', 'SQL_ASCII') AS word`,
   );
-  const server = await NewServer.start(site, SHOP, await old.dump(`${command} --username=postgres bytes`));
-  const restored = await NewServer.start(site, SHOP, await server.backUp());
+  const server = await NewServer.start(fixture, SHOP, await old.dump(`${command} --username=postgres bytes`));
+  const restored = await NewServer.start(fixture, SHOP, await server.backUp());
   strictEqual(await asShop(restored, "SELECT convert_to(word, 'SQL_ASCII') FROM raw"), '\\xfce4');
 }
 
 /** What the judge does not reach: dumps of one database, clients of the source, and changes of a program. */
-export const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
-  'an archive of a SQL_ASCII database keeps its bytes, also in a later backup': (site) =>
-    keepsBytes(site, 'pg_dump --format=custom'),
+export const CASES: Readonly<Record<string, (fixture: Fixture) => Promise<void>>> = {
+  'an archive of a SQL_ASCII database keeps its bytes, also in a later backup': (fixture) =>
+    keepsBytes(fixture, 'pg_dump --format=custom'),
 
-  'the SQL of a SQL_ASCII database keeps its bytes, also in a later backup': (site) => keepsBytes(site, 'pg_dump'),
+  'the SQL of a SQL_ASCII database keeps its bytes, also in a later backup': (fixture) =>
+    keepsBytes(fixture, 'pg_dump'),
 
-  'an archive brings the settings and the locale of its database, under another name': async (site) => {
+  'an archive brings the settings and the locale of its database, under another name': async (fixture) => {
     const old = await OldServer.start(
-      site,
+      fixture,
       'postgres',
       `DROP DATABASE postgres; CREATE DATABASE postgres TEMPLATE template0 LOCALE 'de_DE.UTF-8';
        ALTER DATABASE postgres SET search_path = app; ALTER DATABASE postgres SET timezone = 'Europe/Berlin';
        \\connect postgres
        CREATE SCHEMA app; CREATE TABLE app.visits AS SELECT timestamptz '2020-01-01 12:00Z' AS at`,
     );
-    const server = await NewServer.start(site, SHOP, await old.dump('pg_dump --format=custom --username=postgres'));
+    const server = await NewServer.start(fixture, SHOP, await old.dump('pg_dump --format=custom --username=postgres'));
     strictEqual(await asShop(server, `TABLE visits; ${LOCALE}`), '2020-01-01 13:00:00+01\nc|de_DE.UTF-8|UTF8');
     strictEqual(await server.sql('postgres', 'SHOW search_path'), '"$user", public');
   },
 
-  'the SQL of one database loads with the event trigger of a superuser that it does not create': async (site) => {
-    const old = await OldServer.start(site, 'shop', `CREATE DATABASE shop;\n\\connect shop\n${EVENT_TRIGGER}`);
-    const server = await NewServer.start(site, SHOP, await old.dump('pg_dump --username=shop'));
+  'the SQL of one database loads with the event trigger of a superuser that it does not create': async (fixture) => {
+    const old = await OldServer.start(fixture, 'shop', `CREATE DATABASE shop;\n\\connect shop\n${EVENT_TRIGGER}`);
+    const server = await NewServer.start(fixture, SHOP, await old.dump('pg_dump --username=shop'));
     strictEqual(await asShop(server, 'SELECT evtname, evtowner::regrole FROM pg_event_trigger'), 'watch|postgres');
     match(server.log, /This dump does not have the owner, the locale or the settings of its database/);
   },
 
-  'a backup loads whose event trigger and materialized view have owners that have lost their rights': async (site) => {
-    const server = await NewServer.start(site, SHOP);
+  'a backup loads whose event trigger and materialized view have owners that have lost their rights': async (
+    fixture,
+  ) => {
+    const server = await NewServer.start(fixture, SHOP);
     await server.sql(
       'shop',
       `${EVENT_TRIGGER} UPDATE pg_event_trigger SET evtowner = 'shop'::regrole;
        CREATE TABLE orders AS SELECT 1 AS n; CREATE MATERIALIZED VIEW totals AS TABLE orders;
        CREATE ROLE migrator; ALTER TABLE orders OWNER TO shop; ALTER MATERIALIZED VIEW totals OWNER TO migrator`,
     );
-    const restored = await NewServer.start(site, SHOP, await server.backUp());
+    const restored = await NewServer.start(fixture, SHOP, await server.backUp());
     strictEqual(await asShop(restored, 'TABLE orders'), '1');
     match(
       restored.log,
@@ -80,21 +83,21 @@ export const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
     );
   },
 
-  'the restore of a backup keeps rights that the administrator has given by hand': async (site) => {
-    const server = await NewServer.start(site, SHOP);
+  'the restore of a backup keeps rights that the administrator has given by hand': async (fixture) => {
+    const server = await NewServer.start(fixture, SHOP);
     await server.sql(
       'shop',
       `ALTER ROLE shop SUPERUSER; CREATE ROLE dba SUPERUSER; CREATE ROLE loader IN ROLE pg_read_server_files;
        CREATE TABLE of_administrator (); ALTER DATABASE postgres OWNER TO dba; ALTER DATABASE postgres SET work_mem = '8MB';
        CREATE ROLE lead CREATEROLE; SET ROLE lead; CREATE ROLE team; GRANT team TO lead`,
     );
-    const restored = await NewServer.start(site, SHOP, await server.backUp());
+    const restored = await NewServer.start(fixture, SHOP, await server.backUp());
     deepStrictEqual(unlistedChanges(await factsOf(server), await factsOf(restored), ''), []);
   },
 
-  'every client that could write blocks the copy, and those that only read do not': async (site) => {
+  'every client that could write blocks the copy, and those that only read do not': async (fixture) => {
     const old = await OldServer.start(
-      site,
+      fixture,
       'postgres',
       `CREATE DATABASE shop;
        \\connect shop
@@ -108,7 +111,7 @@ export const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
     for (const user of Object.keys(CLIENTS)) old.connectIdle(user, 'shop');
     const connected = () => old.sql('postgres', "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'");
     await waitFor('the clients to connect', 60, async () => (await connected()) === '6', 500);
-    const server = await NewServer.declare(site, { restoreFrom: fromServer(old) });
+    const server = await NewServer.declare(fixture, { restoreFrom: fromServer(old) });
     const place = 'in the database shop, from 127.0.0.1, application psql';
     deepStrictEqual((await server.askSource('writers')).split('\n'), [
       `user by_function ${place}, which can call the SECURITY DEFINER function public.add_order()`,
@@ -119,14 +122,14 @@ export const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   },
 
   'a new server has the declared names, locales and rights, and removing an option revokes only that right': async (
-    site,
+    fixture,
   ) => {
     const database = { name: 'My-Shop', user: 'Shop-App', locale: 'C', ...LOGIN };
     const rights = { superuser: true, createDb: true, memberOf: ['pg_monitor'] };
     // conda-forge's build of Postgres 15 has no ICU.
-    const [locale, order] = site.newMajor === 15 ? ['C.UTF-8', 'Baä'] : ['sv-SE', 'aBä'];
+    const [locale, order] = fixture.newMajor === 15 ? ['C.UTF-8', 'Baä'] : ['sv-SE', 'aBä'];
     const added = { user: 'Crm-App', locale, ...LOGIN };
-    const server = await NewServer.start(site, {
+    const server = await NewServer.start(fixture, {
       database: { ...database, ...rights },
       add: (db) => db.addDatabase('My-Crm', { ...added, ...rights }).addReadOnlyUser('Crm-Reports', LOGIN),
     });
@@ -144,8 +147,8 @@ export const CASES: Readonly<Record<string, (site: Site) => Promise<void>>> = {
     strictEqual(await server.sql('postgres', held), 'f|f|{by_hand}\nf|f|{by_hand}');
   },
 
-  'a start logs a changed collation version, and the repair that it names ends that': async (site) => {
-    const server = await NewServer.start(site, SHOP);
+  'a start logs a changed collation version, and the repair that it names ends that': async (fixture) => {
+    const server = await NewServer.start(fixture, SHOP);
     await asShop(server, "CREATE TABLE words (word text PRIMARY KEY); INSERT INTO words VALUES ('a')");
     doesNotMatch(server.log, /of its collation/);
     await server.sql('postgres', "UPDATE pg_database SET datcollversion = '2.28' WHERE datname = 'shop'");

@@ -1,6 +1,6 @@
 import { deepStrictEqual, ok, strictEqual } from 'assert';
 import { factsOf, movedObjects, unlistedChanges } from './facts';
-import { LOGIN, NewServer, OldServer, Program, Server, Site, fromServer } from './servers';
+import { LOGIN, NewServer, OldServer, Program, Server, Fixture, fromServer } from './servers';
 import type { DatabaseOptions, Postgres } from '../../src';
 
 /** A server as people have it, and the program that copies it. */
@@ -23,13 +23,13 @@ export interface Source {
 }
 
 /** Copies the source, adds a database, backs up and restores. No step may change anything that its log does not list. */
-export async function judge(site: Site, source: Source): Promise<void> {
-  const old = await OldServer.start(site, source.superuser, source.statements);
+export async function judge(fixture: Fixture, source: Source): Promise<void> {
+  const old = await OldServer.start(fixture, source.superuser, source.statements);
   const ofSource = await factsOf(old);
   const database = { ...source.database, ...LOGIN };
   const restoreFrom = fromServer(old, { user: source.copyUser ?? source.superuser });
 
-  const copy = await NewServer.declare(site, { database, restoreFrom });
+  const copy = await NewServer.declare(fixture, { database, restoreFrom });
   await copy.copy();
   await old.stop();
   await copy.start();
@@ -44,7 +44,7 @@ export async function judge(site: Site, source: Source): Promise<void> {
   expectNone('addDatabase()', unlistedChanges(ofCopy, ofAdded, ''), jobLog);
   await expectApplication('addDatabase()', copy, source);
 
-  const restored = await NewServer.start(site, program, await copy.backUp());
+  const restored = await NewServer.start(fixture, program, await copy.backUp());
   const logOfRestore = restored.log + (await restored.runJob());
   const ofRestored = await factsOf(restored);
   const changes = [...unlistedChanges(ofAdded, ofRestored, ''), ...unlistedChanges(ofRestored, ofAdded, '')];

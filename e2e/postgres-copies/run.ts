@@ -7,7 +7,7 @@ import { parseArgs } from 'util';
 import { CASES } from './cases';
 import type { Major } from './container';
 import { judge } from './judge';
-import type { Site } from './servers';
+import type { Fixture } from './servers';
 import { SOURCES } from './sources';
 import { DEBIAN_MAJOR } from '../images/postgres/debian';
 import { Run } from '../process/run';
@@ -15,11 +15,11 @@ import { Run } from '../process/run';
 /** The version that Debian has, the oldest one, and an upgrade over all of them. */
 const VERSIONS = ['17:17', '15:15', '15:18'];
 
-type Test = readonly [name: string, run: (site: Site) => Promise<void>];
+type Test = readonly [name: string, run: (fixture: Fixture) => Promise<void>];
 
 function testsFor(isDebian: boolean): Test[] {
   const sources = Object.entries(SOURCES).filter(([, source]) => isDebian || !source.onlyOnDebian);
-  const judged = sources.map(([name, source]): Test => [`the judge: ${name}`, (site) => judge(site, source)]);
+  const judged = sources.map(([name, source]): Test => [`the judge: ${name}`, (fixture) => judge(fixture, source)]);
   return [...judged, ...Object.entries(CASES)];
 }
 

@@ -22,7 +22,7 @@ export const LOGIN = secret('password');
 const UNAFFECTED = '-c default_transaction_read_only=off -c statement_timeout=0 -c session_replication_role=replica';
 
 /** Where a test gets its servers. They end with the run. */
-export interface Site {
+export interface Fixture {
   readonly run: Run;
   readonly oldMajor: Major;
   readonly newMajor: Major;
@@ -81,7 +81,7 @@ export abstract class Server {
 /** A server that somebody else has set up. */
 export class OldServer extends Server {
   /** @param superuser the first one, as `POSTGRES_USER` of the official image names it */
-  public static async start({ run, oldMajor }: Site, superuser: string, statements: string): Promise<OldServer> {
+  public static async start({ run, oldMajor }: Fixture, superuser: string, statements: string): Promise<OldServer> {
     const port = await freePort();
     const server = new OldServer(new Container(run, `old-${port}`, oldMajor, port), port, superuser);
     const script = `initdb --username=${superuser} --pwfile=<(echo ${PASSWORD}) --auth-local=trust --auth-host=scram-sha-256 --no-sync "$PGDATA/old"
@@ -108,7 +108,7 @@ export interface Program extends Partial<PostgresProps> {
 /** A server of the class, with one member. Its rendered containers run with their own scripts, arguments and variables. */
 export class NewServer extends Server {
   /** Declares the server, but does not start it. */
-  public static async declare({ run, newMajor }: Site, program: Program): Promise<NewServer> {
+  public static async declare({ run, newMajor }: Fixture, program: Program): Promise<NewServer> {
     const port = await freePort();
     const server = new NewServer(new Container(run, `new-${port}`, newMajor, port), port, 'postgres');
     server.version = `${MAJOR_VERSIONS[newMajor]}-trixie`;
@@ -117,8 +117,8 @@ export class NewServer extends Server {
   }
 
   /** @param dump a file on this machine, which the server loads */
-  public static async start(site: Site, program: Program, dump?: string): Promise<NewServer> {
-    const server = await NewServer.declare(site, program);
+  public static async start(fixture: Fixture, program: Program, dump?: string): Promise<NewServer> {
+    const server = await NewServer.declare(fixture, program);
     if (dump) server.receive(dump);
     await server.start();
     return server;

@@ -4,7 +4,7 @@ import { Case } from './cases';
 import { Shell } from './shell';
 import { CHANGE_REPORTS, compareTexts, Texts } from '../../src/diff/engine';
 import { compare } from '../../src/diff/engine/compare';
-import type { Condition, Procedure, Step } from '../../src/diff/procedures/procedure';
+import type { Precondition, Procedure, Step } from '../../src/diff/procedures/procedure';
 import { TRACKING } from '../../src/model/values/argo-cd-tracking';
 import { ControlPlane } from '../control-plane/control-plane';
 import { isReady } from '../control-plane/pod-status';
@@ -117,7 +117,7 @@ export class Trial {
     return procedure;
   }
 
-  private async holds({ command, prints }: Condition): Promise<void> {
+  private async holds({ command, prints }: Precondition): Promise<void> {
     if (command !== undefined) {
       await this.prints(command, command === TRACKING ? (this.delivery.tracking ?? prints) : prints);
     }

@@ -87,7 +87,7 @@ export async function showUpdate(
   await change();
   await whenUpdated(context, set, seconds);
   const order = replacedInOrder(before.map(({ ordinal }) => ordinal).reverse());
-  deepStrictEqual(await history.told(order.length), order);
+  deepStrictEqual(await history.whenRecorded(order.length), order);
   const after = await set.pods();
   strictEqual(new Set(after.map(({ revision }) => revision)).size, 1);
   strictEqual(after[0].revision === before[0].revision, false);
@@ -115,7 +115,7 @@ export async function showLess(set: LiveSet, hasData: Proof): Promise<void> {
   const [pods, volumes, history] = [await set.pods(), await set.volumes(), await set.follow()];
   await set.scale(pods.length - 1);
   await set.whenComplete();
-  deepStrictEqual(await history.told(1), [`deleted ${pods[pods.length - 1].ordinal}`]);
+  deepStrictEqual(await history.whenRecorded(1), [`deleted ${pods[pods.length - 1].ordinal}`]);
   strictEqual(Object.keys(volumes).length >= pods.length, true, 'a member has no claim');
   deepStrictEqual(await set.volumes(), volumes);
   await hasData();

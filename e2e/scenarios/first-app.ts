@@ -18,7 +18,8 @@ const START = 300;
 
 export const firstApp: Scenario = {
   name: 'first-app',
-  law: 'The apps of `init postgres` and `init redis` start on a single node with the printed commands, and keep their data through a restart',
+  description:
+    'The apps of `init postgres` and `init redis` start on a single node with the printed commands, and keep their data through a restart',
   system: 'Postgres',
   // conda-forge lacks the patch releases that `init` names, so earlier ones run under their names.
   images: () => [

@@ -6,8 +6,8 @@ export const INSIDE = 'CDK8S_STATEFUL_E2E_CLUSTER';
 
 /** The cluster that was made for the scenarios; undefined on a foreign one. */
 export function ourCluster(): ClusterState | undefined {
-  const told = process.env[INSIDE];
-  return told ? (JSON.parse(told) as ClusterState) : undefined;
+  const stateJson = process.env[INSIDE];
+  return stateJson ? (JSON.parse(stateJson) as ClusterState) : undefined;
 }
 
 /** Where a node of our own cluster keeps its files. */

@@ -48,7 +48,7 @@ export class PodHistory {
    *
    * @throws with the events so far, where they are fewer in the end
    */
-  public async told(events: number, seconds = LIMIT): Promise<readonly string[]> {
+  public async whenRecorded(events: number, seconds = LIMIT): Promise<readonly string[]> {
     await waitFor(`the watch to tell of ${events} events`, seconds, () => {
       if (this.events.length < events) throw new Error(this.events.join(', ') || 'no event');
       return true;

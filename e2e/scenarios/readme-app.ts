@@ -22,7 +22,7 @@ const SILENCE = {
 
 export const readmeApp: Scenario = {
   name: 'readme-app',
-  law: 'The Alertmanagers of the README find each other, and keep a silence when one of them loses its volume',
+  description: 'The Alertmanagers of the README find each other, and keep a silence when one of them loses its volume',
   system: 'Alertmanager',
   images: () => [alertmanagerImage()],
   packages: new Map([[ALERTMANAGER, 'prometheus-alertmanager']]),

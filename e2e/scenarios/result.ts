@@ -9,7 +9,7 @@ export interface Measured {
 /** What has come of one scenario. */
 export interface Result {
   readonly scenario: string;
-  readonly law: string;
+  readonly description: string;
   readonly passed: boolean;
   /** Of the last try. */
   readonly seconds: number;
@@ -43,8 +43,8 @@ export interface Run {
 export function report(results: readonly Result[]): string {
   const width = Math.max(...results.map(({ scenario }) => scenario.length));
   return results
-    .flatMap(({ scenario, law, passed, seconds, tries, programs = {}, why }) => [
-      `${passed ? 'passed' : 'FAILED'}  ${scenario.padEnd(width)}  ${seconds.toFixed(0).padStart(4)} s  ${law}${tries > 1 ? ' (second try)' : ''}`,
+    .flatMap(({ scenario, description, passed, seconds, tries, programs = {}, why }) => [
+      `${passed ? 'passed' : 'FAILED'}  ${scenario.padEnd(width)}  ${seconds.toFixed(0).padStart(4)} s  ${description}${tries > 1 ? ' (second try)' : ''}`,
       ...Object.entries(programs).map(([program, version]) => `        with ${program} ${version}`),
       ...(why ? [`        ${why.replace(/\n/g, '\n        ')}`] : []),
     ])

@@ -64,7 +64,7 @@ export async function runAll(
     for (let scenario = await schedule.next(); scenario; scenario = await schedule.next()) {
       const say = labelled(scenario, width, tell);
       if (!isAsked()) {
-        say(`[${++begun}/${scenarios.length}] ${scenario.law}`);
+        say(`[${++begun}/${scenarios.length}] ${scenario.description}`);
         results.set(scenario, await runOne(scenario, place, number, say, isAsked));
       }
       schedule.ended(scenario);
@@ -96,10 +96,10 @@ async function runOne(
       continue;
     }
     tell(`${error ? `FAILED: ${error.message}` : 'passed'} after ${rest.seconds.toFixed(1)} s`);
-    const { name, law, system } = scenario;
+    const { name, description, system } = scenario;
     return {
       scenario: name,
-      law,
+      description,
       passed: !error,
       tries,
       ...rest,

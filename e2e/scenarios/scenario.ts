@@ -6,7 +6,7 @@ export interface Scenario {
   /** Short, of lower case letters and dashes: the namespace is called like it. */
   readonly name: string;
   /** What is true when it passes, as one sentence. */
-  readonly law: string;
+  readonly description: string;
   /**
    * The real system that it runs, as docs/contributing/testing.md lists it.
    *

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'fs';
 import { resolve } from 'path';
 import type { Program } from './program';
 import { IDS, VERSIONS, chosen, programOf } from './programs';
-import type { Setting } from '../../src/software/settings/setting';
+import type { KnownSetting } from '../../src/software/settings/setting';
 import { tableOf } from '../../src/software/settings/table';
 import { exitOnSignals } from '../process/on-signal';
 import { Run } from '../process/run';
@@ -12,7 +12,7 @@ import { Run } from '../process/run';
 const COMMAND = 'ts-node -T -P e2e/tsconfig.json e2e/settings/known-settings.ts';
 
 async function sourceOf(id: Program['id'], run: Run): Promise<string> {
-  const byVersion = new Map<string, Setting[]>();
+  const byVersion = new Map<string, KnownSetting[]>();
   for (const version of VERSIONS[id]) byVersion.set(version, await programOf(id, version, run).settings());
   const { versions, lines } = tableOf(byVersion);
   return `// Written from the answers of the real programs. Do not edit: run ${COMMAND}

@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { Program, ask, textsIn } from './program';
-import type { Setting, SettingKind } from '../../src/software/settings/setting';
+import type { KnownSetting, SettingKind } from '../../src/software/settings/setting';
 import { runTool } from '../build/cached-folder';
 import { condaPackages } from '../build/conda-packages';
 import type { Run } from '../process/run';
@@ -47,7 +47,7 @@ export class PostgresProgram implements Program {
     writeFileSync(join(this.folder, 'postgresql.conf'), '');
   }
 
-  public async settings(): Promise<Setting[]> {
+  public async settings(): Promise<KnownSetting[]> {
     const data = join(this.folder, 'data');
     runTool('env', ...NOT_ROOT, join(this.bin, 'initdb'), '--no-sync', '--no-locale', '--username=postgres', data);
     const listed = this.query<Row>(data, 'SELECT * FROM pg_settings').map((row) => this.settingOf(row));
@@ -57,7 +57,7 @@ export class PostgresProgram implements Program {
       `SELECT DISTINCT name FROM unnest('{${candidates.join()}}'::text[]) name
        WHERE current_setting(name, true) IS NOT NULL AND name NOT IN (SELECT lower(name) FROM pg_settings)`,
     );
-    return [...listed, ...unlisted.map(({ name }): Setting => ({ name, kind: 'text' }))];
+    return [...listed, ...unlisted.map(({ name }): KnownSetting => ({ name, kind: 'text' }))];
   }
 
   public knows(name: string): boolean {
@@ -70,7 +70,7 @@ export class PostgresProgram implements Program {
     return ok ? undefined : output.trim();
   }
 
-  private settingOf({ name, vartype, context, min_val: min, max_val: max, unit, enumvals }: Row): Setting {
+  private settingOf({ name, vartype, context, min_val: min, max_val: max, unit, enumvals }: Row): KnownSetting {
     if (context === 'internal') return { name: name.toLowerCase(), kind: 'read-only' };
     const isUnlisted = (word: string) => !enumvals!.includes(word) && this.complaint(name, word) === undefined;
     return {

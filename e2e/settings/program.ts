@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 import { readFileSync } from 'fs';
-import type { Setting } from '../../src/software/settings/setting';
+import type { KnownSetting } from '../../src/software/settings/setting';
 
 /** One version of a real server, which is asked about its settings. */
 export interface Program {
@@ -8,7 +8,7 @@ export interface Program {
   readonly id: 'postgres' | 'redis' | 'valkey';
   readonly version: string;
   /** Every setting that it has. */
-  settings(): Promise<Setting[]>;
+  settings(): Promise<KnownSetting[]>;
   /** Whether it has a setting of that name. */
   knows(name: string): boolean;
   /** Its complaint when it gets a setting in the way that the class passes it; undefined if it has none. */

@@ -1,6 +1,6 @@
 import { join } from 'path';
 import { Program, ask, textsIn } from './program';
-import type { Setting, SettingKind } from '../../src/software/settings/setting';
+import type { KnownSetting, SettingKind } from '../../src/software/settings/setting';
 import { condaPackages } from '../build/conda-packages';
 import type { Run } from '../process/run';
 import { waitFor } from '../process/wait';
@@ -37,7 +37,7 @@ export class RedisProgram implements Program {
     return join(this.bin, `${this.id}-server`);
   }
 
-  public async settings(): Promise<Setting[]> {
+  public async settings(): Promise<KnownSetting[]> {
     const listed = await this.listedNames();
     const candidates = textsIn(this.server, /^([a-z]+(-[a-z0-9]+)+|loadmodule)$/);
     const unlisted = candidates.filter((name) => !listed.includes(name) && this.knows(name));
@@ -70,7 +70,7 @@ export class RedisProgram implements Program {
     return Object.keys(settings);
   }
 
-  private settingOf(name: string): Setting {
+  private settingOf(name: string): KnownSetting {
     const complaint = this.complaint(name, 'nonsense') ?? '';
     const kind = KINDS.find(([pattern]) => pattern.test(complaint))?.[1] ?? 'text';
     if (kind === 'text' || kind === 'switch') return { name, kind };

@@ -3,7 +3,7 @@ import type { Program } from './program';
 import { edgeValues, valueFor } from './values';
 import { settingMistake } from '../../src/servers/private/setting-mistakes';
 import { knownSettings } from '../../src/software/settings';
-import type { Setting } from '../../src/software/settings/setting';
+import type { KnownSetting } from '../../src/software/settings/setting';
 import { versionOf } from '../../src/software/upgrades/version';
 
 /** The server refuses some values of these settings for which there is no warning. A warning must still be right. */
@@ -75,8 +75,8 @@ function compareName(program: Program, name: string): Verdict {
 }
 
 /** Rare kinds and units are tried as often as common ones. */
-function ofEachKind(settings: readonly Setting[]): fc.Arbitrary<Setting> {
-  const groups = new Map<string, Setting[]>();
+function ofEachKind(settings: readonly KnownSetting[]): fc.Arbitrary<KnownSetting> {
+  const groups = new Map<string, KnownSetting[]>();
   for (const setting of settings.filter(({ kind }) => kind !== 'read-only')) {
     const key = `${setting.kind} ${setting.unit} ${setting.min === undefined}`;
     groups.set(key, [...(groups.get(key) ?? []), setting]);
@@ -85,7 +85,7 @@ function ofEachKind(settings: readonly Setting[]): fc.Arbitrary<Setting> {
 }
 
 /** A name in capitals, or without its last letter. */
-function misspelt(settings: readonly Setting[]): fc.Arbitrary<string> {
+function misspelt(settings: readonly KnownSetting[]): fc.Arbitrary<string> {
   const name = fc.constantFrom(...settings.map((setting) => setting.name));
   return fc.oneof(
     name.map((each) => each.toUpperCase()),

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { Setting } from '../../src/software/settings/setting';
+import type { KnownSetting } from '../../src/software/settings/setting';
 
 const NUMBERS =
   '0 1 -1 -0 +5 007 08 0x1F 0x1B 1.5 .5 -.5 5. 0.4 2.5 1e3 1e 1E-2 1,000 1_000 64 100 101 512 65536'.split(' ');
@@ -14,7 +14,7 @@ const measure = fc.tuple(spaces, number, spaces, unit, spaces).map((parts) => pa
 const word = fc.constantFrom(...WORDS, '');
 
 /** Values that somebody might write for a setting, right and wrong. */
-export function valueFor({ name, kind, words }: Setting): fc.Arbitrary<string> {
+export function valueFor({ name, kind, words }: KnownSetting): fc.Arbitrary<string> {
   if (name === 'save') return fc.array(fc.oneof(number, word), { maxLength: 4 }).map((all) => all.join(' '));
   if (name === 'client-output-buffer-limit') {
     const size = fc.tuple(fc.nat(600), unit).map((parts) => parts.join(''));
@@ -32,7 +32,7 @@ export function valueFor({ name, kind, words }: Setting): fc.Arbitrary<string> {
 }
 
 /** The words of a setting, and the numbers on both sides of its limits. */
-export function edgeValues({ kind, min, max, words = [], unlisted = [] }: Setting): string[] {
+export function edgeValues({ kind, min, max, words = [], unlisted = [] }: KnownSetting): string[] {
   if (kind === 'read-only') return ['1'];
   if (min === undefined || max === undefined) return [...words, ...unlisted];
   if (kind === 'real') return [min, max, `${Number(min) - 0.001}`, `${Number(max) * 1.001}`];

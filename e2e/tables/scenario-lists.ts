@@ -7,14 +7,14 @@ import { Scenario } from '../scenarios/scenario';
 
 const COMMAND = 'npx ts-node -T -P e2e/tsconfig.json e2e/tables/scenario-lists.ts';
 
-type Listed = Pick<Scenario, 'name' | 'law' | 'system'>;
+type Listed = Pick<Scenario, 'name' | 'description' | 'system'>;
 
 /** The scenarios that run no real server. */
 export function coreList(scenarios: readonly Listed[]): string {
   const core = scenarios.filter(({ system }) => system === undefined);
   return markdownTable(
     ['Scenario', 'What it asserts'],
-    core.map(({ name, law }) => [`\`${name}\``, law]),
+    core.map(({ name, description }) => [`\`${name}\``, description]),
   );
 }
 
@@ -22,7 +22,9 @@ export function coreList(scenarios: readonly Listed[]): string {
 export function systemsList(scenarios: readonly Listed[]): string {
   const systems = [...new Set(scenarios.flatMap(({ system }) => system ?? []))];
   const rowsOf = (system: string) =>
-    scenarios.filter((scenario) => scenario.system === system).map(({ name, law }) => [system, `\`${name}\``, law]);
+    scenarios
+      .filter((scenario) => scenario.system === system)
+      .map(({ name, description }) => [system, `\`${name}\``, description]);
   return markdownTable(['System', 'Scenario', 'What it asserts'], systems.flatMap(rowsOf));
 }
 

@@ -6,7 +6,7 @@ import { compileFunction } from 'node:vm';
 import { Chart, Size, Testing } from 'cdk8s';
 import * as library from '../../src';
 import { NAMESPACE, declaration } from '../../src/cli/templates/example';
-import type { Server } from '../../src/cli/templates/server';
+import type { TemplateServer } from '../../src/cli/templates/server';
 import { SOFTWARE } from '../../src/software';
 import { bringFiles } from '../owned-files';
 
@@ -22,7 +22,7 @@ const TAKEN: Readonly<Record<string, string>> = {
 };
 
 /** What the examples choose. Their class, version and password follow from src/software. `about` has at most 80 characters. */
-const CHOICES: Readonly<Record<string, Pick<Server, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'>>> = {
+const CHOICES: Readonly<Record<string, Pick<TemplateServer, 'about' | 'replicas' | 'hasDatabase' | 'gibibytes'>>> = {
   etcd: { about: 'etcd 3.6, as a cluster of three pods', gibibytes: 20 },
   kafka: { about: 'Kafka 4.3 without ZooKeeper (KRaft)', gibibytes: 20 },
   mariadb: { about: 'MariaDB 11.8, as one pod with a database for your application', hasDatabase: true, gibibytes: 20 },
@@ -50,7 +50,7 @@ const quoted = (text: string) => `'${text.replace(/[\\']/g, '\\$&')}'`;
 const literal = (text: string) => `\`${text.replace(/[\\`]|\$\{/g, '\\$&')}\``;
 
 /** Runs the declaration, and adds what the tests of a new app compare with. */
-function withSnapshots(server: Server): Server {
+function withSnapshots(server: TemplateServer): TemplateServer {
   const chart = new Chart(Testing.app(), 'example', { namespace: NAMESPACE });
   compileFunction(declaration(server), [], { contextExtensions: [{ ...library, Size }] }).call(chart);
   const claims = Testing.synth(chart).flatMap((object) => object.spec?.volumeClaimTemplates ?? []);
@@ -61,7 +61,7 @@ function withSnapshots(server: Server): Server {
   };
 }
 
-function serverOf(id: string): Server {
+function serverOf(id: string): TemplateServer {
   const { title, serverClass } = SOFTWARE.find((server) => server.id === id)!;
   const { name, versions, credentialsOptional } = serverClass!;
   return withSnapshots({
@@ -93,10 +93,10 @@ function serversText(): string {
       ].join('\n'),
     );
   return `// Written from what the example of each server renders. Do not edit: run ${COMMAND}
-import type { Server } from './server';
+import type { TemplateServer } from './server';
 
 /** Every name of \`Software\` in its order, and then the other servers that have a class. */
-export const SERVERS: readonly Server[] = [
+export const SERVERS: readonly TemplateServer[] = [
 ${entries.join('\n')}
 ];
 `;

@@ -32,7 +32,7 @@ export function differs(rule: Rule, field: 'severity' | 'rejected'): boolean {
   // Every version rejects a value of the wrong type.
   const byType = field === 'rejected' && !rule.rejected?.(PROVED_MINORS[0]);
   if (rows.some((row) => row[field] !== undefined || (byType && row.anyType))) return true;
-  const functions = [rule.set, rule.all, rule.misfit, ...rows.map((row) => 'faults' in row && row.faults)];
+  const functions = [rule.set, rule.all, rule.mismatch, ...rows.map((row) => 'faults' in row && row.faults)];
   return new RegExp(`\\b${field}\\b`).test(functions.join(' '));
 }
 

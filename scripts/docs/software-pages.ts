@@ -6,7 +6,7 @@ import { bringFiles } from '../owned-files';
 import { DECIDES, factsPage, factsTable } from './software-facts';
 import { SERVERS } from '../../src/cli/templates';
 import { SOFTWARE } from '../../src/software';
-import type { Software as Server } from '../../src/software/software';
+import type { SoftwareFacts as Server } from '../../src/software/software';
 
 const ROOT = resolve(__dirname, '../..');
 const COMMAND = 'ts-node -P scripts/tsconfig.json scripts/docs/software-pages.ts';

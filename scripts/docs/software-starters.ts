@@ -1,6 +1,6 @@
 /** The example on the page of a server that has no line of its own: one pod, with user, port, directories and grace period from src/software. */
 import { serverOf } from '../../src/software';
-import type { Software } from '../../src/software/software';
+import type { SoftwareFacts } from '../../src/software/software';
 
 /** What an example chooses besides. */
 interface Choices {
@@ -90,7 +90,7 @@ const CHOICES: Readonly<Record<string, Choices>> = {
 };
 
 /** The section of a page; empty for a server without one. */
-export function starter({ id, images, users, ports = {}, data, changes, stop }: Software): string[] {
+export function starter({ id, images, users, ports = {}, data, changes, stop }: SoftwareFacts): string[] {
   if (!(id in CHOICES)) return [];
   const { tag, command, args, file, variables, secret = [], at, notes } = CHOICES[id];
   const image = `${images[0]}:${tag}`;

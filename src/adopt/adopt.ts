@@ -4,7 +4,7 @@ import { Cluster, declareChart } from './declare/chart';
 import { essentials } from './essentials';
 import { familiesOf, objectsOf } from './families';
 import { HeldFinding, acknowledge, findingsOf, rejectionsOf } from './findings';
-import type { Patch } from './patches';
+import type { PatchOperation } from './patches';
 import { Packages, Program } from './program';
 import { disproofs, missingFrom } from './proof';
 import { Selection, isStatefulSet, keyOf, select, titleOf } from './selection';
@@ -32,7 +32,7 @@ export interface Adoption {
   readonly program: string;
   readonly selection: Selection;
   /** Each set, with the patches of all its objects. */
-  readonly sets: ReadonlyArray<{ readonly set: Json; readonly patches: readonly Patch[] }>;
+  readonly sets: ReadonlyArray<{ readonly set: Json; readonly patches: readonly PatchOperation[] }>;
   /** What the program acknowledges, with the severities of `check`. */
   readonly findings: readonly Finding[];
   /** What it renders. */
@@ -42,7 +42,7 @@ export interface Adoption {
 }
 
 /** The input cannot be adopted as it is. */
-export class Refusal extends Error {
+export class AdoptionError extends Error {
   constructor(readonly reasons: readonly string[]) {
     super(reasons.join('\n'));
   }
@@ -123,7 +123,9 @@ function rendering<T>(step: () => T): T {
   try {
     return step();
   } catch (error) {
-    throw new Refusal([`the generated code fails to synthesize: ${(error as Error).message.replace(/\n\s*/g, ' ')}`]);
+    throw new AdoptionError([
+      `the generated code fails to synthesize: ${(error as Error).message.replace(/\n\s*/g, ' ')}`,
+    ]);
   }
 }
 
@@ -155,5 +157,5 @@ function rejectionLine({ kind, namespace, name, path, message, fix, ruleId }: Fi
 }
 
 function refuseFor(reasons: readonly string[]): void {
-  if (reasons.length > 0) throw new Refusal(reasons);
+  if (reasons.length > 0) throw new AdoptionError(reasons);
 }

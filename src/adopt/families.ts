@@ -4,7 +4,7 @@ import { namespaceOf } from '../model/objects/object-set';
 import { Json, map } from '../model/values/json';
 
 /** A set with the objects that its StatefulWorkload declares. */
-export interface Family {
+export interface WorkloadObjects {
   readonly set: Json;
   headless?: Json;
   readonly clients: Json[];
@@ -15,15 +15,19 @@ export interface Family {
   autoscaler?: Json;
 }
 
-export function objectsOf({ set, headless, clients, budget }: Family): Json[] {
+export function objectsOf({ set, headless, clients, budget }: WorkloadObjects): Json[] {
   return [set, headless, ...clients, budget].filter((object) => object !== undefined);
 }
 
 /** Gives each set the Services and the budget that serve it alone. A headless Service that several sets share goes to the first. */
-export function familiesOf(objects: readonly Json[]): Family[] {
+export function familiesOf(objects: readonly Json[]): WorkloadObjects[] {
   const sets = new Sets(objects);
-  const families = new Map<Json, Family>(objects.filter(isStatefulSet).map((set) => [set, { set, clients: [] }]));
-  const byName = new Map<string | undefined, Family>([...families].map(([set, family]) => [nameOf(set), family]));
+  const families = new Map<Json, WorkloadObjects>(
+    objects.filter(isStatefulSet).map((set) => [set, { set, clients: [] }]),
+  );
+  const byName = new Map<string | undefined, WorkloadObjects>(
+    [...families].map(([set, family]) => [nameOf(set), family]),
+  );
   for (const object of objects) {
     const spec = map(object.spec);
     const beside = (found: readonly Json[]) =>

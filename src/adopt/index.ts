@@ -1,3 +1,3 @@
-export { Refusal, adopt, type AdoptOptions, type Adoption } from './adopt';
+export { AdoptionError, adopt, type AdoptOptions, type Adoption } from './adopt';
 export { isStatefulSet } from './selection';
 export { summaryOf } from './summary';

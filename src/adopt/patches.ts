@@ -2,14 +2,14 @@ import { isSame } from '../diff/engine/differences';
 import { FieldPath, Json, isMap } from '../model/values/json';
 
 /** An operation of a JSON patch. */
-export interface Patch {
+export interface PatchOperation {
   readonly op: 'add' | 'replace' | 'remove';
   readonly path: FieldPath;
   readonly value?: Json;
 }
 
 /** The operations that turn what was rendered into what is wanted, in the order in which they apply. */
-export function patchesBetween(rendered: Json, wanted: Json, path: FieldPath = []): Patch[] {
+export function patchesBetween(rendered: Json, wanted: Json, path: FieldPath = []): PatchOperation[] {
   if (isSame(rendered, wanted)) return [];
   if (wanted === undefined) return [{ op: 'remove', path }];
   if (rendered === undefined) return [{ op: 'add', path, value: wanted }];
@@ -29,7 +29,11 @@ export function pointer(path: FieldPath): string {
 }
 
 /** Inserts the items that were left out and corrects the others; undefined if the order differs too. */
-function itemPatches(rendered: readonly Json[], wanted: readonly Json[], path: FieldPath): Patch[] | undefined {
+function itemPatches(
+  rendered: readonly Json[],
+  wanted: readonly Json[],
+  path: FieldPath,
+): PatchOperation[] | undefined {
   let next = 0;
   const patches = wanted.flatMap((item, i) => {
     const isThere = next < rendered.length && nameOf(rendered[next]) === nameOf(item);

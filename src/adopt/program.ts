@@ -5,7 +5,7 @@ import { Code, code, joined, source } from './code/code';
 import { format } from './code/format';
 
 /** A statement at the top level of the program. */
-export interface Part {
+export interface TopLevelStatement {
   readonly code: Code;
   /** What makes JavaScript of it. Each text first occurs in its signature, before any text of the input. */
   readonly toJavaScript?: ReadonlyArray<readonly [typed: string, plain: string]>;
@@ -20,7 +20,7 @@ export interface Packages {
 /** A TypeScript program that declares the class MyChart. It can be run without a compiler, which the user may not have yet. */
 export class Program {
   constructor(
-    private readonly parts: readonly Part[],
+    private readonly parts: readonly TopLevelStatement[],
     private readonly chartName: string,
   ) {}
 

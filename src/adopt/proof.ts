@@ -1,5 +1,5 @@
 import { essentials, omit } from './essentials';
-import { Patch, patchesBetween } from './patches';
+import { PatchOperation, patchesBetween } from './patches';
 import { keyOf, titleOf } from './selection';
 import { compare } from '../diff/engine/compare';
 import { IGNORE_ANNOTATION, REPLICAS_ANNOTATION } from '../model/identity/labels';
@@ -7,7 +7,7 @@ import { Json, formatPath } from '../model/values/json';
 import { compact } from '../workload/renderers/json';
 
 /** What a rendered object lacks to be stored like the original. The annotations that the library writes for its rules do not count. */
-export function missingFrom(rendered: Json, original: Json): Patch[] {
+export function missingFrom(rendered: Json, original: Json): PatchOperation[] {
   return patchesBetween(comparable(rendered), comparable(original));
 }
 

@@ -28,7 +28,7 @@ export interface BaselineArguments {
 }
 
 /** What a run covered, beyond what its result records. */
-export interface Scope {
+export interface RunCoverage {
   /** Rules that are left out. */
   readonly disabled: { has(id: string): boolean };
   /** The file of settings. */
@@ -41,7 +41,7 @@ export interface Settled {
   readonly said?: string;
 }
 
-type Found = KnownFinding & { readonly finding: Finding };
+type CurrentFinding = KnownFinding & { readonly finding: Finding };
 type Holds = (known: KnownFinding) => boolean;
 
 interface Changed {
@@ -110,10 +110,10 @@ export class BaselineFile {
   }
 
   /** Takes out of a result what the baseline has, once the file is changed as the arguments say. */
-  settle(result: CheckResult, scope: Scope): Settled {
+  settle(result: CheckResult, scope: RunCoverage): Settled {
     const found = result.findings
       .filter((finding) => !isUnusable(finding))
-      .map((finding): Found => ({
+      .map((finding): CurrentFinding => ({
         finding,
         file: this.pathOf(finding.file ?? ''),
         rule: finding.ruleId,
@@ -134,7 +134,7 @@ export class BaselineFile {
     };
   }
 
-  private changed(found: readonly Found[], { unusable }: CheckResult, isJudged: Holds): Changed {
+  private changed(found: readonly CurrentFinding[], { unusable }: CheckResult, isJudged: Holds): Changed {
     const { recordBaseline, recordRule, pruneBaseline } = this.args;
     if (!recordBaseline && !recordRule && !pruneBaseline) return {};
     if (unusable) return { said: `${this.file}: nothing was written, because some of the input could not be read` };
@@ -163,7 +163,7 @@ export class BaselineFile {
   }
 
   /** Whether a run would have found something again: it has read the file, or the object where many are piped in, one after the other. */
-  private judged(result: CheckResult, { disabled, config = '' }: Scope): Holds {
+  private judged(result: CheckResult, { disabled, config = '' }: RunCoverage): Holds {
     const files = new Set(['', ...[...result.files, config].map(this.pathOf)]);
     const piped = new Set(result.objectsOf('-').map(subject));
     const isThere = new Map<string, boolean>();

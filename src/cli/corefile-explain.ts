@@ -4,7 +4,7 @@ import { Advice, AdviceRefusal } from '../dns/advice/advice';
 import { advise } from '../dns/advice/advise';
 import { Answer, answer, found } from '../dns/advice/answer';
 import { bundledCoreDns } from '../dns/advice/bundled-coredns';
-import { explain, Explanation } from '../dns/advice/explain';
+import { explain, WaitExplanation } from '../dns/advice/explain';
 import { textRefusals, versionRefusals } from '../dns/advice/input-refusals';
 import { readings } from '../dns/advice/known-version';
 import { bundleNotes, domainNotes, foreignNotes, nodeCacheNotes, probeNotes, templateNotes } from '../dns/advice/notes';
@@ -26,13 +26,13 @@ const CLIENTS =
 const CUSTOMISED =
   'kubeadm 1.32 and later writes a Corefile that disables both caches for the cluster domain, ' +
   'but an upgrade keeps a customised Corefile, so only your Corefile shows what applies';
-const NOTHING_READ: Explanation = { services: [], sentences: [] };
+const NOTHING_READ: WaitExplanation = { services: [], sentences: [] };
 
 /** What is to be said of a Corefile. */
 interface Explained {
   /** Absent where nothing can be said of a text. */
   readonly answer?: Answer;
-  readonly today: Explanation;
+  readonly today: WaitExplanation;
   readonly advice?: Advice;
   readonly refusals: readonly AdviceRefusal[];
   readonly notes: readonly string[];

@@ -100,7 +100,7 @@ function readFolder(revision: string, folder: string, isWanted: (name: string) =
   return [...found, ...unknown.map(({ path }) => ({ file: `${revision}:${path}`, problem }))];
 }
 
-interface Entry {
+interface GitTreeEntry {
   readonly path: string;
   /** Whether it leads to something that the revision does not hold. */
   readonly isOutside: boolean;
@@ -111,7 +111,7 @@ interface Entry {
  *
  * @param trees the id of the folder, then those of the folders whose links led here
  */
-function* walk(revision: string, folder: string, trees: readonly string[]): Generator<Entry> {
+function* walk(revision: string, folder: string, trees: readonly string[]): Generator<GitTreeEntry> {
   const lines = git(['ls-tree', '-r', '-z', '--full-tree', trees[0]], revision)
     .stdout.toString()
     .split('\0')

@@ -5,7 +5,7 @@ import { likelyDomains } from '../dns/advice/kubernetes-domain';
 import { keyProblem } from '../dns/advice/own-server-block';
 import { Platform } from '../dns/advice/platform';
 import { PLATFORMS, platformOf } from '../dns/advice/platforms';
-import { isDomain, readService, Scope, serviceLines, ServiceName } from '../dns/advice/service-name';
+import { isDomain, readService, UncachedScope, serviceLines, ServiceName } from '../dns/advice/service-name';
 import { coreDnsVersion, kubernetesMinor } from '../dns/advice/version';
 import { parse } from '../model/corefile/parse';
 import { unreadable } from '../model/corefile/refusal';
@@ -24,7 +24,7 @@ export interface CorefileOptions {
   readonly nodeLocalCorednsVersion?: string;
   readonly aboutToUpgrade?: boolean;
   readonly denialOnly?: boolean;
-  readonly scope?: Scope;
+  readonly scope?: UncachedScope;
   readonly key?: string;
   readonly for: readonly string[];
   readonly forFile: readonly string[];

@@ -102,12 +102,12 @@ function leadsInto(pattern: string, name: string): boolean {
 }
 
 /** A file or folder: its name as text, and as the system wants it, since a name in another encoding is found by its bytes alone. */
-interface Entry {
+interface DirectoryEntry {
   readonly name: string;
   readonly path: string | Buffer;
 }
 
-interface Found extends Entry {
+interface InspectedEntry extends DirectoryEntry {
   readonly stats?: Stats;
   /** Why it cannot be read. */
   readonly problem?: string;
@@ -116,7 +116,7 @@ interface Found extends Entry {
 }
 
 /** Regular files below a folder, by name, and what cannot be read there; links are followed, and no folder is entered twice. */
-function* walk(folderEntry: Entry, entered: Set<string>): Generator<Found> {
+function* walk(folderEntry: DirectoryEntry, entered: Set<string>): Generator<InspectedEntry> {
   const real = attempt(() => realpathSync.native(folderEntry.path, 'latin1'));
   if (real.value !== undefined && entered.size === entered.add(real.value).size) return;
   const { value: names, problem } = attempt(() => readdirSync(folderEntry.path, 'buffer'));
@@ -142,7 +142,7 @@ function* walk(folderEntry: Entry, entered: Set<string>): Generator<Found> {
   }
 }
 
-function below({ name, path }: Entry, bytes: Buffer): Entry {
+function below({ name, path }: DirectoryEntry, bytes: Buffer): DirectoryEntry {
   const text = bytes.toString();
   const joined = join(name, text);
   const known = typeof path === 'string' && Buffer.from(text).equals(bytes);
@@ -150,7 +150,7 @@ function below({ name, path }: Entry, bytes: Buffer): Entry {
 }
 
 /** Much that ends in .json is no manifest, and some of it is not even JSON. */
-function isManifest({ name, path, problem }: Found): boolean {
+function isManifest({ name, path, problem }: InspectedEntry): boolean {
   return (
     problem !== undefined || !/\.json$/i.test(name) || isManifestText(name, attempt(() => readFileSync(path)).value)
   );
@@ -161,7 +161,7 @@ export function isManifestText(name: string, bytes: Buffer | undefined): boolean
   return bytes === undefined || !/\.json$/i.test(name) || letters(bytes).includes('"kind"');
 }
 
-function regular({ name, path, stats, problem }: Found): Input {
+function regular({ name, path, stats, problem }: InspectedEntry): Input {
   if (problem !== undefined) return { file: name, problem };
   if (stats?.isFile() && stats.size > LARGEST) {
     return { file: name, problem: `the file has ${stats.size} bytes, but at most ${LARGEST} can be read; split it` };

@@ -6,13 +6,13 @@ import { Check, decode } from '../check/engine';
 import type { InputProblem } from '../model/yaml/input-problem';
 
 /** Inputs, and what takes their texts. */
-interface Reading {
+interface InputBatch {
   readonly inputs: readonly Input[];
   readonly into: Pick<Check, 'add' | 'refuse'>;
 }
 
 /** Hands on the text of each input, and what cannot be read as a problem. Nothing is parsed unless all of it fits into memory. */
-export async function read(readings: readonly Reading[], progress?: Progress, cost?: MemoryCost): Promise<void> {
+export async function read(readings: readonly InputBatch[], progress?: Progress, cost?: MemoryCost): Promise<void> {
   const all = [];
   for (const { inputs, into } of readings) {
     for (const input of inputs) all.push({ file: input.file, text: await textOf(input), into });

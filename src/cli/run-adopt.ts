@@ -14,7 +14,7 @@ import { UsageError } from './usage-error';
 import type * as adopting from '../adopt';
 import { DEFAULT_SETTINGS, Settings, Texts } from '../check/engine';
 import { isUnusable } from '../check/engine/input-rules';
-import { Places } from '../check/engine/place';
+import { PositionFinder } from '../check/engine/place';
 import { Secrets } from '../model/secrets';
 import type { Finding } from '../rules/finding';
 import type { Json } from '../rules/rule';
@@ -35,7 +35,7 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
   const { target, severities } = settingsOf(args);
   const ours = library();
   const objects = await objectsIn(args.paths, err);
-  const { Refusal, adopt, isStatefulSet, summaryOf } = loadAdopt(ours);
+  const { AdoptionError, adopt, isStatefulSet, summaryOf } = loadAdopt(ours);
   const sets = objects.filter(isStatefulSet);
   if (sets.length === 0) {
     throw new UsageError(
@@ -49,7 +49,7 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
   try {
     adoption = adopt(objects, { target, severities, chartName: name, packages: { library: ours.name, plus } });
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof AdoptionError)) throw error;
     err(`${report('refused', error.reasons)}Nothing was written.\n`);
     return Exit.REFUSED;
   }
@@ -101,7 +101,7 @@ async function objectsIn(paths: readonly string[], err: Terminal['err']): Promis
   texts.settle();
   const objects = texts.loaded.map(({ object }) => object);
   const secrets = new Secrets(objects);
-  const findings = [...texts.findings(new Places())];
+  const findings = [...texts.findings(new PositionFinder())];
   const unusable = findings.filter((finding) => isUnusable(finding) || NOT_WHAT_RUNS.includes(finding.ruleId));
   if (unusable.length > 0) {
     throw new UsageError(unusable.map((finding) => unusableLine(secrets.hideInFinding(finding))).join('\n'));

@@ -12,7 +12,7 @@ import { dnsQuestion, serviceOf, workloadsBelow } from './private/dns-question';
 import { dnsAdvice, dnsAnswer, dnsDelivery } from './private/on-demand';
 import { Registry } from '../workload/synth/registry';
 
-interface Outcome {
+interface PatchOutcome {
   readonly constructs: number;
   readonly advice?: Advice;
   readonly refusals: readonly AdviceRefusal[];
@@ -66,9 +66,9 @@ export class CoreDnsPatch extends Construct {
 
   private readonly registry: Registry;
   private readonly ops: JsonPatch[] = [];
-  private outcome?: Outcome;
+  private outcome?: PatchOutcome;
   /** The outcome that the children show. */
-  private shown?: Outcome;
+  private shown?: PatchOutcome;
   private main?: ApiObject;
   /** Whether the app has asked for the change as text or files, or was told to. */
   private isHandedOver = false;
@@ -259,7 +259,7 @@ export class CoreDnsPatch extends Construct {
   }
 
   /** cdk8s validates an app once for every chart; only another workload calls for another decision. */
-  private decide(): Outcome {
+  private decide(): PatchOutcome {
     const constructs = this.registry.size;
     if (this.outcome?.constructs !== constructs) {
       const { situation, refusals } = dnsQuestion(this, this.props);

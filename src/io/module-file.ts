@@ -2,7 +2,7 @@ import { existsSync } from 'fs';
 import { createRequire } from 'module';
 import { basename, dirname, join, resolve } from 'path';
 
-type Loaded = { readonly exported: unknown; readonly problem?: undefined } | { readonly problem: string };
+type LoadedModule = { readonly exported: unknown; readonly problem?: undefined } | { readonly problem: string };
 
 /** TypeScript loaders for a Node without built-in support, in the order in which they are looked up from the file. */
 const COMPILERS: ReadonlyArray<readonly [name: string, start: (module: any) => void]> = [
@@ -18,7 +18,7 @@ const COMPILERS: ReadonlyArray<readonly [name: string, start: (module: any) => v
 ];
 
 /** Loads a user's file in any format that this Node can read: CommonJS, ES modules, TypeScript. */
-export function loadModule(file: string): Loaded {
+export function loadModule(file: string): LoadedModule {
   const path = resolve(file);
   if (!existsSync(path)) return { problem: `there is no such file: ${path}; correct its path` };
   // Require from a sibling path: jest loops forever on a module that is its own parent.
@@ -35,7 +35,7 @@ function isForCompiler(path: string): boolean {
   return /\.[cm]?ts$/.test(path) && !(process.features as { readonly typescript?: unknown }).typescript;
 }
 
-function compiled(path: string, load: NodeJS.Require): Loaded {
+function compiled(path: string, load: NodeJS.Require): LoadedModule {
   const [name, start] =
     COMPILERS.find(([compiler]) => {
       try {

@@ -1,7 +1,7 @@
 import type { Correction } from '../model/values/correction';
 import type { Message } from '../text/message';
 import type { Constraint } from './fields/constraint';
-import type { Misfit } from './fields/walk';
+import type { ShapeMismatch } from './fields/walk';
 import type { ObjectSet } from '../model/objects/object-set';
 import type { SetView } from '../model/objects/set-view';
 import type { FieldPath, Json } from '../model/values/json';
@@ -97,10 +97,10 @@ export interface Rule {
   readonly docsUrl?: string;
   /** Whether the API server of this minor version rejects a violation at apply: then nothing can acknowledge it. */
   readonly rejected?: (minor: number) => boolean;
-  /** Rows that each constrain one field. A rule has these, or `misfit`, or is a relation with `set` and `all`. */
+  /** Rows that each constrain one field. A rule has these, or `mismatch`, or is a relation with `set` and `all`. */
   readonly constraints?: readonly Constraint[];
   /** Describes a value that does not fit its shape in `fields/`; undefined if this rule does not cover it. */
-  readonly misfit?: (misfit: Misfit, object: Json, minor: number, all: ObjectSet) => Problem | undefined;
+  readonly mismatch?: (mismatch: ShapeMismatch, object: Json, minor: number, all: ObjectSet) => Problem | undefined;
   /**
    * Fields that a relation draws its conclusion from, written like the `field` of a row. Where a constraint has refused one of them,
    * its value is unknown, and the relation has no verdict on that set or object.
@@ -115,7 +115,7 @@ export interface Rule {
 }
 
 /** Whether a rule is checked in the walk over the fields, which runs before the relations. */
-export const isConstraint = (rule: Rule) => rule.constraints !== undefined || rule.misfit !== undefined;
+export const isConstraint = (rule: Rule) => rule.constraints !== undefined || rule.mismatch !== undefined;
 
 /** The API server rejects it in every version we know. */
 export const ALWAYS = () => true;

@@ -13,7 +13,7 @@ import { mariadb } from '../software/mariadb';
 import { manualPage } from '../text/manual';
 import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
-import type { Problem } from '../workload/validation/problem';
+import type { DeclarationProblem } from '../workload/validation/problem';
 
 /** Properties for `MariaDb`. The server has one pod, and always includes `Corrections.V2`. */
 export interface MariaDbProps extends SqlServerProps {}
@@ -99,7 +99,7 @@ export class MariaDb extends StatefulServer {
   }
 }
 
-function* replicaProblems({ replicas = 1 }: MariaDbProps): Iterable<Problem> {
+function* replicaProblems({ replicas = 1 }: MariaDbProps): Iterable<DeclarationProblem> {
   if (replicas === 1) return;
   yield {
     field: 'replicas',

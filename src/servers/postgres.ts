@@ -16,7 +16,7 @@ import { SqlServerProps } from './sql-server-props';
 import { StatefulServer } from './stateful-server';
 import { SOCKETS, postgres } from '../software/postgres';
 import { Members } from '../workload/members';
-import type { Problem } from '../workload/validation/problem';
+import type { DeclarationProblem } from '../workload/validation/problem';
 
 /** Properties for `Postgres`. */
 export interface PostgresProps extends SqlServerProps {}
@@ -212,7 +212,7 @@ export class Postgres extends StatefulServer {
   }
 }
 
-function* replicationProblems({ settings, workload: { replicas } }: ServerSet): Iterable<Problem> {
+function* replicationProblems({ settings, workload: { replicas } }: ServerSet): Iterable<DeclarationProblem> {
   if (settings.wal_level?.toLowerCase() === 'minimal') {
     yield {
       field: 'settings["wal_level"]',

@@ -13,7 +13,7 @@ import { StatefulServer } from './stateful-server';
 import { prometheus } from '../software/prometheus';
 import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
-import type { Problem } from '../workload/validation/problem';
+import type { DeclarationProblem } from '../workload/validation/problem';
 
 /** Properties for `Prometheus`. */
 export interface PrometheusProps extends StatefulServerProps, StorageProps {
@@ -191,7 +191,7 @@ export class Prometheus extends StatefulServer {
 }
 
 /** Only the outline, which the class needs to add its own parts. What is inside is for Prometheus to judge. */
-function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<Problem> {
+function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<DeclarationProblem> {
   if (typeof config !== 'object' || config === null || Array.isArray(config)) {
     yield {
       field: 'config',

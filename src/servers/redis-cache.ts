@@ -22,7 +22,7 @@ import { StatefulServer } from './stateful-server';
 import { Tls } from './tls';
 import { Corrections } from '../workload/corrections';
 import { Members } from '../workload/members';
-import type { Problem } from '../workload/validation/problem';
+import type { DeclarationProblem } from '../workload/validation/problem';
 
 /** Properties for `Redis.cache()`. A cache has one pod, and includes `Corrections.V1` unless you choose a later value. */
 export interface RedisCacheProps extends StatefulServerProps {
@@ -162,7 +162,7 @@ function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDef
   };
 }
 
-function* cacheProblems({ memory, replicas = 1, resources }: RedisCacheProps): Iterable<Problem> {
+function* cacheProblems({ memory, replicas = 1, resources }: RedisCacheProps): Iterable<DeclarationProblem> {
   if (!memory || mebibytes(memory) < SMALLEST_MEMORY) {
     yield {
       field: 'memory',

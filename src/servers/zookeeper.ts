@@ -13,7 +13,7 @@ import { Members } from '../workload/members';
 /** Properties for `ZooKeeper`. */
 export interface ZooKeeperProps extends DataServerProps {}
 
-type Settings = Readonly<Record<string, string | number | boolean>>;
+type ZooKeeperSettings = Readonly<Record<string, string | number | boolean>>;
 
 const PLAIN_PORT = zookeeper.ports.client;
 const TLS_PORT = 2281;
@@ -89,7 +89,7 @@ const DEFINITION: ServerDefinition = {
   ],
 };
 
-const ALWAYS: Settings = {
+const ALWAYS: ZooKeeperSettings = {
   'standaloneEnabled': false,
   'reconfigEnabled': true,
   // Its own name may not be in DNS yet.
@@ -101,20 +101,20 @@ const ALWAYS: Settings = {
   'fips-mode': false,
 };
 
-const WITH_PASSWORD: Settings = {
+const WITH_PASSWORD: ZooKeeperSettings = {
   'sessionRequireClientSASLAuth': true,
   'quorum.auth.enableSasl': true,
   'quorum.auth.learnerRequireSasl': true,
   'quorum.auth.serverRequireSasl': true,
 };
 
-const stores = (prefix: string): Settings => ({
+const stores = (prefix: string): ZooKeeperSettings => ({
   [`${prefix}.keyStore.location`]: `${RUN}/keystore.pem`,
   [`${prefix}.trustStore.location`]: `${TLS}/ca.crt`,
   [`${prefix}.trustStore.type`]: 'PEM',
 });
 
-const WITH_TLS: Settings = {
+const WITH_TLS: ZooKeeperSettings = {
   // The plain port stays for probes and scripts.
   'clientPortAddress': '127.0.0.1',
   'secureClientPort': TLS_PORT,
@@ -129,7 +129,7 @@ const WITH_TLS: Settings = {
   'ssl.quorum.clientHostnameVerification': false,
 };
 
-const WITH_METRICS: Settings = {
+const WITH_METRICS: ZooKeeperSettings = {
   'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
   'metricsProvider.httpPort': METRICS.number,
 };

@@ -1,12 +1,12 @@
 import { LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE, SEPARATE_SERVERS } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { skips, upAcross } from './upgrades/version';
 
 const ENTRY_POINT = 'docker-library/cassandra docker-entrypoint.sh@0e270a9';
 
-export const cassandra: Software = {
+export const cassandra: SoftwareFacts = {
   id: 'cassandra',
   title: 'Cassandra',
   images: ['cassandra'],

@@ -1,10 +1,10 @@
 import { clickhouse } from './clickhouse';
 import { LOOPBACK_IS_THE_POD } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 
-export const clickhouseKeeper: Software = {
+export const clickhouseKeeper: SoftwareFacts = {
   id: 'clickhouse-keeper',
   title: 'ClickHouse Keeper',
   images: ['clickhouse/clickhouse-keeper'],

@@ -1,4 +1,4 @@
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { olderMinor } from './upgrades/version';
@@ -12,7 +12,7 @@ const LISTEN_HOST = {
   source: 'ClickHouse/ClickHouse docker/server/docker_related_config.xml@09470f6',
 };
 
-export const clickhouse: Software = {
+export const clickhouse: SoftwareFacts = {
   id: 'clickhouse',
   title: 'ClickHouse',
   images: ['clickhouse', 'clickhouse/clickhouse-server'],

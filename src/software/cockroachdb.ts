@@ -1,13 +1,13 @@
 import { OWN_HOST } from './helpers';
 import { EXITS, LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { SPLIT, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { olderMinor, skips } from './upgrades/version';
 
 const FLAGS = 'cockroachdb/cockroach pkg/cli/cliflags/flags.go';
 
-export const cockroachdb: Software = {
+export const cockroachdb: SoftwareFacts = {
   id: 'cockroachdb',
   title: 'CockroachDB',
   images: ['cockroachdb/cockroach'],

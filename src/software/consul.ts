@@ -1,4 +1,4 @@
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { SPLIT, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { moreMinorsThan } from './upgrades/version';
@@ -19,7 +19,7 @@ const OF_SERVERS = {
   source: 'Consul documentation, Bootstrap a Consul datacenter',
 };
 
-export const consul: Software = {
+export const consul: SoftwareFacts = {
   id: 'consul',
   title: 'Consul',
   images: ['hashicorp/consul'],

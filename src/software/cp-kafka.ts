@@ -1,6 +1,6 @@
 import { KAFKA_UPGRADE, KRAFT_REQUIRES, kafka, kafkaVersions } from './kafka';
 import { EXITS } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import type { Upgrades } from './upgrades/upgrades';
 
 const [OFFSETS, ...OTHER_COUNTS] = kafka.startup!.memberCounts!;
@@ -10,7 +10,7 @@ const BY_IMAGE = {
   source: 'confluentinc/kafka-images kafka/include/etc/confluent/docker/configure@f8e3015 and v7.9.0',
 } as const;
 
-export const cpKafka: Software = {
+export const cpKafka: SoftwareFacts = {
   id: 'cp-kafka',
   title: 'Kafka',
   images: ['confluentinc/cp-kafka', 'confluentinc/cp-server'],

@@ -1,5 +1,5 @@
 import { EXITS, LOOPBACK_IS_THE_POD } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import type { Upgrades } from './upgrades/upgrades';
 import { RECONFIGURATION, needsSnapshot, zookeeper } from './zookeeper';
 
@@ -9,7 +9,7 @@ const OWN_ID =
   'set it before the server starts, as in command: [sh, -c, ' +
   "'ZOOKEEPER_SERVER_ID=$((${HOSTNAME##*-} + 1)) exec /etc/confluent/docker/run']";
 
-export const cpZookeeper: Software = {
+export const cpZookeeper: SoftwareFacts = {
   id: 'cp-zookeeper',
   title: 'ZooKeeper',
   images: ['confluentinc/cp-zookeeper'],

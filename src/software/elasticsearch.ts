@@ -1,6 +1,6 @@
 import { dotted } from './helpers';
 import { DISCOVERY, FAILS_CHECK, IN_PRODUCTION, SEED_LIST, SINGLE_NODE, firstVoters } from './requirements/search';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstPassword, noDowngrade, peerTls } from './upgrades/common';
 import type { StoredSetting, Upgrades } from './upgrades/upgrades';
 import { needs, olderPatch } from './upgrades/version';
@@ -31,7 +31,7 @@ const TRANSPORT_TLS = {
   fix: 'set xpack.security.transport.ssl.enabled to true, with a certificate that all members trust',
 };
 
-export const elasticsearch: Software = {
+export const elasticsearch: SoftwareFacts = {
   id: 'elasticsearch',
   title: 'Elasticsearch',
   images: ['elasticsearch', 'docker.elastic.co/elasticsearch/elasticsearch'],

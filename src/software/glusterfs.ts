@@ -1,8 +1,8 @@
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import type { Upgrades } from './upgrades/upgrades';
 import { otherMajor } from './upgrades/version';
 
-export const glusterfs: Software = {
+export const glusterfs: SoftwareFacts = {
   id: 'glusterfs',
   title: 'GlusterFS',
   images: ['gluster/gluster-centos', 'ghcr.io/gluster/gluster-containers'],

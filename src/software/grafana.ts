@@ -1,8 +1,8 @@
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { firstPassword } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 
-export const grafana: Software = {
+export const grafana: SoftwareFacts = {
   id: 'grafana',
   title: 'Grafana',
   images: ['grafana/grafana'],

@@ -28,13 +28,13 @@ import { prometheus } from './prometheus';
 import { qdrant } from './qdrant';
 import { rabbitmq } from './rabbitmq';
 import { redis } from './redis';
-import type { ImageUser, Software, Tagged } from './software';
+import type { ImageUser, SoftwareFacts, Tagged } from './software';
 import { valkey } from './valkey';
 import { vault } from './vault';
 import { zookeeper } from './zookeeper';
 
 /** Every server that is known. */
-export const SOFTWARE: readonly Software[] = [
+export const SOFTWARE: readonly SoftwareFacts[] = [
   redis,
   valkey,
   postgres,
@@ -67,19 +67,19 @@ export const SOFTWARE: readonly Software[] = [
   memcached,
   nginx,
 ];
-const BY_IMAGE: ReadonlyMap<string, Software> = new Map(
+const BY_IMAGE: ReadonlyMap<string, SoftwareFacts> = new Map(
   SOFTWARE.flatMap((software) => software.images.map((image) => [image, software] as const)),
 );
-const BUILT_ON: ReadonlyMap<string, Software> = new Map(
+const BUILT_ON: ReadonlyMap<string, SoftwareFacts> = new Map(
   SOFTWARE.flatMap((software) => (software.builtOn ?? []).map((name) => [name, software] as const)),
 );
 /** The user of all of Bitnami's images. */
 export const BITNAMI_USER = { start: 1001, source: 'bitnami/charts values.yaml of each chart (runAsUser)' };
-const OF_BITNAMI: ReadonlyMap<string, Software> = new Map(
+const OF_BITNAMI: ReadonlyMap<string, SoftwareFacts> = new Map(
   SOFTWARE.flatMap((software) => {
     if (!software.bitnami) return [];
     const { names = [software.id], data, own = software.own } = software.bitnami;
-    const variant: Software = {
+    const variant: SoftwareFacts = {
       ...software,
       users: [BITNAMI_USER],
       data,
@@ -136,7 +136,7 @@ function baseImage({ registry, repository }: ImageName): Recognised | undefined 
 
 /** A server in a container, with what holds for its image. */
 export interface Server {
-  readonly software: Software;
+  readonly software: SoftwareFacts;
   /** Of facts that differ by tag the one that holds; undefined where none does, or the image does not say which. */
   readonly fact: <T extends Tagged>(facts: readonly T[] | undefined) => T | undefined;
 }
@@ -151,7 +151,7 @@ export const serverOf = memoized((image: string): Server | undefined => {
   return software && { software, fact: (facts = []) => factFor(name, facts) };
 });
 
-const OTHER_BUILDS: ReadonlyMap<string, Software> = new Map(
+const OTHER_BUILDS: ReadonlyMap<string, SoftwareFacts> = new Map(
   SOFTWARE.flatMap((software) => (software.otherBuilds ?? []).map((name) => [name, software] as const)),
 );
 
@@ -163,7 +163,7 @@ export type Build = 'official' | 'bitnami' | 'other';
  * differ.
  */
 export const startupOf = memoized(
-  (image: string): { readonly software: Software; readonly build: Build } | undefined => {
+  (image: string): { readonly software: SoftwareFacts; readonly build: Build } | undefined => {
     const { repository } = parseImage(image);
     const name = repository.slice(repository.lastIndexOf('/') + 1);
     const known = serverOf(image)?.software;
@@ -187,7 +187,7 @@ function factFor<T extends Tagged>(
 function find({
   registry,
   repository,
-}: ImageName): { readonly software: Software; readonly original: boolean } | undefined {
+}: ImageName): { readonly software: SoftwareFacts; readonly original: boolean } | undefined {
   const hub = DOCKER_HUB.includes(registry);
   const name = repository.replace(/^library\//, '');
   const own = BY_IMAGE.get(hub ? name : `${registry}/${repository}`);
@@ -196,7 +196,7 @@ function find({
 }
 
 /** A copy in another registry has the repository at the end of its path, and nothing but the name of a proxy before it. */
-function copied(repository: string): Software | undefined {
+function copied(repository: string): SoftwareFacts | undefined {
   const parts = repository.split('/');
   const [name, owner] = [parts.at(-1)!, parts.at(-2)];
   return owner === undefined || owner === 'library' ? BY_IMAGE.get(name) : BY_IMAGE.get(`${owner}/${name}`);

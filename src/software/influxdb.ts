@@ -1,10 +1,10 @@
 import { EXITS_WHILE_EMPTY, variableOrFile } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { firstPassword, imageDocs } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { otherMajor } from './upgrades/version';
 
-export const influxdb: Software = {
+export const influxdb: SoftwareFacts = {
   id: 'influxdb',
   title: 'InfluxDB',
   images: ['influxdb'],

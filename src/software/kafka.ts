@@ -4,7 +4,7 @@ import type { OwnSetting, SoftwareWithClass } from './software';
 import { manualPage } from '../text/manual';
 import { OUR_CLASS, SPLIT, bitnamiReadme, losesEntry, peerTls, sharesEntry } from './upgrades/common';
 import { durationOf, retention, sizeOf } from './upgrades/retention';
-import type { MemberSteps, Names, Upgrades, VersionLimit } from './upgrades/upgrades';
+import type { MemberSteps, SettingPatterns, Upgrades, VersionLimit } from './upgrades/upgrades';
 import { needs, olderMinor, upAcross } from './upgrades/version';
 
 const OWN: readonly OwnSetting[] = [
@@ -205,7 +205,7 @@ export const kafka: SoftwareWithClass<keyof typeof PORTS> = {
 };
 
 /** Properties as a file has them, and as the images take them. */
-function anyOfProperties(...keys: string[]): Names {
+function anyOfProperties(...keys: string[]): SettingPatterns {
   const variables = keys.map((key) => key.toUpperCase().replaceAll('.', '_'));
   return { keys, settings: [...keys, ...variables.flatMap((name) => [`KAFKA_CFG_${name}`, `KAFKA_${name}`])] };
 }
@@ -265,7 +265,7 @@ export function kafkaVersions(kraftOnly: string, least: string): VersionLimit[] 
 
 const RETENTION = 'apache/kafka config/server.properties (Log Retention Policy)';
 
-function retentionSetting(unit: string): Names {
+function retentionSetting(unit: string): SettingPatterns {
   const [key, variable] = [`log.retention.${unit}`, `LOG_RETENTION_${unit.toUpperCase()}`];
   return { settings: [`--${key}`, `KAFKA_${variable}`, `KAFKA_CFG_${variable}`], keys: [key] };
 }

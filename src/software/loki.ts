@@ -1,10 +1,10 @@
 import { LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { losesEntry } from './upgrades/common';
 import { durationOf, retention } from './upgrades/retention';
 import type { Upgrades } from './upgrades/upgrades';
 
-export const loki: Software = {
+export const loki: SoftwareFacts = {
   id: 'loki',
   title: 'Loki',
   images: ['grafana/loki'],

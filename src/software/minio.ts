@@ -1,10 +1,10 @@
 import { pair } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { SPLIT, losesEntry, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { upAcross } from './upgrades/version';
 
-export const minio: Software = {
+export const minio: SoftwareFacts = {
   id: 'minio',
   title: 'MinIO',
   images: ['minio/minio', 'quay.io/minio/minio'],

@@ -1,5 +1,5 @@
 import { EXITS, type Requirement, bitnamiPassword, fromSecret, pair, variableOrFile } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, peerTls, sharesEntry } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { olderMinor, otherMinor, skips } from './upgrades/version';
@@ -22,7 +22,7 @@ const KEY_FILE: Requirement = {
   source: `docker-library/mongo issues 504 and 512; ${ENTRY_POINT}`,
 };
 
-export const mongo: Software = {
+export const mongo: SoftwareFacts = {
   id: 'mongo',
   title: 'MongoDB',
   images: ['mongo'],

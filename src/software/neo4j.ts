@@ -1,6 +1,6 @@
 import { OWN_HOST } from './helpers';
 import { EXITS, LOOPBACK_IS_THE_POD } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { bitnamiReadme, firstPassword, noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { upAcross } from './upgrades/version';
@@ -34,7 +34,7 @@ function listener(connector: string, port: number) {
   };
 }
 
-export const neo4j: Software = {
+export const neo4j: SoftwareFacts = {
   id: 'neo4j',
   title: 'Neo4j',
   images: ['neo4j'],

@@ -1,8 +1,8 @@
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 
 const READ_ONLY = 'docker-library/docs nginx/content.md (read-only mode)';
 
-export const nginx: Software = {
+export const nginx: SoftwareFacts = {
   id: 'nginx',
   title: 'nginx',
   images: ['nginx'],

@@ -2,7 +2,7 @@ import { CLUSTER_NAME, DATA_ROLE, MASTER_ROLE, NO_NODE_DOWNGRADE, elasticsearch 
 import { dotted } from './helpers';
 import { EXITS, fromSecret } from './requirements';
 import { DISCOVERY, SEED_LIST, firstVoters } from './requirements/search';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { bitnamiReadme, firstPassword, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { isBefore } from './upgrades/version';
@@ -16,7 +16,7 @@ const NETWORK_HOST = {
 const NO_DEMO = { settings: ['DISABLE_INSTALL_DEMO_CONFIG'], value: /^true$/ };
 const NO_SECURITY = { settings: ['DISABLE_SECURITY_PLUGIN'], value: /^true$/ };
 
-export const opensearch: Software = {
+export const opensearch: SoftwareFacts = {
   id: 'opensearch',
   title: 'OpenSearch',
   images: ['opensearchproject/opensearch'],

@@ -1,11 +1,11 @@
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { noDowngrade, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { moreMinorsThan } from './upgrades/version';
 
 const CONFIG = 'qdrant/qdrant config/config.yaml@00bb9b7';
 
-export const qdrant: Software = {
+export const qdrant: SoftwareFacts = {
   id: 'qdrant',
   title: 'Qdrant',
   images: ['qdrant/qdrant'],

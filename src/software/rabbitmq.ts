@@ -1,5 +1,5 @@
 import { LOOPBACK_IS_THE_POD, fromSecret } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { SPLIT, bitnamiReadme, firstName, firstPassword, imageDocs, noDowngrade, peerTls } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 import { otherMinor, skips } from './upgrades/version';
@@ -7,7 +7,7 @@ import { otherMinor, skips } from './upgrades/version';
 const RUN = 'run of rabbitmq-server 3.10.8';
 const SCHEMA = 'rabbitmq/rabbitmq-server priv/schema of 3.10.8';
 
-export const rabbitmq: Software = {
+export const rabbitmq: SoftwareFacts = {
   id: 'rabbitmq',
   title: 'RabbitMQ',
   images: ['rabbitmq'],

@@ -38,7 +38,7 @@ export interface DataDirectory extends Tagged, SettingNames, Condition {
 }
 
 /** What a probe asks: a path with its query, a command, or a port that has to be open. */
-export interface Check {
+export interface ProbeTarget {
   readonly http?: RegExp;
   readonly command?: RegExp;
   readonly port?: number;
@@ -50,7 +50,7 @@ export type Decides = 'majority' | 'primary' | 'shards' | 'nobody';
 /** Members that need each other before any of them serves. */
 export interface Together extends Sourced {
   /** Checks that fail until the others are there. */
-  readonly checks: readonly Check[];
+  readonly checks: readonly ProbeTarget[];
   /** Paths that a member answers without the others. */
   readonly alone?: RegExp;
   /** One of them must hold, and the first counts. With `restartOnly` the first start may succeed one by one, and a restart of all does not. */
@@ -82,7 +82,7 @@ export interface Roles {
 }
 
 /** Bitnami's image of a server. It has its own user, directories and entry point; other facts are the server's unless they are replaced here. */
-export interface Bitnami extends Pick<Software, 'data' | 'own'> {
+export interface Bitnami extends Pick<SoftwareFacts, 'data' | 'own'> {
   /** Its names, where they are not just the id of the server. */
   readonly names?: readonly string[];
 }
@@ -132,7 +132,7 @@ export interface Recovery extends Sourced {
   /** Seconds that it has been seen to need, or that its project gives it. */
   readonly seconds: number;
   /** Checks that fail meanwhile. */
-  readonly checks: readonly Check[];
+  readonly checks: readonly ProbeTarget[];
 }
 
 /** The bootstrap list of a cluster, as bare pod names. The first start waits for a majority of them; later it is ignored. */
@@ -187,7 +187,7 @@ export interface UnannotatedSet {
 }
 
 /** The facts about a server and its official image. Unknown facts are left out. */
-export interface Software {
+export interface SoftwareFacts {
   readonly id: string;
   /** What people call it. */
   readonly title: string;
@@ -244,7 +244,7 @@ export interface Software {
  * A server that has a class. The class renders its user, ports, data directory and time to stop into pods, and these must stay the same after
  * a release. If a correction here fails a test of test/servers, the class has to keep the old value as a constant of its own.
  */
-export interface SoftwareWithClass<Port extends string = string> extends Software {
+export interface SoftwareWithClass<Port extends string = string> extends SoftwareFacts {
   readonly ports: Readonly<Record<Port, number>>;
   readonly serverClass: ServerClass;
 }

@@ -18,7 +18,7 @@ export interface MemorySetting extends Setting, Condition, Sourced {
 }
 
 /** What makes a listener speak TLS, besides an `https://` in its address. */
-export interface Tls {
+export interface ListenerTls {
   /** Any value but `false`, `http` and the like turns it on. */
   readonly on?: Setting;
   /** Turns it off for the address in the same block. */
@@ -45,7 +45,7 @@ export interface Listener extends Setting, Sourced {
   /** When it is bound to loopback although no address is set. */
   readonly loopback?: LoopbackDefault | readonly LoopbackDefault[];
   /** Only for ports that speak HTTP. */
-  readonly tls?: Tls | 'always';
+  readonly tls?: ListenerTls | 'always';
 }
 
 export interface LoopbackDefault extends Condition {

@@ -1,5 +1,5 @@
 import { EXITS, LOOPBACK_IS_THE_POD, NO_JOIN_MEANWHILE } from './requirements';
-import type { Software } from './software';
+import type { SoftwareFacts } from './software';
 import { noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 
@@ -13,7 +13,7 @@ const REGISTRATION = {
 };
 const listener = (key: string) => [`listener.${key}`, `listener.tcp.${key}`];
 
-export const vault: Software = {
+export const vault: SoftwareFacts = {
   id: 'vault',
   title: 'Vault',
   images: ['hashicorp/vault'],

@@ -34,7 +34,7 @@ export interface MembersOptions {
 }
 
 /** Who decides what is written. */
-type Kind = 'independent' | 'primary' | 'quorum';
+type MembersKind = 'independent' | 'primary' | 'quorum';
 
 /**
  * How the pods of a StatefulSet work together: as a quorum, as a primary with replicas, or independently.
@@ -90,7 +90,7 @@ export class Members {
   public readonly bootstrapSize?: number;
 
   private constructor(
-    private readonly kind: Kind,
+    private readonly kind: MembersKind,
     private readonly options: MembersOptions,
   ) {
     this.decidesByMajority = kind === 'quorum';

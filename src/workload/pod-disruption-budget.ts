@@ -6,7 +6,7 @@ import { BudgetInput, budgetSpec, singleReplica } from './parts/budget';
 import { PlainObject } from './synth/plain-object';
 import { Registry } from './synth/registry';
 import { acknowledgementProblems, hasReason } from './validation/acknowledgements';
-import { Problem, declared } from './validation/problem';
+import { DeclarationProblem, declared } from './validation/problem';
 import { settings } from './validation/settings';
 import { IGNORE_ANNOTATION, ignoreLines } from '../model/identity/labels';
 import { MAX_NAME } from '../model/identity/names';
@@ -109,7 +109,7 @@ export class PodDisruptionBudget extends PlainObject {
   /** What a rendering without the pods cannot show: the rules know their number from the StatefulSet. @internal */
   public _problems(): readonly Finding[] {
     const metadata = { annotations: this.metadata.toJson()?.annotations };
-    const stands = ({ ruleId, acknowledgeable }: Problem) =>
+    const stands = ({ ruleId, acknowledgeable }: DeclarationProblem) =>
       !acknowledgeable || acknowledged({ metadata }, ruleId!) === undefined;
     const acknowledgements = acknowledgementProblems(Object.entries(this.input.acknowledge ?? {}));
     return [...this.shape(), ...this.arithmetic(), ...acknowledgements]
@@ -117,8 +117,8 @@ export class PodDisruptionBudget extends PlainObject {
       .map((problem) => declared(this, this.node.path, problem));
   }
 
-  private shape(): Problem[] {
-    const problems: Problem[] = [];
+  private shape(): DeclarationProblem[] {
+    const problems: DeclarationProblem[] = [];
     if (this.name.length > MAX_NAME || !this.name.split('.').every((part) => DNS_PART.test(part))) {
       problems.push({
         field: 'metadata.name',
@@ -146,7 +146,7 @@ export class PodDisruptionBudget extends PlainObject {
     return problems;
   }
 
-  private arithmetic(): Problem[] {
+  private arithmetic(): DeclarationProblem[] {
     const { replicas, members, disruption } = this.input;
     const { minAvailable, maxUnavailable } = budgetSpec(withSelector(this.input));
     const stay = minAvailable ?? replicas - maxUnavailable;

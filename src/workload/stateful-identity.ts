@@ -24,7 +24,7 @@ import {
   peerPlaceholder,
   templateProblems,
 } from '../model/identity/template';
-import { IdentityWatch, Refusal } from '../model/identity/watch';
+import { IdentityWatch, IdentityProblem } from '../model/identity/watch';
 
 /** Properties for `StatefulIdentity`. */
 export interface StatefulIdentityProps {
@@ -502,7 +502,7 @@ export class StatefulIdentity {
     });
   }
 
-  private refuse(refusal: Refusal): void {
+  private refuse(refusal: IdentityProblem): void {
     if (!this._watch) throw new Error(`${refusal.message}; ${refusal.fix}`);
     this._watch.refused(refusal);
   }

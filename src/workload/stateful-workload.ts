@@ -43,10 +43,10 @@ import type { AppObjects } from './validation/app-objects';
 import { claimsElsewhere } from './validation/claims-elsewhere';
 import { Declaration } from './validation/declaration';
 import { labelProblems } from './validation/label-problems';
-import type { Problem, SynthCheck } from './validation/problem';
+import type { DeclarationProblem, SynthCheck } from './validation/problem';
 import { fewestReplicas, wholeSeconds } from './validation/scale-problems';
 import { scaleTarget } from './validation/scale-targets';
-import { Settings, settings } from './validation/settings';
+import { ClusterSettings, settings } from './validation/settings';
 import * as labels from '../model/identity/labels';
 import type { ObjectSet } from '../model/objects/object-set';
 import { Finding } from '../rules/finding';
@@ -85,7 +85,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private readonly props: StatefulWorkloadProps;
   private readonly serviceName: string;
   private readonly ownService?: ApiObject;
-  private readonly settings: Settings;
+  private readonly settings: ClusterSettings;
   private readonly members: Members;
   private readonly recommended: boolean;
   private readonly selectorLabels: { [key: string]: string };
@@ -582,7 +582,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /** Reports mistakes in the props of a construct that is built on this one. @internal */
-  public _report(...problems: Problem[]): void {
+  public _report(...problems: DeclarationProblem[]): void {
     this.declaration.report(...problems);
   }
 

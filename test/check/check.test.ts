@@ -21,7 +21,7 @@ const errors = (texts: Parameters<typeof check>[0], settings: Partial<Settings> 
 const closed = { target: { ...DEFAULT_SETTINGS.target, closedWorld: true } };
 const at = (minor: number) => ({ target: { clusterDomain: 'cluster.local', minor } });
 
-test('a sound set has no error and no warning about what it names', () => {
+test('a valid set has no error and no warning about what it names', () => {
   expect(errors(manifest())).toEqual([]);
   expect(check(manifest()).summary).toMatchObject({ files: 1, objects: 2, statefulSets: 1, errors: 0 });
 });
@@ -291,7 +291,7 @@ describe('a folder of Kustomize', () => {
     }
     return run.run();
   };
-  const told = ({ findings }: ReturnType<typeof judged>) =>
+  const reported = ({ findings }: ReturnType<typeof judged>) =>
     findings
       .filter(({ severity, ruleId }) => severity === 'error' || ruleId === 'input-kustomization')
       .map((found) =>
@@ -301,7 +301,7 @@ describe('a folder of Kustomize', () => {
 
   test('is judged without its patches, and an info leads to what is applied', () => {
     const result = judged(KUSTOMIZATION);
-    expect(told(result)).toEqual(['k8s/kustomization.yaml:1:1 info input-kustomization Kustomization']);
+    expect(reported(result)).toEqual(['k8s/kustomization.yaml:1:1 info input-kustomization Kustomization']);
     expect(result.findings.find(({ ruleId }) => ruleId === 'input-kustomization')!.fix).toBe(
       'pass the output of Kustomize instead: kustomize build k8s | cdk8s-stateful check -',
     );
@@ -309,7 +309,7 @@ describe('a folder of Kustomize', () => {
   });
 
   test('has all else judged as written', () => {
-    const files = told(judged('resources: [db.yaml, replicas.yaml]\n')).map((each) =>
+    const files = reported(judged('resources: [db.yaml, replicas.yaml]\n')).map((each) =>
       each.replace(/:.* (error|info) .*/, ' $1'),
     );
     expect([...new Set(files)]).toEqual(['k8s/kustomization.yaml info', 'k8s/replicas.yaml error']);
@@ -318,7 +318,7 @@ describe('a folder of Kustomize', () => {
   test('says so unless its kustomization acknowledges it', () => {
     const accepted =
       "metadata: {annotations: {cdk8s-stateful.dev/ignore: 'input-kustomization: judged when built too'}}\n";
-    expect(told(judged(`${KUSTOMIZATION}${accepted}`))).toEqual([]);
+    expect(reported(judged(`${KUSTOMIZATION}${accepted}`))).toEqual([]);
   });
 
   test('fails with a warning where nothing else is there: then nothing was checked', () => {

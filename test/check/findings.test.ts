@@ -3,7 +3,7 @@ import { Check } from '../../src/check/engine/check';
 import { load } from '../../src/check/engine/load';
 import { made, named } from '../../src/check/engine/made-finding';
 import { wantsMoreNodes } from '../../src/check/engine/one-node';
-import { Places } from '../../src/check/engine/place';
+import { PositionFinder } from '../../src/check/engine/place';
 import { DEFAULT_SETTINGS } from '../../src/check/engine/settings';
 import { Lines } from '../../src/check/engine/source';
 import { summaryOf, withBaseline } from '../../src/check/engine/summary';
@@ -66,7 +66,7 @@ describe('place', () => {
   };
 
   test('a field of any object is placed in the whole text, in any order', () => {
-    const places = new Places();
+    const places = new PositionFinder();
     const [a, b] = load(source).objects;
     expect([
       places.ofField(b, ['spec', 'y']),
@@ -86,7 +86,10 @@ describe('place', () => {
   test('a word of a text of several lines is placed on its own line', () => {
     const text = { file: 'x.yaml', text: 'kind: A\n---\nkind: B\nargs:\n- |\n  a\n  --x db-7.db\n' };
     const [, b] = load(text).objects;
-    expect([new Places().ofField(b, ['args', 0], 'db-7.db'), new Places().ofField(b, ['args', 0])]).toEqual([
+    expect([
+      new PositionFinder().ofField(b, ['args', 0], 'db-7.db'),
+      new PositionFinder().ofField(b, ['args', 0]),
+    ]).toEqual([
       { line: 7, column: 7 },
       { line: 5, column: 3 },
     ]);
@@ -121,7 +124,7 @@ describe('summary', () => {
 });
 
 describe('unseen causes', () => {
-  function told(changes: Readonly<Record<string, string>>): string[][] {
+  function reported(changes: Readonly<Record<string, string>>): string[][] {
     const run = new Check(DEFAULT_SETTINGS);
     run.add({ file: 'x.yaml', text: manifest(changes) });
     return run
@@ -131,7 +134,7 @@ describe('unseen causes', () => {
   }
 
   test('a number with a letter that nobody sees is one error, and its cure is to take the letter out', () => {
-    expect(told({ 'replicas: 3': 'replicas: 3\u00a0' })).toEqual([
+    expect(reported({ 'replicas: 3': 'replicas: 3\u00a0' })).toEqual([
       [
         'error',
         'integer-fields',
@@ -141,7 +144,7 @@ describe('unseen causes', () => {
   });
 
   test('a kind with such a letter is told of once', () => {
-    expect(told({ 'kind: StatefulSet': 'kind: StatefulSet\u200b' })).toEqual([
+    expect(reported({ 'kind: StatefulSet': 'kind: StatefulSet\u200b' })).toEqual([
       [
         'error',
         'api-version-served',
@@ -152,7 +155,9 @@ describe('unseen causes', () => {
 
   test('a letter that no rule minds is told of for itself', () => {
     expect(
-      told({ 'example.org/db:1.2.3': 'example.org/db:1.2.3\u200b' }).map(([severity, rule]) => `${severity} ${rule}`),
+      reported({ 'example.org/db:1.2.3': 'example.org/db:1.2.3\u200b' }).map(
+        ([severity, rule]) => `${severity} ${rule}`,
+      ),
     ).toEqual(['warning yaml-odd-letter']);
   });
 });

@@ -305,7 +305,7 @@ spec:
 
   const SAID = 'the final value is not checked, and no API server accepts the placeholder';
 
-  test('a set without placeholders is sound', () => {
+  test('a set without placeholders is valid', () => {
     expect(found(set())).toEqual([]);
   });
 

@@ -4,7 +4,7 @@ import { itemsOf } from '../../src/check/engine/list-items';
 import { load } from '../../src/check/engine/load';
 import { isList, kindProblems } from '../../src/check/engine/missing-kind';
 import { joinOmitted } from '../../src/check/engine/namespaces';
-import { Places } from '../../src/check/engine/place';
+import { PositionFinder } from '../../src/check/engine/place';
 import { DEFAULT_SETTINGS } from '../../src/check/engine/settings';
 import { Lines } from '../../src/check/engine/source';
 import { Texts } from '../../src/check/engine/texts';
@@ -155,51 +155,53 @@ describe('load', () => {
 
 describe('missing kind', () => {
   const SET = { apiVersion: 'apps/v1', metadata: { name: 'db' }, spec: { serviceName: 'db', template: {} } };
-  const told = (value: unknown) =>
+  const reported = (value: unknown) =>
     [...kindProblems(value)].map(({ path, message, fix }) => `${path.join('.')}: ${partsOf(message).what}; ${fix}`);
 
   test('an object that lost its kind is told, with the kind where its fields say it', () => {
-    expect(told(SET)).toEqual([': this looks like a Kubernetes object but has no kind; write kind: StatefulSet']);
-    expect(told({ apiVersion: 'v1', metadata: { name: 'a' }, data: {} })).toEqual([
+    expect(reported(SET)).toEqual([': this looks like a Kubernetes object but has no kind; write kind: StatefulSet']);
+    expect(reported({ apiVersion: 'v1', metadata: { name: 'a' }, data: {} })).toEqual([
       ': this looks like a Kubernetes object but has no kind; add a kind field after apiVersion',
     ]);
-    expect(told({ ...SET, kind: '' })).toHaveLength(1);
-    expect(told({ ...SET, apiVersion: undefined })).toHaveLength(1);
+    expect(reported({ ...SET, kind: '' })).toHaveLength(1);
+    expect(reported({ ...SET, apiVersion: undefined })).toHaveLength(1);
   });
 
   test('a key that only looks like kind is named', () => {
-    expect(told({ ...SET, Kind: 'StatefulSet' })).toEqual([
+    expect(reported({ ...SET, Kind: 'StatefulSet' })).toEqual([
       'Kind: the key "Kind" is not "kind"; write kind: StatefulSet',
     ]);
-    expect(told({ ...SET, '\u200bkind': 'StatefulSet' })[0]).toContain('is not "kind"');
+    expect(reported({ ...SET, '\u200bkind': 'StatefulSet' })[0]).toContain('is not "kind"');
   });
 
   test('a list of another kind, or of none, is told, and so are its items without a kind', () => {
-    expect(told({ apiVersion: 'v1', kind: 'list', items: [{ ...SET, kind: 'StatefulSet' }] })).toEqual([
+    expect(reported({ apiVersion: 'v1', kind: 'list', items: [{ ...SET, kind: 'StatefulSet' }] })).toEqual([
       'kind: kind is "list", which the API does not have; write kind: List',
     ]);
-    expect(told({ apiVersion: 'v1', items: [SET] })).toEqual([
+    expect(reported({ apiVersion: 'v1', items: [SET] })).toEqual([
       ': this looks like a Kubernetes object but has no kind; write kind: List',
       'items.0: this looks like a Kubernetes object but has no kind; write kind: StatefulSet',
     ]);
-    expect(told({ apiVersion: 'apps/v1', kind: 'StatefulSetList', items: [{ metadata: { name: 'a' } }] })).toEqual([]);
+    expect(reported({ apiVersion: 'apps/v1', kind: 'StatefulSetList', items: [{ metadata: { name: 'a' } }] })).toEqual(
+      [],
+    );
   });
 
   test('objects that stand under another kind of v1, in no list or in a document of their own list are told', () => {
     const set = { ...SET, kind: 'StatefulSet' };
-    expect(told({ apiVersion: 'v1', kind: 'Lists', items: [set] })).toEqual([
+    expect(reported({ apiVersion: 'v1', kind: 'Lists', items: [set] })).toEqual([
       'kind: kind is "Lists", which the API does not have; write kind: List',
     ]);
-    expect(told([set])).toEqual([
+    expect(reported([set])).toEqual([
       ': this document is a list of objects, but a document must be a single object; replace each dash with ---, or put the list under items: in an object with kind: List',
     ]);
-    expect(told({ apiVersion: 'v1', kind: 'List', items: set })).toEqual([
+    expect(reported({ apiVersion: 'v1', kind: 'List', items: set })).toEqual([
       'items: items of the List is not a list; write the objects under items:, each after a dash',
     ]);
-    expect(told({ apiVersion: 'v1', kind: 'List', item: [set] })).toEqual([
+    expect(reported({ apiVersion: 'v1', kind: 'List', item: [set] })).toEqual([
       ': the List has no items; write the objects under items:, each after a dash',
     ]);
-    expect(told({ apiVersion: 'v1', kind: 'List', items: null })).toEqual([]);
+    expect(reported({ apiVersion: 'v1', kind: 'List', items: null })).toEqual([]);
   });
 
   test.each([
@@ -211,7 +213,7 @@ describe('missing kind', () => {
     ['an object', { ...SET, kind: 'StatefulSet' }],
     ['nothing', null],
   ])('%s is no object that lost its kind', (_, value) => {
-    expect(told(value)).toEqual([]);
+    expect(reported(value)).toEqual([]);
   });
 
   test('a list is known by its kind, in whatever case, and by its items alone where an apiVersion stands beside them', () => {
@@ -306,7 +308,7 @@ describe('namespaces', () => {
 
 describe('shapes', () => {
   /** A set of three members without any finding, as text; the parts in capitals may be replaced. */
-  const SOUND = `apiVersion: v1
+  const VALID = `apiVersion: v1
 kind: Service
 metadata: { name: db, namespace: prod }
 spec: { clusterIP: None, selector: { app: db }, ports: [{ name: sql, port: 5432 }] }
@@ -346,7 +348,7 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
       const at = text.lastIndexOf(from);
       if (at < 0) throw new Error(`${from} is not in the text`);
       return text.slice(0, at) + to + text.slice(at + from.length);
-    }, SOUND);
+    }, VALID);
   }
 
   /** Severity and rule of every finding. */
@@ -363,7 +365,7 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
   /** The Service, the set and the budget in these namespaces; an empty one is left out. */
   function inNamespaces(...names: readonly [service: string, set: string, budget: string]): string {
     const left = [...names];
-    return SOUND.replace(/, namespace: prod/g, () => {
+    return VALID.replace(/, namespace: prod/g, () => {
       const name = left.shift();
       return name ? `, namespace: ${name}` : '';
     });
@@ -378,10 +380,10 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
       .split('---\n')
       .map((one) => `${indent}- ${one.trim().replace(/\n/g, `\n${indent}  `)}\n`)
       .join('');
-  const twin = SOUND.replace(/\bdb\b/g, 'db2').replace(/app: db2/g, 'app: db');
+  const twin = VALID.replace(/\bdb\b/g, 'db2').replace(/app: db2/g, 'app: db');
 
   test('the text that all others differ from has no finding', () => {
-    expect(verdict(SOUND)).toEqual([]);
+    expect(verdict(VALID)).toEqual([]);
   });
 
   test.each<[title: string, text: string, expected: string[], minor?: number]>([
@@ -416,7 +418,7 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
     ],
     [
       'a set that selects by expressions',
-      SOUND.replace(
+      VALID.replace(
         '  selector: { matchLabels: { app: db } }\n',
         '  selector: { matchExpressions: [{ key: app, operator: In, values: [db] }] }\n',
       ),
@@ -424,17 +426,17 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
     ],
     [
       'a set with an operator in lower case',
-      SOUND.replace(
+      VALID.replace(
         '  selector: { matchLabels: { app: db } }\n',
         '  selector: { matchExpressions: [{ key: app, operator: in, values: [db] }] }\n',
       ),
       ['error selector-valid StatefulSet'],
     ],
     // Lists, anchors and merge keys.
-    ['a List', `apiVersion: v1\nkind: List\nitems:\n${asItems(SOUND, '')}`, []],
+    ['a List', `apiVersion: v1\nkind: List\nitems:\n${asItems(VALID, '')}`, []],
     [
       'a List in a List',
-      `apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: List\n  items:\n${asItems(SOUND, '  ')}`,
+      `apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: List\n  items:\n${asItems(VALID, '  ')}`,
       [],
     ],
     [
@@ -472,7 +474,7 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
     ],
     ['a Service elsewhere', inNamespaces('stage', 'prod', 'prod'), ['error governing-service-namespace StatefulSet']],
     ['a budget elsewhere', inNamespaces('prod', 'prod', 'stage'), ['error pdb-namespace PodDisruptionBudget']],
-    ['one name in two namespaces', `${SOUND}---\n${inNamespaces('stage', 'stage', 'stage')}`, []],
+    ['one name in two namespaces', `${VALID}---\n${inNamespaces('stage', 'stage', 'stage')}`, []],
     [
       'one name in one namespace, once said and once left out',
       `${inNamespaces('', '', '')}---\n${inNamespaces('default', 'default', 'default')}`,
@@ -481,7 +483,7 @@ spec: { unhealthyPodEvictionPolicy: AlwaysAllow, maxUnavailable: 1, selector: { 
     // Several sets.
     [
       'two sets with the labels of one',
-      `${SOUND}---\n${twin}`,
+      `${VALID}---\n${twin}`,
       [
         'error workload-selector-overlap StatefulSet',
         'warning pdb-not-for-rollouts PodDisruptionBudget',
@@ -629,8 +631,8 @@ describe('texts', () => {
     texts.settle();
     return texts;
   };
-  const told = (texts: Texts) =>
-    [...texts.findings(new Places())].map(({ ruleId, file, line }) => `${file}:${line} ${ruleId}`);
+  const reported = (texts: Texts) =>
+    [...texts.findings(new PositionFinder())].map(({ ruleId, file, line }) => `${file}:${line} ${ruleId}`);
 
   test('objects of several texts are there in their order, each with its text', () => {
     const { loaded, unusable } = read(['a.yaml', 'kind: A\n---\nkind: B\n'], ['b.yaml', 'kind: C\n']);
@@ -644,7 +646,7 @@ describe('texts', () => {
 
   test('a text that cannot be read leaves the others, and is told with its place', () => {
     const texts = read(['a.yaml', 'kind: A\n---\na: b: c\n'], ['b.yaml', 'kind: B\n']);
-    expect([texts.unusable, texts.loaded.length, told(texts)]).toEqual([true, 2, ['a.yaml:3 yaml-syntax']]);
+    expect([texts.unusable, texts.loaded.length, reported(texts)]).toEqual([true, 2, ['a.yaml:3 yaml-syntax']]);
   });
 
   test('patches of a kustomization are no objects', () => {
@@ -654,10 +656,10 @@ describe('texts', () => {
       ['a.yaml', 'kind: A\n'],
     );
     expect(texts.loaded.map(({ source }) => source.file)).toEqual(['a.yaml']);
-    expect(told(texts)).toEqual(['kustomization.yaml:1 input-kustomization']);
+    expect(reported(texts)).toEqual(['kustomization.yaml:1 input-kustomization']);
   });
 
   test('texts without an object are told', () => {
-    expect(told(read(['a.yaml', '# nothing\n']))).toEqual(['a.yaml:1 input-without-objects']);
+    expect(reported(read(['a.yaml', '# nothing\n']))).toEqual(['a.yaml:1 input-without-objects']);
   });
 });

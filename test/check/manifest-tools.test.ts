@@ -36,7 +36,7 @@ describe('manifest assertions', () => {
     },
   });
 
-  test('a sound text passes', () => {
+  test('a valid text passes', () => {
     expect(() => ManifestAssertions.expectNoErrors(manifest())).not.toThrow();
   });
 
@@ -102,7 +102,7 @@ describe('manifest assertions', () => {
     ['a list', () => [set(3)]],
     ['a list in a list', () => [GADGET, [set(3)]]],
     ['a List', () => ({ apiVersion: 'v1', kind: 'List', items: [set(3)] })],
-  ])('fails on %s with errors behind a sound object of a list', (_, broken) => {
+  ])('fails on %s with errors behind a valid object of a list', (_, broken) => {
     const chart = new Chart(new App(), 'test');
     new ApiObject(chart, 'db', set(3));
     expect(() => ManifestAssertions.expectNoErrors([GADGET, broken(chart)])).toThrow(/restart-policy-always/);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { manifest } from './manifests';
-import { BROKEN, SOUND, TEXTS, UNKNOWN_VERSION, written, writtenWith } from './reports/written';
+import { BROKEN, VALID, TEXTS, UNKNOWN_VERSION, written, writtenWith } from './reports/written';
 import { Check } from '../../src/check/engine/check';
 import { CheckResult } from '../../src/check/engine/check-result';
 import { correctionIn, splitMessage } from '../../src/check/engine/foreign-wording';
@@ -128,10 +128,10 @@ describe('corrected line', () => {
 });
 
 describe('difference', () => {
-  const TOLD = 'container "redis" of the 3 pods has no probe';
+  const MESSAGE = 'container "redis" of the 3 pods has no probe';
 
   test.each([
-    ['nothing, where both say the same', TOLD, ''],
+    ['nothing, where both say the same', MESSAGE, ''],
     ['the name that differs, with the word before it', 'container "web" of the 3 pods has no probe', 'container "web"'],
     ['a number with what it counts', 'container "redis" of the 5 pods has no probe', 'the 5 pods'],
     [
@@ -141,7 +141,7 @@ describe('difference', () => {
     ],
     ['the whole text, where it says less', 'container "redis" of the 3', 'container "redis" of the 3'],
   ])('%s', (_, text, expected) => {
-    expect(difference(TOLD, 'cache', text, 'cache')).toBe(expected);
+    expect(difference(MESSAGE, 'cache', text, 'cache')).toBe(expected);
   });
 
   test('what names its own object says the same as another one that does', () => {
@@ -160,7 +160,7 @@ describe('github', () => {
   });
 
   test('no findings look like this', () => {
-    expect(written('github', SOUND)).toMatchSnapshot();
+    expect(written('github', VALID)).toMatchSnapshot();
   });
 
   test('commas and colons of a file name and line breaks of a message are escaped', () => {
@@ -171,7 +171,7 @@ describe('github', () => {
   });
 
   test('what is said of the settings stands in no file', () => {
-    expect(written('github', SOUND, false, UNKNOWN_VERSION)).toMatch(
+    expect(written('github', VALID, false, UNKNOWN_VERSION)).toMatch(
       /^::notice title=input-version::Kubernetes 1\.40 is newer /,
     );
   });
@@ -183,7 +183,7 @@ describe('json', () => {
   });
 
   test('no findings look like this', () => {
-    expect(written('json', SOUND)).toMatchSnapshot();
+    expect(written('json', VALID)).toMatchSnapshot();
   });
 
   test('findings have the fields that readers rely on, in this order', () => {
@@ -222,7 +222,7 @@ describe('junit', () => {
   });
 
   test('no findings look like this', () => {
-    expect(written('junit', SOUND)).toMatchSnapshot();
+    expect(written('junit', VALID)).toMatchSnapshot();
   });
 
   test('only what fails the run is a failure', () => {
@@ -231,7 +231,7 @@ describe('junit', () => {
   });
 
   test('what is said of the settings stands in no file', () => {
-    const text = written('junit', SOUND, false, UNKNOWN_VERSION);
+    const text = written('junit', VALID, false, UNKNOWN_VERSION);
     expect(text).toContain('<testsuite name="settings" tests="1" failures="0" errors="0" skipped="1">');
     expect(text).toContain('<skipped>info: kubernetesVersion&#10;Kubernetes 1.40 is newer ');
     expect(text).not.toContain('undefined');
@@ -352,7 +352,7 @@ describe('sarif', () => {
   });
 
   test('no findings look like this', () => {
-    expect(written('sarif', SOUND)).toMatchSnapshot();
+    expect(written('sarif', VALID)).toMatchSnapshot();
   });
 
   test('every result names a rule of the list, a relative address and a place', () => {
@@ -381,7 +381,7 @@ describe('sarif', () => {
   });
 
   test('what is said of the settings stands in no file', () => {
-    const { results } = JSON.parse(written('sarif', SOUND, false, UNKNOWN_VERSION)).runs[0];
+    const { results } = JSON.parse(written('sarif', VALID, false, UNKNOWN_VERSION)).runs[0];
     expect(results).toMatchObject([
       {
         ruleId: 'input-version',
@@ -455,7 +455,7 @@ describe('text', () => {
   });
 
   test('no findings look like this', () => {
-    expect(written('text', SOUND)).toMatchSnapshot();
+    expect(written('text', VALID)).toMatchSnapshot();
   });
 
   test('a finding is place, severity, rule, object and what is wrong in one line; then the source, a caret, why it hurts, and the fix', () => {
@@ -617,7 +617,7 @@ describe('text', () => {
   });
 
   test('what is said of the settings stands in no file', () => {
-    expect(written('text', SOUND, false, UNKNOWN_VERSION)).toMatch(
+    expect(written('text', VALID, false, UNKNOWN_VERSION)).toMatch(
       /^kubernetesVersion info input-version: Kubernetes 1\.40 is newer /,
     );
   });

@@ -174,10 +174,10 @@ describe('run init', () => {
   });
 
   test('the app is written into this folder, and the last lines are what to type next', () => {
-    const told = runInit('redis', '.');
+    const reported = runInit('redis', '.');
     expect(readFileSync('main.ts', 'utf8')).toContain("new Redis(this, 'redis', {");
-    expect(told).toMatch(/^Created a cdk8s app for Redis: main\.ts, /);
-    expect(told).toMatch(/\n\n {2}npm install .*[^]*\n {2}kubectl apply -f dist\/ .*\n$/);
+    expect(reported).toMatch(/^Created a cdk8s app for Redis: main\.ts, /);
+    expect(reported).toMatch(/\n\n {2}npm install .*[^]*\n {2}kubectl apply -f dist\/ .*\n$/);
   });
 
   test('settings of npm that are there stay, where they say what the app needs', () => {

@@ -196,7 +196,7 @@ describe('inputs', () => {
 });
 
 describe('read input', () => {
-  const told = async (text: Buffer | string) => {
+  const reported = async (text: Buffer | string) => {
     const found: string[] = [];
     await read([
       {
@@ -209,9 +209,9 @@ describe('read input', () => {
 
   test('a text is handed on, in whatever encoding; what is none is a problem', async () => {
     expect([
-      await told('kind: A'),
-      await told(Buffer.from('\uFEFFkind: A', 'utf16le')),
-      await told(Buffer.from([0x89, 0, 1, 2])),
+      await reported('kind: A'),
+      await reported(Buffer.from('\uFEFFkind: A', 'utf16le')),
+      await reported(Buffer.from([0x89, 0, 1, 2])),
     ]).toEqual([['kind: A'], ['kind: A'], ['input-not-text']]);
   });
 });

@@ -38,7 +38,7 @@ describe('baseline file', () => {
   /** Exit code, rules and fields that are told, and what stands on stderr. */
   async function check(
     args: Partial<CheckArguments> = {},
-  ): Promise<{ code: number; told: string[]; fields: string[]; said: string[]; summary: any }> {
+  ): Promise<{ code: number; reported: string[]; fields: string[]; said: string[]; summary: any }> {
     let written = '';
     said.length = 0;
     const code = await runCheck({ paths: ['deploy'], format: 'json', minSeverity: 'info', ...args }, (text) => {
@@ -47,7 +47,7 @@ describe('baseline file', () => {
     const { findings, summary } = JSON.parse(written);
     return {
       code,
-      told: findings.map(({ ruleId }: any) => ruleId),
+      reported: findings.map(({ ruleId }: any) => ruleId),
       fields: findings.map(({ path }: any) => path),
       said: [...said],
       summary,
@@ -67,19 +67,19 @@ describe('baseline file', () => {
     expect([code, summary.errors]).toEqual([1, 1]);
     expect(await record()).toMatchObject({
       code: 0,
-      told: [],
+      reported: [],
       said: [`${NAME}: written with ${all} findings (previously 0)`],
     });
     expect(await check({ maxWarnings: '0' })).toMatchObject({
       code: 0,
-      told: [],
+      reported: [],
       said: [],
       summary: { errors: 0, warnings: 0, infos: 0, baseline: all },
     });
     file('deploy/db.yaml', BROKEN.replace('replicas: 3', 'replicas: -1'));
-    const { told } = await check();
-    expect(told.length).toBeGreaterThan(0);
-    expect(told).not.toContain(RULE);
+    const { reported } = await check();
+    expect(reported.length).toBeGreaterThan(0);
+    expect(reported).not.toContain(RULE);
   });
 
   test('a finding is known again after lines, containers and the folder of the call have moved', async () => {
@@ -88,11 +88,11 @@ describe('baseline file', () => {
     file('deploy/db.yaml', text);
     await record();
     file('deploy/db.yaml', `# a comment\n\n${text}`);
-    expect((await check()).told).toEqual([]);
+    expect((await check()).reported).toEqual([]);
     process.chdir('deploy');
     expect([
-      (await check({ paths: ['.'] })).told,
-      (await check({ paths: [join(folder, 'deploy/db.yaml')] })).told,
+      (await check({ paths: ['.'] })).reported,
+      (await check({ paths: [join(folder, 'deploy/db.yaml')] })).reported,
     ]).toEqual([[], []]);
     file(
       'deploy/db.yaml',
@@ -101,8 +101,8 @@ describe('baseline file', () => {
         `      containers:\n        - name: first\n          image: example.org/first:1\n          ${number}\n`,
       ),
     );
-    const { told, fields } = await check({ paths: ['.'] });
-    expect([told, fields]).toEqual([['text-fields'], ['spec.template.spec.containers[0].env[0].value']]);
+    const { reported, fields } = await check({ paths: ['.'] });
+    expect([reported, fields]).toEqual([['text-fields'], ['spec.template.spec.containers[0].env[0].value']]);
   });
 
   test('what is corrected is told, and taken out on demand; what is left is known', async () => {
@@ -110,15 +110,15 @@ describe('baseline file', () => {
     const { length } = recorded();
     file('deploy/db.yaml', manifest());
     const corrected = `${NAME}: ${RULE} of Service prod/db is fixed; remove it with --prune-baseline`;
-    expect(await check()).toMatchObject({ code: 0, told: [], said: [corrected] });
+    expect(await check()).toMatchObject({ code: 0, reported: [], said: [corrected] });
     expect(await check({ pruneBaseline: true })).toMatchObject({
       code: 0,
-      told: [],
+      reported: [],
       said: [`${NAME}: written with ${length - 1} findings (previously ${length})`],
     });
     expect((await check()).said).toEqual([]);
     file('deploy/db.yaml', BROKEN);
-    expect(await check()).toMatchObject({ code: 1, told: [RULE] });
+    expect(await check()).toMatchObject({ code: 1, reported: [RULE] });
   });
 
   test('of files that are gone the findings are corrected; of files that a run leaves out nothing is said or changed', async () => {
@@ -138,9 +138,9 @@ describe('baseline file', () => {
   });
 
   test('one rule can be recorded alone', async () => {
-    const { told } = await check({ recordRule: [RULE] });
+    const { reported } = await check({ recordRule: [RULE] });
     expect(recorded().map(({ rule }) => rule)).toEqual([RULE]);
-    expect(told.length).toBeGreaterThan(0);
+    expect(reported.length).toBeGreaterThan(0);
     await check({ recordRule: ['pdb-present'] });
     expect(recorded().map(({ rule }) => rule)).toEqual([RULE, 'pdb-present']);
     await expect(check({ recordRule: ['pdb-presnt'] })).rejects.toThrow(
@@ -155,13 +155,13 @@ describe('baseline file', () => {
     for (const args of [{ recordBaseline: true }, { pruneBaseline: true }]) {
       expect(await check(args)).toMatchObject({
         code: 2,
-        told: ['yaml-syntax'],
+        reported: ['yaml-syntax'],
         said: [`${NAME}: nothing was written, because some of the input could not be read`],
       });
     }
     expect(readFileSync(join(folder, NAME), 'utf8')).toBe(text);
     file(NAME, `${text}{"file":"deploy/odd.yaml","rule":"yaml-syntax","object":"","field":""}\n`);
-    expect(await check()).toMatchObject({ code: 2, told: ['yaml-syntax'] });
+    expect(await check()).toMatchObject({ code: 2, reported: ['yaml-syntax'] });
   });
 
   test('the baseline lies beside the settings, which come first', async () => {
@@ -176,7 +176,7 @@ describe('baseline file', () => {
     expect(line).toMatch(/^\.\.\/\.cdk8s-stateful-baseline\.jsonl: written/);
     expect(recorded().map(({ rule }) => rule)).not.toContain(RULE);
     expect(recorded()[0]).toMatchObject({ file: '.cdk8s-stateful.yaml', rule: 'acknowledgement' });
-    expect(await check({ paths: ['.'] })).toMatchObject({ code: 0, told: [] });
+    expect(await check({ paths: ['.'] })).toMatchObject({ code: 0, reported: [] });
     file('.cdk8s-stateful.yaml', `suppressions:\n- {rule: ${RULE}, reason: a proxy in front}\n`);
     expect((await check({ paths: ['.'] })).said).toEqual([expect.stringContaining('acknowledgement is fixed')]);
   });

@@ -74,13 +74,16 @@ describe('compare', () => {
     spec: { selector: { matchLabels: { app: 'db' } }, maxUnavailable: 1, ...spec },
   });
 
-  const told = (before: object[], after: object[], minor = 37) =>
+  const reported = (before: object[], after: object[], minor = 37) =>
     compare(before, after, { minor }).changes.map(({ ruleId, effect, path }) => `${effect} ${ruleId} ${path}`.trim());
 
   test('two equal renderings have no change, in whatever order and list their objects stand', () => {
-    expect(told([set(), service()], [{ apiVersion: 'v1', kind: 'List', items: [service(), set()] }])).toEqual([]);
+    expect(reported([set(), service()], [{ apiVersion: 'v1', kind: 'List', items: [service(), set()] }])).toEqual([]);
     expect(
-      told([set()], [set({ podManagementPolicy: 'OrderedReady', volumeClaimTemplates: [claim('data', '1024Mi')] })]),
+      reported(
+        [set()],
+        [set({ podManagementPolicy: 'OrderedReady', volumeClaimTemplates: [claim('data', '1024Mi')] })],
+      ),
     ).toEqual([]);
   });
 
@@ -114,7 +117,7 @@ describe('compare', () => {
   });
 
   test('a default that follows another field is no change of its own', () => {
-    expect(told([set()], [set({ template: template('db:latest') })])).toEqual([
+    expect(reported([set()], [set({ template: template('db:latest') })])).toEqual([
       'rolling-restart diff-template spec.template.spec.containers[0].image',
     ]);
   });
@@ -133,8 +136,10 @@ describe('compare', () => {
   test('a field that the server of the version does not keep restarts no pod', () => {
     const named = template('db:1');
     const next = set({ template: { ...named, spec: { ...named.spec, hostnameOverride: 'db' } } });
-    expect(told([set()], [next], 33)).toEqual(['none diff-unknown-field spec.template.spec.hostnameOverride']);
-    expect(told([set()], [next], 34)).toEqual(['rolling-restart diff-template spec.template.spec.hostnameOverride']);
+    expect(reported([set()], [next], 33)).toEqual(['none diff-unknown-field spec.template.spec.hostnameOverride']);
+    expect(reported([set()], [next], 34)).toEqual([
+      'rolling-restart diff-template spec.template.spec.hostnameOverride',
+    ]);
   });
 
   test('another name or namespace is a rename with its claims, not a set that goes and one that comes', () => {
@@ -154,12 +159,12 @@ describe('compare', () => {
   });
 
   test('a set that is gone, its Service and its claims', () => {
-    expect(told([set()], [])).toEqual(['hazard diff-sts-removed']);
-    expect(told([set(), service()], [set()])).toEqual(['hazard diff-prune-order']);
-    expect(told([{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'a' } }], [])).toEqual([
+    expect(reported([set()], [])).toEqual(['hazard diff-sts-removed']);
+    expect(reported([set(), service()], [set()])).toEqual(['hazard diff-prune-order']);
+    expect(reported([{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'a' } }], [])).toEqual([
       'hazard diff-claim-removed',
     ]);
-    expect(told([set(), budget()], [set()])).toEqual(['hazard diff-pdb-removed']);
+    expect(reported([set(), budget()], [set()])).toEqual(['hazard diff-pdb-removed']);
   });
 
   test('a Deployment that becomes a set leaves its claims', () => {
@@ -169,16 +174,16 @@ describe('compare', () => {
       metadata: { name: 'db', namespace: 'data' },
       spec: {},
     };
-    expect(told([deployment], [set()])).toContain('hazard diff-kind-changed');
-    expect(told([deployment], [])).toEqual([]);
+    expect(reported([deployment], [set()])).toContain('hazard diff-kind-changed');
+    expect(reported([deployment], [])).toEqual([]);
   });
 
   test('an object that is rendered twice is told, and the last one is compared', () => {
-    expect(told([set()], [set({ replicas: 9 }), set()])).toEqual(['none diff-duplicate']);
+    expect(reported([set()], [set({ replicas: 9 }), set()])).toEqual(['none diff-duplicate']);
   });
 
   test('a rendering without a namespace is that of the only set of the name', () => {
-    expect(told([set({}, { uid: 'u' })], [set({}, { namespace: undefined })])).toEqual([]);
+    expect(reported([set({}, { uid: 'u' })], [set({}, { namespace: undefined })])).toEqual([]);
   });
 
   test('claims that the controller has made of a live set are no objects that were left out', () => {
@@ -187,7 +192,7 @@ describe('compare', () => {
       kind: 'PersistentVolumeClaim',
       metadata: { name, namespace: 'data', uid: name },
     });
-    expect(told([set({}, { uid: 'u' }), live('data-db-0'), live('backup')], [set()])).toEqual([
+    expect(reported([set({}, { uid: 'u' }), live('data-db-0'), live('backup')], [set()])).toEqual([
       'none diff-not-rendered',
     ]);
   });
@@ -196,8 +201,8 @@ describe('compare', () => {
     const { replicas: _, ...spec } = set().spec;
     const applied = { ...set(), spec };
     const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(applied) };
-    expect(told([set({ replicas: 5 }, { uid: 'u', annotations })], [applied])).toEqual([]);
-    expect(told([set({ replicas: 5 })], [applied])).toEqual(['hazard diff-replicas-removed spec.replicas']);
+    expect(reported([set({ replicas: 5 }, { uid: 'u', annotations })], [applied])).toEqual([]);
+    expect(reported([set({ replicas: 5 })], [applied])).toEqual(['hazard diff-replicas-removed spec.replicas']);
   });
 
   test('odd objects are no reason to fail', () => {
@@ -249,10 +254,10 @@ describe('compare', () => {
       metadata: { name: 'backup', namespace: 'data', uid },
       spec,
     });
-    expect(told([backup({ storageClassName: 'fast' })], [backup({})])).toEqual([
+    expect(reported([backup({ storageClassName: 'fast' })], [backup({})])).toEqual([
       'rejected diff-claim spec.storageClassName',
     ]);
-    expect(told([backup({ storageClassName: 'fast' }, 'u')], [backup({})])).toEqual([]);
+    expect(reported([backup({ storageClassName: 'fast' }, 'u')], [backup({})])).toEqual([]);
   });
 });
 

@@ -238,36 +238,41 @@ describe('set changes', () => {
     minor,
     dropsReplicas,
   });
-  const told = (next: object, minor = 36, old = set()) =>
+  const reported = (next: object, minor = 36, old = set()) =>
     changesOfSet(change(old, next, minor)).map(({ effect, ruleId }) => `${effect} ${ruleId}`);
   const said = (next: object, minor = 36, old = set(), dropsReplicas = false) =>
     changesOfSet(change(old, next, minor, dropsReplicas)).map(({ message }) => message);
 
   test('fields that both 1.28 and 1.36 refused when they were changed are rejected', () => {
     for (const minor of [28, 36, 37]) {
-      expect(told(set({ serviceName: 'x' }), minor)).toEqual(['rejected diff-service-name']);
-      expect(told(set({ podManagementPolicy: 'Parallel' }), minor)).toEqual(['rejected diff-pod-management-policy']);
-      expect(told(set({ selector: { matchLabels: {} } }), minor)).toEqual(['rejected diff-selector']);
+      expect(reported(set({ serviceName: 'x' }), minor)).toEqual(['rejected diff-service-name']);
+      expect(reported(set({ podManagementPolicy: 'Parallel' }), minor)).toEqual([
+        'rejected diff-pod-management-policy',
+      ]);
+      expect(reported(set({ selector: { matchLabels: {} } }), minor)).toEqual(['rejected diff-selector']);
       expect(
-        told(set({ volumeClaimTemplates: [claim('data', { resources: { requests: { storage: '2Gi' } } })] }), minor),
+        reported(
+          set({ volumeClaimTemplates: [claim('data', { resources: { requests: { storage: '2Gi' } } })] }),
+          minor,
+        ),
       ).toEqual(['rejected diff-vct-size']);
-      expect(told(set({ volumeClaimTemplates: [claim('data', { storageClassName: 'fast' })] }), minor)).toEqual([
+      expect(reported(set({ volumeClaimTemplates: [claim('data', { storageClassName: 'fast' })] }), minor)).toEqual([
         'rejected diff-vct-class-or-mode',
       ]);
-      expect(told(set({ volumeClaimTemplates: [claim('data', {}, { labels: { a: 'b' } })] }), minor)).toEqual([
+      expect(reported(set({ volumeClaimTemplates: [claim('data', {}, { labels: { a: 'b' } })] }), minor)).toEqual([
         'rejected diff-vct-metadata',
       ]);
-      expect(told(set({ volumeClaimTemplates: [claim('data'), claim('logs')] }), minor)).toEqual([
+      expect(reported(set({ volumeClaimTemplates: [claim('data'), claim('logs')] }), minor)).toEqual([
         'rejected diff-vct-add',
       ]);
-      expect(told(set({ volumeClaimTemplates: [] }), minor)).toEqual(['rejected diff-vct-remove']);
-      expect(told(set({ template: template('db:1', 'web') }), minor)).toEqual(['rejected diff-template-labels']);
+      expect(reported(set({ volumeClaimTemplates: [] }), minor)).toEqual(['rejected diff-vct-remove']);
+      expect(reported(set({ template: template('db:1', 'web') }), minor)).toEqual(['rejected diff-template-labels']);
     }
   });
 
   test('a claim template with another name is a rename, also where it asks for something else besides', () => {
-    expect(told(set({ volumeClaimTemplates: [claim('store')] }))).toEqual(['rejected diff-vct-rename']);
-    expect(told(set({ volumeClaimTemplates: [claim('store', { storageClassName: 'fast' })] }))).toEqual([
+    expect(reported(set({ volumeClaimTemplates: [claim('store')] }))).toEqual(['rejected diff-vct-rename']);
+    expect(reported(set({ volumeClaimTemplates: [claim('store', { storageClassName: 'fast' })] }))).toEqual([
       'rejected diff-vct-rename',
       'rejected diff-vct-class-or-mode',
     ]);
@@ -284,29 +289,29 @@ describe('set changes', () => {
   });
 
   test('pods that other ordinals take away are not kept on the old template by a partition', () => {
-    expect(told(set({ ordinals: { start: 1 }, template: template('db:2') }))).toEqual([
+    expect(reported(set({ ordinals: { start: 1 }, template: template('db:2') }))).toEqual([
       'hazard diff-ordinals-start',
       'rolling-restart diff-template',
     ]);
   });
 
   test('the limit of old revisions can be changed from 1.33 on', () => {
-    expect([32, 33].map((minor) => told(set({ revisionHistoryLimit: 3 }), minor)[0])).toEqual([
+    expect([32, 33].map((minor) => reported(set({ revisionHistoryLimit: 3 }), minor)[0])).toEqual([
       'rejected diff-revision-history-limit',
       'in-place diff-revision-history-limit',
     ]);
   });
 
   test('fields that hold without a restart', () => {
-    expect(told(set({ minReadySeconds: 5 }))).toEqual(['in-place diff-min-ready-seconds']);
-    expect(told(set({ updateStrategy: { type: 'OnDelete' } }))[0]).toBe('in-place diff-update-strategy');
-    expect(told(set({}, { team: 'a' }))).toEqual(['none diff-metadata']);
-    expect(told(set({ replicas: 5 }))).toEqual(['in-place diff-replicas-up']);
+    expect(reported(set({ minReadySeconds: 5 }))).toEqual(['in-place diff-min-ready-seconds']);
+    expect(reported(set({ updateStrategy: { type: 'OnDelete' } }))[0]).toBe('in-place diff-update-strategy');
+    expect(reported(set({}, { team: 'a' }))).toEqual(['none diff-metadata']);
+    expect(reported(set({ replicas: 5 }))).toEqual(['in-place diff-replicas-up']);
   });
 
   test('maxUnavailable is dropped before 1.37', () => {
     const next = set({ updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } });
-    expect([told(next, 36), told(next, 37)]).toEqual([
+    expect([reported(next, 36), reported(next, 37)]).toEqual([
       ['none diff-update-strategy'],
       ['in-place diff-update-strategy'],
     ]);
@@ -319,14 +324,16 @@ describe('set changes', () => {
       'pods restart in this order: db-2; the partition keeps 2 of the pods on the old template',
     ]);
     const manual = { updateStrategy: { type: 'OnDelete' } };
-    expect(told(set({ ...manual, template: template('db:2') }), 36, set(manual))).toEqual(['in-place diff-template']);
+    expect(reported(set({ ...manual, template: template('db:2') }), 36, set(manual))).toEqual([
+      'in-place diff-template',
+    ]);
   });
 
   test('an update that takes the majority of a quorum at once is a hazard', () => {
     const quick = { podManagementPolicy: 'Parallel', updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } };
     const quorum = { 'cdk8s-stateful.dev/members': 'quorum' };
     const [old, next] = [set(quick, quorum), set({ ...quick, template: template('db:2') }, quorum)];
-    expect([told(next, 36, old), told(next, 37, old)]).toEqual([
+    expect([reported(next, 36, old), reported(next, 37, old)]).toEqual([
       ['rolling-restart diff-template'],
       ['hazard diff-template'],
     ]);
@@ -337,7 +344,7 @@ describe('set changes', () => {
     const quorum = { 'cdk8s-stateful.dev/members': 'quorum' };
     const acknowledged = { ...quorum, 'cdk8s-stateful.dev/ignore': 'parallel-update-at-once: we wait a minute' };
     const effects = (minor: number, annotations: object) =>
-      told(set({ ...slow, template: template('db:2') }, annotations), minor, set(slow, annotations));
+      reported(set({ ...slow, template: template('db:2') }, annotations), minor, set(slow, annotations));
     expect([effects(36, quorum), effects(37, quorum), effects(37, acknowledged), effects(37, {})]).toEqual([
       ['rolling-restart diff-template'],
       ['hazard diff-template'],
@@ -363,11 +370,11 @@ describe('set changes', () => {
   });
 
   test('another first ordinal, and claims that are deleted from now on, are hazards', () => {
-    expect(told(set({ ordinals: { start: 2 } }))).toEqual(['hazard diff-ordinals-start']);
-    expect(told(set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }))).toEqual([
+    expect(reported(set({ ordinals: { start: 2 } }))).toEqual(['hazard diff-ordinals-start']);
+    expect(reported(set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }))).toEqual([
       'hazard diff-retention-to-delete',
     ]);
-    expect(told(set(), 36, set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }))).toEqual([
+    expect(reported(set(), 36, set({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }))).toEqual([
       'in-place diff-retention',
     ]);
   });

@@ -1,6 +1,6 @@
 import { compared } from './reports/compared';
 import { needsManualSteps } from '../../src/diff/engine/change';
-import type { Entry } from '../../src/diff/reports/entry';
+import type { ReportEntry } from '../../src/diff/reports/entry';
 import { jsonChanges } from '../../src/diff/reports/json';
 import { markdownChanges, MARKER } from '../../src/diff/reports/markdown';
 import { partsOf } from '../../src/diff/reports/parts';
@@ -79,7 +79,7 @@ You can also put the part after the slash under acceptedHazards in .cdk8s-statef
   test('a comment never grows longer than GitHub takes; hazards come first, and what is left out is counted', () => {
     const report = compared({ 'db:1.2.3': 'db:1.2.4' });
     const [entry] = report.entries();
-    const entries = Array.from({ length: 2000 }, (_, i): Entry => ({
+    const entries = Array.from({ length: 2000 }, (_, i): ReportEntry => ({
       owner: { ...entry.owner, name: `s${i}` },
       rows: entry.rows,
       message: `${i} ${'x'.repeat(i % 90)}`,

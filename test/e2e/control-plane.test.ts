@@ -201,7 +201,7 @@ describe('follow', () => {
     const client = new ApiClient({ server: '${url}', ca: '', token: '' });
     const place = { enter: async (_, __, ___, tell) => new Context('shop', client, undefined, tell), leave: async (context) => context.end() };
     const run = async (context) => { await PodHistory.start(context, 'member'); throw new Error('two pods have one name'); };
-    runAll([{ name: 'wrong', law: 'law', run }], place, () => undefined).then(([{ passed }]) => { client.close(); console.log(passed); });`;
+    runAll([{ name: 'wrong', description: 'fails', run }], place, () => undefined).then(([{ passed }]) => { client.close(); console.log(passed); });`;
     const child = spawn(process.execPath, [compiled(source)], { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
     let said = '';
     child.stdout.setEncoding('utf8').on('data', (text) => {

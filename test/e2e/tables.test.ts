@@ -35,10 +35,10 @@ test('the picture in the README shows what diff prints for the program of the RE
 
 describe('lists of scenarios', () => {
   const SCENARIOS = [
-    { name: 'etcd-drain', law: 'etcd is drained', system: 'etcd' },
-    { name: 'start', law: 'pods start in order' },
-    { name: 'web-order', law: 'nginx starts in order', system: 'nginx' },
-    { name: 'named-etcd', law: 'etcd keeps its keys', system: 'etcd' },
+    { name: 'etcd-drain', description: 'etcd is drained', system: 'etcd' },
+    { name: 'start', description: 'pods start in order' },
+    { name: 'web-order', description: 'nginx starts in order', system: 'nginx' },
+    { name: 'named-etcd', description: 'etcd keeps its keys', system: 'etcd' },
   ];
 
   test('the page about testing lists the scenarios that exist: run e2e/tables/scenario-lists.ts', () => {

@@ -481,14 +481,14 @@ describe('wait', () => {
   });
 
   test('what fails to start is started once more, and it is told why', async () => {
-    const told: string[] = [];
+    const reported: string[] = [];
     let tries = 0;
     const start = async () => {
       if (++tries === 1) throw new Error('waited 400 s for the cluster');
       return tries;
     };
-    expect(await twice(start, (line) => told.push(line))).toBe(2);
-    expect(told).toEqual(['once more: waited 400 s for the cluster']);
+    expect(await twice(start, (line) => reported.push(line))).toBe(2);
+    expect(reported).toEqual(['once more: waited 400 s for the cluster']);
   });
 
   test('fails when it fails to start twice', async () => {

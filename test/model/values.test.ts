@@ -187,7 +187,7 @@ describe('label keys', () => {
   const LABELS = { app: 'web', tier: 'db' };
   const SELECTOR = { matchLabels: { app: 'web' } };
 
-  test('keys of the pod that the selector does not have are sound, and so are none', () => {
+  test('keys of the pod that the selector does not have are valid, and so are none', () => {
     expect(
       labelKeysFault({ matchLabelKeys: ['tier', 'controller-revision-hash'], labelSelector: SELECTOR }, LABELS),
     ).toBeUndefined();

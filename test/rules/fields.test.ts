@@ -1,4 +1,4 @@
-import { parse, SOUND } from './harness';
+import { parse, VALID } from './harness';
 import { addressKey, isCidr, isIp, isWithin } from '../../src/rules/fields/addresses';
 import * as allow from '../../src/rules/fields/allow';
 import { exactWords, range, some } from '../../src/rules/fields/allow';
@@ -6,10 +6,10 @@ import { unknownFields } from '../../src/rules/fields/known-fields';
 import { Allow, INT64, list, Shape, sinceMinor, struct, text } from '../../src/rules/fields/shape';
 import { typed } from '../../src/rules/fields/typed';
 import { VOLUME } from '../../src/rules/fields/volumes';
-import { misfits } from '../../src/rules/fields/walk';
+import { mismatches } from '../../src/rules/fields/walk';
 
 describe('addresses', () => {
-  const sound = (reads: (text: string, minor: number) => boolean, texts: readonly string[], minor = 28) =>
+  const validTexts = (reads: (text: string, minor: number) => boolean, texts: readonly string[], minor = 28) =>
     texts.filter((text) => reads(text, minor));
 
   test('four numbers below 256 are an address, and eight words in hexadecimal, of which one run of zeros may be left out', () => {
@@ -23,9 +23,9 @@ describe('addresses', () => {
       '1:2:3:4:5:6:192.0.2.1',
       '::ffff:192.0.2.1',
     ];
-    expect(sound(isIp, addresses)).toEqual(addresses);
+    expect(validTexts(isIp, addresses)).toEqual(addresses);
     expect(
-      sound(isIp, [
+      validTexts(isIp, [
         '',
         '10.0.0',
         '10.0.0.256',
@@ -43,13 +43,13 @@ describe('addresses', () => {
 
   test('from 1.36 on zeros in front and IPv4 in IPv6 are no address', () => {
     const loose = ['010.0.0.1', '::ffff:192.0.2.1'];
-    expect(sound(isIp, loose, 35)).toEqual(loose);
-    expect(sound(isIp, [...loose, '10.0.0.1', '0.0.0.0'], 36)).toEqual(['10.0.0.1', '0.0.0.0']);
+    expect(validTexts(isIp, loose, 35)).toEqual(loose);
+    expect(validTexts(isIp, [...loose, '10.0.0.1', '0.0.0.0'], 36)).toEqual(['10.0.0.1', '0.0.0.0']);
   });
 
   test('a range is an address and a number of bits that it has', () => {
     expect(
-      sound(isCidr, [
+      validTexts(isCidr, [
         '10.0.0.0/8',
         '0.0.0.0/0',
         '::/0',
@@ -65,8 +65,11 @@ describe('addresses', () => {
 
   test('from 1.36 on a range has no bits behind its prefix, and no zero in front of its length', () => {
     const loose = ['10.0.0.1/8', '10.0.0.0/08', '010.0.0.0/8', '2001:db8::1/32'];
-    expect(sound(isCidr, loose, 35)).toEqual(loose);
-    expect(sound(isCidr, [...loose, '10.0.0.1/32', '2001:db8::/32'], 36)).toEqual(['10.0.0.1/32', '2001:db8::/32']);
+    expect(validTexts(isCidr, loose, 35)).toEqual(loose);
+    expect(validTexts(isCidr, [...loose, '10.0.0.1/32', '2001:db8::/32'], 36)).toEqual([
+      '10.0.0.1/32',
+      '2001:db8::/32',
+    ]);
   });
 
   test('a range lies within another when it is smaller and begins in it', () => {
@@ -139,8 +142,8 @@ describe('allow', () => {
 });
 
 describe('in tree volumes', () => {
-  const told = (source: object, name = 'v') =>
-    misfits({ name, ...source }, VOLUME, 28).map(({ path, expected }) => `${path.join('.')}: ${expected}`);
+  const reported = (source: object, name = 'v') =>
+    mismatches({ name, ...source }, VOLUME, 28).map(({ path, expected }) => `${path.join('.')}: ${expected}`);
 
   test.each<[object]>([
     [{ awsElasticBlockStore: { volumeID: 'vol-0', partition: 255 } }],
@@ -166,7 +169,7 @@ describe('in tree volumes', () => {
     [{ storageos: { volumeName: 'a', volumeNamespace: '' } }],
     [{ vsphereVolume: { volumePath: 'a' } }],
   ])('%j has what its source needs', (source) => {
-    expect(told(source)).toEqual([]);
+    expect(reported(source)).toEqual([]);
   });
 
   test.each<[object, ...string[]]>([
@@ -261,15 +264,19 @@ describe('in tree volumes', () => {
     ],
     [{ vsphereVolume: {} }, 'vsphereVolume.volumePath: volumePath'],
   ])('fails %j', (source, ...expected) => {
-    expect(told(source)).toEqual(expected);
+    expect(reported(source)).toEqual(expected);
   });
 
   test('of a disk of no kind the address is not told, and a name that is not a string throws nothing', () => {
-    expect(told({ azureDisk: { diskName: 'a', diskURI: 'x', kind: 'managed' } })).toEqual([
+    expect(reported({ azureDisk: { diskName: 'a', diskURI: 'x', kind: 'managed' } })).toEqual([
       'azureDisk.kind: Shared or Dedicated or Managed',
     ]);
     expect(() =>
-      misfits({ name: { toString: 1 }, iscsi: { targetPortal: 'a', iqn: 'iqn.2001-04.org.example:db' } }, VOLUME, 28),
+      mismatches(
+        { name: { toString: 1 }, iscsi: { targetPortal: 'a', iqn: 'iqn.2001-04.org.example:db' } },
+        VOLUME,
+        28,
+      ),
     ).not.toThrow();
   });
 });
@@ -277,9 +284,9 @@ describe('in tree volumes', () => {
 describe('known fields', () => {
   const found = (yaml: string, minor = 28) => parse(yaml).flatMap((object) => unknownFields(object, minor));
 
-  test('a sound set has no field that is unknown', () => {
-    expect(found(SOUND)).toEqual([]);
-    expect(found(SOUND, 36)).toEqual([]);
+  test('a valid set has no field that is unknown', () => {
+    expect(found(VALID)).toEqual([]);
+    expect(found(VALID, 36)).toEqual([]);
   });
 
   test('a name that differs by few letters is meant, in whatever case', () => {
@@ -357,13 +364,13 @@ describe('known fields', () => {
 });
 
 describe('projected', () => {
-  const told = (source: object, minor = 37) =>
-    misfits({ name: 'v', projected: { sources: [source] } }, VOLUME, minor).map(
+  const reported = (source: object, minor = 37) =>
+    mismatches({ name: 'v', projected: { sources: [source] } }, VOLUME, minor).map(
       ({ path, expected }) => `${path.slice(3).join('.')}: ${expected}`,
     );
-  const bundle = (fields: object) => told({ clusterTrustBundle: { path: 'ca.pem', ...fields } });
+  const bundle = (fields: object) => reported({ clusterTrustBundle: { path: 'ca.pem', ...fields } });
   const certificate = (fields: object) =>
-    told({
+    reported({
       podCertificate: { signerName: 'example.org/ca', keyType: 'ED25519', credentialBundlePath: 'all.pem', ...fields },
     });
 
@@ -409,13 +416,13 @@ describe('projected', () => {
   });
 
   test('before 1.37 both are dropped unread', () => {
-    expect([{ clusterTrustBundle: {} }, { podCertificate: {} }].flatMap((source) => told(source, 36))).toEqual([]);
+    expect([{ clusterTrustBundle: {} }, { podCertificate: {} }].flatMap((source) => reported(source, 36))).toEqual([]);
   });
 });
 
 describe('typed', () => {
   const found = (value: unknown, shape = typed('Container'), minor = 37) =>
-    misfits(value, shape, minor).map(({ path, expected }) => `${path.join('.')}: ${expected}`);
+    mismatches(value, shape, minor).map(({ path, expected }) => `${path.join('.')}: ${expected}`);
 
   test('every field of a type is read as the API server reads it, in structs and lists below it as well', () => {
     expect(
@@ -477,7 +484,7 @@ describe('walk', () => {
   const quantities = (): Shape => ({ type: 'quantities' });
 
   const unreadable = (shape: Shape, values: readonly unknown[]) =>
-    values.filter((value) => misfits(value, shape, 28).some((each) => each.unreadable));
+    values.filter((value) => mismatches(value, shape, 28).some((each) => each.unreadable));
 
   test.each<[string, Shape, unknown[], unknown[]]>([
     ['text', TEXT, ['', 'a'], [1, true, [], {}]],
@@ -497,7 +504,7 @@ describe('walk', () => {
 
   test('a misfit stands at its place and says what was expected', () => {
     const shape = struct({ ports: list(struct({ protocol: text(exactWords('TCP')) })) });
-    expect(misfits({ ports: [{ protocol: 'TCP' }, { protocol: 'tcp' }] }, shape, 28)).toEqual([
+    expect(mismatches({ ports: [{ protocol: 'TCP' }, { protocol: 'tcp' }] }, shape, 28)).toEqual([
       { path: ['ports', 1, 'protocol'], value: 'tcp', expected: 'TCP', unreadable: false },
     ]);
   });
@@ -505,25 +512,25 @@ describe('walk', () => {
   test('a field that is needed is missed once, whether it is absent, null or empty', () => {
     const shape = struct({ name: text(exactWords('a')) }, ['name']);
     for (const value of [{}, { name: null }, { name: '' }]) {
-      expect(misfits(value, shape, 28)).toEqual([
+      expect(mismatches(value, shape, 28)).toEqual([
         { path: ['name'], value: undefined, expected: 'name', unreadable: false },
       ]);
     }
   });
 
   test('null in a list is read as an empty entry', () => {
-    expect(misfits([null], list(struct({ name: TEXT }, ['name'])), 28)).toHaveLength(1);
-    expect(misfits([null], list(text(exactWords('a'))), 28)).toMatchObject([{ path: [0], value: '' }]);
-    expect(misfits([], list(TEXT, some), 28)).toHaveLength(1);
+    expect(mismatches([null], list(struct({ name: TEXT }, ['name'])), 28)).toHaveLength(1);
+    expect(mismatches([null], list(text(exactWords('a'))), 28)).toMatchObject([{ path: [0], value: '' }]);
+    expect(mismatches([], list(TEXT, some), 28)).toHaveLength(1);
   });
 
   test('a field is not judged before the version that brought it', () => {
     const shape = struct({ later: sinceMinor(34, text(exactWords('a'))) });
-    expect(misfits({ later: 'b' }, shape, 33)).toEqual([]);
-    expect(misfits({ later: 'b' }, shape, 34)).toHaveLength(1);
+    expect(mismatches({ later: 'b' }, shape, 33)).toEqual([]);
+    expect(mismatches({ later: 'b' }, shape, 34)).toHaveLength(1);
   });
 
   test('what an object holds beyond its known fields is not judged', () => {
-    expect(misfits({ a: 'x', other: 1 }, struct({ a: TEXT }), 28)).toEqual([]);
+    expect(mismatches({ a: 'x', other: 1 }, struct({ a: TEXT }), 28)).toEqual([]);
   });
 });

@@ -4,8 +4,8 @@ import type { Finding } from '../../src/rules/finding';
 import type { Rule } from '../../src/rules/rule';
 import { judge, judgeTogether } from '../../src/rules/runner/run';
 
-/** A sound set of three members: every rule is silent on it. Tests change one thing. */
-export const SOUND = `
+/** A valid set of three members: every rule is silent on it. Tests change one thing. */
+export const VALID = `
 apiVersion: v1
 kind: Service
 metadata: { name: web, namespace: prod }
@@ -52,7 +52,7 @@ spec:
   selector: { matchLabels: { app: web } }
 `;
 
-export interface SoundSet {
+export interface ValidSet {
   service: any;
   set: any;
   /** `set.spec.template.spec`. */
@@ -69,10 +69,10 @@ export interface SoundSet {
 /** Stands for the name of the set in `TEMPLATE`. */
 const NAME = '\u0001';
 /** Parsed once: tests ask for thousands of copies. */
-const TEMPLATE = JSON.stringify(parse(SOUND.replace(/(metadata: \{ name|app|serviceName): web/g, `$1: "${NAME}"`)));
+const TEMPLATE = JSON.stringify(parse(VALID.replace(/(metadata: \{ name|app|serviceName): web/g, `$1: "${NAME}"`)));
 
-/** A fresh copy of the sound set; under a unique name it has nothing to do with one of another name. */
-export function sound(name = 'web'): SoundSet {
+/** A fresh copy of the valid set; under a unique name it has nothing to do with one of another name. */
+export function validSet(name = 'web'): ValidSet {
   const objects = JSON.parse(TEMPLATE.replaceAll(JSON.stringify(NAME), JSON.stringify(name)));
   const [service, set, budget] = objects;
   return {
@@ -100,9 +100,9 @@ export function findings(rule: Rule, objects: any[], minor = 28, clusterDomain =
   return found;
 }
 
-/** What one rule says of the sound set after `change`. */
-export function afterChange(rule: Rule, change: (s: SoundSet) => void, minor = 28): Finding[] {
-  const s = sound();
+/** What one rule says of the valid set after `change`. */
+export function afterChange(rule: Rule, change: (s: ValidSet) => void, minor = 28): Finding[] {
+  const s = validSet();
   change(s);
   return findings(rule, s.objects, minor);
 }

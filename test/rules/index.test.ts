@@ -1,6 +1,6 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
-import { parse, sound } from './harness';
+import { parse, validSet } from './harness';
 import { page } from './page';
 import { claimOf } from '../../e2e/oracle/corefile/page-claim';
 import { claimsOf } from '../../e2e/oracle/manifests/server-claim';
@@ -120,19 +120,19 @@ function places(value: any, path: Array<string | number> = []): Array<Array<stri
   return [path, ...Object.keys(value).flatMap((key) => places(value[key], [...path, key]))];
 }
 
-test('every rule is silent on the sound set, under every version', () => {
+test('every rule is silent on the valid set, under every version', () => {
   for (const minor of [25, 28, 33, 34, 35, 36, 37]) {
-    expect(judge(sound().objects, RULES, { ...target, minor })).toEqual([]);
+    expect(judge(validSet().objects, RULES, { ...target, minor })).toEqual([]);
   }
 });
 
 test('every rule has an id of its own, a sentence and a source', () => {
   expect(new Set(RULES.map(({ id }) => id)).size).toBe(RULES.length);
-  for (const { id, title, source, set, all, constraints, misfit } of RULES) {
+  for (const { id, title, source, set, all, constraints, mismatch } of RULES) {
     expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
     expect(title.length).toBeGreaterThan(10);
     expect(source.length).toBeGreaterThan(5);
-    expect([set ?? all, constraints, misfit].filter(Boolean)).toHaveLength(1);
+    expect([set ?? all, constraints, mismatch].filter(Boolean)).toHaveLength(1);
   }
 });
 
@@ -239,7 +239,7 @@ describe('the work grows with the number of sets, not with its square', () => {
             },
           });
     const objects = Array.from({ length: count }, (_, i) => {
-      const { service, set, budget } = sound();
+      const { service, set, budget } = validSet();
       for (const object of [service, set, budget]) object.metadata.name = `web-${i}x`;
       set.spec.serviceName = `web-${i}x`;
       service.spec.selector = labels(i);
@@ -267,7 +267,7 @@ describe('the work grows with the number of sets, not with its square', () => {
             },
           });
     const objects = Array.from({ length: count }, (_, i) => {
-      const s = sound();
+      const s = validSet();
       s.container.envFrom = [{ configMapRef: { name: 'settings' } }, { secretRef: { name: 'keys' } }];
       s.objects.push(
         { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } },

@@ -1,7 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
 import { stringify } from 'yaml';
-import { afterChange, findings, parse, sound } from './harness';
+import { afterChange, findings, parse, validSet } from './harness';
 import { manifestsOf, startupCases } from '../../e2e/startup/cases';
 import { ManifestChecker } from '../../src';
 import { configEntries } from '../../src/model/values/config-entries';
@@ -439,9 +439,9 @@ describe('related rules', () => {
     ['RollingUpdate', 1],
     ['OnDelete', 0],
   ])('one budget for two sets with %s gets %i warnings', (type, count) => {
-    const sets = ['a', 'b'].map((name) => sound(name).set);
+    const sets = ['a', 'b'].map((name) => validSet(name).set);
     for (const set of sets) set.spec.updateStrategy = { type };
-    const { budget } = sound();
+    const { budget } = validSet();
     budget.spec.selector = { matchExpressions: [{ key: 'app', operator: 'In', values: ['a', 'b'] }] };
     expect(messages('pdb-not-for-rollouts', [...sets, budget])).toHaveLength(count);
   });

@@ -1,7 +1,7 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
 import { SOFTWARE, serverOf, softwareOf } from '../../src/software';
-import type { Software } from '../../src/software/software';
+import type { SoftwareFacts } from '../../src/software/software';
 
 const all = readdirSync(join(__dirname, '../../src/software'))
   .filter(
@@ -22,9 +22,11 @@ const all = readdirSync(join(__dirname, '../../src/software'))
         'upgrades',
       ].includes(name),
   )
-  .map((name): [string, Software] => [
+  .map((name): [string, SoftwareFacts] => [
     name,
-    Object.values(jest.requireActual<Record<string, Software>>(`../../src/software/${name}`)).find(({ id }) => id)!,
+    Object.values(jest.requireActual<Record<string, SoftwareFacts>>(`../../src/software/${name}`)).find(
+      ({ id }) => id,
+    )!,
   ]);
 
 test.each(all)(

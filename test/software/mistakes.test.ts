@@ -1,5 +1,5 @@
 import { Check } from '../../src/check/engine/check';
-import { sound } from '../rules/harness';
+import { validSet } from '../rules/harness';
 
 /** A set `db` of three pods. All other fields are those of its container. */
 interface Setup {
@@ -8,7 +8,7 @@ interface Setup {
   readonly at?: string;
   /** Path and text of a file from a ConfigMap. */
   readonly file?: readonly [string, string];
-  readonly change?: (s: ReturnType<typeof sound>) => unknown;
+  readonly change?: (s: ReturnType<typeof validSet>) => unknown;
   readonly [field: string]: unknown;
 }
 
@@ -24,7 +24,7 @@ const configMap = (data: object) => ({
 
 /** What `check` says by one rule, with all rules at work. */
 function found(rule: string, image: string, { env = {}, at = '/mnt', file, change, ...container }: Setup) {
-  const s = sound('db');
+  const s = validSet('db');
   Object.assign(s.container, {
     image,
     env: [...FIELDS, ...Object.entries(env).map(([name, value]) => ({ name, value }))],

@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import * as fc from 'fast-check';
 import { chart, db, refusal, ruleIds } from '../support';
-import { build, Declaration, declarations, render, sound } from './arbitraries/declaration';
+import { build, Declaration, declarations, render, madeValid } from './arbitraries/declaration';
 import {
   ExternalTrafficPolicy,
   IpFamily,
@@ -18,20 +18,20 @@ import {
 describe('declarations', () => {
   const renderings = new Map<string, ReturnType<typeof render>>();
   /** Every law is held against the same declarations, which are rendered once. */
-  function once(d: ReturnType<typeof sound>): ReturnType<typeof render> {
+  function once(d: ReturnType<typeof madeValid>): ReturnType<typeof render> {
     const key = JSON.stringify(d);
     return renderings.get(key) ?? renderings.set(key, render(d)).get(key)!;
   }
 
-  const law = (check: (rendered: ReturnType<typeof render>, d: ReturnType<typeof sound>) => void) => () =>
+  const invariant = (check: (rendered: ReturnType<typeof render>, d: ReturnType<typeof madeValid>) => void) => () =>
     fc.assert(
-      fc.property(declarations.map(sound), (d) => check(once(d), d)),
+      fc.property(declarations.map(madeValid), (d) => check(once(d), d)),
       { numRuns: 60 },
     );
 
   test(
-    'a sound declaration has no error and no warning that it did not choose',
-    law(({ workload }) => {
+    'a valid declaration has no error and no warning that it did not choose',
+    invariant(({ workload }) => {
       const chosen = ['min-ready-seconds-parallel', 'quorum-size'];
       expect(workload.findings.filter((f) => f.severity !== 'info' && !chosen.includes(f.ruleId))).toEqual([]);
     }),
@@ -39,7 +39,7 @@ describe('declarations', () => {
 
   test(
     'serviceName is the headless Service, in the same namespace',
-    law(({ service, set }) => {
+    invariant(({ service, set }) => {
       expect(set.spec.serviceName).toBe(service.metadata.name);
       expect(set.metadata.namespace).toBe(service.metadata.namespace);
       expect(service.spec.clusterIP).toBe('None');
@@ -48,7 +48,7 @@ describe('declarations', () => {
 
   test(
     'set, Service and budget select exactly the labels of the pods',
-    law(({ service, set, budget }) => {
+    invariant(({ service, set, budget }) => {
       const { labels } = set.spec.template.metadata;
       for (const selector of [set.spec.selector.matchLabels, service.spec.selector, budget.spec.selector.matchLabels]) {
         expect(Object.keys(selector).length).toBeGreaterThan(0);
@@ -60,7 +60,7 @@ describe('declarations', () => {
 
   test(
     'a budget never blocks every drain and never takes the majority',
-    law(({ budget, set }, d) => {
+    invariant(({ budget, set }, d) => {
       const { minAvailable, maxUnavailable } = budget.spec;
       const allowed = minAvailable === undefined ? maxUnavailable : d.replicas - minAvailable;
       expect([minAvailable, maxUnavailable].filter((v) => v !== undefined)).toEqual([expect.any(Number)]);
@@ -72,7 +72,7 @@ describe('declarations', () => {
 
   test(
     'claims are called <claim>-<set>-<ordinal>, and every template is mounted',
-    law(({ workload, set }, d) => {
+    invariant(({ workload, set }, d) => {
       expect(workload.identity.pods.map((pod) => pod.claims)).toEqual(
         Array.from({ length: d.replicas }, (_, i) => d.claims.map((claim) => `${claim}-${d.name}-${d.start + i}`)),
       );
@@ -87,7 +87,7 @@ describe('declarations', () => {
 
   test(
     'labels have at most 63 characters, names at most 253, and the revision label still fits',
-    law(({ workload, set }, d) => {
+    invariant(({ workload, set }, d) => {
       const labels = Object.values(set.spec.template.metadata.labels) as string[];
       expect(Math.max(...labels.map((l) => l.length))).toBeLessThanOrEqual(63);
       expect(`${d.name}-${'9'.repeat(10)}`.length).toBeLessThanOrEqual(63);
@@ -101,7 +101,7 @@ describe('declarations', () => {
 
   test(
     'the Service has every container port once, named, under its own number',
-    law(({ service }, d) => {
+    invariant(({ service }, d) => {
       const ports = service.spec.ports ?? [];
       expect(ports.map((p: any) => p.port).sort()).toEqual([...d.ports].sort());
       expect(ports.every((p: any) => p.port === p.targetPort && p.name)).toBe(true);
@@ -110,7 +110,7 @@ describe('declarations', () => {
 
   test(
     'peer lists name every member of the first start: <set>-<n>=<set>-<n>.<service>.<namespace>.svc.<domain>, from the first ordinal on',
-    law(({ set }, d) => {
+    invariant(({ set }, d) => {
       const known = Array.from(
         { length: d.replicas },
         (_, i) => `${d.name}-${d.start + i}=${d.name}-${d.start + i}.${d.name}.${d.namespace}.svc.${d.domain}`,
@@ -123,7 +123,7 @@ describe('declarations', () => {
 
   test(
     'each pod fills its own name into what is said of itself',
-    law(({ set }, d) => {
+    invariant(({ set }, d) => {
       expect(set.spec.template.spec.containers.map((c: any) => c.args[1])).toEqual(
         Array(d.containers).fill(`$(POD_NAME).${d.name}.${d.namespace}.svc.${d.domain}`),
       );
@@ -132,7 +132,7 @@ describe('declarations', () => {
 
   test(
     'members that bootstrap together start in parallel and are published, others are not',
-    law(({ service, set }, d) => {
+    invariant(({ service, set }, d) => {
       expect([set.spec.podManagementPolicy, service.spec.publishNotReadyAddresses]).toEqual(
         d.together ? ['Parallel', true] : ['OrderedReady', undefined],
       );
@@ -141,7 +141,7 @@ describe('declarations', () => {
 
   test(
     'the partition leaves exactly the ordinals below it alone',
-    law(({ set }, d) => {
+    invariant(({ set }, d) => {
       const partition = set.spec.updateStrategy.rollingUpdate.partition;
       expect(partition).toBe(Math.min(d.from, d.replicas - 1));
     }),
@@ -149,7 +149,7 @@ describe('declarations', () => {
 
   test('a synth twice gives the same bytes', () => {
     fc.assert(
-      fc.property(declarations.map(sound), (d) => {
+      fc.property(declarations.map(madeValid), (d) => {
         const chart = new Chart(Testing.app(), 'test');
         build(chart, d);
         expect(Yaml.stringify(...Testing.synth(chart))).toBe(Yaml.stringify(...Testing.synth(chart)));
@@ -161,7 +161,7 @@ describe('declarations', () => {
   test('the construct path is irrelevant', () => {
     const paths = fc.array(fc.stringMatching(/^[a-z]{1,8}$/), { maxLength: 4 });
     fc.assert(
-      fc.property(declarations.map(sound), paths, fc.stringMatching(/^[a-z]{1,8}$/), (d, path, chartId) => {
+      fc.property(declarations.map(madeValid), paths, fc.stringMatching(/^[a-z]{1,8}$/), (d, path, chartId) => {
         const at = (id: string, ids: string[]) => {
           const chart = new Chart(Testing.app(), id);
           build(
@@ -181,7 +181,7 @@ describe('peer services', () => {
   const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 
   /** A declaration with peer Services; a Service with an address needs a port. */
-  const withPeers = declarations.map(sound).map((d) => ({ ...d, ports: d.ports.length > 0 ? d.ports : [80] }));
+  const withPeers = declarations.map(madeValid).map((d) => ({ ...d, ports: d.ports.length > 0 ? d.ports : [80] }));
 
   function render(d: Declaration) {
     const chart = new Chart(Testing.app(), 'test');
@@ -204,15 +204,15 @@ describe('peer services', () => {
     return renderings.get(key) ?? renderings.set(key, render(d)).get(key)!;
   }
 
-  const law = (check: (rendered: ReturnType<typeof render>, d: Declaration) => void) => () =>
+  const invariant = (check: (rendered: ReturnType<typeof render>, d: Declaration) => void) => () =>
     fc.assert(
       fc.property(withPeers, (d) => check(once(d), d)),
       { numRuns: 50 },
     );
 
   test(
-    'a sound declaration with peer Services has no error and no warning that it did not choose',
-    law(({ workload }) => {
+    'a valid declaration with peer Services has no error and no warning that it did not choose',
+    invariant(({ workload }) => {
       const chosen = ['min-ready-seconds-parallel', 'quorum-size', 'peer-services-unused'];
       expect(workload.findings.filter((f) => f.severity !== 'info' && !chosen.includes(f.ruleId))).toEqual([]);
     }),
@@ -220,7 +220,7 @@ describe('peer services', () => {
 
   test(
     'each pod has one Service, and each Service selects one pod name and the labels of the pod',
-    law(({ workload, set, peers }, d) => {
+    invariant(({ workload, set, peers }, d) => {
       expect(peers.map((service) => service.spec.selector[POD_NAME])).toEqual(
         Array.from({ length: d.replicas }, (_, i) => `${d.name}-${d.start + i}`),
       );
@@ -234,7 +234,7 @@ describe('peer services', () => {
 
   test(
     'names of Services are unique, DNS labels that start with a letter, and resolve below the namespace',
-    law(({ workload, objects, peers }, d) => {
+    invariant(({ workload, objects, peers }, d) => {
       const services = objects.filter((o) => o.kind === 'Service').map((o) => o.metadata.name);
       expect(new Set(services).size).toBe(d.replicas + 1);
       for (const service of peers) expect(service.metadata.name).toMatch(/^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/);
@@ -246,7 +246,7 @@ describe('peer services', () => {
 
   test(
     'a Service has an address, publishes before readiness, and remaps no port',
-    law(({ peers }, d) => {
+    invariant(({ peers }, d) => {
       for (const { spec } of peers) {
         expect([spec.type, spec.clusterIP, spec.publishNotReadyAddresses]).toEqual(['ClusterIP', undefined, true]);
         expect(spec.ports.map((port: any) => port.port).sort()).toEqual([...d.ports].sort());
@@ -270,7 +270,7 @@ describe('peer services', () => {
 
   test(
     'every Service comes before the set that needs it',
-    law(({ objects, peers }) => {
+    invariant(({ objects, peers }) => {
       const at = objects.findIndex((o) => o.kind === 'StatefulSet');
       for (const service of peers) expect(objects.indexOf(service)).toBeLessThan(at);
     }),

@@ -1,10 +1,10 @@
 import { identityTables, tableText } from '../../src/workload/output/identity-table';
 import { Scalars, yamlText } from '../../src/workload/output/yaml-text';
-import { sound } from '../rules/harness';
+import { validSet } from '../rules/harness';
 
 describe('identity table', () => {
-  function table(change: (s: ReturnType<typeof sound>) => void = () => undefined, domain = 'cluster.local') {
-    const s = sound();
+  function table(change: (s: ReturnType<typeof validSet>) => void = () => undefined, domain = 'cluster.local') {
+    const s = validSet();
     change(s);
     return identityTables(s.objects, domain)[0];
   }

@@ -9,7 +9,7 @@ import { Format, formatsOf } from '../../../src/dns/advice/deliver';
 import { Platform } from '../../../src/dns/advice/platform';
 import { PLATFORMS } from '../../../src/dns/advice/platforms';
 import { SCOPES, ServiceName } from '../../../src/dns/advice/service-name';
-import { atLeast, coreDnsVersion, DISABLE_SINCE, Version } from '../../../src/dns/advice/version';
+import { atLeast, coreDnsVersion, DISABLE_SINCE, CoreDnsRelease } from '../../../src/dns/advice/version';
 import { parse } from '../../../src/model/corefile/parse';
 import { DEFAULTS, NODE_LOCAL, text as currentOf } from '../../../test/dns/advice/situations';
 import { kubeadm } from '../../../test/model/corefile/corefiles';
@@ -58,7 +58,7 @@ const FRONTS: ReadonlyArray<Pick<Situation, 'nodeLocal' | 'nodeLocalCoreDnsVersi
 ];
 const BOOLEANS = [false, true];
 
-function from(since: Version): readonly CoreDnsVersion[] {
+function from(since: CoreDnsRelease): readonly CoreDnsVersion[] {
   return COREDNS_VERSIONS.filter((version) => atLeast(coreDnsVersion(version)!, since));
 }
 
@@ -96,22 +96,26 @@ function situations(platform: Platform): Situation[] {
 }
 
 /** The versions of CoreDNS that a text is for: the one that was told, those that the Kubernetes version tells, or all that know its options. */
-function versions(text: string, told: string | undefined, bundled: Version | undefined): readonly CoreDnsVersion[] {
-  if (told !== undefined) return from([0, 0, 0]).filter((version) => version === told);
+function versions(
+  text: string,
+  reported: string | undefined,
+  bundled: CoreDnsRelease | undefined,
+): readonly CoreDnsVersion[] {
+  if (reported !== undefined) return from([0, 0, 0]).filter((version) => version === reported);
   return bundled ? from(bundled) : /^\s*disable /m.test(text) ? from(DISABLE_SINCE) : COREDNS_VERSIONS;
 }
 
 /** The version that comes with the Kubernetes version there. */
-function bundledWith({ platform: { bundle }, kubernetesVersion }: Situation): Version | undefined {
+function bundledWith({ platform: { bundle }, kubernetesVersion }: Situation): CoreDnsRelease | undefined {
   return bundle && kubernetesVersion ? bundledCoreDns(bundle, Number(kubernetesVersion.split('.')[1])) : undefined;
 }
 
 /** Whether the present text already says that its CoreDNS is a later one than was told. */
-function contradicts({ current, coreDnsVersion: told }: Situation): boolean {
+function contradicts({ current, coreDnsVersion: reported }: Situation): boolean {
   return (
-    told !== undefined &&
+    reported !== undefined &&
     /^\s*disable /m.test(current?.corefile ?? '') &&
-    !atLeast(coreDnsVersion(told)!, DISABLE_SINCE)
+    !atLeast(coreDnsVersion(reported)!, DISABLE_SINCE)
   );
 }
 
@@ -127,13 +131,13 @@ class Texts {
   }
 
   public addAdvice(situation: Situation, advice: Advice): void {
-    const { scope, denialOnly, coreDnsVersion: told, nodeLocalCoreDnsVersion } = situation;
+    const { scope, denialOnly, coreDnsVersion: reported, nodeLocalCoreDnsVersion } = situation;
     const bundled = bundledWith(situation);
     const name = `${this.platform.id} for the ${scope}${denialOnly ? ', denial only' : ''}`;
     for (const [format, { coreDns, nodeLocal }] of this.applied(situation, advice)) {
       const ownZones = coreDns?.custom && { ownZones: advice.zones };
       if (coreDns) {
-        this.add(`${name}, ${format}`, { ...coreDns, ...ownZones }, versions(coreDns.corefile, told, bundled));
+        this.add(`${name}, ${format}`, { ...coreDns, ...ownZones }, versions(coreDns.corefile, reported, bundled));
       }
       if (nodeLocal !== undefined) {
         this.add(

@@ -99,12 +99,12 @@ export function listedDifference(
       ? undefined
       : differ('known directives', listed.error || 'accepts', first ?? (real.error || 'accepts'));
   }
-  const told = { line: Number(found[1]), name: found[2] };
+  const reported = { line: Number(found[1]), name: found[2] };
   // The tree lacks server blocks without keys, and the directive that an error is in.
   const hidden =
-    !inTree.some((directive) => isDeepStrictEqual(directive, told)) &&
-    own.file.tokens.some(({ line, text }) => line === told.line && own.expand(text) === told.name);
-  return !known.has(told.name) && (hidden || isDeepStrictEqual(first, told))
+    !inTree.some((directive) => isDeepStrictEqual(directive, reported)) &&
+    own.file.tokens.some(({ line, text }) => line === reported.line && own.expand(text) === reported.name);
+  return !known.has(reported.name) && (hidden || isDeepStrictEqual(first, reported))
     ? undefined
-    : differ('unknown directive', told, first);
+    : differ('unknown directive', reported, first);
 }

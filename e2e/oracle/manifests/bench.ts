@@ -49,10 +49,10 @@ export class Bench {
       try {
         // A namespace must be there for what comes after it.
         await this.send(object, dryRun && object.kind !== 'Namespace', (warning) =>
-          warnings.push(this.isolated.told(warning)),
+          warnings.push(this.isolated.reported(warning)),
         );
       } catch (error) {
-        refusals.push(this.isolated.told(refusal(error)));
+        refusals.push(this.isolated.reported(refusal(error)));
       }
     }
     this.warnings = warnings;
@@ -86,7 +86,7 @@ export class Bench {
   }
 
   public event(text: string): KubernetesObject | undefined {
-    return this.all('Event').find(({ message }) => this.isolated.told(message ?? '').includes(text));
+    return this.all('Event').find(({ message }) => this.isolated.reported(message ?? '').includes(text));
   }
 
   /** The object as the server has it now. */

@@ -8,7 +8,7 @@ export interface Isolated {
   readonly namespaces: readonly string[];
   readonly objects: readonly KubernetesObject[];
   /** A text of the server, with the namespaces of the page. */
-  readonly told: (text: string) => string;
+  readonly reported: (text: string) => string;
 }
 
 /** Kinds without a namespace that pages need, and the fields that name them. */
@@ -58,7 +58,7 @@ export function isolated(objects: readonly any[], base: string): Isolated {
     namespace: base,
     namespaces: [...moved.values()].filter((name) => !made.has(name)),
     objects: all,
-    told: (text) =>
+    reported: (text) =>
       back.reduce(
         (now, [name, real]) => now.replace(new RegExp(`(?<![\\w-])${real}(?![\\w-])`, 'g'), name || 'default'),
         text,

@@ -107,7 +107,10 @@ class Trial {
     const { changes } = compare([edit.old], [edit.now], { minor: this.minor });
     const adopted = compare([live], [old], { minor: this.minor }).changes.filter(({ effect }) => effect !== 'none');
     if (adopted.length > 0) {
-      return this.differs(edit, `what the server has made of the old object differs from it by ${told(adopted)}`);
+      return this.differs(
+        edit,
+        `what the server has made of the old object differs from it by ${describeChanges(adopted)}`,
+      );
     }
     const difference = contradiction(changes, seen, edit);
     if (difference !== undefined) return this.differs(edit, difference);
@@ -191,12 +194,13 @@ export function contradiction(
   { old, now }: Pick<Edit, 'old' | 'now'>,
 ): string | undefined {
   const refusals = changes.filter(({ effect }) => effect === 'rejected');
-  if (refused === undefined && refusals.length > 0) return `the server takes it, and diff says: ${told(refusals)}`;
+  if (refused === undefined && refusals.length > 0)
+    return `the server takes it, and diff says: ${describeChanges(refusals)}`;
   if (refused !== undefined) {
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
     return refusals.some(({ message }) => says(refused, message))
       ? undefined
-      : `diff says ${told(refusals)}, and the server: ${refused}`;
+      : `diff says ${describeChanges(refusals)}, and the server: ${refused}`;
   }
   // A hazard for the data and an error of check have no values: they may be about a field that stays as it is.
   const isEdit = ({ effect, from, to }: Change) =>
@@ -204,14 +208,14 @@ export function contradiction(
   const inSpec = changes.filter((change) => change.path.startsWith('spec') && isEdit(change));
   const forecast = inSpec.some(({ path }) => path.startsWith('spec.template'));
   if (revises !== undefined && revises !== forecast) {
-    return `the controller writes ${revises ? 'a' : 'no'} new revision, and diff says: ${told(changes)}`;
+    return `the controller writes ${revises ? 'a' : 'no'} new revision, and diff says: ${describeChanges(changes)}`;
   }
   // The number of pods is made the same, to keep them away.
   const isCounted = old.spec?.replicas !== now.spec?.replicas;
   if (inSpec.length === 0 && dropsEmptyStruct(old, now)) return undefined;
   return hasChanged === undefined || isCounted || hasChanged === inSpec.length > 0
     ? undefined
-    : `the stored spec ${hasChanged ? 'is another one' : 'stays the same'}, and diff says: ${told(changes)}`;
+    : `the stored spec ${hasChanged ? 'is another one' : 'stays the same'}, and diff says: ${describeChanges(changes)}`;
 }
 
 /** The server stores these two even if they are empty; they then hold only defaults, which `diff` ignores. */
@@ -235,7 +239,7 @@ function says(refused: string, message: string): boolean {
     });
 }
 
-function told(changes: readonly Change[]): string {
+function describeChanges(changes: readonly Change[]): string {
   return (
     changes.map(({ effect, ruleId, path, message }) => `${effect} ${ruleId} ${path}: ${message}`).join('; ') ||
     'nothing'

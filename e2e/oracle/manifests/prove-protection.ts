@@ -15,7 +15,7 @@ const LIMIT = 120;
 const NAMESPACE = 'kept';
 const OTHER = 'others';
 const ALLOW = { metadata: { annotations: { 'cdk8s-stateful.dev/allow-deletion': 'true' } } };
-const TOLD = {
+const MESSAGES = {
   set: 'StatefulSet store is protected from deletion',
   claim: (ordinal: number) => `pod store-${ordinal} keeps its data in this claim`,
 };
@@ -49,12 +49,12 @@ export async function proveProtection(version: Version): Promise<Part> {
       `/api/v1/namespaces/${NAMESPACE}/persistentvolumeclaims`,
     ];
     const claim = (ordinal: number) => `${claims}/data-store-${ordinal}`;
-    const refused = async (path: string, told: string, options = {}) => {
+    const refused = async (path: string, reported: string, options = {}) => {
       const answer = await client.delete(path, options).then(
         () => 'it is deleted',
         (error: Error) => (error instanceof ApiError && error.code === 403 ? error.message : `${error}`),
       );
-      if (!answer.includes(told)) throw new Error(`${path}: ${answer}, and not "${told}"`);
+      if (!answer.includes(reported)) throw new Error(`${path}: ${answer}, and not "${reported}"`);
     };
     const settled = (replicas: number) =>
       waitFor(`${replicas} pods that are ready`, LIMIT, () => {
@@ -74,21 +74,21 @@ export async function proveProtection(version: Version): Promise<Part> {
     }
     await settled(3);
 
-    const steps: ReadonlyArray<readonly [law: string, run: () => Promise<unknown>]> = [
+    const steps: ReadonlyArray<readonly [description: string, run: () => Promise<unknown>]> = [
       [
         'the set is not deleted',
         () =>
           waitFor('the policy to hold', LIMIT, () =>
-            refused(`${sets}/store`, TOLD.set, { dryRun: ['All'] }).then(() => true),
+            refused(`${sets}/store`, MESSAGES.set, { dryRun: ['All'] }).then(() => true),
           ),
       ],
       [
         'the set is not deleted without its pods',
-        () => refused(`${sets}/store`, TOLD.set, { propagationPolicy: 'Orphan' }),
+        () => refused(`${sets}/store`, MESSAGES.set, { propagationPolicy: 'Orphan' }),
       ],
-      ['the set is not deleted among all sets', () => refused(sets, TOLD.set)],
-      ['its namespace is not deleted', () => refused(`/api/v1/namespaces/${NAMESPACE}`, TOLD.set)],
-      ['the claim of a pod is not deleted', () => refused(claim(1), TOLD.claim(1))],
+      ['the set is not deleted among all sets', () => refused(sets, MESSAGES.set)],
+      ['its namespace is not deleted', () => refused(`/api/v1/namespaces/${NAMESPACE}`, MESSAGES.set)],
+      ['the claim of a pod is not deleted', () => refused(claim(1), MESSAGES.claim(1))],
       ['the claim of a pod is not deleted among all claims', () => refused(claims, 'keeps its data in this claim')],
       [
         'a pod is evicted, and comes back',
@@ -120,7 +120,7 @@ export async function proveProtection(version: Version): Promise<Part> {
           await client.patch(`${sets}/store`, { spec: { replicas: 2 } });
           await settled(2);
           await waitFor('the claim to be free', LIMIT, () => client.delete(claim(2)).then(() => true));
-          await refused(claim(1), TOLD.claim(1));
+          await refused(claim(1), MESSAGES.claim(1));
         },
       ],
       [
@@ -165,7 +165,8 @@ export async function proveProtection(version: Version): Promise<Part> {
       ],
     ];
     const failures: string[] = [];
-    for (const [law, run] of steps) await run().catch((error: Error) => failures.push(`${law}: ${error.message}`));
+    for (const [description, run] of steps)
+      await run().catch((error: Error) => failures.push(`${description}: ${error.message}`));
     return {
       name,
       passed: steps.length - failures.length,

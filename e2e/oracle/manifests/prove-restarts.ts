@@ -90,13 +90,13 @@ export async function proveRestarts(version: Version, all: readonly Update[]): P
     await atATime(
       [...all.entries()],
       async ([i, update]) => {
-        const told = compare([update.old], [update.now], { minor: Number(version.split('.')[1]) }).forecasts[0]
+        const predicted = compare([update.old], [update.now], { minor: Number(version.split('.')[1]) }).forecasts[0]
           .restarts;
-        const found = await replaced(cluster, `r${i}`, update, told, () => deleted.get(`r${i}`) ?? []).catch(
+        const found = await replaced(cluster, `r${i}`, update, predicted, () => deleted.get(`r${i}`) ?? []).catch(
           (error: Error) => error.message,
         );
-        if (found !== inOrder(told)) {
-          failures.push(`${update.what}: diff says ${told}, and the pods are deleted in this order: ${found}`);
+        if (found !== inOrder(predicted)) {
+          failures.push(`${update.what}: diff says ${predicted}, and the pods are deleted in this order: ${found}`);
         }
         progress.step();
       },
@@ -119,7 +119,7 @@ async function replaced(
   cluster: Cluster,
   namespace: string,
   { old, now }: Update,
-  told: string,
+  predicted: string,
   deleted: () => readonly string[],
 ): Promise<string> {
   const { client } = cluster.plane;
@@ -135,7 +135,7 @@ async function replaced(
       );
     });
   await runs(await client.create(at(old)));
-  const wanted = told === 'none' ? [] : told.split(/, |\+/);
+  const wanted = predicted === 'none' ? [] : predicted.split(/, |\+/);
   const changed = await client.replace(at(now));
   const staying = new Set(wantedPods(changed));
   const of = () =>
@@ -145,22 +145,22 @@ async function replaced(
   await waitFor(`${wanted.length} pods in ${namespace} to be replaced`, SECONDS, () => of().length >= wanted.length);
   await runs(changed);
   await pause(AFTERWARDS);
-  return grouped(of(), told);
+  return grouped(of(), predicted);
 }
 
 /** Those that go together have no order among them. */
-function grouped(ordinals: readonly string[], told: string): string {
-  if (told === 'none') return ordinals.join(', ') || 'none';
+function grouped(ordinals: readonly string[], predicted: string): string {
+  if (predicted === 'none') return ordinals.join(', ') || 'none';
   let at = 0;
-  const groups = told.split(', ').map((group) => ordinals.slice(at, (at += group.split('+').length)));
+  const groups = predicted.split(', ').map((group) => ordinals.slice(at, (at += group.split('+').length)));
   return [...groups, ordinals.slice(at)]
     .filter(({ length }) => length > 0)
     .map((group) => [...group].sort().join('+'))
     .join(', ');
 }
 
-function inOrder(told: string): string {
-  return told
+function inOrder(predicted: string): string {
+  return predicted
     .split(', ')
     .map((group) => group.split('+').sort().join('+'))
     .join(', ');

@@ -86,7 +86,7 @@ class Orders {
 }
 
 /** Nothing here reads a snapshot: there is no CSI driver. */
-const LAWS: ReadonlyArray<readonly [law: string, run: (orders: Orders) => Promise<unknown>]> = [
+const CASES: ReadonlyArray<readonly [description: string, run: (orders: Orders) => Promise<unknown>]> = [
   [
     'each pod has the claim with its snapshot, and a later pod an empty one',
     async (orders) => {
@@ -151,8 +151,10 @@ export async function proveSnapshots(version: Version): Promise<Part> {
   const cluster = await Cluster.start(version);
   const failures: string[] = [];
   try {
-    for (const [i, [law, run]] of LAWS.entries()) {
-      await run(new Orders(cluster, `restore-${i}`)).catch((error: Error) => failures.push(`${law}: ${error.message}`));
+    for (const [i, [description, run]] of CASES.entries()) {
+      await run(new Orders(cluster, `restore-${i}`)).catch((error: Error) =>
+        failures.push(`${description}: ${error.message}`),
+      );
     }
   } finally {
     await cluster.stop();
@@ -160,7 +162,7 @@ export async function proveSnapshots(version: Version): Promise<Part> {
   const detail = 'accepted and taken over; no CSI driver fills them';
   return {
     name: `claims from snapshots, Kubernetes ${version}`,
-    passed: LAWS.length - failures.length,
+    passed: CASES.length - failures.length,
     failed: failures.length,
     detail,
     failures,

@@ -84,7 +84,7 @@ async function run(bench: Bench, sets: readonly KubernetesObject[]): Promise<str
           pods().every((pod) => isReady(bench.cluster.one('Pod', namespace!, pod))))
       );
     });
-    if (failed !== undefined) return `${name} does not get its pods: ${bench.isolated.told(failed)}`;
+    if (failed !== undefined) return `${name} does not get its pods: ${bench.isolated.reported(failed)}`;
   }
   return undefined;
 }

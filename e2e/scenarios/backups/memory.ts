@@ -1,5 +1,5 @@
 import { ok } from 'assert';
-import { Site } from './site';
+import { BackupFixture } from './fixture';
 import { NAME, PSQL } from './subjects';
 import { runCronJob } from '../jobs';
 import { S3Server } from '../s3';
@@ -12,23 +12,23 @@ const SLACK = 48;
 const PER_MEBIBYTE = 4 * 1024;
 
 /** Compares the peak memory of each step for two backups, of which one is ten times as large. */
-export async function flatMemory(site: Site, s3: S3Server): Promise<void> {
+export async function flatMemory(fixture: BackupFixture, s3: S3Server): Promise<void> {
   // The pages of the shared buffers count for each process that has touched them.
-  await site.start({ settings: { shared_buffers: '16MB' } });
-  await site.shell(
+  await fixture.start({ settings: { shared_buffers: '16MB' } });
+  await fixture.shell(
     `head -c 65536 /dev/urandom > /tmp/noise; ${PSQL} -c 'CREATE UNLOGGED TABLE noise (bytes bytea STORAGE EXTERNAL)'`,
   );
-  const small = await peaksAfterAdding(site, s3, ROWS);
-  const large = await peaksAfterAdding(site, s3, 9 * ROWS);
+  const small = await peaksAfterAdding(fixture, s3, ROWS);
+  const large = await peaksAfterAdding(fixture, s3, 9 * ROWS);
   ok(large.bytes > 9.5 * small.bytes, `the backups have ${small.bytes} and ${large.bytes} bytes`);
   const rows = [...small.peaks].map(([step, peak]) => ({ step, peak, later: large.peaks.get(step)! }));
-  for (const { step, peak, later } of rows) site.context.step(`${step}: ${peak} MiB, then ${later} MiB`);
+  for (const { step, peak, later } of rows) fixture.context.step(`${step}: ${peak} MiB, then ${later} MiB`);
   for (const { step, peak, later } of rows) ok(later <= peak + SLACK, `${step} grows from ${peak} to ${later} MiB`);
 }
 
-async function peaksAfterAdding(site: Site, s3: S3Server, rows: number) {
-  const { context } = site;
-  await site.shell(
+async function peaksAfterAdding(fixture: BackupFixture, s3: S3Server, rows: number) {
+  const { context } = fixture;
+  await fixture.shell(
     `${PSQL} -c "INSERT INTO noise SELECT pg_read_binary_file('/tmp/noise') FROM generate_series(1, ${rows})"`,
   );
   const peaks = new Map<string, number>();
@@ -42,7 +42,7 @@ async function peaksAfterAdding(site: Site, s3: S3Server, rows: number) {
   // That step does not wait for the throwaway server, so its figure would be that of a shell.
   peaks.delete('verify/restore');
   ok(peaks.size === 7, `only these steps were measured: ${[...peaks.keys()]}`);
-  const sizes = await s3.shell(`rclone lsf --format=s :s3:backups/${site.folder}/`);
+  const sizes = await s3.shell(`rclone lsf --format=s :s3:backups/${fixture.folder}/`);
   const bytes = Math.max(...sizes.trim().split('\n').map(Number));
   context.step(`the backup has ${Math.round(bytes / 2 ** 20)} MiB`);
   return { bytes, peaks };

@@ -1,8 +1,8 @@
 import { deepStrictEqual, doesNotMatch, match, notStrictEqual, strictEqual } from 'assert';
 import { Cron, Size } from 'cdk8s';
+import { PAGE, BackupFixture, scenario } from './fixture';
 import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
-import { PAGE, Site, scenario } from './site';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
 import { Corrections, Credentials, Postgres, RestoreSource } from '../../../src';
 import { isGone } from '../../control-plane/api-error';
@@ -26,21 +26,21 @@ const originOf = (backup: string) => backup.split('-')[2];
 
 function roundTrip(id: string, subject: Subject, replicas = 1): Scenario {
   const trial = subject.trialSays ? ', passes a trial restore' : '';
-  const law = `${subject.title} is backed up to a bucket${trial}, comes back from it after its namespace was deleted, and continues the same series of backups`;
-  return scenario(`bucket-${id}`, subject, law, async (site, s3) => {
-    await site.start({ replicas });
-    await site.write('first');
-    const first = await site.backUp();
-    deepStrictEqual(await site.files(), [first]);
-    if (subject.trialSays) match(await passCronJob(site.context, `${NAME}-verify`), subject.trialSays);
+  const description = `${subject.title} is backed up to a bucket${trial}, comes back from it after its namespace was deleted, and continues the same series of backups`;
+  return scenario(`bucket-${id}`, subject, description, async (fixture, s3) => {
+    await fixture.start({ replicas });
+    await fixture.write('first');
+    const first = await fixture.backUp();
+    deepStrictEqual(await fixture.files(), [first]);
+    if (subject.trialSays) match(await passCronJob(fixture.context, `${NAME}-verify`), subject.trialSays);
 
-    await site.loseNamespace();
-    await site.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
-    await site.assertWords('first');
-    await site.write('second');
-    const second = await site.backUp();
+    await fixture.loseNamespace();
+    await fixture.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+    await fixture.assertWords('first');
+    await fixture.write('second');
+    const second = await fixture.backUp();
     strictEqual(originOf(second), originOf(first));
-    deepStrictEqual(await site.files(), subject.trialSays ? [first, `${first}.verified`, second] : [second]);
+    deepStrictEqual(await fixture.files(), subject.trialSays ? [first, `${first}.verified`, second] : [second]);
   });
 }
 
@@ -48,31 +48,31 @@ const unrestorable = scenario(
   'bucket-unrestorable',
   POSTGRES,
   'a dump that succeeds and cannot be restored fails the trial restore, the last backup that has passed stays, and the steps in the guide repair the dump',
-  async (site, s3) => {
-    await site.start();
-    await site.write('first');
-    const [good] = /^orders-\S+$/m.exec(await site.runPage('backup'))!;
-    match(await site.runPage('verify'), POSTGRES.trialSays!);
+  async (fixture, s3) => {
+    await fixture.start();
+    await fixture.write('first');
+    const [good] = /^orders-\S+$/m.exec(await fixture.runPage('backup'))!;
+    match(await fixture.runPage('verify'), POSTGRES.trialSays!);
 
-    await site.shell(BREAK_RESTORES);
-    await site.write('second');
-    await site.backUp();
-    const broken = await site.backUp();
-    const { failedStep, log } = await site.run('verify');
+    await fixture.shell(BREAK_RESTORES);
+    await fixture.write('second');
+    await fixture.backUp();
+    const broken = await fixture.backUp();
+    const { failedStep, log } = await fixture.run('verify');
     strictEqual(failedStep, 'restore');
     match(log, /function inner_word\(text\) does not exist[^]*The trial restore of orders-\S+ has failed/);
-    deepStrictEqual(await site.files(), [good, `${good}.verified`, broken]);
+    deepStrictEqual(await fixture.files(), [good, `${good}.verified`, broken]);
 
-    const values = { FOLDER: `:s3:backups/${site.folder}`, FILE: broken };
-    await s3.shell(`cd /tmp\n${filledIn(pageBlock(PAGE, 'mend'), site.context.namespace, values)}`);
-    await site.loseNamespace();
-    await site.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: 'mended.sql.gz' }) });
-    await site.assertWords('first', 'second');
+    const values = { FOLDER: `:s3:backups/${fixture.folder}`, FILE: broken };
+    await s3.shell(`cd /tmp\n${filledIn(pageBlock(PAGE, 'mend'), fixture.context.namespace, values)}`);
+    await fixture.loseNamespace();
+    await fixture.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: 'mended.sql.gz' }) });
+    await fixture.assertWords('first', 'second');
   },
 );
 
 /** What the page advises once a server has started empty. */
-async function restoreBeside({ context }: Site, restoreFrom: RestoreSource): Promise<void> {
+async function restoreBeside({ context }: BackupFixture, restoreFrom: RestoreSource): Promise<void> {
   const credentials = Credentials.fromSecretName('password');
   const props = { corrections: Corrections.V1, replicas: 1, storage: Size.gibibytes(1), credentials, restoreFrom };
   const second = await LiveSet.apply(
@@ -87,26 +87,26 @@ const recreatedEmpty = scenario(
   'bucket-recreated-empty',
   POSTGRES,
   'a server that was recreated empty deletes no backup of the lost data, and a restore does not take its empty backup but asks for a file',
-  async (site, s3) => {
-    await site.start();
-    await site.write('first');
-    const good = await site.backUp();
+  async (fixture, s3) => {
+    await fixture.start();
+    await fixture.write('first');
+    const good = await fixture.backUp();
 
-    await site.loseNamespace();
-    await site.start();
-    await site.backUp();
-    const empty = await site.backUp();
+    await fixture.loseNamespace();
+    await fixture.start();
+    await fixture.backUp();
+    const empty = await fixture.backUp();
     notStrictEqual(originOf(empty), originOf(good));
-    deepStrictEqual(await site.files(), [good, empty]);
-    await restoreBeside(site, RestoreSource.fromBucket(s3.bucket(), { server: NAME, file: good }));
+    deepStrictEqual(await fixture.files(), [good, empty]);
+    await restoreBeside(fixture, RestoreSource.fromBucket(s3.bucket(), { server: NAME, file: good }));
 
-    await site.loseNamespace();
-    await site.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
-    await site.whenDownloadSays(/The newest of each are:\n.*\n.*\n/);
-    match(await site.runPage('restore-log'), new RegExp(`${good} \\(\\d+ bytes\\)\n${empty} `));
-    strictEqual(await site.isReady(), false);
-    await site.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: good }) });
-    await site.assertWords('first');
+    await fixture.loseNamespace();
+    await fixture.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+    await fixture.whenDownloadSays(/The newest of each are:\n.*\n.*\n/);
+    match(await fixture.runPage('restore-log'), new RegExp(`${good} \\(\\d+ bytes\\)\n${empty} `));
+    strictEqual(await fixture.isReady(), false);
+    await fixture.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: good }) });
+    await fixture.assertWords('first');
   },
 );
 
@@ -114,31 +114,31 @@ const suspended = scenario(
   'bucket-suspended',
   POSTGRES,
   'while backups are suspended, no scheduled backup replaces the last good one and the server keeps running; backups resume when the prop is removed',
-  async (site) => {
-    const { context } = site;
+  async (fixture) => {
+    const { context } = fixture;
     const read = (path: string) => context.client.get(context.path(path));
     const lastSchedule = async () => (await read(`batch/v1/cronjobs/${NAME}-backup`)).status?.lastScheduleTime;
     const schedule = Cron.everyMinute();
-    await site.start();
-    await site.write('first');
-    const good = await site.backUp();
+    await fixture.start();
+    await fixture.write('first');
+    const good = await fixture.backUp();
     const { uid } = (await read(`pods/${NAME}-0`)).metadata;
 
-    await site.apply({ backup: { schedule, suspend: true } });
+    await fixture.apply({ backup: { schedule, suspend: true } });
     // Nothing announces a skipped run, so the test lets a whole period of the schedule pass.
     const end = Date.now() + 70_000;
     await context.until('a scheduled minute to pass', 90, async () => Date.now() > end, 1000);
-    deepStrictEqual([await lastSchedule(), await site.files()], [undefined, [good]]);
+    deepStrictEqual([await lastSchedule(), await fixture.files()], [undefined, [good]]);
 
-    await site.apply({ backup: { schedule } });
+    await fixture.apply({ backup: { schedule } });
     await context.until(
       'a scheduled backup',
       PATIENCE,
-      async () => (await site.files()).some((file) => file !== good),
+      async () => (await fixture.files()).some((file) => file !== good),
       1000,
     );
     strictEqual((await read(`pods/${NAME}-0`)).metadata.uid, uid);
-    await site.assertWords('first');
+    await fixture.assertWords('first');
   },
 );
 
@@ -151,7 +151,7 @@ const twoEnvironments = scenario(
     await prod.write('prod');
     const ofProd = await prod.backUp();
 
-    const dev = new Site(await otherNamespace(prod.context, 'dev'), REDIS, s3);
+    const dev = new BackupFixture(await otherNamespace(prod.context, 'dev'), REDIS, s3);
     await dev.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { namespace: prod.context.namespace }) });
     await dev.assertWords('prod');
     await dev.backUp();
@@ -173,34 +173,34 @@ const outage = scenario(
   'bucket-outage',
   REDIS,
   'while the store is down or refuses the keys, a backup fails and deletes nothing in the bucket, and a restore waits instead of starting empty',
-  async (site, s3) => {
-    const { context } = site;
-    await site.start({ backup: { storage: Size.gibibytes(1) } });
-    await site.write('first');
-    const good = await site.backUp();
+  async (fixture, s3) => {
+    const { context } = fixture;
+    await fixture.start({ backup: { storage: Size.gibibytes(1) } });
+    await fixture.write('first');
+    const good = await fixture.backUp();
 
     await s3.giveKeys(context, { ...S3_KEYS, secretKey: 'not-the-key' });
-    const refused = await site.run('backup');
+    const refused = await fixture.run('backup');
     strictEqual(refused.failedStep, 'upload-to-bucket');
     match(refused.log, /StatusCode: 403/);
     doesNotMatch(refused.log, /not-the-key/);
-    strictEqual((await site.run('verify')).failedStep, 'fetch');
+    strictEqual((await fixture.run('verify')).failedStep, 'fetch');
     // As a Secret that was made from a file has it.
     await s3.giveKeys(context, { ...S3_KEYS, secretKey: `${S3_KEYS.secretKey}\n` });
     await passCronJob(context, `${NAME}-verify`);
 
     await s3.whileDown(async () => {
       const start = Date.now();
-      strictEqual((await site.run('backup')).failedStep, 'upload-to-bucket');
+      strictEqual((await fixture.run('backup')).failedStep, 'upload-to-bucket');
       context.measure('a backup fails while the store is down', (Date.now() - start) / 1000);
-      await site.loseNamespace();
-      await site.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
-      await site.whenDownloadSays(/cannot be listed/);
-      strictEqual(await site.isReady(), false);
+      await fixture.loseNamespace();
+      await fixture.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+      await fixture.whenDownloadSays(/cannot be listed/);
+      strictEqual(await fixture.isReady(), false);
     });
-    await site.start();
-    await site.assertWords('first');
-    deepStrictEqual(await site.files(), [good, `${good}.verified`]);
+    await fixture.start();
+    await fixture.assertWords('first');
+    deepStrictEqual(await fixture.files(), [good, `${good}.verified`]);
   },
 );
 
@@ -208,26 +208,28 @@ const trialOnPvc: Scenario = scenario(
   'trial-on-pvc',
   POSTGRES,
   'with a PVC, the trial restore fails without a backup and with one that does not load, and the last backup that has passed is not pruned',
-  async (site) => {
-    const { context } = site;
+  async (fixture) => {
+    const { context } = fixture;
     const backUp = () => passCronJob(context, `${NAME}-backup`);
-    await site.start({ backup: { bucket: undefined, storage: Size.gibibytes(1), scratchStorage: Size.gibibytes(1) } });
-    match((await site.run('verify')).log, /There is no backup on the PVC yet/);
-    await site.write('first');
+    await fixture.start({
+      backup: { bucket: undefined, storage: Size.gibibytes(1), scratchStorage: Size.gibibytes(1) },
+    });
+    match((await fixture.run('verify')).log, /There is no backup on the PVC yet/);
+    await fixture.write('first');
     await backUp();
     match(await passCronJob(context, `${NAME}-verify`), POSTGRES.trialSays!);
 
-    await site.shell(BREAK_RESTORES);
-    await site.write('second');
+    await fixture.shell(BREAK_RESTORES);
+    await fixture.write('second');
     strictEqual((await backUp()).match(/^orders-\d+T/gm)?.length, 1);
-    strictEqual((await site.run('verify')).failedStep, 'restore');
+    strictEqual((await fixture.run('verify')).failedStep, 'restore');
 
     await context.client.delete(context.path(`apps/v1/statefulsets/${NAME}`));
     const claim = context.path(`persistentvolumeclaims/data-${NAME}-0`);
     await context.client.delete(claim);
     await context.until('the PVC to be gone', 180, () => context.client.get(claim).then(() => false, isGone));
-    await site.start({ restoreFrom: RestoreSource.fromClaim(`${NAME}-backup`, 'verified') });
-    await site.assertWords('first');
+    await fixture.start({ restoreFrom: RestoreSource.fromClaim(`${NAME}-backup`, 'verified') });
+    await fixture.assertWords('first');
   },
 );
 

@@ -22,7 +22,8 @@ while :; do sleep 1 & wait $!; done`;
 
 export const bootstrapDeadlock: Scenario = {
   name: 'bootstrap-deadlock',
-  law: 'members that need each other to become ready start only with both Parallel and publishNotReadyAddresses',
+  description:
+    'members that need each other to become ready start only with both Parallel and publishNotReadyAddresses',
   run: async (context) => {
     // In order and published: pod 1 waits for pod 0 to be ready, which waits for the name of pod 1.
     const ordered = await LiveSet.apply(

@@ -6,7 +6,8 @@ import { Scenario } from '../scenario';
 
 export const budget: Scenario = {
   name: 'budget',
-  law: 'the PDB rejects a second eviction among three pods until the first is ready again, and a third among five that keep their majority',
+  description:
+    'the PDB rejects a second eviction among three pods until the first is ready again, and a third among five that keep their majority',
   run: async (context) => {
     const set = await LiveSet.start(
       context,

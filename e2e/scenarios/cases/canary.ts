@@ -9,7 +9,8 @@ const START = 5;
 
 export const canary: Scenario = {
   name: 'canary',
-  law: 'in a StatefulSet with pods 5 to 7, fromOrdinal 6 updates pods 7 and 6, and pod 5 keeps its template even if it is deleted',
+  description:
+    'in a StatefulSet with pods 5 to 7, fromOrdinal 6 updates pods 7 and 6, and pod 5 keeps its template even if it is deleted',
   run: async (context) => {
     const declare = (version: string) =>
       context.synth((chart) =>
@@ -38,7 +39,7 @@ export const canary: Scenario = {
         );
       });
     const { currentRevision, updateRevision } = await updated();
-    deepStrictEqual(await history.told(6), replacedInOrder([7, 6]));
+    deepStrictEqual(await history.whenRecorded(6), replacedInOrder([7, 6]));
     const revisions = async () => (await set.pods()).map(({ revision }) => revision);
     deepStrictEqual(await revisions(), [currentRevision, updateRevision, updateRevision]);
     const first = await set.pod(START);

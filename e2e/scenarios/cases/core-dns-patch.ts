@@ -14,7 +14,7 @@ const KEPT = 10;
 
 export const coreDnsPatch: Scenario = {
   name: 'core-dns-patch',
-  law: 'in a running cluster, the CoreDNS patch removes the delay until a new or replaced member is found',
+  description: 'in a running cluster, the CoreDNS patch removes the delay until a new or replaced member is found',
   disturbs: true,
   alone: 'cluster',
   changesDns: true,

@@ -10,7 +10,7 @@ const NEVER_READY = "trap 'exit 0' TERM; while :; do sleep 1 & wait $!; done";
 
 export const dnsBeforeReady: Scenario = {
   name: 'dns-before-ready',
-  law: 'members find each other before they are ready only if their addresses are published',
+  description: 'members find each other before they are ready only if their addresses are published',
   run: async (context) => {
     const rendered = context.synth((chart) =>
       memberSet(chart, { script: NEVER_READY, members: Members.quorum({ bootstrapTogether: true }) }),

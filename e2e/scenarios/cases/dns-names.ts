@@ -6,7 +6,8 @@ import { Scenario } from '../scenario';
 
 export const dnsNames: Scenario = {
   name: 'dns-names',
-  law: 'every computed name, including those of peer Services, resolves correctly from every pod, and SRV records list all pods with their port',
+  description:
+    'every computed name, including those of peer Services, resolves correctly from every pod, and SRV records list all pods with their port',
   run: async (context) => {
     const set = await LiveSet.start(
       context,

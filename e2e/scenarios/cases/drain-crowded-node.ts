@@ -8,7 +8,8 @@ import { Scenario } from '../scenario';
 
 export const drainCrowdedNode: Scenario = {
   name: 'drain-crowded-node',
-  law: 'draining a node that runs all members evicts them one at a time, each after the previous one is ready on another node',
+  description:
+    'draining a node that runs all members evicts them one at a time, each after the previous one is ready on another node',
   disturbs: true,
   run: async (context) => {
     const [crowded, ...others] = await nodeNames(context);
@@ -25,7 +26,7 @@ export const drainCrowdedNode: Scenario = {
     const history = await set.follow();
     await drain(context, crowded);
     const pods = await set.whenComplete();
-    const order = (await history.told(9))
+    const order = (await history.whenRecorded(9))
       .filter((event) => event.startsWith('deleted'))
       .map((event) => event.split(' ')[1]);
     deepStrictEqual(history.events, replacedInOrder(order.map(Number)));

@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const drainEveryNode: Scenario = {
   name: 'drain-every-node',
-  law: 'each node is drained and uncordoned in turn, and every member keeps its name, PVC and data',
+  description: 'each node is drained and uncordoned in turn, and every member keeps its name, PVC and data',
   disturbs: true,
   run: async (context) => {
     const set = await LiveSet.start(

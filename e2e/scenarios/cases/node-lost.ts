@@ -28,7 +28,8 @@ const TOLERATIONS = ['not-ready', 'unreachable'].map((what) => ({
 
 export const nodeLost: Scenario = {
   name: 'node-lost',
-  law: 'on a lost node, a Deployment pod is replaced, but a StatefulSet pod waits until the node is marked as out of service',
+  description:
+    'on a lost node, a Deployment pod is replaced, but a StatefulSet pod waits until the node is marked as out of service',
   disturbs: true,
   ours: true,
   run: async (context) => {

@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const onDelete: Scenario = {
   name: 'on-delete',
-  law: 'with onDelete, only a deleted pod gets the changed template',
+  description: 'with onDelete, only a deleted pod gets the changed template',
   run: async (context) => {
     const declare = (version: string) =>
       context.synth((chart) =>
@@ -37,6 +37,6 @@ export const onDelete: Scenario = {
       (await set.pods()).map(({ revision }) => revision),
       [currentRevision, updateRevision, currentRevision],
     );
-    deepStrictEqual(await history.told(3), ['deleted 1', 'created 1', 'ready 1']);
+    deepStrictEqual(await history.whenRecorded(3), ['deleted 1', 'created 1', 'ready 1']);
   },
 };

@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const orderedStart: Scenario = {
   name: 'ordered-start',
-  law: 'pods start in the order 0, 1, 2, and each waits until the previous one is ready',
+  description: 'pods start in the order 0, 1, 2, and each waits until the previous one is ready',
   run: async (context) => {
     const rendered = context.synth((chart) => memberSet(chart));
     const history = await PodHistory.start(context, rendered.declared.statefulSet.name);
@@ -16,7 +16,14 @@ export const orderedStart: Scenario = {
       pods.map(({ name }) => name),
       ['member-0', 'member-1', 'member-2'],
     );
-    deepStrictEqual(await history.told(6), ['created 0', 'ready 0', 'created 1', 'ready 1', 'created 2', 'ready 2']);
+    deepStrictEqual(await history.whenRecorded(6), [
+      'created 0',
+      'ready 0',
+      'created 1',
+      'ready 1',
+      'created 2',
+      'ready 2',
+    ]);
     for (const { name } of pods) {
       strictEqual((await context.exec(name, ['hostname'])).trim(), name);
       const hosts = await context.exec(name, ['cat', '/etc/hosts']);

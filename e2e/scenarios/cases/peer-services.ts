@@ -29,14 +29,14 @@ while :; do sleep 1 & wait $!; done`;
 const ask = (name: string) => `timeout 1 wget -q -O- http://${name}:${PORT} 2>/dev/null | ${NOW}`;
 
 /** An answer of the member: when it came, who gave it, and since when it listens. */
-interface Told {
+interface Answer {
   readonly received: number;
   readonly name: string;
   readonly life: string;
   readonly since: number;
 }
 
-function told(text: string): Told | undefined {
+function parseAnswer(text: string): Answer | undefined {
   const [, received, name, life, since] = /^(\S+) (member-\d) (\S+) (\S+) /.exec(text) ?? [];
   return life === undefined ? undefined : { received: Number(received), name, life, since: Number(since) };
 }
@@ -45,19 +45,20 @@ function told(text: string): Told | undefined {
 const says =
   ({ name }: PodIdentity, before?: string) =>
   (text: string) => {
-    const answer = told(text);
+    const answer = parseAnswer(text);
     return answer !== undefined && answer.name === name && answer.life !== before;
   };
 
 /** Seconds until an answer, from the later of two moments: the API shows the address, the member listens. */
 function delay({ at, text }: Attempt, endpoint: number): number {
-  const { received, since } = told(text)!;
+  const { received, since } = parseAnswer(text)!;
   return Math.max(0, Math.min((at - endpoint) / 1000, received - since));
 }
 
 export const peerServices: Scenario = {
   name: 'peer-services',
-  law: 'every member is reachable through its own Service within two seconds of its start, and within three after it is replaced',
+  description:
+    'every member is reachable through its own Service within two seconds of its start, and within three after it is replaced',
   alone: 'cluster',
   run: async (context) => {
     const rendered = context.synth((chart) => {
@@ -104,7 +105,7 @@ export const peerServices: Scenario = {
 
     const again: Contact[] = [];
     for (const [at, pod] of pods.entries()) {
-      again.push(await replaced(set, endpoints, byPeer[at], pod, told(met[at].text)!.life));
+      again.push(await replaced(set, endpoints, byPeer[at], pod, parseAnswer(met[at].text)!.life));
     }
     context.measure(
       'contact again by the peer Service, since the next member listens and has an address, the slowest of three',
@@ -138,7 +139,7 @@ async function replaced(
   const again = await asked.first(`the next ${pod.name} to answer by its peer Service`, 60, says(pod, life));
   const after = await set.whenReplaced(before);
   strictEqual(after.name, before.name);
-  const lost = asked.last((text) => told(text)?.life === life)!;
+  const lost = asked.last((text) => parseAnswer(text)?.life === life)!;
   return { late: delay(again, await endpoints.when(after.address)), without: (again.at - lost.at) / 1000 };
 }
 

@@ -6,7 +6,7 @@ import { Scenario } from '../scenario';
 
 export const podKilled: Scenario = {
   name: 'pod-killed',
-  law: 'a deleted pod comes back with its name, PVC and data, and its name resolves to its new address',
+  description: 'a deleted pod comes back with its name, PVC and data, and its name resolves to its new address',
   run: async (context) => {
     const set = await LiveSet.start(
       context,

@@ -7,7 +7,8 @@ import { Scenario } from '../scenario';
 
 export const podSecurity: Scenario = {
   name: 'pod-security',
-  law: 'a namespace with the level restricted accepts the default pods without a warning, and rejects privileged pods and pods that run as root',
+  description:
+    'a namespace with the level restricted accepts the default pods without a warning, and rejects privileged pods and pods that run as root',
   run: async (context) => {
     const rendered = context.synth((chart) => memberSet(chart));
     const yaml = rendered.objects.map((object) => stringify(object)).join('---\n');

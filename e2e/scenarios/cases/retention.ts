@@ -7,7 +7,8 @@ import { Scenario } from '../scenario';
 
 export const retention: Scenario = {
   name: 'claim-retention',
-  law: 'whenScaled Delete deletes only the PVCs of removed pods, and whenDeleted decides whether the others are deleted with the StatefulSet',
+  description:
+    'whenScaled Delete deletes only the PVCs of removed pods, and whenDeleted decides whether the others are deleted with the StatefulSet',
   run: async (context) => {
     const declare = (claimRetention: ClaimRetentionOptions) =>
       context.synth((chart) => memberSet(chart, { claimRetention }));

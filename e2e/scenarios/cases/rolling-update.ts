@@ -6,7 +6,8 @@ import { Scenario } from '../scenario';
 
 export const rollingUpdate: Scenario = {
   name: 'rolling-update',
-  law: 'an update replaces pods 2, 1 and 0 in turn, waits for each to be ready, and keeps their names, PVCs and data',
+  description:
+    'an update replaces pods 2, 1 and 0 in turn, waits for each to be ready, and keeps their names, PVCs and data',
   run: async (context) => {
     const declare = (version: string) =>
       context.synth((chart) => memberSet(chart, { podMetadata: { annotations: { version } } }));
@@ -24,7 +25,7 @@ export const rollingUpdate: Scenario = {
       );
     });
     const after = await set.whenComplete();
-    deepStrictEqual(await history.told(9), replacedInOrder([2, 1, 0]));
+    deepStrictEqual(await history.whenRecorded(9), replacedInOrder([2, 1, 0]));
     deepStrictEqual(
       after.map(({ name }) => name),
       before.map(({ name }) => name),

@@ -5,7 +5,7 @@ import { Scenario } from '../scenario';
 
 export const scaleDownAndUp: Scenario = {
   name: 'scale-down-and-up',
-  law: 'a scale-down removes the highest ordinals first and keeps their PVCs, and a scale-up reuses them',
+  description: 'a scale-down removes the highest ordinals first and keeps their PVCs, and a scale-up reuses them',
   run: async (context) => {
     const set = await LiveSet.start(
       context,
@@ -19,7 +19,7 @@ export const scaleDownAndUp: Scenario = {
       (await set.whenComplete()).map(({ name }) => name),
       ['member-0'],
     );
-    deepStrictEqual(await going.told(2), ['deleted 2', 'deleted 1']);
+    deepStrictEqual(await going.whenRecorded(2), ['deleted 2', 'deleted 1']);
     deepStrictEqual(await set.volumes(), volumes);
     await set.scale(3);
     for (const pod of await set.whenComplete()) strictEqual(await set.read(pod, 'kept'), `written by ${pod.name}`);

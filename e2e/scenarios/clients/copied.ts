@@ -1,8 +1,8 @@
 import { match, ok, strictEqual } from 'assert';
 import { existsSync, readdirSync } from 'fs';
 import { Chart } from 'cdk8s';
+import { SERVER_PROPS, ClientFixture, URL_PASSWORD, kubeClient, secret } from './fixture';
 import { MANUAL, makeVolume } from './hand-made';
-import { SERVER_PROPS, Site, URL_PASSWORD, kubeClient, secret } from './site';
 import { Corrections, Postgres, RestoreSource } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
 import { busybox } from '../../images/library';
@@ -58,7 +58,7 @@ function declareNew(chart: Chart): Postgres {
 }
 
 async function run(context: Context): Promise<void> {
-  const site = new Site(context);
+  const fixture = new ClientFixture(context);
   await createSecret(context, 'db-password', { password: AWKWARD_PASSWORD });
   await createSecret(context, 'shop-password', { password: URL_PASSWORD });
   await LiveSet.start(
@@ -67,49 +67,53 @@ async function run(context: Context): Promise<void> {
   );
 
   const [node] = await nodeNames(context);
-  const dataVolume = await makeVolume(context, site.folder, node, 'data-db-0');
-  await makeVolume(context, site.folder, node, RECEIPT);
+  const dataVolume = await makeVolume(context, fixture.folder, node, 'data-db-0');
+  await makeVolume(context, fixture.folder, node, RECEIPT);
 
   context.step('a client of the old server holds up the copy, and the Job waits');
   await context.exec('old-0', ['sh', '-c', "psql -d shop -c 'SELECT pg_sleep(1800)' > /dev/null 2>&1 &"]);
-  await site.apply(declareNew);
-  await site.until('the copy to wait', async () =>
-    (await site.kubectl('logs', 'deployment/db-restore', '--all-containers')).includes(
+  await fixture.apply(declareNew);
+  await fixture.until('the copy to wait', async () =>
+    (await fixture.kubectl('logs', 'deployment/db-restore', '--all-containers')).includes(
       'other clients that could write',
     ),
   );
-  match(await site.until('the Job to log', async () => (await site.jobLog()) || false), /^Waiting until [^\n]*\n$/);
+  match(
+    await fixture.until('the Job to log', async () => (await fixture.jobLog()) || false),
+    /^Waiting until [^\n]*\n$/,
+  );
 
   context.step('the client leaves, and the user takes over the copied tables of the administrator');
   const endClient = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
   await context.exec('old-0', ['psql', '-c', endClient]);
-  await site.whenJobComplete();
-  strictEqual(await site.inClient('shop', `psql -XAtqw "$DATABASE_URL" -c "${MIGRATION}"`), '2|off');
+  await fixture.whenJobComplete();
+  strictEqual(await fixture.inClient('shop', `psql -XAtqw "$DATABASE_URL" -c "${MIGRATION}"`), '2|off');
 
   context.step('the client has its own variables and no others, and the files are in the directories made by hand');
-  strictEqual(await site.inClient('shop', COUNT_ORDERS), '2');
-  strictEqual(await site.inClient('shop', 'echo "[$PGHOST$PGUSER$PGPASSWORD$PGDATABASE]"'), '[]');
-  ok(existsSync(site.folder.file('data-db-0', 'pgdata', 'PG_VERSION')), 'the data is not in its directory');
-  await site.until('the receipt to be written', async () => readdirSync(site.folder.file(RECEIPT)).length > 0);
+  strictEqual(await fixture.inClient('shop', COUNT_ORDERS), '2');
+  strictEqual(await fixture.inClient('shop', 'echo "[$PGHOST$PGUSER$PGPASSWORD$PGDATABASE]"'), '[]');
+  ok(existsSync(fixture.folder.file('data-db-0', 'pgdata', 'PG_VERSION')), 'the data is not in its directory');
+  await fixture.until('the receipt to be written', async () => readdirSync(fixture.folder.file(RECEIPT)).length > 0);
 
-  await bindAgain(site, dataVolume);
+  await bindAgain(fixture, dataVolume);
 }
 
-async function bindAgain(site: Site, volume: string): Promise<void> {
-  await site.loseDisk();
-  const phaseOf = (object: string) => site.kubectl('get', object, '--output=jsonpath={.status.phase}');
-  await site.until(
+async function bindAgain(fixture: ClientFixture, volume: string): Promise<void> {
+  await fixture.loseDisk();
+  const phaseOf = (object: string) => fixture.kubectl('get', object, '--output=jsonpath={.status.phase}');
+  await fixture.until(
     'the new PVC to wait beside the released volume',
     async () => (await phaseOf(`pv/${volume}`)) === 'Released' && (await phaseOf('pvc/data-db-0')) === 'Pending',
   );
-  await site.runPage('servers.md', 'bind-again', { PV: volume });
-  await site.whenPrints('shop', COUNT_ORDERS, '2');
+  await fixture.runPage('servers.md', 'bind-again', { PV: volume });
+  await fixture.whenPrints('shop', COUNT_ORDERS, '2');
 }
 
 export const clientsCopied: Scenario = {
   name: 'clients-copied',
   system: 'Postgres',
-  law: 'the Job of addDatabase() waits for a copy from another server, and gives the copied tables of the administrator to a user who is no longer a superuser; the server and its receipt are on host paths made by hand, the data returns after its PVC is deleted, and the client is a KubeDeployment with its own variable names',
+  description:
+    'the Job of addDatabase() waits for a copy from another server, and gives the copied tables of the administrator to a user who is no longer a superuser; the server and its receipt are on host paths made by hand, the data returns after its PVC is deleted, and the client is a KubeDeployment with its own variable names',
   images: () => [serverImage(VERSION), { ...busybox(), name: BUSYBOX }],
   packages: POSTGRES_PACKAGES,
   ours: true,

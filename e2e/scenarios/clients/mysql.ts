@@ -1,6 +1,6 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
-import { SERVER_PROPS, Site, URL_PASSWORD, client, secret } from './site';
+import { SERVER_PROPS, ClientFixture, URL_PASSWORD, client, secret } from './fixture';
 import { MySql } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
 import { busybox, staticBusybox } from '../../images/library';
@@ -26,41 +26,41 @@ function declare(chart: Chart, isLater: boolean): MySql {
 }
 
 async function run(context: Context): Promise<void> {
-  const site = new Site(context);
+  const fixture = new ClientFixture(context);
   const replica = `db-1.db.${context.namespace}.svc.cluster.local`;
   await createSecret(context, 'db-password', { password: AWKWARD_PASSWORD });
   await createSecret(context, 'shop-password', { password: URL_PASSWORD });
   await createSecret(context, 'reports-password', { password: AWKWARD_PASSWORD });
-  await site.apply((chart) => declare(chart, false));
+  await fixture.apply((chart) => declare(chart, false));
   context.step('the Job waits for the server, and the replica gets the user');
-  await site.whenJobComplete();
+  await fixture.whenJobComplete();
   strictEqual(
-    await site.inClient('shop', 'echo "$DATABASE_URL"'),
+    await fixture.inClient('shop', 'echo "$DATABASE_URL"'),
     `mysql://shop:${URL_PASSWORD}@db-primary.${context.namespace}.svc.cluster.local:3306/shop`,
   );
-  strictEqual(await site.inClient('shop', mysql('CREATE TABLE orders (n INT); INSERT INTO orders VALUES (7)')), '');
-  await site.whenPrints('shop', mysql('TABLE orders', replica), '7');
+  strictEqual(await fixture.inClient('shop', mysql('CREATE TABLE orders (n INT); INSERT INTO orders VALUES (7)')), '');
+  await fixture.whenPrints('shop', mysql('TABLE orders', replica), '7');
 
   context.step('a database and a reader are added');
-  const members = () => Promise.all([site.member(0), site.member(1)]);
+  const members = () => Promise.all([fixture.member(0), fixture.member(1)]);
   const before = await members();
-  await site.apply((chart) => declare(chart, true));
-  await site.whenJobComplete();
-  await site.whenPrints('reports', mysql('TABLE orders', replica), '7');
-  match(await site.inClient('reports', mysql('DELETE FROM orders')), /DELETE command denied/);
-  match(await site.inClient('shop', mysql('USE crm')), /Access denied/);
+  await fixture.apply((chart) => declare(chart, true));
+  await fixture.whenJobComplete();
+  await fixture.whenPrints('reports', mysql('TABLE orders', replica), '7');
+  match(await fixture.inClient('reports', mysql('DELETE FROM orders')), /DELETE command denied/);
+  match(await fixture.inClient('shop', mysql('USE crm')), /Access denied/);
 
   context.step('a password changes in its Secret, and the CronJob sets it');
   await changeSecret(context, 'reports-password', { password: 'second' });
-  await site.whenPrints('reports', mysql('TABLE orders', replica, 'second'), '7');
-  match(await site.inClient('reports', mysql('TABLE orders')), /Access denied/);
+  await fixture.whenPrints('reports', mysql('TABLE orders', replica, 'second'), '7');
+  match(await fixture.inClient('reports', mysql('TABLE orders')), /Access denied/);
   deepStrictEqual(await members(), before);
 }
 
 export const clientsMySql: Scenario = {
   name: 'clients-mysql',
   system: 'MySQL',
-  law: 'databases and users are added without a restart, reach the replica, and follow their Secrets',
+  description: 'databases and users are added without a restart, reach the replica, and follow their Secrets',
   images: () => [mySqlImage(), staticBusybox(), { ...busybox(), name: BUSYBOX }],
   slow: true,
   run,

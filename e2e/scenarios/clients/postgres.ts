@@ -1,7 +1,7 @@
 import { deepStrictEqual, doesNotMatch, match, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { Chart, Size } from 'cdk8s';
-import { SERVER_PROPS, Site, URL_PASSWORD, client, secret } from './site';
+import { SERVER_PROPS, ClientFixture, URL_PASSWORD, client, secret } from './fixture';
 import { Corrections, Credentials, Postgres, Redis } from '../../../src';
 import { BUSYBOX } from '../../../src/servers/private/containers';
 import { busybox } from '../../images/library';
@@ -44,33 +44,36 @@ function declare(chart: Chart, isLater: boolean): Postgres {
 const asCrm = (password: string, database = 'crm') =>
   `postgresql://crm:${password}@$PGHOST/${database}?sslmode=verify-full&sslrootcert=$PGSSLROOTCERT`;
 
-async function connectByUrls(site: Site): Promise<void> {
-  await site.whenJobComplete();
-  match(await site.jobLog(), /^Waiting until db-primary[^]*shop is set up as owner of shop/);
+async function connectByUrls(fixture: ClientFixture): Promise<void> {
+  await fixture.whenJobComplete();
+  match(await fixture.jobLog(), /^Waiting until db-primary[^]*shop is set up as owner of shop/);
   const create =
     'CREATE TABLE orders AS SELECT 7 AS n; SELECT n, current_user, ssl FROM orders, pg_stat_ssl WHERE pid = pg_backend_pid()';
-  strictEqual(await site.inClient('shop', psql('$DATABASE_URL', create)), '7|shop|t');
+  strictEqual(await fixture.inClient('shop', psql('$DATABASE_URL', create)), '7|shop|t');
   const extension = "SELECT count(*) FROM pg_extension WHERE extname = 'pg_stat_statements'";
-  strictEqual(await site.inClient('shop', psql('$OWN_URL', extension)), '1');
-  await site.whenPrints('worker', 'redis-cli --no-auth-warning -u "$REDIS_URL" set key value', 'OK');
+  strictEqual(await fixture.inClient('shop', psql('$OWN_URL', extension)), '1');
+  await fixture.whenPrints('worker', 'redis-cli --no-auth-warning -u "$REDIS_URL" set key value', 'OK');
 }
 
-async function addLater(site: Site): Promise<void> {
-  const before = await site.member();
-  writeFileSync(site.folder.file('password'), HARD_PASSWORD);
-  await site.runPage('servers.md', 'encoded-password');
-  await site.apply((chart) => declare(chart, true));
-  await site.whenJobComplete();
-  deepStrictEqual(await site.member(), before);
-  strictEqual(await site.inClient('reports', psql('$DATABASE_URL', 'SELECT n, current_user FROM orders')), '7|reports');
-  match(await site.inClient('reports', psql('$DATABASE_URL', 'DELETE FROM orders')), /permission denied for table/);
-  strictEqual(await site.inClient('shop', psql(asCrm('first'), 'SELECT current_database()')), 'crm');
-  match(await site.inClient('shop', psql(asCrm('first', 'shop'), 'TABLE orders')), /permission denied for database/);
+async function addLater(fixture: ClientFixture): Promise<void> {
+  const before = await fixture.member();
+  writeFileSync(fixture.folder.file('password'), HARD_PASSWORD);
+  await fixture.runPage('servers.md', 'encoded-password');
+  await fixture.apply((chart) => declare(chart, true));
+  await fixture.whenJobComplete();
+  deepStrictEqual(await fixture.member(), before);
+  strictEqual(
+    await fixture.inClient('reports', psql('$DATABASE_URL', 'SELECT n, current_user FROM orders')),
+    '7|reports',
+  );
+  match(await fixture.inClient('reports', psql('$DATABASE_URL', 'DELETE FROM orders')), /permission denied for table/);
+  strictEqual(await fixture.inClient('shop', psql(asCrm('first'), 'SELECT current_database()')), 'crm');
+  match(await fixture.inClient('shop', psql(asCrm('first', 'shop'), 'TABLE orders')), /permission denied for database/);
 }
 
-async function refuseHardPassword(site: Site): Promise<void> {
-  const { message, containerStatuses } = await site.until('the check of the password to fail', async () => {
-    const { status } = (await site.podOfClient('refused'))!;
+async function refuseHardPassword(fixture: ClientFixture): Promise<void> {
+  const { message, containerStatuses } = await fixture.until('the check of the password to fail', async () => {
+    const { status } = (await fixture.podOfClient('refused'))!;
     const [{ state, lastState }] = status.initContainerStatuses;
     const ended = state.terminated ?? lastState.terminated;
     return ended && { ...ended, containerStatuses: status.containerStatuses };
@@ -81,48 +84,53 @@ async function refuseHardPassword(site: Site): Promise<void> {
 }
 
 async function run(context: Context): Promise<void> {
-  const site = new Site(context);
+  const fixture = new ClientFixture(context);
   await createSecret(context, 'db-password', { password: AWKWARD_PASSWORD });
   await createSecret(context, 'shop-password', { password: URL_PASSWORD });
   await createSecret(context, 'crm-password', { password: 'first' });
-  await site.apply((chart) => declare(chart, false));
+  await fixture.apply((chart) => declare(chart, false));
   context.step('the Job waits for the server, and clients connect by their URLs');
-  await connectByUrls(site);
+  await connectByUrls(fixture);
 
   context.step('a database and a reader are added');
-  await addLater(site);
+  await addLater(fixture);
   context.step('a password that would break the URL stops its client');
-  await refuseHardPassword(site);
+  await refuseHardPassword(fixture);
 
   context.step('a password changes in its Secret, and the steps of the page set it');
   await changeSecret(context, 'crm-password', { password: 'second' });
-  await site.runPage(PAGE, 'run-now');
-  strictEqual(await site.inClient('shop', psql(asCrm('second'), 'SELECT current_user')), 'crm');
-  match(await site.inClient('shop', psql(asCrm('first'), 'SELECT 1')), /password authentication failed/);
+  await fixture.runPage(PAGE, 'run-now');
+  strictEqual(await fixture.inClient('shop', psql(asCrm('second'), 'SELECT current_user')), 'crm');
+  match(await fixture.inClient('shop', psql(asCrm('first'), 'SELECT 1')), /password authentication failed/);
 
   context.step('the calls are removed, which drops nothing until the steps of the page do');
-  await site.apply((chart) => declare(chart, false));
-  await site.until('no run with the earlier calls to be left', async () => {
+  await fixture.apply((chart) => declare(chart, false));
+  await fixture.until('no run with the earlier calls to be left', async () => {
     const { items } = await context.client.get(context.path('batch/v1/jobs'));
     return items.every(
       ({ spec, status }: any) => status.succeeded || spec.template.spec.containers[0].args.length === 1,
     );
   });
-  strictEqual(await site.inClient('shop', psql(asCrm('second'), 'SELECT current_user')), 'crm');
-  await site.runPage(PAGE, 'drop');
+  strictEqual(await fixture.inClient('shop', psql(asCrm('second'), 'SELECT current_user')), 'crm');
+  await fixture.runPage(PAGE, 'drop');
   const left =
     "SELECT count(*) FROM pg_roles WHERE rolname IN ('crm', 'reports') UNION ALL SELECT count(*) FROM orders";
-  strictEqual(await site.inClient('shop', psql('$DATABASE_URL', left)), '0\n1');
+  strictEqual(await fixture.inClient('shop', psql('$DATABASE_URL', left)), '0\n1');
 
   context.step('the server comes back empty, and the CronJob creates the database again');
-  await site.loseDisk();
-  await site.whenPrints('shop', psql('$DATABASE_URL', "SELECT current_user, to_regclass('orders') IS NULL"), 'shop|t');
+  await fixture.loseDisk();
+  await fixture.whenPrints(
+    'shop',
+    psql('$DATABASE_URL', "SELECT current_user, to_regclass('orders') IS NULL"),
+    'shop|t',
+  );
 }
 
 export const clientsPostgres: Scenario = {
   name: 'clients-postgres',
   system: 'Postgres',
-  law: 'clients connect with URLs, a password that would break a URL stops its client, and databases and users are added without a restart, follow their Secrets and return after a lost disk',
+  description:
+    'clients connect with URLs, a password that would break a URL stops its client, and databases and users are added without a restart, follow their Secrets and return after a lost disk',
   images: () => [serverImage(VERSION), redisImage('redis'), { ...busybox(), name: BUSYBOX }],
   packages: POSTGRES_PACKAGES,
   slow: true,

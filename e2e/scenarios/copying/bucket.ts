@@ -1,7 +1,7 @@
-import { Site } from './site';
+import { CopyFixture } from './fixture';
 import { BucketCredentials, Redis, RestoreSource } from '../../../src';
 import { likeAlpine } from '../../images/alpine';
-import { Site as BackedUpSite } from '../backups/site';
+import { BackupFixture } from '../backups/fixture';
 import { NAME, REDIS, Subject } from '../backups/subjects';
 import { otherNamespace } from '../namespaces';
 import { VERSIONS, serverImage } from '../redis/images';
@@ -22,14 +22,15 @@ const IN_TWO_SECRETS = BucketCredentials.fromSecretName('s3-id', {
 
 export const lostDiskBesideBucket: Scenario = {
   name: 'lost-disk-beside-bucket',
-  law: "a server that loses its disk while restoreFrom names its bucket waits, and returns with the older data of the backup only when it is told to; the keys of the bucket are in two Secrets, and the server has the tools of Alpine's image",
+  description:
+    "a server that loses its disk while restoreFrom names its bucket waits, and returns with the older data of the backup only when it is told to; the keys of the bucket are in two Secrets, and the server has the tools of Alpine's image",
   system: `Backups of ${REDIS.title}`,
   images: () => [...ALPINE_REDIS.images(), ...s3Images()],
   packages: REDIS.packages,
   slow: true,
   run: async (context) => {
     const s3 = await S3Server.start(await otherNamespace(context, 's3'));
-    const [server, site] = [new BackedUpSite(context, ALPINE_REDIS, s3), new Site(context)];
+    const [server, fixture] = [new BackupFixture(context, ALPINE_REDIS, s3), new CopyFixture(context)];
     await createSecret(context, 's3-id', { id: S3_KEYS.accessKey });
     await createSecret(context, 's3-secret', { secret: S3_KEYS.secretKey });
     const bucket = s3.bucket({ credentials: IN_TWO_SECRETS });
@@ -40,12 +41,12 @@ export const lostDiskBesideBucket: Scenario = {
 
     const restoreFrom = RestoreSource.fromBucket(bucket);
     await server.start({ restoreFrom });
-    await site.until('the restore to see that the server has data', async () =>
-      (await site.log(await site.restorePod(), 'serve')).includes('The server has data'),
+    await fixture.until('the restore to see that the server has data', async () =>
+      (await fixture.log(await fixture.restorePod(), 'serve')).includes('The server has data'),
     );
-    await site.whenReady(NAME);
-    await site.loseDisks(`${NAME}-0`);
-    await site.whenWaiting(`${NAME}-0`, 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
+    await fixture.whenReady(NAME);
+    await fixture.loseDisks(`${NAME}-0`);
+    await fixture.whenWaiting(`${NAME}-0`, 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
     await server.start({ restoreFrom, restoreAttempt: 2 });
     await server.assertWords('saved');
   },

@@ -1,6 +1,6 @@
 import { strictEqual } from 'assert';
+import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { AS_APPLICATION, OLD_VERSION, READ_SHOP, SHOP, psql, startOldPostgres } from './old-postgres';
-import { SMALL_SERVER, Site, credentials, transferImage } from './site';
 import { Postgres, RestoreSource } from '../../../src';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../postgres/images';
 import { Scenario } from '../scenario';
@@ -16,31 +16,31 @@ const ROW_THAT_CANNOT_BE_LOADED = [
 
 export const copyAfterFailure: Scenario = {
   name: 'copy-after-failure',
-  law: 'Postgres copies its source again after a load has failed, so correcting the source is enough',
+  description: 'Postgres copies its source again after a load has failed, so correcting the source is enough',
   system: 'Postgres',
   images: () => [serverImage(OLD_VERSION), serverImage(VERSION), transferImage()],
   packages: POSTGRES_PACKAGES,
   slow: true,
   run: async (context) => {
-    const site = await Site.open(context);
-    await startOldPostgres(site);
-    await psql(site, 'old-0', ROW_THAT_CANNOT_BE_LOADED);
+    const fixture = await CopyFixture.open(context);
+    await startOldPostgres(fixture);
+    await psql(fixture, 'old-0', ROW_THAT_CANNOT_BE_LOADED);
     const props = {
       ...SMALL_SERVER,
       version: VERSION,
       database: { name: 'shop', user: 'app', credentials },
       restoreFrom: RestoreSource.fromServer({ host: 'old', user: 'app', credentials }),
     };
-    await site.merge('the new server', (chart) => new Postgres(chart, 'db', props));
-    await site.until('the load to fail', async () => {
-      const { status } = await site.get('pods/db-0');
+    await fixture.merge('the new server', (chart) => new Postgres(chart, 'db', props));
+    await fixture.until('the load to fail', async () => {
+      const { status } = await fixture.get('pods/db-0');
       return status.containerStatuses[0].lastState.terminated !== undefined;
     });
-    const { uid } = (await site.get('pods/db-0')).metadata;
+    const { uid } = (await fixture.get('pods/db-0')).metadata;
 
-    await psql(site, 'old-0', ['ALTER TABLE checked DROP CONSTRAINT allowed', 'INSERT INTO checked VALUES (2)']);
-    await site.whenReady('db');
-    strictEqual(await psql(site, 'db-0', [READ_SHOP, 'SELECT sum(n) FROM checked'], AS_APPLICATION), `${SHOP}\n3`);
-    strictEqual((await site.get('pods/db-0')).metadata.uid, uid, 'the pod was replaced');
+    await psql(fixture, 'old-0', ['ALTER TABLE checked DROP CONSTRAINT allowed', 'INSERT INTO checked VALUES (2)']);
+    await fixture.whenReady('db');
+    strictEqual(await psql(fixture, 'db-0', [READ_SHOP, 'SELECT sum(n) FROM checked'], AS_APPLICATION), `${SHOP}\n3`);
+    strictEqual((await fixture.get('pods/db-0')).metadata.uid, uid, 'the pod was replaced');
   },
 };

@@ -1,6 +1,6 @@
 import { match, rejects, strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
-import { SMALL_SERVER, Site, credentials, transferImage } from './site';
+import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { MySql, MySqlProps, RestoreSource, Tls } from '../../../src';
 import { staticBusybox } from '../../images/library';
 import { VERSION, mySqlImage } from '../mysql/mysql';
@@ -19,11 +19,11 @@ CREATE DEFINER = author TRIGGER stamp BEFORE INSERT ON orders FOR EACH ROW SET N
 const old = (chart: Chart) =>
   new MySql(chart, 'old', { ...SERVER, tls: Tls.fromSecretName('old-tls'), initScripts: { 'shop.sql': FILL } });
 
-async function expectShop(site: Site): Promise<void> {
-  await site.whenReady('db');
+async function expectShop(fixture: CopyFixture): Promise<void> {
+  await fixture.whenReady('db');
   const read = "INSERT INTO orders VALUES (2, '', 'A'); SELECT * FROM notes";
-  strictEqual(await site.shell('db-0', AS_APPLICATION, [], read), 'für Zoë\t00FF0A\nstamped\t41');
-  await rejects(site.shell('db-0', AS_APPLICATION, [], 'CREATE USER another'), /Access denied/);
+  strictEqual(await fixture.shell('db-0', AS_APPLICATION, [], read), 'für Zoë\t00FF0A\nstamped\t41');
+  await rejects(fixture.shell('db-0', AS_APPLICATION, [], 'CREATE USER another'), /Access denied/);
 }
 
 /** A dump with the accounts, as people make it for a whole server. */
@@ -38,31 +38,36 @@ function dumpOfEverything(): RestoreSource {
 
 export const copyMySql: Scenario = {
   name: 'copy-mysql',
-  law: "MySQL copies a running MySQL over verified TLS as the application's user once its clients are gone, does not copy to a second disk, and restores a dump of all accounts without leaving that user an administrator",
+  description:
+    "MySQL copies a running MySQL over verified TLS as the application's user once its clients are gone, does not copy to a second disk, and restores a dump of all accounts without leaving that user an administrator",
   system: 'MySQL',
   images: () => [mySqlImage(), staticBusybox(), transferImage()],
   slow: true,
   run: async (context) => {
-    const site = await Site.open(context);
+    const fixture = await CopyFixture.open(context);
     const merge = (what: string, props: Partial<MySqlProps>) =>
-      site.merge(what, (chart) => [old(chart), new MySql(chart, 'db', { ...SERVER, ...props })]);
-    await site.certify(old);
-    await site.merge('the old server', old);
-    await site.whenReady('old');
-    await site.shell('old-0', `${AS_APPLICATION} -e 'DO SLEEP(3600)' > /dev/null 2>&1 &`);
+      fixture.merge(what, (chart) => [old(chart), new MySql(chart, 'db', { ...SERVER, ...props })]);
+    await fixture.certify(old);
+    await fixture.merge('the old server', old);
+    await fixture.whenReady('old');
+    await fixture.shell('old-0', `${AS_APPLICATION} -e 'DO SLEEP(3600)' > /dev/null 2>&1 &`);
 
     const source = { host: 'old-primary', user: 'shop', credentials, caSecretName: 'old-tls' };
     await merge('the new server', { restoreFrom: RestoreSource.fromServer(source) });
-    await site.whenWaiting('db-0', 'fetch-backup', /could write.*\nuser shop in the database shop, from localhost\n/);
+    await fixture.whenWaiting(
+      'db-0',
+      'fetch-backup',
+      /could write.*\nuser shop in the database shop, from localhost\n/,
+    );
     const kill = "SELECT CONCAT('KILL ', id, ';') FROM information_schema.processlist WHERE info = 'DO SLEEP(3600)'";
-    await site.shell('old-0', 'mysql --user=root -BN | mysql --user=root', [], kill);
-    await expectShop(site);
-    match(await site.log(await site.restorePod(), 'copy'), /Copied databases: shop\./);
+    await fixture.shell('old-0', 'mysql --user=root -BN | mysql --user=root', [], kill);
+    await expectShop(fixture);
+    match(await fixture.log(await fixture.restorePod(), 'copy'), /Copied databases: shop\./);
 
-    await site.loseDisks('db-0');
-    await site.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
-    await site.shell('old-0', 'mysql --user=root', [], 'GRANT ALL ON *.* TO shop WITH GRANT OPTION');
+    await fixture.loseDisks('db-0');
+    await fixture.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
+    await fixture.shell('old-0', 'mysql --user=root', [], 'GRANT ALL ON *.* TO shop WITH GRANT OPTION');
     await merge('a dump of everything', { restoreFrom: dumpOfEverything(), restoreAttempt: 2 });
-    await expectShop(site);
+    await expectShop(fixture);
   },
 };

@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { Site } from './site';
+import { CopyFixture } from './fixture';
 import { RESTRICTED } from '../client-pod';
 import { MAJOR_VERSIONS } from '../postgres/images';
 
@@ -17,8 +17,8 @@ echo 'host all all all scram-sha-256' >> "$PGDATA/pg_hba.conf"
 exec postgres --listen_addresses='*' --unix_socket_directories= --max_prepared_transactions=1 --autovacuum=off`;
 
 /** Starts a hand-written StatefulSet `old` with the database of shop.sql. */
-export async function startOldPostgres(site: Site): Promise<void> {
-  const metadata = { name: 'old', namespace: site.context.namespace };
+export async function startOldPostgres(fixture: CopyFixture): Promise<void> {
+  const metadata = { name: 'old', namespace: fixture.context.namespace };
   const labels = { app: 'old' };
   const variables = { PGDATA: '/tmp/data', PGHOST: '127.0.0.1', PGUSER: 'app', PGDATABASE: 'shop' };
   const container = {
@@ -39,7 +39,7 @@ export async function startOldPostgres(site: Site): Promise<void> {
     securityContext: { ...RESTRICTED.pod, runAsUser: 999 },
     terminationGracePeriodSeconds: 1,
   };
-  await site.context.client.apply([
+  await fixture.context.client.apply([
     { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 5432 }] } },
     {
       apiVersion: 'apps/v1',
@@ -48,17 +48,22 @@ export async function startOldPostgres(site: Site): Promise<void> {
       spec: { serviceName: 'old', selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } },
     },
   ]);
-  await site.whenReady('old');
-  await site.context.eventually('the database shop', () =>
-    site.shell('old-0', "psql -d postgres -c 'CREATE DATABASE shop'"),
+  await fixture.whenReady('old');
+  await fixture.context.eventually('the database shop', () =>
+    fixture.shell('old-0', "psql -d postgres -c 'CREATE DATABASE shop'"),
   );
-  await site.shell('old-0', 'psql -q -v ON_ERROR_STOP=1', [], readFileSync(join(__dirname, 'shop.sql'), 'utf8'));
+  await fixture.shell('old-0', 'psql -q -v ON_ERROR_STOP=1', [], readFileSync(join(__dirname, 'shop.sql'), 'utf8'));
 }
 
 /** Runs SQL in a pod, with further variables of libpq such as `PGDATABASE=shop`. */
-export function psql(site: Site, pod: string, commands: string | readonly string[], variables = ''): Promise<string> {
+export function psql(
+  fixture: CopyFixture,
+  pod: string,
+  commands: string | readonly string[],
+  variables = '',
+): Promise<string> {
   const args = [commands].flat().map((command) => `--command=${command}`);
-  return site.shell(pod, `${variables} psql -XAtqw -v ON_ERROR_STOP=1 "$@"`, args);
+  return fixture.shell(pod, `${variables} psql -XAtqw -v ON_ERROR_STOP=1 "$@"`, args);
 }
 
 /** The login of the application at the new server, over the network and with its password. */

@@ -1,7 +1,7 @@
 import { strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
+import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { psql } from './old-postgres';
-import { SMALL_SERVER, Site, credentials, transferImage } from './site';
 import { Postgres, PostgresProps, RestoreSource, Tls } from '../../../src';
 import { likeAlpine } from '../../images/alpine';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../postgres/images';
@@ -16,23 +16,23 @@ const SHOP = {
   initScripts: { 'orders.sql': 'CREATE TABLE orders AS SELECT generate_series(1, 100) AS id' },
 };
 
-async function expectOrders(site: Site, pods: readonly string[], count: number): Promise<void> {
+async function expectOrders(fixture: CopyFixture, pods: readonly string[], count: number): Promise<void> {
   for (const pod of pods) {
-    await site.until(
+    await fixture.until(
       `${pod} to have ${count} orders`,
-      async () => (await psql(site, pod, 'SELECT count(*) FROM orders', IN_SHOP)) === `${count}`,
+      async () => (await psql(fixture, pod, 'SELECT count(*) FROM orders', IN_SHOP)) === `${count}`,
     );
   }
 }
 
 /** Adds an order when all members are ready, and waits until each has it. */
-async function order(site: Site, id: number): Promise<void> {
-  await site.whenReady('db');
-  await psql(site, 'db-0', `INSERT INTO orders VALUES (${id})`, IN_SHOP);
-  await expectOrders(site, MEMBERS, id);
+async function order(fixture: CopyFixture, id: number): Promise<void> {
+  await fixture.whenReady('db');
+  await psql(fixture, 'db-0', `INSERT INTO orders VALUES (${id})`, IN_SHOP);
+  await expectOrders(fixture, MEMBERS, id);
 }
 
-async function backUp({ context: { kubectl, namespace } }: Site): Promise<void> {
+async function backUp({ context: { kubectl, namespace } }: CopyFixture): Promise<void> {
   await kubectl.run([`--namespace=${namespace}`, 'create', 'job', 'now', '--from=cronjob/db-backup']);
   await kubectl.run([`--namespace=${namespace}`, 'wait', 'job/now', '--for=condition=complete', '--timeout=5m'], 320);
 }
@@ -47,33 +47,37 @@ function ofMajor(major: string, release: string): Scenario {
   const variant = isAlpine ? ", with the tools and users of Alpine's image," : '';
   return {
     name: `postgres-${major}`,
-    law: `Postgres ${major} with two standbys${variant} keeps its rows when the primary restarts and when it loses its disk while restoreFrom is set, and returns from a backup only when it is told to`,
+    description: `Postgres ${major} with two standbys${variant} keeps its rows when the primary restarts and when it loses its disk while restoreFrom is set, and returns from a backup only when it is told to`,
     system: 'Postgres',
     images: () => [isAlpine ? likeAlpine(serverImage(release), ALPINE_USER) : serverImage(release), transferImage()],
     packages: POSTGRES_PACKAGES,
     slow: true,
     run: async (context) => {
-      const site = await Site.open(context);
+      const fixture = await CopyFixture.open(context);
       const { backup } = usualProps({ name: 'db', hasBackups: true });
       const merge = (what: string, props: Partial<PostgresProps> = {}) =>
-        site.merge(what, (chart) => new Postgres(chart, 'db', { ...SHOP, version, replicas: 3, backup, ...props }));
+        fixture.merge(what, (chart) => new Postgres(chart, 'db', { ...SHOP, version, replicas: 3, backup, ...props }));
       await merge('three members');
-      await order(site, 101);
-      context.runs('postgres', await psql(site, 'db-0', 'SHOW server_version'));
-      await backUp(site);
+      await order(fixture, 101);
+      context.runs('postgres', await psql(fixture, 'db-0', 'SHOW server_version'));
+      await backUp(fixture);
 
       const restoreFrom = RestoreSource.fromClaim('db-backup');
       await merge('restoreFrom on the running server, which restarts it', { restoreFrom });
-      await order(site, 102);
-      await site.loseDisks('db-0');
-      await order(site, 103);
+      await order(fixture, 102);
+      await fixture.loseDisks('db-0');
+      await order(fixture, 103);
 
-      await site.loseDisks(...MEMBERS);
-      await site.whenWaiting('db-0', 'postgres', /already had data[^]*restoreAttempt: 2, and then delete the pod db-0/);
+      await fixture.loseDisks(...MEMBERS);
+      await fixture.whenWaiting(
+        'db-0',
+        'postgres',
+        /already had data[^]*restoreAttempt: 2, and then delete the pod db-0/,
+      );
       await merge('a second attempt', { restoreFrom, restoreAttempt: 2 });
-      await site.deletePod('db-0');
-      await site.whenReady('db');
-      await expectOrders(site, MEMBERS, 101);
+      await fixture.deletePod('db-0');
+      await fixture.whenReady('db');
+      await expectOrders(fixture, MEMBERS, 101);
     },
   };
 }
@@ -82,20 +86,21 @@ const [OLD_VERSION, NEW_VERSION] = [MAJOR_VERSIONS[16], MAJOR_VERSIONS[18]];
 
 const upgrade: Scenario = {
   name: 'postgres-upgrade',
-  law: 'Postgres 18 with a standby copies the class at version 16 over verified TLS, whose own standby and probes do not hold the copy up',
+  description:
+    'Postgres 18 with a standby copies the class at version 16 over verified TLS, whose own standby and probes do not hold the copy up',
   system: 'Postgres',
   images: () => [serverImage(OLD_VERSION), serverImage(NEW_VERSION), transferImage()],
   packages: POSTGRES_PACKAGES,
   slow: true,
   run: async (context) => {
-    const site = await Site.open(context);
+    const fixture = await CopyFixture.open(context);
     const old = (chart: Chart) =>
       new Postgres(chart, 'old', { ...SHOP, version: OLD_VERSION, replicas: 2, tls: Tls.fromSecretName('old-tls') });
-    await site.certify(old);
-    await site.merge('the old server', old);
-    await site.whenReady('old');
-    await psql(site, 'old-0', 'INSERT INTO orders VALUES (101)', IN_SHOP);
-    await site.merge('the new server', (chart) => {
+    await fixture.certify(old);
+    await fixture.merge('the old server', old);
+    await fixture.whenReady('old');
+    await psql(fixture, 'old-0', 'INSERT INTO orders VALUES (101)', IN_SHOP);
+    await fixture.merge('the new server', (chart) => {
       const source = { host: old(chart).endpoint.hostname, credentials, caSecretName: 'old-tls' };
       new Postgres(chart, 'db', {
         ...SHOP,
@@ -104,11 +109,11 @@ const upgrade: Scenario = {
         restoreFrom: RestoreSource.fromServer(source),
       });
     });
-    await site.whenReady('db');
-    await expectOrders(site, ['db-0', 'db-1'], 101);
+    await fixture.whenReady('db');
+    await expectOrders(fixture, ['db-0', 'db-1'], 101);
     strictEqual(
       await psql(
-        site,
+        fixture,
         'db-0',
         ['SHOW server_version', "SELECT tableowner FROM pg_tables WHERE tablename = 'orders'"],
         IN_SHOP,

@@ -1,7 +1,7 @@
 import { match, strictEqual } from 'assert';
 import * as kplus from 'cdk8s-plus-28';
+import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { AS_APPLICATION, OLD_VERSION, READ_SHOP, SHOP, psql, startOldPostgres } from './old-postgres';
-import { SMALL_SERVER, Site, credentials, transferImage } from './site';
 import { Credentials, Postgres, PostgresProps, RestoreSource, SourceServerOptions } from '../../../src';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../postgres/images';
 import { Scenario } from '../scenario';
@@ -24,18 +24,18 @@ const COMMON = {
   slow: true,
 };
 
-function mergeServer(site: Site, what: string, props: Partial<PostgresProps>): Promise<void> {
+function mergeServer(fixture: CopyFixture, what: string, props: Partial<PostgresProps>): Promise<void> {
   const database = { name: 'shop', user: 'app', credentials };
-  return site.merge(
+  return fixture.merge(
     what,
     (chart) => new Postgres(chart, 'db', { ...SMALL_SERVER, version: VERSION, database, ...props }),
   );
 }
 
 /** Asserts that the application has its data, can change rows and schema, and is no superuser. */
-async function expectShop(site: Site): Promise<void> {
-  await site.whenReady('db');
-  strictEqual(await psql(site, 'db-0', [READ_SHOP, SUPERUSERS, ...MIGRATION], AS_APPLICATION), `${SHOP}\npostgres`);
+async function expectShop(fixture: CopyFixture): Promise<void> {
+  await fixture.whenReady('db');
+  strictEqual(await psql(fixture, 'db-0', [READ_SHOP, SUPERUSERS, ...MIGRATION], AS_APPLICATION), `${SHOP}\npostgres`);
 }
 
 function fromOld(options: Partial<SourceServerOptions> = {}): RestoreSource {
@@ -45,89 +45,95 @@ function fromOld(options: Partial<SourceServerOptions> = {}): RestoreSource {
 export const copyPostgres: Scenario = {
   ...COMMON,
   name: 'copy-postgres',
-  law: 'Postgres 17 copies a hand-written Postgres 15 once its clients are gone, begins again after an interruption or a write, leaves the source unchanged, and copies to a second disk only when told to',
+  description:
+    'Postgres 17 copies a hand-written Postgres 15 once its clients are gone, begins again after an interruption or a write, leaves the source unchanged, and copies to a second disk only when told to',
   run: async (context) => {
-    const site = await Site.open(context);
-    await startOldPostgres(site);
-    await waitForClients(site);
-    await interruptAndWrite(site);
-    await expectShop(site);
-    strictEqual(await psql(site, 'db-0', 'SELECT count(*) FROM late', AS_APPLICATION), '2');
+    const fixture = await CopyFixture.open(context);
+    await startOldPostgres(fixture);
+    await waitForClients(fixture);
+    await interruptAndWrite(fixture);
+    await expectShop(fixture);
+    strictEqual(await psql(fixture, 'db-0', 'SELECT count(*) FROM late', AS_APPLICATION), '2');
     strictEqual(
-      await psql(site, 'db-0', 'SELECT current_user', 'PGHOST=127.0.0.1 PGUSER=clerk PGPASSWORD=clerk PGDATABASE=shop'),
+      await psql(
+        fixture,
+        'db-0',
+        'SELECT current_user',
+        'PGHOST=127.0.0.1 PGUSER=clerk PGPASSWORD=clerk PGDATABASE=shop',
+      ),
       'clerk',
     );
-    await loseTheDisk(site);
+    await loseTheDisk(fixture);
   },
 };
 
-async function waitForClients(site: Site): Promise<void> {
+async function waitForClients(fixture: CopyFixture): Promise<void> {
   // One client could write. The other only reads, and stays for the whole scenario.
   const idle = 'psql -c "SELECT pg_sleep(3600)" > /dev/null 2>&1 &';
-  await site.shell('old-0', `PGAPPNAME=shop ${idle} PGUSER=clerk PGPASSWORD=clerk ${idle}`);
-  await mergeServer(site, 'the new server', { restoreFrom: fromOld() });
-  await site.whenWaiting(
+  await fixture.shell('old-0', `PGAPPNAME=shop ${idle} PGUSER=clerk PGPASSWORD=clerk ${idle}`);
+  await mergeServer(fixture, 'the new server', { restoreFrom: fromOld() });
+  await fixture.whenWaiting(
     'db-0',
     'fetch-backup',
     /could write.*\nuser app in the database shop, from \S+, application shop\n/,
   );
 
-  await mergeServer(site, 'restoreFrom is removed too early', {});
-  await site.whenWaiting('db-0', 'postgres', /its restore has not finished/);
-  await site.until(
+  await mergeServer(fixture, 'restoreFrom is removed too early', {});
+  await fixture.whenWaiting('db-0', 'postgres', /its restore has not finished/);
+  await fixture.until(
     'the receipt to be pruned',
-    async () => (await site.get('persistentvolumeclaims')).items.length === 1,
+    async () => (await fixture.get('persistentvolumeclaims')).items.length === 1,
   );
 }
 
 /** A prepared transaction has no session, and its lock holds the dump in the middle. */
-async function interruptAndWrite(site: Site): Promise<void> {
-  await psql(site, 'old-0', [
+async function interruptAndWrite(fixture: CopyFixture): Promise<void> {
+  await psql(fixture, 'old-0', [
     'CREATE TABLE late AS SELECT 1 AS n',
     "BEGIN; LOCK orders; PREPARE TRANSACTION 'lock'",
     "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'shop'",
   ]);
-  await mergeServer(site, 'restoreFrom is back', { restoreFrom: fromOld() });
+  await mergeServer(fixture, 'restoreFrom is back', { restoreFrom: fromOld() });
   const blocked = "FROM pg_stat_activity WHERE wait_event_type = 'Lock'";
   const whenDumping = (count: string) =>
-    site.until(
+    fixture.until(
       'the dump to wait for the lock',
-      async () => (await psql(site, 'old-0', `SELECT count(*) ${blocked}`)) === count,
+      async () => (await psql(fixture, 'old-0', `SELECT count(*) ${blocked}`)) === count,
     );
   await whenDumping('1');
-  await site.deletePod(await site.restorePod());
+  await fixture.deletePod(await fixture.restorePod());
   // The session of the first dump notices the end of its client only when it has the lock.
   await whenDumping('2');
-  await psql(site, 'old-0', ['INSERT INTO late VALUES (2)', "ROLLBACK PREPARED 'lock'"]);
-  const before = await psql(site, 'old-0', NEXT_TRANSACTION);
-  await site.whenReady('db');
-  match(await site.log(await site.restorePod(), 'copy'), /Copying old[^]*a moment ago[^]*Copying old/);
-  strictEqual(await psql(site, 'old-0', NEXT_TRANSACTION), before, 'the copy has written to the source');
+  await psql(fixture, 'old-0', ['INSERT INTO late VALUES (2)', "ROLLBACK PREPARED 'lock'"]);
+  const before = await psql(fixture, 'old-0', NEXT_TRANSACTION);
+  await fixture.whenReady('db');
+  match(await fixture.log(await fixture.restorePod(), 'copy'), /Copying old[^]*a moment ago[^]*Copying old/);
+  strictEqual(await psql(fixture, 'old-0', NEXT_TRANSACTION), before, 'the copy has written to the source');
 }
 
 /** The second copy is made by a user that may only read, and over a client that could write. */
-async function loseTheDisk(site: Site): Promise<void> {
-  await site.deletePod(await site.restorePod());
-  await site.loseDisks('db-0');
-  await site.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
+async function loseTheDisk(fixture: CopyFixture): Promise<void> {
+  await fixture.deletePod(await fixture.restorePod());
+  await fixture.loseDisks('db-0');
+  await fixture.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
 
-  await psql(site, 'old-0', [
+  await psql(fixture, 'old-0', [
     'REVOKE pg_read_all_data FROM copier',
     'GRANT USAGE ON SCHEMA stock TO copier',
     'GRANT SELECT ON ALL TABLES IN SCHEMA public, stock TO copier',
     'GRANT SELECT ON ALL SEQUENCES IN SCHEMA public, stock TO copier',
   ]);
-  await site.shell('old-0', 'psql -c "SELECT pg_sleep(3600)" > /dev/null 2>&1 &');
-  await createSecret(site.context, 'copier', { password: 'copier' });
+  await fixture.shell('old-0', 'psql -c "SELECT pg_sleep(3600)" > /dev/null 2>&1 &');
+  await createSecret(fixture.context, 'copier', { password: 'copier' });
   const login = { user: 'copier', credentials: Credentials.fromSecretName('copier') };
   const restoreFrom = fromOld({ ...login, databases: ['shop'], allowWriters: true });
-  await mergeServer(site, 'a second attempt', { restoreFrom, restoreAttempt: 2 });
-  await expectShop(site);
-  match(await site.log('db-0', 'postgres'), /no password that this server accepts.*clerk/);
+  await mergeServer(fixture, 'a second attempt', { restoreFrom, restoreAttempt: 2 });
+  await expectShop(fixture);
+  match(await fixture.log('db-0', 'postgres'), /no password that this server accepts.*clerk/);
 
-  await mergeServer(site, 'restoreFrom is removed', {});
-  await site.whenReady('db');
-  strictEqual(await psql(site, 'db-0', 'SELECT count(*) FROM orders', AS_APPLICATION), '501');
+  await mergeServer(fixture, 'restoreFrom is removed', {});
+  await fixture.whenReady('db');
+  strictEqual(await psql(fixture, 'db-0', 'SELECT count(*) FROM orders', AS_APPLICATION), '501');
 }
 
 /** Gives the lines the ends that they have after `kubectl exec -t`. */
@@ -161,22 +167,23 @@ function dumpOfOld(command: string): RestoreSource {
 export const postgresDumps: Scenario = {
   ...COMMON,
   name: 'postgres-dumps',
-  law: 'Postgres rejects a truncated dump, loads those of pg_dumpall and pg_dump in their usual forms, and gives the data to an application that is not a superuser',
+  description:
+    'Postgres rejects a truncated dump, loads those of pg_dumpall and pg_dump in their usual forms, and gives the data to an application that is not a superuser',
   run: async (context) => {
-    const site = await Site.open(context);
-    await startOldPostgres(site);
-    await mergeServer(site, 'a dump that is cut off', {
+    const fixture = await CopyFixture.open(context);
+    await startOldPostgres(fixture);
+    await mergeServer(fixture, 'a dump that is cut off', {
       restoreFrom: dumpOfOld(`pg_dump | head -n 400 | ${THROUGH_TERMINAL}`),
     });
-    await site.whenWaiting('db-0', 'postgres', /The dump is cut off/);
+    await fixture.whenWaiting('db-0', 'postgres', /The dump is cut off/);
     for (const [index, [command, user]] of DUMPS.entries()) {
       if (index > 0) {
-        await site.loseDisks('db-0');
-        await site.whenWaiting('db-0', 'fetch-backup', new RegExp(`set restoreAttempt: ${index + 1}`));
+        await fixture.loseDisks('db-0');
+        await fixture.whenWaiting('db-0', 'fetch-backup', new RegExp(`set restoreAttempt: ${index + 1}`));
       }
       const database = { name: 'shop', user, credentials };
-      await mergeServer(site, command, { database, restoreFrom: dumpOfOld(command), restoreAttempt: index + 1 });
-      await expectShop(site);
+      await mergeServer(fixture, command, { database, restoreFrom: dumpOfOld(command), restoreAttempt: index + 1 });
+      await expectShop(fixture);
     }
   },
 };

@@ -1,6 +1,6 @@
 import { match, strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
-import { SMALL_SERVER, Site, credentials, transferImage } from './site';
+import { SMALL_SERVER, CopyFixture, credentials, transferImage } from './fixture';
 import { Credentials, Redis, RedisProps, RestoreSource, Tls } from '../../../src';
 import { VERSIONS, serverImage } from '../redis/images';
 import { Scenario } from '../scenario';
@@ -38,51 +38,55 @@ const DATA = String.raw`2004
 
 const old = (chart: Chart) => new Redis(chart, 'old', { ...SERVER, replicas: 2, tls: Tls.fromSecretName('old-tls') });
 
-async function expectData(site: Site): Promise<void> {
-  await site.whenReady('db');
-  strictEqual(await site.shell('db-0', `${CLI} --csv`, [], READ), DATA);
+async function expectData(fixture: CopyFixture): Promise<void> {
+  await fixture.whenReady('db');
+  strictEqual(await fixture.shell('db-0', `${CLI} --csv`, [], READ), DATA);
 }
 
 export const copyRedis: Scenario = {
   name: 'copy-redis',
-  law: 'Redis copies a running Redis over verified TLS once its clients are gone, from a snapshot or key by key for a read-only user, and copies to a second disk only when told to',
+  description:
+    'Redis copies a running Redis over verified TLS once its clients are gone, from a snapshot or key by key for a read-only user, and copies to a second disk only when told to',
   system: 'Redis replication',
   images: () => [serverImage('redis'), transferImage()],
   slow: true,
   run: async (context) => {
-    const site = await Site.open(context);
+    const fixture = await CopyFixture.open(context);
     const merge = (what: string, props: Partial<RedisProps>) =>
-      site.merge(what, (chart) => [old(chart), new Redis(chart, 'db', { ...SERVER, ...props })]);
-    await site.certify(old);
-    await site.merge('the old server', old);
-    await site.whenReady('old');
-    await site.shell('old-0', CLI, [], FILL);
-    await site.shell('old-1', 'redis-cli --tls --insecure -h old-primary --name shop blpop jobs 0 > /dev/null 2>&1 &');
+      fixture.merge(what, (chart) => [old(chart), new Redis(chart, 'db', { ...SERVER, ...props })]);
+    await fixture.certify(old);
+    await fixture.merge('the old server', old);
+    await fixture.whenReady('old');
+    await fixture.shell('old-0', CLI, [], FILL);
+    await fixture.shell(
+      'old-1',
+      'redis-cli --tls --insecure -h old-primary --name shop blpop jobs 0 > /dev/null 2>&1 &',
+    );
 
     const source = { host: 'old-primary', credentials, caSecretName: 'old-tls' };
     await merge('the new server', { restoreFrom: RestoreSource.fromServer(source) });
-    await site.whenWaiting('db-0', 'fetch-backup', /could write.*\na client from \S+\n/);
-    const id = /^id=(\d+) .* name=shop /m.exec(await site.shell('old-0', `${CLI} client list`))![1];
-    await site.shell('old-0', `${CLI} client unblock ${id}`);
-    await expectData(site);
+    await fixture.whenWaiting('db-0', 'fetch-backup', /could write.*\na client from \S+\n/);
+    const id = /^id=(\d+) .* name=shop /m.exec(await fixture.shell('old-0', `${CLI} client list`))![1];
+    await fixture.shell('old-0', `${CLI} client unblock ${id}`);
+    await expectData(fixture);
 
-    await site.loseDisks('db-0');
-    await site.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
+    await fixture.loseDisks('db-0');
+    await fixture.whenWaiting('db-0', 'fetch-backup', /already had data[^]*set restoreAttempt: 2/);
     await merge('restoreFrom is removed', {});
-    await site.whenWaiting('db-0', 'redis', /already had data/);
-    await site.until(
+    await fixture.whenWaiting('db-0', 'redis', /already had data/);
+    await fixture.until(
       'the receipt to be pruned',
-      async () => (await site.get('persistentvolumeclaims')).items.length === 3,
+      async () => (await fixture.get('persistentvolumeclaims')).items.length === 3,
     );
 
-    await site.shell(
+    await fixture.shell(
       'old-0',
       `${CLI} acl setuser reader on '>reader' '~*' +@read +info +select +client\\|list +function\\|dump`,
     );
     await createSecret(context, 'reader', { password: 'reader' });
     const login = { user: 'reader', credentials: Credentials.fromSecretName('reader') };
     await merge('a user that may only read', { restoreFrom: RestoreSource.fromServer({ ...source, ...login }) });
-    await expectData(site);
-    match(await site.log(await site.restorePod(), 'copy'), /copied one by one/);
+    await expectData(fixture);
+    match(await fixture.log(await fixture.restorePod(), 'copy'), /copied one by one/);
   },
 };

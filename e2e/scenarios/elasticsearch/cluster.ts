@@ -10,7 +10,8 @@ import { Scenario } from '../scenario';
 
 export const elasticsearchCluster: Scenario = {
   name: 'elasticsearch-cluster',
-  law: 'Elasticsearch stays one cluster with all documents when node 0 loses its disk, when the list of first masters is removed, and when it grows to four nodes and shrinks to two by voting exclusions',
+  description:
+    'Elasticsearch stays one cluster with all documents when node 0 loses its disk, when the list of first masters is removed, and when it grows to four nodes and shrinks to two by voting exclusions',
   system: 'Elasticsearch',
   images: () => [elasticsearchImage()],
   packages: JAVA_PACKAGES,

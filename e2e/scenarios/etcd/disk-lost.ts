@@ -11,7 +11,8 @@ const LOST = 2;
 
 export const etcdDiskLost: Scenario = {
   name: 'etcd-disk-lost',
-  law: 'a member whose disk is lost rejoins after it is removed, given an empty PVC, added as a learner and promoted',
+  description:
+    'a member whose disk is lost rejoins after it is removed, given an empty PVC, added as a learner and promoted',
   ...OF_ETCD,
   run: async (context) => {
     const set = await startExample(context, EtcdChart);

@@ -10,7 +10,8 @@ const PAUSE = 30;
 
 export const etcdDrain: Scenario = {
   name: 'etcd-drain',
-  law: 'every node that runs etcd is drained in turn, the majority holds throughout, and a client that writes all the time loses no acknowledged write',
+  description:
+    'every node that runs etcd is drained in turn, the majority holds throughout, and a client that writes all the time loses no acknowledged write',
   ...OF_ETCD,
   disturbs: true,
   run: async (context) => {

@@ -17,7 +17,8 @@ const KEEP_MAJORITY = { maxUnavailable: null, minAvailable: 3 };
 
 export const etcdGrow: Scenario = {
   name: 'etcd-grow',
-  law: 'etcd grows from three to five members one at a time, keeps its majority when a node is drained in the middle of an update and when every node is drained in turn, and shrinks by one member again',
+  description:
+    'etcd grows from three to five members one at a time, keeps its majority when a node is drained in the middle of an update and when every node is drained in turn, and shrinks by one member again',
   ...OF_ETCD,
   disturbs: true,
   slow: true,

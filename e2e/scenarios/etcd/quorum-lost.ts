@@ -9,7 +9,8 @@ const PATIENCE = 45;
 
 export const etcdQuorumLost: Scenario = {
   name: 'etcd-quorum-lost',
-  law: 'a member that has lost the majority is not ready, is not restarted, and resumes when the majority is back',
+  description:
+    'a member that has lost the majority is not ready, is not restarted, and resumes when the majority is back',
   ...OF_ETCD,
   run: async (context) => {
     const set = await startExample(context, EtcdChart);

@@ -9,13 +9,14 @@ import { Scenario } from '../scenario';
 
 export const etcdQuorum: Scenario = {
   name: 'etcd-quorum',
-  law: 'etcd starts together, a replaced member is the same member, and an eviction or an update loses no acknowledged write',
+  description:
+    'etcd starts together, a replaced member is the same member, and an eviction or an update loses no acknowledged write',
   ...OF_ETCD,
   run: async (context) => {
     const start = await PodHistory.start(context, 'etcd');
     const set = await startExample(context, EtcdChart);
     // All are created before one is ready: which of them is first is nobody's promise.
-    deepStrictEqual((await start.told(6)).slice(0, 3).sort(), ['created 0', 'created 1', 'created 2']);
+    deepStrictEqual((await start.whenRecorded(6)).slice(0, 3).sort(), ['created 0', 'created 1', 'created 2']);
     const etcd = await Etcd.start(context, set.identity);
     const members = await etcd.members();
     deepStrictEqual(

@@ -17,7 +17,7 @@ const PROMISED = 25;
 
 export const etcdStart: Scenario = {
   name: 'etcd-start',
-  law: 'the first start of etcd waits for cached negative DNS answers to expire, unless CoreDNS is patched',
+  description: 'the first start of etcd waits for cached negative DNS answers to expire, unless CoreDNS is patched',
   ...OF_ETCD,
   disturbs: true,
   alone: 'core-dns',

@@ -12,7 +12,8 @@ import { Scenario } from '../scenario';
 /** The price of Parallel, which the rule `parallel-update-drops-quorum` tells, and how it is not paid. */
 export const etcdUpdateBesideEviction: Scenario = {
   name: 'etcd-update-beside-eviction',
-  law: 'with Parallel, an update that begins while one of three members is evicted loses the majority for a while, but a staged update waits',
+  description:
+    'with Parallel, an update that begins while one of three members is evicted loses the majority for a while, but a staged update waits',
   ...OF_ETCD,
   disturbs: true,
   run: async (context) => {

@@ -39,7 +39,8 @@ const TITLES = ['written on Postgres 15: ü, \' and "', 'written on Postgres 17'
 
 export const giteaLifeCycle: Scenario = {
   name: 'gitea-life-cycle',
-  law: 'By merges alone, Gitea moves from a hand-written Postgres 15 to `Postgres` 17 and a Redis cache, gets a second database and backups in S3, comes back by the same manifests after its namespace is deleted and after its volume is lost, and is rolled back after a table is dropped',
+  description:
+    'By merges alone, Gitea moves from a hand-written Postgres 15 to `Postgres` 17 and a Redis cache, gets a second database and backups in S3, comes back by the same manifests after its namespace is deleted and after its volume is lost, and is rolled back after a table is dropped',
   system: 'Gitea',
   images: () => [
     giteaImage(),

@@ -6,7 +6,7 @@ import { GITEA_IMAGE, giteaImage } from './image';
 import { addGitea } from './manifests';
 import { Credentials, IDatabase, MariaDb, NamedBackup, RestoreSource, WhenEmpty } from '../../../src';
 import { Context } from '../context';
-import { Site, transferImage } from '../copying/site';
+import { CopyFixture, transferImage } from '../copying/fixture';
 import { passCronJob } from '../jobs';
 import { LEAP_DAY } from '../leap-day';
 import { OLD_PASSWORDS, addHandWrittenMariaDb } from '../mariadb/hand-written';
@@ -25,7 +25,8 @@ const VARIABLES = { host: 'DB_HOST', port: 'DB_PORT', database: 'DB_NAME', user:
 
 export const giteaOnMariaDb: Scenario = {
   name: 'gitea-mariadb',
-  law: 'By merges alone, Gitea moves from a hand-written MariaDB 10.11 to `MariaDb` 11.8 with backups in S3, comes back by the same manifests after its namespace is deleted and after its volume is lost, and is rolled back after a table is dropped',
+  description:
+    'By merges alone, Gitea moves from a hand-written MariaDB 10.11 to `MariaDb` 11.8 with backups in S3, comes back by the same manifests after its namespace is deleted and after its volume is lost, and is rolled back after a table is dropped',
   system: 'Gitea',
   images: () => [giteaImage(), oldMariaDbImage(), mariaDbImage(), transferImage(), ...s3Images()],
   ownImages: new Map([[GITEA_IMAGE, "conda-forge's Gitea behind a script that writes its settings"]]),
@@ -58,14 +59,14 @@ function addOldApp(chart: Chart, replicas: number): void {
 
 class GiteaApp {
   private readonly api: GiteaApi;
-  private site: Site;
+  private fixture: CopyFixture;
 
   public constructor(
     private readonly context: Context,
     private readonly s3: S3Server,
   ) {
     this.api = new GiteaApi(context);
-    this.site = new Site(context);
+    this.fixture = new CopyFixture(context);
   }
 
   public async createSecrets(): Promise<void> {
@@ -75,9 +76,9 @@ class GiteaApp {
   }
 
   public async startOnOldServer(): Promise<void> {
-    await this.site.merge('a hand-written MariaDB', (chart) => addOldApp(chart, 0));
-    await this.site.whenReady(OLD_SERVER);
-    await this.site.merge('start Gitea', (chart) => addOldApp(chart, 1));
+    await this.fixture.merge('a hand-written MariaDB', (chart) => addOldApp(chart, 0));
+    await this.fixture.whenReady(OLD_SERVER);
+    await this.fixture.merge('start Gitea', (chart) => addOldApp(chart, 1));
     await this.whenGiteaRuns();
     await this.api.createAccountAndRepository();
     this.context.runs('gitea', await this.api.version());
@@ -87,12 +88,12 @@ class GiteaApp {
   public async moveToNewServer(): Promise<void> {
     const credentials = Credentials.fromSecretName(OLD_PASSWORDS, { key: 'root' });
     const restoreFrom = RestoreSource.fromServer({ host: OLD_SERVER, credentials });
-    await this.site.merge('stop Gitea and copy its database', (chart) => {
+    await this.fixture.merge('stop Gitea and copy its database', (chart) => {
       addOldApp(chart, 0);
       this.addServer(chart, { restoreFrom });
     });
-    await this.site.whenReady('db');
-    match(await this.site.log(await this.site.restorePod(), 'copy'), /^Copied databases: gitea\.$/m);
+    await this.fixture.whenReady('db');
+    match(await this.fixture.log(await this.fixture.restorePod(), 'copy'), /^Copied databases: gitea\.$/m);
     await this.mergeConnectedApp('connect Gitea to the new server');
     await this.whenGiteaRuns();
     await this.api.addIssue(TITLES[1]);
@@ -110,17 +111,17 @@ class GiteaApp {
   public async loseNamespace(): Promise<void> {
     await recreateNamespace(this.context);
     await this.createSecrets();
-    this.site = new Site(this.context);
+    this.fixture = new CopyFixture(this.context);
     await this.mergeConnectedApp('the same manifests in a new namespace');
-    await this.site.whenReady('db');
+    await this.fixture.whenReady('db');
     await this.whenGiteaRuns();
     await this.expectData();
   }
 
   public async loseVolume(): Promise<void> {
-    await this.site.loseDisks('db-0');
-    await this.site.whenReady('db');
-    match(await this.site.log('db-0', 'mariadb'), /^Restored db-/m);
+    await this.fixture.loseDisks('db-0');
+    await this.fixture.whenReady('db');
+    match(await this.fixture.log('db-0', 'mariadb'), /^Restored db-/m);
     await this.context.eventually('the data', () => this.expectData());
   }
 
@@ -129,7 +130,7 @@ class GiteaApp {
     await this.sql('DROP TABLE gitea.issue');
     await rejects(this.api.issues());
     await this.mergeConnectedApp('roll back', { file });
-    await this.site.whenReady('db');
+    await this.fixture.whenReady('db');
     await this.context.eventually('the data', () => this.expectData());
   }
 
@@ -147,7 +148,7 @@ class GiteaApp {
   }
 
   private mergeConnectedApp(what: string, rollBackTo?: NamedBackup): Promise<void> {
-    return this.site.merge(what, (chart) =>
+    return this.fixture.merge(what, (chart) =>
       this.addServer(chart, { rollBackTo }).connect(addGitea(chart, 1), { variables: VARIABLES }),
     );
   }
@@ -161,12 +162,12 @@ class GiteaApp {
   }
 
   private sql(statement: string): Promise<string> {
-    return this.site.shell('db-0', 'mariadb --user=root -BN', [], statement);
+    return this.fixture.shell('db-0', 'mariadb --user=root -BN', [], statement);
   }
 
   private async whenGiteaRuns(): Promise<void> {
-    await this.site.until('Gitea to be rolled out', async () => {
-      const { metadata, status } = await this.site.get('apps/v1/deployments/gitea');
+    await this.fixture.until('Gitea to be rolled out', async () => {
+      const { metadata, status } = await this.fixture.get('apps/v1/deployments/gitea');
       const counts = [status.replicas, status.updatedReplicas, status.readyReplicas];
       return status.observedGeneration === metadata.generation && counts.every((count) => count === 1);
     });

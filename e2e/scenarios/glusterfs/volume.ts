@@ -12,7 +12,8 @@ import { Scenario } from '../scenario';
 
 export const glusterVolume: Scenario = {
   name: 'glusterfs-volume',
-  law: 'GlusterFS servers keep their ids, a file written through a FUSE mount reaches every brick, a brick that was away is healed, and a fourth copy is added and removed',
+  description:
+    'GlusterFS servers keep their ids, a file written through a FUSE mount reaches every brick, a brick that was away is healed, and a fourth copy is added and removed',
   system: 'GlusterFS',
   images: () => [glusterImage()],
   ownImages: new Map([[IMAGE, 'a published version: users build it']]),

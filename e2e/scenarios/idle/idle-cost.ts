@@ -53,7 +53,7 @@ export const IDLE_COST: readonly Scenario[] = [
 function idleCost(system: string, declare: (chart: Chart) => StatefulServer[]): Scenario {
   return {
     name: `idle-cost-${system.toLowerCase()}`,
-    law: `the probes and helper loops of each idle member of ${system} use less than ${MOST_FOR_HELPERS} % of a core`,
+    description: `the probes and helper loops of each idle member of ${system} use less than ${MOST_FOR_HELPERS} % of a core`,
     system,
     ours: true,
     slow: true,

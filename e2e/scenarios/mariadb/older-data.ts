@@ -3,7 +3,7 @@ import { Size } from 'cdk8s';
 import { OLD_PASSWORDS, addHandWrittenMariaDb } from './hand-written';
 import { VERSION, mariaDbImage, oldMariaDbImage } from './images';
 import { MariaDb } from '../../../src';
-import { Site, credentials } from '../copying/site';
+import { CopyFixture, credentials } from '../copying/fixture';
 import { EXAMPLE_PROGRAMS } from '../mysql/mariadb';
 import { Scenario } from '../scenario';
 import { createSecret } from '../secrets';
@@ -16,7 +16,8 @@ const VERSION_FILE = '/var/lib/mysql/data/mariadb_upgrade_info';
 
 export const mariaDbOlderData: Scenario = {
   name: 'mariadb-older-data',
-  law: '`MariaDb` takes over the PVC of a hand-written MariaDB 10.11, upgrades its data once, and does not start on the data of a newer version',
+  description:
+    '`MariaDb` takes over the PVC of a hand-written MariaDB 10.11, upgrades its data once, and does not start on the data of a newer version',
   system: 'MariaDB',
   images: () => [mariaDbImage(), oldMariaDbImage()],
   packages: EXAMPLE_PROGRAMS,
@@ -24,22 +25,22 @@ export const mariaDbOlderData: Scenario = {
   privileged: true,
   slow: true,
   run: async (context) => {
-    const site = await Site.open(context);
+    const fixture = await CopyFixture.open(context);
     await createSecret(context, OLD_PASSWORDS, { root: 'old-root', app: 'old-app' });
-    await site.merge('a hand-written MariaDB', (chart) => addHandWrittenMariaDb(chart, 'db', 'shop'));
-    await site.whenReady('db');
-    await site.shell('db-0', `MYSQL_PWD=old-app ${CLIENT} --socket=/run/mysqld/mysqld.sock`, [], FILL);
-    await site.merge('remove it, and keep its PVC', () => undefined);
-    await site.until('the old pod to be gone', async () => (await site.get('pods')).items.length === 0);
+    await fixture.merge('a hand-written MariaDB', (chart) => addHandWrittenMariaDb(chart, 'db', 'shop'));
+    await fixture.whenReady('db');
+    await fixture.shell('db-0', `MYSQL_PWD=old-app ${CLIENT} --socket=/run/mysqld/mysqld.sock`, [], FILL);
+    await fixture.merge('remove it, and keep its PVC', () => undefined);
+    await fixture.until('the old pod to be gone', async () => (await fixture.get('pods')).items.length === 0);
 
     const props = { version: VERSION, storage: Size.gibibytes(1), credentials };
-    await site.merge(
+    await fixture.merge(
       'the class',
       (chart) => new MariaDb(chart, 'db', { ...props, database: { name: 'shop', credentials } }),
     );
     const expectOrders = async () => {
-      await site.whenReady('db');
-      const orders = await site.shell(
+      await fixture.whenReady('db');
+      const orders = await fixture.shell(
         'db-0',
         `MYSQL_PWD=$APP_PASSWORD ${CLIENT}`,
         [],
@@ -48,14 +49,14 @@ export const mariaDbOlderData: Scenario = {
       strictEqual(orders, 'für Zoë\t1');
     };
     await expectOrders();
-    match(await site.log('db-0', 'mariadb'), /^Upgrading the data from 10\.11 to MariaDB 11\.8\.$/m);
-    await site.deletePod('db-0');
+    match(await fixture.log('db-0', 'mariadb'), /^Upgrading the data from 10\.11 to MariaDB 11\.8\.$/m);
+    await fixture.deletePod('db-0');
     await expectOrders();
-    strictEqual((await site.log('db-0', 'mariadb')).includes('Upgrading'), false);
+    strictEqual((await fixture.log('db-0', 'mariadb')).includes('Upgrading'), false);
 
-    await site.shell('db-0', `printf 12.3.2-MariaDB > ${VERSION_FILE}`);
-    await site.deletePod('db-0');
-    await site.whenWaiting(
+    await fixture.shell('db-0', `printf 12.3.2-MariaDB > ${VERSION_FILE}`);
+    await fixture.deletePod('db-0');
+    await fixture.whenWaiting(
       'db-0',
       'mariadb',
       /^MariaDB 11\.8 could damage this data, which MariaDB 12\.3 has written/m,

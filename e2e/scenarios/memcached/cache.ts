@@ -32,7 +32,8 @@ function memcachedImage(): Image {
 
 export const memcachedCache: Scenario = {
   name: 'memcached-cache',
-  law: 'Memcached moves from the software prop to the class, stays within its memory limit when it is full, and loses only the keys of a member that is replaced',
+  description:
+    'Memcached moves from the software prop to the class, stays within its memory limit when it is full, and loses only the keys of a member that is replaced',
   system: 'Memcached',
   images: () => [memcachedImage()],
   packages: new Map([['memcached', 'memcached']]),

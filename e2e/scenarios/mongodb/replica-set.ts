@@ -10,7 +10,8 @@ import { AWKWARD_PASSWORD, changeSecret, createSecret } from '../secrets';
 
 export const mongoDbReplicaSet: Scenario = {
   name: 'mongodb-replica-set',
-  law: 'MongoDB initiates one replica set by host names, requires its password, elects another primary during a drain, refills pod 0 after it lost its disk, takes a new password at a restart, and adds and removes a fourth member, which is not ready while it lags',
+  description:
+    'MongoDB initiates one replica set by host names, requires its password, elects another primary during a drain, refills pod 0 after it lost its disk, takes a new password at a restart, and adds and removes a fourth member, which is not ready while it lags',
   system: 'MongoDB',
   images: () => [mongoDbImage()],
   disturbs: true,

@@ -38,7 +38,8 @@ export function exampleImage(): Image {
 
 export const mariaDbReplication: Scenario = {
   name: 'mariadb-replication',
-  law: 'MariaDB replicas follow pod 0 by GTID and keep their rows when the primary is replaced or loses its disk, also in a cold start, when a node is drained, an update changes passwords with quotes and a newline, and a fourth joins after the logs are gone',
+  description:
+    'MariaDB replicas follow pod 0 by GTID and keep their rows when the primary is replaced or loses its disk, also in a cold start, when a node is drained, an update changes passwords with quotes and a newline, and a fourth joins after the logs are gone',
   system: 'MariaDB',
   images: () => [exampleImage()],
   packages: EXAMPLE_PROGRAMS,

@@ -17,7 +17,8 @@ const storeOf = (context: Context): Store => ({
 
 export const namedEtcd: Scenario = {
   name: 'named-etcd',
-  law: 'the deprecated Software declaration of etcd keeps every key through a deleted pod, a drain and an update, and a fourth member joins and leaves',
+  description:
+    'the deprecated Software declaration of etcd keeps every key through a deleted pod, a drain and an update, and a fourth member joins and leaves',
   ...OF_ETCD,
   disturbs: true,
   slow: true,
@@ -38,7 +39,8 @@ export const namedEtcd: Scenario = {
 
 export const etcdProcedures: Scenario = {
   name: 'etcd-procedures',
-  law: 'etcd goes from three members to five and back by the commands that diff prints, and every member has every key',
+  description:
+    'etcd goes from three members to five and back by the commands that diff prints, and every member has every key',
   ...OF_ETCD,
   slow: true,
   run: async (context) => {

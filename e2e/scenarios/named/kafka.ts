@@ -9,7 +9,8 @@ import { Scenario } from '../scenario';
 
 export const namedKafka: Scenario = {
   name: 'named-kafka',
-  law: 'the deprecated Software declaration of Kafka keeps every record through a deleted pod, a drain and an update, and a fourth broker takes a copy and gives it back',
+  description:
+    'the deprecated Software declaration of Kafka keeps every record through a deleted pod, a drain and an update, and a fourth broker takes a copy and gives it back',
   ...OF_KAFKA,
   disturbs: true,
   slow: true,

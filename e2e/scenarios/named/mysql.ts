@@ -8,7 +8,8 @@ import { Scenario } from '../scenario';
 
 export const namedMySql: Scenario = {
   name: 'named-mysql',
-  law: 'the deprecated Software declaration of MySQL keeps every row through a deleted primary, a drain and an update, and a fourth server copies them',
+  description:
+    'the deprecated Software declaration of MySQL keeps every row through a deleted primary, a drain and an update, and a fourth server copies them',
   system: 'MySQL',
   images: () => [mySqlImage()],
   disturbs: true,

@@ -8,7 +8,8 @@ import { Scenario } from '../scenario';
 
 export const namedPrometheus: Scenario = {
   name: 'named-prometheus',
-  law: 'the deprecated Software declaration of Prometheus keeps its samples through a deleted pod, a drain and an update, and a fourth replica scrapes too',
+  description:
+    'the deprecated Software declaration of Prometheus keeps its samples through a deleted pod, a drain and an update, and a fourth replica scrapes too',
   system: 'Prometheus',
   images: () => [prometheusImage('quay.io/prometheus/prometheus:v3.13.2')],
   disturbs: true,

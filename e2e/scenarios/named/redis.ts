@@ -9,7 +9,8 @@ import { Scenario } from '../scenario';
 
 export const namedRedis: Scenario = {
   name: 'named-redis',
-  law: 'the deprecated Software declaration of Redis keeps every write through a deleted master, a drain and an update, and a fourth server copies them',
+  description:
+    'the deprecated Software declaration of Redis keeps every write through a deleted master, a drain and an update, and a fourth server copies them',
   system: 'Redis replication',
   images: () => [redisImage()],
   packages: REDIS_PACKAGES,

@@ -9,7 +9,8 @@ import { zooKeeperImage } from '../zookeeper/images';
 
 export const namedZooKeeper: Scenario = {
   name: 'named-zookeeper',
-  law: 'the deprecated Software declaration of ZooKeeper keeps every znode through a deleted pod, a drain and an update, and a fourth server copies them',
+  description:
+    'the deprecated Software declaration of ZooKeeper keeps every znode through a deleted pod, a drain and an update, and a fourth server copies them',
   system: 'ZooKeeper',
   images: () => [zooKeeperImage()],
   packages: JAVA_PACKAGES,

@@ -44,7 +44,7 @@ const STEPS: ReadonlyArray<readonly [title: string, run: (trial: Trial) => Promi
 
 export const natsStreams: Scenario = {
   name: 'nats-streams',
-  law:
+  description:
     'NATS keeps every acknowledged message when it moves from the software prop to the class, turns a password on and off, loses its leader or a disk, ' +
     'is killed, force-deleted, drained and scaled, and a backup restores them into a cluster with TLS, which loads a renewed certificate',
   system: 'NATS',

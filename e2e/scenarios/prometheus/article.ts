@@ -60,7 +60,8 @@ const PODS = ['prometheus-k8s-0', 'prometheus-k8s-1'];
 
 export const prometheusArticle: Scenario = {
   name: 'prometheus-article',
-  law: 'the Prometheus of KubeSphere runs unchanged, and the controller gives its template the revision of the original',
+  description:
+    'the Prometheus of KubeSphere runs unchanged, and the controller gives its template the revision of the original',
   system: 'Prometheus of KubeSphere',
   namespace: NAMESPACE,
   privileged: true,

@@ -12,7 +12,8 @@ const PODS = ['prometheus-0', 'prometheus-1'];
 
 export const prometheusReplicas: Scenario = {
   name: 'prometheus-replicas',
-  law: 'two Prometheus replicas find each other by SRV records, are told apart by their names, and keep their samples',
+  description:
+    'two Prometheus replicas find each other by SRV records, are told apart by their names, and keep their samples',
   system: 'Prometheus',
   images: () => [prometheusImage('quay.io/prometheus/prometheus:v3.13.2')],
   disturbs: true,

@@ -22,7 +22,8 @@ const PROPS = {
 
 export const prometheusUpkeep: Scenario = {
   name: 'prometheus-upkeep',
-  law: 'Prometheus keeps its samples when it moves from the software prop to the class and when all replicas are killed, and a replica with a new disk gets them from a snapshot',
+  description:
+    'Prometheus keeps its samples when it moves from the software prop to the class and when all replicas are killed, and a replica with a new disk gets them from a snapshot',
   system: 'Prometheus',
   images: () => [prometheusImage(`quay.io/prometheus/prometheus:v${PROPS.version}`)],
   ours: true,

@@ -36,7 +36,8 @@ const CLI = cli('REDIS_');
 
 export const redisCache: Scenario = {
   name: 'redis-cache',
-  law: 'a cache evicts keys and stays within its memory limit under a load that kills one without maxmemory, is empty after a crash, and works with TLS and metrics',
+  description:
+    'a cache evicts keys and stays within its memory limit under a load that kills one without maxmemory, is empty after a crash, and works with TLS and metrics',
   system: 'Redis',
   images: () => [serverImage('redis'), serverImage('valkey'), exporterImage()],
   ours: true,

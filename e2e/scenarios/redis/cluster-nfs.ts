@@ -17,7 +17,8 @@ import { AWKWARD_PASSWORD, createSecret } from '../secrets';
 
 export const redisClusterNfs: Scenario = {
   name: 'redis-nfs',
-  law: 'each member of a Redis Cluster keeps its id and keys in its own directory of an NFS server, moves to another node with them, and has them after SIGKILL of all members',
+  description:
+    'each member of a Redis Cluster keeps its id and keys in its own directory of an NFS server, moves to another node with them, and has them after SIGKILL of all members',
   system: 'Redis Cluster on NFS',
   images: () => [clusterImage()],
   packages: NFS_PACKAGES,

@@ -28,7 +28,8 @@ export function clusterImage(): Image {
 
 export const redisCluster: Scenario = {
   name: 'redis-cluster',
-  law: 'six Redis members form a cluster that redirects to names, promotes a replica, heals when all pods come back with new addresses, keeps the keys of a master that returns empty, changes a password with quotes and a newline, and moves slots to a seventh member and back',
+  description:
+    'six Redis members form a cluster that redirects to names, promotes a replica, heals when all pods come back with new addresses, keeps the keys of a master that returns empty, changes a password with quotes and a newline, and moves slots to a seventh member and back',
   system: 'Redis Cluster',
   images: () => [clusterImage()],
   disturbs: true,

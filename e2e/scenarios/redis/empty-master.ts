@@ -9,7 +9,7 @@ import { Scenario } from '../scenario';
 /** Why a set that copies from a master is refused without claims: the rule `stateful-without-storage`. */
 export const redisEmptyMaster: Scenario = {
   name: 'redis-empty-master',
-  law: 'without PVCs, a replaced master erases the data of every replica',
+  description: 'without PVCs, a replaced master erases the data of every replica',
   system: 'Redis replication',
   images: () => [redisImage()],
   packages: REDIS_PACKAGES,

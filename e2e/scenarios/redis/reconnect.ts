@@ -23,7 +23,8 @@ const MASTER = 'test-redis-pod-0';
 
 export const redisReconnect: Scenario = {
   name: 'redis-reconnect',
-  law: 'replicas follow a replaced master within five seconds where CoreDNS is patched, but need more than ten without the patch if its name was looked up in the meantime',
+  description:
+    'replicas follow a replaced master within five seconds where CoreDNS is patched, but need more than ten without the patch if its name was looked up in the meantime',
   system: 'Redis replication',
   images: () => [redisImage()],
   packages: REDIS_PACKAGES,

@@ -9,7 +9,8 @@ import { Scenario } from '../scenario';
 
 export const redisReplication: Scenario = {
   name: 'redis-replication',
-  law: 'the replicas follow pod 0 by its name, and a replaced replica keeps its data and resumes where it stopped',
+  description:
+    'the replicas follow pod 0 by its name, and a replaced replica keeps its data and resumes where it stopped',
   system: 'Redis replication',
   images: () => [redisImage()],
   packages: REDIS_PACKAGES,

@@ -12,7 +12,7 @@ const PODS = ['test-redis-pod-0', 'test-redis-pod-1', 'test-redis-pod-2'];
 
 export const redisUpkeep: Scenario = {
   name: 'redis-upkeep',
-  law: 'Redis keeps working through a scale-up, a rolling update that replaces the master last, and a drain',
+  description: 'Redis keeps working through a scale-up, a rolling update that replaces the master last, and a drain',
   system: 'Redis replication',
   images: () => [redisImage()],
   packages: REDIS_PACKAGES,

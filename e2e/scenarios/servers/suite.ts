@@ -39,7 +39,7 @@ export function faultScenario(driver: Driver, names?: readonly string[], options
   return {
     name: `faults-${driver.id}`,
     namespace: options.group === undefined ? undefined : `faults-${driver.id}-${options.group}`,
-    law: `${driver.title} keeps its confirmed writes through ${faults.map(({ name }) => name).join(', ')}`,
+    description: `${driver.title} keeps its confirmed writes through ${faults.map(({ name }) => name).join(', ')}`,
     images: () => [
       ...driver.images(),
       ...faults.flatMap((fault) => fault.images?.(driver) ?? []),

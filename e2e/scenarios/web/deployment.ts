@@ -18,7 +18,8 @@ interface Replica {
 /** How a Deployment differs from a StatefulSet. */
 export const webDeployment: Scenario = {
   name: 'web-deployment',
-  law: 'as a Deployment, the same servers start and stop in parallel, get new random names when they are replaced, and share one volume',
+  description:
+    'as a Deployment, the same servers start and stop in parallel, get new random names when they are replaced, and share one volume',
   system: 'nginx',
   images: () => [nginxImage()],
   packages: NGINX_PACKAGES,
@@ -78,13 +79,13 @@ async function scaled(context: Context, known: readonly Replica[]): Promise<void
 
 /** What happens to the pods of the Deployment from now on, for example `ready web-deployment-…`. */
 async function follow(context: Context): Promise<readonly string[]> {
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const events: string[] = [];
   const started = await Follow.start(context.client, context.path('pods'), (pod, change) => {
     const { name, deletionTimestamp } = pod.metadata;
     const event = `${change === 'DELETED' ? 'deleted' : deletionTimestamp ? 'ending' : isReady(pod) ? 'ready' : 'created'} ${name}`;
-    if (!name.startsWith('web-deployment-') || told.has(event)) return;
-    told.add(event);
+    if (!name.startsWith('web-deployment-') || reported.has(event)) return;
+    reported.add(event);
     events.push(event);
   });
   context.atEnd(async () => started.stop());

@@ -12,7 +12,7 @@ import { Scenario } from '../scenario';
 
 export const webOrder: Scenario = {
   name: 'web-order',
-  law: 'web servers start, update and stop in order, and each keeps its name and its pages',
+  description: 'web servers start, update and stop in order, and each keeps its name and its pages',
   system: 'nginx',
   images: () => [nginxImage()],
   packages: NGINX_PACKAGES,
@@ -20,7 +20,14 @@ export const webOrder: Scenario = {
   run: async (context) => {
     const history = await PodHistory.start(context, 'web');
     const set = await startRendered(context, example(context, WebChart));
-    deepStrictEqual(await history.told(6), ['created 0', 'ready 0', 'created 1', 'ready 1', 'created 2', 'ready 2']);
+    deepStrictEqual(await history.whenRecorded(6), [
+      'created 0',
+      'ready 0',
+      'created 1',
+      'ready 1',
+      'created 2',
+      'ready 2',
+    ]);
     const { pods } = set.identity;
     context.runs('nginx', await nginxVersion(context, 'web-0'));
     for (const { name } of pods) await writePage(context, name, `the page of ${name}`);
@@ -40,7 +47,7 @@ export const webOrder: Scenario = {
     const [volumes, smaller] = [await set.volumes(), await set.follow(true)];
     await set.scale(1);
     await set.whenComplete();
-    deepStrictEqual(await smaller.told(4), ['ending 2', 'deleted 2', 'ending 1', 'deleted 1']);
+    deepStrictEqual(await smaller.whenRecorded(4), ['ending 2', 'deleted 2', 'ending 1', 'deleted 1']);
     await set.scale(3);
     await set.whenComplete();
     deepStrictEqual(await set.volumes(), volumes);

@@ -10,7 +10,8 @@ import { Scenario } from '../scenario';
 
 export const webUpdatePolicies: Scenario = {
   name: 'web-update-policies',
-  law: 'depending on the update policy, an update reaches only the canary, no pod, or only the pods that are deleted',
+  description:
+    'depending on the update policy, an update reaches only the canary, no pod, or only the pods that are deleted',
   system: 'nginx',
   images: () => [nginxImage()],
   packages: NGINX_PACKAGES,

@@ -6,7 +6,7 @@ const RESERVED = new Set(
 );
 
 /** Hands out each name once. */
-export class Names {
+export class VariableNames {
   /** How often each was asked for. */
   private readonly taken = new Map<string, number>();
 

@@ -2,11 +2,11 @@ import { fileMode } from './values';
 import { Json, formatPath, isMap } from '../../model/values/json';
 import type { Finding } from '../../rules/finding';
 import { Code, call, code, comment, joined, source } from '../code/code';
-import { Patch, pointer } from '../patches';
+import { PatchOperation, pointer } from '../patches';
 
 /** What a first rendering shows to be needed, by object. */
 export interface Amendments {
-  readonly patches: ReadonlyMap<Json, readonly Patch[]>;
+  readonly patches: ReadonlyMap<Json, readonly PatchOperation[]>;
   readonly findings: ReadonlyMap<Json, readonly Finding[]>;
 }
 
@@ -35,7 +35,7 @@ const REASONS: ReadonlyArray<readonly [path: RegExp, reason: string]> = [
 ];
 
 /** Patches an object, with a comment on why. */
-export function declarePatches(target: Code, patches: readonly Patch[] = []): Code[] {
+export function declarePatches(target: Code, patches: readonly PatchOperation[] = []): Code[] {
   if (patches.length === 0) return [];
   const lines = patches.flatMap((patch, i) => {
     const operation = code`${call(source(`JsonPatch.${patch.op}`), pointer(patch.path), withOctalModes(patch.value))},`;
@@ -55,7 +55,7 @@ export function todo({ message }: Finding): Code {
   return comment(`TODO: ${message}.`);
 }
 
-function reasonFor({ op, path, value }: Patch): string {
+function reasonFor({ op, path, value }: PatchOperation): string {
   if (path.includes('volumes') && path.length <= 5) return volumeReason([value].flat()[0]);
   const field = formatPath(path.slice(typeof path.at(-1) === 'number' ? -2 : -1));
   if (isMap(value) && Object.keys(value).length === 0 && path[1] === 'template') {

@@ -5,9 +5,9 @@ import { declareWorkload } from './workload';
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
 import type { Json } from '../../model/values/json';
 import { Code, call, code, paragraphs, source } from '../code/code';
-import { Names, camelCase, kebabCase, withKind } from '../code/names';
-import { Family, objectsOf } from '../families';
-import type { Part } from '../program';
+import { VariableNames, camelCase, kebabCase, withKind } from '../code/names';
+import { WorkloadObjects, objectsOf } from '../families';
+import type { TopLevelStatement } from '../program';
 
 /** What the user has said about the cluster. */
 export type Cluster = Pick<ChartContext, 'kubernetesVersion' | 'clusterDomain'>;
@@ -15,18 +15,18 @@ export type Cluster = Pick<ChartContext, 'kubernetesVersion' | 'clusterDomain'>;
 /** Declares all objects in the class MyChart. A single set stands in its constructor; of several, each gets a function. */
 export function declareChart(
   objects: readonly Json[],
-  families: readonly Family[],
+  families: readonly WorkloadObjects[],
   amendments: Amendments,
   cluster: Cluster,
-): Part[] {
+): TopLevelStatement[] {
   const isSingle = families.length === 1;
   const namespaces = new Set(objects.map(({ metadata }) => metadata.namespace));
   const shared: ChartContext = {
     ...cluster,
     chart: isSingle ? code`this` : code`chart`,
     namespace: namespaces.size === 1 ? [...namespaces][0] : undefined,
-    ids: new Names(),
-    globals: new Names(),
+    ids: new VariableNames(),
+    globals: new VariableNames(),
     scripts: new Map(),
   };
   const members = new MemberNames(cluster.clusterDomain ?? DEFAULT_CLUSTER_DOMAIN);
@@ -46,7 +46,7 @@ export function declareChart(
   const after = declareAll(others.filter(({ kind }) => kind !== 'Namespace'));
   const { uses } = paragraphs(after);
 
-  const parts: Part[] = [];
+  const parts: TopLevelStatement[] = [];
   const workloads = sets.map(({ context, variable, body }) => {
     parts.push(...context.scripts.map((script) => ({ code: script })));
     if (isSingle) return body;
@@ -58,11 +58,11 @@ export function declareChart(
   return [...parts, chartClass(shared.namespace, paragraphs([...before, workloads, ...after]))];
 }
 
-function setFunction(name: Code, body: Code): Part {
+function setFunction(name: Code, body: Code): TopLevelStatement {
   return { code: code`function ${name}(chart: Chart) {\n${body}\n}`, toJavaScript: [['chart: Chart', 'chart']] };
 }
 
-function chartClass(namespace: string | undefined, body: Code): Part {
+function chartClass(namespace: string | undefined, body: Code): TopLevelStatement {
   const inherited = call(code`super`, code`scope`, code`id`, namespace && { namespace });
   return {
     code: code`export class MyChart extends Chart {\nconstructor(scope: Construct, id: string) {\n${inherited};\n\n${body}\n}\n}`,

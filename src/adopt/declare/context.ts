@@ -2,11 +2,11 @@ import { MemberNames } from './member-names';
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
 import type { Json } from '../../model/values/json';
 import { Code, call, code, extended, literal, source } from '../code/code';
-import { Names, constantCase, kebabCase, withKind } from '../code/names';
+import { VariableNames, constantCase, kebabCase, withKind } from '../code/names';
 import { isMultiline } from '../code/strings';
 import { omit } from '../essentials';
 
-export type Labels = Readonly<Record<string, string>>;
+export type StringLabels = Readonly<Record<string, string>>;
 
 /** What all declarations of one program share. */
 export interface ChartContext {
@@ -16,9 +16,9 @@ export interface ChartContext {
   readonly namespace?: string;
   readonly kubernetesVersion?: string;
   readonly clusterDomain?: string;
-  readonly ids: Names;
+  readonly ids: VariableNames;
   /** Names at the top level of the file. */
-  readonly globals: Names;
+  readonly globals: VariableNames;
   /** The constant of each script, by its text. */
   readonly scripts: Map<string, Code>;
 }
@@ -38,10 +38,10 @@ export class SetContext {
   readonly constants: Code[] = [];
   /** After it: what the pods refer to by name. */
   readonly references: Code[] = [];
-  private readonly variables = new Names();
-  private readonly ids = new Names();
+  private readonly variables = new VariableNames();
+  private readonly ids = new VariableNames();
   private readonly referred = new Map<string, Code>();
-  private readonly labelGroups: Array<{ readonly labels: Labels; readonly variable: Code }> = [];
+  private readonly labelGroups: Array<{ readonly labels: StringLabels; readonly variable: Code }> = [];
   private readonly members: MemberNames;
 
   constructor(
@@ -94,14 +94,14 @@ export class SetContext {
   }
 
   /** Defines a constant for labels that occur more than once. Larger groups must come later. */
-  shareLabels(name: string, labels: Labels): void {
+  shareLabels(name: string, labels: StringLabels): void {
     const variable = this.variable(name, 'labels');
     this.constants.push(code`const ${variable} = ${this.labels(labels)};`);
     this.labelGroups.unshift({ labels, variable });
   }
 
   /** Labels, by the largest constant that they contain. */
-  labels(labels: Labels | undefined): Code | undefined {
+  labels(labels: StringLabels | undefined): Code | undefined {
     if (labels === undefined) return undefined;
     const group = this.labelGroups.find((known) => contains(labels, known.labels));
     if (group === undefined) return literal(labels);
@@ -110,10 +110,10 @@ export class SetContext {
   }
 }
 
-export function contains(labels: Labels | undefined, part: Labels): boolean {
+export function contains(labels: StringLabels | undefined, part: StringLabels): boolean {
   return Object.entries(part).every(([key, value]) => labels?.[key] === value);
 }
 
-export function labelsBeyond(labels: Labels | undefined, part: Labels): Labels | undefined {
+export function labelsBeyond(labels: StringLabels | undefined, part: StringLabels): StringLabels | undefined {
   return omit(labels, Object.keys(part));
 }

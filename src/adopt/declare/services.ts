@@ -1,5 +1,5 @@
 import { portsOf } from './containers';
-import { Labels, SetContext, labelsBeyond } from './context';
+import { StringLabels, SetContext, labelsBeyond } from './context';
 import { each, ownEnum, plusEnum } from './values';
 import { isSame } from '../../diff/engine/differences';
 import { Json, list } from '../../model/values/json';
@@ -7,7 +7,7 @@ import { compact } from '../../workload/renderers/json';
 import { ServicePort, publishedPorts } from '../../workload/renderers/service';
 
 /** The prop `headlessService`. */
-export function headlessOptions(service: Json, commonLabels: Labels, context: SetContext): object | undefined {
+export function headlessOptions(service: Json, commonLabels: StringLabels, context: SetContext): object | undefined {
   const {
     metadata,
     spec: { serviceName },
@@ -25,7 +25,7 @@ export function headlessOptions(service: Json, commonLabels: Labels, context: Se
 }
 
 /** The options of `addClientService()`. */
-export function clientOptions(service: Json, commonLabels: Labels, context: SetContext): object {
+export function clientOptions(service: Json, commonLabels: StringLabels, context: SetContext): object {
   const { metadata, spec } = service;
   return {
     name: metadata.name,
@@ -39,7 +39,7 @@ export function clientOptions(service: Json, commonLabels: Labels, context: SetC
   };
 }
 
-function sharedOptions({ metadata, spec }: Json, commonLabels: Labels, context: SetContext): object {
+function sharedOptions({ metadata, spec }: Json, commonLabels: StringLabels, context: SetContext): object {
   return {
     labels: context.labels(labelsBeyond(metadata.labels, commonLabels)),
     annotations: metadata.annotations,

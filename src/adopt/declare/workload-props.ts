@@ -1,4 +1,4 @@
-import { Labels, SetContext, contains, labelsBeyond } from './context';
+import { StringLabels, SetContext, contains, labelsBeyond } from './context';
 import { spreadOf } from './scheduling';
 import { headlessOptions } from './services';
 import { duration, each, ownEnum, plusEnum, seccompProfile } from './values';
@@ -8,7 +8,7 @@ import { Json, list, map } from '../../model/values/json';
 import { compact } from '../../workload/renderers/json';
 import { Code, Commented, call, code } from '../code/code';
 import { kebabCase } from '../code/names';
-import { Family, objectsOf } from '../families';
+import { WorkloadObjects, objectsOf } from '../families';
 
 /** cdk8s-plus refuses more, although Kubernetes takes 32. */
 const MOST_SEARCH_DOMAINS = 6;
@@ -17,14 +17,14 @@ const FROZEN_CHECKSUM =
   'constant, so change it together with the configuration. Removing it restarts the pods.';
 
 /** The labels that all objects of a family have. */
-export function commonLabelsOf(family: Family): Labels {
+export function commonLabelsOf(family: WorkloadObjects): StringLabels {
   const isCommon = ([key, value]: [string, string]) =>
     objectsOf(family).every(({ metadata }) => metadata.labels?.[key] === value);
   return Object.fromEntries(Object.entries(map(family.set.metadata.labels)).filter(isCommon));
 }
 
 /** The props of the StatefulWorkload with this construct id. */
-export function workloadProps(family: Family, id: string, context: SetContext): object {
+export function workloadProps(family: WorkloadObjects, id: string, context: SetContext): object {
   const { metadata, spec } = family.set;
   const { shared } = context;
   const commonLabels = commonLabelsOf(family);
@@ -84,7 +84,7 @@ function scale({
     spec: { replicas },
   },
   autoscaler,
-}: Family): object {
+}: WorkloadObjects): object {
   if (replicas !== undefined || autoscaler === undefined) return { replicas };
   return { autoscale: { min: autoscaler.spec.minReplicas ?? 1, max: autoscaler.spec.maxReplicas } };
 }
@@ -99,7 +99,11 @@ function updatePolicy({ updateStrategy, ordinals }: Json): Code | undefined {
   return options && code`UpdatePolicy.rolling(${options})`;
 }
 
-function budgetProps({ set, budget, sharedBudget }: Family, commonLabels: Labels, context: SetContext): object {
+function budgetProps(
+  { set, budget, sharedBudget }: WorkloadObjects,
+  commonLabels: StringLabels,
+  context: SetContext,
+): object {
   if (budget === undefined) {
     return {
       disruption: code`Disruption.none(${sharedBudget ? `covered by the budget ${sharedBudget.metadata.name}` : 'adopted without a budget'})`,

@@ -8,10 +8,10 @@ import { each, labelExpression } from './values';
 import { commonLabelsOf, workloadProps } from './workload-props';
 import { list } from '../../model/values/json';
 import { Code, code, paragraphs } from '../code/code';
-import type { Family } from '../families';
+import type { WorkloadObjects } from '../families';
 
 /** The statements that declare a set with its Services, claims and budget. */
-export function declareWorkload(family: Family, { patches, findings }: Amendments, context: SetContext): Code {
+export function declareWorkload(family: WorkloadObjects, { patches, findings }: Amendments, context: SetContext): Code {
   const { workload, set, shared } = context;
   const { name, namespace = 'default' } = set.metadata;
   const pod = set.spec.template.spec;

@@ -15,7 +15,7 @@ export interface KnownFinding {
   readonly field: string;
 }
 
-export interface Comparison<T> {
+export interface BaselineComparison<T> {
   /** Findings that the baseline has. */
   readonly old: ReadonlySet<T>;
   /** Entries of the baseline that were not found again. */
@@ -110,7 +110,7 @@ export class Baseline {
    * Matches findings against the baseline. For each rule and object, as many count as old as the baseline has, those of the same field
    * first. So a renamed container is not a new finding, but an additional one is.
    */
-  compare<T extends KnownFinding>(findings: readonly T[]): Comparison<T> {
+  compare<T extends KnownFinding>(findings: readonly T[]): BaselineComparison<T> {
     const left = new Map(this.counts);
     const take = (key: string) => {
       const count = left.get(key) ?? 0;

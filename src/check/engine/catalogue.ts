@@ -15,9 +15,9 @@ export interface RuleDescription {
   readonly docsUrl?: string;
 }
 
-type Described = Pick<Rule, 'id' | 'severity' | 'title' | 'source' | 'docsUrl'>;
+type RuleSummary = Pick<Rule, 'id' | 'severity' | 'title' | 'source' | 'docsUrl'>;
 
-const OF_ACKNOWLEDGEMENTS: Described = {
+const OF_ACKNOWLEDGEMENTS: RuleSummary = {
   id: ACKNOWLEDGEMENT,
   severity: 'error',
   title:
@@ -27,11 +27,11 @@ const OF_ACKNOWLEDGEMENTS: Described = {
 };
 
 /** Ids of findings that do not come from a manifest rule. */
-const OTHERS: readonly Described[] = [OF_ACKNOWLEDGEMENTS, ...INPUT_RULES];
+const OTHERS: readonly RuleSummary[] = [OF_ACKNOWLEDGEMENTS, ...INPUT_RULES];
 
 /** Every rule: ours, then custom rules, then the input rules. */
 export function catalogue(minor: number, others: readonly Rule[] = []): RuleDescription[] {
-  const described = (rule: Described, rejected: boolean) => {
+  const described = (rule: RuleSummary, rejected: boolean) => {
     const { id, severity, title, source } = rule;
     return { id, severity, title, source, rejected, docsUrl: pageOf(rule) };
   };
@@ -48,9 +48,9 @@ function pageOf({ id, docsUrl: own }: Pick<Rule, 'id' | 'docsUrl'>): string | un
 /** Describes a rule; an unknown id gets only its name. */
 export function describe(
   id: string,
-  others: readonly Described[] = [],
+  others: readonly RuleSummary[] = [],
 ): Pick<RuleDescription, 'title' | 'severity' | 'docsUrl'> {
-  const rule: Pick<Described, 'id' | 'title' | 'severity' | 'docsUrl'> = [...RULES, ...others, ...OTHERS].find(
+  const rule: Pick<RuleSummary, 'id' | 'title' | 'severity' | 'docsUrl'> = [...RULES, ...others, ...OTHERS].find(
     (known) => known.id === id,
   ) ?? { id, title: id, severity: 'error' };
   return { title: rule.title, severity: rule.severity, docsUrl: pageOf(rule) };

@@ -4,9 +4,9 @@ import type { CheckResult } from './check-result';
 import { GuardedRules } from './guarded-rules';
 import { inputRule } from './input-rules';
 import { itemsOf } from './list-items';
-import { Place, made, named } from './made-finding';
+import { FilePosition, made, named } from './made-finding';
 import { joinOmitted } from './namespaces';
-import { Places } from './place';
+import { PositionFinder } from './place';
 import { PLACEHOLDER, isPlaceholder, placeholderProblem } from './placeholders';
 import { Redactor } from './redactor';
 import { ruleIds } from './rule-ids';
@@ -17,7 +17,7 @@ import { Suppressor } from './suppressions';
 import { Texts } from './texts';
 import { unseenCauses } from './unseen-causes';
 import { versionNotice } from './version-notice';
-import type { Field } from '../../model/secrets';
+import type { ManifestField } from '../../model/secrets';
 import { append } from '../../model/values/collections';
 import type { InputProblem } from '../../model/yaml/input-problem';
 import { type Judged, RULES, judge, withoutConsequences } from '../../rules/engine';
@@ -30,7 +30,7 @@ export class Check {
   private readonly bare: Json[] = [];
   /** Namespace and name of the set that a finding is about, or of its object. */
   private readonly about = new Map<Finding, string>();
-  private readonly fields = new Map<Finding, Field>();
+  private readonly fields = new Map<Finding, ManifestField>();
   /** Objects whose namespace is not stated in any source. */
   private open: ReadonlySet<Json> = new Set();
 
@@ -57,7 +57,7 @@ export class Check {
 
   /** @throws RuleError where a custom rule fails */
   run(): CheckResult {
-    const places = new Places();
+    const places = new PositionFinder();
     this.texts.settle(this.bare.length > 0);
     const findings = [
       ...versionNotice(this.settings.target.minor),
@@ -128,7 +128,7 @@ export class Check {
     return findings.filter((finding) => !dropped.has(finding));
   }
 
-  private objectFindings(places: Places): Finding[] {
+  private objectFindings(places: PositionFinder): Finding[] {
     const objects = this.objects();
     this.open = joinOmitted(objects);
     const origin = new Map(this.texts.loaded.map((loaded) => [loaded.object, loaded]));
@@ -180,9 +180,9 @@ export class Check {
   /** One finding for each text that has values to be filled in. */
   private placeholders(
     found: readonly Judged[],
-    place: (object: Json, path: FieldPath) => Place | undefined,
+    place: (object: Json, path: FieldPath) => FilePosition | undefined,
   ): Finding[] {
-    const texts = new Map<string | undefined, Array<Judged & { readonly at?: Place }>>();
+    const texts = new Map<string | undefined, Array<Judged & { readonly at?: FilePosition }>>();
     for (const one of found) {
       const at = place(one.object, one.path);
       append(texts, at?.file, { ...one, at });

@@ -8,10 +8,11 @@ export type ForeignRule = Omit<Rule, 'set' | 'all'> &
   Pick<ManifestRule, 'help' | 'set' | 'all'> & { readonly file: string };
 
 /** What a file exports, or why that is not known. */
-export type Loaded = { readonly exported: unknown; readonly problem?: undefined } | { readonly problem: string };
+export type RuleFileExports =
+  { readonly exported: unknown; readonly problem?: undefined } | { readonly problem: string };
 
 /** Reads a module, by the name that the settings have for it. */
-export type LoadModule = (file: string) => Loaded;
+export type LoadModule = (file: string) => RuleFileExports;
 
 export interface ForeignRules {
   readonly rules: readonly ForeignRule[];

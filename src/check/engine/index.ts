@@ -6,7 +6,7 @@ export { ConfigError, readConfig } from './config';
 export { decode } from '../../model/yaml/decode';
 export type { ForeignRule, LoadModule } from './foreign-rules';
 export { isUnusable } from './input-rules';
-export { Places } from './place';
+export { PositionFinder } from './place';
 export { ownRules, propProblems } from './prop-problems';
 export { ruleIds } from './rule-ids';
 export { DEFAULT_SETTINGS, type Settings } from './settings';

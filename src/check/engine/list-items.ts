@@ -2,7 +2,7 @@ import { isList, isListOfObjects } from './missing-kind';
 import type { FieldPath, Json } from '../../rules/rule';
 
 /** An object of a document, with the path that leads to it. */
-export interface Item {
+export interface DocumentItem {
   readonly object: Json;
   readonly path: FieldPath;
 }
@@ -13,7 +13,7 @@ export interface Item {
  *
  * @see k8s.io/apimachinery v0.36.3 pkg/apis/meta/v1/unstructured/helpers.go (decodeToList)
  */
-export function itemsOf(value: Json, path: FieldPath = []): Item[] {
+export function itemsOf(value: Json, path: FieldPath = []): DocumentItem[] {
   if (value === null || typeof value !== 'object') return [];
   // kubectl refuses such a document, but its objects are still checked.
   if (Array.isArray(value)) {

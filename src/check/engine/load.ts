@@ -1,5 +1,5 @@
 import { withoutNotes } from './helm-output';
-import { Item, itemsOf } from './list-items';
+import { DocumentItem, itemsOf } from './list-items';
 import { hasTypeKeys, kindProblems } from './missing-kind';
 import type { Source } from './source';
 import { isTemplated, templateProblem } from './template-text';
@@ -15,7 +15,7 @@ import type { FieldPath, Json } from '../../rules/rule';
 import { causing, explained } from '../../text/message';
 
 /** An object that was read, and where it is. */
-export interface Loaded {
+export interface LoadedObject {
   readonly object: Json;
   readonly source: Source;
   readonly chunk: Chunk;
@@ -31,13 +31,13 @@ export interface Located {
 }
 
 export interface LoadedSource {
-  readonly objects: readonly Loaded[];
+  readonly objects: readonly LoadedObject[];
   readonly problems: readonly Located[];
 }
 
 /** Every object of a text. What cannot be read is a problem and leaves the rest readable; a template is not read at all. */
 export function load(source: Source): LoadedSource {
-  const objects: Loaded[] = [];
+  const objects: LoadedObject[] = [];
   const problems: Located[] = [];
   const text = withoutNotes(source.text);
   for (const chunk of documents(text)) {
@@ -86,7 +86,7 @@ export function load(source: Source): LoadedSource {
 interface ReadItem {
   readonly piece: Chunk;
   readonly document: YamlDocument;
-  readonly found: readonly Loaded[];
+  readonly found: readonly LoadedObject[];
   readonly kinds: readonly WithoutKind[];
 }
 
@@ -121,7 +121,7 @@ function readItems({ around, items }: CutList, source: Source): ReadItem[] | und
       const whole = { ...list, items: document.value };
       const found = itemsOf(whole)
         .filter(isObject)
-        .map(({ object, path }): Loaded => ({ object, path: path.slice(1), source, chunk: piece }));
+        .map(({ object, path }): LoadedObject => ({ object, path: path.slice(1), source, chunk: piece }));
       return { piece, document, found, kinds: withoutKind(whole, piece, 1) };
     });
   } catch (error) {
@@ -130,12 +130,12 @@ function readItems({ around, items }: CutList, source: Source): ReadItem[] | und
   }
 }
 
-function isObject({ object }: Item): boolean {
+function isObject({ object }: DocumentItem): boolean {
   return typeof object.kind === 'string' && object.kind !== '';
 }
 
 /** The mappings that have a kind, which kubectl would send. Anything else is not a manifest. */
-function objectsOf({ value }: YamlDocument, source: Source, chunk: Chunk): Loaded[] {
+function objectsOf({ value }: YamlDocument, source: Source, chunk: Chunk): LoadedObject[] {
   const seen = new Set<Json>();
   return (
     itemsOf(value)

@@ -5,11 +5,11 @@ import { docsUrl } from '../../rules/engine';
 import type { FieldPath, Json } from '../../rules/rule';
 import type { Message } from '../../text/message';
 
-type Said = Pick<DetailedFinding, 'ruleId' | 'severity' | 'fix' | 'acknowledgeable' | 'subjects'> & {
+type FindingContent = Pick<DetailedFinding, 'ruleId' | 'severity' | 'fix' | 'acknowledgeable' | 'subjects'> & {
   readonly message: Message;
 };
 export type Name = Pick<DetailedFinding, 'kind' | 'namespace' | 'name'>;
-export type Place = Position & Pick<DetailedFinding, 'file'>;
+export type FilePosition = Position & Pick<DetailedFinding, 'file'>;
 
 const text = (value: unknown) => (typeof value === 'string' ? value : '');
 
@@ -23,7 +23,12 @@ export function named(object: Json, isOpen = false): Name {
 }
 
 /** A finding about an object, or about a text that holds none. */
-export function made(object: Json, path: FieldPath, said: Said, place: Place | undefined): DetailedFinding {
+export function made(
+  object: Json,
+  path: FieldPath,
+  said: FindingContent,
+  place: FilePosition | undefined,
+): DetailedFinding {
   const { ruleId, severity, message, fix, acknowledgeable, subjects } = said;
   return {
     ruleId,

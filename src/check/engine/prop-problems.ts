@@ -3,21 +3,21 @@ import { ruleIds } from './rule-ids';
 import { parseDomain, parseMinor } from '../../rules/runner/target';
 import { nearest } from '../../text/nearest';
 
-type Problem = string | undefined;
+type PropProblem = string | undefined;
 
 /** The props of a ManifestChecker, each with the check of its value. */
-const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]) => Problem> = new Map([
+const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]) => PropProblem> = new Map([
   ['kubernetesVersion', version],
   ['clusterDomain', domain],
   [
     'closedWorld',
-    (value: unknown): Problem =>
+    (value: unknown): PropProblem =>
       typeof value === 'boolean' ? undefined : 'is neither true nor false; write true or false',
   ],
   ['disable', disable],
   [
     'rules',
-    (value: unknown): Problem =>
+    (value: unknown): PropProblem =>
       isFiles(value) ? undefined : 'is not a list of files; write their paths in a list, for example [rules/acme.js]',
   ],
 ]);
@@ -65,7 +65,7 @@ function written(value: unknown): string {
   }
 }
 
-function version(value: unknown): Problem {
+function version(value: unknown): PropProblem {
   if (parseMinor(value) !== undefined) return undefined;
   // cdk8s has read the file, so the digits that it has are not known.
   const fix =
@@ -73,13 +73,13 @@ function version(value: unknown): Problem {
   return `is not a Kubernetes version of 1.27 or later; ${fix}`;
 }
 
-function domain(value: unknown): Problem {
+function domain(value: unknown): PropProblem {
   const known = typeof value === 'string' && parseDomain(value) !== undefined;
   const what = typeof value === 'string' ? 'is not a valid domain, so no name under it can resolve' : 'is not a string';
   return known ? undefined : `${what}; write the cluster domain of the kubelet, for example cluster.local`;
 }
 
-function disable(value: unknown, others: readonly ForeignRule[]): Problem {
+function disable(value: unknown, others: readonly ForeignRule[]): PropProblem {
   if (!Array.isArray(value) || value.some((id) => typeof id !== 'string')) {
     return 'is not a list of rule ids; write them in a list, for example [pdb-present]';
   }

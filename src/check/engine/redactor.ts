@@ -1,5 +1,5 @@
 import { Lines, Source } from './source';
-import { Field, Secrets, secretsAt, spansInYaml, wholeWords, withRandomTokens } from '../../model/secrets';
+import { ManifestField, Secrets, secretsAt, spansInYaml, wholeWords, withRandomTokens } from '../../model/secrets';
 import { Span, firstEndingAfter, hideSpans, merged, within } from '../../model/secrets/spans';
 import { documents } from '../../model/yaml/documents';
 import type { Finding } from '../../rules/finding';
@@ -28,7 +28,7 @@ export class Redactor {
   }
 
   /** @param field what the finding is about; undefined if it is about the text itself */
-  finding<T extends Finding>(finding: T, field?: Field): T {
+  finding<T extends Finding>(finding: T, field?: ManifestField): T {
     // Subjects hold raw values, and no report needs them.
     return this.secrets.hideInFinding(
       { ...finding, subjects: undefined },
@@ -37,7 +37,7 @@ export class Redactor {
     );
   }
 
-  excerpt(finding: Finding, field?: Field): Excerpt {
+  excerpt(finding: Finding, field?: ManifestField): Excerpt {
     const { text, spans } = this.lineOf(finding);
     const offset = (finding.column ?? 1) - 1;
     // Only the parsed object shows what a value with an anchor is used for.

@@ -2,9 +2,9 @@ import { oncePerChart } from './chart-templates';
 import { inputRule } from './input-rules';
 import { KUSTOMIZED, kustomized } from './kustomization';
 import { addLabels } from './kustomize-labels';
-import { Loaded, Located, load } from './load';
+import { LoadedObject, Located, load } from './load';
 import { made } from './made-finding';
-import type { Places } from './place';
+import type { PositionFinder } from './place';
 import type { Source } from './source';
 import type { InputProblem } from '../../model/yaml/input-problem';
 import { acknowledged } from '../../rules/engine';
@@ -14,7 +14,7 @@ import { causing } from '../../text/message';
 /** Texts that belong together, the objects in them, and what is wrong with the texts themselves. */
 export class Texts {
   readonly sources: Source[] = [];
-  loaded: Loaded[] = [];
+  loaded: LoadedObject[] = [];
   private readonly problems: Located[] = [];
 
   /** Whether a text could not be read, so that its objects are not known. */
@@ -46,7 +46,7 @@ export class Texts {
   }
 
   /** What is wrong with the texts. */
-  *findings(places: Places): Generator<Finding> {
+  *findings(places: PositionFinder): Generator<Finding> {
     for (const located of oncePerChart(this.problems)) {
       const rule = inputRule(located.problem.id)!;
       if (rule.unusable || !acknowledged(located.object, rule.id)) yield findingOf(located, places);
@@ -54,7 +54,7 @@ export class Texts {
   }
 
   /** The findings that say that an object of the texts was not read, also if they are acknowledged. */
-  unreadObjects(places: Places): Finding[] {
+  unreadObjects(places: PositionFinder): Finding[] {
     return this.problems.filter(({ problem }) => problem.hidesObject).map((located) => findingOf(located, places));
   }
 
@@ -95,7 +95,7 @@ export class Texts {
   }
 }
 
-function findingOf({ source, problem, object }: Located, places: Places): Finding {
+function findingOf({ source, problem, object }: Located, places: PositionFinder): Finding {
   const { id, severity, unusable } = inputRule(problem.id)!;
   const place = { file: source.file, ...places.ofOffset(source, problem.offset ?? 0) };
   return made(object, [], { ...problem, ruleId: id, severity, acknowledgeable: !unusable }, place);

@@ -1,4 +1,4 @@
-import type { Report } from './report';
+import type { CheckReport } from './report';
 import { scalarLength } from './scalar-length';
 import type { DetailedFinding } from '../../rules/details';
 
@@ -7,7 +7,7 @@ const LONGEST = 200;
 const CHILDREN = /^\s*(?:#.*)?$/;
 
 /** The corrected source line, or the line to add. Undefined if the fix needs more than one line, or the layout of the source does not allow it. */
-export function correctedLine(finding: DetailedFinding, { lineOf }: Pick<Report, 'lineOf'>): string | undefined {
+export function correctedLine(finding: DetailedFinding, { lineOf }: Pick<CheckReport, 'lineOf'>): string | undefined {
   const { column = 1, correction } = finding;
   if (!correction) return undefined;
   const source = lineOf(finding);
@@ -31,17 +31,17 @@ export function correctedLine(finding: DetailedFinding, { lineOf }: Pick<Report,
   );
 }
 
-interface Place {
+interface SplitLine {
   readonly before: string;
   readonly rest: string;
 }
 
-function replaced({ before, rest }: Place, value: string): string | undefined {
+function replaced({ before, rest }: SplitLine, value: string): string | undefined {
   const length = scalarLength(rest);
   return length === 0 ? undefined : `${before}${value}${rest.slice(length)}`;
 }
 
-function renamed({ before, rest }: Place, from: string, to: string): string | undefined {
+function renamed({ before, rest }: SplitLine, from: string, to: string): string | undefined {
   if (rest.startsWith(`${from}:`)) return `${before}${to}${rest.slice(from.length)}`;
   const at = before.lastIndexOf(`${from}:`);
   return at < 0 || /[\w-]$/.test(before.slice(0, at))
@@ -60,7 +60,7 @@ function otherWord(source: string, wrong: string, word: string): string | undefi
 /** A line for what is not written yet, below the key that the finding points at, as its other lines are indented. */
 function added(
   finding: DetailedFinding,
-  lineOf: Report['lineOf'],
+  lineOf: CheckReport['lineOf'],
   rest: string,
   { name, value }: { readonly name: string; readonly value: string },
 ): string | undefined {

@@ -1,4 +1,4 @@
-import { Report, subject } from './report';
+import { CheckReport, subject } from './report';
 import { textReport } from './text';
 import { logged, oneLine, printable } from '../../text/printable';
 
@@ -9,7 +9,7 @@ const LEVELS: Readonly<Record<string, string>> = { error: 'error', warning: 'war
  *
  * @see https://docs.github.com/actions/reference/workflow-commands-for-github-actions
  */
-export function githubReport(report: Report): string {
+export function githubReport(report: CheckReport): string {
   const commands = report.findings.map((finding) => {
     const { severity, ruleId, message, fix, file, line, column } = finding;
     const place =

@@ -1,11 +1,11 @@
 import { githubReport } from './github';
 import { jsonReport } from './json';
 import { junitReport } from './junit';
-import type { Report } from './report';
+import type { CheckReport } from './report';
 import { sarifReport } from './sarif';
 import { textReport } from './text';
 
-export const REPORTS: Readonly<Record<string, (report: Report) => string>> = {
+export const REPORTS: Readonly<Record<string, (report: CheckReport) => string>> = {
   text: textReport,
   json: jsonReport,
   sarif: sarifReport,

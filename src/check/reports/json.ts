@@ -1,8 +1,8 @@
-import type { Report } from './report';
+import type { CheckReport } from './report';
 import { json } from '../../text/printable';
 
 /** One JSON object: the findings with their places, and a summary. */
-export function jsonReport({ findings, summary }: Report): string {
+export function jsonReport({ findings, summary }: CheckReport): string {
   const rows = findings.map(
     ({ ruleId, severity, message, fix, apiVersion, kind, namespace, name, path, file, line, column, docsUrl }) => ({
       ruleId,

@@ -1,4 +1,4 @@
-import { Report, subject } from './report';
+import { CheckReport, subject } from './report';
 import type { Finding } from '../../rules/finding';
 import { oneLine, xml } from '../../text/printable';
 
@@ -6,7 +6,7 @@ import { oneLine, xml } from '../../text/printable';
  * A suite a file. Errors are failures; what does not fail the run is skipped, since readers show the text of a skipped test and not
  * that of a passed one.
  */
-export function junitReport({ findings, summary }: Report): string {
+export function junitReport({ findings, summary }: CheckReport): string {
   const files = new Map<string, Finding[]>();
   for (const finding of findings) {
     const file = finding.file ?? '';

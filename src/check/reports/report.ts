@@ -3,7 +3,7 @@ import { oneLine } from '../../text/printable';
 import type { CheckResult } from '../engine/check-result';
 
 /** What is written: the findings that are to be seen, and what was found in all. */
-export interface Report extends CheckResult {
+export interface CheckReport extends CheckResult {
   /** Version of this program, for formats that name it. */
   readonly version: string;
   /** Whether the reader's screen shows colours. */

@@ -1,7 +1,7 @@
 import { createHash } from 'crypto';
 import type { Log, Notification, ReportingDescriptor, Result } from 'sarif';
 import { LENGTH, lineHashes } from './line-hashes';
-import { Report, counted, subject } from './report';
+import { CheckReport, counted, subject } from './report';
 import { scalarLength } from './scalar-length';
 import type { Finding } from '../../rules/finding';
 import { SEVERITIES } from '../../rules/rule';
@@ -21,7 +21,7 @@ const DESCRIPTION = 1024;
  *
  * @see https://docs.oasis-open.org/sarif/sarif/v2.1.0/sarif-v2.1.0.html
  */
-export function sarifReport(report: Report): string {
+export function sarifReport(report: CheckReport): string {
   const { version } = report;
   const findings = shown(report.findings);
   const left = leftOut(report.findings);
@@ -87,7 +87,7 @@ function notification(text: string): Notification {
   return { level: 'warning', message: { text } };
 }
 
-function descriptor(id: string, { pageOf, rules }: Report): ReportingDescriptor {
+function descriptor(id: string, { pageOf, rules }: CheckReport): ReportingDescriptor {
   const { title, severity, docsUrl } = describe(id, rules);
   const page = pageOf?.(id) ?? '';
   const why = /^## Why\n+([^]*?)(?=\n\n|$)/.exec(page)?.[1].replace(/\s+/g, ' ') ?? '';
@@ -136,7 +136,7 @@ function result(finding: Finding, ruleIndex: number, rest: string, hash: string 
 /** The line hash of each finding; undefined for one without a source, and where it covers a secret, which could be guessed from it. */
 function hashes(
   findings: readonly Finding[],
-  { textOf, isBeforeSecret }: Report,
+  { textOf, isBeforeSecret }: CheckReport,
 ): (finding: Finding) => string | undefined {
   const lines = new Map<string, Set<number>>();
   for (const { file, line } of findings) {

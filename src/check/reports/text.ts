@@ -1,6 +1,6 @@
 import { correctedLine } from './corrected-line';
 import { difference, ofItself } from './difference';
-import { Report, counted, subject } from './report';
+import { CheckReport, counted, subject } from './report';
 import { HIDDEN } from '../../model/secrets';
 import { messageOf } from '../../rules/details';
 import type { Finding } from '../../rules/finding';
@@ -26,7 +26,7 @@ const INDENT = '  ';
 const PLACES = 8;
 
 /** Equivalent findings: the first is printed in full, the others with only their place and what differs. */
-interface Group {
+interface FindingGroup {
   readonly what: string;
   readonly why?: string;
   readonly first: Finding;
@@ -38,7 +38,7 @@ interface Group {
  * editors read. For a terminal prose is wrapped and long lists of places are cut; a pipe or a file gets each of them, in lines as long
  * as they are.
  */
-export function textReport(report: Report): string {
+export function textReport(report: CheckReport): string {
   const { findings, summary, unusable, assumed } = report;
   const { errors, warnings, infos, objects, files, statefulSets, baseline = 0 } = summary;
   const seen = `${counted(statefulSets, 'StatefulSet')} among ${counted(objects, 'object')} in ${counted(files, 'file')}`;
@@ -48,12 +48,12 @@ export function textReport(report: Report): string {
     `${seen}${old}${unusable ? '; some of the input could not be read' : ''}`;
   const judgedFor =
     assumed === undefined ? [] : [`checked for Kubernetes ${assumed} (set another version with --kubernetes-version)`];
-  const page = new Page(report);
+  const page = new FindingsPage(report);
   return `${[...groups(findings).map((group) => `${page.paragraph(group).join('\n')}\n`), total, ...judgedFor].join('\n')}\n`;
 }
 
-function groups(findings: readonly Finding[]): Group[] {
-  const known = new Map<string, Group>();
+function groups(findings: readonly Finding[]): FindingGroup[] {
+  const known = new Map<string, FindingGroup>();
   /** A Service may be wrong for several sets, in the same words. */
   const printed = new Set<string>();
   for (const finding of findings) {
@@ -73,14 +73,14 @@ function groups(findings: readonly Finding[]): Group[] {
   return [...known.values()];
 }
 
-class Page {
+class FindingsPage {
   private readonly columns?: number;
 
-  constructor(private readonly report: Report) {
+  constructor(private readonly report: CheckReport) {
     this.columns = report.width === undefined ? undefined : Math.max(report.width, NARROWEST);
   }
 
-  paragraph({ first, what, why, others }: Group): string[] {
+  paragraph({ first, what, why, others }: FindingGroup): string[] {
     const source = this.report.lineOf(first);
     // Whoever copied such a line would make the marker their password.
     const corrected = source.includes(HIDDEN) ? undefined : correctedLine(first, this.report);
@@ -97,7 +97,7 @@ class Page {
     ];
   }
 
-  private places(first: Finding, printed: string, others: Group['others']): string[] {
+  private places(first: Finding, printed: string, others: FindingGroup['others']): string[] {
     if (others.length === 0) return [];
     const shown = this.columns === undefined || others.length <= PLACES + 1 ? others : others.slice(0, PLACES);
     const left = others.length - shown.length;

@@ -1,6 +1,6 @@
 import { CDK8S_APP } from './cdk8s-app';
 import { NAMESPACE, chartModule, createSecretCommand } from './example';
-import type { Server } from './server';
+import type { TemplateServer } from './server';
 import { manualPage } from '../../text/manual';
 
 /** The package that an app uses, as its own manifest tells it. */
@@ -20,7 +20,7 @@ export interface AppFile {
 export interface AppPlan {
   /** Name of its package, its chart and the file that it writes. */
   readonly name: string;
-  readonly server: Server;
+  readonly server: TemplateServer;
   readonly library: Library;
   /** Where npm takes the library from: a version, a path or a repository. */
   readonly from: string;
@@ -94,7 +94,7 @@ test('${CLAIMS_TEST}', () => {
 }
 
 /** As jest writes it, so that the first run compares already, in CI too. */
-function snapshot({ identities, claims }: Server): string {
+function snapshot({ identities, claims }: TemplateServer): string {
   const escaped = (text: string) => text.replace(/[\\`]|\$\{/g, '\\$&');
   return [
     '// Jest Snapshot v1, https://goo.gl/fbAQLP\n',

@@ -1,10 +1,13 @@
-import type { Server } from './server';
+import type { TemplateServer } from './server';
 
 /** The namespace of every example. */
 export const NAMESPACE = 'prod';
 
 /** The Secret that an example names, where its server needs one. */
-export function passwordSecret({ id, needsPassword }: Pick<Server, 'id' | 'needsPassword'>): string | undefined {
+export function passwordSecret({
+  id,
+  needsPassword,
+}: Pick<TemplateServer, 'id' | 'needsPassword'>): string | undefined {
   return needsPassword ? `${id}-password` : undefined;
 }
 
@@ -12,7 +15,7 @@ export function passwordSecret({ id, needsPassword }: Pick<Server, 'id' | 'needs
 const APP_PASSWORD_KEY = 'app-password';
 
 /** The one command that creates all passwords of an example. Hexadecimal digits need no escaping in a URL. */
-export function createSecretCommand(server: Server): string | undefined {
+export function createSecretCommand(server: TemplateServer): string | undefined {
   const secret = passwordSecret(server);
   if (secret === undefined) return undefined;
   const keys = server.hasDatabase ? ['password', APP_PASSWORD_KEY] : ['password'];
@@ -21,7 +24,7 @@ export function createSecretCommand(server: Server): string | undefined {
 }
 
 /** The whole declaration of a server, by its class. */
-export function declaration(server: Server): string {
+export function declaration(server: TemplateServer): string {
   const { id, className, version, replicas, gibibytes, hasDatabase } = server;
   const secret = passwordSecret(server);
   const appCredentials = `Credentials.fromSecretName('${secret}', { key: '${APP_PASSWORD_KEY}' })`;
@@ -37,7 +40,7 @@ export function declaration(server: Server): string {
 }
 
 /** What the declaration needs of cdk8s, and of this package. */
-function imported({ className, gibibytes, needsPassword }: Server): Record<'cdk8s' | 'ours', string[]> {
+function imported({ className, gibibytes, needsPassword }: TemplateServer): Record<'cdk8s' | 'ours', string[]> {
   return {
     cdk8s: gibibytes === undefined ? [] : ['Size'],
     ours: [className, 'Corrections', ...(needsPassword ? ['Credentials'] : [])].sort(),
@@ -46,7 +49,7 @@ function imported({ className, gibibytes, needsPassword }: Server): Record<'cdk8
 
 /** The module that declares a server in a chart. */
 export function chartModule(
-  server: Server,
+  server: TemplateServer,
   { packageName = 'cdk8s-stateful', cdk8s = 'Chart', comment = '' } = {},
 ): string {
   const names = imported(server);

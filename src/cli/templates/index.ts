@@ -1,5 +1,5 @@
 export { appFiles, nextSteps, type AppFile, type AppPlan, type Library } from './app';
 export { chartModule, declaration } from './example';
 export { appName, serverNamed } from './names';
-export type { Server } from './server';
+export type { TemplateServer } from './server';
 export { SERVERS } from './servers';

@@ -1,4 +1,4 @@
-import type { Server } from './server';
+import type { TemplateServer } from './server';
 import { SERVERS } from './servers';
 
 /** Other names that people type. */
@@ -11,7 +11,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 };
 
 /** The server that is meant by a name, however it is spelled; undefined for one that there is no example of. */
-export function serverNamed(name: string): Server | undefined {
+export function serverNamed(name: string): TemplateServer | undefined {
   const word = name.toLowerCase();
   return SERVERS.find(({ id }) => id === (ALIASES[word] ?? word));
 }

@@ -1,5 +1,5 @@
 /** A server that `init` knows, as its example needs it. */
-export interface Server {
+export interface TemplateServer {
   /** The id of its software, and the name of the set in the example. */
   readonly id: string;
   readonly title: string;

@@ -1,8 +1,8 @@
 // Written from what the example of each server renders. Do not edit: run ts-node -P scripts/tsconfig.json scripts/build/app-templates.ts
-import type { Server } from './server';
+import type { TemplateServer } from './server';
 
 /** Every name of `Software` in its order, and then the other servers that have a class. */
-export const SERVERS: readonly Server[] = [
+export const SERVERS: readonly TemplateServer[] = [
   {
     id: 'zookeeper',
     title: 'ZooKeeper',

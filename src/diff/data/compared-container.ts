@@ -5,7 +5,7 @@ import { type Value, unreadSources } from '../../model/objects/container-inputs'
 import { PodView } from '../../model/objects/pod-view';
 import type { ContainerView } from '../../model/objects/set-view';
 import type { Release } from '../../software/upgrades';
-import type { Configured, Names, Sign } from '../../software/upgrades/upgrades';
+import type { Configured, SettingPatterns, Sign } from '../../software/upgrades/upgrades';
 
 /** A container of one pod in one of the two renderings, with the release in its image and the containers beside it. */
 export class ComparedContainer extends ContainerConfig {
@@ -64,12 +64,12 @@ export class ComparedContainer extends ContainerConfig {
   }
 
   /** The different values of a setting. */
-  ownValuesOf(names: Names): Value[] {
+  ownValuesOf(names: SettingPatterns): Value[] {
     return distinct(this.writtenValuesOf(names));
   }
 
   /** The same, or else what an init container has to write the configuration from. */
-  preparedValuesOf(names: Names): Value[] {
+  preparedValuesOf(names: SettingPatterns): Value[] {
     const own = this.ownValuesOf(names);
     return own.length > 0 ? own : distinct(this.initContainers.flatMap((init) => init.writtenValuesOf(names)));
   }

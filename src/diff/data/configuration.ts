@@ -1,9 +1,9 @@
-import { type Reference, referencesIn } from '../../model/objects/config-sources';
+import { type ConfigReference, referencesIn } from '../../model/objects/config-sources';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, list } from '../../model/values/json';
 import { isSame } from '../engine/differences';
 
-export function referencesOf(set: SetView): Reference[] {
+export function referencesOf(set: SetView): ConfigReference[] {
   const ofContainers = set.containers.flatMap(({ container }) => [
     ...list(container.envFrom),
     ...list(container.env).map((entry) => entry?.valueFrom),

@@ -1,12 +1,12 @@
 import type { ComparedContainer } from './compared-container';
-import type { Outcome } from './outcome';
+import type { DataOutcome } from './outcome';
 import { dataMounts } from './volumes';
 import type { Value } from '../../model/objects/container-inputs';
 import type { DestructiveSetting, RemovedSettings } from '../../software/upgrades/upgrades';
 import { isBefore } from '../../software/upgrades/version';
 
 /** Reports settings that the new version of a server no longer has, unless the old container already had the same problem. */
-export function compareRemovedSettings(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+export function compareRemovedSettings(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   for (const fact of next.release?.upgrades.removed ?? []) {
     const found = removedSettingsIn(next, fact);
     const known = new Set(found.length === 0 ? [] : removedSettingsIn(old, fact).map(nameOf));
@@ -20,7 +20,11 @@ export function compareRemovedSettings(old: ComparedContainer, next: ComparedCon
 }
 
 /** Reports settings that are switched on and make a server drop data, or stop saving it. */
-export function compareDestructiveSettings(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+export function compareDestructiveSettings(
+  old: ComparedContainer,
+  next: ComparedContainer,
+  outcome: DataOutcome,
+): void {
   for (const fact of next.release?.upgrades.destructive ?? []) {
     if (!fact.withoutVolume && dataMounts(old).length === 0) continue;
     if (!isOn(fact, next) || isOn(fact, old) || !next.meets({ unless: fact.unless })) continue;

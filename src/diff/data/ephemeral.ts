@@ -1,5 +1,5 @@
 import type { ComparedContainer } from './compared-container';
-import { Outcome } from './outcome';
+import { DataOutcome } from './outcome';
 import { dataDirectoriesOf } from './place';
 import { isHelper, runningContainers, serversAmong } from './servers';
 import { EMPTY_DIR, type Mount, keepsData, mountOf, mounts } from './volumes';
@@ -14,8 +14,8 @@ const DISPOSABLE_BY_INTENT = 'data-path-ephemeral';
 const DATA_VOLUME = /(^|[-_/.])(data|datadir|storage|db)$/i;
 
 /** What is lost when the pods of a StatefulSet restart, because it lies in an emptyDir. */
-export function judgeRestart(old: SetView, next: SetView): Outcome {
-  const outcome = new Outcome();
+export function judgeRestart(old: SetView, next: SetView): DataOutcome {
+  const outcome = new DataOutcome();
   const hasEphemeralVolume = old.volumes.some((volume) => volume.emptyDir || volume.ephemeral);
   if ((!hasEphemeralVolume && keepsData(old)) || acknowledged(next.object, DISPOSABLE_BY_INTENT)) return outcome;
   const containers = runningContainers(old, next).filter((container) => !isHelper(container));
@@ -27,7 +27,7 @@ export function judgeRestart(old: SetView, next: SetView): Outcome {
   return outcome;
 }
 
-function judgeServer(container: ComparedContainer, next: SetView, outcome: Outcome): void {
+function judgeServer(container: ComparedContainer, next: SetView, outcome: DataOutcome): void {
   const { software, upgrades, isOfClass } = container.release!;
   const runsTool = [NO_SERVER_PROGRAM, TOOL_PROGRAM].some((program) => program.test(container.commandLine));
   const keepsNothing = upgrades.disposable?.some((sign) => container.meets(sign));
@@ -55,7 +55,7 @@ function judgeServer(container: ComparedContainer, next: SetView, outcome: Outco
   }
 }
 
-function judgeUnknownSoftware(container: ComparedContainer, outcome: Outcome): void {
+function judgeUnknownSoftware(container: ComparedContainer, outcome: DataOutcome): void {
   if (keepsData(container.set)) return;
   for (const mount of mounts(container)) {
     if (mount.volume !== EMPTY_DIR || !(DATA_VOLUME.test(mount.name) || DATA_VOLUME.test(mount.at))) continue;

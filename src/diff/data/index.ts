@@ -1,7 +1,7 @@
 import type { ComparedContainer } from './compared-container';
 import { hasOtherConfiguration, scalar, sharedConfiguration } from './configuration';
 import { compareDestructiveSettings, compareRemovedSettings } from './dangerous-settings';
-import { Outcome } from './outcome';
+import { DataOutcome } from './outcome';
 import { compareOwners } from './owner';
 import { comparePlaces } from './place';
 import { comparePrograms, compareReleaseLines } from './program';
@@ -22,8 +22,8 @@ export interface DataOptions {
 }
 
 /** What the new pods of a set make of the data that the old ones leave: its place, its format, its owner, and what the server has stored. */
-export function compareData(old: SetView, next: SetView, { live, appliedBy }: DataOptions): Outcome {
-  const outcome = new Outcome();
+export function compareData(old: SetView, next: SetView, { live, appliedBy }: DataOptions): DataOutcome {
+  const outcome = new DataOutcome();
   noteOneSidedConfiguration(old, next, live, outcome);
   const isRenamed = old.name !== next.name || old.namespace !== next.namespace || old.serviceName !== next.serviceName;
   // Most updates bring patch releases and nothing else, and then no setting needs to be read.
@@ -69,7 +69,7 @@ function isSameReleaseLine(old: ComparedContainer, next: ComparedContainer): boo
   return isSame(old.release?.version?.slice(0, 2), next.release?.version?.slice(0, 2));
 }
 
-function reportRemovedServer(container: ComparedContainer, next: SetView, outcome: Outcome): void {
+function reportRemovedServer(container: ComparedContainer, next: SetView, outcome: DataOutcome): void {
   const [mount] = dataMounts(container);
   if (mount === undefined) return;
   const message = `container "${container.name}" is removed, and no other container mounts its data on ${mount.title}`;
@@ -77,7 +77,7 @@ function reportRemovedServer(container: ComparedContainer, next: SetView, outcom
 }
 
 /** An object that leaves the manifests is reported as removed, so here only a cluster can have one that the new manifests lack. */
-function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, outcome: Outcome): void {
+function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, outcome: DataOutcome): void {
   for (const { title, from, to } of sharedConfiguration(old, next)) {
     if (from === undefined ? to === undefined : to !== undefined || !live) continue;
     outcome.review(

@@ -9,13 +9,13 @@ import { NO_SERVER_PROGRAM } from '../../software/helpers';
 import type { Membership } from '../../software/upgrades/upgrades';
 
 /** The server of a set that keeps a list of its members. */
-export interface Members {
+export interface ServerWithMembers {
   readonly container: ComparedContainer;
   readonly membership: Membership;
 }
 
 /** @param other the same set in the other rendering */
-export function membersOf(set: SetView, other: SetView): Members | undefined {
+export function membersOf(set: SetView, other: SetView): ServerWithMembers | undefined {
   const pod = new PodView(set, other);
   for (const holder of pod.containers.filter(({ init }) => !init)) {
     const known = releaseIn(pod, holder)?.upgrades.membership;
@@ -46,7 +46,7 @@ export function isOutsideQuorum(set: SetView, other: SetView): boolean {
 }
 
 /** What happens to new pods; undefined if they join by themselves. */
-export function whyNotJoining({ container, membership: { grows, joins } }: Members): string | undefined {
+export function whyNotJoining({ container, membership: { grows, joins } }: ServerWithMembers): string | undefined {
   return [container, ...container.neighbours].some(({ text }) => joins?.test(text)) ? undefined : grows;
 }
 

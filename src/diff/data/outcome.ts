@@ -3,7 +3,7 @@ import { type FieldChange, hazard } from '../engine/change';
 import type { Concern } from '../review/concern';
 
 /** Collects what a change does to the data of one set. */
-export class Outcome {
+export class DataOutcome {
   readonly hazards: FieldChange[] = [];
   readonly concerns: Concern[] = [];
 

@@ -1,5 +1,5 @@
 import type { ComparedContainer } from './compared-container';
-import type { Outcome } from './outcome';
+import type { DataOutcome } from './outcome';
 import { type Mount, dataMounts, mounts } from './volumes';
 import { list, map } from '../../model/values/json';
 import { BITNAMI_USER } from '../../software';
@@ -8,7 +8,7 @@ import { shortName } from '../../software/upgrades';
 const ROOT = 0;
 
 /** Whether the new container may write the files of the old one. */
-export function compareOwners(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+export function compareOwners(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   const [owner, user] = [ownerOfFiles(old), startsAs(next)];
   if (user === ROOT || owner === user) return;
   const written = new Set(dataMounts(old).map(({ volume }) => volume));

@@ -1,10 +1,10 @@
 import type { ComparedContainer } from './compared-container';
-import type { Page } from '../../software/upgrades/upgrades';
+import type { ManualSection } from '../../software/upgrades/upgrades';
 import { manualPage } from '../../text/manual';
 
 /** Where the steps for a change are, if both containers are of the server class that they were written for. */
 export function pageFor(
-  page: Page | undefined,
+  page: ManualSection | undefined,
   old: ComparedContainer,
   next: ComparedContainer | undefined,
 ): string | undefined {

@@ -1,9 +1,9 @@
 import type { ComparedContainer } from './compared-container';
 import { scalar } from './configuration';
-import type { Outcome } from './outcome';
+import type { DataOutcome } from './outcome';
 import {
   EMPTY_DIR,
-  type Location,
+  type VolumeFolder,
   type Mount,
   dataMounts,
   described,
@@ -29,8 +29,8 @@ interface Directory extends Value {
 }
 
 /** Whether the new container looks for its data where the old one has left it. */
-export function comparePlaces(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
-  new Places(old, next, outcome).compare();
+export function comparePlaces(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
+  new DataDirectories(old, next, outcome).compare();
 }
 
 /** The directories in which a known server keeps its data, as far as the manifests show them. */
@@ -39,14 +39,14 @@ export function dataDirectoriesOf(container: ComparedContainer): string[] {
   return [...new Set(directories.filter(({ unknown }) => !unknown).map(({ value }) => value))];
 }
 
-class Places {
+class DataDirectories {
   /** Old mounts that hold a directory of a known server. */
   private readonly judged = new Set<Mount | undefined>();
 
   constructor(
     private readonly old: ComparedContainer,
     private readonly next: ComparedContainer,
-    private readonly outcome: Outcome,
+    private readonly outcome: DataOutcome,
   ) {}
 
   compare(): void {
@@ -176,7 +176,7 @@ class Places {
     }
   }
 
-  private moved(previous: Location, proposed: Location, directory: Directory): void {
+  private moved(previous: VolumeFolder, proposed: VolumeFolder, directory: Directory): void {
     const { old, next, outcome } = this;
     const source = mounts(old).find(({ volume }) => volume === previous.volume)!;
     // The API server refuses a set that loses a claim template, and that is reported.
@@ -219,7 +219,11 @@ function ofContainer({ set, holder: { path } }: ComparedContainer, value: string
 }
 
 /** The location of a directory, at the same depth as one that another setting names. */
-function comparable(container: ComparedContainer, { name, value, imageVolume }: Directory, other: Directory): Location {
+function comparable(
+  container: ComparedContainer,
+  { name, value, imageVolume }: Directory,
+  other: Directory,
+): VolumeFolder {
   const offset = name === other.name ? '' : (container.release?.upgrades.layout?.offsets?.[name] ?? '');
   return locationOf(container, normalPath(`${value}/${offset}`), imageVolume);
 }

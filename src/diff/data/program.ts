@@ -1,6 +1,6 @@
 import type { ComparedContainer } from './compared-container';
 import { STEP_RISKS, imageStep } from './image-step';
-import type { Outcome } from './outcome';
+import type { DataOutcome } from './outcome';
 import { pageFor } from './page';
 import { VERSION_ANNOTATION } from '../../model/identity/labels';
 import { parseImage } from '../../software/image';
@@ -18,7 +18,7 @@ interface Objection {
 }
 
 /** Whether the new image can open what the old one has written. */
-export function comparePrograms(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+export function comparePrograms(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   if (next.release?.overruled !== undefined) {
     outcome.review(
       `container ${next.name}, image`,
@@ -34,7 +34,7 @@ export function comparePrograms(old: ComparedContainer, next: ComparedContainer,
 }
 
 /** For a server without data, whose scripts and settings must still work with the new release. */
-export function compareReleaseLines(old: ComparedContainer, next: ComparedContainer, outcome: Outcome): void {
+export function compareReleaseLines(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   report(ofUntestedLine(old, next), old, next, outcome);
 }
 
@@ -42,7 +42,7 @@ function report(
   objection: Objection | undefined,
   old: ComparedContainer,
   next: ComparedContainer,
-  outcome: Outcome,
+  outcome: DataOutcome,
 ): void {
   if (objection === undefined) return;
   if (objection.uncertain) {

@@ -4,7 +4,7 @@ import type { PodView } from '../../model/objects/pod-view';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, map, text } from '../../model/values/json';
 import { type Release, releaseOf } from '../../software/upgrades';
-import { type ClassServer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
+import { type ClassContainer, classServerOf, releaseOfClass } from '../../software/upgrades/class-release';
 
 /** The server that a container runs, and its version. */
 export function releaseIn(pod: PodView, { container }: ContainerView): Release | undefined {
@@ -14,7 +14,7 @@ export function releaseIn(pod: PodView, { container }: ContainerView): Release |
   return releaseOfClass(server, counterpart && classServerIn(pod.other, counterpart.container));
 }
 
-function classServerIn({ annotations }: SetView, container: Json): ClassServer | undefined {
+function classServerIn({ annotations }: SetView, container: Json): ClassContainer | undefined {
   const variables = list(container.env).map(map);
   return classServerOf({
     className: text(annotations[CLASS_ANNOTATION]),

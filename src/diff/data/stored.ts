@@ -1,5 +1,5 @@
 import type { ComparedContainer } from './compared-container';
-import type { Outcome } from './outcome';
+import type { DataOutcome } from './outcome';
 import { pageFor } from './page';
 import { dataMounts } from './volumes';
 import type { AppliedBy } from '../../check/engine/applied-by';
@@ -16,7 +16,7 @@ const OFTEN_STORED = /PASSWORD|COOKIE|(ENCRYPTION|SECRET|MASTER)_?KEY|(CLUSTER|N
 export function compareStored(
   old: ComparedContainer,
   next: ComparedContainer,
-  outcome: Outcome,
+  outcome: DataOutcome,
   appliedBy?: AppliedBy,
 ): void {
   const hasData = dataMounts(old).length > 0;
@@ -57,7 +57,7 @@ function compareSetting(
   fact: StoredSetting,
   old: ComparedContainer,
   next: ComparedContainer,
-  outcome: Outcome,
+  outcome: DataOutcome,
   appliedBy?: AppliedBy,
 ): void {
   const [previous, proposed] = [valueOf(fact, old, next), valueOf(fact, next, old)];

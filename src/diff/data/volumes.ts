@@ -5,7 +5,7 @@ import type { SetView } from '../../model/objects/set-view';
 import type { FieldPath } from '../../rules/rule';
 
 /** A folder on a volume. */
-export interface Location {
+export interface VolumeFolder {
   /** Identifies the volume, whatever its name in the pod. Hazard ids are made from it, so its wording must not change. */
   readonly volume: string;
   /** The volume as a message calls it. */
@@ -15,7 +15,7 @@ export interface Location {
   readonly keptBy?: 'template' | 'claim' | 'node' | 'server';
 }
 
-export interface Mount extends Location {
+export interface Mount extends VolumeFolder {
   readonly name: string;
   readonly at: string;
   readonly readOnly: boolean;
@@ -23,11 +23,11 @@ export interface Mount extends Location {
 }
 
 export const EMPTY_DIR = 'an emptyDir';
-const NO_VOLUME: Location = { volume: 'no volume', title: "the container's own file system", folder: '/' };
+const NO_VOLUME: VolumeFolder = { volume: 'no volume', title: "the container's own file system", folder: '/' };
 /** What pods mount of a node for other reasons than to keep data. */
 const SYSTEM_PATH = /^\/(sys|proc|dev|etc|run|lib|usr|var\/(run|log))(\/|$)/;
 
-function volumeOf(set: SetView, name: string): Location {
+function volumeOf(set: SetView, name: string): VolumeFolder {
   if (claimNames(set).has(name)) {
     return { volume: `claim template ${name}`, title: `the volume "${name}"`, folder: '/', keptBy: 'template' };
   }
@@ -93,7 +93,7 @@ export function mountOf(container: ComparedContainer, directory: string): Mount 
 }
 
 /** @param imageVolume a VOLUME of the image, which hides what is mounted above it */
-export function locationOf(container: ComparedContainer, directory: string, imageVolume?: string): Location {
+export function locationOf(container: ComparedContainer, directory: string, imageVolume?: string): VolumeFolder {
   const mount = mountOf(container, directory);
   if (mount === undefined) return NO_VOLUME;
   if (imageVolume !== undefined && isWithin(directory, imageVolume) && !isWithin(mount.at, imageVolume)) {
@@ -107,10 +107,10 @@ export function locationOf(container: ComparedContainer, directory: string, imag
   };
 }
 
-export function isSameLocation(one: Location, other: Location): boolean {
+export function isSameLocation(one: VolumeFolder, other: VolumeFolder): boolean {
   return one.volume === other.volume && one.folder === other.folder;
 }
 
-export function described({ title, folder, keptBy }: Location): string {
+export function described({ title, folder, keptBy }: VolumeFolder): string {
   return !keptBy || folder === '/' ? `on ${title}` : `in the directory ${folder} of ${title}`;
 }

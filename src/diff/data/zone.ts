@@ -1,5 +1,5 @@
 import { scalar } from './configuration';
-import type { Outcome } from './outcome';
+import type { DataOutcome } from './outcome';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
@@ -9,7 +9,7 @@ import { isSame } from '../engine/differences';
 const TOPOLOGY = { zone: /(^|\/)zone$/, region: /(^|\/)region$/, node: /(^|\/)hostname$/ };
 
 /** Whether the new pods may still run where the volumes of the old ones are. */
-export function compareZones(old: SetView, next: SetView, outcome: Outcome): void {
+export function compareZones(old: SetView, next: SetView, outcome: DataOutcome): void {
   const field = ['nodeSelector', 'affinity', 'nodeName'].find((each) => !isSame(old.pod[each], next.pod[each]));
   if (field === undefined) return;
   for (const [what, label] of Object.entries(TOPOLOGY)) {
@@ -35,13 +35,13 @@ export function compareZones(old: SetView, next: SetView, outcome: Outcome): voi
   }
 }
 
-interface Requirement {
+interface NodeRequirement {
   readonly operator: string;
   readonly values: readonly string[];
 }
 
 /** What a pod requires of a label: all requirements of any one term. */
-function termsOf({ pod }: SetView, label: RegExp): Requirement[][] {
+function termsOf({ pod }: SetView, label: RegExp): NodeRequirement[][] {
   const selector = { ...map(pod.nodeSelector), ...(pod.nodeName && { hostname: pod.nodeName }) };
   const always = Object.entries(selector).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
   const terms = list(pod.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms);
@@ -52,12 +52,12 @@ function termsOf({ pod }: SetView, label: RegExp): Requirement[][] {
   );
 }
 
-function allows(terms: readonly Requirement[][], value: string): boolean {
+function allows(terms: readonly NodeRequirement[][], value: string): boolean {
   return terms.some((term) => term.every(({ operator, values }) => values.includes(value) === (operator === 'In')));
 }
 
 /** All values that are allowed; undefined if a term leaves them open. */
-function namedIn(terms: readonly Requirement[][]): string[] | undefined {
+function namedIn(terms: readonly NodeRequirement[][]): string[] | undefined {
   if (!terms.every((term) => term.some(({ operator }) => operator === 'In'))) return undefined;
   return [...new Set(terms.flat().flatMap(({ values }) => values))].filter((value) => allows(terms, value));
 }

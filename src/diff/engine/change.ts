@@ -85,33 +85,33 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
 }
 
 /** The classification of a difference. */
-export type Verdict = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
+export type Classification = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
 
-export const none = (ruleId: string, message: string, severity: Severity = 'info'): Verdict => ({
+export const none = (ruleId: string, message: string, severity: Severity = 'info'): Classification => ({
   ruleId,
   severity,
   effect: 'none',
   message,
 });
-export const inPlace = (ruleId: string, message: string, severity: Severity = 'info'): Verdict => ({
+export const inPlace = (ruleId: string, message: string, severity: Severity = 'info'): Classification => ({
   ruleId,
   severity,
   effect: 'in-place',
   message,
 });
-export const rollingRestart = (ruleId: string, message: string, severity: Severity = 'info'): Verdict => ({
+export const rollingRestart = (ruleId: string, message: string, severity: Severity = 'info'): Classification => ({
   ruleId,
   severity,
   effect: 'rolling-restart',
   message,
 });
-export const hazard = (ruleId: string, message: string, severity: Severity = 'error'): Verdict => ({
+export const hazard = (ruleId: string, message: string, severity: Severity = 'error'): Classification => ({
   ruleId,
   severity,
   effect: 'hazard',
   message,
 });
-export const rejected = (ruleId: string, message: string): Verdict => ({
+export const rejected = (ruleId: string, message: string): Classification => ({
   ruleId,
   severity: 'error',
   effect: 'rejected',
@@ -119,7 +119,7 @@ export const rejected = (ruleId: string, message: string): Verdict => ({
 });
 
 /** A change that concerns an object as a whole, and none of its fields. */
-export function ofWholeObject(verdict: Verdict): FieldChange {
+export function ofWholeObject(verdict: Classification): FieldChange {
   return { path: [], before: [], from: undefined, to: undefined, ...verdict };
 }
 

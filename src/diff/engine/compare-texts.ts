@@ -8,7 +8,7 @@ import { Secrets } from '../../model/secrets';
 import type { Finding } from '../../rules/finding';
 import type { Json } from '../../rules/rule';
 import { entriesOf } from '../reports/entries';
-import type { Entry } from '../reports/entry';
+import type { ReportEntry } from '../reports/entry';
 import { Rows } from '../reports/rows';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { reviewKustomizations } from '../review/kustomize';
@@ -22,7 +22,7 @@ export interface PlacedChange extends Change, Pick<Finding, 'file' | 'line' | 'c
 export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | 'notices' | 'notJudged' | 'procedures'> {
   readonly changes: readonly PlacedChange[];
   /** The same changes as the text and Markdown reports show them. */
-  readonly entries: () => Entry[];
+  readonly entries: () => ReportEntry[];
 }
 
 export interface Rendering extends Pick<Texts, 'loaded'>, Partial<Pick<Texts, 'sources'>> {

@@ -1,10 +1,10 @@
 import { amountOf, written } from './quantity';
 import { isMap, list, map } from '../../model/values/json';
-import { Field, fieldsOf } from '../../rules/fields/known-fields';
+import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
 import type { Json } from '../../rules/rule';
 import { parseImage } from '../../software/image';
 
-type Struct = Record<string, any>;
+type FieldsToFill = Record<string, any>;
 
 /** What kubectl writes for itself and nobody declares. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -23,7 +23,7 @@ export function filledIn(object: Json, minor?: number, drops?: () => void): Json
   const type = `${String(apiVersion).replace(/v[0-9]\w*$/, 'v1')}/${String(kind)}`;
   const filled = fieldsOf(type)
     ? struct({ ...declared, spec: map(declared.spec) }, type, { minor, drops, template: false })
-    : (plain(declared) as Struct);
+    : (plain(declared) as FieldsToFill);
   if (type === 'v1/PersistentVolumeClaim' && isMap(filled.spec)) fillDataSources(filled.spec);
   const { labels, annotations } = map(filled.metadata);
   const { [LAST_APPLIED]: __, ...noted } = map(annotations);
@@ -35,7 +35,7 @@ export function filledIn(object: Json, minor?: number, drops?: () => void): Json
  *
  * @see kubernetes v1.37.3 pkg/api/persistentvolumeclaim/util.go (NormalizeDataSources)
  */
-function fillDataSources(spec: Struct): void {
+function fillDataSources(spec: FieldsToFill): void {
   if (spec.dataSource) spec.dataSourceRef ??= spec.dataSource;
   else if (spec.dataSourceRef && !spec.dataSourceRef.namespace) spec.dataSource = spec.dataSourceRef;
 }
@@ -68,7 +68,7 @@ const GATED: ReadonlyMap<string, number> = new Map([
 ]);
 const GATED_KEYS = new Set([...GATED.keys()].map((name) => name.split(' ')[1]));
 
-function isDropped(of: Field | undefined, type: string, key: string, minor: number): boolean {
+function isDropped(of: KnownField | undefined, type: string, key: string, minor: number): boolean {
   return (
     of === undefined ||
     minor < of.since ||
@@ -77,9 +77,9 @@ function isDropped(of: Field | undefined, type: string, key: string, minor: numb
   );
 }
 
-function struct(value: Struct, type: string, where: Where): Struct {
+function struct(value: FieldsToFill, type: string, where: Where): FieldsToFill {
   const fields = fieldsOf(type)!;
-  const found: Struct = {};
+  const found: FieldsToFill = {};
   for (const key of Object.keys(value)) {
     const held = value[key];
     if (held === null || held === undefined) continue;
@@ -204,7 +204,7 @@ const TYPES_WITH_QUANTITIES = new Set([
   'ResourceFieldSelector',
 ]);
 
-function quantities(found: Struct, type: string, template: boolean): void {
+function quantities(found: FieldsToFill, type: string, template: boolean): void {
   if (!TYPES_WITH_QUANTITIES.has(type)) return;
   const read = template ? written : amountOf;
   // A null has become '' by now, and the server stores it as 0.
@@ -221,11 +221,11 @@ function quantities(found: Struct, type: string, template: boolean): void {
 }
 
 /** Fields of a struct that get a value where none is written. */
-const fill = (values: Struct) => (found: Struct) => {
+const fill = (values: FieldsToFill) => (found: FieldsToFill) => {
   for (const key of Object.keys(values)) found[key] ??= values[key];
 };
 
-function container(found: Struct): void {
+function container(found: FieldsToFill): void {
   fill({
     imagePullPolicy: pullPolicy(found.image),
     terminationMessagePath: '/dev/termination-log',
@@ -247,7 +247,7 @@ function pullPolicy(value: unknown): string {
   return tag === 'latest' || (tag === '' && digest === '') ? 'Always' : 'IfNotPresent';
 }
 
-function claimTemplates(found: Struct): void {
+function claimTemplates(found: FieldsToFill): void {
   found.volumeClaimTemplates = list(found.volumeClaimTemplates).map((claim) => {
     const { name, labels, annotations } = map(claim?.metadata);
     return {
@@ -258,7 +258,7 @@ function claimTemplates(found: Struct): void {
 }
 
 /** @see kubernetes v1.37.3 pkg/apis/apps/v1/defaults.go (SetDefaults_StatefulSet) */
-function statefulSet(found: Struct): void {
+function statefulSet(found: FieldsToFill): void {
   fill({ podManagementPolicy: 'OrderedReady', replicas: 1, revisionHistoryLimit: 10 })(found);
   found.ordinals = { start: 0, ...map(found.ordinals) };
   const { type = 'RollingUpdate', rollingUpdate } = map(found.updateStrategy);
@@ -276,7 +276,7 @@ function statefulSet(found: Struct): void {
   claimTemplates(found);
 }
 
-function podSpec(found: Struct): void {
+function podSpec(found: FieldsToFill): void {
   const account = found.serviceAccountName ?? found.serviceAccount;
   // The server keeps both the same.
   delete found.serviceAccount;
@@ -290,13 +290,13 @@ function podSpec(found: Struct): void {
   })(found);
 }
 
-function volume(found: Struct): void {
+function volume(found: FieldsToFill): void {
   if (Object.keys(found).every((key) => key === 'name')) found.emptyDir = {};
   if (found.image) found.image = { pullPolicy: pullPolicy(found.image.reference), ...found.image };
 }
 
 /** @see kubernetes v1.37.3 pkg/apis/core/v1/defaults.go (SetDefaults_Service) */
-function service(found: Struct): void {
+function service(found: FieldsToFill): void {
   fill({ sessionAffinity: 'None', type: 'ClusterIP' })(found);
   if (found.sessionAffinity === 'None') delete found.sessionAffinityConfig;
   if (found.sessionAffinity === 'ClientIP' && found.sessionAffinityConfig?.clientIP?.timeoutSeconds === undefined) {
@@ -312,7 +312,7 @@ function service(found: Struct): void {
   if (list(found.clusterIPs).length === 1 && first === found.clusterIP) delete found.clusterIPs;
 }
 
-function servicePort(found: Struct): void {
+function servicePort(found: FieldsToFill): void {
   fill({ protocol: 'TCP' })(found);
   if (found.targetPort === undefined || found.targetPort === 0) found.targetPort = found.port;
 }
@@ -320,7 +320,7 @@ function servicePort(found: Struct): void {
 const MODE = fill({ defaultMode: 0o644 });
 
 /** @see kubernetes v1.37.3 pkg/apis/core/v1/defaults.go and pkg/apis/apps/v1/zz_generated.defaults.go */
-export const DEFAULTS: Readonly<Record<string, (found: Struct) => void>> = {
+export const DEFAULTS: Readonly<Record<string, (found: FieldsToFill) => void>> = {
   StatefulSetSpec: statefulSet,
   PodSpec: podSpec,
   Container: container,

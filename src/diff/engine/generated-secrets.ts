@@ -1,7 +1,7 @@
 import { nameOf } from './object-names';
 import type { Pair } from './pairs';
 import { APPLIED_BY, type AppliedBy } from '../../check/engine/applied-by';
-import { type Entry, entriesOf } from '../../model/objects/config-sources';
+import { type DataEntry, entriesOf } from '../../model/objects/config-sources';
 import { ObjectSet } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import { map } from '../../model/values/json';
@@ -84,7 +84,7 @@ function keysFollowingGenerated(old: Json, next: Json): string[] {
 }
 
 function keysWhere(old: Json, next: Json, test: (from: string, to: string) => boolean): string[] {
-  const before: ReadonlyMap<string, Entry> = entriesOf(old);
+  const before: ReadonlyMap<string, DataEntry> = entriesOf(old);
   return [...entriesOf(next)].flatMap(([key, { content }]) => {
     const previous = before.get(key)?.content;
     return previous !== undefined && previous !== content && test(previous, content) ? key : [];

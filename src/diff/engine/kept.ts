@@ -2,7 +2,7 @@ import { LAST_APPLIED } from './filled-in';
 import { isMap, list, map, text } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 
-type Struct = Record<string, any>;
+type FieldsToKeep = Record<string, any>;
 
 /** Set by `kubectl rollout restart`; nobody declares it, and an apply leaves it there. */
 const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
@@ -36,7 +36,7 @@ export function withKept(live: Json, declared: Json): Json {
   };
 }
 
-export function lastApplied(live: Json): Struct | undefined {
+export function lastApplied(live: Json): FieldsToKeep | undefined {
   try {
     const applied = JSON.parse(text(map(live.metadata.annotations)[LAST_APPLIED]) ?? 'null');
     return applied === null ? undefined : map(applied);
@@ -56,8 +56,8 @@ const UNIONS = new Set([
   'lifecycle',
 ]);
 
-function merged(live: Struct, applied: Struct, declared: Struct): Struct {
-  const found: Struct = { ...declared };
+function merged(live: FieldsToKeep, applied: FieldsToKeep, declared: FieldsToKeep): FieldsToKeep {
+  const found: FieldsToKeep = { ...declared };
   for (const key of Object.keys(live)) {
     const next = declared[key];
     if (next === undefined && !(key in applied) && key !== 'status') {
@@ -99,6 +99,6 @@ export function withAllocated(old: Json, next: Json): Json {
   return { ...next, spec };
 }
 
-function hasNodePorts({ type }: Struct): boolean {
+function hasNodePorts({ type }: FieldsToKeep): boolean {
   return type === 'NodePort' || type === 'LoadBalancer';
 }

@@ -1,20 +1,20 @@
 import type { Edit } from './edit';
 import { hunksOf, linesOf } from './line-differences';
-import type { Loaded } from '../../check/engine/load';
-import { Places } from '../../check/engine/place';
+import type { LoadedObject } from '../../check/engine/load';
+import { PositionFinder } from '../../check/engine/place';
 import { Lines, type Source } from '../../check/engine/source';
 import type { Finding } from '../../rules/finding';
 import type { Json } from '../../rules/rule';
 
-export type Location = Pick<Finding, 'file' | 'line' | 'column'>;
+export type FileLocation = Pick<Finding, 'file' | 'line' | 'column'>;
 
 /** Finds the file, line and column of an edit. */
 export class Locations {
-  private readonly places = new Places();
-  private readonly origins: ReadonlyMap<Json, Loaded>;
+  private readonly places = new PositionFinder();
+  private readonly origins: ReadonlyMap<Json, LoadedObject>;
   private readonly lines = new Map<Source, Lines>();
 
-  constructor(loaded: readonly Loaded[]) {
+  constructor(loaded: readonly LoadedObject[]) {
     this.origins = new Map(loaded.map((each) => [each.object, each]));
   }
 
@@ -23,13 +23,13 @@ export class Locations {
   }
 
   /** Empty if the object was not read from a text. */
-  of({ place }: Pick<Edit, 'place'>): Location {
+  of({ place }: Pick<Edit, 'place'>): FileLocation {
     const loaded = this.origins.get(place.object);
     return loaded === undefined ? {} : { file: loaded.source.file, ...this.places.ofField(loaded, place.path) };
   }
 
   /** The same, but the first changed line of a text that is written as a block. */
-  ofChangedLine(edit: Edit): Location {
+  ofChangedLine(edit: Edit): FileLocation {
     const ofField = this.of(edit);
     const source = this.origins.get(edit.place.object)?.source;
     if (source === undefined || typeof edit.to !== 'string' || !edit.to.includes('\n')) return ofField;

@@ -128,14 +128,14 @@ export function withOldPodSpelling(old: Json, next: Json): Json {
 }
 
 /** One version of an object: as it is written, as it is stored, and the rendering that has it. */
-export interface Version {
+export interface ObjectVersion {
   readonly written: Json;
   readonly stored: Json;
   readonly rendering: Sets;
 }
 
 /** A new Service or PodDisruptionBudget as it is stored, with the old spelling wherever both mean the same. Other kinds stay as they are. */
-export function withOldSpelling(old: Version, next: Version): Json {
+export function withOldSpelling(old: ObjectVersion, next: ObjectVersion): Json {
   const { kind } = next.written;
   if ((kind !== 'Service' && kind !== 'PodDisruptionBudget') || isSame(old.stored.spec, next.stored.spec)) {
     return next.stored;
@@ -144,7 +144,7 @@ export function withOldSpelling(old: Version, next: Version): Json {
   return { ...next.stored, spec: spelledLike('spec', old.stored.spec, next.stored.spec, ports) };
 }
 
-function portsBehind({ written, rendering }: Version): Ports {
+function portsBehind({ written, rendering }: ObjectVersion): Ports {
   const matchLabels = map(map(written.spec).selector);
   if (Object.keys(matchLabels).length === 0) return [];
   return workloadsOf(rendering.all)

@@ -1,7 +1,7 @@
 import { isUnusable, CHECK_STDIN } from '../../check/engine/input-rules';
 import { KUSTOMIZED, kustomized } from '../../check/engine/kustomization';
 import { made } from '../../check/engine/made-finding';
-import { Places } from '../../check/engine/place';
+import { PositionFinder } from '../../check/engine/place';
 import { Redactor } from '../../check/engine/redactor';
 import type { Texts } from '../../check/engine/texts';
 import { text } from '../../model/values/json';
@@ -35,7 +35,7 @@ export function problemsOf(which: string, all: Texts, command: string, mayBeEmpt
     all.sources,
     all.loaded.map(({ object }) => object),
   );
-  const places = new Places();
+  const places = new PositionFinder();
   const found = [...all.findings(places)].map((finding) => redactor.finding(finding));
   const line = (finding: Finding) => {
     const { ruleId, file, line: at, column, message, fix } = finding;
@@ -65,7 +65,7 @@ export function problemsOf(which: string, all: Texts, command: string, mayBeEmpt
  * Old StatefulSets and PVCs that cannot be paired with their new versions, which would then count as new. In the new manifests, the same
  * mistake is reported as a removal.
  */
-function unpairable({ loaded }: Texts, places: Places): Finding[] {
+function unpairable({ loaded }: Texts, places: PositionFinder): Finding[] {
   return loaded.flatMap((each) => {
     const { apiVersion, kind, metadata } = each.object;
     if (!HOLDS_DATA.has(kind) || (text(apiVersion) && text(metadata?.name ?? metadata?.generateName))) return [];

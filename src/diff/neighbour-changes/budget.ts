@@ -4,7 +4,7 @@ import { allowedDisruptions, desiredHealthy } from '../../model/values/budget-ar
 import { map } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
 import type { Json } from '../../rules/rule';
-import { type FieldChange, type Verdict, hazard, inPlace, none } from '../engine/change';
+import { type FieldChange, type Classification, hazard, inPlace, none } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 import { isQuorum, votersOf } from '../set-changes';
 
@@ -16,7 +16,7 @@ export function changesOfBudget(change: NeighbourChange): FieldChange[] {
   }));
 }
 
-function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Difference): Verdict {
+function judge({ old, next, sets }: NeighbourChange, { path: [top, field] }: Difference): Classification {
   if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PDB do not affect evictions');
   const protectedSets = sets.filter((set) => selects(old.spec?.selector, podLabelsOf(set)));
   const isStillSelected = (set: Json): boolean => selects(next.spec?.selector, podLabelsOf(set));

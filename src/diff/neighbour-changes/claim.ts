@@ -3,7 +3,7 @@ import { APP_COMPONENT, GROWN_LABEL, NEVER_PRUNED, RESTORE_RECEIPT_COMPONENT } f
 import { map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
-import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../engine/change';
+import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 import { LAST_APPLIED } from '../engine/filled-in';
 import { amountOf } from '../engine/quantity';
@@ -25,7 +25,7 @@ export function isGrown(object: Json): boolean {
  *
  * @see kubectl v0.28.15 pkg/cmd/apply/prune.go L118: only what has the annotation of an apply is pruned
  */
-export function claimRemoved(claim: Json): Verdict {
+export function claimRemoved(claim: Json): Classification {
   if (map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT) {
     return inPlace(
       'diff-removed',
@@ -54,7 +54,7 @@ function withKeptSource(old: Json, next: Json): Json {
 }
 
 /** @see kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2254-2266; v1.37.3 L2598-2622 */
-function judge({ path, from, to }: Difference): Verdict {
+function judge({ path, from, to }: Difference): Classification {
   const [top, field] = path;
   if (path[2] === GROWN_LABEL && from === undefined) return inPlace('diff-claim-rendered', ENTERS_MANIFESTS, 'warning');
   if (top === 'metadata') return none('diff-metadata', 'the labels and annotations of a PVC do not affect its volume');

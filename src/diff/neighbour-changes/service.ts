@@ -2,7 +2,7 @@ import { type NeighbourChange, podLabelsOf } from './neighbour-change';
 import { list } from '../../model/values/json';
 import { mapSelects } from '../../model/values/selector';
 import type { Json } from '../../rules/rule';
-import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../engine/change';
+import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
 import { type Difference, differences } from '../engine/differences';
 
 const IMMEDIATE = 'takes effect immediately; no pod restarts';
@@ -29,7 +29,7 @@ function removalOfNone(): FieldChange {
   return { path, before: path, from: 'None', to: undefined, ...verdict };
 }
 
-function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Verdict {
+function judge(change: NeighbourChange, { path: [top, field], from, to }: Difference): Classification {
   if (top === 'metadata') {
     return none('diff-metadata', 'the labels and annotations of a Service do not affect its addresses');
   }
@@ -66,7 +66,7 @@ function judge(change: NeighbourChange, { path: [top, field], from, to }: Differ
   }
 }
 
-function judgeClusterIp({ next, minor }: NeighbourChange): Verdict {
+function judgeClusterIp({ next, minor }: NeighbourChange): Classification {
   const { type, clusterIP, clusterIPs } = next.spec;
   if (type === 'ExternalName') {
     return inPlace('diff-service-cluster-ip', 'a Service of type ExternalName has no cluster IP');
@@ -75,7 +75,7 @@ function judgeClusterIp({ next, minor }: NeighbourChange): Verdict {
   return refusal('diff-service-cluster-ip', `spec.clusterIPs[0]: Invalid value: ${value}: may not change once set`);
 }
 
-function judgeType({ next, isGoverning }: NeighbourChange, type: string): Verdict {
+function judgeType({ next, isGoverning }: NeighbourChange, type: string): Classification {
   if (next.spec.clusterIP === 'None' && type !== 'ClusterIP' && type !== 'ExternalName') {
     return refusal(
       'diff-service-type',
@@ -87,7 +87,7 @@ function judgeType({ next, isGoverning }: NeighbourChange, type: string): Verdic
     : inPlace('diff-service-type', IMMEDIATE);
 }
 
-function judgeSelector({ old, next, sets }: NeighbourChange): Verdict {
+function judgeSelector({ old, next, sets }: NeighbourChange): Classification {
   const served = sets.filter((set) => mapSelects(old.spec.selector, podLabelsOf(set)));
   if (served.length === 0 || served.some((set) => mapSelects(next.spec.selector, podLabelsOf(set)))) {
     return inPlace('diff-service-selector', IMMEDIATE);
@@ -98,6 +98,6 @@ function judgeSelector({ old, next, sets }: NeighbourChange): Verdict {
   );
 }
 
-function refusal(ruleId: string, messageOfServer: string): Verdict {
+function refusal(ruleId: string, messageOfServer: string): Classification {
   return rejected(ruleId, `the API server rejects the Service: ${messageOfServer}`);
 }

@@ -1,6 +1,6 @@
 import type { AppliedBy } from '../../check/engine/applied-by';
 import { RECEIPT_SUFFIX } from '../../model/identity/backups';
-import { type Reference, referencesOf } from '../../model/objects/references';
+import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
@@ -10,7 +10,7 @@ import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
 /** What happens to the pods without an object of each kind. A removed PVC has a hazard of its own, and bound PVCs need no StorageClass. */
-const OUTCOMES: Partial<Record<Reference['kind'], string>> = {
+const OUTCOMES: Partial<Record<RequiredObject['kind'], string>> = {
   ConfigMap: 'a pod that restarts cannot start again',
   Secret: 'a pod that restarts cannot start again',
   ServiceAccount: 'the tokens of the running pods stop working, and no new pod can be created',
@@ -78,7 +78,7 @@ function isBuiltIn({ apiVersion }: Json): boolean {
 }
 
 /** The old object that was, or created, what a pod needs; undefined if the new manifests provide it too, or the old ones did not. */
-function lostSourceOf({ kind, name }: Reference, set: SetView, renderings: Renderings): Json | undefined {
+function lostSourceOf({ kind, name }: RequiredObject, set: SetView, renderings: Renderings): Json | undefined {
   const { before, after } = renderings;
   if (kind === 'ServiceAccount' && name === 'default') return undefined;
   if (after.provider(kind, set.namespace, name) !== undefined || renderings.isGenerated(kind, name)) return undefined;

@@ -2,7 +2,7 @@ import { judgeData } from './data-hazards';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../rules/rule';
-import { type Verdict, hazard, inPlace, none, ofWholeObject } from '../engine/change';
+import { type Classification, hazard, inPlace, none, ofWholeObject } from '../engine/change';
 import { filledIn } from '../engine/filled-in';
 import { nameOf } from '../engine/object-names';
 import type { Renderings } from '../engine/renderings';
@@ -40,7 +40,7 @@ export function reportRemovedNamespaces({ live, before, paired }: Renderings, re
 }
 
 /** A StatefulSet becomes a Deployment with the same name, or the other way round. */
-function judgeOtherKind(old: Json, next: Json, renderings: Renderings, results: Results): Verdict {
+function judgeOtherKind(old: Json, next: Json, renderings: Renderings, results: Results): Classification {
   const what = `this ${old.kind} becomes a ${next.kind}`;
   if (!keepsClaims(renderings.before.viewOf(old), renderings.after.viewOf(next))) {
     return hazard('diff-kind-changed', `${what}: its PVCs and their data are not carried over`);
@@ -60,7 +60,7 @@ function keepsClaims(old: SetView, next: SetView): boolean {
   return old.claims.length === 0 && oldClaims.length > 0 && oldClaims.every((claim) => newClaims.includes(claim));
 }
 
-function judgeRemoval(old: Json, renderings: Renderings): Verdict | undefined {
+function judgeRemoval(old: Json, renderings: Renderings): Classification | undefined {
   if (old.kind === 'Deployment') return undefined;
   if (renderings.live) return judgeLiveObject(old, renderings);
   switch (old.kind) {
@@ -76,7 +76,7 @@ function judgeRemoval(old: Json, renderings: Renderings): Verdict | undefined {
 }
 
 /** An object that is in the cluster and not in the manifests may never have been part of them. */
-function judgeLiveObject(old: Json, { before }: Renderings): Verdict | undefined {
+function judgeLiveObject(old: Json, { before }: Renderings): Classification | undefined {
   // The StatefulSet controller creates these PVCs, so they are in no manifest.
   if (old.kind === 'PersistentVolumeClaim' && before.of(old) !== undefined) return undefined;
   return none(
@@ -85,7 +85,7 @@ function judgeLiveObject(old: Json, { before }: Renderings): Verdict | undefined
   );
 }
 
-function judgeRemovedService(service: Json, renderings: Renderings): Verdict {
+function judgeRemovedService(service: Json, renderings: Renderings): Classification {
   if (renderings.remaining(renderings.before.namedBy(service)).length > 0) {
     return hazard(
       'diff-prune-order',
@@ -98,7 +98,7 @@ function judgeRemovedService(service: Json, renderings: Renderings): Verdict {
   );
 }
 
-function judgeRemovedBudget(budget: Json, renderings: Renderings): Verdict {
+function judgeRemovedBudget(budget: Json, renderings: Renderings): Classification {
   const hasNoBudgetLeft = (set: Json): boolean => {
     const successor = renderings.successorOf(set);
     return successor !== undefined && renderings.after.budgetsOf(successor).length === 0;

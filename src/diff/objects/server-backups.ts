@@ -10,7 +10,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, text } from '../../model/values/json';
 import type { FieldPath } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
-import { type FieldChange, type Verdict, hazard, none, ofWholeObject } from '../engine/change';
+import { type FieldChange, type Classification, hazard, none, ofWholeObject } from '../engine/change';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
@@ -27,7 +27,7 @@ export function reportServerBackups(renderings: Renderings, results: Results): v
   }
 }
 
-function* backupVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
+function* backupVerdicts(before: SetView, after: SetView): Iterable<Classification> {
   const [old, next] = [backupPodOf(before), backupPodOf(after)];
   if (old === undefined) return;
   if (next === undefined) {
@@ -53,7 +53,7 @@ function* backupVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
   yield none('diff-backups-moved', message, 'warning');
 }
 
-function* restoreVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
+function* restoreVerdicts(before: SetView, after: SetView): Iterable<Classification> {
   if (hasRestore(before) || !hasRestore(after)) return;
   const message = 'restoreFrom has no effect on a server that has already started, even if its database is empty';
   yield { ...none('diff-restore-not-loaded', message, 'warning'), page: `${PAGE}#if-the-server-has-started-empty` };

@@ -4,7 +4,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { list, map, text } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
 import { manualPage } from '../../text/manual';
-import { type Verdict, inPlace, none, ofWholeObject } from '../engine/change';
+import { type Classification, inPlace, none, ofWholeObject } from '../engine/change';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
@@ -23,7 +23,7 @@ export function reportSqlServers(renderings: Renderings, results: Results): void
   }
 }
 
-function* grantVerdicts(before: SetView, after: SetView, live: boolean): Iterable<Verdict> {
+function* grantVerdicts(before: SetView, after: SetView, live: boolean): Iterable<Classification> {
   const [oldGrants, nextGrants] = [grantsOf(before), grantsOf(after)];
   const [old, next] = [new Set(oldGrants.flatMap(partsOf)), new Set(nextGrants.flatMap(partsOf))];
   const removed = [...old].filter((each) => !next.has(each));
@@ -94,7 +94,7 @@ function partsOf({ access, database, user, extensions }: Grant): string[] {
   ];
 }
 
-function* initScriptVerdicts(before: SetView, after: SetView): Iterable<Verdict> {
+function* initScriptVerdicts(before: SetView, after: SetView): Iterable<Classification> {
   const [old, next] = [initScriptsOf(before), initScriptsOf(after)];
   if (old === undefined || next === undefined) return;
   const changed = Object.keys(next).filter((file) => old[file] !== next[file]);

@@ -1,4 +1,4 @@
-import type { Condition, Step } from './procedure';
+import type { Precondition, Step } from './procedure';
 import { quoted } from './shell';
 import type { Transition, SetCommands } from './transition';
 import { claimName } from '../../model/identity/names';
@@ -10,12 +10,12 @@ import { isLarger, written } from '../engine/quantity';
 /** What the larger claims of a new set need: the API server lets a claim grow by itself, and no claim template. */
 export interface Growth {
   /** Names the way without a procedure, so it comes first. */
-  readonly alternative: readonly Condition[];
-  readonly before: readonly Condition[];
+  readonly alternative: readonly Precondition[];
+  readonly before: readonly Precondition[];
   readonly steps: readonly Step[];
 }
 
-const GROW_TO: Condition = {
+const GROW_TO: Precondition = {
   what: `with a StatefulWorkload or a server class, you can expand the volumes without manual steps: leave storage unchanged and set growTo, as described in ${manualPage('guides/growing-a-volume.md')}`,
 };
 

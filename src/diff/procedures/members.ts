@@ -4,7 +4,7 @@ import { PAUSED, SetCommands, type Transition } from './transition';
 import { claimName, podName } from '../../model/identity/names';
 import { commandLine } from '../../model/objects/container-inputs';
 import type { Json } from '../../rules/rule';
-import type { Joiner, MemberSteps, Names } from '../../software/upgrades/upgrades';
+import type { Joiner, MemberSteps, SettingPatterns } from '../../software/upgrades/upgrades';
 import type { ComparedContainer } from '../data/compared-container';
 import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';
@@ -124,7 +124,7 @@ class MemberWriter {
   }
 
   /** A JSON patch for a setting that is an argument or a variable of its own. */
-  private replacement(names: Names, value: string): object {
+  private replacement(names: SettingPatterns, value: string): object {
     const setting = this.old.writtenValuesOf(names).at(0);
     const path = `/${setting?.origin.join('/')}`;
     const word = commandLine(this.old.holder).find((each) => isSame(each.path, setting?.origin))?.word;
@@ -143,7 +143,7 @@ class MemberWriter {
       commands,
     } = this;
     const ordinal = old.spec.ordinals.start + index;
-    const setting = (names: Names) => {
+    const setting = (names: SettingPatterns) => {
       const [first, ...more] = container.inPod(ordinal).ownValuesOf(names);
       this.isComplete &&=
         first !== undefined &&

@@ -1,5 +1,5 @@
 /** What must hold before the first step. */
-export interface Condition {
+export interface Precondition {
   readonly what: string;
   /** How it is seen; undefined where no command can tell. */
   readonly command?: string;
@@ -21,7 +21,7 @@ export interface Step {
 export interface ManualSteps {
   /** The changes that need it. */
   readonly ruleIds: readonly string[];
-  readonly before: readonly Condition[];
+  readonly before: readonly Precondition[];
   readonly steps: readonly Step[];
   /** From whichever step. Empty where the way back is the procedure for the opposite change. */
   readonly back: readonly Step[];

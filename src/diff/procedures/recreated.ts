@@ -1,5 +1,5 @@
 import { grownClaims } from './grown-claims';
-import type { Condition, Step, ManualSteps } from './procedure';
+import type { Precondition, Step, ManualSteps } from './procedure';
 import { notTrackedByLabel, PAUSED, Transition, SetCommands } from './transition';
 import { COPYING_PAGE } from '../../software/copying';
 import type { FieldChange } from '../engine/change';
@@ -26,7 +26,7 @@ const MAY_ACCOMPANY = new Set([
   'diff-revision-history-limit',
 ]);
 
-const MOVES_NO_DATA: Condition = {
+const MOVES_NO_DATA: Precondition = {
   what:
     'you want the new StorageClass only for PVCs that are created later: these steps move no data, ' +
     `and the existing PVCs keep their class. To move the data of Postgres, MySQL or Redis, see ${COPYING_PAGE}`,
@@ -97,7 +97,7 @@ function isOfStorageClass({ path }: FieldChange): boolean {
   return path.includes('storageClassName');
 }
 
-function before({ old }: Transition, target: SetCommands): Condition[] {
+function before({ old }: Transition, target: SetCommands): Precondition[] {
   return [
     PAUSED,
     ...notTrackedByLabel(old),

@@ -1,4 +1,4 @@
-import type { Condition, Step } from './procedure';
+import type { Precondition, Step } from './procedure';
 import { quoted } from './shell';
 import { claimName, podName } from '../../model/identity/names';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -30,7 +30,7 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
 }
 
 /** A controller that heals would undo the steps, or make the whole change at once. */
-export const PAUSED: Condition = {
+export const PAUSED: Precondition = {
   what:
     'nothing else applies the StatefulSet during these steps: pause Argo CD, ' +
     'Flux and operators before the merge, and resume them after the last step',
@@ -40,7 +40,7 @@ export const PAUSED: Condition = {
 const INSTANCE = 'app.kubernetes.io/instance';
 
 /** For a set that is deleted or made by hand. A pause is not enough: Argo CD 2.14 was seen to prune the claims of the new set when it was resumed. */
-export function notTrackedByLabel(...sets: readonly Json[]): Condition[] {
+export function notTrackedByLabel(...sets: readonly Json[]): Precondition[] {
   const labels = sets.flatMap(({ spec }) => [spec.selector?.matchLabels, spec.template?.metadata?.labels]);
   return labels.some((each) => INSTANCE in map(each))
     ? [
@@ -57,7 +57,7 @@ export function notTrackedByLabel(...sets: readonly Json[]): Condition[] {
 }
 
 /** Whom a command looks at. */
-interface Members {
+interface AddressedMembers {
   /**
    * Pods that stay the same ones.
    *
@@ -112,7 +112,7 @@ export class SetCommands {
   }
 
   /** Whether everybody is there before it begins. */
-  get ready(): Condition {
+  get ready(): Precondition {
     return {
       what: 'all pods are ready',
       command: `kubectl get statefulset ${this.set} -o jsonpath='{.status.readyReplicas}'`,
@@ -131,7 +131,7 @@ export class SetCommands {
     };
   }
 
-  retains(when: 'whenDeleted' | 'whenScaled'): Condition {
+  retains(when: 'whenDeleted' | 'whenScaled'): Precondition {
     return {
       what:
         when === 'whenDeleted'
@@ -143,7 +143,7 @@ export class SetCommands {
   }
 
   /** A command that prints names and uids of pods and of all claims; names alone where there is nothing that stays the same. */
-  members({ names = this.pods, pods = names }: Members = {}): string {
+  members({ names = this.pods, pods = names }: AddressedMembers = {}): string {
     const all = [...pods.map((pod) => `pod/${pod}`), ...this.claims.map((claim) => `pvc/${claim}`)];
     if (all.length === 0) {
       return `kubectl get ${names.length === 0 ? `statefulset ${this.transition.name}` : `pod ${names.join(' ')}`}${this.at} -o name`;

@@ -1,7 +1,7 @@
-import type { Entry, Gist, Level, Owner } from './entry';
+import type { ReportEntry, Gist, EntryLevel, EntryOwner } from './entry';
 import { ownPartEntries } from './own-part-entries';
 import { reviewEntries } from './review-entries';
-import { type Row, type Rows, nameOfPlace } from './rows';
+import { type ReportRow, type Rows, nameOfPlace } from './rows';
 import { ShownFields } from './shown-fields';
 import { shortenDigests } from './values';
 import { push } from '../../model/objects/selector-index';
@@ -19,7 +19,7 @@ const ABOUT_RESTART = new Set(['diff-template', 'diff-partition-left']);
 const MOST_CAUSES = 2;
 
 /** Sorts the changes and the concerns of a comparison into entries, so that each change is in one of them. */
-export function entriesOf(comparison: Comparison, rows: Rows, secrets: Secrets): Entry[] {
+export function entriesOf(comparison: Comparison, rows: Rows, secrets: Secrets): ReportEntry[] {
   return new Sorting(comparison, rows, secrets).entries();
 }
 
@@ -40,7 +40,7 @@ class Sorting {
     this.shown = new ShownFields(comparison.successorOf);
   }
 
-  entries(): Entry[] {
+  entries(): ReportEntry[] {
     const { changes, reviews, ownParts } = this.comparison;
     const isSerious = ({ effect }: Change): boolean => effect === 'hazard' || effect === 'rejected';
     const serious = changes.filter(isSerious);
@@ -66,7 +66,7 @@ class Sorting {
     ];
   }
 
-  private ofOtherChange(change: Change, isListed: boolean): Entry[] {
+  private ofOtherChange(change: Change, isListed: boolean): ReportEntry[] {
     const isWarning = change.severity !== 'info' && !isListed;
     const warnings = isWarning ? this.ofRule(change, 'warning') : [];
     if (isWarning && !this.isAboutRestart(change)) return warnings;
@@ -74,7 +74,7 @@ class Sorting {
     return [...warnings, ...rest.map((edit) => this.ofUnshownEdit(change, edit))];
   }
 
-  private ofRule(change: Change, level: Level): Entry[] {
+  private ofRule(change: Change, level: EntryLevel): ReportEntry[] {
     const { finding } = this.comparison.detailsOf(change);
     const place = this.comparison.placeOf(change)!;
     const owner = this.ownerOf(change);
@@ -109,7 +109,7 @@ class Sorting {
     return ofHazard !== undefined;
   }
 
-  private rowsOf(change: Change, level: Level): Row[] {
+  private rowsOf(change: Change, level: EntryLevel): ReportRow[] {
     const place = this.comparison.placeOf(change)!;
     if (this.isAboutRestart(change)) {
       return [{ ...this.rows.at(place, 'the pod template'), values: this.changesOfTemplate(change) }];
@@ -137,7 +137,7 @@ class Sorting {
   }
 
   /** A change that no hazard and no concern is about. It is harmless only if diff has reviewed its object. */
-  private ofUnshownEdit(change: Change, edit: Edit): Entry {
+  private ofUnshownEdit(change: Change, edit: Edit): ReportEntry {
     const owner = this.ownerOf(change);
     const isWhole = edit.from === undefined && edit.to === undefined;
     const isAdded = change.ruleId === 'diff-added';
@@ -169,19 +169,19 @@ class Sorting {
     return shortenDigests(this.secrets.hideInFinding({ message }, place).message);
   }
 
-  private ownerOf(change: Change): Owner {
+  private ownerOf(change: Change): EntryOwner {
     const { kind, namespace, name } = change;
     const set = this.comparison.setOf(change);
     return set === undefined ? { kind, namespace, name } : { kind: 'StatefulSet', ...set };
   }
 }
 
-function levelOf({ effect, accepted }: Change): Level {
+function levelOf({ effect, accepted }: Change): EntryLevel {
   if (effect === 'rejected') return 'rejected';
   return accepted === undefined ? 'hazard' : 'accepted';
 }
 
-function gistOf(place: ChangePlace, { values }: Row): Gist {
+function gistOf(place: ChangePlace, { values }: ReportRow): Gist {
   const { object, path } = place;
   const named = (text: string): Gist => ({ text, hasValues: false });
   if (path.length === 0) return named(`new ${nameOfPlace(place)}`);

@@ -1,4 +1,4 @@
-import type { Row } from './rows';
+import type { ReportRow } from './rows';
 import type { Accept, Change } from '../engine/change';
 
 /**
@@ -15,16 +15,16 @@ export const LEVELS = [
   'built-in',
   'harmless',
 ] as const;
-export type Level = (typeof LEVELS)[number];
+export type EntryLevel = (typeof LEVELS)[number];
 
 /** The StatefulSet under which an entry is listed, or an object that belongs to none. */
-export type Owner = Pick<Change, 'kind' | 'namespace' | 'name'>;
+export type EntryOwner = Pick<Change, 'kind' | 'namespace' | 'name'>;
 
 /** Some changed fields, and what a report says about them. It holds no secrets. */
-export interface Entry {
-  readonly owner: Owner;
-  readonly level: Level;
-  readonly rows: readonly Row[];
+export interface ReportEntry {
+  readonly owner: EntryOwner;
+  readonly level: EntryLevel;
+  readonly rows: readonly ReportRow[];
   /** What happens, or what could go wrong. */
   readonly message: string;
   /** Whether the message is repeated for each entry that has it. Any other risk is told once for a StatefulSet. */
@@ -34,7 +34,7 @@ export interface Entry {
   /** Further remarks on the same fields. */
   readonly remarks?: readonly string[];
   /** How to accept a hazard, and the object that gets the annotation. */
-  readonly accept?: Accept & { readonly object: Owner };
+  readonly accept?: Accept & { readonly object: EntryOwner };
   /** Entries of one level are listed by this number, the lowest first. */
   readonly order?: number;
   /** For a harmless change: what the line that counts them says about it. */
@@ -47,6 +47,6 @@ export interface Gist {
   readonly hasValues: boolean;
 }
 
-export function isStopping({ level }: Pick<Entry, 'level'>): boolean {
+export function isStopping({ level }: Pick<ReportEntry, 'level'>): boolean {
   return level === 'rejected' || level === 'hazard';
 }

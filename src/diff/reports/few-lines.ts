@@ -7,7 +7,7 @@ export interface FewLines {
 }
 
 /** An old line and the new line in its place. One of them may be missing. */
-interface Pair {
+interface LinePair {
   readonly old?: ChangedLine;
   next?: ChangedLine;
 }
@@ -29,8 +29,8 @@ export function fewLines(all: readonly ChangedLine[], most: number): FewLines {
   return { shown, rest: `… and ${counts.map((each) => each.join(' more ')).join(' and ')} lines (see --all)` };
 }
 
-function pairsOf(lines: readonly ChangedLine[]): Pair[] {
-  const pairs: Pair[] = [];
+function pairsOf(lines: readonly ChangedLine[]): LinePair[] {
+  const pairs: LinePair[] = [];
   let unpaired = 0;
   for (const line of lines) {
     if (line.sign === '-') {

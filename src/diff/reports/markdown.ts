@@ -1,7 +1,7 @@
 import type { ChangedLine } from './changed-lines';
-import type { Entry, Level } from './entry';
+import type { ReportEntry, EntryLevel } from './entry';
 import { fewLines } from './few-lines';
-import { type Part, partsOf } from './parts';
+import { type ReportPart, partsOf } from './parts';
 import {
   type ChangesReport,
   HOW_TO_ACCEPT,
@@ -11,7 +11,7 @@ import {
   restartsOf,
   totalsOf,
 } from './report';
-import type { Row } from './rows';
+import type { ReportRow } from './rows';
 import { MANUAL_STEPS, scriptOf } from './script';
 import { counted, subject } from '../../check/reports/report';
 import { oneLine } from '../../text/printable';
@@ -30,7 +30,7 @@ const MOST_LINES = 40;
 /** The line that counts the harmless changes is about this long. */
 const SUMMARY_LENGTH = 160;
 
-const SECTIONS: ReadonlyArray<readonly [title: string, levels: readonly Level[]]> = [
+const SECTIONS: ReadonlyArray<readonly [title: string, levels: readonly EntryLevel[]]> = [
   ['Needs action before it is applied', ['rejected', 'hazard']],
   ['Accepted hazards', ['accepted']],
   ['Changes to review', ['warning', 'review']],
@@ -41,9 +41,9 @@ const SECTIONS: ReadonlyArray<readonly [title: string, levels: readonly Level[]]
 export function markdownChanges(report: ChangesReport): string {
   const parts = partsOf(report.entries(), report);
   const { counts, seen } = totalsOf(report, parts);
-  const page = new Page();
+  const page = new MarkdownPage();
   page.add(`${MARKER}\n**${counts}**: ${seen}`);
-  const introduced = new Set<Part>();
+  const introduced = new Set<ReportPart>();
   for (const [title, levels] of SECTIONS) {
     const items = parts.flatMap((part) => {
       const entries = part.entries.filter((entry) => levels.includes(sectionLevelOf(entry, part, report)));
@@ -63,13 +63,13 @@ export function markdownChanges(report: ChangesReport): string {
 }
 
 /** The line that counts harmless changes follows the other entries of its StatefulSet. */
-function sectionLevelOf({ level }: Entry, { entries }: Part, { showsAll }: ChangesReport): Level {
+function sectionLevelOf({ level }: ReportEntry, { entries }: ReportPart, { showsAll }: ChangesReport): EntryLevel {
   if (level !== 'harmless' || showsAll) return level;
   return entries.filter((other) => other.level !== 'harmless').at(-1)?.level ?? level;
 }
 
 /** Takes what fits. */
-class Page {
+class MarkdownPage {
   private written = '';
   /** How many did not fit, by what they are called. */
   private readonly left = new Map<string, number>();
@@ -93,14 +93,14 @@ class Page {
   }
 }
 
-function headingOf(part: Part, isRepeated: boolean, report: ChangesReport): string {
+function headingOf(part: ReportPart, isRepeated: boolean, report: ChangesReport): string {
   const others = part.sameChanges.map((other) => code(subject(other).slice(other.kind.length + 1)));
   const also = others.length === 0 ? '' : `; the same changes apply to ${few(others, MOST_ITEMS, report).join(', ')}`;
   return named(subject(part.owner)) + (isRepeated ? '' : plain(restartsOf(part))) + also;
 }
 
-function itemsOf(entries: readonly Entry[], report: ChangesReport): string[] {
-  const isCounted = ({ level }: Entry): boolean => level === 'harmless' && !report.showsAll;
+function itemsOf(entries: readonly ReportEntry[], report: ChangesReport): string[] {
+  const isCounted = ({ level }: ReportEntry): boolean => level === 'harmless' && !report.showsAll;
   const harmless = entries.filter(isCounted);
   return [
     ...entries.filter((entry) => !isCounted(entry)).map((entry) => item(entry, report)),
@@ -108,7 +108,7 @@ function itemsOf(entries: readonly Entry[], report: ChangesReport): string[] {
   ];
 }
 
-function item({ level, rows, message, ruleId, remarks = [] }: Entry, report: ChangesReport): string {
+function item({ level, rows, message, ruleId, remarks = [] }: ReportEntry, report: ChangesReport): string {
   if (level === 'built-in' && !report.showsAll) return `- ${plain(builtInLine(message))}`;
   const label = level === 'review' || level === 'change' ? '' : `**${level}** `;
   const sentence = ruleId === undefined ? plain(message) : `${plain(message)} (${code(ruleId)})`;
@@ -122,7 +122,7 @@ function item({ level, rows, message, ruleId, remarks = [] }: Entry, report: Cha
   return `- ${label}${text.replaceAll('\n', '\n  ')}`;
 }
 
-function row({ location, field, values }: Row): string {
+function row({ location, field, values }: ReportRow): string {
   const { file, line } = location();
   const change = values === '' ? code(cut(field)) : `${code(cut(field))}: ${code(values)}`;
   return file === undefined ? change : `${change} (${code(`${file}:${line}`)})`;
@@ -136,7 +136,7 @@ function block(lines: readonly ChangedLine[], report: ChangesReport): string {
   return ['', '```diff', ...signed, ...(rest === undefined ? [] : [rest]), '```'].join('\n');
 }
 
-function acceptance(parts: readonly Part[]): string[] {
+function acceptance(parts: readonly ReportPart[]): string[] {
   const { groups, alternative } = acceptLinesOf(parts);
   if (groups.length === 0) return [];
   return [

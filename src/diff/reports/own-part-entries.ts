@@ -1,4 +1,4 @@
-import type { Entry } from './entry';
+import type { ReportEntry } from './entry';
 import type { Rows } from './rows';
 import { counted } from '../../check/reports/report';
 import { namespaceOf } from '../../model/objects/object-set';
@@ -10,7 +10,7 @@ import { nameOf } from '../engine/object-names';
 const COUNTED: ReadonlyArray<OwnPart['kind']> = ['script', 'setting'];
 
 /** One entry for each server whose own scripts or helper pods change. Its rows name them. */
-export function ownPartEntries(parts: readonly OwnPart[], rows: Rows): Entry[] {
+export function ownPartEntries(parts: readonly OwnPart[], rows: Rows): ReportEntry[] {
   const bySet = new Map<Json, OwnPart[]>();
   for (const part of parts) push(bySet, part.set, part);
   return [...bySet].map(([set, own]) => ({

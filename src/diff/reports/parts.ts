@@ -1,34 +1,34 @@
-import { type Entry, LEVELS, type Owner, isStopping } from './entry';
-import type { Row } from './rows';
+import { type ReportEntry, LEVELS, type EntryOwner, isStopping } from './entry';
+import type { ReportRow } from './rows';
 import { subject } from '../../check/reports/report';
 import { push } from '../../model/objects/selector-index';
 import type { Forecast } from '../engine/comparison';
 
 /** The entries of a StatefulSet with what belongs to it, or of an object that belongs to none. */
-export interface Part {
-  readonly owner: Owner;
+export interface ReportPart {
+  readonly owner: EntryOwner;
   /** Undefined where the StatefulSet itself stays as it is. */
   readonly forecast?: Forecast;
   /** The worst first. Those with the same message are joined, apart from the harmless ones. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly ReportEntry[];
   /** Others that change in the same way. */
-  readonly sameChanges: readonly Owner[];
+  readonly sameChanges: readonly EntryOwner[];
 }
 
 /** Groups what is printed together, the worst first. */
 export function partsOf(
-  entries: readonly Entry[],
+  entries: readonly ReportEntry[],
   report: { readonly forecasts: readonly Forecast[]; readonly showsAll?: boolean },
-): Part[] {
+): ReportPart[] {
   const forecasts = new Map(report.forecasts.map((forecast) => [titleOfSet(forecast), forecast]));
-  const byOwner = new Map<string, Entry[]>();
+  const byOwner = new Map<string, ReportEntry[]>();
   for (const entry of entries) {
     // The message of the built-in parts only sums up their rows.
     const isSummary = report.showsAll && entry.level === 'built-in';
     push(byOwner, subject(entry.owner), isSummary ? { ...entry, message: '' } : entry);
   }
 
-  const parts = new Map<string, Part & { readonly sameChanges: Owner[] }>();
+  const parts = new Map<string, ReportPart & { readonly sameChanges: EntryOwner[] }>();
   for (const [title, own] of byOwner) {
     const forecast = forecasts.get(title);
     if (!report.showsAll && isOnlyRelabelled(own, forecast)) continue;
@@ -43,9 +43,9 @@ export function partsOf(
 }
 
 /** StatefulSets that share a file have the same list of changed lines, which only the first one shows. */
-function withoutRepeatedLines(parts: readonly Part[]): Part[] {
-  const firstOwners = new Map<Row['lines'], Owner>();
-  const once = (row: Row, owner: Owner): Row => {
+function withoutRepeatedLines(parts: readonly ReportPart[]): ReportPart[] {
+  const firstOwners = new Map<ReportRow['lines'], EntryOwner>();
+  const once = (row: ReportRow, owner: EntryOwner): ReportRow => {
     if (row.lines.length === 0) return row;
     const first = firstOwners.get(row.lines) ?? owner;
     firstOwners.set(row.lines, first);
@@ -57,23 +57,23 @@ function withoutRepeatedLines(parts: readonly Part[]): Part[] {
   }));
 }
 
-export function titleOfSet({ namespace, name }: Pick<Owner, 'namespace' | 'name'>): string {
+export function titleOfSet({ namespace, name }: Pick<EntryOwner, 'namespace' | 'name'>): string {
   return subject({ kind: 'StatefulSet', namespace, name });
 }
 
 /** A new version of a chart changes a label of every object. If something reads such a label, it is listed for review. */
-function isOnlyRelabelled(entries: readonly Entry[], forecast?: Forecast): boolean {
+function isOnlyRelabelled(entries: readonly ReportEntry[], forecast?: Forecast): boolean {
   return entries.every(({ gist }) => gist?.text === 'labels') && (forecast?.restarts ?? 'none') === 'none';
 }
 
-function worstFirst(a: Entry, b: Entry): number {
+function worstFirst(a: ReportEntry, b: ReportEntry): number {
   return LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) || (a.order ?? 0) - (b.order ?? 0);
 }
 
 /** Joins the entries of which the same is said. A risk that an earlier entry has is not repeated. */
-function joined(entries: readonly Entry[]): Entry[] {
-  const result: Entry[] = [];
-  const rowsByKey = new Map<string, Row[]>();
+function joined(entries: readonly ReportEntry[]): ReportEntry[] {
+  const result: ReportEntry[] = [];
+  const rowsByKey = new Map<string, ReportRow[]>();
   const risks = new Set<string>();
   for (const entry of entries) {
     const { level, message, ruleId, accept, remarks, order } = entry;
@@ -102,7 +102,7 @@ function joined(entries: readonly Entry[]): Entry[] {
 }
 
 /** The heading already names the object. Under a StatefulSet the name stays, because other objects are listed there too. */
-function withoutOwnName(entry: Entry): Entry {
+function withoutOwnName(entry: ReportEntry): ReportEntry {
   if (entry.owner.kind === 'StatefulSet') return entry;
   const title = `${entry.owner.kind} ${entry.owner.name}`;
   const shortened = (field: string): string => {
@@ -113,7 +113,7 @@ function withoutOwnName(entry: Entry): Entry {
 }
 
 /** The same for objects that differ by their name alone. Hazards are not compared like that, because each has its own line to accept it. */
-function signature({ owner, forecast, entries }: Part): string {
+function signature({ owner, forecast, entries }: ReportPart): string {
   const shown = entries.map(({ level, message, remarks, rows }) => [
     level,
     message,

@@ -1,6 +1,6 @@
-import type { Entry, Level } from './entry';
-import type { Part } from './parts';
-import type { Row } from './rows';
+import type { ReportEntry, EntryLevel } from './entry';
+import type { ReportPart } from './parts';
+import type { ReportRow } from './rows';
 import { counted, subject } from '../../check/reports/report';
 import { push } from '../../model/objects/selector-index';
 import type { ComparedTexts } from '../engine/compare-texts';
@@ -29,11 +29,11 @@ export interface Totals {
   readonly seen: string;
 }
 
-export function totalsOf(report: ChangesReport, parts: readonly Part[]): Totals {
+export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): Totals {
   const { forecasts, sets, minor, isChosen } = report;
-  const sum = (sizeOf: (part: Part) => number): number =>
+  const sum = (sizeOf: (part: ReportPart) => number): number =>
     parts.reduce((total, part) => total + sizeOf(part) * (1 + part.sameChanges.length), 0);
-  const levels: readonly Level[] = ['rejected', 'hazard', 'accepted', 'warning', 'review'];
+  const levels: readonly EntryLevel[] = ['rejected', 'hazard', 'accepted', 'warning', 'review'];
   const [rejected, hazards, accepted, warnings, toReview] = levels.map((wanted) =>
     sum(({ entries }) => entries.filter(({ level }) => level === wanted).length),
   );
@@ -59,7 +59,7 @@ export function totalsOf(report: ChangesReport, parts: readonly Part[]): Totals 
 }
 
 /** The end of a heading. */
-export function restartsOf({ owner: { name }, forecast }: Part): string {
+export function restartsOf({ owner: { name }, forecast }: ReportPart): string {
   if (forecast === undefined) return '';
   if (forecast.mayRestart !== undefined) return `, may restart ${byPodName(name, forecast.mayRestart)}`;
   return forecast.restarts === 'none' ? ', no pod restarts' : `, restarts ${byPodName(name, forecast.restarts)}`;
@@ -70,7 +70,7 @@ export function restartsOf({ owner: { name }, forecast }: Part): string {
  *
  * @param room fields without values are only named as far as the line stays within so many characters
  */
-export function harmlessLine(entries: readonly Entry[], room: number): string {
+export function harmlessLine(entries: readonly ReportEntry[], room: number): string {
   const count = counted(entries.flatMap(({ rows }) => rows).length, 'harmless change');
   const gists = entries.flatMap(({ gist }) => gist ?? []);
   const namesOf = (hasValues: boolean): string[] => [
@@ -103,7 +103,7 @@ export const HOW_TO_ACCEPT =
 export const SETTINGS = 'acceptedHazards in .cdk8s-stateful.yaml';
 
 /** For each hazard the line that accepts it: an annotation, or an entry in the settings if its object is removed. */
-export function acceptLinesOf(parts: readonly Part[]): {
+export function acceptLinesOf(parts: readonly ReportPart[]): {
   readonly groups: AcceptLines[];
   readonly alternative?: string;
 } {
@@ -126,8 +126,8 @@ export function acceptLinesOf(parts: readonly Part[]): {
 }
 
 /** Rows that only add a value share a line. */
-export function sharedLines(rows: readonly Row[]): Row[][] {
-  const isShort = (row: Row): boolean => row.added !== undefined && row.lines.length === 0;
+export function sharedLines(rows: readonly ReportRow[]): ReportRow[][] {
+  const isShort = (row: ReportRow): boolean => row.added !== undefined && row.lines.length === 0;
   const additions = rows.filter(isShort);
   return [...rows.filter((row) => !isShort(row)).map((row) => [row]), ...(additions.length > 0 ? [additions] : [])];
 }

@@ -1,5 +1,5 @@
-import type { Entry } from './entry';
-import type { Row, Rows } from './rows';
+import type { ReportEntry } from './entry';
+import type { ReportRow, Rows } from './rows';
 import type { ShownFields } from './shown-fields';
 import { shortenDigests } from './values';
 import { push } from '../../model/objects/selector-index';
@@ -11,7 +11,7 @@ import { isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 import { type FileUse, listed } from '../review/concern';
 
-interface Context {
+interface ReviewEntryContext {
   /** What the entries of hazards show. */
   readonly hazardEdits: readonly Edit[];
   /** It has the fields of those edits, and gets the fields of the reviews. */
@@ -46,7 +46,7 @@ const ROUTINE_IF_ADDED: readonly Topic[] = ['settings', 'privileges', 'metadata'
 const KEPT_BESIDE_HAZARD: readonly Topic[] = ['data', 'version'];
 
 /** The entries for the concerns, without the changes that a hazard already shows. */
-export function reviewEntries(reviews: readonly Review[], context: Context): Entry[] {
+export function reviewEntries(reviews: readonly Review[], context: ReviewEntryContext): ReportEntry[] {
   const bySet = new Map<string, Review[]>();
   for (const review of reviews) push(bySet, `${review.kind}/${review.namespace}/${review.name}`, review);
   const hazardsInFiles = new Map<unknown, Edit[]>();
@@ -88,7 +88,11 @@ function merged(reviews: readonly Review[]): MergedReview[] {
   return result;
 }
 
-function entryOf(review: MergedReview, hazardsInFiles: ReadonlyMap<unknown, Edit[]>, context: Context): Entry[] {
+function entryOf(
+  review: MergedReview,
+  hazardsInFiles: ReadonlyMap<unknown, Edit[]>,
+  context: ReviewEntryContext,
+): ReportEntry[] {
   const { kind, namespace, name, concern, places, uses } = review;
   const { shown, rows, secrets } = context;
   const edit = review.edit && withoutLinesOfHazards(review.edit, hazardsInFiles);
@@ -133,7 +137,7 @@ function withoutLinesOfHazards(edit: Edit, hazardsInFiles: ReadonlyMap<unknown, 
   return { ...edit, to: edit.file === undefined ? edit.from : ofHazard.from, file: edit.file ?? ofHazard.file };
 }
 
-function rowWithoutValues(field: string, place: ChangePlace | undefined, { rows }: Context): Row {
+function rowWithoutValues(field: string, place: ChangePlace | undefined, { rows }: ReviewEntryContext): ReportRow {
   return rows.at(place ?? { object: {}, path: [] }, field);
 }
 

@@ -3,17 +3,17 @@ import { type ChangedLine, changedLineEndings, changedScriptLines, changedSettin
 import { fieldName, nameOfItem, withItemNames } from './field-name';
 import { shortenDigests, summary, valuesOf, withoutCommonItems } from './values';
 import { changesSecret } from './without-secrets';
-import { type Field, HIDDEN, type Secrets } from '../../model/secrets';
+import { type ManifestField, HIDDEN, type Secrets } from '../../model/secrets';
 import { valueAt } from '../../model/secrets/in-objects';
 import { type Json, isMap, list } from '../../model/values/json';
 import { differences, isSame } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
-import type { Location, Locations } from '../engine/locations';
+import type { FileLocation, Locations } from '../engine/locations';
 
 /** A changed field as a report shows it, without secrets. */
-export interface Row {
+export interface ReportRow {
   /** Finding it means parsing the object's text again, so that is only done for the rows that show it. */
-  readonly location: () => Location;
+  readonly location: () => FileLocation;
   readonly field: string;
   /** The old and the new value. Empty if there are none, or if the lines show them. */
   readonly values: string;
@@ -42,8 +42,8 @@ export class Rows {
    *
    * @param isShown whether another entry already has the row of a field
    */
-  of(edit: Edit, field = nameOfPlace(edit.place), isShown?: (place: ChangePlace) => boolean): Row[] {
-    const row = (name: string, shown: Shown, written = edit): Row => ({
+  of(edit: Edit, field = nameOfPlace(edit.place), isShown?: (place: ChangePlace) => boolean): ReportRow[] {
+    const row = (name: string, shown: Shown, written = edit): ReportRow => ({
       location: () => this.locations.ofChangedLine(written),
       field: this.secrets.hideInMessage(name),
       ...shown,
@@ -69,7 +69,7 @@ export class Rows {
   }
 
   /** A row that only names a place. */
-  at(place: ChangePlace, field = nameOfPlace(place)): Row {
+  at(place: ChangePlace, field = nameOfPlace(place)): ReportRow {
     const location = () => this.locations.of({ place });
     return { location, field: this.secrets.hideInMessage(field), values: '', lines: [] };
   }
@@ -106,9 +106,9 @@ export class Rows {
   }
 }
 
-type Shown = Pick<Row, 'values' | 'lines' | 'hints'>;
+type Shown = Pick<ReportRow, 'values' | 'lines' | 'hints'>;
 
-function contextOf({ variable, place, from, to }: Edit): Field {
+function contextOf({ variable, place, from, to }: Edit): ManifestField {
   if (variable !== undefined) {
     const isReference = [from, to].every((value) => value === undefined || isReferenceToValue(value));
     return { object: { name: variable }, path: [isReference ? 'valueFrom' : 'value'] };

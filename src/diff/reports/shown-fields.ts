@@ -4,7 +4,7 @@ import type { Json } from '../../rules/rule';
 import { differences } from '../engine/differences';
 import type { ChangePlace, Edit } from '../engine/edit';
 
-interface Fields {
+interface ShownPaths {
   readonly shown: Set<string>;
   /** The fields that contain a shown one. */
   readonly parents: Set<string>;
@@ -12,7 +12,7 @@ interface Fields {
 
 /** Remembers which fields a report has shown, so that it shows no change twice. A field is the same in both renderings if it has the same names. */
 export class ShownFields {
-  private readonly byObject = new Map<Json, Fields>();
+  private readonly byObject = new Map<Json, ShownPaths>();
 
   constructor(private readonly successorOf: (old: Json) => Json | undefined) {}
 
@@ -44,7 +44,7 @@ export class ShownFields {
     });
   }
 
-  private fieldsOf({ object }: ChangePlace): Fields {
+  private fieldsOf({ object }: ChangePlace): ShownPaths {
     const latest = this.successorOf(object) ?? object;
     if (!this.byObject.has(latest)) this.byObject.set(latest, { shown: new Set(), parents: new Set() });
     return this.byObject.get(latest)!;

@@ -1,7 +1,7 @@
 import type { ChangedLine } from './changed-lines';
-import { type Entry, type Level, isStopping } from './entry';
+import { type ReportEntry, type EntryLevel, isStopping } from './entry';
 import { fewLines } from './few-lines';
-import { type Part, partsOf, titleOfSet } from './parts';
+import { type ReportPart, partsOf, titleOfSet } from './parts';
 import {
   type ChangesReport,
   HOW_TO_ACCEPT,
@@ -14,14 +14,14 @@ import {
   sharedLines,
   totalsOf,
 } from './report';
-import type { Row } from './rows';
+import type { ReportRow } from './rows';
 import { MANUAL_STEPS, scriptOf } from './script';
 import { subject } from '../../check/reports/report';
 import { wrapped } from '../../text/columns';
 import { logged, oneLine } from '../../text/printable';
 import type { Procedure } from '../procedures';
 
-const COLOURS: Readonly<Record<Level | ChangedLine['sign'] | 'bold' | 'dim', string>> = {
+const COLOURS: Readonly<Record<EntryLevel | ChangedLine['sign'] | 'bold' | 'dim', string>> = {
   'rejected': '31',
   'hazard': '31',
   'accepted': '33',
@@ -37,7 +37,7 @@ const COLOURS: Readonly<Record<Level | ChangedLine['sign'] | 'bold' | 'dim', str
   'dim': '2',
 };
 /** Without `--all`, entries of these levels take one line. */
-const COUNTED: readonly Level[] = ['built-in', 'harmless'];
+const COUNTED: readonly EntryLevel[] = ['built-in', 'harmless'];
 const COLUMNS_OF_PIPE = 120;
 /** Narrower terminals would show a word a line. */
 const NARROWEST = 40;
@@ -50,7 +50,7 @@ const MOST_LINES = 40;
 export function textChanges(report: ChangesReport): string {
   const parts = partsOf(report.entries(), report);
   const { counts, seen } = totalsOf(report, parts);
-  const page = new Page(report, parts);
+  const page = new ChangesPage(report, parts);
   const paragraphs = [
     page.prose(`${counts}: ${seen}`, ''),
     ...blocksOf(parts).map(([part, entries]) => page.block(part, entries)),
@@ -65,26 +65,26 @@ export function textChanges(report: ChangesReport): string {
 }
 
 /** If several StatefulSets have hazards, each gets a second block for its other entries. The last one needs none. */
-function blocksOf(parts: readonly Part[]): Array<[Part, readonly Entry[]]> {
+function blocksOf(parts: readonly ReportPart[]): Array<[ReportPart, readonly ReportEntry[]]> {
   const stopped = parts.filter(({ entries }) => entries.some(isStopping));
   const split = stopped.slice(0, -1);
-  const blocks: Array<[Part, readonly Entry[]]> = [
-    ...split.map((part): [Part, Entry[]] => [part, part.entries.filter(isStopping)]),
-    ...stopped.slice(-1).map((part): [Part, readonly Entry[]] => [part, part.entries]),
-    ...split.map((part): [Part, Entry[]] => [part, part.entries.filter((entry) => !isStopping(entry))]),
-    ...parts.slice(stopped.length).map((part): [Part, readonly Entry[]] => [part, part.entries]),
+  const blocks: Array<[ReportPart, readonly ReportEntry[]]> = [
+    ...split.map((part): [ReportPart, ReportEntry[]] => [part, part.entries.filter(isStopping)]),
+    ...stopped.slice(-1).map((part): [ReportPart, readonly ReportEntry[]] => [part, part.entries]),
+    ...split.map((part): [ReportPart, ReportEntry[]] => [part, part.entries.filter((entry) => !isStopping(entry))]),
+    ...parts.slice(stopped.length).map((part): [ReportPart, readonly ReportEntry[]] => [part, part.entries]),
   ];
   return blocks.filter(([, entries]) => entries.length > 0);
 }
 
-class Page {
+class ChangesPage {
   private readonly columns: number;
   /** What stands before the second line of an entry. */
   private readonly margin: string;
 
   constructor(
     private readonly report: ChangesReport,
-    parts: readonly Part[],
+    parts: readonly ReportPart[],
   ) {
     this.columns = Math.max(report.width ?? COLUMNS_OF_PIPE, NARROWEST);
     const levels = new Set(parts.flatMap(({ entries }) => entries.map(({ level }) => level)));
@@ -92,10 +92,10 @@ class Page {
     this.margin = INDENT + ' '.repeat(Math.max(0, ...[...levels].map(({ length }) => length))) + INDENT;
   }
 
-  block(part: Part, entries: readonly Entry[]): string[] {
+  block(part: ReportPart, entries: readonly ReportEntry[]): string[] {
     const isFirst = entries[0] === part.entries[0];
     const heading = isFirst ? subject(part.owner) + restartsOf(part) : `Other changes of ${subject(part.owner)}`;
-    const isListed = ({ level }: Entry): boolean => this.report.showsAll || !COUNTED.includes(level);
+    const isListed = ({ level }: ReportEntry): boolean => this.report.showsAll || !COUNTED.includes(level);
     const [builtIn, harmless] = COUNTED.map((level) =>
       entries.filter((entry) => entry.level === level && !isListed(entry)),
     );
@@ -122,7 +122,7 @@ class Page {
   }
 
   /** The lines to copy are as long as they are. */
-  acceptance(parts: readonly Part[]): string[] {
+  acceptance(parts: readonly ReportPart[]): string[] {
     const { groups, alternative } = acceptLinesOf(parts);
     if (groups.length === 0) return [];
     return [
@@ -149,7 +149,7 @@ class Page {
     return line.startsWith('# ') ? this.prose(line.slice(2), `${margin}# `) : [logged(margin + line)];
   }
 
-  private entry(entry: Entry): string[] {
+  private entry(entry: ReportEntry): string[] {
     const { level, remarks = [] } = entry;
     const lines = [...this.changesAndMessage(entry), ...remarks.flatMap((text) => this.prose(text, this.margin))];
     const label = INDENT + this.paint(level, level) + this.margin.slice(INDENT.length + level.length);
@@ -157,7 +157,7 @@ class Page {
   }
 
   /** The changes come first, and then what is said about them: on the same line if there is room. */
-  private changesAndMessage({ level, ruleId, rows: allRows, message }: Entry): string[] {
+  private changesAndMessage({ level, ruleId, rows: allRows, message }: ReportEntry): string[] {
     const { margin } = this;
     // Nothing that is to be reviewed is left out.
     const rows = level === 'review' ? allRows : this.firstOf(allRows, MOST_ITEMS);
@@ -206,7 +206,7 @@ function more(count: number): string {
   return `… and ${count} more (see --all)`;
 }
 
-function textOf(rows: readonly Row[], hasLocations: boolean): string {
+function textOf(rows: readonly ReportRow[], hasLocations: boolean): string {
   if (rows.length > 1) {
     const additions = rows.map(
       ({ field, added }, i) => fieldAfter(rows[i - 1]?.field, field) + (added && `: ${added}`),

@@ -1,4 +1,4 @@
-import { Field, Secrets, secretsIn } from '../../model/secrets';
+import { ManifestField, Secrets, secretsIn } from '../../model/secrets';
 import type { Change } from '../engine/change';
 import type { Comparison } from '../engine/comparison';
 import { isSame } from '../engine/differences';
@@ -7,7 +7,7 @@ import type { Procedure } from '../procedures';
 type Remarks = Pick<Comparison, 'notJudged' | 'procedures'>;
 
 /** A change as it may be shown. Where only a secret changes, `from` and `to` are equal. */
-export function changeWithoutSecrets(change: Change, field: Field, secrets: Secrets): Change {
+export function changeWithoutSecrets(change: Change, field: ManifestField, secrets: Secrets): Change {
   return {
     ...secrets.hideInFinding(change, field),
     from: secrets.hideInValue(change.from, field),
@@ -18,7 +18,7 @@ export function changeWithoutSecrets(change: Change, field: Field, secrets: Secr
 }
 
 /** Whether the old and the new value both hold secrets, and not the same ones. */
-export function changesSecret({ from, to }: Pick<Change, 'from' | 'to'>, field: Field): boolean {
+export function changesSecret({ from, to }: Pick<Change, 'from' | 'to'>, field: ManifestField): boolean {
   const [old, next] = [from, to].map((value) =>
     secretsIn(value, field)
       .map((secret) => secret.value)

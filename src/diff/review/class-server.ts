@@ -15,7 +15,7 @@ type Folder = (typeof SCRIPT_FOLDERS)[number];
 const MEMBERS = 'members';
 const HELPER_KINDS = ['CronJob', 'Job', 'Deployment'];
 
-export interface Script {
+export interface MountedScript {
   readonly folder: Folder;
   readonly key: string;
 }
@@ -46,7 +46,7 @@ export class ClassServer {
   }
 
   /** Whether a script of the new rendering has exactly the text that this release ships for the server's class. */
-  isShipped({ folder, key }: Script): boolean {
+  isShipped({ folder, key }: MountedScript): boolean {
     const byFolder = this.shipped(key);
     const ofClass = byFolder.get(String(this.next.annotations[CLASS_ANNOTATION]).toLowerCase());
     const text = map(this.scriptsIn(folder).next?.data)[key];
@@ -54,7 +54,7 @@ export class ClassServer {
   }
 
   /** The script of the server that a container runs directly; undefined for any other command. */
-  scriptRunBy(container: Json, pod: Json): Script | undefined {
+  scriptRunBy(container: Json, pod: Json): MountedScript | undefined {
     const program = String(list(container?.command)[0]);
     const folder = SCRIPT_FOLDERS.find((each) => program.startsWith(`/${each}/`));
     if (folder === undefined) return undefined;

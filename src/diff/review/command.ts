@@ -18,7 +18,7 @@ const TAKES_SCRIPT = /^-[a-z]*c[a-z]*$/;
 const ONE_WORD = /^(["']?)\w[\w.,:=*-]*\1$/;
 
 /** An element of a command line as the program gets it, or the tokens of a shell script. */
-type Part = string | readonly Part[];
+type CommandPart = string | readonly CommandPart[];
 
 /** Reviews `command` and `args`. Its message names options, and never their values. */
 export function reviewCommand(old: ContainerSide, next: ContainerSide): Concern[] {
@@ -60,7 +60,7 @@ function elementsOf(container: Json): string[] {
 }
 
 /** Only a shell ignores comments and spacing. Every other element reaches its program exactly as it is written. */
-function partsOf(container: Json): Part[] {
+function partsOf(container: Json): CommandPart[] {
   const elements = elementsOf(container);
   const script = indexOfScript(elements);
   return elements.map((element, i) => (i === script ? significantTokens(element) : element));
@@ -105,7 +105,7 @@ function optionsIn(words: readonly string[]): Map<string, string[]> {
 }
 
 /** Replaces the values of log options. A program may not know an option that is new, so their names stay. */
-function withoutLogValues(parts: readonly Part[]): Part[] {
+function withoutLogValues(parts: readonly CommandPart[]): CommandPart[] {
   return parts.map((part, i) => {
     if (typeof part !== 'string') return withoutLogValues(part);
     const [, name, value] = /^([\w.-]+)=(.*)$/.exec(part) ?? [];

@@ -6,7 +6,7 @@ import {
   patchFilesOf,
   resourcePathsOf,
 } from '../../check/engine/kustomization';
-import type { Loaded } from '../../check/engine/load';
+import type { LoadedObject } from '../../check/engine/load';
 import type { Source } from '../../check/engine/source';
 import { namespaceOf } from '../../model/objects/object-set';
 import { push } from '../../model/objects/selector-index';
@@ -24,7 +24,7 @@ const COMPARED_ELSEWHERE = ['apiVersion', 'kind', 'metadata', 'resources', 'base
 export function reviewKustomizations(
   before: readonly Source[],
   after: readonly Source[],
-  loaded: readonly Loaded[],
+  loaded: readonly LoadedObject[],
 ): NotJudged[] {
   const [old, next] = [new Tree(before), new Tree(after)];
   const folders = new Set([...next.kustomizations.keys(), ...old.kustomizations.keys()]);
@@ -71,7 +71,7 @@ function reviewPatches(folder: string, old: Tree, next: Tree): Concern[] {
 }
 
 /** The StatefulSets in each file, and below each folder. */
-function setsByPath(tree: Tree, loaded: readonly Loaded[]): Map<string, Json[]> {
+function setsByPath(tree: Tree, loaded: readonly LoadedObject[]): Map<string, Json[]> {
   const sets = new Map<string, Json[]>();
   for (const { object, source } of loaded.filter((each) => each.object.kind === 'StatefulSet')) {
     for (const path of withParents(tree.pathOf(source))) push(sets, path, object);

@@ -1,14 +1,12 @@
 import { type Concern, keepsAll, listed } from './concern';
 import { harmless } from './harmless';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
-import { closing } from '../../model/objects/network-policies';
+import { type Direction, closing } from '../../model/objects/network-policies';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 import { nameOf } from '../engine/object-names';
 import { meaningOf } from '../engine/spellings';
-
-type Direction = 'ingress' | 'egress';
 
 /** A rule of a NetworkPolicy. An empty list allows everything. */
 interface NetworkRule {

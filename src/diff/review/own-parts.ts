@@ -19,7 +19,7 @@ import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
-type Part = Omit<OwnPart, 'set'>;
+type UnassignedPart = Omit<OwnPart, 'set'>;
 
 /** Scripts that the shipped ones name, but only run if a variable or a key of the recovery settings is set. */
 const RUN_ONLY_WITH = new Map([
@@ -59,12 +59,12 @@ export function reportOwnParts(renderings: Renderings, results: Results): void {
   }
 }
 
-function changedScripts(server: ClassServer): Part[] {
+function changedScripts(server: ClassServer): UnassignedPart[] {
   return SCRIPT_FOLDERS.flatMap((folder) => {
     const { old, next } = server.scriptsIn(folder);
     if (old === undefined || next === undefined) return [];
     const [before, after] = [map(old.data), map(next.data)];
-    return changedKeys(before, after).flatMap((key): Part[] => {
+    return changedKeys(before, after).flatMap((key): UnassignedPart[] => {
       const isRemoved = after[key] === undefined;
       const isList = isListOfPods(after[key], before[key] === undefined, server);
       if (!(isRemoved ? isUnused(key, server) : isList || server.isShipped({ folder, key }))) return [];
@@ -82,7 +82,7 @@ function changedScripts(server: ClassServer): Part[] {
 }
 
 /** The members do not mount these scripts, so no other step reviews them. */
-function reviewDatabaseScripts(server: ClassServer, parts: readonly Part[]): Concern[] {
+function reviewDatabaseScripts(server: ClassServer, parts: readonly UnassignedPart[]): Concern[] {
   const { old, next } = server.scriptsIn('databases');
   if (old === undefined || next === undefined) return [];
   const risk = 'a Job runs it as the administrator of the server';
@@ -98,7 +98,7 @@ function reviewDatabaseScripts(server: ClassServer, parts: readonly Part[]): Con
 }
 
 /** What told the members where to find the data of a removed `restoreFrom`. */
-function removedRestoreSettings(server: ClassServer): Part[] {
+function removedRestoreSettings(server: ClassServer): UnassignedPart[] {
   const { old, next } = server.configMap(recoveryName(server.next.name));
   const keysIn = (configMap: Json): string[] => Object.keys(map(configMap?.data)).filter((key) => OF_RESTORE.test(key));
   if (next === undefined || keysIn(next).length > 0) return [];
@@ -150,7 +150,7 @@ function isOptionalAndOff(key: string, server: ClassServer): boolean {
 }
 
 /** The container that loads the data of `restoreFrom`. */
-function removedFetchContainer(server: ClassServer): Part[] {
+function removedFetchContainer(server: ClassServer): UnassignedPart[] {
   const { old, next, set } = server;
   const isFetch = ({ container }: { container: Json }): boolean => container.name === FETCH_CONTAINER;
   const fetch = old.containers.find(isFetch);
@@ -164,7 +164,7 @@ function removedFetchContainer(server: ClassServer): Part[] {
   return [{ kind: 'container', name: FETCH_CONTAINER, change: 'removed', places }];
 }
 
-function helperPart(workload: Json, change: Part['change'], others: readonly Json[]): Part {
+function helperPart(workload: Json, change: UnassignedPart['change'], others: readonly Json[]): UnassignedPart {
   const places = [workload, ...others].map((object): ChangePlace => ({ object, path: [] }));
   return { kind: 'helper pod', name: `${workload.kind} ${nameOf(workload)}`, change, places };
 }

@@ -1,7 +1,7 @@
 import { type ChangedValue, type Concern, classifyFields, review } from './concern';
 import { harmless } from './harmless';
 import { type Json, map } from '../../model/values/json';
-import type { Software } from '../../software/software';
+import type { SoftwareFacts } from '../../software/software';
 import { changedKeys } from '../engine/differences';
 import { amountOf } from '../engine/quantity';
 
@@ -19,7 +19,7 @@ const LITTLE_MEMORY = '512Mi';
  *
  * @param server what the container runs, if that is known
  */
-export function classifyResources({ field, path, from, to }: ChangedValue, server?: Software): Concern[] {
+export function classifyResources({ field, path, from, to }: ChangedValue, server?: SoftwareFacts): Concern[] {
   // A limit that only changes is reported once, and not again as the request that follows it.
   const followsLimit = (resource: string): boolean =>
     to?.limits?.[resource] !== undefined && [from, to].every((side) => side?.requests?.[resource] === undefined);
@@ -58,7 +58,7 @@ function amountsOf({ field, path, from, to }: ChangedValue): ChangedAmount[] {
   }));
 }
 
-function classifyLimit(change: ChangedAmount, server?: Software): Concern[] {
+function classifyLimit(change: ChangedAmount, server?: SoftwareFacts): Concern[] {
   const { resource, from, to } = change;
   if (!Object.hasOwn(LIMIT_RISKS, resource)) {
     return review('resources', 'the pod may lose this resource, or find no node that has it')(change);

@@ -1,5 +1,5 @@
 import { isMap, list, map } from '../../model/values/json';
-import { pairs } from '../../model/values/selector';
+import { type Labels, pairs } from '../../model/values/selector';
 import type { Json } from '../../rules/rule';
 
 /** The kind of the objects that a selector chooses, by the name of its field. */
@@ -24,10 +24,8 @@ const TARGET_BY_OWNER: Readonly<Record<string, string>> = {
 const ANY_KIND = '*';
 const WITHOUT_SELECTORS = new Set(['ConfigMap', 'Secret', 'CustomResourceDefinition']);
 
-type Labels = Readonly<Record<string, unknown>>;
-
 /** A label that a selector reads. */
-interface Reading {
+interface SelectedLabel {
   /** `kind key=value`, or `kind key` for an expression. */
   readonly label: string;
   /** All the values that the selector asks for. */
@@ -62,7 +60,7 @@ export class SelectedLabels {
 
   private index(): Map<string, Map<string, SimilarSelectors>> {
     const index = new Map<string, Map<string, SimilarSelectors>>();
-    const withoutValue = ({ label }: Reading): string => label.split('=')[0];
+    const withoutValue = ({ label }: SelectedLabel): string => label.split('=')[0];
     for (const object of this.objects()) {
       const readings = selectedBy(object);
       const successor = readings.length > 0 ? this.successorOf(object) : undefined;
@@ -82,7 +80,7 @@ export class SelectedLabels {
 
 /** Selectors that ask for the same keys. They are looked up by their values, because thousands may share one label. */
 class SimilarSelectors {
-  readonly readings: Reading[] = [];
+  readonly readings: SelectedLabel[] = [];
   private readonly byKnownKeys = new Map<string, Map<string, Json>>();
 
   constructor(private readonly keys: readonly string[]) {}
@@ -99,8 +97,8 @@ class SimilarSelectors {
   }
 }
 
-function selectedBy(owner: Json): Reading[] {
-  const found: Reading[] = [];
+function selectedBy(owner: Json): SelectedLabel[] {
+  const found: SelectedLabel[] = [];
   const visit = (value: Json): void => {
     if (value === null || typeof value !== 'object') return;
     for (const field of Object.keys(value)) {

@@ -13,7 +13,7 @@ const PLAIN_WORD = /^(?:[A-Z]?[a-z]{1,24}(?:[A-Z][a-z]{2,24})*[A-Z]{0,4}|[A-Z]{1
 /** A name with the `:` or `=` that makes it a key, or the name of an XML element. */
 const MARKED_KEY = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=]|<([\w.-]+)/g;
 
-interface Settings {
+interface ParsedSettings {
   readonly values: ReadonlyMap<string, string[]>;
   /** The keys that the syntax marks as keys. In a line of two words, the first may be a password. */
   readonly marked: ReadonlySet<string>;
@@ -42,16 +42,16 @@ function isServerConfiguration({ name }: MountedFile, container: ComparedContain
 }
 
 /** Many StatefulSets may share one ConfigMap, so each of its files is parsed once. */
-const parsedFiles = new WeakMap<object, Map<unknown, Settings>>();
+const parsedFiles = new WeakMap<object, Map<unknown, ParsedSettings>>();
 
-function settingsOf({ object, path, value }: MountedFile): Settings {
-  const files = parsedFiles.get(object) ?? new Map<unknown, Settings>();
+function settingsOf({ object, path, value }: MountedFile): ParsedSettings {
+  const files = parsedFiles.get(object) ?? new Map<unknown, ParsedSettings>();
   parsedFiles.set(object, files);
   if (!files.has(path.at(-1))) files.set(path.at(-1), parseSettings(value));
   return files.get(path.at(-1))!;
 }
 
-function parseSettings(content: string): Settings {
+function parseSettings(content: string): ParsedSettings {
   const markedNames = new Set([...content.matchAll(MARKED_KEY)].map(([, key, element]) => key ?? element));
   const values = new Map<string, string[]>();
   const marked = new Set<string>();

@@ -2,7 +2,7 @@ import { claimTemplateRule, withRenamedClaimTemplates } from './claim-templates'
 import { judgeOrdinals, judgeReplicas } from './replicas';
 import { judgeTemplate, judgeUpdateStrategy } from './rollout';
 import type { SetChange } from './set-change';
-import { type FieldChange, type Verdict, hazard, inPlace, none, rejected } from '../engine/change';
+import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../engine/change';
 import { type Difference, differences, isSame } from '../engine/differences';
 import { refusals, selectorMismatch } from '../engine/refusals';
 import { replacedPods } from '../engine/restarts';
@@ -36,7 +36,7 @@ function judgeRefusal(
   { next }: SetChange,
   difference: Difference,
   refused: ReadonlyMap<string, string>,
-): Verdict | undefined {
+): Classification | undefined {
   const [top, field, ...rest] = difference.path.map(String);
   if (top === 'metadata') return undefined;
   if (refused.has(field)) {
@@ -50,7 +50,7 @@ function judgeRefusal(
     : rejected('diff-template-labels', `the API server rejects the whole StatefulSet: ${mismatch}`);
 }
 
-function judgeField(change: SetChange, difference: Difference): Verdict {
+function judgeField(change: SetChange, difference: Difference): Classification {
   const [top, field] = difference.path;
   if (top === 'metadata') {
     return none('diff-metadata', 'the labels and annotations of the StatefulSet itself do not affect its pods');
@@ -75,7 +75,7 @@ function judgeField(change: SetChange, difference: Difference): Verdict {
   }
 }
 
-function judgeRetentionPolicy({ path, to }: Difference): Verdict {
+function judgeRetentionPolicy({ path, to }: Difference): Classification {
   if (to !== 'Delete') return inPlace('diff-retention', 'the PVCs are retained from now on');
   const message =
     path[2] === 'whenScaled'

@@ -2,10 +2,10 @@ import { claimName } from '../../model/identity/names';
 import { list } from '../../model/values/json';
 import { upToThree } from '../../model/values/up-to-three';
 import type { Json } from '../../rules/rule';
-import { type Verdict, hazard } from '../engine/change';
+import { type Classification, hazard } from '../engine/change';
 
 /** The effect of removing a StatefulSet from the manifests. */
-export function setRemoved(name: string, old: Json): Verdict {
+export function setRemoved(name: string, old: Json): Classification {
   const claims = fateOfClaims(name, old);
   return hazard(
     'diff-sts-removed',
@@ -14,7 +14,12 @@ export function setRemoved(name: string, old: Json): Verdict {
 }
 
 /** The effect of another name or namespace: to the API server, one StatefulSet is removed and another one is added. */
-export function setRenamed(name: string, old: Json, isMoved: boolean, otherFields: readonly string[] = []): Verdict {
+export function setRenamed(
+  name: string,
+  old: Json,
+  isMoved: boolean,
+  otherFields: readonly string[] = [],
+): Classification {
   const claims = fateOfClaims(name, old);
   const remedy = isMoved
     ? ''

@@ -6,17 +6,17 @@ import { list } from '../../model/values/json';
 import { upToThree } from '../../model/values/up-to-three';
 import { whyNotJoining } from '../data/members';
 import { pageFor } from '../data/page';
-import { type Verdict, hazard, inPlace } from '../engine/change';
+import { type Classification, hazard, inPlace } from '../engine/change';
 import type { Difference } from '../engine/differences';
 import { ordinalsOnlyIn } from '../engine/restarts';
 
 /** The effect of another `spec.replicas`. */
-export function judgeReplicas(change: SetChange, { from, to }: Difference): Verdict {
+export function judgeReplicas(change: SetChange, { from, to }: Difference): Classification {
   return to > from ? judgeScaleUp(change, from) : judgeScaleDown(change, from, to);
 }
 
 /** The effect of another `spec.ordinals.start`. */
-export function judgeOrdinals(change: SetChange): Verdict {
+export function judgeOrdinals(change: SetChange): Classification {
   const { name, old, next } = change;
   const [added, removed] = [ordinalsOnlyIn(next.spec, old.spec), ordinalsOnlyIn(old.spec, next.spec)];
   return hazard(
@@ -26,14 +26,14 @@ export function judgeOrdinals(change: SetChange): Verdict {
   );
 }
 
-function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number): Verdict {
+function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number): Classification {
   const added = `new pods: ${podNames(name, ordinalsOnlyIn(next.spec, old.spec))}`;
   // From zero, the old members come back.
   const obstacle = from > 0 && newMembers && whyNotJoining(newMembers);
   return obstacle ? hazard('diff-replicas-up', `${added}; ${obstacle}`) : inPlace('diff-replicas-up', added);
 }
 
-function judgeScaleDown(change: SetChange, from: number, to: number): Verdict {
+function judgeScaleDown(change: SetChange, from: number, to: number): Classification {
   const { name, old, next, dropsReplicas, isStateless, isOutsideQuorum, members, newMembers } = change;
   const removed = ordinalsOnlyIn(old.spec, next.spec);
   const what = `removes ${podNames(name, removed) ?? 'pods'}${fateOfClaims(change, removed)}`;

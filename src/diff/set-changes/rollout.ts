@@ -3,12 +3,12 @@ import type { SetChange } from './set-change';
 import { tolerated } from '../../model/identity/quorum';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { parallelUpdateAtOnce } from '../../rules/ordering/parallel-update-at-once';
-import { type Verdict, hazard, inPlace, none, rollingRestart } from '../engine/change';
+import { type Classification, hazard, inPlace, none, rollingRestart } from '../engine/change';
 import { type Difference, isSame } from '../engine/differences';
 import { UNAVAILABLE_COUNTS, byPodName, orderOf, ordinalsOnlyIn, replacedPods } from '../engine/restarts';
 
 /** The effect of a new pod template: which pods restart, and whether a quorum survives that. */
-export function judgeTemplate(change: SetChange): Verdict {
+export function judgeTemplate(change: SetChange): Classification {
   const { name, old, next, minor } = change;
   const batches = replacedPods(old.spec, next.spec, minor);
   const remainingPods = old.spec.replicas - ordinalsOnlyIn(old.spec, next.spec).length;
@@ -32,7 +32,7 @@ export function judgeTemplate(change: SetChange): Verdict {
 }
 
 /** The manifests do not show whether a partition or OnDelete still holds pods on an earlier template. */
-export function judgeUpdateStrategy(change: SetChange, { path }: Difference): Verdict {
+export function judgeUpdateStrategy(change: SetChange, { path }: Difference): Classification {
   const { name, minor } = change;
   if (path.length === 4 && path[3] === 'maxUnavailable' && minor < UNAVAILABLE_COUNTS) {
     return none(
@@ -65,7 +65,7 @@ export function releasedPods({ old, next, minor }: SetChange): number[] {
     .filter((ordinal) => !neverHeld.has(ordinal));
 }
 
-function judgeWithoutRestart({ next }: SetChange, heldPods: number): Verdict {
+function judgeWithoutRestart({ next }: SetChange, heldPods: number): Classification {
   const severity = heldPods > 0 ? 'warning' : 'info';
   if (next.spec.updateStrategy.type === 'OnDelete') {
     const message = 'no pod restarts: with OnDelete, each pod gets the new template only when it is deleted';

@@ -1,5 +1,5 @@
 import type { Json } from '../../rules/rule';
-import type { Members } from '../data/members';
+import type { ServerWithMembers } from '../data/members';
 
 /** What is known about the server of a StatefulSet whose number of replicas changes. */
 export interface Scaling {
@@ -8,9 +8,9 @@ export interface Scaling {
   /** Whether its settings show that its pods do not vote, whatever its software is known for. */
   readonly isOutsideQuorum?: boolean;
   /** Its server before the change, if that keeps a list of its members. */
-  readonly members?: Members;
+  readonly members?: ServerWithMembers;
   /** The same after the change. */
-  readonly newMembers?: Members;
+  readonly newMembers?: ServerWithMembers;
 }
 
 /** A StatefulSet before and after a change, with its defaults. */

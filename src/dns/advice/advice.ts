@@ -1,7 +1,7 @@
 import { Current } from './current';
-import { Explanation } from './explain';
+import { WaitExplanation } from './explain';
 import { Platform } from './platform';
-import { Scope, ServiceName } from './service-name';
+import { UncachedScope, ServiceName } from './service-name';
 
 /** What is known of a cluster and what is wanted. */
 export interface Situation {
@@ -24,7 +24,7 @@ export interface Situation {
   readonly services: readonly ServiceName[];
   /** Whether the user stated the cluster domain, rather than it being read from the Corefile. */
   readonly domainStated?: boolean;
-  readonly scope: Scope;
+  readonly scope: UncachedScope;
   /** Leave positive answers in the cache. */
   readonly denialOnly?: boolean;
   /** Key of coredns-custom, without `.server`. */
@@ -40,7 +40,7 @@ export interface AdviceRefusal {
 }
 
 /** A ConfigMap whose Corefile becomes another. */
-export interface Edit {
+export interface ConfigMapEdit {
   readonly current: Current;
   readonly name: string;
   readonly namespace: string;
@@ -66,12 +66,12 @@ export interface Advice {
   /** How the change comes alive. */
   readonly live: readonly string[];
   /** What the Corefile says today, and what it will say; absent where it was not given. */
-  readonly before?: Explanation;
-  readonly after?: Explanation;
+  readonly before?: WaitExplanation;
+  readonly after?: WaitExplanation;
   /** The change of CoreDNS's own Corefile. */
-  readonly edit?: Edit;
+  readonly edit?: ConfigMapEdit;
   /** The change of NodeLocal DNSCache's Corefile. */
-  readonly nodeLocalEdit?: Edit;
+  readonly nodeLocalEdit?: ConfigMapEdit;
   /** A server block for coredns-custom. */
   readonly serverBlock?: { readonly key: string; readonly text: string };
   /** Seconds, for a DNS operator. */

@@ -1,5 +1,5 @@
 import { Advice, AdviceKind, AdviceRefusal, Situation } from './advice';
-import { Explanation, explain } from './explain';
+import { WaitExplanation, explain } from './explain';
 import { copiedBlocks, gardenerDangers } from './gardener';
 import { inputRefusals } from './input-refusals';
 import {
@@ -16,7 +16,7 @@ import {
 import { nodeLocalPlan } from './plan/node-local';
 import { operatorField } from './plan/operator-field';
 import { ownServerBlock } from './plan/own-server-block';
-import { nothing, Plan } from './plan/plan';
+import { nothing, DeliveryPlan } from './plan/plan';
 import { wholeText } from './plan/whole-text';
 import { Question, question } from './question';
 import { liveSentences } from './reload';
@@ -27,7 +27,7 @@ const OWNER =
   'only one repository can own a Corefile: if several repositories need names in it, let one of them render it, ' +
   'and have the others give it a list of their Services, with one `<service>.<namespace>` per line';
 
-function plan(asked: Question): Plan {
+function plan(asked: Question): DeliveryPlan {
   const { platform } = asked.situation;
   switch (platform.delivery) {
     case 'no-corefile':
@@ -41,16 +41,16 @@ function plan(asked: Question): Plan {
   }
 }
 
-function explained({ situation: { current }, services, front, readings }: Question): Explanation | undefined {
+function explained({ situation: { current }, services, front, readings }: Question): WaitExplanation | undefined {
   return current && explain(current.corefile, front, services, readings);
 }
 
 /** What the new texts say, read like the old ones. */
 function effect(
   { situation, services, zones, readings, ...asked }: Question,
-  own: Plan,
+  own: DeliveryPlan,
   nodeLocalText?: string,
-): Explanation | undefined {
+): WaitExplanation | undefined {
   const { current } = situation;
   const copied = own.serverBlock && copiedBlocks(situation, asked.nodeLocalFile, zones);
   const front = nodeLocalText ?? (copied === undefined ? asked.front : `${asked.front}\n${copied}`);
@@ -62,7 +62,7 @@ function effect(
   return result.refusal ? undefined : explain(result.text, front, services, readings);
 }
 
-function refused(asked: Question, refusals: readonly AdviceRefusal[], before?: Explanation): Advice {
+function refused(asked: Question, refusals: readonly AdviceRefusal[], before?: WaitExplanation): Advice {
   const {
     situation: { platform },
     services,
@@ -83,7 +83,7 @@ function refused(asked: Question, refusals: readonly AdviceRefusal[], before?: E
   };
 }
 
-function notes({ situation, file, nodeLocalFile, services }: Question, after: Explanation | undefined): string[] {
+function notes({ situation, file, nodeLocalFile, services }: Question, after: WaitExplanation | undefined): string[] {
   const domain = services[0]?.domain;
   return [
     ...nodeCacheNotes(situation),

@@ -1,6 +1,6 @@
 import { Advice } from './advice';
-import { Wait } from './chain';
-import { Explanation, ServiceWait } from './explain';
+import { CacheWait } from './chain';
+import { WaitExplanation, ServiceWait } from './explain';
 
 /** What somebody wants to know first, in a sentence each. */
 export interface Answer {
@@ -8,20 +8,20 @@ export interface Answer {
   readonly afterwards: string;
 }
 
-function late({ seconds }: Wait): string {
+function late({ seconds }: CacheWait): string {
   if (seconds === undefined) return 'after an unknown time';
   return seconds === 0 ? 'at once' : `up to ${seconds} s late`;
 }
 
 /** The longest of some times; one that is not known may be the longest. */
-function worst(waits: readonly Wait[]): Wait {
+function worst(waits: readonly CacheWait[]): CacheWait {
   return waits.reduce((most, each) =>
     most.seconds !== undefined && (each.seconds === undefined || each.seconds > most.seconds) ? each : most,
   );
 }
 
 /** How late members are found, in the worst case. */
-export function found({ services }: Explanation): string {
+export function found({ services }: WaitExplanation): string {
   const [negative, positive] = [
     worst(services.map((each) => each.negative)),
     worst(services.map((each) => each.positive)),

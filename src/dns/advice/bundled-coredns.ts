@@ -1,4 +1,4 @@
-import { Version } from './version';
+import { CoreDnsRelease } from './version';
 
 /** Who decides which CoreDNS a Kubernetes version comes with. */
 export type Bundle = 'kubeadm' | 'eks';
@@ -7,7 +7,7 @@ export type Bundle = 'kubeadm' | 'eks';
  * The lowest CoreDNS of each minor version of kubeadm: coredns/deployment kubernetes/CoreDNS-k8s_version.md up to 1.28,
  * constants.go of kubernetes 1.29.6, 1.30.14, 1.32 to 1.36 after it. Kubernetes 1.30.0 and 1.31.0 still had 1.11.1.
  */
-const KUBEADM: Readonly<Record<number, Version>> = {
+const KUBEADM: Readonly<Record<number, CoreDnsRelease>> = {
   9: [1, 0, 1],
   10: [1, 0, 6],
   11: [1, 1, 3],
@@ -39,10 +39,10 @@ const KUBEADM: Readonly<Record<number, Version>> = {
 };
 
 /** The lowest CoreDNS of each minor version of EKS, from the table of the add-on's versions in the EKS user guide. */
-const EKS: Readonly<Record<number, Version>> = { 25: [1, 9, 3], 26: [1, 9, 3], 27: [1, 10, 1] };
+const EKS: Readonly<Record<number, CoreDnsRelease>> = { 25: [1, 9, 3], 26: [1, 9, 3], 27: [1, 10, 1] };
 
 /** The lowest CoreDNS that a Kubernetes version comes with; a minor after the table has at least the last one. */
-export function bundledCoreDns(bundle: Bundle, minor: number): Version | undefined {
+export function bundledCoreDns(bundle: Bundle, minor: number): CoreDnsRelease | undefined {
   const table = bundle === 'kubeadm' ? KUBEADM : EKS;
   const last = Math.max(...Object.keys(table).map(Number));
   return table[Math.min(minor, last)];

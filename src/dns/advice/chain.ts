@@ -3,7 +3,7 @@ import { Caching, caching } from '../../model/corefile/caching';
 import { Corefile } from '../../model/corefile/cst';
 
 /** How long an answer that is no longer true is given, with every cache on its way counted. */
-export interface Wait {
+export interface CacheWait {
   /** Seconds, or undefined if the Corefiles do not tell. */
   readonly seconds: number | undefined;
   /** False if `seconds` is only what the Corefiles let one expect. */
@@ -41,7 +41,7 @@ function kept(seconds: number): string {
 }
 
 /** The times of CoreDNS and of a cache in front of it: they add. */
-export function wait(coreDns: Corefile, nodeLocal: Corefile | undefined, name: string, kind: CacheKind): Wait {
+export function wait(coreDns: Corefile, nodeLocal: Corefile | undefined, name: string, kind: CacheKind): CacheWait {
   const behind = caching(coreDns, name, kind);
   const { seconds, exact, because } = behind;
   if (seconds === undefined || nodeLocal === undefined) return { seconds, exact, because };

@@ -1,4 +1,4 @@
-import { Advice, Edit } from './advice';
+import { Advice, ConfigMapEdit } from './advice';
 import { configMap } from './delivery/config-map';
 import { corednsCustom, serverBlockText } from './delivery/coredns-custom';
 import { corefile, corefileToLookAt } from './delivery/corefile';
@@ -54,7 +54,7 @@ export function formatsOf(delivery: Delivery): readonly Format[] {
 }
 
 /** The ways to write a changed ConfigMap down, one file each. */
-const EDITS: Readonly<Partial<Record<Format, (edit: Edit) => Rendered>>> = {
+const EDITS: Readonly<Partial<Record<Format, (edit: ConfigMapEdit) => Rendered>>> = {
   'configmap': configMap,
   'json-patch': jsonPatch,
   'strategic-merge': strategicMerge,

@@ -1,4 +1,4 @@
-import { Wait, wait } from './chain';
+import { CacheWait, wait } from './chain';
 import { Readings } from './known-version';
 import { memberName, searchedName, ServiceName, serviceText } from './service-name';
 import { keepsSearched } from '../../model/corefile/autopath';
@@ -9,13 +9,13 @@ import { parse } from '../../model/corefile/parse';
 export interface ServiceWait {
   readonly service: ServiceName;
   /** How long a peer that was looked up too early stays invisible. */
-  readonly negative: Wait;
+  readonly negative: CacheWait;
   /** How long the address of a restarted member is still answered. */
-  readonly positive: Wait;
+  readonly positive: CacheWait;
 }
 
 /** The same for several Services, as data and as sentences. */
-export interface Explanation {
+export interface WaitExplanation {
   readonly services: readonly ServiceWait[];
   /** One for each different reading. */
   readonly sentences: readonly string[];
@@ -23,14 +23,14 @@ export interface Explanation {
 
 const NAMED = 3;
 
-function describeWait({ seconds, exact, because }: Wait, subject: string, stays: string, gone: string): string {
+function describeWait({ seconds, exact, because }: CacheWait, subject: string, stays: string, gone: string): string {
   if (seconds === undefined) return `how long ${subject} ${stays} is unknown, because ${because}`;
   const hedge = exact ? '' : ', as far as the Corefile shows';
   if (seconds === 0) return `${subject} ${gone}${hedge}, because ${because}`;
   return `${subject} ${stays} for up to ${seconds} s${hedge}, because ${because}`;
 }
 
-export function negativeSentence(negative: Wait): string {
+export function negativeSentence(negative: CacheWait): string {
   return describeWait(
     negative,
     'a peer looked up too early',
@@ -39,7 +39,7 @@ export function negativeSentence(negative: Wait): string {
   );
 }
 
-export function positiveSentence(positive: Wait): string {
+export function positiveSentence(positive: CacheWait): string {
   return describeWait(
     positive,
     'the address of a restarted member',
@@ -58,7 +58,7 @@ function who(waits: readonly ServiceWait[], alone: boolean): string {
 }
 
 /** How long the old address of a member is given, under whichever of its names it is asked for. */
-export function positiveWait(coreDns: Corefile, front: Corefile | undefined, service: ServiceName): Wait {
+export function positiveWait(coreDns: Corefile, front: Corefile | undefined, service: ServiceName): CacheWait {
   const own = wait(coreDns, front, memberName(service), 'success');
   if (own.seconds === undefined || !keepsSearched(coreDns, searchedName(service))) return own;
   const searched = wait(coreDns, front, searchedName(service), 'success');
@@ -79,7 +79,7 @@ export function explain(
   nodeLocal: string | undefined,
   services: readonly ServiceName[],
   readings?: Readings,
-): Explanation {
+): WaitExplanation {
   const [coreDns, front] = [
     parse(corefile, readings?.coreDns),
     nodeLocal === undefined ? undefined : parse(nodeLocal, readings?.nodeLocal),

@@ -1,12 +1,12 @@
 import { AdviceRefusal, Situation } from './advice';
-import { atLeast, coreDnsVersion, Version, versionText } from './version';
+import { atLeast, coreDnsVersion, CoreDnsRelease, versionText } from './version';
 import { Corefile } from '../../model/corefile/cst';
 
 /**
  * Gardener copies the server blocks of coredns-custom into the text of its node cache, whose image has no plugin kubernetes, so that the node cache
  * does not start: pkg/component/networking/nodelocaldns/resources.go of the tags. The adapter of 1.145 copies a `forward` to CoreDNS in their place.
  */
-const COPIES: ReadonlyArray<readonly [from: Version, before: Version]> = [
+const COPIES: ReadonlyArray<readonly [from: CoreDnsRelease, before: CoreDnsRelease]> = [
   [
     [1, 131, 0],
     [1, 131, 1],
@@ -16,7 +16,7 @@ const COPIES: ReadonlyArray<readonly [from: Version, before: Version]> = [
     [1, 145, 0],
   ],
 ];
-const FORWARDS: Version = [1, 145, 0];
+const FORWARDS: CoreDnsRelease = [1, 145, 0];
 const COPIED = /(^|\/)custom-server-block\.server$/;
 const SAID =
   'Gardener 1.132 to 1.144 copies this server block into NodeLocal DNSCache, whose image has no kubernetes plugin: if NodeLocal DNSCache is enabled, it no longer starts, ' +
@@ -32,7 +32,7 @@ export function hasCopiedBlocks(nodeLocalFile: Corefile | undefined): boolean {
   return nodeLocalFile?.imports.some(({ pattern }) => COPIED.test(pattern.text)) ?? false;
 }
 
-function known({ gardenerVersion }: Asked): Version | undefined {
+function known({ gardenerVersion }: Asked): CoreDnsRelease | undefined {
   return gardenerVersion === undefined ? undefined : coreDnsVersion(gardenerVersion);
 }
 

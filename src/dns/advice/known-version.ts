@@ -1,11 +1,11 @@
 import { bundledCoreDns } from './bundled-coredns';
 import { nodeCacheName, nodeCacheVersion } from './node-cache-image';
 import { NODE_LOCAL_PLATFORM, Platform } from './platform';
-import { coreDnsVersion, kubernetesMinor, Version, versionText } from './version';
-import { Reading } from '../../model/corefile/cst';
+import { coreDnsVersion, kubernetesMinor, CoreDnsRelease, versionText } from './version';
+import { CoreDnsContext } from '../../model/corefile/cst';
 
 export interface KnownVersion {
-  readonly version: Version;
+  readonly version: CoreDnsRelease;
   readonly name: string;
   /** The same where a later one does as well. */
   readonly from: string;
@@ -49,8 +49,8 @@ export function knownVersion({
 
 /** What is known of the two servers that read the texts. */
 export interface Readings {
-  readonly coreDns: Reading;
-  readonly nodeLocal: Reading;
+  readonly coreDns: CoreDnsContext;
+  readonly nodeLocal: CoreDnsContext;
 }
 
 /** How the texts of a cluster are read. */

@@ -1,10 +1,10 @@
-import { atLeast, coreDnsVersion, Version, versionText } from './version';
+import { atLeast, coreDnsVersion, CoreDnsRelease, versionText } from './version';
 
 /**
  * The first tag of k8s-dns-node-cache with each CoreDNS: go.mod of kubernetes/dns at every tag from 1.16.0 to 1.26.7, Gopkg.toml before. 1.21.0
  * went back to an older one.
  */
-const TAGS: ReadonlyArray<readonly [tag: Version, contains: Version]> = [
+const TAGS: ReadonlyArray<readonly [tag: CoreDnsRelease, contains: CoreDnsRelease]> = [
   [
     [1, 15, 0],
     [1, 2, 6],
@@ -50,12 +50,12 @@ const TAGS: ReadonlyArray<readonly [tag: Version, contains: Version]> = [
 const [[FIRST]] = TAGS;
 const IMAGE = /node-?(?:local-?dns|cache)[^/]*:/i;
 /** CoreDNS is far from this version, so it is a tag of the node cache even where that of CoreDNS is asked for. */
-const NO_CORE_DNS_YET: Version = [1, 20, 0];
-const LAST_TAGS: Version = [1, 27, 0];
+const NO_CORE_DNS_YET: CoreDnsRelease = [1, 20, 0];
+const LAST_TAGS: CoreDnsRelease = [1, 27, 0];
 
 /** The version of CoreDNS in a node cache. */
 export interface NodeCacheVersion {
-  readonly version: Version;
+  readonly version: CoreDnsRelease;
   /** The image tag that it was derived from; absent if the version was stated. */
   readonly tag?: string;
 }

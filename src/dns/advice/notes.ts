@@ -1,6 +1,6 @@
 import { Situation } from './advice';
 import { bundledCoreDns } from './bundled-coredns';
-import { Explanation } from './explain';
+import { WaitExplanation } from './explain';
 import { NODE_CACHE } from './input-refusals';
 import { likelyDomains } from './kubernetes-domain';
 import { Platform } from './platform';
@@ -115,7 +115,7 @@ export function nodeCacheNotes({
 }
 
 /** Names that autopath has the cache keep where the change does not reach. */
-export function autopathNotes(after: Explanation | undefined): string[] {
+export function autopathNotes(after: WaitExplanation | undefined): string[] {
   const found = after?.services.find(({ positive }) => positive.ofShortName);
   if (!found) return [];
   return [

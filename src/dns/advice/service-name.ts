@@ -9,9 +9,9 @@ export interface ServiceName {
 }
 
 /** How much of the cluster's DNS is taken out of the caches: a Service, its namespace, or the cluster domain. */
-export type Scope = 'service' | 'namespace' | 'cluster';
+export type UncachedScope = 'service' | 'namespace' | 'cluster';
 
-export const SCOPES: readonly Scope[] = ['service', 'namespace', 'cluster'];
+export const SCOPES: readonly UncachedScope[] = ['service', 'namespace', 'cluster'];
 
 const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const SERVICE = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
@@ -55,7 +55,7 @@ export function searchedName(name: ServiceName): string {
 }
 
 /** The zones of a scope that hold the members of some Services, each once, in order of name. */
-export function zonesOf(services: readonly ServiceName[], scope: Scope): string[] {
+export function zonesOf(services: readonly ServiceName[], scope: UncachedScope): string[] {
   const zone = (name: ServiceName) =>
     scope === 'service' ? serviceFqdn(name) : scope === 'namespace' ? namespaceFqdn(name) : name.domain;
   return [...new Set(services.map(zone))].sort();

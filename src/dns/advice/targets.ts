@@ -1,4 +1,4 @@
-import { Advice, Edit } from './advice';
+import { Advice, ConfigMapEdit } from './advice';
 import { NODE_LOCAL_PLATFORM } from './platform';
 
 /** What an advice changes in a cluster. */
@@ -9,7 +9,7 @@ export interface PatchedObject {
   readonly nodeCache?: string;
 }
 
-function ofEdit({ namespace, name, current }: Edit, isNodeCache: boolean): PatchedObject {
+function ofEdit({ namespace, name, current }: ConfigMapEdit, isNodeCache: boolean): PatchedObject {
   return {
     what: `the Corefile of ConfigMap ${namespace}/${name}`,
     ...(isNodeCache && { nodeCache: current.corefile }),

@@ -26,7 +26,7 @@ export function serviceOf({ identity }: { readonly identity: StatefulIdentity })
   return { service: identity.serviceName, namespace: identity.namespace, domain: identity.clusterDomain };
 }
 
-class Reader {
+class PatchPropsReader {
   public readonly refusals: AdviceRefusal[] = [];
 
   public constructor(
@@ -100,7 +100,7 @@ export function dnsQuestion(scope: IConstruct, props: CoreDnsPatchProps): DnsQue
   const { platform, scope: width, denialOnly, key } = props;
   const { kubernetesVersion, coreDnsVersion, nodeLocalDns, nodeLocalCoreDnsVersion, withoutNodeLocalDns } =
     platform._options;
-  const reader = new Reader(scope, props);
+  const reader = new PatchPropsReader(scope, props);
   const current = reader.current(props.current, 'current');
   const nodeLocal = reader.current(nodeLocalDns, 'nodeLocalDns');
   const services = reader.services();

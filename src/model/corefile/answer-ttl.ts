@@ -1,7 +1,7 @@
 import { CacheKind, integer } from './cache-options';
 import { Directive, ServerBlock } from './cst';
 import { blockZones, directives } from './server-block';
-import { atLeast, Version, versionText } from './version';
+import { atLeast, CoreDnsRelease, versionText } from './version';
 import { covers, hasVariable, zoneOf } from './zone';
 
 /** The TTL of an answer before it comes to the cache. */
@@ -18,11 +18,11 @@ const SOA_TTL = 300;
 /** The longest TTL that the cache plugin takes from a message. */
 const MESSAGE_TTL = 3600;
 /** Before, negative answers had a TTL of their own, whatever ttl said: plugin/kubernetes/xfr.go MinTTL. */
-const DENIALS_HAVE_TTL: Version = [1, 3, 1];
+const DENIALS_HAVE_TTL: CoreDnsRelease = [1, 3, 1];
 const OLD_DENIAL_TTL = 30;
 /** Two versions took the 300 s of the SOA record itself: plugin/pkg/dnsutil/ttl.go and plugin/backend_lookup.go of 1.2.5 and 1.2.6. */
-const SOA_COUNTS: Version = [1, 2, 5];
-const SOA_FOLLOWS: Version = [1, 3, 0];
+const SOA_COUNTS: CoreDnsRelease = [1, 2, 5];
+const SOA_FOLLOWS: CoreDnsRelease = [1, 3, 0];
 
 /** Whether a name that a kubernetes plugin does not have goes on to the next plugin. */
 export function fallsThrough(kubernetes: Directive, name: string): boolean {
@@ -50,7 +50,7 @@ function unknown(block: ServerBlock, kubernetes: Directive | undefined): string 
   return [...zones, ...ttl].find(({ text }) => hasVariable(text))?.text;
 }
 
-function oldDenial(version: Version): AnswerTtl {
+function oldDenial(version: CoreDnsRelease): AnswerTtl {
   const ttl = atLeast(version, SOA_COUNTS) && !atLeast(version, SOA_FOLLOWS) ? SOA_TTL : OLD_DENIAL_TTL;
   return {
     ttl,
@@ -65,7 +65,7 @@ export function answerTtl(
   name: string,
   kind: CacheKind,
   upstream: number | undefined,
-  version?: Version,
+  version?: CoreDnsRelease,
 ): AnswerTtl {
   const kubernetes = kubernetesOf(block, name);
   const variable = unknown(block, kubernetes);

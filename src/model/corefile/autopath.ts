@@ -1,10 +1,10 @@
 import { Corefile, Directive, ServerBlock } from './cst';
 import { answering, blockZones, directives } from './server-block';
-import { atLeast, Version } from './version';
+import { atLeast, CoreDnsRelease } from './version';
 import { covers, zoneOf } from './zone';
 
 /** From here on autopath precedes the cache, which then sees the names themselves: plugin.cfg of coredns 1.14.6 and 1.14.7. */
-const BEFORE_CACHE: Version = [1, 14, 7];
+const BEFORE_CACHE: CoreDnsRelease = [1, 14, 7];
 
 /** `autopath @kubernetes` does nothing unless kubernetes knows the pods: plugin/kubernetes/autopath.go. */
 function works({ args }: Directive, block: ServerBlock, name: string): boolean {

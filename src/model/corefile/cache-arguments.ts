@@ -4,11 +4,11 @@ import { goDuration } from './go-duration';
 import { Token } from './lexer';
 import { hasVariable } from './zone';
 
-type Args = readonly string[];
+type CacheArguments = readonly string[];
 
 /** What each option of cache takes, as a sentence for the one who wrote something else. */
 export const CACHE_ARGUMENTS: Readonly<
-  Record<string, { readonly takes: string; readonly accepts: (args: Args) => boolean }>
+  Record<string, { readonly takes: string; readonly accepts: (args: CacheArguments) => boolean }>
 > = {
   success: {
     takes: 'a capacity, then optionally a TTL of at least 1 and a minimum TTL of at least 0, both in whole seconds',
@@ -38,7 +38,7 @@ export const CACHE_ARGUMENTS: Readonly<
   keepttl: { takes: 'nothing', accepts: (args) => args.length === 0 },
 };
 
-function limits([capacity, ttl, shortest]: Args): boolean {
+function limits([capacity, ttl, shortest]: CacheArguments): boolean {
   return (
     integer(capacity) !== undefined &&
     (ttl === undefined || (integer(ttl) ?? 0) >= 1) &&
@@ -46,7 +46,7 @@ function limits([capacity, ttl, shortest]: Args): boolean {
   );
 }
 
-function prefetch([amount, duration, percentage, ...more]: Args): boolean {
+function prefetch([amount, duration, percentage, ...more]: CacheArguments): boolean {
   const percent = percentage === undefined ? 10 : (integer(/^(.*)%$/.exec(percentage)?.[1]) ?? 0);
   return (
     (integer(amount) ?? -1) >= 0 &&
@@ -57,7 +57,7 @@ function prefetch([amount, duration, percentage, ...more]: Args): boolean {
   );
 }
 
-function serveStale([duration, mode]: Args): boolean {
+function serveStale([duration, mode]: CacheArguments): boolean {
   return (
     (duration === undefined || within(duration, Infinity)) &&
     (mode === undefined || ['immediate', 'verify'].includes(mode.toLowerCase()))

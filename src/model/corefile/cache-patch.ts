@@ -27,7 +27,7 @@ export interface CachePatch {
 
 const KINDS: readonly CacheKind[] = ['success', 'denial'];
 
-class Patch {
+class CacheEditor {
   public readonly splices: Splice[] = [];
   public readonly lines = new Set<number>();
   private readonly added: string[] = [];
@@ -117,7 +117,7 @@ class Patch {
 
 /** The splices that give a cache directive what is requested, none if it has it. */
 export function cachePatch(file: Corefile, cache: Directive, request: CacheRequest): CachePatch {
-  const patch = new Patch(file, cache);
+  const patch = new CacheEditor(file, cache);
   if (request.withoutDisable) patch.takeOutDisable();
   for (const kind of KINDS.filter((each) => request.disable.includes(each))) patch.disable(kind, request.zones);
   if (request.denial) patch.denial(request.denial);

@@ -5,7 +5,7 @@ import { Corefile, ServerBlock } from './cst';
 import { parse } from './parse';
 import { answering, directives } from './server-block';
 import { startProblems } from './start-problem';
-import { Version } from './version';
+import { CoreDnsRelease } from './version';
 import { hasVariable, zoneOf } from './zone';
 
 /** How long CoreDNS goes on giving an answer of one kind that is no longer true. */
@@ -41,7 +41,13 @@ function unknown(because: string): Caching {
   return { seconds: undefined, handedOut: undefined, keepsTtl: false, exact: false, because };
 }
 
-function ofBlock(block: ServerBlock, name: string, kind: CacheKind, upstream?: Upstream, version?: Version): Caching {
+function ofBlock(
+  block: ServerBlock,
+  name: string,
+  kind: CacheKind,
+  upstream?: Upstream,
+  version?: CoreDnsRelease,
+): Caching {
   const answer = answerTtl(block, name, kind, upstream?.ttl, version);
   const [cache] = directives(block, 'cache');
   if (cache === undefined) {

@@ -1,8 +1,8 @@
 import { Token } from './lexer';
-import { Version } from './version';
+import { CoreDnsRelease } from './version';
 
 /** A place of the source, and what is wrong there. */
-export interface Problem {
+export interface CorefileProblem {
   readonly code: ProblemCode;
   readonly message: string;
   readonly line: number;
@@ -85,9 +85,9 @@ export interface ServerBlock {
 }
 
 /** What is known of the CoreDNS that reads a text. */
-export interface Reading {
+export interface CoreDnsContext {
   /** Its version, or one that it has at least. */
-  readonly version?: Version;
+  readonly version?: CoreDnsRelease;
   /** The cluster domain, for which words of published templates stand. */
   readonly domain?: string;
 }
@@ -101,9 +101,9 @@ export interface Corefile {
   /** The imports between the server blocks. */
   readonly imports: readonly Import[];
   /** Why CoreDNS refuses the text; the tree ends at the first. */
-  readonly errors: readonly Problem[];
+  readonly errors: readonly CorefileProblem[];
   /** Where CoreDNS accepts the text but reads it differently from how it looks. */
-  readonly warnings: readonly Problem[];
+  readonly warnings: readonly CorefileProblem[];
   /** Who reads it: older versions know other plugins and times. */
-  readonly reading: Reading;
+  readonly reading: CoreDnsContext;
 }

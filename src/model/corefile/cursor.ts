@@ -2,7 +2,7 @@ import { Import } from './cst';
 import { Token } from './lexer';
 
 /** A token as the parser meets it: its own, or brought by an import. */
-export interface Word {
+export interface ExpandedToken {
   readonly token: Token;
   readonly via?: Import;
 }
@@ -14,13 +14,13 @@ function lineBreaks(text: string): number {
 /** The dispenser of coredns/caddy: a cursor over tokens into which imports are spliced. */
 export class Cursor {
   private at = -1;
-  private readonly words: Word[];
+  private readonly words: ExpandedToken[];
 
   public constructor(tokens: readonly Token[]) {
     this.words = tokens.map((token) => ({ token }));
   }
 
-  public get word(): Word | undefined {
+  public get word(): ExpandedToken | undefined {
     return this.words[this.at];
   }
 
@@ -63,7 +63,7 @@ export class Cursor {
   }
 
   /** Puts what an import brings in place of its two tokens; the cursor, on its argument, moves to the first of them. */
-  public replace(words: readonly Word[]): void {
+  public replace(words: readonly ExpandedToken[]): void {
     this.words.splice(this.at - 1, 2, ...words);
     this.at--;
   }

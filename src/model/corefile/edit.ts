@@ -1,15 +1,24 @@
 import { cacheOptions } from './cache-options';
 import { cachePatch, CachePatch, CacheRequest } from './cache-patch';
-import { Corefile, Directive, Import, Reading, ServerBlock } from './cst';
+import { Corefile, Directive, Import, CoreDnsContext, ServerBlock } from './cst';
 import { parse } from './parse';
 import { print } from './print';
-import { ownCache, refuse, refuseBroken, refuseGlued, refuseLeak, refuseUnreadable, Refusal, Refused } from './refusal';
+import {
+  ownCache,
+  refuse,
+  refuseBroken,
+  refuseGlued,
+  refuseLeak,
+  refuseUnreadable,
+  EditRefusal,
+  EditRefusedError,
+} from './refusal';
 import { answering, answeringWithin } from './server-block';
 import { verify } from './verify';
 import { coveredBy, covers, zoneOf } from './zone';
 
 export type { CacheRequest } from './cache-patch';
-export type { Refusal, RefusalCode } from './refusal';
+export type { EditRefusal, RefusalCode } from './refusal';
 
 /** What became of one server block. */
 export interface BlockInfo {
@@ -28,7 +37,7 @@ export type PatchResult =
       readonly unread: Unread;
       readonly refusal?: undefined;
     }
-  | { readonly refusal: Refusal };
+  | { readonly refusal: EditRefusal };
 
 /** Patterns of imported files, by where they are. */
 export interface Unread {
@@ -103,7 +112,7 @@ class Editor {
   public constructor(
     private readonly source: string,
     private readonly request: CacheRequest,
-    reading: Reading,
+    reading: CoreDnsContext,
   ) {
     this.file = parse(source, reading);
   }
@@ -164,12 +173,12 @@ class Editor {
 }
 
 /** Edits the `cache` directives that hold answers of the requested zones, and nothing else. The same request changes nothing a second time. */
-export function patchCache(text: string, request: CacheRequest, reading: Reading = {}): PatchResult {
+export function patchCache(text: string, request: CacheRequest, reading: CoreDnsContext = {}): PatchResult {
   const tidied = tidy(request);
   try {
     return new Editor(text, tidied, reading).run();
   } catch (error) {
-    if (error instanceof Refused) return { refusal: error.refusal };
+    if (error instanceof EditRefusedError) return { refusal: error.refusal };
     throw error;
   }
 }

@@ -1,4 +1,14 @@
-import { Corefile, Directive, Import, Key, Problem, ProblemCode, Reading, ServerBlock, Snippet } from './cst';
+import {
+  Corefile,
+  Directive,
+  Import,
+  Key,
+  CorefileProblem,
+  ProblemCode,
+  CoreDnsContext,
+  ServerBlock,
+  Snippet,
+} from './cst';
 import { Cursor } from './cursor';
 import { patternProblem } from './import-pattern';
 import { Lexed, tokenise, Token } from './lexer';
@@ -13,7 +23,7 @@ const MAX_FILES = 100_000;
 
 /** Ends the reading; the tree keeps what was read before. */
 class Stop extends Error {
-  public constructor(public readonly reason: Problem) {
+  public constructor(public readonly reason: CorefileProblem) {
     super(reason.message);
   }
 }
@@ -40,7 +50,7 @@ class Parser {
 
   public constructor(
     private readonly source: string,
-    private readonly reading: Reading,
+    private readonly reading: CoreDnsContext,
   ) {
     this.lexed = withDomain(tokenise(source), reading.domain);
     this.cursor = new Cursor(this.lexed.tokens);
@@ -48,7 +58,7 @@ class Parser {
 
   public parse(): Corefile {
     const { tokens, openQuote } = this.lexed;
-    const errors: Problem[] = [];
+    const errors: CorefileProblem[] = [];
     try {
       while (this.cursor.next()) this.serverBlock();
     } catch (error) {
@@ -213,6 +223,6 @@ class Parser {
 }
 
 /** Reads a Corefile as CoreDNS does. It reads every text: what CoreDNS refuses is in `errors`. */
-export function parse(source: string, reading: Reading = {}): Corefile {
+export function parse(source: string, reading: CoreDnsContext = {}): Corefile {
   return new Parser(source, reading).parse();
 }

@@ -1,28 +1,28 @@
 import { CACHE_ARGUMENTS } from './cache-arguments';
 import { integer } from './cache-options';
 import { goDuration } from './go-duration';
-import { Version } from './version';
+import { CoreDnsRelease } from './version';
 
-type Args = readonly string[];
+type PluginArguments = readonly string[];
 
 /** What a plugin or an option takes, as a sentence for the one who wrote something else. */
-export interface Shape {
+export interface ArgumentShape {
   readonly takes: string;
-  readonly accepts: (args: Args) => boolean;
+  readonly accepts: (args: PluginArguments) => boolean;
 }
 
 /** What a plugin takes on its line and in its option block; what is left out is not checked. */
 export interface PluginShape {
-  readonly args?: Shape;
-  readonly options?: Readonly<Record<string, Shape>>;
+  readonly args?: ArgumentShape;
+  readonly options?: Readonly<Record<string, ArgumentShape>>;
   /** Options that older versions took, each with the first that refuses it. */
-  readonly retired?: Readonly<Record<string, Version>>;
+  readonly retired?: Readonly<Record<string, CoreDnsRelease>>;
 }
 
-const NOTHING: Shape = { takes: 'nothing', accepts: (args) => args.length === 0 };
-const ANYTHING: Shape = { takes: 'anything', accepts: () => true };
-const SOME: Shape = { takes: 'at least one argument', accepts: (args) => args.length > 0 };
-const ADDRESS: Shape = {
+const NOTHING: ArgumentShape = { takes: 'nothing', accepts: (args) => args.length === 0 };
+const ANYTHING: ArgumentShape = { takes: 'anything', accepts: () => true };
+const SOME: ArgumentShape = { takes: 'at least one argument', accepts: (args) => args.length > 0 };
+const ADDRESS: ArgumentShape = {
   takes: 'at most one address with its port, such as :8080',
   accepts: ([address, ...more]) => more.length === 0 && (address === undefined || hasPort(address)),
 };
@@ -31,11 +31,11 @@ function hasPort(address: string): boolean {
   return /^(?:\[[^[\]]*\]|[^:[\]]*):[^:[\]]*$/.test(address);
 }
 
-function first(takes: string, accepts: (argument: string) => boolean): Shape {
+function first(takes: string, accepts: (argument: string) => boolean): ArgumentShape {
   return { takes, accepts: ([argument]) => argument !== undefined && accepts(argument) };
 }
 
-function only(takes: string, accepts: (argument: string) => boolean): Shape {
+function only(takes: string, accepts: (argument: string) => boolean): ArgumentShape {
   return { takes, accepts: ([argument, ...more]) => more.length === 0 && argument !== undefined && accepts(argument) };
 }
 
@@ -54,14 +54,14 @@ function lasting(text: string, least: number): boolean {
 }
 
 /** plugin/reload/setup.go: a jitter of 0 is refused up to 1.11 and taken later. */
-function reload(args: Args): boolean {
+function reload(args: PluginArguments): boolean {
   const [interval, jitter] = args;
   if (args.length > 2 || (interval !== undefined && !lasting(interval, 2))) return false;
   return jitter === undefined || goDuration(jitter) === 0 || lasting(jitter, 1);
 }
 
 /** plugin/loadbalance/setup.go; 1.8.0 has no `weighted` yet. */
-function loadbalance([policy, file, ...more]: Args): boolean {
+function loadbalance([policy, file, ...more]: PluginArguments): boolean {
   if (policy === 'weighted') return file !== undefined && more.length === 0;
   return policy === undefined || (policy === 'round_robin' && file === undefined);
 }

@@ -1,5 +1,5 @@
 import { OPTION_OWNERS } from './plugin-arguments';
-import { atLeast, Version } from './version';
+import { atLeast, CoreDnsRelease } from './version';
 
 /** Every plugin that some CoreDNS from 1.8.0 to 1.15.0 is built with: plugin.cfg of each. */
 const STOCK: ReadonlySet<string> = new Set(
@@ -25,7 +25,7 @@ const EXTERNAL: ReadonlySet<string> = new Set([
 ]);
 
 interface Removed {
-  readonly until: Version;
+  readonly until: CoreDnsRelease;
   readonly fix: string;
 }
 
@@ -48,7 +48,7 @@ export interface NameProblem {
   readonly message: string;
   readonly fix: string;
   /** The first CoreDNS without it, where older ones had it. */
-  readonly until?: Version;
+  readonly until?: CoreDnsRelease;
 }
 
 /** Edits of one character, two neighbours that changed places counted as one, from one word to another; no more than `most` are counted. */
@@ -78,7 +78,7 @@ function meant(name: string): string | undefined {
 }
 
 /** Why CoreDNS, of a version if that is known, may not know a plugin of this name; undefined for one that stock CoreDNS has. */
-export function nameProblem(name: string, version?: Version): NameProblem | undefined {
+export function nameProblem(name: string, version?: CoreDnsRelease): NameProblem | undefined {
   if (STOCK.has(name)) return undefined;
   const unknown = 'CoreDNS has no plugin with this name and does not start';
   const removed = REMOVED.get(name);

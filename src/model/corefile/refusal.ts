@@ -22,7 +22,7 @@ export type RefusalCode =
   | 'refresh-leaks';
 
 /** Why a Corefile is not edited, where, and what to do. */
-export interface Refusal {
+export interface EditRefusal {
   readonly code: RefusalCode;
   readonly line: number;
   readonly column: number;
@@ -31,14 +31,14 @@ export interface Refusal {
 }
 
 /** Thrown inside the editor, never out of it. */
-export class Refused extends Error {
-  public constructor(public readonly refusal: Refusal) {
+export class EditRefusedError extends Error {
+  public constructor(public readonly refusal: EditRefusal) {
     super(refusal.message);
   }
 }
 
 export function refuse(code: RefusalCode, at: { line: number; column: number }, message: string, fix: string): never {
-  throw new Refused({ code, line: at.line, column: at.column, message, fix });
+  throw new EditRefusedError({ code, line: at.line, column: at.column, message, fix });
 }
 
 const FIXES: Readonly<Partial<Record<ProblemCode, string>>> = {
@@ -47,7 +47,7 @@ const FIXES: Readonly<Partial<Record<ProblemCode, string>>> = {
 };
 
 /** Why a text is not what it looks like: CoreDNS does not read it, reads it otherwise, or finds no server block in it. */
-export function unreadable({ errors, warnings, blocks }: Corefile): Refusal | undefined {
+export function unreadable({ errors, warnings, blocks }: Corefile): EditRefusal | undefined {
   const [first] = [...errors, ...warnings];
   if (first) {
     return {
@@ -71,7 +71,7 @@ export function unreadable({ errors, warnings, blocks }: Corefile): Refusal | un
 /** Refuses a text that CoreDNS does not read, or reads differently from how it looks. */
 export function refuseBroken(file: Corefile): void {
   const problem = unreadable(file);
-  if (problem) throw new Refused(problem);
+  if (problem) throw new EditRefusedError(problem);
   for (const { token } of file.blocks.flatMap(({ keys }) => keys)) {
     if (hasVariable(token.text)) {
       refuse(

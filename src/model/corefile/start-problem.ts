@@ -1,10 +1,10 @@
 import { closedOnOptionLine, openedOnNextLine } from './braces';
 import { Corefile, Directive, ServerBlock } from './cst';
 import { Token } from './lexer';
-import { PLUGIN_SHAPES, Shape } from './plugin-arguments';
+import { PLUGIN_SHAPES, ArgumentShape } from './plugin-arguments';
 import { nameProblem } from './plugin-names';
 import { blockZones, directives, sharesZones } from './server-block';
-import { atLeast, Version, versionText } from './version';
+import { atLeast, CoreDnsRelease, versionText } from './version';
 import { hasVariable, keyAddress, keyProblem, zoneOf } from './zone';
 
 /** Why CoreDNS does not start with a text that it can read to its end. */
@@ -23,7 +23,7 @@ export interface StartProblem {
   readonly message: string;
   readonly fix: string;
   /** The first CoreDNS that does not start with it, where older ones do. */
-  readonly until?: Version;
+  readonly until?: CoreDnsRelease;
 }
 
 /** A plugin of a custom build. */
@@ -70,11 +70,11 @@ function isKnown(words: readonly Token[]): boolean {
   return !words.some(({ text }) => hasVariable(text));
 }
 
-function taken({ accepts }: Shape, args: readonly Token[]): boolean {
+function taken({ accepts }: ArgumentShape, args: readonly Token[]): boolean {
   return accepts(args.map(({ text }) => text));
 }
 
-class Reader {
+class StartProblemFinder {
   public readonly problems: StartProblem[] = [];
   public readonly foreign: ForeignPlugin[] = [];
   private readonly said = new Set<Token>();
@@ -108,7 +108,7 @@ class Reader {
   }
 
   /** A snippet that comes into several server blocks is one mistake. */
-  private say(code: StartProblem['code'], token: Token, message: string, fix: string, until?: Version): void {
+  private say(code: StartProblem['code'], token: Token, message: string, fix: string, until?: CoreDnsRelease): void {
     if (this.said.size !== this.said.add(token).size) {
       this.problems.push({ code, token, message, fix, ...(until && { until }) });
     }
@@ -234,12 +234,12 @@ class Reader {
   }
 }
 
-const readers = new WeakMap<Corefile, Reader>();
+const readers = new WeakMap<Corefile, StartProblemFinder>();
 
-function reader(file: Corefile): Reader {
+function reader(file: Corefile): StartProblemFinder {
   let known = readers.get(file);
   if (!known) {
-    readers.set(file, (known = new Reader(file)));
+    readers.set(file, (known = new StartProblemFinder(file)));
     known.read();
   }
   return known;

@@ -1,12 +1,12 @@
 /** A version of CoreDNS, as numbers. */
-export type Version = readonly [major: number, minor: number, patch: number];
+export type CoreDnsRelease = readonly [major: number, minor: number, patch: number];
 
 /** Whether a version is another or later. */
-export function atLeast(version: Version, other: Version): boolean {
+export function atLeast(version: CoreDnsRelease, other: CoreDnsRelease): boolean {
   const at = version.findIndex((part, place) => part !== other[place]);
   return at < 0 || version[at] > other[at];
 }
 
-export function versionText(version: Version): string {
+export function versionText(version: CoreDnsRelease): string {
   return version.join('.');
 }

@@ -1,5 +1,5 @@
 /** A question about a set that has no answer. */
-export interface Refusal {
+export interface IdentityProblem {
   readonly ruleId: string;
   /** The call. */
   readonly field: string;
@@ -24,5 +24,5 @@ export interface IdentityWatch {
   /** The SRV name of a port. */
   srv(port: string, protocol: string): void;
   /** Something has no answer; what comes back is only for the author's code to go on with. */
-  refused(refusal: Refusal): void;
+  refused(refusal: IdentityProblem): void;
 }

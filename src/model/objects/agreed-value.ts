@@ -1,13 +1,13 @@
 import { baseName, isShell, scriptOf } from './container-commands';
 import type { ContainerConfig, WrittenValue } from './container-config';
-import { type Input, commandLine, variablesOf } from './container-inputs';
+import { type ContainerInput, commandLine, variablesOf } from './container-inputs';
 import { type Indirection, indirectionOf } from './indirection';
 import { serverOf } from '../../software';
 import type { SettingNames } from '../../software/software';
 import { list, text } from '../values/json';
 
 /** The one value of a setting in all pods. It is undefined where a script decides it, or where several places disagree. */
-export interface AgreedValue extends Input, Pick<WrittenValue, 'form'> {
+export interface AgreedValue extends ContainerInput, Pick<WrittenValue, 'form'> {
   readonly indirection: Indirection;
 }
 

@@ -12,10 +12,10 @@ import { type FieldPath, shown } from '../values/json';
  * autoscaler; `never`: nothing can ever be evicted; `single`: the only member can; `quorum`: more members than a quorum tolerates
  * can; `nothing`: all members can.
  */
-export type Outcome = 'minimum' | 'never' | 'single' | 'quorum' | 'nothing' | 'fits';
+export type BudgetOutcome = 'minimum' | 'never' | 'single' | 'quorum' | 'nothing' | 'fits';
 
-export interface Verdict {
-  readonly outcome: Outcome;
+export interface BudgetVerdict {
+  readonly outcome: BudgetOutcome;
   /** The set that it is about. */
   readonly set: SetView;
   /** All pods that the budget counts. */
@@ -29,7 +29,7 @@ export interface Verdict {
 }
 
 /** The verdict on a budget that counts pods of StatefulSets only and that the API server accepts. */
-export function verdictOn({ sets, others, spec }: BudgetView): Verdict | undefined {
+export function verdictOn({ sets, others, spec }: BudgetView): BudgetVerdict | undefined {
   const min = spec.minAvailable ?? undefined;
   const max = spec.maxUnavailable ?? undefined;
   const pods = sets.reduce((sum, set) => sum + Math.max(0, fewest(set)), 0);
@@ -60,7 +60,7 @@ const ONE_AT_A_TIME = {
 };
 
 /** What to write instead, for this set. */
-export function betterBudget({ set, pods }: Verdict): { readonly fix: string; readonly correction?: Correction } {
+export function betterBudget({ set, pods }: BudgetVerdict): { readonly fix: string; readonly correction?: Correction } {
   if (pods === 1) return { fix: 'remove the PodDisruptionBudget, or write maxUnavailable: 1 and accept the outage' };
   const members = voterCount(set, fewest(set));
   if (!set.quorum || members < 2) return ONE_AT_A_TIME;

@@ -3,11 +3,11 @@ import type { ServerConfig } from './server-config';
 import type { SetView } from './set-view';
 import { isShared } from './shared-service';
 import { startupOf } from '../../software';
-import type { Software } from '../../software/software';
+import type { SoftwareFacts } from '../../software/software';
 import { type Json, list, map, text } from '../values/json';
 
 /** The known servers among the main containers of a pod, in images of any origin. */
-export function serversIn(pod: Json): Software[] {
+export function serversIn(pod: Json): SoftwareFacts[] {
   return list(map(pod).containers).flatMap((container) => startupOf(text(container?.image) ?? '')?.software ?? []);
 }
 

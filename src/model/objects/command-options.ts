@@ -1,4 +1,4 @@
-import type { Word } from './container-commands';
+import type { CommandWord } from './container-commands';
 import { type Value, valueAt } from './container-inputs';
 
 /** Passwords and generated ids may begin with a dash, like the next option. */
@@ -10,7 +10,7 @@ export function isOption(option: Value, name: string): boolean {
 }
 
 /** Reads `--name=value`, `--name value` and `-m64`, and as `--name` the `-c name=value` of Postgres and the `--override name=value` of Kafka. */
-export function optionsOf(words: readonly Word[]): Value[] {
+export function optionsOf(words: readonly CommandWord[]): Value[] {
   return words.flatMap(({ word }, i) => (word.startsWith('-') ? (optionAt(words, i) ?? []) : []));
 }
 
@@ -19,7 +19,7 @@ export function hasSeveralOptions(word: string): boolean {
   return /^--[\w.-]+(?= )/.test(word) && word.includes(' --');
 }
 
-function optionAt(words: readonly Word[], i: number): Value | undefined {
+function optionAt(words: readonly CommandWord[], i: number): Value | undefined {
   const { word } = words[i];
   const [, name, attached] = /^(-[a-z](?=\d)|--?[\w.-]+)[= ]?([^]*)$/.exec(word) ?? [];
   if (name === undefined || hasSeveralOptions(word)) return undefined;
@@ -36,7 +36,7 @@ function optionAt(words: readonly Word[], i: number): Value | undefined {
 }
 
 /** Redis takes several addresses after one option, and a dash before one that may be missing. */
-function addressesAfter(words: readonly Word[], option: number): string {
+function addressesAfter(words: readonly CommandWord[], option: number): string {
   const addresses: string[] = [];
   for (let i = option + 1; i < words.length && !words[i].word.startsWith('--'); i++) addresses.push(words[i].word);
   return addresses.join(' ');

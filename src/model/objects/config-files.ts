@@ -1,5 +1,5 @@
 import { baseName, containerCommands } from './container-commands';
-import { type Input, filesOf, mountedFiles } from './container-inputs';
+import { type ContainerInput, filesOf, mountedFiles } from './container-inputs';
 import { readOnlyAt } from './file-access';
 import { type MountView, isWithin, mountHolding, mountsOf, normalPath } from './mounts';
 import type { ContainerView, SetView } from './set-view';
@@ -8,7 +8,7 @@ import { text } from '../values/json';
 /** What the manifests show of the configuration files at some paths of a container. */
 export interface ConfigFiles {
   /** Files of ConfigMaps that are mounted or copied there. */
-  readonly files: readonly Input[];
+  readonly files: readonly ContainerInput[];
   /** Whether a script or another container may write further settings there. */
   readonly mayBeWritten: boolean;
   /** Whether a Secret, or a ConfigMap that is not in the manifests, is mounted there. */
@@ -59,7 +59,7 @@ export function configFilesAt(
 }
 
 /** The files of ConfigMaps that a container copies without a condition, by the paths at which the reader sees the copies. */
-function copiesBy(set: SetView, copier: ContainerView, reader: ContainerView): Input[] {
+function copiesBy(set: SetView, copier: ContainerView, reader: ContainerView): ContainerInput[] {
   return containerCommands(set, copier).flatMap(({ words, inScript }) => {
     const [program = '', from, to, ...rest] = words.map(({ word }) => word).filter((word) => !word.startsWith('-'));
     if (
@@ -71,7 +71,7 @@ function copiesBy(set: SetView, copier: ContainerView, reader: ContainerView): I
       return [];
     }
     const isDirectory = to.endsWith('/') || mountsOf(copier).some(({ at }) => at === to);
-    const isSource = ({ name }: Input) => name === from || name.replace(/[^/]+$/, '*') === from;
+    const isSource = ({ name }: ContainerInput) => name === from || name.replace(/[^/]+$/, '*') === from;
     return mountedFiles(set, copier)
       .filter(isSource)
       .flatMap((file) => {

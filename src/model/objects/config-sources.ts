@@ -3,7 +3,7 @@ import type { SetView } from './set-view';
 import { type FieldPath, type Json, list, map, text } from '../values/json';
 
 /** A ConfigMap or Secret that a pod refers to. */
-export interface Reference {
+export interface ConfigReference {
   readonly kind: 'ConfigMap' | 'Secret';
   readonly name: string;
   /** The fields beside the name, such as `key` and `items`. */
@@ -11,7 +11,7 @@ export interface Reference {
 }
 
 /** What a volume, an entry of `envFrom` or a `valueFrom` refers to. */
-export function referencesIn(holder: Json): Reference[] {
+export function referencesIn(holder: Json): ConfigReference[] {
   const { configMap, configMapRef, configMapKeyRef, secret, secretRef, secretKeyRef, projected } = map(holder);
   if (projected) return list(projected.sources).flatMap(referencesIn);
   const ofSecret = secret ?? secretRef ?? secretKeyRef;
@@ -21,7 +21,7 @@ export function referencesIn(holder: Json): Reference[] {
 }
 
 /** A key of a ConfigMap or Secret. */
-export interface Entry {
+export interface DataEntry {
   /** The value as a container gets it. */
   readonly content: string;
   readonly object: Json;
@@ -30,22 +30,22 @@ export interface Entry {
 }
 
 /** The keys of a ConfigMap or Secret; undefined if it is not in the manifests. Only a `PodView` opens Secrets. */
-export function entriesAt(set: SetView, { kind, name }: Reference): ReadonlyMap<string, Entry> | undefined {
+export function entriesAt(set: SetView, { kind, name }: ConfigReference): ReadonlyMap<string, DataEntry> | undefined {
   const findIn = (each: SetView) => each.all.find(kind, each.namespace, name);
   if (kind === 'Secret' && !(set instanceof PodView)) return undefined;
   const object = findIn(set) ?? (set instanceof PodView ? findIn(set.other) : undefined);
   return object && entriesOf(object);
 }
 
-const decoded = new WeakMap<Json, ReadonlyMap<string, Entry>>();
+const decoded = new WeakMap<Json, ReadonlyMap<string, DataEntry>>();
 
 /** Decoded once, since many sets may share the object. */
-export function entriesOf(object: Json): ReadonlyMap<string, Entry> {
+export function entriesOf(object: Json): ReadonlyMap<string, DataEntry> {
   const known = decoded.get(object);
   if (known) return known;
   const secret = object.kind === 'Secret';
   const [encodedField, plainField] = secret ? ['data', 'stringData'] : ['binaryData', 'data'];
-  const entries = new Map<string, Entry>();
+  const entries = new Map<string, DataEntry>();
   for (const field of [encodedField, plainField]) {
     for (const [key, value] of Object.entries(map(object[field]))) {
       const written = text(value);

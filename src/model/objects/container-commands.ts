@@ -1,17 +1,17 @@
-import { type Place, commandLine, mountedFiles, placeOf, variablesOf } from './container-inputs';
+import { type TextOrigin, commandLine, mountedFiles, placeOf, variablesOf } from './container-inputs';
 import { oncePerContainer } from './per-container';
 import type { ContainerView, SetView } from './set-view';
 import { memoized } from '../../software/memoized';
-import { type Command, type Item, commandsOf } from '../values/shell-script';
+import { type Command, type ScriptItem, commandsOf } from '../values/shell-script';
 
 /** A word of a command, or a whole script, and where it is written. */
-export interface Word extends Place {
+export interface CommandWord extends TextOrigin {
   readonly word: string;
 }
 
 /** A command of a container, without quotes and redirections, and with the variables that the manifest shows. */
 export interface ContainerCommand {
-  readonly words: readonly Word[];
+  readonly words: readonly CommandWord[];
   /** The files that its output goes to. */
   readonly outputs: readonly string[];
   /** Its place in a script. */
@@ -53,7 +53,7 @@ export const environmentOf = oncePerContainer((set, holder): Environment => {
 });
 
 /** The shell script that a container runs: that of `sh -c`, or a file of a ConfigMap. */
-export const scriptOf = oncePerContainer((set, holder): Word | undefined => {
+export const scriptOf = oncePerContainer((set, holder): CommandWord | undefined => {
   const words = expandedLine(set, holder);
   const flag = words.findIndex(({ word }) => /^-[a-z]{0,5}c[a-z]{0,5}$/.test(word));
   const isInline = flag > 0 && words.slice(0, flag).some(({ word }) => isShell(word));
@@ -72,7 +72,7 @@ export const containerCommands = oncePerContainer((set, holder): readonly Contai
 });
 
 /** The commands of a script that runs with these variables. */
-export function scriptCommands(script: Word, environment: Environment): ContainerCommand[] {
+export function scriptCommands(script: CommandWord, environment: Environment): ContainerCommand[] {
   const commands = parsed(script.word);
   const variables = shellVariables(script.word, commands, environment);
   // The shell splits the value of a variable that is not quoted.
@@ -90,14 +90,14 @@ export function scriptCommands(script: Word, environment: Environment): Containe
 }
 
 /** Whether a script has no plan for the failure of a command. */
-export function mustSucceed({ inCondition, before, after, outer }: Item): boolean {
+export function mustSucceed({ inCondition, before, after, outer }: ScriptItem): boolean {
   if (inCondition || before === '||' || after === '||' || outer?.kind === 'function') return false;
   if (outer?.items.some((item) => item.before === '&&' && item.after === '||') && after === '&&') return false;
   return !outer || mustSucceed(outer);
 }
 
 /** The words of `command` and `args` after the kubelet has replaced each `$(NAME)`. */
-export const expandedLine = oncePerContainer((set, holder): readonly Word[] => {
+export const expandedLine = oncePerContainer((set, holder): readonly CommandWord[] => {
   const environment = environmentOf(set, holder);
   return commandLine(holder).map(({ word, path }) => ({
     word: expanded(word, environment),
@@ -115,7 +115,7 @@ function expanded(value: string, environment: Environment): string {
 }
 
 /** The mounted shell script, if the words do nothing but call it. */
-function scriptFile(set: SetView, holder: ContainerView, call: readonly string[]): Word | undefined {
+function scriptFile(set: SetView, holder: ContainerView, call: readonly string[]): CommandWord | undefined {
   const [name, ...rest] = call.filter((word) => word !== 'exec' && !/^-[eux]+$/.test(word) && !isShell(word));
   if (!name?.startsWith('/') || rest.length > 0) return undefined;
   const file = mountedFiles(set, holder).find((each) => each.name === name);

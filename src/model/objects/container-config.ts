@@ -1,7 +1,7 @@
 import { hasSeveralOptions, isOption, optionsOf } from './command-options';
 import {
   type ContainerCommand,
-  type Word,
+  type CommandWord,
   baseName,
   containerCommands,
   environmentOf,
@@ -11,7 +11,7 @@ import {
 } from './container-commands';
 import {
   type MountedFile,
-  type Place,
+  type TextOrigin,
   type Value,
   mountedFiles,
   placeOf,
@@ -37,7 +37,7 @@ import { PodView } from './pod-view';
 import { type Start, startOf } from './server-start';
 import type { ContainerView, SetView } from './set-view';
 import { startupOf } from '../../software';
-import type { Names } from '../../software/upgrades/upgrades';
+import type { SettingPatterns } from '../../software/upgrades/upgrades';
 import { type ConfigEntry, configEntries, isCalled, withoutComments } from '../values/config-entries';
 import { text } from '../values/json';
 import { normalScript } from '../values/shell-script';
@@ -56,7 +56,7 @@ interface Passed {
   readonly options: readonly WrittenValue[];
   readonly assignments: readonly WrittenValue[];
   /** Texts that may become a configuration file. */
-  readonly texts: readonly Word[];
+  readonly texts: readonly CommandWord[];
 }
 
 /** Variables that images add to the command line or to the configuration. */
@@ -70,11 +70,11 @@ export class ContainerConfig {
   private readonly read: {
     variables?: ReadonlyMap<string, Value>;
     podValues?: PodValues;
-    words?: readonly Word[];
+    words?: readonly CommandWord[];
     start?: Start;
     passed?: Passed;
     passable?: string;
-    texts?: readonly Word[];
+    texts?: readonly CommandWord[];
   } = {};
   private readonly entries = new Map<string, readonly ConfigEntry[]>();
 
@@ -106,7 +106,7 @@ export class ContainerConfig {
    * The values that are written for a setting: an option wins over a variable, and that over a file. There are several where the
    * branches of a script or several files have their own.
    */
-  writtenValuesOf(names: Names): WrittenValue[] {
+  writtenValuesOf(names: SettingPatterns): WrittenValue[] {
     for (const find of [this.asArgument, this.asOption, this.asVariable, this.asKey, this.asPattern, this.asFile]) {
       const found = find.call(this, names);
       if (found.length > 0) return found;
@@ -129,7 +129,7 @@ export class ContainerConfig {
     return (this.read.start ??= startOf(this.holder, this.commands, programs));
   }
 
-  private asArgument({ argument }: Names): WrittenValue[] {
+  private asArgument({ argument }: SettingPatterns): WrittenValue[] {
     if (argument === undefined) return [];
     return this.commands.flatMap(({ words }) => {
       const value = argument.exec(words.map(({ word }) => word).join(' '))?.[1];
@@ -138,7 +138,7 @@ export class ContainerConfig {
     });
   }
 
-  private asOption({ settings = [] }: Names): WrittenValue[] {
+  private asOption({ settings = [] }: SettingPatterns): WrittenValue[] {
     return settings
       .filter((name) => name.startsWith('-') && this.mayPassOption(name))
       .flatMap((name) => {
@@ -150,7 +150,7 @@ export class ContainerConfig {
       .map((option) => this.settled(option));
   }
 
-  private asVariable({ settings = [] }: Names): WrittenValue[] {
+  private asVariable({ settings = [] }: SettingPatterns): WrittenValue[] {
     for (const name of settings.filter((each) => !each.startsWith('-'))) {
       const assigned = this.assignmentsOf(name).map((assignment) => this.settled(assignment));
       // Scripts clear a variable for the members that do not need it.
@@ -163,11 +163,11 @@ export class ContainerConfig {
     return [];
   }
 
-  private asKey({ keys = [] }: Names): WrittenValue[] {
+  private asKey({ keys = [] }: SettingPatterns): WrittenValue[] {
     if (keys.length === 0) return [];
     const files = this.mountedFiles.filter((file) => !isScript(file));
     return keys.flatMap((name) => {
-      const read = (place: Place, content: string, conditional: boolean) =>
+      const read = (place: TextOrigin, content: string, conditional: boolean) =>
         this.valuesOfKey(content, name).map((value) =>
           this.settled({ ...valueAt(place, name, value), form: 'key', conditional }),
         );
@@ -179,7 +179,7 @@ export class ContainerConfig {
     });
   }
 
-  private asPattern({ pattern }: Names): WrittenValue[] {
+  private asPattern({ pattern }: SettingPatterns): WrittenValue[] {
     if (pattern === undefined) return [];
     const everywhere = new RegExp(pattern, `${pattern.flags}g`);
     const matching = this.texts.filter(({ word }) => word.search(pattern) >= 0);
@@ -190,7 +190,7 @@ export class ContainerConfig {
     );
   }
 
-  private asFile({ file }: Names): WrittenValue[] {
+  private asFile({ file }: SettingPatterns): WrittenValue[] {
     return this.mountedFiles
       .filter(({ name }) => file?.test(name))
       .map((each) => ({ ...each, form: 'text', value: each.content.trimEnd() }));
@@ -248,7 +248,7 @@ export class ContainerConfig {
   }
 
   /** Its words, its variables as `NAME=value` and its files, without comments. */
-  private get texts(): readonly Word[] {
+  private get texts(): readonly CommandWord[] {
     return (this.read.texts ??= [
       ...this.normalWords.map((each) => ({ ...each, word: withoutComments(each.word) })),
       ...[...this.variables.values()].map((each) => ({
@@ -259,7 +259,7 @@ export class ContainerConfig {
     ]);
   }
 
-  private get normalWords(): readonly Word[] {
+  private get normalWords(): readonly CommandWord[] {
     if (this.read.words) return this.read.words;
     const script = scriptOf(this.set, this.holder);
     return (this.read.words = expandedLine(this.set, this.holder).map((each) =>
@@ -331,7 +331,7 @@ export class ContainerConfig {
   }
 
   /** The mounted scripts that the commands name. A ConfigMap often has those of probes and of other containers too. */
-  private calledScripts(main: Word | undefined): Word[] {
+  private calledScripts(main: CommandWord | undefined): CommandWord[] {
     return this.mountedFiles
       .filter((file) => isScript(file) && file.content !== main?.word && this.commandLine.includes(baseName(file.name)))
       .map(asScript);

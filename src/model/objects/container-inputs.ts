@@ -1,4 +1,4 @@
-import { type Entry, type Reference, entriesAt, referencesIn } from './config-sources';
+import { type DataEntry, type ConfigReference, entriesAt, referencesIn } from './config-sources';
 import { type MountView, mountsOf, normalPath } from './mounts';
 import { oncePerContainer } from './per-container';
 import { PodView } from './pod-view';
@@ -7,7 +7,7 @@ import { withoutComments } from '../values/config-entries';
 import { type FieldPath, type Json, list, map, text } from '../values/json';
 
 /** Where a text is written. */
-export interface Place {
+export interface TextOrigin {
   readonly object: Json;
   readonly path: FieldPath;
   /** The field of the set that brings it: a word of the command line, an entry of `env` or `envFrom`, or a mount. */
@@ -17,18 +17,18 @@ export interface Place {
 }
 
 /** A variable, an option, a file or a key in one. */
-export interface Input extends Place {
+export interface ContainerInput extends TextOrigin {
   readonly name: string;
   /** Undefined where the rendering does not show it. */
   readonly value?: string;
   /** The field of the pod that a variable is taken from. */
   readonly field?: string;
   /** The ConfigMap or Secret that a variable is taken from with `valueFrom`. */
-  readonly reference?: Reference;
+  readonly reference?: ConfigReference;
 }
 
 /** An input whose value the manifests show. */
-export interface Value extends Input {
+export interface Value extends ContainerInput {
   readonly value: string;
   /** Whether the value only says where it comes from: a script computes it, or its Secret cannot be read. */
   readonly unknown?: boolean;
@@ -41,16 +41,16 @@ export interface MountedFile extends Value {
   readonly content: string;
 }
 
-export function placeOf({ object, path, origin, secret }: Place): Place {
+export function placeOf({ object, path, origin, secret }: TextOrigin): TextOrigin {
   return { object, path, origin, secret };
 }
 
-export function valueAt({ object, path, origin, secret }: Place, name: string, value: string): Value {
+export function valueAt({ object, path, origin, secret }: TextOrigin, name: string, value: string): Value {
   return { name, value, object, path, origin, secret };
 }
 
 /** The variables of a container in the order in which the kubelet sets them: of two with one name the last counts. */
-export const variablesOf = oncePerContainer((set, { container, path }): readonly Input[] => {
+export const variablesOf = oncePerContainer((set, { container, path }): readonly ContainerInput[] => {
   const imported = list(container.envFrom).flatMap((source, i) =>
     importedVariables(set, source, [...path, 'envFrom', i]),
   );
@@ -58,7 +58,7 @@ export const variablesOf = oncePerContainer((set, { container, path }): readonly
   return [...imported, ...declared];
 });
 
-function importedVariables(set: SetView, source: Json, origin: FieldPath): Input[] {
+function importedVariables(set: SetView, source: Json, origin: FieldPath): ContainerInput[] {
   const prefix = text(map(source).prefix) ?? '';
   return referencesIn(source)
     .flatMap((reference) => [...(entriesAt(set, reference) ?? [])])
@@ -72,7 +72,7 @@ function importedVariables(set: SetView, source: Json, origin: FieldPath): Input
     }));
 }
 
-function declaredVariable(set: SetView, entry: Json, origin: FieldPath): Input {
+function declaredVariable(set: SetView, entry: Json, origin: FieldPath): ContainerInput {
   const { object } = set;
   const name = text(entry.name) ?? '';
   if (!entry.valueFrom) return { name, value: text(entry.value), object, origin, path: [...origin, 'value'] };
@@ -116,7 +116,7 @@ export const mountedFiles = oncePerContainer((set, holder): readonly MountedFile
 });
 
 /** The ConfigMaps and Secrets that a container takes as a whole and that cannot be read. They may hold any setting. */
-export function unreadSources(set: SetView, holder: ContainerView): Reference[] {
+export function unreadSources(set: SetView, holder: ContainerView): ConfigReference[] {
   const volumes = mountsOf(holder).map((mount) => volumeOf(set, mount));
   return [...list(holder.container.envFrom), ...volumes]
     .flatMap(referencesIn)
@@ -127,7 +127,11 @@ function volumeOf(set: SetView, { name }: MountView): Json | undefined {
   return set.volumes.find((volume) => volume.name === name);
 }
 
-function filesFrom(set: SetView, reference: Reference, { at = '', mount, path: origin }: MountView): MountedFile[] {
+function filesFrom(
+  set: SetView,
+  reference: ConfigReference,
+  { at = '', mount, path: origin }: MountView,
+): MountedFile[] {
   const items = new Map(list(reference.fields.items).map((item) => [item?.key, text(item?.path)]));
   return [...(entriesAt(set, reference) ?? [])].flatMap(([key, entry]) => {
     const file = items.size > 0 ? items.get(key) : key;
@@ -138,10 +142,10 @@ function filesFrom(set: SetView, reference: Reference, { at = '', mount, path: o
   });
 }
 
-const stripped = new WeakMap<Entry, string>();
+const stripped = new WeakMap<DataEntry, string>();
 
 /** The content without comments; read once, since many sets may share a ConfigMap. */
-function settingsIn(entry: Entry): string {
+function settingsIn(entry: DataEntry): string {
   const settings = stripped.get(entry) ?? withoutComments(entry.content);
   stripped.set(entry, settings);
   return settings;

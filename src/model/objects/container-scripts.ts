@@ -1,7 +1,13 @@
 import { hasSeveralOptions } from './command-options';
-import { type ContainerCommand, type Environment, type Word, baseName, scriptCommands } from './container-commands';
+import {
+  type ContainerCommand,
+  type Environment,
+  type CommandWord,
+  baseName,
+  scriptCommands,
+} from './container-commands';
 import { type MountedFile, type Value, placeOf, valueAt } from './container-inputs';
-import { type Block, type Item, hereDocumentsOf } from '../values/shell-script';
+import { type Block, type ScriptItem, hereDocumentsOf } from '../values/shell-script';
 
 /** `NAME=value`, in a shell or as a property that a script writes or passes on. */
 const ASSIGNMENT = /^([A-Za-z_][\w.-]*)=(.*)/;
@@ -13,7 +19,7 @@ export function isScript({ name, content }: MountedFile): boolean {
 }
 
 /** A text that is to be read as a script. */
-export function asScript(source: Value | MountedFile): Word {
+export function asScript(source: Value | MountedFile): CommandWord {
   return { ...placeOf(source), word: 'content' in source ? source.content : source.value };
 }
 
@@ -25,7 +31,7 @@ export function nestedCommands({ words }: ContainerCommand, environment: Environ
 }
 
 /** The scripts inside `$(…)`, where a word consists of one or assigns one. */
-export function substitutionsIn({ words }: ContainerCommand): Word[] {
+export function substitutionsIn({ words }: ContainerCommand): CommandWord[] {
   return words.flatMap((each) => {
     const script = /^(?:\w+=)?\$\(([^(][^]*)\)$/.exec(each.word)?.[1];
     return script === undefined ? [] : [{ ...each, word: script }];
@@ -57,21 +63,21 @@ export function printsToLog({ inScript, outputs }: ContainerCommand): boolean {
   return !isInside(inScript, ['braces', 'parentheses', 'function', 'for', 'while']);
 }
 
-function isInside({ outer }: Item, kinds: ReadonlyArray<Block['kind']>): boolean {
+function isInside({ outer }: ScriptItem, kinds: ReadonlyArray<Block['kind']>): boolean {
   return outer !== undefined && (kinds.includes(outer.kind) || isInside(outer, kinds));
 }
 
-export function hereDocumentsIn(script: Word): Word[] {
+export function hereDocumentsIn(script: CommandWord): CommandWord[] {
   return hereDocumentsOf(script.word).map((word) => ({ ...script, word }));
 }
 
 /** The texts that `sed` puts into a file. */
-export function editsBy({ words: [program, ...rest] }: ContainerCommand): Word[] {
+export function editsBy({ words: [program, ...rest] }: ContainerCommand): CommandWord[] {
   return program?.word === 'sed' ? rest.flatMap(replacementIn) : [];
 }
 
 /** What a command prints, which is how scripts add lines to a configuration file. */
-export function printedBy({ words: [program, ...rest] }: ContainerCommand): Word[] {
+export function printedBy({ words: [program, ...rest] }: ContainerCommand): CommandWord[] {
   if (program === undefined || !PRINTS.test(baseName(program.word))) return [];
   const printed = rest.map(({ word }) => word).filter((word) => !/^-[neE]+$/.test(word));
   // printf repeats this format for each argument.
@@ -80,7 +86,7 @@ export function printedBy({ words: [program, ...rest] }: ContainerCommand): Word
 }
 
 /** The new text in `s/old/new/`. */
-function replacementIn(expression: Word): Word[] {
+function replacementIn(expression: CommandWord): CommandWord[] {
   const delimiter = SUBSTITUTION.exec(expression.word)?.[1];
   if (delimiter === undefined) return [];
   const [, , replacement = ''] = expression.word.split(new RegExp(`(?<!\\\\)[\\${delimiter}]`));

@@ -2,7 +2,7 @@ import { corefileRole, CorefileRole, isClusterDns } from './cluster-dns-config';
 import { namespaceOf, type ObjectSet } from './object-set';
 import { type Message, withPrefix } from '../../text/message';
 import { closedOnOptionLine, gluedBrace, openedOnNextLine } from '../corefile/braces';
-import type { Corefile, Directive, Problem, ServerBlock } from '../corefile/cst';
+import type { Corefile, Directive, CorefileProblem, ServerBlock } from '../corefile/cst';
 import { parse } from '../corefile/parse';
 import { directives } from '../corefile/server-block';
 import { ROOT } from '../corefile/zone';
@@ -12,7 +12,7 @@ import { type FieldPath, type Json, map, text } from '../values/json';
 export { closedOnOptionLine, gluedBrace, openedOnNextLine };
 
 /** A place in a text, from 1. */
-export interface Place {
+export interface CorefilePosition {
   readonly line: number;
   readonly column: number;
 }
@@ -27,9 +27,9 @@ export interface CorefileView {
   /** What CoreDNS reads; an override is wrapped in a server block here. */
   readonly file: Corefile;
   /** Braces and quotes of the text itself that have no partner. */
-  readonly unpaired: readonly Problem[];
+  readonly unpaired: readonly CorefileProblem[];
   /** `line 3, column 5` of the text in the ConfigMap. */
-  readonly place: (at: Place) => string;
+  readonly place: (at: CorefilePosition) => string;
 }
 
 /** What a rule says of a place in a Corefile. */
@@ -39,7 +39,7 @@ export interface Remark {
   readonly severity?: 'error' | 'warning' | 'info';
 }
 
-export type Say = (at: Place, remark: Remark) => void;
+export type Say = (at: CorefilePosition, remark: Remark) => void;
 
 const known = new WeakMap<ObjectSet, readonly CorefileView[]>();
 
@@ -59,7 +59,7 @@ export function overCorefiles(
   for (const view of corefileViews(all)) {
     if (view.file.errors.length > 0) continue;
     // What a snippet brings into several server blocks is one mistake.
-    const said = new Set<Place>();
+    const said = new Set<CorefilePosition>();
     check(view, (at, remark) => {
       if (addNew(said, at)) report(problemAt(view, at, remark));
     });
@@ -67,12 +67,12 @@ export function overCorefiles(
 }
 
 /** The remark as a problem of the ConfigMap, its place in front. */
-export function problemAt(view: CorefileView, at: Place, { message, ...rest }: Remark) {
+export function problemAt(view: CorefileView, at: CorefilePosition, { message, ...rest }: Remark) {
   return { object: view.object, path: view.path, message: withPrefix(`${view.place(at)}: `, message), ...rest };
 }
 
 /** The cache directives whose option block CoreDNS reads as it looks, with their server blocks. */
-export function soundCaches(view: CorefileView): Array<{ readonly block: ServerBlock; readonly cache: Directive }> {
+export function parsedCaches(view: CorefileView): Array<{ readonly block: ServerBlock; readonly cache: Directive }> {
   return view.file.blocks.flatMap((block) =>
     directives(block, 'cache')
       .filter((cache) => !closedOnOptionLine(cache) && !openedOnNextLine(cache) && !gluedBrace(cache.args.at(-1)))

@@ -9,7 +9,7 @@ import type { ContainerView, SetView } from './set-view';
 import { type Server, serverOf } from '../../software';
 import { vendorServerOf } from '../../software/catalogs/vendors';
 import { TOOL_PROGRAM } from '../../software/helpers';
-import type { DataDirectory, Software } from '../../software/software';
+import type { DataDirectory, SoftwareFacts } from '../../software/software';
 import { text } from '../values/json';
 
 /** Volumes there hold no settings that could move the data. */
@@ -23,7 +23,7 @@ const DATA_SETTING = /dir|path/i;
 
 /** Where the server of a container keeps its data, with what is known of the place. */
 export interface DataPlace extends Omit<DataDirectory, 'directory'> {
-  readonly software: Software;
+  readonly software: SoftwareFacts;
   readonly directory: string;
   /** Whether a setting of the container says so. */
   readonly set: boolean;

@@ -1,5 +1,5 @@
 import type { WrittenValue } from './container-config';
-import type { Input } from './container-inputs';
+import type { ContainerInput } from './container-inputs';
 import type { SettingNames } from '../../software/software';
 import { type Json, text } from '../values/json';
 
@@ -11,7 +11,11 @@ import { type Json, text } from '../values/json';
 export type Indirection = 'none' | 'reference' | 'more';
 
 /** @param variables those of the container, as they are written */
-export function indirectionOf(setting: WrittenValue, names: SettingNames, variables: readonly Input[]): Indirection {
+export function indirectionOf(
+  setting: WrittenValue,
+  names: SettingNames,
+  variables: readonly ContainerInput[],
+): Indirection {
   const field = text(setting.path.reduce<Json>((parent, key) => parent?.[key], setting.object));
   // A variable that takes its whole value from a ConfigMap.
   if (field === undefined) return 'none';

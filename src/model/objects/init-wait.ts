@@ -3,10 +3,10 @@ import type { ContainerView, SetView } from './set-view';
 import { ordered } from './update-strategy';
 import { SOFTWARE } from '../../software';
 import { type FieldPath, list, map, text } from '../values/json';
-import { type Block, type Command, type Item, commandsOf, leaves, single } from '../values/shell-script';
+import { type Block, type Command, type ScriptItem, commandsOf, leaves, single } from '../values/shell-script';
 
 /** Something that waits for a pod which OrderedReady creates only when the one that waits is ready. */
-export interface Wait {
+export interface WaitForPod {
   readonly view: ContainerView;
   readonly pod: string;
   /** Whether it certainly never ends without that pod; otherwise the script may continue. */
@@ -41,7 +41,7 @@ const RANGE = /(?:\$\(|`)seq\s+(?:\d+\s+)?(\d+)(?:\)|`)|\{\d+\.\.(\d+)\}/g;
 const READY_PROBES = ['readinessProbe', 'startupProbe'] as const;
 
 /** The waits of a set's init containers for higher ordinals, at most one a container. */
-export function initWaits(set: SetView): Wait[] {
+export function initWaits(set: SetView): WaitForPod[] {
   if (!ordered(set)) return [];
   const judge: Judge = (naming, script) => inLoop(naming) ?? outsideLoop(naming, script);
   const initContainers = set.containers.filter(({ init, sidecar }) => init && !sidecar);
@@ -53,7 +53,7 @@ export function initWaits(set: SetView): Wait[] {
  *
  * @param unprobed also where none does
  */
-export function entrypointWaits(set: SetView, unprobed = false): Wait[] {
+export function entrypointWaits(set: SetView, unprobed = false): WaitForPod[] {
   if (!ordered(set)) return [];
   const isProbed = (view: ContainerView) => READY_PROBES.some((kind) => hasProbe(view, kind));
   const containers = set.containers.filter((view) => !view.init && (unprobed || isProbed(view)));
@@ -61,7 +61,7 @@ export function entrypointWaits(set: SetView, unprobed = false): Wait[] {
 }
 
 /** Probes without which a pod is not ready and that ask for a higher ordinal, with the path of their command. */
-export function probeWaits(set: SetView): Array<Wait & { readonly path: FieldPath }> {
+export function probeWaits(set: SetView): Array<WaitForPod & { readonly path: FieldPath }> {
   if (!ordered(set)) return [];
   const judge: Judge = (naming, script) => inLoop(naming) ?? outsideLoop(naming, script, true);
   const waitsOf = (view: ContainerView, probe: string) => {
@@ -76,9 +76,9 @@ export function probeWaits(set: SetView): Array<Wait & { readonly path: FieldPat
 }
 
 /** What a command that names the pod means for the script: that it does not end, that it may not, or nothing. */
-type Verdict = 'certain' | 'possible' | undefined;
+type WaitCertainty = 'certain' | 'possible' | undefined;
 
-interface Script {
+interface InitScript {
   readonly commands: readonly Command[];
   /** Whether the first command that fails ends it, from the start on. */
   readonly errexit: boolean;
@@ -95,10 +95,10 @@ interface Naming {
   readonly full: boolean;
 }
 
-type Judge = (naming: Naming, script: Script) => Verdict;
+type Judge = (naming: Naming, script: InitScript) => WaitCertainty;
 
 /** The wait of a script for a pod above the first one: a certain one rather than a possible one. */
-function waitsIn(set: SetView, view: ContainerView, texts: readonly unknown[], judge: Judge): Wait[] {
+function waitsIn(set: SetView, view: ContainerView, texts: readonly unknown[], judge: Judge): WaitForPod[] {
   const words = texts.flatMap(list).filter((word): word is string => typeof word === 'string');
   // Nearly no script names its set; nothing is parsed for the others.
   if (
@@ -110,7 +110,7 @@ function waitsIn(set: SetView, view: ContainerView, texts: readonly unknown[], j
     return [];
   }
   const script = scriptOf(words);
-  let possible: Wait[] = [];
+  let possible: WaitForPod[] = [];
   for (const naming of script.commands.flatMap(namingsOf(set)).slice(0, MANY)) {
     const verdict = judge(naming, script);
     if (verdict === 'certain') return [{ view, pod: naming.pod, certain: true }];
@@ -128,7 +128,7 @@ function asksByVariable({ container }: ContainerView, words: readonly string[]):
 }
 
 /** The script behind `sh -c`, or the command itself. */
-function scriptOf(words: readonly string[]): Script {
+function scriptOf(words: readonly string[]): InitScript {
   const shell = words.findIndex((word) => /(^|\/)(ba|da|a|k|z)?sh$/.test(word));
   const option = shell === -1 ? -1 : optionOf(words, shell + 1);
   if (option === -1 || words[option + 1] === undefined) return { commands: single(words), errexit: false };
@@ -226,7 +226,7 @@ function programOf(words: readonly string[]): [program: string, position: number
 }
 
 /** Of a command in a loop: whether the loop ends only when the pod answers. */
-function inLoop(naming: Naming): Verdict {
+function inLoop(naming: Naming): WaitCertainty {
   const { command } = naming;
   const asked = asks(naming);
   if (asked === undefined || inBackground(command)) return undefined;
@@ -256,7 +256,7 @@ function inLoop(naming: Naming): Verdict {
 }
 
 /** Of a command outside a loop: whether the script fails with it, and is started again for ever. */
-function outsideLoop(naming: Naming, { commands, errexit }: Script, probe = false): Verdict {
+function outsideLoop(naming: Naming, { commands, errexit }: InitScript, probe = false): WaitCertainty {
   const { command } = naming;
   const asked = asks(naming);
   if (asked === undefined || loopOf(command) || inBackground(command) || isForgiven(command)) return undefined;
@@ -290,7 +290,7 @@ function isStrict(errexit: boolean, commands: readonly Command[], { order }: Com
 
 /** Whether the failure of a command is that of the script, if it comes to it. */
 function isFatal(command: Command, strict: boolean): boolean {
-  const chain: Item[] = [command, ...ancestors(command).filter(({ kind }) => kind !== 'script')];
+  const chain: ScriptItem[] = [command, ...ancestors(command).filter(({ kind }) => kind !== 'script')];
   const isTested = chain.some(({ after }) => after === '&&' || after === '||');
   const isLast = chain.every(({ final }) => final);
   return (strict && !isTested) || isLast || exits(command);
@@ -309,7 +309,7 @@ function isForgiven(command: Command): boolean {
 }
 
 /** Whether an item always runs: it is unconditional, and nothing before it may end the script. */
-function isReached(item: Item, chained = false): boolean {
+function isReached(item: ScriptItem, chained = false): boolean {
   if ([item, ...ancestors(item)].some(({ before }) => before === '||' || (before === '&&' && !chained))) return false;
   if (ancestors(item).some(({ kind }) => !/^(script|for|braces|parentheses)$/.test(kind)) || item.inCondition) {
     return false;
@@ -318,7 +318,7 @@ function isReached(item: Item, chained = false): boolean {
 }
 
 /** Whether a command that may end the script precedes an item. */
-function hasLeftBefore(item: Item): boolean {
+function hasLeftBefore(item: ScriptItem): boolean {
   for (let inner = item; inner.outer; inner = inner.outer) {
     const before = inner.outer.items.slice(0, inner.outer.items.indexOf(inner));
     if (before.some((other) => (isCommand(other) ? leaves(other.words) : (other as Block).leaves > 0))) return true;
@@ -326,7 +326,7 @@ function hasLeftBefore(item: Item): boolean {
   return false;
 }
 
-function isCommand(item: Item): item is Command {
+function isCommand(item: ScriptItem): item is Command {
   return 'words' in item;
 }
 
@@ -340,7 +340,7 @@ function inBackground(command: Command): boolean {
 }
 
 /** The compound commands around an item, from within. */
-function ancestors(item: Item): Block[] {
+function ancestors(item: ScriptItem): Block[] {
   const found: Block[] = [];
   for (let block = item.outer; block; block = block.outer) found.push(block);
   return found;

@@ -3,6 +3,7 @@ import type { ObjectSet } from './object-set';
 import type { SetView } from './set-view';
 import { CONTROLLER_LABELS } from '../identity/labels';
 import { map } from '../values/json';
+import type { Labels } from '../values/selector';
 
 /** Labels that many workloads of one application share: to have one in common tells nothing. */
 const SHARED =
@@ -14,8 +15,6 @@ const STATE =
 const NAME_KEYS = ['app', 'app.kubernetes.io/name', 'k8s-app', 'name'];
 /** How many sets are compared with one selector. */
 const TRIED = 8;
-
-type Labels = Readonly<Record<string, unknown>>;
 
 /** A set that a selector was most likely written for, and the labels that keep it from its pods. */
 export interface Meant {

@@ -1,6 +1,6 @@
 import { claimKey, claimOwners } from './claim-names';
 import { namespaceOf, type ObjectSet } from './object-set';
-import type { Reference } from './references';
+import type { RequiredObject } from './references';
 import { storageClassOf } from './storage-class';
 import { map, text } from '../values/json';
 
@@ -15,7 +15,7 @@ const CLAIM = /^(.*)-(0|[1-9]\d*)$/;
  * (an ExternalSecret, a SealedSecret, a Certificate) a ConfigMap or Secret of the name that it has or says. A class need not
  * be there at all where volumes carry its name: claims are bound to them by the name alone.
  */
-export function isCreatedElsewhere(all: ObjectSet, namespace: string, { kind, name }: Reference): boolean {
+export function isCreatedElsewhere(all: ObjectSet, namespace: string, { kind, name }: RequiredObject): boolean {
   switch (kind) {
     case 'ServiceAccount':
       return name === 'default';

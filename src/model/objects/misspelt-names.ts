@@ -1,16 +1,16 @@
 import { type ObjectSet, namespaceOf } from './object-set';
-import { type Reference, referencesOf } from './references';
+import { type RequiredObject, referencesOf } from './references';
 import { push } from './selector-index';
 import type { SetView } from './set-view';
 import { distance } from '../values/distance';
 import { map, text } from '../values/json';
 
 /** Names of rendered objects that no set refers to, by what they have in common with nearly equal ones. */
-type Index = ReadonlyMap<string, string[]>;
+type UnusedNameIndex = ReadonlyMap<string, string[]>;
 
-const known = new WeakMap<ObjectSet, Index>();
+const known = new WeakMap<ObjectSet, UnusedNameIndex>();
 /** Kinds that a misspelt name can be looked up in. */
-const KINDS: ReadonlyArray<Reference['kind']> = [
+const KINDS: ReadonlyArray<RequiredObject['kind']> = [
   'ConfigMap',
   'Secret',
   'ServiceAccount',
@@ -25,7 +25,7 @@ const WORD = 4;
 const MANY = 4;
 
 /** The name of the rendered object that a reference to a missing one was most likely to hold: nearly the same, and referred to by no set. */
-export function intendedName({ kind, name }: Reference, { all, namespace }: SetView): string | undefined {
+export function intendedName({ kind, name }: RequiredObject, { all, namespace }: SetView): string | undefined {
   const index = known.get(all) ?? build(all);
   known.set(all, index);
   const [whole, ...gaps] = keysOf(kind, kind.endsWith('Class') ? '' : namespace, name);
@@ -39,7 +39,7 @@ export function intendedName({ kind, name }: Reference, { all, namespace }: SetV
   );
 }
 
-function build(all: ObjectSet): Index {
+function build(all: ObjectSet): UnusedNameIndex {
   const referred = new Set(all.sets.flatMap((set) => referencesOf(set).map(({ kind, name }) => `${kind}/${name}`)));
   const index = new Map<string, string[]>();
   for (const kind of KINDS) {

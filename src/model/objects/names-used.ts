@@ -8,9 +8,9 @@ import { NAMELESS } from '../../software/helpers';
 import { list, map, text } from '../values/json';
 
 /** Names of single pods by `namespace/<set>` and by `namespace/<set>.<service>`, the first of each as written. */
-type Index = ReadonlyMap<string, string>;
+type PodNameIndex = ReadonlyMap<string, string>;
 
-const indices = new WeakMap<ObjectSet, Index>();
+const indices = new WeakMap<ObjectSet, PodNameIndex>();
 
 /**
  * Why the names of single pods matter to whoever wrote the set, for a message; undefined where nothing shows it.
@@ -37,13 +37,13 @@ export function mayNeedNames(set: SetView): boolean {
 }
 
 /** Every text of a rendering is looked at once, and only where some Service is wrong. */
-function indexOf(all: ObjectSet): Index {
+function indexOf(all: ObjectSet): PodNameIndex {
   const index = indices.get(all) ?? build(all);
   indices.set(all, index);
   return index;
 }
 
-function build(all: ObjectSet): Index {
+function build(all: ObjectSet): PodNameIndex {
   const index = new Map<string, string>();
   const first = (key: string, name: string) => index.has(key) || index.set(key, name);
   for (const object of all.objects) {

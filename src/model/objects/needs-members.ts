@@ -5,12 +5,12 @@ import { meets } from './server-conditions';
 import type { ContainerView, SetView } from './set-view';
 import { SOFTWARE, serverOf } from '../../software';
 import { parseImage } from '../../software/image';
-import type { Check, Software } from '../../software/software';
+import type { ProbeTarget, SoftwareFacts } from '../../software/software';
 import { type Json, list, map, text } from '../values/json';
 
 /** Members of a known server that serve only when others are there. */
 export interface PeerDependency {
-  readonly software: Software;
+  readonly software: SoftwareFacts;
   readonly view: ContainerView;
   /** The probe that fails until then: without the others the pod never becomes ready. */
   readonly probe?: ProbeKind;
@@ -74,7 +74,7 @@ export function mayNeedMajority(set: SetView, { container }: ContainerView): boo
 }
 
 /** Whether a probe of a container makes a check. */
-export function asks(container: Json, kind: ProbeKind, { http, command, port }: Check): boolean {
+export function asks(container: Json, kind: ProbeKind, { http, command, port }: ProbeTarget): boolean {
   const { httpGet, exec, tcpSocket } = map(container[kind]);
   if (http?.test(text(map(httpGet).path) ?? '')) return true;
   if (command?.test(list(map(exec).command).join(' '))) return true;

@@ -5,7 +5,7 @@ import { workloadsOf } from './workloads';
 import { type Json, list, map, text } from '../values/json';
 import { selects } from '../values/selector';
 
-type Direction = 'ingress' | 'egress';
+export type Direction = 'ingress' | 'egress';
 
 const known = new WeakMap<ObjectSet, SelectorIndex<Json>>();
 

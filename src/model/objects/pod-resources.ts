@@ -1,7 +1,7 @@
 import type { SetView } from './set-view';
 import { type Json, list, map, shown } from '../values/json';
 import { isHugepages, isResourceOfPod } from '../values/resource-names';
-import { amountOf, type Fault, holder } from '../values/resource-pairs';
+import { amountOf, type ReportResourceFault, holder } from '../values/resource-pairs';
 
 /** The minor version whose API server takes `resources` of a pod (gate PodLevelResources); older ones drop them. */
 export const POD_RESOURCES = 34;
@@ -9,7 +9,7 @@ export const POD_RESOURCES = 34;
 type Amounts = Map<string, number>;
 
 /** Checks pod-level resources, alone and against those of the containers. */
-export function ofPod(set: SetView, fault: Fault): void {
+export function ofPod(set: SetView, fault: ReportResourceFault): void {
   const { resources } = set.pod;
   const at = (...rest: Array<string | number>) => set.podPath('resources', ...rest);
   holder(resources, at(), 'the pod', isResourceOfPod, fault);

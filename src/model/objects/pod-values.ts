@@ -1,4 +1,4 @@
-import type { Input, MountedFile, Value } from './container-inputs';
+import type { ContainerInput, MountedFile, Value } from './container-inputs';
 import { normalPath } from './mounts';
 import type { PodView } from './pod-view';
 import { text } from '../values/json';
@@ -20,7 +20,7 @@ export class PodValues {
 
   constructor(
     private readonly pod: PodView,
-    declared: readonly Input[],
+    declared: readonly ContainerInput[],
     private readonly files: readonly MountedFile[],
   ) {
     for (const variable of declared) this.variables.set(variable.name, this.valueOf(variable));
@@ -71,7 +71,7 @@ export class PodValues {
     return file && { ...file, value: file.content.trimEnd() };
   }
 
-  private valueOf(variable: Input): Value {
+  private valueOf(variable: ContainerInput): Value {
     const { value, field, reference } = variable;
     if (reference && value === undefined) {
       return {

@@ -2,7 +2,7 @@ import type { SetView } from './set-view';
 import { type FieldPath, type Json, list, map, text } from '../values/json';
 
 /** An object that the pods of a set cannot start without: of the set's namespace, or a class of the cluster. */
-export interface Reference {
+export interface RequiredObject {
   readonly kind:
     | 'ConfigMap'
     | 'Secret'
@@ -17,17 +17,17 @@ export interface Reference {
   readonly path: FieldPath;
 }
 
-const known = new WeakMap<SetView, readonly Reference[]>();
+const known = new WeakMap<SetView, readonly RequiredObject[]>();
 
 /** What the pods of a set refer to by name and need to start; what is marked optional is left out. */
-export function referencesOf(set: SetView): readonly Reference[] {
+export function referencesOf(set: SetView): readonly RequiredObject[] {
   const found = known.get(set) ?? [...ofNames(set), ...ofVolumes(set), ...ofEnv(set), ...ofClaims(set)];
   known.set(set, found);
   return found;
 }
 
 /** Fields of the pod spec that are names of objects. */
-const NAMES: ReadonlyArray<readonly [kind: Reference['kind'], field: string]> = [
+const NAMES: ReadonlyArray<readonly [kind: RequiredObject['kind'], field: string]> = [
   // The second is the old name of the first.
   ['ServiceAccount', 'serviceAccountName'],
   ['ServiceAccount', 'serviceAccount'],
@@ -35,14 +35,14 @@ const NAMES: ReadonlyArray<readonly [kind: Reference['kind'], field: string]> = 
   ['RuntimeClass', 'runtimeClassName'],
 ];
 
-function ofNames(set: SetView): Reference[] {
+function ofNames(set: SetView): RequiredObject[] {
   return NAMES.flatMap(([kind, field]) => {
     const name = text(set.pod[field]);
     return name ? [{ kind, name, keys: [], path: set.podPath(field) }] : [];
   });
 }
 
-function ofClaims(set: SetView): Reference[] {
+function ofClaims(set: SetView): RequiredObject[] {
   return set.claims.flatMap((claim, i) => {
     const name = text(map(claim.spec).storageClassName);
     return name
@@ -58,7 +58,7 @@ function ofClaims(set: SetView): Reference[] {
   });
 }
 
-function ofVolumes(set: SetView): Reference[] {
+function ofVolumes(set: SetView): RequiredObject[] {
   const templates = new Set(set.claims.map((_, i) => set.claimNameAt(i)));
   return set.volumes.flatMap((volume, i) => {
     // The controller puts the member's own claim in its place.
@@ -83,7 +83,7 @@ function ofVolumes(set: SetView): Reference[] {
   });
 }
 
-function ofEnv(set: SetView): Reference[] {
+function ofEnv(set: SetView): RequiredObject[] {
   const key = (source: Json) => [text(source.key)].flatMap((one) => one ?? []);
   return set.containers.flatMap(({ container, path }) => [
     ...list(container.env).flatMap((env, i) => [
@@ -110,12 +110,12 @@ function ofEnv(set: SetView): Reference[] {
 }
 
 function reference(
-  kind: Reference['kind'],
+  kind: RequiredObject['kind'],
   referrer: unknown,
   field: string,
   keys: (source: Json) => string[],
   path: FieldPath,
-): Reference[] {
+): RequiredObject[] {
   const source = map(referrer);
   const name = text(source[field]);
   return name && source.optional !== true ? [{ kind, name, keys: keys(source), path: [...path, field] }] : [];

@@ -1,7 +1,5 @@
 import { list, map } from '../values/json';
-import { pairs, selects, type Selector } from '../values/selector';
-
-type Labels = Readonly<Record<string, unknown>>;
+import { type Labels, pairs, selects, type Selector } from '../values/selector';
 
 /**
  * What pods must have for a selector to match: of each of these lists, one entry. An entry is a label as `key=value`, or the key

@@ -1,7 +1,7 @@
 import { namedTexts } from './peer-names';
 import type { SetView } from './set-view';
 import { SOFTWARE, serverOf } from '../../software';
-import type { Condition, Software } from '../../software/software';
+import type { Condition, SoftwareFacts } from '../../software/software';
 import { CLASS_ANNOTATION } from '../identity/labels';
 import { text } from '../values/json';
 
@@ -41,12 +41,12 @@ function namesSeveralPods(set: SetView, texts: readonly string[]): boolean {
 }
 
 /** The server of a set whose image and settings show that its pods vote. */
-export function votingServer(set: SetView): Software | undefined {
+export function votingServer(set: SetView): SoftwareFacts | undefined {
   return serversOf(set).find(({ voters }) => voters?.when.some((condition) => meets(set, condition)));
 }
 
 /** The known servers among the images of a set, without those of init containers. */
-export function serversOf(set: SetView): Software[] {
+export function serversOf(set: SetView): SoftwareFacts[] {
   const images = set.containers.filter(({ init }) => !init).map(({ container }) => text(container.image) ?? '');
   return images.flatMap((image) => serverOf(image)?.software ?? []);
 }

@@ -1,14 +1,21 @@
 import { isOption, optionsOf } from './command-options';
 import { configFilesAt } from './config-files';
-import { type ContainerCommand, type Word, environmentOf, scriptOf } from './container-commands';
+import { type ContainerCommand, type CommandWord, environmentOf, scriptOf } from './container-commands';
 import { ContainerConfig } from './container-config';
-import { type Input, type Value, commandLine, hasUnknownVariables, placeOf, variablesOf } from './container-inputs';
+import {
+  type ContainerInput,
+  type Value,
+  commandLine,
+  hasUnknownVariables,
+  placeOf,
+  variablesOf,
+} from './container-inputs';
 import { isWithin } from './mounts';
 import type { Start } from './server-start';
 import type { ContainerView, SetView } from './set-view';
 import { type Build, startupOf } from '../../software';
 import { parseImage } from '../../software/image';
-import type { Software } from '../../software/software';
+import type { SoftwareFacts } from '../../software/software';
 import type { FileSetting, Setting, Startup } from '../../software/startup';
 import { configEntries } from '../values/config-entries';
 import { text } from '../values/json';
@@ -40,11 +47,11 @@ export class ServerConfig extends ContainerConfig {
   readonly official: boolean;
   readonly startedBy: Start['by'];
   /** The command line of the server. */
-  readonly words: readonly Word[];
+  readonly words: readonly CommandWord[];
   /** The configuration files that it reads. */
-  readonly files: readonly Input[];
+  readonly files: readonly ContainerInput[];
   private readonly options: readonly Value[];
-  private readonly serverVariables: readonly Input[];
+  private readonly serverVariables: readonly ContainerInput[];
   private readonly keys: readonly Value[];
   private readonly hasUnknownOptions: boolean;
   /** Whether a script reads variables from a file. */
@@ -59,7 +66,7 @@ export class ServerConfig extends ContainerConfig {
   constructor(
     set: SetView,
     holder: ContainerView,
-    readonly software: Software,
+    readonly software: SoftwareFacts,
     readonly build: Build,
   ) {
     super(set, holder);
@@ -163,7 +170,7 @@ export class ServerConfig extends ContainerConfig {
   }
 
   /** The last variable of each name, without those that only a skipped entry point would read. */
-  private readVariables(): Input[] {
+  private readVariables(): ContainerInput[] {
     const environment = environmentOf(this.set, this.holder);
     const lastOfEachName = new Map(variablesOf(this.set, this.holder).map((variable) => [variable.name, variable]));
     const unread = this.startedBy === 'command' ? this.startup.entryPointVariables : undefined;
@@ -227,11 +234,11 @@ export class ServerConfig extends ContainerConfig {
   }
 }
 
-function hasValue(input: Input): input is Value {
+function hasValue(input: ContainerInput): input is Value {
   return input.value !== undefined;
 }
 
-function wordsOf(variable: Input): Word[] {
+function wordsOf(variable: ContainerInput): CommandWord[] {
   const { name, value = `$${name}` } = variable;
   return value
     .split(/\s+/)
@@ -245,7 +252,7 @@ function sourcesVariables({ words: [program, file] }: ContainerCommand): boolean
 }
 
 /** A variable that is not the value of the option before it may hold any option. */
-function isUnknownOption({ word }: Word, i: number, words: readonly Word[]): boolean {
+function isUnknownOption({ word }: CommandWord, i: number, words: readonly CommandWord[]): boolean {
   return (
     word.startsWith('$') && (/@|ARGS|FLAGS|OPTS|OPTIONS/i.test(word) || !/^-[^=]*$/.test(words[i - 1]?.word ?? ''))
   );

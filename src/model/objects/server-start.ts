@@ -1,4 +1,4 @@
-import { type ContainerCommand, type Word, baseName } from './container-commands';
+import { type ContainerCommand, type CommandWord, baseName } from './container-commands';
 import { commandLine } from './container-inputs';
 import { mountHolding } from './mounts';
 import type { ContainerView } from './set-view';
@@ -9,7 +9,7 @@ export interface Start {
   /** `unknown` for a script that cannot be read, and for other programs of the image. */
   readonly by: 'entry point' | 'command' | 'unknown';
   /** The command line of the server, in each branch of a script that starts it. */
-  readonly lines: ReadonlyArray<readonly Word[]>;
+  readonly lines: ReadonlyArray<readonly CommandWord[]>;
 }
 
 const ENTRY_POINT = /entrypoint(\.sh)?$|\/docker\/run$|\/cockroach\.sh$/;
@@ -25,10 +25,10 @@ export function startOf(
   commands: readonly ContainerCommand[],
   programs: readonly string[],
 ): Start {
-  const isProgram = ({ word }: Pick<Word, 'word'>) => programs.includes(baseName(word));
-  const isEntryPoint = ({ word }: Word) =>
+  const isProgram = ({ word }: Pick<CommandWord, 'word'>) => programs.includes(baseName(word));
+  const isEntryPoint = ({ word }: CommandWord) =>
     ENTRY_POINT.test(word) && !(word.startsWith('/') && mountHolding(holder, word));
-  const isServerLine = ([first]: ReadonlyArray<Pick<Word, 'word'>>) =>
+  const isServerLine = ([first]: ReadonlyArray<Pick<CommandWord, 'word'>>) =>
     first === undefined || isProgram(first) || SUBCOMMAND.test(first.word);
   if (list(holder.container.command).length === 0 && isServerLine(commandLine(holder))) {
     return { by: 'entry point', lines: [commands[0]?.words ?? []] };

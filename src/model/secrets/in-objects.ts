@@ -20,13 +20,13 @@ interface LocatedSecret extends FoundSecret {
 }
 
 /** A field of a manifest. */
-export interface Field {
+export interface ManifestField {
   readonly object: Json;
   readonly path: FieldPath;
 }
 
 /** What the place of a value says about it. */
-interface Context {
+interface ValueContext {
   /** `name`: its texts are secret. `value`: so is anything that YAML made of a text, such as `{abc}`. `data`, `entry`: of a Secret, whatever they say. */
   readonly secretBy?: 'name' | 'value' | 'data' | 'entry';
   /** For an argument: what of it is secret because of the whole command. */
@@ -38,9 +38,9 @@ interface Context {
   readonly isVariable?: boolean;
 }
 
-type Visitor = (text: string, spans: readonly Span[], path: FieldPath, context: Context) => void;
+type Visitor = (text: string, spans: readonly Span[], path: FieldPath, context: ValueContext) => void;
 
-const PLAIN: Context = {};
+const PLAIN: ValueContext = {};
 /** How many arguments before one can make it a secret. */
 const LONGEST_COMMAND = 50;
 /** `--password=` or `PASSWORD=`, at the start of an item. */
@@ -50,7 +50,7 @@ const OPEN_FIELDS_OF_SECRET = new Set(['apiVersion', 'kind', 'metadata', 'type',
 const MANIFEST = /\b(?:value|kind)"?:/;
 
 /** The secrets of a manifest; or of a value, as if it stood in a field of one. Paths start at the value. */
-export function secretsIn(value: Json, field?: Field): FoundSecret[] {
+export function secretsIn(value: Json, field?: ManifestField): FoundSecret[] {
   const found: FoundSecret[] = [];
   visit(value, contextAt(field), [], (text, spans, path, context) => {
     for (const { start, end } of spansToHide(text, spans, context)) {
@@ -61,7 +61,7 @@ export function secretsIn(value: Json, field?: Field): FoundSecret[] {
 }
 
 /** The same without words that only look random, each with the whole text of its field and its place in that text. */
-export function locatedSecretsIn(value: Json, field?: Field): LocatedSecret[] {
+export function locatedSecretsIn(value: Json, field?: ManifestField): LocatedSecret[] {
   const found: LocatedSecret[] = [];
   visit(value, contextAt(field), [], (text, spans, path) => {
     for (const { start, end } of spans) found.push({ path: [...path], value: text.slice(start, end), text, start });
@@ -74,7 +74,7 @@ export function locatedSecretsIn(value: Json, field?: Field): LocatedSecret[] {
  *
  * @param more finds further secrets in each text
  */
-export function masked(value: Json, field?: Field, more: (text: string) => Span[] = () => []): Json {
+export function masked(value: Json, field?: ManifestField, more: (text: string) => Span[] = () => []): Json {
   // Through JSON, so that two aliases of one anchor become two values.
   const copy = { value: value !== null && typeof value === 'object' ? JSON.parse(JSON.stringify(value)) : value };
   visit(copy.value, contextAt(field), ['value'], (text, spans, path, context) => {
@@ -94,11 +94,11 @@ export function maskedPatch(operation: Json): Json {
   return { ...operation, value: mayBeSecret ? HIDDEN : masked(operation.value) };
 }
 
-export function valueAt({ object, path }: Field): Json {
+export function valueAt({ object, path }: ManifestField): Json {
   return path.reduce<Json>((at, key) => at?.[key], object);
 }
 
-function contextAt(field: Field | undefined): Context {
+function contextAt(field: ManifestField | undefined): ValueContext {
   let context = PLAIN;
   let at = field?.object;
   for (const key of field?.path ?? []) {
@@ -112,7 +112,7 @@ function contextAt(field: Field | undefined): Context {
   return context;
 }
 
-function contextOf(parent: Json, key: string, outer: Context): Context {
+function contextOf(parent: Json, key: string, outer: ValueContext): ValueContext {
   if (outer.secretBy === 'data' || outer.secretBy === 'entry') return { secretBy: 'entry' };
   // A reference to a Secret has its kind too, and a name beside it.
   const isSecret = (parent.kind === 'Secret' || parent.kind === 'secret') && parent.name === undefined;
@@ -127,7 +127,7 @@ function contextOf(parent: Json, key: string, outer: Context): Context {
   return isSecretName(key) ? { secretBy: 'name' } : { name: key, isVariable: outer.name === 'data' };
 }
 
-function visit(value: Json, context: Context, path: Array<string | number>, visitor: Visitor): void {
+function visit(value: Json, context: ValueContext, path: Array<string | number>, visitor: Visitor): void {
   if (isScalar(value)) {
     visitor(String(value), spansOf(String(value), context), path, context);
   } else if (value === null || typeof value !== 'object') {
@@ -150,13 +150,13 @@ function visit(value: Json, context: Context, path: Array<string | number>, visi
   }
 }
 
-function spansToHide(text: string, spans: readonly Span[], { name = '' }: Context): readonly Span[] {
+function spansToHide(text: string, spans: readonly Span[], { name = '' }: ValueContext): readonly Span[] {
   const all = withRandomTokens(text, spans);
   // The name of a file says nothing about its lines.
   return all !== spans && namesIdentifier(name) && !/\s/.test(text.trim()) ? spans : all;
 }
 
-function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: Context): Span[] {
+function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: ValueContext): Span[] {
   if (text === '') return [];
   if (secretBy === 'data' || secretBy === 'entry' || (secretBy !== undefined && isLiteral(text))) {
     return [{ start: 0, end: text.length }];
@@ -167,7 +167,7 @@ function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: 
 }
 
 /** An item may be a secret by the items before it: `--requirepass`, `x`. Such a secret ends with its item, whatever blanks it has. */
-function contextsOfItems(items: readonly Json[], outer: Context): Context[] {
+function contextsOfItems(items: readonly Json[], outer: ValueContext): ValueContext[] {
   if (!items.some(isScalar)) return items.map(() => outer);
   const { program = '' } = outer;
   const words = items.map((item) => (isScalar(item) ? String(item).replace(/[\s"',;\\]/g, '_') || '""' : '_'));
@@ -181,7 +181,7 @@ function contextsOfItems(items: readonly Json[], outer: Context): Context[] {
   });
 }
 
-function valueOfNamedItem(item: string, { program }: Context): Span[] {
+function valueOfNamedItem(item: string, { program }: ValueContext): Span[] {
   const match = NAMED_ITEM.exec(item);
   if (match === null) return [];
   const [{ length: start }, dashes, name] = match;

@@ -1,5 +1,5 @@
 export { wholeWords } from './fragments';
-export { masked, maskedPatch, secretsIn, type Field, type FoundSecret } from './in-objects';
+export { masked, maskedPatch, secretsIn, type ManifestField, type FoundSecret } from './in-objects';
 export { hideInText } from './in-text';
 export { spansInYaml } from './in-yaml';
 export { literalPasswordsIn } from './literal-passwords';

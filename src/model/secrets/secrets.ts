@@ -1,5 +1,5 @@
 import { QUOTATION, quotedPieces, wholeWords } from './fragments';
-import { Field, masked, secretsIn, valueAt } from './in-objects';
+import { ManifestField, masked, secretsIn, valueAt } from './in-objects';
 import { spansInText } from './in-text';
 import { KnownValues } from './known-values';
 import { HIDDEN, Span, hideSpans } from './spans';
@@ -23,7 +23,7 @@ export class Secrets {
   }
 
   /** The old or new value of a field. */
-  hideInValue(value: Json, field: Field): Json {
+  hideInValue(value: Json, field: ManifestField): Json {
     return masked(value, field, (text) => this.repeatedIn(text));
   }
 
@@ -54,7 +54,7 @@ export class Secrets {
    *
    * @param written the secrets at its place in the source text
    */
-  hideInFinding<T extends object>(finding: T, field?: Field, written: readonly string[] = []): T {
+  hideInFinding<T extends object>(finding: T, field?: ManifestField, written: readonly string[] = []): T {
     const own = [...written, ...(field === undefined ? [] : secretsAt(field))];
     const hide = (sentence: string) =>
       this.hideInMessage(hideOwn(field === undefined ? sentence : this.hideInJson(sentence, field), own));
@@ -70,7 +70,7 @@ export class Secrets {
   }
 
   /** A message that shows a whole list or mapping gets a masked one. */
-  private hideInJson(message: string, field: Field): string {
+  private hideInJson(message: string, field: ManifestField): string {
     if (!/\{"|\["/.test(message)) return message;
     const value = valueAt(field);
     return message.replace(shown(value), () => shown(this.hideInValue(value, field)));
@@ -78,7 +78,7 @@ export class Secrets {
 }
 
 /** The secrets that are the value of a field, a part of it, or one of its items. */
-export function secretsAt(field: Field): string[] {
+export function secretsAt(field: ManifestField): string[] {
   const value = valueAt(field);
   const near = value !== null && typeof value === 'object' ? withoutNested(value) : value;
   return secretsIn(near, field).map((secret) => secret.value);

@@ -12,7 +12,7 @@ export interface ConfigEntry {
   readonly block: number;
 }
 
-interface Scope {
+interface ConfigSection {
   readonly key: string;
   readonly block: number;
   /** Set for the mappings of YAML, which end where the indentation does. */
@@ -49,7 +49,7 @@ export function isCalled({ key, ownKey }: ConfigEntry, name: string): boolean {
  */
 export function configEntries(file: string): ConfigEntry[] {
   if (file.trimStart().startsWith('<')) return xmlEntries(file);
-  const reader = new Reader();
+  const reader = new ConfigReader();
   let statement = '';
   for (const [token] of `${file}\n`.matchAll(TOKEN)) {
     if (!reader.endsStatement(token, statement)) {
@@ -73,9 +73,9 @@ function xmlEntries(file: string): ConfigEntry[] {
   }));
 }
 
-class Reader {
+class ConfigReader {
   readonly entries: ConfigEntry[] = [];
-  private scopes: Scope[] = [];
+  private scopes: ConfigSection[] = [];
   private section = '';
   private blocks = 0;
 

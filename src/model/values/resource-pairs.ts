@@ -3,7 +3,7 @@ import { parseQuantity } from './quantity';
 import { badAmount, isHugepages, isShareable } from './resource-names';
 
 /** Tells of a fault below the resources. @param onlyPods whether a pod is refused, and its template is taken */
-export type Fault = (path: FieldPath, message: string, fix: string, onlyPods?: boolean) => void;
+export type ReportResourceFault = (path: FieldPath, message: string, fix: string, onlyPods?: boolean) => void;
 
 /** An amount of a manifest as the server reads it. */
 export const amountOf = (value: unknown) => (value === null ? 0 : parseQuantity(value));
@@ -14,7 +14,7 @@ export function holder(
   path: FieldPath,
   of: string,
   isName: (name: string) => boolean,
-  fault: Fault,
+  fault: ReportResourceFault,
 ): void {
   const { requests, limits } = map(resources);
   const places =
@@ -60,7 +60,14 @@ export function holder(
 }
 
 /** A resource that cannot be overcommitted needs a limit, and no smaller request. */
-function unequal(name: string, request: unknown, limit: unknown, at: FieldPath, of: string, fault: Fault): void {
+function unequal(
+  name: string,
+  request: unknown,
+  limit: unknown,
+  at: FieldPath,
+  of: string,
+  fault: ReportResourceFault,
+): void {
   if (limit === undefined) {
     fault(
       at,

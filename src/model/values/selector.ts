@@ -1,6 +1,6 @@
 import { list, map } from './json';
 
-type Labels = Readonly<Record<string, unknown>>;
+export type Labels = Readonly<Record<string, unknown>>;
 
 /** A label selector of apps/v1 and policy/v1: `matchLabels` and `matchExpressions`. */
 export interface Selector {

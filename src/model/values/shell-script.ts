@@ -1,5 +1,5 @@
 /** Something that a shell runs in its turn: a command, or a compound one. */
-export interface Item {
+export interface ScriptItem {
   /** The compound command that it is a part of; none for the script itself. */
   readonly outer?: Block;
   /** Whether it is part of the condition of a loop or an `if`. */
@@ -13,9 +13,9 @@ export interface Item {
 }
 
 /** A compound command: a loop, an `if`, a `case`, a list in braces or parentheses, a function; or the script itself. */
-export interface Block extends Item {
+export interface Block extends ScriptItem {
   readonly kind: 'script' | 'until' | 'while' | 'for' | 'if' | 'case' | 'braces' | 'parentheses' | 'function';
-  readonly items: Item[];
+  readonly items: ScriptItem[];
   /** How many commands in it may end it, or the script. */
   leaves: number;
   /** Of a `for`: its variable, and the words it takes. */
@@ -23,7 +23,7 @@ export interface Block extends Item {
 }
 
 /** A command with its words, as written. */
-export interface Command extends Item {
+export interface Command extends ScriptItem {
   readonly words: readonly string[];
   readonly outer: Block;
   /** How many commands stand before it. */
@@ -73,7 +73,7 @@ export function leaves(words: readonly string[]): boolean {
 
 /** The commands of a script of a POSIX shell, in their order; undefined for what is too deep to be one. Linear. */
 export function commandsOf(script: string): Command[] | undefined {
-  const reader = new Reader();
+  const reader = new ScriptReader();
   for (const { word, operator } of tokens(script)) {
     if (operator !== undefined) reader.operator(operator);
     else if (word !== undefined) reader.word(word);
@@ -114,12 +114,12 @@ export function significantTokens(script: string): string[] {
 
 /** A command that is run without a shell. */
 export function single(words: readonly string[]): Command[] {
-  const reader = new Reader();
+  const reader = new ScriptReader();
   reader.words.push(...words);
   return reader.finish();
 }
 
-class Reader {
+class ScriptReader {
   depth = 0;
   words: string[] = [];
   private readonly commands: Command[] = [];
@@ -136,7 +136,7 @@ class Reader {
   private condition = false;
   private before = '';
   /** A compound command has ended, and redirections may follow. */
-  private closed?: Item;
+  private closed?: ScriptItem;
   private header = false;
   private naming = false;
   /** Whether the pattern of a `case` comes next, which may occur in parentheses. */
@@ -289,7 +289,7 @@ function finalOf({ items }: Block): void {
   }
 }
 
-interface Token {
+interface ShellToken {
   readonly word?: string;
   readonly operator?: string;
   /** The text of a here-document. */
@@ -304,7 +304,7 @@ const QUOTED = /'[^']*'|"(?:\\[^]|[^"\\])*"|`[^`]*`|\$\([^)]*\)|\$\{[^}]*\}/g;
 /** Longer words name no file that ends a text. */
 const LONG = 1000;
 
-function* tokens(script: string): Generator<Token> {
+function* tokens(script: string): Generator<ShellToken> {
   const here: string[] = [];
   let delimiter = false;
   for (let at = 0; at < script.length;) {

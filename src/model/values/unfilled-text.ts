@@ -1,7 +1,7 @@
 import { parseImage } from '../../software/image';
 
 /** What a text is, which decides how a word may occur in it. */
-export type Kind = 'image' | 'name' | 'argument' | 'text';
+export type TextKind = 'image' | 'name' | 'argument' | 'text';
 
 /** What languages write in place of a value that is missing: JavaScript, Python, Go. */
 const MISSING = 'undefined|null|NaN|None';
@@ -44,7 +44,7 @@ const isMissing = (part: string) => new RegExp(`^(?:${MISSING})$`).test(part);
  * The word in a text that is left of a missing value: `undefined` in `redis:undefined`, `[object Object]` in a list of hosts.
  * Undefined where there is none, and where a word may be meant: in a script, a sentence, `/dev/null`, `--default=null`.
  */
-export function unfilledPart(value: string, kind: Kind): string | undefined {
+export function unfilledPart(value: string, kind: TextKind): string | undefined {
   if (!SUSPECT.test(value)) return undefined;
   const marked = MARKED.exec(value) ?? HOST.exec(value);
   if (marked) return marked[0];

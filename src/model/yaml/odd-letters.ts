@@ -14,7 +14,7 @@ const SHOWN = 40;
 /** What word processors make of quotes, and of the hyphens before an option. */
 const TYPESET = /^["']?[\u2018-\u201f\u00ab\u00bb][!-~]*[\u2018-\u201f\u00ab\u00bb]$|^[\u2013\u2014]+-?[a-z]/i;
 
-interface Written {
+interface WrittenScalar {
   readonly event: ScalarEvent;
   readonly isKey: boolean;
   /** Keys that lead to it. */
@@ -37,7 +37,7 @@ export function* oddLetters(text: string): Generator<InputProblem> {
   }
 }
 
-function matters({ isKey, keys }: Written, raw: string): boolean {
+function matters({ isKey, keys }: WrittenScalar, raw: string): boolean {
   if (!isTechnical(raw)) return false;
   return (
     isKey || (!keys.some((key) => TEXTS.has(key)) && (!/[ \n]/.test(raw) || keys.some((key) => COMMANDS.has(key))))
@@ -85,8 +85,8 @@ function quoted(raw: string, at: number): string {
 }
 
 /** Every scalar of a document, in its order. */
-function scalars(text: string, events: readonly YamlEvent[]): Written[] {
-  const found: Written[] = [];
+function scalars(text: string, events: readonly YamlEvent[]): WrittenScalar[] {
+  const found: WrittenScalar[] = [];
   let at = 1;
   const node = (keys: readonly string[], isKey: boolean): void => {
     const event = events[at++];

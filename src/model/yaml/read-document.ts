@@ -46,14 +46,14 @@ export interface YamlDocument {
 export function readDocument(text: string): YamlDocument {
   const read = yamlEvents(text);
   if (read.events.length === 0) return { value: undefined, duplicates: [] };
-  const reader = new Reader(read.text, read.events);
+  const reader = new DocumentReader(read.text, read.events);
   const value = reader.value();
   return { value, duplicates: reader.duplicates, unread: reader.rest() };
 }
 
 const JSON_ESCAPE = /(?<!\\)(?:\\\\)*(\\(?:\/|u[dD][89a-fA-F][0-9a-fA-F]{2}))/;
 
-class Reader {
+class DocumentReader {
   readonly duplicates: DuplicateKey[] = [];
   /** Behind the event that opens the first document. */
   private at = 1;

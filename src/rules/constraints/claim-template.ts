@@ -4,7 +4,7 @@ import { type Json, isSet, map, shown, text } from '../../model/values/json';
 import { isDnsLabel, isDnsSubdomain } from '../../model/values/label-syntax';
 import { parseQuantity } from '../../model/values/quantity';
 import { explained, causing } from '../../text/message';
-import type { Fault, Place } from '../fields/constraint';
+import type { Fault, FieldContext } from '../fields/constraint';
 import { since } from '../rule';
 
 const MODES = `${CLAIM}.spec.accessModes`;
@@ -107,7 +107,7 @@ export const vctVolumeMode = constraintRule({
 });
 
 /** Volumes without a class among the objects, or a claim that picks its volume, show that `""` is intended. */
-function hasStaticVolumes({ parent, set }: Place): boolean {
+function hasStaticVolumes({ parent, set }: FieldContext): boolean {
   return (
     Boolean(parent.selector || parent.volumeName) ||
     set!.all.ofKind('PersistentVolume').some((volume) => !volume.spec?.storageClassName)
@@ -150,7 +150,7 @@ const SMALLEST = 96 * KIBI;
 /** A smaller request almost certainly has the wrong unit. */
 const PLAUSIBLE = KIBI * KIBI;
 
-function storageFaults(requests: unknown, at: Place): Fault[] {
+function storageFaults(requests: unknown, at: FieldContext): Fault[] {
   const { storage } = map(requests);
   const amount = parseQuantity(storage);
   if (amount !== undefined && amount >= PLAUSIBLE) return [];
@@ -191,7 +191,7 @@ export const vctStorageRequest = constraintRule({
 const PVC = 'PersistentVolumeClaim';
 const SNAPSHOTS = 'snapshot.storage.k8s.io';
 
-function dataSourceFaults(source: Json, at: Place): Fault[] {
+function dataSourceFaults(source: Json, at: FieldContext): Fault[] {
   const { kind, name } = source;
   const group = text(source.apiGroup) ?? '';
   const known = (kind === PVC && group === '') || (kind === 'VolumeSnapshot' && group === SNAPSHOTS);

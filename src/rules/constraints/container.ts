@@ -4,7 +4,7 @@ import { isDnsLabel } from '../../model/values/label-syntax';
 import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';
 import { parseQuantity } from '../../model/values/quantity';
 import { causing } from '../../text/message';
-import type { Fault, OfValue, Place } from '../fields/constraint';
+import type { Fault, OfValue, FieldContext } from '../fields/constraint';
 import { SIDECARS } from '../fields/container';
 import { since } from '../rule';
 
@@ -126,7 +126,7 @@ export const containerPortValid = constraintRule({
   ],
 });
 
-function quantityFaults(amounts: Json, at: Place): Fault[] {
+function quantityFaults(amounts: Json, at: FieldContext): Fault[] {
   return Object.keys(map(amounts)).flatMap((resource) => {
     const value = amounts[resource];
     const fault = (what: string, effect: string, fix: string) => ({
@@ -170,7 +170,7 @@ const RULES_MINOR = 34;
 const EVERY_MINOR = 35;
 
 const INIT_POLICY = `${POD}.initContainers[].restartPolicy`;
-const policyAt = (policy: string, at: Place) => `restartPolicy ${shown(policy)} is set on ${containerAt(at)}`;
+const policyAt = (policy: string, at: FieldContext) => `restartPolicy ${shown(policy)} is set on ${containerAt(at)}`;
 const dropped =
   (effect: string): OfValue<string> =>
   (policy, at, minor) =>

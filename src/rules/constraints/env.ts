@@ -1,6 +1,6 @@
 import { CONTAINER, NO_POD, constraintRule, containerAt, entryOf, isFilled, setFields } from './rows';
 import { shown, text } from '../../model/values/json';
-import type { Place, ValueRow } from '../fields/constraint';
+import type { FieldContext, ValueRow } from '../fields/constraint';
 import { FIELDS_OF_ENV, KEYED } from '../fields/volumes';
 import { since } from '../rule';
 
@@ -34,7 +34,7 @@ const SOURCES = ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRe
 const FILES = 35;
 
 const sourcesIn = (minor: number) => (minor < FILES ? SOURCES : [...SOURCES, 'fileKeyRef']);
-const variableAt = (at: Place) => `environment variable ${shown(entryOf(at).env[at.path[6]].name)}`;
+const variableAt = (at: FieldContext) => `environment variable ${shown(entryOf(at).env[at.path[6]].name)}`;
 const lacks = (what: string): Omit<ValueRow, 'field' | 'fix'> => ({
   required: true,
   accepts: isFilled,

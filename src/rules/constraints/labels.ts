@@ -1,7 +1,7 @@
 import { CLAIM, NO_POD, NO_SERVICE, NO_SET, POD, POD_TERMS, SPEC, claimAt, constraintRule, ofSet } from './rows';
 import { LABEL_FIX, badAnnotations, badLabels } from '../../model/values/label-syntax';
 import { labelFaults, selectorFaults } from '../../model/values/selector-faults';
-import type { Fault, Place } from '../fields/constraint';
+import type { Fault, FieldContext } from '../fields/constraint';
 import { ALWAYS, since } from '../rule';
 
 const METADATA = 'StatefulSet.{metadata,spec.template.metadata}';
@@ -36,7 +36,7 @@ export const annotationKeysValid = constraintRule({
   rows: [{ field: `${METADATA}.annotations`, anyType: true, faults: ofAnnotations }],
 });
 
-const inClaim = (faults: readonly Fault[], at: Place) =>
+const inClaim = (faults: readonly Fault[], at: FieldContext) =>
   faults.map((fault) => ({
     ...fault,
     effect: `no PVC can be created from template ${claimAt(at)}, so no pod starts, and an update cannot repair a volume claim template`,

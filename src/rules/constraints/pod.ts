@@ -3,7 +3,7 @@ import { list, shown, stated } from '../../model/values/json';
 import { badLabels, isDnsSubdomain } from '../../model/values/label-syntax';
 import { isBelow } from '../../model/values/paths';
 import { causing } from '../../text/message';
-import type { OfValue, Place } from '../fields/constraint';
+import type { OfValue, FieldContext } from '../fields/constraint';
 import { ALWAYS, since } from '../rule';
 
 const MAX_ID = 2147483647;
@@ -65,7 +65,7 @@ export const podSecurityIds = constraintRule({
 
 const PROFILES = ['RuntimeDefault', 'Unconfined', 'Localhost'];
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
-const isLocalhost = ({ parent }: Place) => parent.type === 'Localhost';
+const isLocalhost = ({ parent }: FieldContext) => parent.type === 'Localhost';
 const isObjectName = (name: string) => name === '' || isDnsSubdomain(name);
 const ofToleration: OfValue<string> = (value, { key }) => `${key} of a toleration is ${shown(value)}`;
 

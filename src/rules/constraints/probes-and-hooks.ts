@@ -14,18 +14,18 @@ import { HANDLERS } from '../../model/objects/probes';
 import { integer } from '../../model/objects/scale';
 import { type Json, shown } from '../../model/values/json';
 import { isPortName, isPortNumber, portNames } from '../../model/values/ports';
-import type { OfValue, Place, ValueRow } from '../fields/constraint';
+import type { OfValue, FieldContext, ValueRow } from '../fields/constraint';
 import { SIDECARS } from '../fields/container';
 import { since } from '../rule';
 
 /** Main containers and sidecars; only they can have probes and hooks. */
-const keepsRunning = (at: Place, minor: number) =>
+const keepsRunning = (at: FieldContext, minor: number) =>
   !isInit(at) || (minor >= SIDECARS && entryOf(at).restartPolicy === 'Always');
-const probeAt = (at: Place) => `${at.path[5]} of ${containerAt(at)}`;
+const probeAt = (at: FieldContext) => `${at.path[5]} of ${containerAt(at)}`;
 const hasNumber: OfValue<string> = (value, at) => `${probeAt(at)} has ${at.key} ${shown(value)}`;
 
 /** An invalid name that the container declares is a mistake of that port. Text without a letter is a number in quotes. */
-const isProbedName = (port: string, at: Place) =>
+const isProbedName = (port: string, at: FieldContext) =>
   isPortName(port) || (portNames(entryOf(at)).includes(port) && /[A-Za-z]/.test(port));
 
 const PORT: Omit<ValueRow, 'field' | 'accepts' | 'fix'> = {
@@ -101,11 +101,11 @@ const HOOK = `${CONTAINER}.lifecycle.{postStart,preStop}`;
 /** The minor version whose API server keeps `sleep`. */
 const SLEEP = 30;
 
-const hookAt = (at: Place) => `${at.key} of ${containerAt(at)}`;
-const gracePeriod = (at: Place) => integer(podOf(at).terminationGracePeriodSeconds) ?? 30;
+const hookAt = (at: FieldContext) => `${at.key} of ${containerAt(at)}`;
+const gracePeriod = (at: FieldContext) => integer(podOf(at).terminationGracePeriodSeconds) ?? 30;
 
 /** The handlers that a version keeps. The lone sleep of a preStop hook always counts: `pre-stop-within-grace` knows its replacement. */
-function handlersOf(hook: Json, { key }: Place, minor: number): string[] {
+function handlersOf(hook: Json, { key }: FieldContext, minor: number): string[] {
   const handlers = setFields(hook, ['exec', 'httpGet', 'tcpSocket', 'sleep']);
   return minor < SLEEP && (key === 'postStart' || handlers.length > 1)
     ? handlers.filter((name) => name !== 'sleep')

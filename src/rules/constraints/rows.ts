@@ -1,7 +1,7 @@
 import { addNew } from '../../model/values/collections';
 import type { Correction } from '../../model/values/correction';
 import { type Json, isSet, map, shown, text } from '../../model/values/json';
-import type { Constraint, Place, ValueRow, OfValue } from '../fields/constraint';
+import type { Constraint, FieldContext, ValueRow, OfValue } from '../fields/constraint';
 import type { Rule } from '../rule';
 
 /** Paths that many rows start with. */
@@ -66,14 +66,14 @@ export function repeated(keys: readonly unknown[]): number[] {
 }
 
 /** Whether the object belongs to a StatefulSet. */
-export const ofSet = (at: Place) => at.set !== undefined;
+export const ofSet = (at: FieldContext) => at.set !== undefined;
 
 /** The pod spec around a place below `POD`. */
-export const podOf = ({ object }: Place): Json => object.spec.template.spec;
+export const podOf = ({ object }: FieldContext): Json => object.spec.template.spec;
 /** The container or the volume around a place. */
-export const entryOf = (at: Place): Json => map(podOf(at)[at.path[3]][at.path[4]]);
+export const entryOf = (at: FieldContext): Json => map(podOf(at)[at.path[3]][at.path[4]]);
 /** `container "db"`, for a place below `CONTAINER`. */
-export const containerAt = (at: Place) => `container ${shown(entryOf(at).name)}`;
-export const isInit = ({ path }: Place) => path[3] === 'initContainers';
+export const containerAt = (at: FieldContext) => `container ${shown(entryOf(at).name)}`;
+export const isInit = ({ path }: FieldContext) => path[3] === 'initContainers';
 /** `"data"`, for a place below `CLAIM`. */
-export const claimAt = ({ set, path }: Place) => shown(set!.claimNameAt(Number(path[2])));
+export const claimAt = ({ set, path }: FieldContext) => shown(set!.claimNameAt(Number(path[2])));

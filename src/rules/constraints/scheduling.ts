@@ -1,7 +1,7 @@
 import { NO_POD, POD, POD_TERMS, PREFERRED, REQUIRED, among, constraintRule, isFilled, podOf, repeated } from './rows';
 import { type Json, isSet, map, shown } from '../../model/values/json';
 import { labelKeysFault } from '../../model/values/label-keys';
-import type { Fault, OfValue, Place } from '../fields/constraint';
+import type { Fault, OfValue, FieldContext } from '../fields/constraint';
 import { since } from '../rule';
 
 const POD_AFFINITY = `${POD}.affinity.{podAffinity,podAntiAffinity}`;
@@ -19,7 +19,7 @@ const notWhole =
   (value, { key }) =>
     value === undefined ? `${key} is not set` : `${key} is ${shown(value)}, not a whole number ${range}`;
 
-function keyFaults(term: Json, at: Place, byNameAlone: boolean): Fault[] {
+function keyFaults(term: Json, at: FieldContext, byNameAlone: boolean): Fault[] {
   const fault = labelKeysFault(term, map(at.object.spec.template.metadata?.labels), byNameAlone);
   return fault
     ? [{ path: [fault.field], message: fault.message, fix: fault.fix, rejected: fault.onlyPods ? false : undefined }]
@@ -27,7 +27,7 @@ function keyFaults(term: Json, at: Place, byNameAlone: boolean): Fault[] {
 }
 
 /** Whether the place is in a preferred term whose fields are one level too high. */
-function isFlattened(at: Place): boolean {
+function isFlattened(at: FieldContext): boolean {
   const [, , , , affinity, terms, i] = at.path;
   const { podAffinityTerm, topologyKey } = map(podOf(at).affinity[affinity][terms][i]);
   return terms === PREFERRED && podAffinityTerm === undefined && topologyKey !== undefined;

@@ -1,6 +1,6 @@
 import { CONTAINER, NO_POD, POD, SECURITY_CONTEXT, among, constraintRule, containerAt, never, podOf } from './rows';
 import { list, shown, stated } from '../../model/values/json';
-import type { Place } from '../fields/constraint';
+import type { FieldContext } from '../fields/constraint';
 import { since } from '../rule';
 
 /** Minor versions whose API servers keep these fields: UserNamespacesSupport, ProcMountType; AppArmorFields. */
@@ -14,7 +14,7 @@ const NO_DEVICES_ERROR = 36;
 const PROFILES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 const OF_IPC = /^(kernel\.(sem|shm(all|max|mni|_rmid_forced)|msg(max|mnb|mni))$|kernel\.(shm|msg)\.|fs\.mqueue\.)/;
 
-const hasOwnUsers = (at: Place) => podOf(at).hostUsers === false;
+const hasOwnUsers = (at: FieldContext) => podOf(at).hostUsers === false;
 
 export const securityContextValid = constraintRule({
   id: 'security-context-valid',

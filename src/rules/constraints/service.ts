@@ -6,7 +6,7 @@ import { type Json, isSet, list, map, shown, text } from '../../model/values/jso
 import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../../model/values/label-syntax';
 import { PROTOCOLS, isPortName, isPortNumber } from '../../model/values/ports';
 import { isReached, nodePortsOf } from '../../model/values/service-spec';
-import type { Fault, OfValue, Place, ValueRow } from '../fields/constraint';
+import type { Fault, OfValue, FieldContext, ValueRow } from '../fields/constraint';
 import { DIGITS_FIRST } from '../fields/service';
 import { ALWAYS } from '../rule';
 
@@ -14,9 +14,9 @@ const SERVICE = 'Service.spec';
 const PORT = `${SERVICE}.ports[]`;
 const WITHOUT_NAMES = `${NO_SERVICE}, so the pods have no DNS names`;
 
-const viewAt = ({ set, object }: Place) => set && serviceView(set.all, object);
+const viewAt = ({ set, object }: FieldContext) => set && serviceView(set.all, object);
 
-function nameFaults(value: unknown, at: Place, minor: number): Fault[] {
+function nameFaults(value: unknown, at: FieldContext, minor: number): Fault[] {
   const name = text(value) ?? '';
   if (LETTER_LABEL.test(name) || (!value && text(at.parent.generateName))) return [];
   const fault =
@@ -192,12 +192,12 @@ const TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'];
 const FAMILIES = ['IPv4', 'IPv6'];
 const FAMILY_POLICIES = ['SingleStack', 'PreferDualStack', 'RequireDualStack'];
 
-const typeAt = ({ object }: Place) => text(object.spec?.type) || 'ClusterIP';
+const typeAt = ({ object }: FieldContext) => text(object.spec?.type) || 'ClusterIP';
 const ofType =
   (...types: readonly string[]) =>
-  (at: Place) =>
+  (at: FieldContext) =>
     types.includes(typeAt(at));
-const hasAddress = (at: Place) => typeAt(at) !== 'ExternalName';
+const hasAddress = (at: FieldContext) => typeAt(at) !== 'ExternalName';
 
 /** Without a policy a Service is single stack, except a headless one without a selector. */
 function needsDualStack({ ipFamilies, ipFamilyPolicy, clusterIP, selector }: Json): boolean {
@@ -254,7 +254,7 @@ const [FIRST_NODE_PORT, LAST_NODE_PORT] = [30_000, 32_767];
 const withoutRoot = (name: string) => name.replace(/\.$/, '');
 
 /** A construct reports a set without ports once, not for each of its peer Services. */
-function isPeerOfPortlessSet(at: Place): boolean {
+function isPeerOfPortlessSet(at: FieldContext): boolean {
   const set = viewAt(at)?.peerOf?.set;
   return (
     set !== undefined && isDeclared(set) && set.containers.every(({ container }) => list(container.ports).length === 0)
@@ -337,7 +337,7 @@ export const serviceTypeFields = constraintRule({
   ],
 });
 
-const isHeadlessOfSet = (at: Place) => at.parent.clusterIP === 'None' && hasAddress(at) && ofSet(at);
+const isHeadlessOfSet = (at: FieldContext) => at.parent.clusterIP === 'None' && hasAddress(at) && ofSet(at);
 
 /** A field that only means something with a virtual IP, and its default as JSON. */
 const ineffective = (field: string, neutral: string): ValueRow => ({

@@ -1,13 +1,13 @@
 import { CONTAINER, POD, PROBE, SPEC, constraintRule, ofSet } from './rows';
 import { type FieldPath, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
-import type { Fault, FaultsRow, Place, ValueRow } from '../fields/constraint';
+import type { Fault, FaultsRow, FieldContext, ValueRow } from '../fields/constraint';
 import { ALWAYS } from '../rule';
 
 const MAX_INT32 = 2147483647;
 const SELECTOR = '{StatefulSet,PodDisruptionBudget}.spec.selector';
 
-const undecodable = ({ object }: Place) => `the API server cannot read the ${object.kind} and rejects it`;
+const undecodable = ({ object }: FieldContext) => `the API server cannot read the ${object.kind} and rejects it`;
 
 const INT64: Omit<ValueRow, 'field'> = {
   anyType: true,
@@ -41,7 +41,7 @@ export const integerFields = constraintRule({
   ],
 });
 
-function notText(value: unknown, at: Place, path?: FieldPath): Fault {
+function notText(value: unknown, at: FieldContext, path?: FieldPath): Fault {
   const boolean = typeof value === 'boolean';
   const ofObject =
     at.key === 'selector' && path?.[0] === 'matchLabels'

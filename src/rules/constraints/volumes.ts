@@ -6,14 +6,14 @@ import { type Json, isSet, shown, text } from '../../model/values/json';
 import { isDnsLabel } from '../../model/values/label-syntax';
 import { isBelow } from '../../model/values/paths';
 import { causing } from '../../text/message';
-import type { Place, ValueRow } from '../fields/constraint';
+import type { FieldContext, ValueRow } from '../fields/constraint';
 import { VOLUME } from '../fields/volumes';
 import { since } from '../rule';
 
 const MOUNT = `${CONTAINER}.volumeMounts[]`;
 const DRIVE = /^[A-Za-z]:[\\/]/;
 
-const notAbsolute = (path: unknown, at: Place) =>
+const notAbsolute = (path: unknown, at: FieldContext) =>
   `mountPath ${shown(path)} of ${containerAt(at)} is not an absolute path`;
 
 export const mountPathAbsolute = constraintRule({
@@ -82,7 +82,7 @@ const POD_VOLUME = `${POD}.volumes[]`;
 /** The minor version whose API server checks the reference of an image in a template. */
 const READS_IMAGES = 37;
 
-const volumeAt = (at: Place) => `volume ${shown(entryOf(at).name)}`;
+const volumeAt = (at: FieldContext) => `volume ${shown(entryOf(at).name)}`;
 
 /** The sources that a version knows; it drops other keys unread. */
 function sourcesOf(volume: Json, minor: number): string[] {

@@ -1,7 +1,7 @@
 import { CACHE_ARGUMENTS } from '../../model/corefile/cache-arguments';
 import { integer } from '../../model/corefile/cache-options';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -14,7 +14,7 @@ export const corefileCacheOption: Rule = {
     'coredns v1.15.0 plugin/cache/setup.go cacheParse; cases 84 to 87, 92 and 96 of test/model/corefile/cases.json, refused by CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { cache } of soundCaches(view)) {
+      for (const { cache } of parsedCaches(view)) {
         const [ttl] = cache.args;
         if ((integer(ttl?.text) ?? 1) < 1) {
           say(ttl, {

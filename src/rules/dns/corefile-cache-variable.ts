@@ -1,5 +1,5 @@
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -11,7 +11,7 @@ export const corefileCacheVariable: Rule = {
     'coredns/caddy v1.1.4 caddyfile/parse.go replaceEnvVars; cases 78 and 79 of test/model/corefile/cases.json: not set, it is an empty zone',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { cache } of soundCaches(view)) {
+      for (const { cache } of parsedCaches(view)) {
         const token = cache.args.find(({ text }) => hasVariable(text));
         if (!token) continue;
         say(token, {

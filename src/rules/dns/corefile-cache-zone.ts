@@ -2,7 +2,7 @@ import { integer } from '../../model/corefile/cache-options';
 import type { Directive } from '../../model/corefile/cst';
 import type { Token } from '../../model/corefile/lexer';
 import { hasVariable } from '../../model/corefile/zone';
-import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
@@ -24,7 +24,7 @@ export const corefileCacheZone: Rule = {
     'coredns v1.15.0 plugin/cache/setup.go cacheParse: what is no integer is a zone; cases 12, 18, 28, 30 and 31 of test/model/corefile/cases.json',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { cache } of soundCaches(view)) {
+      for (const { cache } of parsedCaches(view)) {
         const token = strange(cache);
         if (!token) continue;
         say(token, {

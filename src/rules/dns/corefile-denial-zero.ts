@@ -1,5 +1,5 @@
 import { integer } from '../../model/corefile/cache-options';
-import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -11,7 +11,7 @@ export const corefileDenialZero: Rule = {
     'coredns v1.15.0 plugin/pkg/cache/cache.go New: at least 1024 entries, whatever is asked for; measured with CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { name, args } of soundCaches(view).flatMap(({ cache }) => cache.block?.options ?? [])) {
+      for (const { name, args } of parsedCaches(view).flatMap(({ cache }) => cache.block?.options ?? [])) {
         if (name.text !== 'denial' || (integer(args[0]?.text) ?? 1) > 0) continue;
         say(name, {
           message: causing(

@@ -1,6 +1,6 @@
 import { CacheKind, cacheOptions } from '../../model/corefile/cache-options';
 import { zoneOf } from '../../model/corefile/zone';
-import { isWithin, overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { isWithin, overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import type { Rule } from '../rule';
 
 const KINDS: readonly CacheKind[] = ['success', 'denial'];
@@ -13,7 +13,7 @@ export const corefileDisableTwice: Rule = {
     'coredns v1.15.0 plugin/cache/setup.go:302 assigns the zones of a line in place of those before; measured with CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { cache } of soundCaches(view)) {
+      for (const { cache } of parsedCaches(view)) {
         const { disable, disabled } = cacheOptions(cache);
         for (const kind of KINDS) {
           const counts = new Set(disabled[kind]);

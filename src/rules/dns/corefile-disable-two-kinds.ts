@@ -1,4 +1,4 @@
-import { overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -12,7 +12,7 @@ export const corefileDisableTwoKinds: Rule = {
     'coredns v1.15.0 plugin/cache/setup.go: what follows the first word of disable is a zone; measured with CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { name, args } of soundCaches(view).flatMap(({ cache }) => cache.block?.options ?? [])) {
+      for (const { name, args } of parsedCaches(view).flatMap(({ cache }) => cache.block?.options ?? [])) {
         const [kind, second] = args.map(({ text }) => text);
         if (name.text !== 'disable' || !KINDS.includes(kind) || !KINDS.includes(second)) continue;
         say(args[1], {

@@ -1,5 +1,5 @@
 import { cacheOptions } from '../../model/corefile/cache-options';
-import { isWithin, overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { isWithin, overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -11,7 +11,7 @@ export const corefileRefreshLeak: Rule = {
     'coredns v1.15.0 plugin/cache/cache.go:365 and 525: the writer of a refresh does not know the zones of disable; measured with CoreDNS 1.11.1 and 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { cache } of soundCaches(view)) {
+      for (const { cache } of parsedCaches(view)) {
         const { disabled, refresh: option } = cacheOptions(cache);
         const success = new Set(disabled.success);
         const leaking = disabled.denial.filter((zone) => !isWithin(success, zone));

@@ -2,7 +2,7 @@ import { cacheOptions, integer } from '../../model/corefile/cache-options';
 import type { Directive, ServerBlock } from '../../model/corefile/cst';
 import { blockZones, directives } from '../../model/corefile/server-block';
 import { zoneOf } from '../../model/corefile/zone';
-import { isWithin, overCorefiles, soundCaches } from '../../model/objects/corefiles';
+import { isWithin, overCorefiles, parsedCaches } from '../../model/objects/corefiles';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
@@ -20,7 +20,7 @@ export const corefileTtlRaised: Rule = {
     'coredns v1.15.0 plugin/cache/cache.go computeTTL, default MINTTL 5; coredns/coredns#7091; measured with CoreDNS 1.15.0',
   all: (all, report) =>
     overCorefiles(all, report, (view, say) => {
-      for (const { block, cache } of soundCaches(view)) {
+      for (const { block, cache } of parsedCaches(view)) {
         const { denial, denialMinTtl, denialTtl, disabled, zones } = cacheOptions(cache);
         // A shortest TTL that is written is what was wanted.
         if (denial?.args[2]) continue;

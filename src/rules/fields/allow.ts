@@ -80,11 +80,11 @@ export const configKey = exact(
 );
 /** Before 1.32 of letters, digits, "_", "-" and "."; then of anything printable but "=". */
 export const envPrefix: Allow = (value, minor) => {
-  const sound =
+  const isValid =
     minor >= 32
       ? /^[ -<>-~]*$/.test(value)
       : value === '' || (/^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(value) && value !== '.' && !value.startsWith('..'));
-  return sound ? undefined : 'a valid prefix for environment variable names';
+  return isValid ? undefined : 'a valid prefix for environment variable names';
 };
 export const headerName = exact('the name of a header: letters, digits and hyphens', (value) =>
   /^[-A-Za-z0-9]+$/.test(value),

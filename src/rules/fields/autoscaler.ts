@@ -1,7 +1,7 @@
 import { dnsLabel, exactWords, noLessThanNothing, pathSegment, positive, qualified, range } from './allow';
 import { metadata } from './metadata';
 import type { Allow, AllowWhole, Shape, Struct } from './shape';
-import { Refused, typed } from './typed';
+import { ValueCheck, typed } from './typed';
 import { list as listOf, map } from '../../model/values/json';
 import { isDnsSubdomain } from '../../model/values/label-syntax';
 
@@ -12,8 +12,8 @@ const apiVersion =
   (needsGroup: boolean): Allow =>
   (value, minor) => {
     const parts = value.split('/');
-    const sound = parts.length === 2 ? !needsGroup || parts[0] !== '' : parts.length === 1 && !needsGroup;
-    return minor < READS_VERSION || sound ? undefined : 'a group and a version, such as apps/v1';
+    const isValid = parts.length === 2 ? !needsGroup || parts[0] !== '' : parts.length === 1 && !needsGroup;
+    return minor < READS_VERSION || isValid ? undefined : 'a group and a version, such as apps/v1';
   };
 const reference = (needsGroup: boolean, checked?: Allow) =>
   typed(
@@ -137,7 +137,7 @@ const bounds: AllowWhole = (value, minor) => {
     ? { path: ['maxReplicas'], expected: `a number that is at least minReplicas, which is ${minReplicas}` }
     : undefined;
 };
-const COMMON: Readonly<Record<string, Refused>> = {
+const COMMON: Readonly<Record<string, ValueCheck>> = {
   scaleTargetRef: SCALED,
   minReplicas: (value, minor) =>
     minor < TO_ZERO && value < 1

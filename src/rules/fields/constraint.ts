@@ -5,7 +5,7 @@ import type { FieldPath, Json } from '../../model/values/json';
 import type { Message } from '../../text/message';
 
 /** Where a value is in its manifest. */
-export interface Place {
+export interface FieldContext {
   readonly object: Json;
   readonly path: FieldPath;
   /** Name of the field; for an entry of a list, that of the list. */
@@ -32,15 +32,15 @@ export interface Fault {
 }
 
 /** Computed from a value, its place and the minor version of Kubernetes. */
-export type OfValue<T> = (value: Json, at: Place, minor: number) => T;
+export type OfValue<T> = (value: Json, at: FieldContext, minor: number) => T;
 
-interface Row extends Pick<Fault, 'effect' | 'severity' | 'rejected'> {
+interface ConstraintRow extends Pick<Fault, 'effect' | 'severity' | 'rejected'> {
   /** The kind, then the path: `Service.spec.ports[].{port,nodePort}`. `[]` is each entry of a list, braces hold alternatives. */
   readonly field: string;
   /** The first minor version that the row holds for. @default - all */
   readonly since?: number;
   /** Limits the row to some places. It is only asked about values that fail, so it may be slow. */
-  readonly when?: (at: Place, minor: number) => boolean;
+  readonly when?: (at: FieldContext, minor: number) => boolean;
   /** Whether the row also gets values of the wrong type, to explain them better than `field-types` does. */
   readonly anyType?: boolean;
   /** Whether the field must be set: `true` where its parent is, `always` even where that is not. */
@@ -48,7 +48,7 @@ interface Row extends Pick<Fault, 'effect' | 'severity' | 'rejected'> {
 }
 
 /** A predicate over one value. */
-export interface ValueRow extends Row {
+export interface ValueRow extends ConstraintRow {
   /** Is not asked about a field that is absent or null. */
   readonly accepts: OfValue<boolean>;
   /** @default - `<field> is <value>` */
@@ -58,7 +58,7 @@ export interface ValueRow extends Row {
 }
 
 /** For a value that can be wrong in several ways or places, such as a map of labels. The types of its parts are not yet checked. */
-export interface FaultsRow extends Row {
+export interface FaultsRow extends ConstraintRow {
   readonly faults: OfValue<readonly Fault[]>;
 }
 

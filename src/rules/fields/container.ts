@@ -12,7 +12,7 @@ import {
   words,
 } from './allow';
 import { Allow, AllowWhole, list, sinceMinor, text } from './shape';
-import { Refused, typed } from './typed';
+import { ValueCheck, typed } from './typed';
 import { ENV_FIELD, RESOURCE_FIELD } from './volumes';
 import { list as listOf, map } from '../../model/values/json';
 
@@ -23,7 +23,7 @@ const HTTP = {
   scheme: words('HTTP', 'HTTPS'),
   httpHeaders: { each: typed('HTTPHeader', { name: headerName }, ['name']) },
 };
-const PROBE: Readonly<Record<string, Refused>> = {
+const PROBE: Readonly<Record<string, ValueCheck>> = {
   exec: EXEC,
   httpGet: typed('HTTPGetAction', HTTP),
   terminationGracePeriodSeconds: (value) => (value > 0 ? undefined : 'a number of 1 or more'),
@@ -127,7 +127,7 @@ const MOUNT = typed('VolumeMount', {
   recursiveReadOnly: sinceMinor(READS_ONLY, text(exactWords('Disabled', 'IfPossible', 'Enabled'))),
 });
 
-const FIELDS: Readonly<Record<string, Refused>> = {
+const FIELDS: Readonly<Record<string, ValueCheck>> = {
   env: { each: typed('EnvVar', { valueFrom: VALUE_FROM }) },
   envFrom: { each: ENV_FROM },
   resources: typed('ResourceRequirements', { claims: { each: CLAIM, all: fromMinor(CLAIMS, uniqueClaims) } }),

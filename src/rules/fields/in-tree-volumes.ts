@@ -1,6 +1,6 @@
 import { dnsLabel, exact, exactWords, filled, innerPath, range, some } from './allow';
 import type { Allow, AllowWhole } from './shape';
-import { Refused, typed } from './typed';
+import { ValueCheck, typed } from './typed';
 import { list as listOf, map, text as textOf } from '../../model/values/json';
 import { isDnsLabel } from '../../model/values/label-syntax';
 
@@ -85,7 +85,7 @@ const ownOptions: Allow = (value) => {
 };
 
 /** In-tree sources that CSI drivers have replaced; the API server still validates them. */
-export const IN_TREE_SOURCES: Readonly<Record<string, Refused>> = {
+export const IN_TREE_SOURCES: Readonly<Record<string, ValueCheck>> = {
   awsElasticBlockStore: typed('AWSElasticBlockStoreVolumeSource', { partition: PARTITION }, ['volumeID']),
   azureDisk: typed(
     'AzureDiskVolumeSource',

@@ -6,7 +6,7 @@ import { SERVICE } from './service';
 import type { Struct } from './shape';
 import { STATEFUL_SET } from './stateful-set';
 import { STORAGE_CLASS } from './storage-class';
-import type { Misfit } from './walk';
+import type { ShapeMismatch } from './walk';
 import { isClusterDns } from '../../model/objects/cluster-dns-config';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { owningSet } from '../../model/objects/owning-set';
@@ -44,7 +44,7 @@ const isLong = (value: unknown) =>
   value !== null && typeof value === 'object' && !Array.isArray(value) && shown(value).endsWith('…');
 
 /** Field and value, for a message. The values of a Secret must not reach logs. */
-export function describeMisfit(object: Json, { path, value, unreadable }: Misfit): string {
+export function describeMismatch(object: Json, { path, value, unreadable }: ShapeMismatch): string {
   if (path.length === 0) return `the ${object.kind} has an invalid combination of values`;
   const field = typeof path.at(-1) === 'number' ? formatPath(path.slice(-2)) : String(path.at(-1));
   if (value === undefined) return `${field} is missing`;

@@ -13,7 +13,7 @@ export interface UnknownField {
   readonly meant?: FieldPath;
 }
 
-export interface Field {
+export interface KnownField {
   /** What it holds; undefined for a value, or keys that are the user's. */
   readonly type?: string;
   /** What is read there otherwise, see `KNOWN`. */
@@ -22,10 +22,10 @@ export interface Field {
   readonly since: number;
   readonly until: number;
 }
-export type Fields = ReadonlyMap<string, Field>;
+export type FieldsByName = ReadonlyMap<string, KnownField>;
 
 /** A struct on the way to a field. */
-interface Step {
+interface EnclosingStruct {
   readonly type: string;
   readonly path: FieldPath;
 }
@@ -39,10 +39,10 @@ const DEPTH = 3;
 const QUANTITIES = new Set(['cpu', 'memory', 'storage', 'ephemeral-storage']);
 
 let lines: ReadonlyMap<string, string> | undefined;
-const types = new Map<string, Fields>();
+const types = new Map<string, FieldsByName>();
 
 /** The fields of a type, read when it is first asked for. Kinds are types with their version, as `apps/v1/StatefulSet`. */
-export function fieldsOf(type: string): Fields | undefined {
+export function fieldsOf(type: string): FieldsByName | undefined {
   const known = types.get(type);
   if (known) return known;
   lines ??= new Map(
@@ -73,20 +73,20 @@ export function fieldsOf(type: string): Fields | undefined {
   return fields;
 }
 
-const isKnownIn = (field: Field, minor: number) => minor >= field.since && minor < field.until;
+const isKnownIn = (field: KnownField, minor: number) => minor >= field.since && minor < field.until;
 
 /** The fields of an object that the API server of a minor version does not know; none of a kind that is not in the list. */
 export function unknownFields(object: Json, minor: number): UnknownField[] {
   const type = `${String(object?.apiVersion)}/${String(object?.kind)}`;
   const fields = fieldsOf(type);
   if (!fields) return [];
-  const walk = new Walk(minor);
+  const walk = new UnknownFieldSearch(minor);
   walk.struct(object, type, fields);
   return walk.found;
 }
 
 /** Nearly every field is known: the way to it grows and shrinks in place, and is copied for those that are not. */
-class Walk {
+class UnknownFieldSearch {
   public readonly found: UnknownField[] = [];
   private readonly path: Array<string | number> = [];
   /** The structs on the way, and how long the path to each is. */
@@ -95,7 +95,7 @@ class Walk {
 
   public constructor(private readonly minor: number) {}
 
-  public struct(value: any, type: string, fields: Fields): void {
+  public struct(value: any, type: string, fields: FieldsByName): void {
     this.types.push(type);
     this.lengths.push(this.path.length);
     for (const name of Object.keys(value)) {
@@ -111,7 +111,7 @@ class Walk {
   }
 
   /** A value of the wrong type has no fields to look at. */
-  private held(value: any, key: string, { type, list }: Field): void {
+  private held(value: any, key: string, { type, list }: KnownField): void {
     if (value === null || typeof value !== 'object' || Array.isArray(value) !== list) return;
     const fields = fieldsOf(type!)!;
     this.path.push(key);
@@ -120,14 +120,14 @@ class Walk {
     this.path.pop();
   }
 
-  private item(value: any, index: number, type: string, fields: Fields): void {
+  private item(value: any, index: number, type: string, fields: FieldsByName): void {
     if (!isStruct(value)) return;
     this.path.push(index);
     this.struct(value, type, fields);
     this.path.pop();
   }
 
-  private steps(): Step[] {
+  private steps(): EnclosingStruct[] {
     return this.types.map((type, i) => ({ type, path: this.path.slice(0, this.lengths[i]) }));
   }
 }
@@ -136,7 +136,12 @@ function isStruct(value: unknown): boolean {
   return value !== null && typeof value === 'object' && !Array.isArray(value);
 }
 
-function unknown(name: string, field: Field | undefined, steps: readonly Step[], minor: number): UnknownField {
+function unknown(
+  name: string,
+  field: KnownField | undefined,
+  steps: readonly EnclosingStruct[],
+  minor: number,
+): UnknownField {
   const path = [...steps[steps.length - 1].path, name];
   if (field === undefined) {
     return { path, meant: elsewhere(name, steps, minor) ?? nearlyHere(name, steps[steps.length - 1], minor) };
@@ -145,7 +150,7 @@ function unknown(name: string, field: Field | undefined, steps: readonly Step[],
 }
 
 /** The same name in a struct on the way, or in one that such a struct holds, the nearest first. */
-function elsewhere(name: string, steps: readonly Step[], minor: number): FieldPath | undefined {
+function elsewhere(name: string, steps: readonly EnclosingStruct[], minor: number): FieldPath | undefined {
   const seen = new Set<string>();
   let level = [...steps].reverse();
   for (let depth = 0; depth <= DEPTH; depth++) {
@@ -166,7 +171,7 @@ function elsewhere(name: string, steps: readonly Step[], minor: number): FieldPa
 }
 
 /** What a struct holds: other structs, or lists of them, of which the first stands for all. */
-function inside({ type: holder, path }: Step, ofLists: boolean): Step[] {
+function inside({ type: holder, path }: EnclosingStruct, ofLists: boolean): EnclosingStruct[] {
   const first = ofLists ? [0] : [];
   return [...fieldsOf(holder)!].flatMap(([key, { type, list }]) =>
     type === undefined || list !== ofLists ? [] : [{ type, path: [...path, key, ...first] }],
@@ -174,7 +179,7 @@ function inside({ type: holder, path }: Step, ofLists: boolean): Step[] {
 }
 
 /** A name of the same struct that differs by few letters, or says more, as updateStrategy does for the strategy of a Deployment. */
-function nearlyHere(name: string, { type, path }: Step, minor: number): FieldPath | undefined {
+function nearlyHere(name: string, { type, path }: EnclosingStruct, minor: number): FieldPath | undefined {
   let best: string | undefined;
   let least = Math.max(1, Math.floor(name.length / WRONG)) + 1;
   for (const [other, field] of fieldsOf(type)!) {

@@ -1,13 +1,13 @@
 import { annotations, labels, labelValue, qualified } from './allow';
 import { Allow, INT64, int64, list, Struct, text } from './shape';
-import { Refused, typed } from './typed';
+import { ValueCheck, typed } from './typed';
 import { map } from '../../model/values/json';
 import { isQualifiedName } from '../../model/values/label-syntax';
 
 /** Letters of a generateName that the API server uses. */
 const MADE_FROM = 58;
 
-type Names = (name: string, minor: number) => boolean;
+type NameTest = (name: string, minor: number) => boolean;
 
 const OWNER = typed('OwnerReference', {}, ['apiVersion', 'kind', 'name', 'uid'], (value) => {
   const { apiVersion, kind } = map(value);
@@ -52,14 +52,14 @@ export const CLAIM_METADATA = typed('ObjectMeta', {
   ownerReferences: OWNERS,
 });
 /** `ObjectMeta` of a set. */
-export const setMetadata = (generated: Names, expected: string): Struct =>
+export const setMetadata = (generated: NameTest, expected: string): Struct =>
   typed(
     'ObjectMeta',
     { finalizers: FINALIZERS, generateName: prefixOf(generated, expected), ownerReferences: OWNERS },
     [],
     generates(generated, expected),
   );
-const checked = (generated: Names, expected: string): Readonly<Record<string, Refused>> => ({
+const checked = (generated: NameTest, expected: string): Readonly<Record<string, ValueCheck>> => ({
   labels,
   annotations,
   generateName: prefixOf(generated, expected),
@@ -68,8 +68,11 @@ const checked = (generated: Names, expected: string): Readonly<Record<string, Re
   generation: GENERATION,
 });
 /** `ObjectMeta` of any other object. */
-export const metadata = (generated: Names, expected: string, other: Readonly<Record<string, Refused>> = {}): Struct =>
-  typed('ObjectMeta', { ...checked(generated, expected), ...other }, [], generates(generated, expected));
+export const metadata = (
+  generated: NameTest,
+  expected: string,
+  other: Readonly<Record<string, ValueCheck>> = {},
+): Struct => typed('ObjectMeta', { ...checked(generated, expected), ...other }, [], generates(generated, expected));
 
 /** For a kind whose generation begins with 1, whatever is written. */
 export const COUNTED = { generation: INT64 };
@@ -78,7 +81,7 @@ export const COUNTED = { generation: INT64 };
 export const ANY_FINALIZER = { finalizers: list(text(qualifiedFinalizer), oneWay) };
 
 /** Requires a name that is valid for the kind, or a generated one. */
-export function named(holds: Names, expected: string): Struct {
+export function named(holds: NameTest, expected: string): Struct {
   const name: Allow = (value, minor) => (value === '' || holds(value, minor) ? undefined : expected);
   return typed('ObjectMeta', { ...checked(holds, expected), name }, [], (value, minor) => {
     if (!map(value).name && !map(value).generateName) return 'a name';
@@ -90,7 +93,7 @@ export function named(holds: Names, expected: string): Struct {
  * `generateName` may end with a hyphen, since the API server appends to it. The server then validates neither the hyphen nor the
  * character before it.
  */
-export function prefixOf(holds: Names, expected: string): Allow {
+export function prefixOf(holds: NameTest, expected: string): Allow {
   return (value, minor) => {
     if (value === '') return undefined;
     const validated = value.length > 1 && value.endsWith('-') ? `${value.slice(0, -2)}a` : value;
@@ -99,7 +102,7 @@ export function prefixOf(holds: Names, expected: string): Allow {
 }
 
 /** Without a name, the generated one must be valid as a whole. Errors in `generateName` itself are not repeated. */
-export function generates(holds: Names, expected: string): Allow {
+export function generates(holds: NameTest, expected: string): Allow {
   const refused = prefixOf(holds, expected);
   return (value, minor) => {
     const { name, generateName } = map(value);

@@ -1,7 +1,7 @@
 import { dnsLabel, dnsSubdomain, exactWords, labelValue, qualified, qualifiedOrEmpty } from './allow';
 import { CHECKED_SELECTOR } from './metadata';
 import type { Allow } from './shape';
-import { Refused, typed } from './typed';
+import { ValueCheck, typed } from './typed';
 import { map } from '../../model/values/json';
 
 /** What a node must have: Gt and Lt name one value. */
@@ -22,7 +22,7 @@ const FIELD = typed(
   ['key', 'operator', 'values'],
 );
 
-const nodeTerm = (values: Refused) =>
+const nodeTerm = (values: ValueCheck) =>
   typed('NodeSelectorTerm', {
     matchFields: { each: FIELD },
     matchExpressions: { each: typed('NodeSelectorRequirement', { key: qualified, values }, ['key'], nodeRequirement) },
@@ -35,7 +35,7 @@ const POD_TERM = {
   matchLabelKeys: { each: qualified },
   mismatchLabelKeys: { each: qualified },
 };
-const podTerms = (term: Refused) => ({
+const podTerms = (term: ValueCheck) => ({
   requiredDuringSchedulingIgnoredDuringExecution: { each: term },
   preferredDuringSchedulingIgnoredDuringExecution: {
     each: typed('WeightedPodAffinityTerm', { podAffinityTerm: term }),

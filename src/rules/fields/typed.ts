@@ -1,8 +1,8 @@
-import { fieldsOf, type Field } from './known-fields';
+import { fieldsOf, type KnownField } from './known-fields';
 import { sinceMinor, type Allow, type AllowWhole, type Shape, type Struct } from './shape';
 
 /** The check of a field that has the right type: a predicate, `all` for a list and `each` for its entries, or a whole shape. */
-export type Refused = Allow | Shape | { readonly each?: Refused; readonly all?: Allow };
+export type ValueCheck = Allow | Shape | { readonly each?: ValueCheck; readonly all?: Allow };
 
 /** Types whose fields are only type-checked. */
 const plain = new Map<string, Struct>();
@@ -16,7 +16,7 @@ const plain = new Map<string, Struct>();
  */
 export function typed(
   type: string,
-  refused: Readonly<Record<string, Refused>> = {},
+  refused: Readonly<Record<string, ValueCheck>> = {},
   needs: readonly string[] = [],
   allow?: AllowWhole,
 ): Struct {
@@ -32,7 +32,7 @@ export function typed(
   };
 }
 
-function shapesOf(type: string, refused: Readonly<Record<string, Refused>>): Struct['fields'] {
+function shapesOf(type: string, refused: Readonly<Record<string, ValueCheck>>): Struct['fields'] {
   const fields = fieldsOf(type);
   if (!fields) throw new Error(`known.ts has no type ${type}`);
   const unknown = Object.keys(refused).find((name) => !fields.has(name));
@@ -48,7 +48,7 @@ function shapesOf(type: string, refused: Readonly<Record<string, Refused>>): Str
 }
 
 /** Undefined for what holds anything. */
-function shapeOf({ type, value, list, ...field }: Field, refused?: Refused): Shape | undefined {
+function shapeOf({ type, value, list, ...field }: KnownField, refused?: ValueCheck): Shape | undefined {
   if (refused !== undefined && 'type' in refused) return refused;
   if (!list) return valueOf(type ?? value, refused as Allow | undefined);
   const { each, all } = typeof refused === 'object' ? refused : { each: undefined, all: refused };

@@ -18,7 +18,7 @@ import { IN_TREE_SOURCES, initiated } from './in-tree-volumes';
 import { CHECKED_SELECTOR, CLAIM_METADATA } from './metadata';
 import { POD_CERTIFICATE, TRUST_BUNDLE } from './projected';
 import { Allow, AllowWhole, sinceMinor, text } from './shape';
-import { Refused, typed } from './typed';
+import { ValueCheck, typed } from './typed';
 import { list as listOf, map } from '../../model/values/json';
 import { isDnsSubdomain, isQualifiedName } from '../../model/values/label-syntax';
 import { parseQuantity } from '../../model/values/quantity';
@@ -98,15 +98,16 @@ const SNAPSHOTS = 'snapshot.storage.k8s.io';
 export const ATTRIBUTES = 34;
 export const className = filled('a DNS name in lower case', isDnsSubdomain);
 
-type Source = Record<string, unknown> | undefined;
+type VolumeSource = Record<string, unknown> | undefined;
 
-const group = (source: Source) => String(source?.apiGroup ?? '');
+const group = (source: VolumeSource) => String(source?.apiGroup ?? '');
 /** What the API server keeps of a `dataSource` that stands alone: others it drops without warning. */
-const isKept = (source: Source) =>
+const isKept = (source: VolumeSource) =>
   group(source) === ''
     ? source?.kind === 'PersistentVolumeClaim'
     : source?.kind === 'VolumeSnapshot' && group(source) === SNAPSHOTS;
-const asSource = (value: unknown): Source => (value === null || typeof value !== 'object' ? undefined : map(value));
+const asSource = (value: unknown): VolumeSource =>
+  value === null || typeof value !== 'object' ? undefined : map(value);
 
 /** Both fields of a source name the same one; where the server drops what it cannot use, one from another namespace is gone. */
 export const sourcesOf =
@@ -140,7 +141,7 @@ export const sourcesOf =
     return differ ? 'the same source in dataSource and dataSourceRef, or only one of them' : undefined;
   };
 
-const CLAIM_FIELDS: Readonly<Record<string, Refused>> = {
+const CLAIM_FIELDS: Readonly<Record<string, ValueCheck>> = {
   selector: CHECKED_SELECTOR,
   volumeAttributesClassName: sinceMinor(ATTRIBUTES, text(className)),
 };
@@ -169,7 +170,7 @@ const nameless: Allow = (value) =>
     ? undefined
     : 'only labels and annotations';
 /** What is refused in the spec of a claim that no set makes. */
-export const ALONE: Readonly<Record<string, Refused>> = {
+export const ALONE: Readonly<Record<string, ValueCheck>> = {
   ...CLAIM_FIELDS,
   volumeMode: exactWords('Filesystem', 'Block'),
   storageClassName: className,

@@ -4,7 +4,7 @@ import {
   EACH,
   type Fault,
   type OfValue,
-  type Place,
+  type FieldContext,
   type ValueRow,
 } from './constraint';
 import { EMPTY, TYPES, isBytes } from './decoding';
@@ -13,7 +13,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { type FieldPath, type Json, isMap, isSet, map, stated, valueAt } from '../../model/values/json';
 
 /** A value that does not fit the shape of its field. */
-export interface Misfit {
+export interface ShapeMismatch {
   readonly path: FieldPath;
   /** Undefined where the field is missing. */
   readonly value: unknown;
@@ -22,21 +22,21 @@ export interface Misfit {
   readonly unreadable: boolean;
 }
 
-/** Gets what a walk finds: for each field first the faults of its rows, then its misfit. */
-export interface Listener {
+/** Gets what a walk finds: for each field first the faults of its rows, then its mismatch. */
+export interface WalkListener {
   fault(row: Constraint, path: FieldPath, fault: Fault, unreadable: boolean): void;
-  misfit(misfit: Misfit): void;
+  mismatch(mismatch: ShapeMismatch): void;
 }
 
 /** Everything in a value that its shape does not accept. */
-export function misfits(value: unknown, shape: Shape, minor: number): Misfit[] {
-  const found: Misfit[] = [];
-  new Walk(value, [minor], { fault: () => undefined, misfit: (each) => found.push(each) }).visit(value, shape);
+export function mismatches(value: unknown, shape: Shape, minor: number): ShapeMismatch[] {
+  const found: ShapeMismatch[] = [];
+  new Walk(value, [minor], { fault: () => undefined, mismatch: (each) => found.push(each) }).visit(value, shape);
   return found;
 }
 
 /** One pass over a manifest that checks types, shapes and rows. Null counts as absent, except in a list. */
-export class Walk implements Place {
+export class Walk implements FieldContext {
   /** Nearly every value is valid, so the path changes in place and is only copied for a finding. */
   public readonly path: Array<string | number> = [];
   private unreadable = 0;
@@ -45,7 +45,7 @@ export class Walk implements Place {
   constructor(
     public readonly object: Json,
     private readonly minors: readonly number[],
-    private readonly listener: Listener,
+    private readonly listener: WalkListener,
     private readonly setOf?: (object: Json) => SetView | undefined,
   ) {}
 
@@ -73,7 +73,7 @@ export class Walk implements Place {
     if (!readable) {
       this.unreadable++;
       const keys = type === 'bytes' && isMap(value) ? Object.keys(value).filter((each) => !isBytes(value[each])) : [];
-      this.listener.misfit({ path: [...this.path, ...keys.slice(0, 1)], value, expected, unreadable: true });
+      this.listener.mismatch({ path: [...this.path, ...keys.slice(0, 1)], value, expected, unreadable: true });
       return;
     }
     const before = this.unreadable;
@@ -97,7 +97,7 @@ export class Walk implements Place {
       if ((value[field] ?? '') !== '') continue;
       this.path.push(field);
       if (value[field] === '') tree?.fields.get(field)?.rows.forEach((row) => this.checkRow(row, '', true));
-      this.listener.misfit({ path: [...this.path], value: undefined, expected: field, unreadable: false });
+      this.listener.mismatch({ path: [...this.path], value: undefined, expected: field, unreadable: false });
       this.path.pop();
     }
     for (const field in value) {
@@ -150,7 +150,7 @@ export class Walk implements Place {
       const refused = allow(value, minor);
       if (refused !== undefined) {
         const { path, expected } = typeof refused === 'string' ? { path: [], expected: refused } : refused;
-        this.listener.misfit({
+        this.listener.mismatch({
           path: [...this.path, ...path],
           value: valueAt(value, path),
           expected,

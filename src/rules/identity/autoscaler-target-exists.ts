@@ -51,7 +51,7 @@ export const autoscalerTargetExists: Rule = {
 /** Of so many sets none is looked for that may be meant. */
 const MANY = 50;
 
-interface Fault {
+interface TargetFault {
   readonly field: FieldPath;
   readonly message: string;
   readonly fix: string;
@@ -65,7 +65,7 @@ function faultOf(
   object: Json,
   all: ObjectSet,
   own: readonly SetView[],
-): Fault | undefined {
+): TargetFault | undefined {
   const namespace = namespaceOf(object);
   const set = all.find('StatefulSet', namespace, String(name)) && own.find((each) => each.name === name);
   const target = `${kind} ${shown(name)}`;
@@ -104,7 +104,7 @@ function missing(
   namespace: string,
   all: ObjectSet,
   own: readonly SetView[],
-): Pick<Fault, 'message' | 'fix' | 'set'> {
+): Pick<TargetFault, 'message' | 'fix' | 'set'> {
   const elsewhere = all.findAnywhere('StatefulSet', name)[0];
   if (elsewhere && namespaceOf(elsewhere) !== namespace) {
     return {

@@ -5,7 +5,7 @@ import { serverConfigs } from '../../model/objects/server-config';
 import type { SetView } from '../../model/objects/set-view';
 import { map, text } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
-import type { Software } from '../../software/software';
+import type { SoftwareFacts } from '../../software/software';
 import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
@@ -38,7 +38,7 @@ export const foundersAreMembers: Rule = {
 };
 
 /** The server of the set, if a list founds its cluster. */
-function foundedServer(set: SetView): Software | undefined {
+function foundedServer(set: SetView): SoftwareFacts | undefined {
   return serversOf(set).find(({ founders }) => founders);
 }
 

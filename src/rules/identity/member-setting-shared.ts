@@ -1,7 +1,7 @@
 import { POD_INDEX_LABEL } from '../../model/identity/labels';
 import { type AgreedValue, agreedValueOf, needsShellParser, startsPlainly } from '../../model/objects/agreed-value';
 import { type ContainerConfig, containerConfig } from '../../model/objects/container-config';
-import { type Input, commandLine, variablesOf } from '../../model/objects/container-inputs';
+import { type ContainerInput, commandLine, variablesOf } from '../../model/objects/container-inputs';
 import { keepsData } from '../../model/objects/keeps-data';
 import { most } from '../../model/objects/scale';
 import { meets, valuesOf } from '../../model/objects/server-conditions';
@@ -13,7 +13,7 @@ import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
 
-type Said = Pick<Problem, 'object' | 'path' | 'message' | 'fix'>;
+type SharedSettingProblem = Pick<Problem, 'object' | 'path' | 'message' | 'fix'>;
 
 /** `$(NAME)`, which the kubelet replaces. */
 const REFERENCE = /\$\(([A-Z_][A-Z0-9_]*)\)/g;
@@ -37,7 +37,10 @@ export const memberSettingShared: Rule = {
   },
 };
 
-function faultOf(config: ContainerConfig, own: OwnSetting): { problem: Said; isWarning: boolean } | undefined {
+function faultOf(
+  config: ContainerConfig,
+  own: OwnSetting,
+): { problem: SharedSettingProblem; isWarning: boolean } | undefined {
   const { set, holder } = config;
   const setting = agreedValueOf(config, own);
   const hasNoScript = startsPlainly(config) && !needsShellParser(config);
@@ -58,7 +61,7 @@ function ofValue(
   own: OwnSetting,
   setting: AgreedValue,
   plain: boolean,
-): Said | undefined {
+): SharedSettingProblem | undefined {
   const { name, value, object, path } = setting;
   if (!value || own.free?.test(value)) return undefined;
   // A script that reads the variable may make something of its own from it.
@@ -92,7 +95,7 @@ function ofList(
   holder: ContainerView,
   { keyIn }: OwnSetting,
   { name, value, field, object, path }: AgreedValue,
-): Said | undefined {
+): SharedSettingProblem | undefined {
   if (!keyIn) return undefined;
   const from = field ?? variablesOf(set, holder).find((each) => value === `$(${each.name})`)?.field;
   const pod = set.podName(set.start);
@@ -121,7 +124,7 @@ function ofAddresses(
   holder: ContainerView,
   own: OwnSetting,
   { name, value = '', object, path }: AgreedValue,
-): Said | undefined {
+): SharedSettingProblem | undefined {
   if (!own.addresses) return undefined;
   const variables = variablesOf(set, holder);
   const shared = value
@@ -138,7 +141,7 @@ function ofAddresses(
 }
 
 /** Whether a value is the same in all pods. What a shell, a template or an unknown variable puts in may be each member's own. */
-function isConstant(value: string, variables: readonly Input[]): boolean {
+function isConstant(value: string, variables: readonly ContainerInput[]): boolean {
   const known = new Map(variables.map((each) => [each.name, each.field === 'metadata.namespace' ? '' : each.value]));
   return !/[$`{]/.test(value.replace(REFERENCE, (whole, name) => known.get(name) ?? whole));
 }
@@ -148,7 +151,7 @@ function unexpanded(
   { container }: ContainerView,
   own: OwnSetting,
   { name, value = '' }: AgreedValue,
-  variables: readonly Input[],
+  variables: readonly ContainerInput[],
 ): { why: string; fix: string } | undefined {
   const before = variables.slice(0, variables.map((each) => each.name).lastIndexOf(name));
   const defined = new Set(before.map((each) => each.name));
@@ -171,7 +174,11 @@ function unexpanded(
 }
 
 /** Where nothing is written each member may have the same one. */
-function ofNothing(set: SetView, { container, path }: ContainerView, own: OwnSetting): Said | undefined {
+function ofNothing(
+  set: SetView,
+  { container, path }: ContainerView,
+  own: OwnSetting,
+): SharedSettingProblem | undefined {
   const elsewhere =
     [container.command, container.args, container.envFrom].some((field) => list(field).length > 0) ||
     set.containers.some(({ init }) => init);

@@ -103,7 +103,7 @@ function isMisplaced(all: ObjectSet, set: SetView, own: OwnName): boolean {
   );
 }
 
-interface Fault {
+interface PeerFault {
   readonly what: string;
   readonly fix: string;
   readonly correction?: Correction;
@@ -112,7 +112,7 @@ interface Fault {
 
 function memberChecker(
   all: ObjectSet,
-): (pod: PodName, from: string, set: SetView | undefined, names: readonly PodName[]) => Fault | undefined {
+): (pod: PodName, from: string, set: SetView | undefined, names: readonly PodName[]) => PeerFault | undefined {
   const { byName, governing } = governed(all);
   return (pod, from, set, names) => {
     const namespace = namespaceOfName({ namespace: from }, pod);
@@ -149,7 +149,7 @@ function faultOf(
   of: SetView,
   set: SetView | undefined,
   isService: () => boolean,
-): Fault | undefined {
+): PeerFault | undefined {
   if (of.serviceName !== service) {
     if (of.serviceName === undefined || !isService()) return undefined;
     const intended = `${owner}-${ordinal}.${of.serviceName}`;

@@ -38,9 +38,9 @@ export const orderedReadyBootstrapDeadlock: Rule = {
   },
 };
 
-type Said = Pick<Problem, 'message' | 'fix' | 'correction' | 'severity'>;
+type DeadlockProblem = Pick<Problem, 'message' | 'fix' | 'correction' | 'severity'>;
 
-function ofDeclaration({ podName, start, replicas }: SetView): Said {
+function ofDeclaration({ podName, start, replicas }: SetView): DeadlockProblem {
   return {
     message: explained(
       `the ${replicas} members are declared to bootstrap together, but OrderedReady creates ${podName(start + 1)} only when ${podName(start)} is ready`,
@@ -52,7 +52,7 @@ function ofDeclaration({ podName, start, replicas }: SetView): Said {
 }
 
 /** What is known of the server that the members are. */
-function ofServer(set: SetView): Said | undefined {
+function ofServer(set: SetView): DeadlockProblem | undefined {
   const { podName, start, replicas, service } = set;
   const known = peerDependency(set);
   if (!known) return undefined;

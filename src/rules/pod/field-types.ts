@@ -1,5 +1,5 @@
 import { explained } from '../../text/message';
-import { describeMisfit } from '../fields/kinds';
+import { describeMismatch } from '../fields/kinds';
 import { ALWAYS, Rule } from '../rule';
 
 export const fieldTypes: Rule = {
@@ -10,15 +10,15 @@ export const fieldTypes: Rule = {
   source:
     'kubernetes v1.28.15 staging/src/k8s.io/api (apps/v1, autoscaling/v2, core/v1, policy/v1, networking/v1, storage/v1 types.go); run of v1.28.15 and v1.36.3 with each of these fields',
   rejected: ALWAYS,
-  misfit: (misfit, object) => {
-    const { path, expected, unreadable } = misfit;
+  mismatch: (mismatch, object) => {
+    const { path, expected, unreadable } = mismatch;
     if (!unreadable) return undefined;
     return {
       object,
       path,
       unreadable,
       message: explained(
-        `${describeMisfit(object, misfit)}, which the API server cannot read`,
+        `${describeMismatch(object, mismatch)}, which the API server cannot read`,
         `it rejects the ${object.kind}`,
       ),
       fix: `write ${expected}`,

@@ -1,9 +1,9 @@
 import { isInReplacedVolume } from '../../model/objects/mounts';
 import { owningSet } from '../../model/objects/owning-set';
 import { explained } from '../../text/message';
-import { describeMisfit } from '../fields/kinds';
+import { describeMismatch } from '../fields/kinds';
 import { NO_NETWORK_SYSCTL } from '../fields/stateful-set';
-import type { Misfit } from '../fields/walk';
+import type { ShapeMismatch } from '../fields/walk';
 import { FieldPath, Rule, since } from '../rule';
 
 /** Below a template: no server looks at it before a pod or a claim is made of it. */
@@ -22,8 +22,8 @@ export const fieldValues: Rule = {
     'run of v1.28.15 and v1.36.3 with each of these fields',
   // Of a set's template and claims; those of other objects are refused by every version.
   rejected: since(34),
-  misfit: (misfit, object, minor, all) => {
-    const { path, expected, unreadable } = misfit;
+  mismatch: (mismatch, object, minor, all) => {
+    const { path, expected, unreadable } = mismatch;
     if (unreadable) return undefined;
     const ofPods = object.kind === 'StatefulSet' && path[0] === 'spec';
     if (ofPods && isInReplacedVolume(owningSet(all, object)!, path)) return undefined;
@@ -32,8 +32,8 @@ export const fieldValues: Rule = {
       path,
       rejected: ofPods ? (isMetadata(path) ? false : undefined) : true,
       message: explained(
-        describeMisfit(object, misfit),
-        ofPods ? outcome(misfit, minor) : `the API server rejects the ${object.kind}`,
+        describeMismatch(object, mismatch),
+        ofPods ? outcome(mismatch, minor) : `the API server rejects the ${object.kind}`,
       ),
       fix: `write ${expected}`,
     };
@@ -47,7 +47,7 @@ const VALUES_OF_NODES = 32;
 const TOKEN_PATHS = 30;
 
 /** What becomes of the set where a version takes it. */
-function outcome({ path, value, expected }: Misfit, minor: number): string {
+function outcome({ path, value, expected }: ShapeMismatch, minor: number): string {
   if (minor < NETWORK_SYSCTLS && expected === NO_NETWORK_SYSCTL) {
     return 'the kubelet rejects the pod, which is recreated again and again';
   }

@@ -5,7 +5,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import { map, text } from '../../model/values/json';
 import { type TemplateFault, templateLeftover } from '../../model/values/template-leftovers';
-import { Kind, hasEmptyPart, isObject, isPointer, unfilledPart } from '../../model/values/unfilled-text';
+import { TextKind, hasEmptyPart, isObject, isPointer, unfilledPart } from '../../model/values/unfilled-text';
 import { causing, type Message } from '../../text/message';
 import type { FieldPath, Json, Problem, Report, Rule } from '../rule';
 
@@ -112,7 +112,7 @@ function ofSecret(object: Json, set: SetView, report: Report): void {
 function ofSet(set: SetView, report: Report): void {
   // Names come first: what is called after the set or its namespace has the word from there.
   const names = new Set<string>();
-  const visit = (value: unknown, path: Array<string | number>, kind: Kind) => {
+  const visit = (value: unknown, path: Array<string | number>, kind: TextKind) => {
     if (typeof value === 'string') {
       const own =
         names.size > 0 && (kind === 'text' || kind === 'argument')
@@ -162,7 +162,7 @@ function ofSet(set: SetView, report: Report): void {
   visit(set.object, [], 'text');
 }
 
-function kindOf(key: string, path: FieldPath): Kind {
+function kindOf(key: string, path: FieldPath): TextKind {
   if (WORDS.has(String(path.at(-2)))) return 'name';
   if (key === 'image') return 'image';
   if (NAMES.has(key)) return 'name';

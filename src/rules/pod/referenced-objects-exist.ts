@@ -2,7 +2,7 @@ import { isDeclared } from '../../model/objects/declared';
 import { isCreatedElsewhere } from '../../model/objects/made-objects';
 import { intendedName } from '../../model/objects/misspelt-names';
 import { namespaceOf } from '../../model/objects/object-set';
-import { type Reference, referencesOf } from '../../model/objects/references';
+import { type RequiredObject, referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { isDnsSubdomain } from '../../model/values/label-syntax';
@@ -54,7 +54,7 @@ export const referencedObjectsExist: Rule = {
   },
 };
 
-interface Fault {
+interface ReferenceFault {
   readonly what: string;
   readonly outside?: boolean;
   /** The name of the object that was most likely meant. */
@@ -63,7 +63,7 @@ interface Fault {
   readonly outcome?: string;
 }
 
-function faultOf(reference: Reference, set: SetView, { closedWorld }: Target): Fault | undefined {
+function faultOf(reference: RequiredObject, set: SetView, { closedWorld }: Target): ReferenceFault | undefined {
   const { kind, name, keys } = reference;
   // A name that no object can have is a finding of its own.
   if (!isDnsSubdomain(name)) return undefined;
@@ -100,7 +100,7 @@ function faultOf(reference: Reference, set: SetView, { closedWorld }: Target): F
   return { what: `is in namespace ${elsewhere}, not in ${shown(set.namespace)}` };
 }
 
-function outcome({ kind }: Reference): string {
+function outcome({ kind }: RequiredObject): string {
   switch (kind) {
     case 'StorageClass':
       return 'the PVCs stay Pending, and so do the pods';

@@ -2,7 +2,7 @@ import { ofPod, POD_RESOURCES } from '../../model/objects/pod-resources';
 import type { SetView } from '../../model/objects/set-view';
 import { map, shown } from '../../model/values/json';
 import { isResourceOfContainer } from '../../model/values/resource-names';
-import { amountOf, type Fault, holder } from '../../model/values/resource-pairs';
+import { amountOf, type ReportResourceFault, holder } from '../../model/values/resource-pairs';
 import { explained } from '../../text/message';
 import { type Rule, since } from '../rule';
 
@@ -17,7 +17,7 @@ export const resourcesValid: Rule = {
     'plugin/pkg/admission/runtimeclass/admission.go (validateOverhead)',
   rejected: since(34),
   set: (set, report, { minor }) => {
-    const fault: Fault = (path, message, fix, onlyPods) =>
+    const fault: ReportResourceFault = (path, message, fix, onlyPods) =>
       report({
         object: set.object,
         path,

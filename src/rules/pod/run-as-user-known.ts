@@ -6,7 +6,7 @@ import { causing } from '../../text/message';
 import type { Json, Rule, Problem } from '../rule';
 
 /** A container that the kubelet does not start, since it cannot tell that the image runs as another user than root. */
-interface Refused {
+interface RejectedContainer {
   readonly holder: ContainerView;
   readonly image: string;
   readonly software: Recognised;
@@ -44,7 +44,7 @@ export const runAsUserKnown: Rule = {
   },
 };
 
-function refusal({ pod }: SetView, holder: ContainerView): Refused | undefined {
+function refusal({ pod }: SetView, holder: ContainerView): RejectedContainer | undefined {
   const [own, ofPod] = [holder.container.securityContext, pod.securityContext];
   if ((own?.runAsNonRoot ?? ofPod?.runAsNonRoot) !== true || isSaid(own?.runAsUser) || isSaid(ofPod?.runAsUser)) {
     return undefined;

@@ -5,7 +5,7 @@ import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import { TOLERATION } from '../fields/scheduling';
 import { list as listOf } from '../fields/shape';
-import { misfits } from '../fields/walk';
+import { mismatches } from '../fields/walk';
 import { ALWAYS, type Json, type Rule } from '../rule';
 
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
@@ -51,18 +51,18 @@ export const templateAnnotationsValid: Rule = {
   },
 };
 
-interface Fault {
+interface AnnotationFault {
   readonly message: string;
   readonly fix: string;
   /** Whether versions that do not look into templates take the set, and refuse its pods. */
   readonly onlyPods?: boolean;
 }
 
-function faultOf(set: SetView, key: string, value: string, minor: number): Fault | undefined {
+function faultOf(set: SetView, key: string, value: string, minor: number): AnnotationFault | undefined {
   if (key === DELETION_COST) {
     // As the server reads it: zeros may lead behind a minus alone.
-    const sound = /^(0|[1-9]\d*|-\d+)$/.test(value) && Number(value) >= -(2 ** 31) && Number(value) < 2 ** 31;
-    return sound
+    const isValid = /^(0|[1-9]\d*|-\d+)$/.test(value) && Number(value) >= -(2 ** 31) && Number(value) < 2 ** 31;
+    return isValid
       ? undefined
       : {
           message: `is ${shown(value)}, not a whole number`,
@@ -115,14 +115,14 @@ function areTolerations(value: string, minor: number): boolean {
   } catch {
     return false;
   }
-  const sound = ({ operator, effect, value: of }: Json) =>
+  const isValid = ({ operator, effect, value: of }: Json) =>
     ['', 'Exists', 'Equal'].includes(operator ?? '') &&
     ['', ...EFFECTS].includes(effect ?? '') &&
     !(operator === 'Exists' && of);
-  return misfits(parsed, TOLERATIONS_SHAPE, minor).length === 0 && list(parsed).map(map).every(sound);
+  return mismatches(parsed, TOLERATIONS_SHAPE, minor).length === 0 && list(parsed).map(map).every(isValid);
 }
 
-function appArmor(set: SetView, container: string, value: string, minor: number): Fault | undefined {
+function appArmor(set: SetView, container: string, value: string, minor: number): AnnotationFault | undefined {
   if (!named(set, container)) {
     return {
       message: 'names no container of the template',

@@ -8,12 +8,12 @@ import { withReason } from '../../text/message';
 import { type Constraint, ConstraintTree, type Fault, pathsOf } from '../fields/constraint';
 import { KINDS, eachDescribed } from '../fields/kinds';
 import type { Struct } from '../fields/shape';
-import { type Listener, Walk } from '../fields/walk';
+import { type WalkListener, Walk } from '../fields/walk';
 import type { Json, Problem, Rule, Target } from '../rule';
 
 const [FIRST] = PROVED_MINORS;
 
-type Described = readonly [object: Json, shape: Struct];
+type ObjectWithShape = readonly [object: Json, shape: Struct];
 
 /** Building the trees costs more than checking a chart, and a program uses one list of rules. */
 let latest: Validator | undefined;
@@ -58,22 +58,22 @@ class Validator {
   }
 
   /** Most objects are valid: one walk shows that for all versions, and only the others are walked for each. */
-  public invalidObjects(all: ObjectSet, minors: readonly number[]): Described[] {
-    const invalid: Described[] = [];
+  public invalidObjects(all: ObjectSet, minors: readonly number[]): ObjectWithShape[] {
+    const invalid: ObjectWithShape[] = [];
     let faults = 0;
     const count = () => {
       faults++;
     };
     eachDescribed(all, (object, shape) => {
       faults = 0;
-      this.walk(all, object, shape, minors, { fault: count, misfit: count });
+      this.walk(all, object, shape, minors, { fault: count, mismatch: count });
       if (faults > 0) invalid.push([object, shape]);
     });
     return invalid;
   }
 
   /** The first constraint that refuses a field is the one that reports it. */
-  public problems(objects: readonly Described[], all: ObjectSet, target: Target): Map<Rule, RuleResult[]> {
+  public problems(objects: readonly ObjectWithShape[], all: ObjectSet, target: Target): Map<Rule, RuleResult[]> {
     const found = new Map<Rule, RuleResult[]>();
     const refused = new RefusedFields();
     const report = (rule: Rule, problemIn: (minor: number) => Problem) => {
@@ -96,10 +96,10 @@ class Validator {
             set: owningSet(all, object),
             ...describe(row, fault, unreadable, minor),
           })),
-        misfit: (misfit) => {
-          if (refused.holdsRejected(object, misfit.path)) return;
+        mismatch: (mismatch) => {
+          if (refused.holdsRejected(object, mismatch.path)) return;
           for (const rule of this.rules) {
-            const problem = rule.misfit?.(misfit, object, target.minor, all);
+            const problem = rule.mismatch?.(mismatch, object, target.minor, all);
             if (problem) report(rule, () => problem);
           }
         },
@@ -117,7 +117,7 @@ class Validator {
     }
   }
 
-  private walk(all: ObjectSet, object: Json, shape: Struct, minors: readonly number[], listener: Listener): void {
+  private walk(all: ObjectSet, object: Json, shape: Struct, minors: readonly number[], listener: WalkListener): void {
     new Walk(object, minors, listener, () => owningSet(all, object)).visit(object, shape, this.trees.get(shape));
   }
 }

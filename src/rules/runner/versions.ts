@@ -112,7 +112,7 @@ export function mergeVersions(
   versions: readonly number[],
   first: readonly RuleResult[],
 ): RuleResult[] {
-  const places = new Places();
+  const places = new ProblemKeys();
   const found = new Map<string, Array<RuleResult | undefined>>();
   for (let i = versions.length - 1; i >= 0; i--) {
     for (const [place, each] of places.of(results[i])) {
@@ -162,7 +162,7 @@ function spanOf(some: readonly number[], all: readonly number[]): string {
 }
 
 /** Identifies a problem across versions by object and field, since the message may differ. */
-class Places {
+class ProblemKeys {
   private readonly objects = new Map<unknown, number>();
 
   public of(results: readonly RuleResult[]): Map<string, RuleResult> {

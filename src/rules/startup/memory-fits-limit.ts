@@ -1,5 +1,5 @@
 import { containerCommands, environmentOf } from '../../model/objects/container-commands';
-import { type Input, variablesOf } from '../../model/objects/container-inputs';
+import { type ContainerInput, variablesOf } from '../../model/objects/container-inputs';
 import { meets } from '../../model/objects/server-conditions';
 import { type ServerConfig, serverConfigs } from '../../model/objects/server-config';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
@@ -11,7 +11,7 @@ import { CONTAINER, SETTINGS } from '../constraints/rows';
 import type { Rule } from '../rule';
 
 /** Memory that a setting lets a process take. */
-interface Share extends Pick<Input, 'object' | 'path'> {
+interface Share extends Pick<ContainerInput, 'object' | 'path'> {
   readonly label: string;
   readonly bytes: number;
 }
@@ -115,7 +115,7 @@ function heapOptions(set: SetView, holder: ContainerView, config: ServerConfig |
 }
 
 /** Init containers and sidecars often get the variables of the main container, and run no JVM. */
-function isMeantFor(set: SetView, holder: ContainerView, { name, value }: Input): boolean {
+function isMeantFor(set: SetView, holder: ContainerView, { name, value }: ContainerInput): boolean {
   const main = serverConfigs(set).at(0)?.holder ?? set.containers.find(({ init }) => !init);
   return !main || holder === main || !variablesOf(set, main).some((each) => each.name === name && each.value === value);
 }

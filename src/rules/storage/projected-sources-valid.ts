@@ -21,7 +21,7 @@ export const projectedSourcesValid: Rule = {
     const claims = claimNames(set);
     set.volumes.forEach((volume, i) => {
       if (!volume.projected || claims.has(volume.name)) return;
-      const files = new Map<string, Written>();
+      const files = new Map<string, ProjectedFile>();
       list(volume.projected.sources)
         .map(map)
         .forEach((source, j) => {
@@ -61,7 +61,7 @@ export const projectedSourcesValid: Rule = {
   },
 };
 
-interface Written {
+interface ProjectedFile {
   readonly isToken: boolean;
   readonly source: number;
 }

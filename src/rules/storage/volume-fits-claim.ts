@@ -121,7 +121,7 @@ function isProvisioned(volume: Json, all: ObjectSet): boolean {
   return provisioner !== undefined && provisioner !== 'kubernetes.io/no-provisioner' && !map(volume.spec).claimRef;
 }
 
-interface Fault {
+interface VolumeMismatch {
   readonly path: FieldPath;
   readonly has: string;
   readonly asked: string;
@@ -130,7 +130,7 @@ interface Fault {
 }
 
 /** What keeps a volume from a claim; undefined where it fits, or is not meant for it. */
-function faultOf(volume: Json, claim: Json): Fault | undefined {
+function faultOf(volume: Json, claim: Json): VolumeMismatch | undefined {
   const [has, asks] = [map(volume.spec), map(claim.spec)];
   // A claim that picks its volumes by labels, or one by name, was not written for the others.
   if (asks.selector && !selects(map(asks.selector), map(map(volume.metadata).labels))) return undefined;

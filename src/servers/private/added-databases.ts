@@ -10,7 +10,7 @@ import { SUPERUSER, databaseWords, declaresRights, ownerOptionProblems, rightsWo
 import type { ServerSet } from './server-set';
 import type { Grant } from '../../model/identity/added-databases';
 import { manualPage } from '../../text/manual';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { Credentials } from '../credentials';
 import type {
   IDatabase,
@@ -103,7 +103,7 @@ export class AddedDatabases {
   }
 
   /** Each declaration revokes the rights that it lacks, so two different ones would undo each other. */
-  private secondRights(field: string, user: string, options: PostgresOwnerOptions): Problem | undefined {
+  private secondRights(field: string, user: string, options: PostgresOwnerOptions): DeclarationProblem | undefined {
     if (!declaresRights(options) || isDeepStrictEqual(rightsWords(options), this.rights.get(user))) return undefined;
     const ofProps = this.props.database;
     const first = (ofProps?.user ?? ofProps?.name) === user ? 'the database prop' : 'an earlier call';
@@ -114,7 +114,11 @@ export class AddedDatabases {
     };
   }
 
-  private secondLocale(field: string, database: string, { locale }: PostgresOwnerOptions): Problem | undefined {
+  private secondLocale(
+    field: string,
+    database: string,
+    { locale }: PostgresOwnerOptions,
+  ): DeclarationProblem | undefined {
     const ofProps = this.props.database;
     if (locale === undefined || ofProps?.name !== database || ofProps.locale === locale) return undefined;
     return {
@@ -125,7 +129,7 @@ export class AddedDatabases {
   }
 
   /** A copied database keeps its name, so another name would give the application an empty one. */
-  private withRestoreAdvice(problem: Problem | undefined): Problem | undefined {
+  private withRestoreAdvice(problem: DeclarationProblem | undefined): DeclarationProblem | undefined {
     if (!problem || !this.props.restoreFrom) return problem;
     const advice = `a different name gives an empty database, so migrate the data with a dump: see ${manualPage('guides/databases-and-users.md')}`;
     return { ...problem, fix: `${problem.fix}; if the old database has this name, ${advice}` };
@@ -135,7 +139,7 @@ export class AddedDatabases {
     field: string,
     grant: Grant,
     credentials: Credentials | undefined,
-    others: ReadonlyArray<Problem | undefined>,
+    others: ReadonlyArray<DeclarationProblem | undefined>,
   ): void {
     const { database, user } = grant;
     const password = credentials?.password;
@@ -153,7 +157,7 @@ export class AddedDatabases {
   }
 
   /** The database of the prop `database` may be added too, which gives it extensions and readers. */
-  private ownerProblem(field: string, { database, user }: Grant): Problem | undefined {
+  private ownerProblem(field: string, { database, user }: Grant): DeclarationProblem | undefined {
     if (this.databases.has(database)) {
       return { field, message: `the database ${database} is added twice`, fix: 'use the result of the first call' };
     }
@@ -167,7 +171,7 @@ export class AddedDatabases {
     };
   }
 
-  private secondPassword(field: string, user: string, password?: kplus.EnvValue): Problem | undefined {
+  private secondPassword(field: string, user: string, password?: kplus.EnvValue): DeclarationProblem | undefined {
     const ofProps = this.props.database;
     const isOfProps = (ofProps?.user ?? ofProps?.name) === user;
     const first = isOfProps ? ofProps?.credentials?.password : this.passwords.get(user);
@@ -180,7 +184,7 @@ export class AddedDatabases {
     };
   }
 
-  private extensionProblems(field: string, extensions: readonly string[]): Problem[] {
+  private extensionProblems(field: string, extensions: readonly string[]): DeclarationProblem[] {
     if (!Array.isArray(extensions)) return [{ field, message: 'expected a list', fix: "write ['<name>']" }];
     if (extensions.length > 0 && !this.server.hasExtensions) {
       return [{ field, message: 'only Postgres has extensions', fix: 'leave them out' }];

@@ -5,7 +5,7 @@ import type { ServerSet } from './server-set';
 import { DASH_IN_VARIABLE } from '../../model/identity/added-databases';
 import { NEVER_SUBSTITUTED } from '../../model/identity/labels';
 import { Corrections } from '../../workload/corrections';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { Credentials } from '../credentials';
 import type { SqlServerProps } from '../sql-server-props';
 
@@ -63,7 +63,7 @@ export function addApplication(
 function* databaseProblems(
   { database, credentials }: SqlServerProps,
   limits: Readonly<Record<'name' | 'user', NameLimits>>,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (!database) return;
   const ofName = nameProblem('database.name', database.name, limits.name);
   if (ofName) yield ofName;
@@ -76,7 +76,11 @@ function* databaseProblems(
 }
 
 /** A user has a password exactly if the administrator has one. */
-export function passwordProblem(field: string, ofUser?: Credentials, ofServer?: Credentials): Problem | undefined {
+export function passwordProblem(
+  field: string,
+  ofUser?: Credentials,
+  ofServer?: Credentials,
+): DeclarationProblem | undefined {
   if (ofServer?.password && !ofUser?.password) {
     return {
       field,
@@ -94,7 +98,11 @@ export function passwordProblem(field: string, ofUser?: Credentials, ofServer?: 
   return undefined;
 }
 
-export function nameProblem(field: string, name: string, { longest, reserved }: NameLimits): Problem | undefined {
+export function nameProblem(
+  field: string,
+  name: string,
+  { longest, reserved }: NameLimits,
+): DeclarationProblem | undefined {
   if (typeof name !== 'string' || !/^[A-Za-z_][\w-]*$/.test(name) || name.length > longest) {
     const fix = `use up to ${longest} letters, digits, underscores and dashes, and do not start with a digit or a dash`;
     return {
@@ -108,7 +116,7 @@ export function nameProblem(field: string, name: string, { longest, reserved }: 
     : undefined;
 }
 
-function* scriptProblems(scripts: Readonly<Record<string, string>>): Iterable<Problem> {
+function* scriptProblems(scripts: Readonly<Record<string, string>>): Iterable<DeclarationProblem> {
   for (const [name, text] of Object.entries(scripts)) {
     const field = `initScripts[${JSON.stringify(name)}]`;
     if (!/^\w[\w.-]{0,240}\.(sql|sh)$/.test(name)) {

@@ -1,6 +1,6 @@
 import { bucketProblems } from './bucket-problems';
 import { cronProblems, scheduleProblems } from './schedule';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { BackupOptions } from '../backup';
 
 /** The controller adds 11 characters for each Job. */
@@ -12,7 +12,7 @@ const LONGEST_CRON_JOB_NAME = 52;
  * @param name that of the CronJob
  * @param canVerify whether the server has a trial restore
  */
-export function* backupProblems(name: string, backup: BackupOptions, canVerify: boolean): Iterable<Problem> {
+export function* backupProblems(name: string, backup: BackupOptions, canVerify: boolean): Iterable<DeclarationProblem> {
   yield* scheduleProblems(backup);
   yield* placeProblems(backup);
   const { keep } = backup;
@@ -33,7 +33,12 @@ export function* backupProblems(name: string, backup: BackupOptions, canVerify: 
   yield* trialProblems(backup, canVerify);
 }
 
-function* placeProblems({ storage, scratchStorage, bucket, serviceAccount }: BackupOptions): Iterable<Problem> {
+function* placeProblems({
+  storage,
+  scratchStorage,
+  bucket,
+  serviceAccount,
+}: BackupOptions): Iterable<DeclarationProblem> {
   if (storage === undefined && bucket === undefined) {
     yield {
       field: 'backup',
@@ -61,7 +66,7 @@ function* placeProblems({ storage, scratchStorage, bucket, serviceAccount }: Bac
   }
 }
 
-function* trialProblems({ verify, verifyPod }: BackupOptions, canVerify: boolean): Iterable<Problem> {
+function* trialProblems({ verify, verifyPod }: BackupOptions, canVerify: boolean): Iterable<DeclarationProblem> {
   if (verify === undefined) {
     if (verifyPod === undefined) return;
     yield {

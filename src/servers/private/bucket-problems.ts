@@ -1,4 +1,4 @@
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { Bucket, BucketRestoreOptions, S3BucketOptions } from '../bucket';
 
 /** A variable of Flux, which becomes a name only after the synth. */
@@ -21,7 +21,7 @@ const REFUSED_SETTINGS: ReadonlyArray<readonly [names: RegExp, because: string, 
 ];
 
 /** What is wrong with a bucket in the prop `field`. */
-export function* bucketProblems(field: string, bucket: Bucket): Iterable<Problem> {
+export function* bucketProblems(field: string, bucket: Bucket): Iterable<DeclarationProblem> {
   const options = bucket?._options;
   if (!options) {
     yield { field, message: 'expected a Bucket', fix: "write Bucket.s3({ name: '<name>', credentials })" };
@@ -33,7 +33,11 @@ export function* bucketProblems(field: string, bucket: Bucket): Iterable<Problem
 }
 
 /** What is wrong with the options of `RestoreSource.fromBucket()`. */
-export function* bucketRestoreProblems({ server, namespace, file }: BucketRestoreOptions): Iterable<Problem> {
+export function* bucketRestoreProblems({
+  server,
+  namespace,
+  file,
+}: BucketRestoreOptions): Iterable<DeclarationProblem> {
   for (const [name, value] of Object.entries({ server, namespace })) {
     if (value !== undefined) yield* nameProblems(`restoreFrom.${name}`, name, value);
   }
@@ -54,7 +58,7 @@ function matches(pattern: RegExp, text: unknown): boolean {
   return typeof text === 'string' && pattern.test(text.replace(PLACEHOLDER, 'x'));
 }
 
-function* nameProblems(field: string, kind: string, name: string): Iterable<Problem> {
+function* nameProblems(field: string, kind: string, name: string): Iterable<DeclarationProblem> {
   if (matches(OBJECT_NAME, name)) return;
   yield {
     field,
@@ -63,7 +67,7 @@ function* nameProblems(field: string, kind: string, name: string): Iterable<Prob
   };
 }
 
-function* placeProblems({ name, prefix, region }: S3BucketOptions): Iterable<Problem> {
+function* placeProblems({ name, prefix, region }: S3BucketOptions): Iterable<DeclarationProblem> {
   if (!matches(BUCKET_NAME, name)) {
     yield {
       field: 'name',
@@ -89,7 +93,7 @@ function* placeProblems({ name, prefix, region }: S3BucketOptions): Iterable<Pro
 }
 
 /** The messages leave out the URL, which may have a password. */
-function* endpointProblems({ endpoint, caSecretName }: S3BucketOptions): Iterable<Problem> {
+function* endpointProblems({ endpoint, caSecretName }: S3BucketOptions): Iterable<DeclarationProblem> {
   if (caSecretName !== undefined) yield* nameProblems('caSecretName', 'Secret', caSecretName);
   if (endpoint === undefined) return;
   const field = 'endpoint';
@@ -110,7 +114,7 @@ function* endpointProblems({ endpoint, caSecretName }: S3BucketOptions): Iterabl
   }
 }
 
-function* loginProblems({ credentials }: S3BucketOptions): Iterable<Problem> {
+function* loginProblems({ credentials }: S3BucketOptions): Iterable<DeclarationProblem> {
   const field = 'credentials';
   if (credentials?._serviceAccount) {
     yield* nameProblems(field, 'ServiceAccount', credentials._serviceAccount.name);
@@ -133,7 +137,7 @@ function* loginProblems({ credentials }: S3BucketOptions): Iterable<Problem> {
   }
 }
 
-function* settingsProblems({ settings = {} }: S3BucketOptions): Iterable<Problem> {
+function* settingsProblems({ settings = {} }: S3BucketOptions): Iterable<DeclarationProblem> {
   for (const [name, value] of Object.entries(settings)) {
     const field = `settings[${JSON.stringify(name)}]`;
     const refused = REFUSED_SETTINGS.find(([names]) => names.test(name));

@@ -7,7 +7,7 @@ import { RCLONE } from '../../software/catalogs/helper-images';
 import type { Bucket, BucketRestoreOptions } from '../bucket';
 import type { RestoreSource } from '../restore-source';
 
-type Source = RestoreSource['_source'];
+type RestoreOrigin = RestoreSource['_source'];
 
 export { RCLONE };
 
@@ -57,7 +57,7 @@ export class BucketSteps {
 }
 
 /** Turns a source of `fromBucket()` into one of `fromContainer()`, and leaves others as they are. Undefined if it has problems, which are reported. */
-export function withBucketDownload(set: ServerSet, source?: Source): Source | undefined {
+export function withBucketDownload(set: ServerSet, source?: RestoreOrigin): RestoreOrigin | undefined {
   if (!source?.inBucket) return source;
   const { bucket, options } = source.inBucket;
   const problems = [...bucketProblems('restoreFrom.bucket', bucket), ...bucketRestoreProblems(options)];

@@ -1,5 +1,5 @@
 import type * as kplus from 'cdk8s-plus-28';
-import type { Refusal } from './client';
+import type { ConnectProblem } from './client';
 import { environment } from './containers';
 import type { Variables } from './definition';
 import type { LoginFacts, ServerLogin } from './login-facts';
@@ -13,7 +13,7 @@ export interface ClientVariables {
   readonly values: Readonly<Record<string, kplus.EnvValue>>;
   /** The name of the one with the URL, if there is one. */
   readonly url?: string;
-  readonly refusals: readonly Refusal[];
+  readonly refusals: readonly ConnectProblem[];
 }
 
 export function clientVariables(login: ServerLogin, facts: LoginFacts, options: ConnectOptions): ClientVariables {
@@ -48,7 +48,7 @@ function* nameProblems(
   facts: LoginFacts,
   variables: ConnectVariables,
   { prefix, url, encodedPassword }: ConnectOptions,
-): Iterable<Refusal> {
+): Iterable<ConnectProblem> {
   if (prefix !== undefined) {
     yield { message: 'prefix has no effect together with variables', fix: 'write the whole names in variables' };
   }
@@ -89,7 +89,7 @@ function urlProblem(
   { password }: LoginFacts,
   { url, encodedPassword }: ConnectOptions,
   others: readonly string[],
-): Refusal | undefined {
+): ConnectProblem | undefined {
   if (encodedPassword !== undefined && (url === undefined || !password || !encodedPassword.password)) {
     return {
       message: 'encodedPassword has no effect without the option url and a password',

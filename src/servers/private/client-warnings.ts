@@ -6,7 +6,7 @@ import { type LoginFacts, type ServerLogin, loginFacts } from './login-facts';
 import { warning } from './warning';
 import { CLIENT_ADMINISTRATOR, CLIENT_PASSWORD, CLIENT_VARIABLE } from '../../rules/rule';
 import type { AppObjects } from '../../workload/validation/app-objects';
-import type { Problem, SynthCheck } from '../../workload/validation/problem';
+import type { DeclarationProblem, SynthCheck } from '../../workload/validation/problem';
 import type { ConnectOptions, ConnectVariables } from '../server-props';
 
 /** What url-password.sh and url-encoded-password.sh accept. */
@@ -32,7 +32,7 @@ export function administratorCheck({ set, access }: ServerLogin, field: string):
 }
 
 /** A copy of all databases of Postgres includes `postgres`, where the application may well keep its data. */
-function missedCopyWarnings(login: ServerLogin, field: string): Problem[] {
+function missedCopyWarnings(login: ServerLogin, field: string): DeclarationProblem[] {
   const source = login.set.props.restoreFrom?._source.server;
   const { database, jdbcUrl } = loginFacts(login, {});
   if (source === undefined || jdbcUrl === undefined) return [];

@@ -1,10 +1,10 @@
 import type * as kplus from 'cdk8s-plus-28';
 import type { IConstruct } from 'constructs';
 import type { CaMount } from './login-facts';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /** A mistake in a call of `connect()`. */
-export type Refusal = Pick<Problem, 'message' | 'fix'>;
+export type ConnectProblem = Pick<DeclarationProblem, 'message' | 'fix'>;
 
 /** An environment variable without its name, as both cdk8s-plus and a manifest have it. */
 export type VariableValue = Pick<kplus.EnvValue, 'value' | 'valueFrom'>;

@@ -1,6 +1,6 @@
 import { warning } from './warning';
 import { CONFIG_MAP_SIZE } from '../../rules/rule';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /** What the values of a ConfigMap can hold together. */
 export const MOST_DATA_BYTES = 1024 * 1024;
@@ -16,7 +16,7 @@ interface ConfigMap {
   readonly data?: Readonly<Record<string, string>>;
 }
 
-export function* configMapWarnings(configMap: ConfigMap): Iterable<Problem> {
+export function* configMapWarnings(configMap: ConfigMap): Iterable<DeclarationProblem> {
   const field = `ConfigMap ${configMap.metadata.name}`;
   const smaller = 'move part of the data into your own ConfigMap and mount it, or into an image';
   const dataBytes = Buffer.byteLength(Object.values(configMap.data ?? {}).join(''));

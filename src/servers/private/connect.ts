@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'util';
 import { ApiObject } from 'cdk8s';
-import type { Client, Refusal, VariableValue } from './client';
+import type { Client, ConnectProblem, VariableValue } from './client';
 import { addPasswordCheck } from './client-url';
 import { type ClientVariables, clientVariables } from './client-variables';
 import { administratorCheck, referenceCheck, urlPasswordCheck } from './client-warnings';
@@ -14,7 +14,7 @@ import type { ConnectOptions } from '../server-props';
 /** Gives a client its variables and the CA, and admits it to the network policies of the set. */
 export function connectClient(set: ServerSet, access: Access, given: any, options: ConnectOptions): void {
   const field = `connect(${given?.node?.id})`;
-  const refuse = (...refusals: Refusal[]) => set.report(...refusals.map((refusal) => ({ field, ...refusal })));
+  const refuse = (...refusals: ConnectProblem[]) => set.report(...refusals.map((refusal) => ({ field, ...refusal })));
   const client = clientOf(set, given, options);
   if ('message' in client) return refuse(client);
 
@@ -41,7 +41,7 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
 }
 
 /** The compiler cannot check the client and its containers, since they may be of any line of cdk8s-plus. */
-function clientOf(set: ServerSet, given: any, { containers }: ConnectOptions): Client | Refusal {
+function clientOf(set: ServerSet, given: any, { containers }: ConnectOptions): Client | ConnectProblem {
   if (isPlusWorkload(given)) return plusClient(set, given, containers);
   if (ApiObject.isApiObject(given)) return objectClient(given, containers);
   return {
@@ -61,7 +61,7 @@ function* containerProblems(
   { containers }: Client,
   { values, url }: ClientVariables,
   options: ConnectOptions,
-): Iterable<Refusal> {
+): Iterable<ConnectProblem> {
   if (containers.length === 0) {
     yield {
       message: 'the client has no container to add the environment variables to',
@@ -98,7 +98,7 @@ function* namespaceProblems(
   { namespace }: Client,
   options: ConnectOptions,
   { password }: LoginFacts,
-): Iterable<Refusal> {
+): Iterable<ConnectProblem> {
   if (namespace === undefined || namespace === set.workload.identity.namespace) return;
   const where = `the client is in the namespace ${namespace}, where it cannot read the Secret`;
   const hasNoNamespace = set.workload.metadata.namespace === undefined;

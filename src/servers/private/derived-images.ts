@@ -2,7 +2,7 @@ import type { AnyServerProps, ServerDefinition } from './definition';
 import { warning } from './warning';
 import { IMAGE_LIMITED } from '../../rules/rule';
 import { parseImage } from '../../software/image';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /** Immich's tags name the extension, as in `17-vectorchord0.4.3`, so they also identify a copy in another registry. */
 const IMMICH = /(^|\/)immich-app\/postgres:|:.*vectorchord/;
@@ -11,7 +11,10 @@ const VCHORD = /(^|\/)vchord-postgres:/;
 const TIMESCALE = /(^|\/)timescaledb(-ha)?:/;
 
 /** What published images that are built on Postgres need, and do not get from the class. */
-export function* derivedImageWarnings(props: AnyServerProps, { software }: ServerDefinition): Iterable<Problem> {
+export function* derivedImageWarnings(
+  props: AnyServerProps,
+  { software }: ServerDefinition,
+): Iterable<DeclarationProblem> {
   const { image, settings = {}, backup, restoreFrom } = props;
   if (image === undefined || software.id !== 'postgres') return;
   const { repository, tag } = parseImage(image);

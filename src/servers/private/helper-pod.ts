@@ -5,7 +5,7 @@ import type { ServerSet } from './server-set';
 import { APP_COMPONENT, APP_PART_OF } from '../../model/identity/labels';
 import { Corrections } from '../../workload/corrections';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { HelperPodOptions } from '../backup';
 
 const ON_ANY_NODE = "the pods of backups, restores and added databases ignore the server's node affinity";
@@ -86,7 +86,7 @@ export function helperResources(options: HelperPodOptions = {}): kplus.Container
   return { ...requests(50, 64), ...options.resources };
 }
 
-function* labelProblems(set: ServerSet, { role, options, field: prop }: HelperPod): Iterable<Problem> {
+function* labelProblems(set: ServerSet, { role, options, field: prop }: HelperPod): Iterable<DeclarationProblem> {
   const labels = options?.podMetadata?.labels ?? {};
   const field = `${prop}.podMetadata.labels`;
   const own = helperLabels(set, role);

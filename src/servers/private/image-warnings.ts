@@ -9,7 +9,7 @@ import type { ServerClass } from '../../software/software';
 import type { Release } from '../../software/upgrades';
 import { releaseLineOf } from '../../software/upgrades/release-line';
 import { versionOf } from '../../software/upgrades/version';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /**
  * Published images that are built on the official one, and have none of its tags. Each has an example of its own tags.
@@ -32,7 +32,10 @@ const NEARBY_MAJORS = { older: 5, newer: 2 };
 const CACHE_OF_DOCKER_HUB = /^mirror\.gcr\.io$|\/(hub|docker[-_.]?(hub|io))([-_](proxy|cache|mirror|remote))?$/;
 
 /** What is wrong with `image` and `version`, provided that neither is refused. */
-export function* imageWarnings({ image, version }: AnyServerProps, { software }: ServerDefinition): Iterable<Problem> {
+export function* imageWarnings(
+  { image, version }: AnyServerProps,
+  { software }: ServerDefinition,
+): Iterable<DeclarationProblem> {
   const { tag = '', digest = '' } = image === undefined ? {} : parseImage(image);
   if (tag === '' && digest === '') yield* missingTagWarnings(image, version, software.serverClass);
   const mismatch =
@@ -44,7 +47,7 @@ export function* imageWarnings({ image, version }: AnyServerProps, { software }:
 }
 
 /** For a default image that `registry` moves away from its own registry. */
-export function* mirrorWarnings(image: string, mirror: string): Iterable<Problem> {
+export function* mirrorWarnings(image: string, mirror: string): Iterable<DeclarationProblem> {
   const { registry } = parseImage(image);
   if (registry === '' || !(DOCKER_HUB.includes(mirror) || CACHE_OF_DOCKER_HUB.test(mirror))) return;
   yield warning(IMAGE_NOT_FOUND, {
@@ -59,7 +62,7 @@ function* distributionWarnings(
   field: string,
   tag: string,
   { serverClass: { versions } }: ServerDefinition['software'],
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (versions.suffix === undefined || tag.includes('-')) return;
   yield warning(IMAGE_DISTRIBUTION, {
     field,
@@ -71,7 +74,11 @@ function* distributionWarnings(
 }
 
 /** The tag is made of `version`, and there may be no such tag. */
-function* missingTagWarnings(image: string | undefined, version: string, serverClass: ServerClass): Iterable<Problem> {
+function* missingTagWarnings(
+  image: string | undefined,
+  version: string,
+  serverClass: ServerClass,
+): Iterable<DeclarationProblem> {
   const { name, versions } = serverClass;
   const numbers = versionOf(version)!;
   const usualLength = versions.example.split('.').length;
@@ -105,7 +112,7 @@ function mismatchOf(
   image: string,
   version: string,
   { id, title, serverClass }: ServerDefinition['software'],
-): Pick<Problem, 'message' | 'fix'> | undefined {
+): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
   const release = onDemand.upgrades().releaseOf(image);
   if (release === undefined) return undefined;
   const builtOnOfficial = `use an image that is built on ${serverClass.repository}`;
@@ -149,7 +156,7 @@ function mismatchOf(
 function otherVendor(
   image: string,
   { title, serverClass }: ServerDefinition['software'],
-): Pick<Problem, 'message' | 'fix'> | undefined {
+): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
   if (vendorImageOf(image) === undefined || OWN_TAGS.has(publishedName(image))) return undefined;
   return {
     message: `${image} is another vendor's build, but the pods are set up for the paths and programs of the official image of ${title}`,

@@ -2,7 +2,7 @@ import type { ServerSet } from './server-set';
 import { warning } from './warning';
 import { SETTING_OVERRIDES } from '../../rules/rule';
 import { Corrections } from '../../workload/corrections';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /** As whom members and scripts log in if there is a password. */
 export const ADMIN = 'User:admin';
@@ -26,14 +26,14 @@ export function settingsWithAdmin(set: ServerSet): ServerSet['settings'] {
 }
 
 /** Warns of settings that Kafka accepts, and that take the place of something that the class needs. */
-export function overrideWarnings(set: ServerSet): Problem[] {
+export function overrideWarnings(set: ServerSet): DeclarationProblem[] {
   return Object.entries(set.settings).flatMap(([name, value]) => {
     const found = ofListener(set, name, value) ?? ofServer(set, name, value);
     return found ? [warning(SETTING_OVERRIDES, { field: `settings[${JSON.stringify(name)}]`, ...found })] : [];
   });
 }
 
-type Override = Pick<Problem, 'message' | 'fix'>;
+type Override = Pick<DeclarationProblem, 'message' | 'fix'>;
 
 function ofListener({ password }: ServerSet, name: string, value: string): Override | undefined {
   const setting = OF_INNER_LISTENER.exec(name)?.[1] ?? '';

@@ -11,7 +11,7 @@ const MINUTES_OF_DAY = 24 * 60;
 /** Dates and days of the week repeat after 28 years. Four more include every pause that begins within these. */
 const CALENDAR = { firstYear: 2024, days: 32 * 366 };
 
-interface Field {
+interface CronField {
   readonly values: ReadonlySet<number>;
   /** Whether it has a `*` or `?` without a step. */
   readonly isEvery: boolean;
@@ -40,7 +40,7 @@ function pauseOf(texts: readonly string[]): number | undefined {
   return Math.max(largestStep(times), overnight);
 }
 
-function readField(text: string, index: number): Field {
+function readField(text: string, index: number): CronField {
   const { least, most, names = [] } = FIELDS[index];
   const numberOf = (word: string) => (/^\d+$/.test(word) ? Number(word) : nameToNumber(word, names, least));
   const values = new Set<number>();
@@ -64,7 +64,7 @@ function nameToNumber(word: string, names: readonly string[], least: number): nu
 }
 
 /** Counted from the first day of the calendar. If both the day and the day of the week are restricted, either one is enough. */
-function daysThatRun(day: Field, month: Field, weekDay: Field): number[] {
+function daysThatRun(day: CronField, month: CronField, weekDay: CronField): number[] {
   const days: number[] = [];
   for (let count = 0; count < CALENDAR.days; count++) {
     const date = new Date(Date.UTC(CALENDAR.firstYear, 0, 1 + count));

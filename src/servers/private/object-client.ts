@@ -1,6 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { type Client, type ClientContainer, type Refusal, placeOf } from './client';
+import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
 import type { CaMount } from './login-facts';
 import { type FieldPath, type Json, list, valueAt } from '../../model/values/json';
 import { attempt } from '../../workload/synth/plain';
@@ -11,7 +11,7 @@ const CONTAINER_LISTS = ['containers', 'initContainers'] as const;
 const checks = new WeakMap<ApiObject, string[]>();
 
 /** An `ApiObject` with a pod template as a client, such as a `KubeDeployment` or an object of `Helm` or `Include`. */
-export function objectClient(object: ApiObject, chosen?: readonly any[]): Client | Refusal {
+export function objectClient(object: ApiObject, chosen?: readonly any[]): Client | ConnectProblem {
   const json = attempt(() => object.toJson());
   const [path, ...others] = podPaths(json);
   if (path === undefined || others.length > 0) {

@@ -1,4 +1,4 @@
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { PostgresOwnerOptions } from '../database';
 
 /** The word by which rights.sh knows a declared superuser. */
@@ -34,7 +34,7 @@ export function ownerOptionProblems(
   user: string,
   options: PostgresOwnerOptions,
   isPostgres: boolean,
-): Problem[] {
+): DeclarationProblem[] {
   if (isPostgres) return [...valueProblems(field, options), ...roleProblems(`${field}.memberOf`, user, options)];
   return ALL_OPTIONS.filter((name) => options[name] !== undefined).map((name) => ({
     field: `${field}.${name}`,
@@ -43,7 +43,7 @@ export function ownerOptionProblems(
   }));
 }
 
-function* valueProblems(field: string, options: PostgresOwnerOptions): Iterable<Problem> {
+function* valueProblems(field: string, options: PostgresOwnerOptions): Iterable<DeclarationProblem> {
   for (const name of SWITCHES) {
     if (options[name] === undefined || typeof options[name] === 'boolean') continue;
     const message = `expected a boolean, got ${JSON.stringify(options[name])}`;
@@ -59,7 +59,11 @@ function* valueProblems(field: string, options: PostgresOwnerOptions): Iterable<
   }
 }
 
-function* roleProblems(field: string, user: string, { memberOf = [] }: PostgresOwnerOptions): Iterable<Problem> {
+function* roleProblems(
+  field: string,
+  user: string,
+  { memberOf = [] }: PostgresOwnerOptions,
+): Iterable<DeclarationProblem> {
   if (!Array.isArray(memberOf)) {
     yield { field, message: 'expected a list', fix: "write ['<role>']" };
     return;

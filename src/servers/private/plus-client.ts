@@ -1,6 +1,6 @@
 // The client may be of another line of cdk8s-plus, so this code must not use `instanceof`.
 import type * as kplus from 'cdk8s-plus-28';
-import { type Client, type ClientContainer, type Refusal, placeOf } from './client';
+import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
 import type { ServerSet } from './server-set';
 
 /** The init containers that `connect()` has added. */
@@ -11,7 +11,7 @@ export function isPlusWorkload(client: any): client is kplus.AbstractPod {
 }
 
 /** A workload of cdk8s-plus as a client. */
-export function plusClient(set: ServerSet, pod: kplus.AbstractPod, chosen?: readonly any[]): Client | Refusal {
+export function plusClient(set: ServerSet, pod: kplus.AbstractPod, chosen?: readonly any[]): Client | ConnectProblem {
   if (chosen?.some((container) => typeof container?.env?.addVariable !== 'function')) {
     return {
       message: 'the containers option has an entry that is not a cdk8s-plus container',

@@ -3,7 +3,7 @@ import type { ServerSet } from './server-set';
 import { warning } from './warning';
 import { BACKUP_UNTESTED, BUCKET_IDENTITY_SHARED, STARTS_EMPTY } from '../../rules/rule';
 import { Corrections } from '../../workload/corrections';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { BackupOptions } from '../backup';
 import type { NamedBackup } from '../recovery';
 
@@ -17,7 +17,7 @@ export function isIdentityShared({ whenEmpty, rollBackTo }: BackupOptions): bool
  *
  * @param canRecover whether the class restores its own backups, and has trial restores
  */
-export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable<Problem> {
+export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable<DeclarationProblem> {
   const { backup } = set.props;
   if (!backup) return;
   const isCorrected = set.workload._corrections.includes(Corrections.V2);
@@ -41,7 +41,7 @@ function whatIsLacking(
   { bucket }: BackupOptions,
   canRecover: boolean,
   isCorrected: boolean,
-): Pick<Problem, 'message' | 'fix'> | undefined {
+): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
   if (!canRecover) {
     return {
       message: 'this server class does not restore backups by itself',
@@ -61,7 +61,7 @@ function whatIsLacking(
   };
 }
 
-function* whenEmptyProblems({ whenEmpty }: BackupOptions): Iterable<Problem> {
+function* whenEmptyProblems({ whenEmpty }: BackupOptions): Iterable<DeclarationProblem> {
   const field = 'backup.whenEmpty';
   if (whenEmpty === undefined) return;
   if (whenEmpty?._action === undefined) {
@@ -71,7 +71,7 @@ function* whenEmptyProblems({ whenEmpty }: BackupOptions): Iterable<Problem> {
   }
 }
 
-function* rollbackProblems({ rollBackTo }: BackupOptions, replicas: number): Iterable<Problem> {
+function* rollbackProblems({ rollBackTo }: BackupOptions, replicas: number): Iterable<DeclarationProblem> {
   const field = 'backup.rollBackTo';
   if (rollBackTo === undefined) return;
   yield* namedBackupProblems(field, rollBackTo ?? {});
@@ -83,7 +83,7 @@ function* rollbackProblems({ rollBackTo }: BackupOptions, replicas: number): Ite
   };
 }
 
-function* namedBackupProblems(field: string, { file, attempt = 1 }: NamedBackup): Iterable<Problem> {
+function* namedBackupProblems(field: string, { file, attempt = 1 }: NamedBackup): Iterable<DeclarationProblem> {
   if (!isFileName(file)) {
     yield {
       field: `${field}.file`,
@@ -97,7 +97,7 @@ function* namedBackupProblems(field: string, { file, attempt = 1 }: NamedBackup)
   }
 }
 
-function* identityProblems({ props }: ServerSet, backup: BackupOptions): Iterable<Problem> {
+function* identityProblems({ props }: ServerSet, backup: BackupOptions): Iterable<DeclarationProblem> {
   const identity = backup.bucket?._options?.credentials?._serviceAccount?.name;
   if (identity === undefined) return;
   if (!isIdentityShared(backup)) {

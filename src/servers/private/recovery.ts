@@ -24,7 +24,7 @@ const STARTS_EMPTY = 'a server that loses its volumes starts with an empty datab
 const EXCHANGE = '/run/recovery';
 const SCRIPTS = ['recovery', 'roll-back', 'exchange', 'fetch-backup', 'choose-backup', 'bucket-series'];
 
-type Texts = Record<string, string | undefined>;
+type VariableValues = Record<string, string | undefined>;
 
 /** Where the data of `restoreFrom` is served, and the hash of that prop. */
 export interface ServedSource {
@@ -106,7 +106,7 @@ function hashOf(letter: string, { file, attempt = 1 }: NamedBackup): string {
 function addSettings(set: ServerSet, bucket: Bucket, source?: ServedSource): kplus.VolumeMount {
   const { whenEmpty } = set.props.backup!;
   const chosen = whenEmpty?._backup;
-  const texts: Texts = {
+  const texts: VariableValues = {
     ...placeVariables(set, bucket),
     WHEN_EMPTY: whenEmpty?._action ?? 'wait',
     CHOSEN_FILE: chosen?.file,
@@ -122,13 +122,13 @@ function addSettings(set: ServerSet, bucket: Bucket, source?: ServedSource): kpl
   return { path: '/recovery', volume, readOnly: true };
 }
 
-function sourceVariables(set: ServerSet, bucket: Bucket, { address, hash }: ServedSource): Texts {
+function sourceVariables(set: ServerSet, bucket: Bucket, { address, hash }: ServedSource): VariableValues {
   const attempt = `${set.props.restoreAttempt ?? 1}`;
   return { RESTORE_ADDRESS: address, RESTORE_SOURCE: hash, ATTEMPT: attempt, ...ageVariables(set, bucket) };
 }
 
 /** What lets choose-backup.sh compare the age of `restoreFrom` with that of the server's own backups. */
-function ageVariables(set: ServerSet, bucket: Bucket): Texts {
+function ageVariables(set: ServerSet, bucket: Bucket): VariableValues {
   const { inBucket, claimName, file } = set.props.restoreFrom!._source;
   if (inBucket) {
     const { server = set.name, namespace, file: named } = inBucket.options;

@@ -8,7 +8,7 @@ import type { ServerSet } from './server-set';
 import { RECEIPT_SUFFIX } from '../../model/identity/backups';
 import { IGNORE_ANNOTATION, RESTORE_RECEIPT_COMPONENT, ignoreLines } from '../../model/identity/labels';
 import { Corrections } from '../../workload/corrections';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 const LOADS_OLD_DATA = 'a member that loses its disk while restoreFrom is set silently loads the old backup again';
 
@@ -70,7 +70,7 @@ function hashOfSource({ props: { restoreFrom, restoreAttempt = 1 } }: ServerSet)
   return `s${createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 15)}`;
 }
 
-function* attemptProblems({ props: { restoreAttempt }, definition }: ServerSet): Iterable<Problem> {
+function* attemptProblems({ props: { restoreAttempt }, definition }: ServerSet): Iterable<DeclarationProblem> {
   if (restoreAttempt === undefined) return;
   const field = 'restoreAttempt';
   if (definition.sourceScript === undefined) {

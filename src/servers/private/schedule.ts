@@ -1,5 +1,5 @@
 import type { Cron } from 'cdk8s';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { BackupOptions } from '../backup';
 
 /** The fields of a schedule, in their order, with the numbers that a CronJob accepts. */
@@ -15,7 +15,7 @@ const FIELDS = [
 export function* scheduleProblems({
   schedule,
   timeZone,
-}: Pick<BackupOptions, 'schedule' | 'timeZone'>): Iterable<Problem> {
+}: Pick<BackupOptions, 'schedule' | 'timeZone'>): Iterable<DeclarationProblem> {
   if (timeZone !== undefined && !isTimeZone(timeZone)) {
     yield {
       field: 'backup.timeZone',
@@ -31,7 +31,7 @@ export function* scheduleProblems({
 }
 
 /** @param tooOften what the schedule starts if it has no minute */
-export function* cronProblems(field: string, schedule: Cron, tooOften: string): Iterable<Problem> {
+export function* cronProblems(field: string, schedule: Cron, tooOften: string): Iterable<DeclarationProblem> {
   if (!schedule?.expressionString) {
     yield { field, message: 'expected a cdk8s Cron', fix: 'write for example Cron.daily()' };
     return;

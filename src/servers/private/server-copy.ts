@@ -3,7 +3,7 @@ import { environment, script } from './containers';
 import { sourceVersionCheck } from './copy-warnings';
 import type { Variables } from './definition';
 import type { ServerSet } from './server-set';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { SourceServerOptions } from '../restore-source';
 
 const SOURCE_TLS = '/etc/source-tls';
@@ -50,7 +50,7 @@ export function copyContainer(
   };
 }
 
-function* addressProblems(set: ServerSet, { host, port }: SourceServerOptions): Iterable<Problem> {
+function* addressProblems(set: ServerSet, { host, port }: SourceServerOptions): Iterable<DeclarationProblem> {
   if (typeof host !== 'string' || !HOST.test(host)) {
     yield {
       field: 'restoreFrom.host',
@@ -78,7 +78,7 @@ function isOwnHost(set: ServerSet, host: string): boolean {
   return services.some((service) => `${set.serviceHost(service)}.`.startsWith(`${host.replace(/\.$/, '')}.`));
 }
 
-function* loginProblems({ credentials, tls, caSecretName }: SourceServerOptions): Iterable<Problem> {
+function* loginProblems({ credentials, tls, caSecretName }: SourceServerOptions): Iterable<DeclarationProblem> {
   if (!credentials?.password?.valueFrom && credentials?._reason === undefined) {
     yield {
       field: 'restoreFrom.credentials',
@@ -99,7 +99,7 @@ function* contentProblems(
   { definition: { sourceScript, software } }: ServerSet,
   { databases }: SourceServerOptions,
   { isWhole }: CopyMethod,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   const field = 'restoreFrom.databases';
   const isName = (name: unknown) => typeof name === 'string' && /^[^\0\r\n]+$/.test(name);
   if (sourceScript === undefined) {

@@ -5,7 +5,7 @@ import { settingWarnings } from './setting-warnings';
 import { numbersOf, versionProblems, versionWarnings } from './version-problems';
 import { DOCKER_HUB, parseImage } from '../../software/image';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /** Props of the workload that a class decides, each with what to write instead. */
 export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, string>> = {
@@ -21,11 +21,11 @@ export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, str
 
 const DIGEST = /^sha256:[0-9a-f]{64}$/;
 
-type Check = (props: AnyServerProps, definition: ServerDefinition) => Iterable<Problem>;
+type PropsCheck = (props: AnyServerProps, definition: ServerDefinition) => Iterable<DeclarationProblem>;
 
 /** What is wrong with the props that all servers share. */
-export function serverProblems(props: AnyServerProps, definition: ServerDefinition): Problem[] {
-  const run = (...checks: Check[]) => checks.flatMap((find) => [...find(props, definition)]);
+export function serverProblems(props: AnyServerProps, definition: ServerDefinition): DeclarationProblem[] {
+  const run = (...checks: PropsCheck[]) => checks.flatMap((find) => [...find(props, definition)]);
   const ofImage = run(versionProblems, imageProblems, tagProblems);
   return [
     ...(ofImage.length > 0 ? ofImage : run(versionWarnings, imageWarnings, derivedImageWarnings)),
@@ -38,7 +38,7 @@ export function* digestProblems(
   digest: string | undefined,
   { version, image }: AnyServerProps,
   { software: { serverClass } }: ServerDefinition,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (digest === undefined) return;
   const own = image === undefined ? undefined : parseImage(image);
   if (!DIGEST.test(digest)) {
@@ -65,7 +65,7 @@ export function* digestProblems(
 function* imageProblems(
   { image, registry, arbitraryUser }: AnyServerProps,
   { software: { title, serverClass }, needsItsUser }: ServerDefinition,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (image !== undefined && /(^|\/)bitnami\w*\//.test(parseImage(image).repository)) {
     yield {
       field: 'image',
@@ -90,7 +90,10 @@ function* imageProblems(
 }
 
 /** Paths and settings follow `version`. Only the tags of the official image say which version runs. */
-function* tagProblems({ image, version }: AnyServerProps, { software }: ServerDefinition): Iterable<Problem> {
+function* tagProblems(
+  { image, version }: AnyServerProps,
+  { software }: ServerDefinition,
+): Iterable<DeclarationProblem> {
   const { repository, tagPrefix = '', variant } = software.serverClass;
   if (image === undefined || fullName(image) !== fullName(repository)) return;
   const { tag } = parseImage(image);
@@ -113,7 +116,7 @@ function fullName(image: string): string {
 function* credentialsProblems(
   { credentials }: AnyServerProps,
   { software: { title, serverClass } }: ServerDefinition,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (credentials === undefined && serverClass.credentialsOptional) return;
   if (credentials?.password?.valueFrom || credentials?._reason?.trim()) return;
   yield {
@@ -123,7 +126,7 @@ function* credentialsProblems(
   };
 }
 
-function* settingsProblems(props: AnyServerProps, definition: ServerDefinition): Iterable<Problem> {
+function* settingsProblems(props: AnyServerProps, definition: ServerDefinition): Iterable<DeclarationProblem> {
   const { settings = {} } = props;
   const { software, refusedSettings = [] } = definition;
   for (const [name, value] of Object.entries(settings)) {
@@ -150,7 +153,7 @@ function* settingsProblems(props: AnyServerProps, definition: ServerDefinition):
 function* workloadProblems(
   { workload = {}, replicas, name: serverName }: AnyServerProps,
   { software: { title } }: ServerDefinition,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (replicas === 0) {
     const fix =
       'write 1 or more; to stop the server temporarily, scale its StatefulSet to 0 in the cluster and leave your code as it is';

@@ -20,7 +20,7 @@ import { serverName } from '../../workload/parts/set-name';
 import { compact } from '../../workload/renderers/json';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 import { Endpoint } from '../endpoint';
 
 const SHORT_IMAGE_NAMES = 'image names have no registry, which CRI-O 1.34 can reject, for example on OpenShift and OKE';
@@ -88,7 +88,7 @@ export class ServerSet {
   }
 
   /** Fails the synth, together with all other problems. */
-  public report(...problems: Problem[]): void {
+  public report(...problems: DeclarationProblem[]): void {
     this.workload._report(...problems);
   }
 

@@ -1,5 +1,5 @@
 import { type KnownSettings, knownSettings, sizeMistake } from '../../software/settings';
-import type { Setting } from '../../software/settings/setting';
+import type { KnownSetting } from '../../software/settings/setting';
 import { versionOf } from '../../software/upgrades/version';
 import { closest, differsBySlip } from '../../text/nearest';
 
@@ -69,7 +69,7 @@ export function misspeltOf(given: string, words: readonly string[]): string | un
 function valueMistake(
   target: SettingTarget,
   { readValue, isSameLine }: KnownSettings,
-  setting: Setting,
+  setting: KnownSetting,
   value: string,
 ): SettingMistake | undefined {
   const refusal = readValue(setting, value);

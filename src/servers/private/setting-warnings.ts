@@ -4,7 +4,7 @@ import type * as Mistakes from './setting-mistakes';
 import { warning } from './warning';
 import { SETTING_INVALID } from '../../rules/rule';
 import { versionOf } from '../../software/upgrades/version';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 const mistakes = (): typeof Mistakes => require('./setting-mistakes');
 
@@ -13,7 +13,7 @@ export function* settingWarnings(
   { version, image, settings = {} }: AnyServerProps,
   { software: { id, title } }: ServerDefinition,
   { field, name, value }: Readonly<Record<'field' | 'name' | 'value', string>>,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (typeof version !== 'string' || versionOf(version) === undefined) return;
   const isExtended = image !== undefined || 'loadmodule' in settings;
   const mistake = mistakes().settingMistake({ id, title, version, isExtended }, name, value);

@@ -4,7 +4,7 @@ import { VERSION_UNTESTED } from '../../rules/rule';
 import type { ServerClass } from '../../software/software';
 import { releaseLineOf } from '../../software/upgrades/release-line';
 import { versionOf } from '../../software/upgrades/version';
-import type { Problem } from '../../workload/validation/problem';
+import type { DeclarationProblem } from '../../workload/validation/problem';
 
 const VERSION = /^(\d{1,4}(?:\.\d+)*)(?:-[\w.-]+)?$/;
 const OF_MARIADB = /^1[0-2]\b/;
@@ -18,7 +18,7 @@ export function numbersOf(version: unknown): string | undefined {
 export function* versionProblems(
   { version, image }: AnyServerProps,
   { software: { title, serverClass }, sourceScript }: ServerDefinition,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   const { lines, tagLengths } = serverClass.versions;
   const numbers = numbersOf(version)?.split('.').map(Number);
   const field = 'version';
@@ -46,7 +46,7 @@ export function* versionProblems(
 export function* versionWarnings(
   { version, image }: AnyServerProps,
   { software: { id, title, serverClass } }: ServerDefinition,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   const { lines } = serverClass.versions;
   const { name, support } = releaseLineOf(versionOf(version)!, lines);
   if (id === 'mysql' && image === undefined && OF_MARIADB.test(version)) {

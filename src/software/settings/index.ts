@@ -3,12 +3,12 @@ import { REDIS_SETTINGS } from './known-redis';
 import { VALKEY_SETTINGS } from './known-valkey';
 import { readPostgresValue } from './postgres-values';
 import { readRedisValue } from './redis-values';
-import type { Setting, ValueReader } from './setting';
+import type { KnownSetting, ValueReader } from './setting';
 import { type SettingsTable, settingsIn } from './table';
 import { memoized } from '../memoized';
 import { type Version, isBefore, versionOf } from '../upgrades/version';
 
-interface Source {
+interface SettingsSource {
   readonly table: SettingsTable;
   readonly readValue: ValueReader;
   /** How many numbers of a version name its release line. */
@@ -17,7 +17,7 @@ interface Source {
   readonly foreign: RegExp;
 }
 
-const SOURCES: ReadonlyMap<string, Source> = new Map([
+const SOURCES: ReadonlyMap<string, SettingsSource> = new Map([
   ['postgres', { table: POSTGRES_SETTINGS, readValue: readPostgresValue, lineLength: 1, foreign: /\./ }],
   [
     'redis',
@@ -33,9 +33,9 @@ const SOURCES: ReadonlyMap<string, Source> = new Map([
 ]);
 
 /** What is known of the settings of one version of a server. */
-export interface KnownSettings extends Pick<Source, 'readValue' | 'foreign'> {
+export interface KnownSettings extends Pick<SettingsSource, 'readValue' | 'foreign'> {
   /** Those of the nearest version that was asked, by their names in lower case. */
-  readonly settings: ReadonlyMap<string, Setting>;
+  readonly settings: ReadonlyMap<string, KnownSetting>;
   /** Whether that version is of the same release line. Another line may take other values. */
   readonly isSameLine: boolean;
   /** That version, if it is an earlier patch release. A later one may add a setting, although that is rare. */

@@ -1,6 +1,6 @@
 // How Postgres reads the value of a setting. `npm run test:all -- settings` compares it with the real program.
 import { quantityOf, withUnit } from './quantity';
-import { type Refusal, type Setting, type ValueReader, choiceRefusal, oneOf, synonymsOf } from './setting';
+import { type InvalidValue, type KnownSetting, type ValueReader, choiceRefusal, oneOf, synonymsOf } from './setting';
 
 type Units = ReadonlyMap<string, number>;
 
@@ -39,7 +39,7 @@ export const readPostgresValue: ValueReader = (setting, value) => {
   }
 };
 
-function numberRefusal(setting: Setting, value: string): Refusal | undefined {
+function numberRefusal(setting: KnownSetting, value: string): InvalidValue | undefined {
   // Hexadecimal fractions exist, but nobody writes them.
   if (HEXADECIMAL_FRACTION.test(value)) return undefined;
   const { units, base } = unitsOf(setting);
@@ -57,14 +57,14 @@ function numberRefusal(setting: Setting, value: string): Refusal | undefined {
 }
 
 /** The units that a setting takes, and how many of the smallest one a number without a unit counts. */
-function unitsOf({ unit }: Setting): { readonly units: Units; readonly base: number } {
+function unitsOf({ unit }: KnownSetting): { readonly units: Units; readonly base: number } {
   const [, factor, name] = /^(\d*)(\w+)$/.exec(unit ?? '') ?? [];
   const units = [SIZES, TIMES].find((each) => each.has(name));
   return units ? { units, base: Number(factor || 1) * units.get(name)! } : { units: new Map(), base: 1 };
 }
 
 /** An integer may be octal or hexadecimal. If a fraction or an exponent follows its digits, Postgres reads it again as a real number. */
-function leadingNumber({ kind }: Setting, value: string): { number: number; rest: string } | undefined {
+function leadingNumber({ kind }: KnownSetting, value: string): { number: number; rest: string } | undefined {
   if (kind === 'integer' || HEXADECIMAL.test(value)) {
     const [whole = '', sign, digits] = WHOLE_NUMBER.exec(value) ?? [];
     const rest = value.slice(whole.length);
@@ -95,7 +95,7 @@ function withLargestUnit(limit: number, base: number, units: Units): string {
   return fitting ? `${(limit * base) / fitting[1]}${fitting[0]}` : `${limit}`;
 }
 
-function syntaxRefusal(units: Units, value: string): Refusal {
+function syntaxRefusal(units: Units, value: string): InvalidValue {
   if (units.size === 0) return { expected: 'a number without a unit' };
   const expected = `a number with the unit ${oneOf([...units.keys()])}`;
   if (units === SIZES) {

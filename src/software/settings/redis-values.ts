@@ -1,6 +1,6 @@
 // How Redis and Valkey read the value of a setting. `npm run test:all -- settings` compares it with the real programs.
 import { bytesIn, quantityOf, withUnit } from './quantity';
-import { type Refusal, type Setting, type ValueReader, choiceRefusal, synonymsOf } from './setting';
+import { type InvalidValue, type KnownSetting, type ValueReader, choiceRefusal, synonymsOf } from './setting';
 
 const UNITS: ReadonlyMap<string, number> = new Map(
   Object.entries({ '': 1, 'b': 1, 'k': 1e3, 'kb': 2 ** 10, 'm': 1e6, 'mb': 2 ** 20, 'g': 1e9, 'gb': 2 ** 30 }),
@@ -11,7 +11,7 @@ const INTEGER = /^(0|-?[1-9]\d*)$/;
 const LARGEST = `${2n ** 63n - 1n}`;
 
 /** Settings whose value is several words. */
-const LISTS: ReadonlyMap<string, (words: readonly string[]) => Refusal | undefined> = new Map([
+const LISTS: ReadonlyMap<string, (words: readonly string[]) => InvalidValue | undefined> = new Map([
   ['save', saveRefusal],
   ['client-output-buffer-limit', bufferLimitRefusal],
 ]);
@@ -46,7 +46,7 @@ function wordsIn(value: string): string[] | undefined {
   return /["']/.test(value) ? undefined : value.trim().split(/\s+/);
 }
 
-function integerRefusal(setting: Setting, value: string): Refusal | undefined {
+function integerRefusal(setting: KnownSetting, value: string): InvalidValue | undefined {
   if (INTEGER.test(value)) return rangeRefusal(setting, BigInt(value));
   const quantity = quantityOf(value);
   const isSize = quantity !== undefined && /-(size|bytes|value)$/.test(setting.name);
@@ -54,21 +54,21 @@ function integerRefusal(setting: Setting, value: string): Refusal | undefined {
 }
 
 /** The limits are octal too. An empty value counts as 0. */
-function octalRefusal(setting: Setting, value: string): Refusal | undefined {
+function octalRefusal(setting: KnownSetting, value: string): InvalidValue | undefined {
   if (!/^(\s*[+-]?[0-7]+)?$/.test(value)) return { expected: 'an octal number' };
   return rangeRefusal(setting, BigInt(value));
 }
 
-function sizeRefusal(setting: Setting, value: string): Refusal | undefined {
+function sizeRefusal(setting: KnownSetting, value: string): InvalidValue | undefined {
   const bytes = setting.min?.startsWith('-') && INTEGER.test(value) ? BigInt(value) : bytesOf(value);
   return bytes === undefined ? { expected: A_SIZE, respellings: [respelled(value)] } : rangeRefusal(setting, bytes);
 }
 
-function percentRefusal(value: string): Refusal | undefined {
+function percentRefusal(value: string): InvalidValue | undefined {
   return /^(100|[1-9]?\d)%$/.test(value) ? undefined : { expected: `a whole percentage up to 100%, or ${A_SIZE}` };
 }
 
-function rangeRefusal({ min, max }: Setting, number: bigint): Refusal | undefined {
+function rangeRefusal({ min, max }: KnownSetting, number: bigint): InvalidValue | undefined {
   if (min === undefined || max === undefined) return undefined;
   if (number >= BigInt(min) && number <= BigInt(max)) return undefined;
   return { expected: max === LARGEST && number < BigInt(min) ? `at least ${min}` : `a value from ${min} to ${max}` };
@@ -88,14 +88,14 @@ function respelled(value: string): string {
     : value;
 }
 
-function saveRefusal(words: readonly string[]): Refusal | undefined {
+function saveRefusal(words: readonly string[]): InvalidValue | undefined {
   const isValid = (word: string, i: number) => /^[+-]?\d+$/.test(word) && Number(word) >= (i % 2 === 0 ? 1 : 0);
   if (words.join('') === '' || (words.length % 2 === 0 && words.every(isValid))) return undefined;
   return { expected: "pairs of seconds and changes, such as '3600 1 300 100', or '' for no snapshots" };
 }
 
 /** Each four words are a class of clients, two sizes and seconds. */
-function bufferLimitRefusal(words: readonly string[]): Refusal | undefined {
+function bufferLimitRefusal(words: readonly string[]): InvalidValue | undefined {
   const isSize = (index: number) => index % 4 === 1 || index % 4 === 2;
   if (words.length % 4 === 0 && words.every((word, i) => !isSize(i) || bytesOf(word) !== undefined)) return undefined;
   return {

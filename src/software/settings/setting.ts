@@ -16,7 +16,7 @@ export type SettingKind =
   /** Anything else, of which nothing is known. */
   | 'text';
 
-export interface Setting {
+export interface KnownSetting {
   readonly name: string;
   readonly kind: SettingKind;
   /** The limits of a number as the server prints them, in `unit`. */
@@ -30,7 +30,7 @@ export interface Setting {
 }
 
 /** Why a server does not start with a value. */
-export interface Refusal {
+export interface InvalidValue {
   /** What it reads instead, as in "yes or no". */
   readonly expected: string;
   /** Other spellings of the value, the most likely first. The server need not accept them. */
@@ -38,7 +38,7 @@ export interface Refusal {
 }
 
 /** How a server reads values. Returns undefined for one that it accepts, and for one that only the running server can judge. */
-export type ValueReader = (setting: Setting, value: string) => Refusal | undefined;
+export type ValueReader = (setting: KnownSetting, value: string) => InvalidValue | undefined;
 
 const YES = ['on', 'yes', 'true', 'enabled', 'enable', 'y', '1'];
 const NO = ['off', 'no', 'false', 'disabled', 'disable', 'none', 'n', '0'];
@@ -54,7 +54,7 @@ export function oneOf(words: readonly string[]): string {
 }
 
 /** Postgres and Redis both ignore the case of a word. */
-export function choiceRefusal({ words = [], unlisted = [] }: Setting, value: string): Refusal | undefined {
+export function choiceRefusal({ words = [], unlisted = [] }: KnownSetting, value: string): InvalidValue | undefined {
   if ([...words, ...unlisted].some((word) => word.toLowerCase() === value.toLowerCase())) return undefined;
   return { expected: oneOf(words.map((word) => word || "''")), respellings: synonymsOf(value) };
 }

@@ -1,4 +1,4 @@
-import type { Setting, SettingKind } from './setting';
+import type { KnownSetting, SettingKind } from './setting';
 
 /**
  * The settings of several versions of one server, as a text, which costs nothing to load.
@@ -12,8 +12,8 @@ export interface SettingsTable {
 }
 
 /** The settings of one of the table's versions, by name. */
-export function settingsIn({ lines }: SettingsTable, version: string): ReadonlyMap<string, Setting> {
-  const settings = new Map<string, Setting>();
+export function settingsIn({ lines }: SettingsTable, version: string): ReadonlyMap<string, KnownSetting> {
+  const settings = new Map<string, KnownSetting>();
   for (const line of lines.trim().split('\n')) {
     const [name, kind, ...rest] = line.split(' ');
     const fields: Record<string, string | undefined> = Object.fromEntries(rest.map((field) => field.split('=')));
@@ -34,7 +34,7 @@ export function settingsIn({ lines }: SettingsTable, version: string): ReadonlyM
 }
 
 /** @param byVersion from the oldest version to the newest */
-export function tableOf(byVersion: ReadonlyMap<string, readonly Setting[]>): SettingsTable {
+export function tableOf(byVersion: ReadonlyMap<string, readonly KnownSetting[]>): SettingsTable {
   const versionsOfLine = new Map<string, string[]>();
   for (const [version, settings] of byVersion) {
     for (const line of settings.map(lineOf)) versionsOfLine.set(line, [...(versionsOfLine.get(line) ?? []), version]);
@@ -45,7 +45,7 @@ export function tableOf(byVersion: ReadonlyMap<string, readonly Setting[]>): Set
   return { versions: [...byVersion.keys()], lines: lines.sort().join('\n') };
 }
 
-function lineOf({ name, kind, min, max, unit, words, unlisted }: Setting): string {
+function lineOf({ name, kind, min, max, unit, words, unlisted }: KnownSetting): string {
   const fields = Object.entries({ min, max, unit, words, unlisted }).filter(([, value]) => value?.length);
   return [name, kind, ...fields.map(([field, value]) => `${field}=${String(value).replaceAll(' ', '+')}`)].join(' ');
 }

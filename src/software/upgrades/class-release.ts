@@ -17,7 +17,7 @@ export interface Candidate {
 }
 
 /** The container of the server in a set of one of our classes. */
-export interface ClassServer {
+export interface ClassContainer {
   readonly id: string;
   readonly serverClass: ServerClass;
   readonly image: string;
@@ -33,7 +33,7 @@ const START_SCRIPT = '/scripts/start.sh';
 const NO_MAJOR_VERSION = 100;
 
 /** Recognizes a class by the annotations, or else by what earlier releases rendered. */
-export function classServerOf(candidate: Candidate): ClassServer | undefined {
+export function classServerOf(candidate: Candidate): ClassContainer | undefined {
   const { className, version = '', name, image, program, hasVariable } = candidate;
   const found = CLASSES.find(
     ({ serverClass: { container, selectedBy } }) =>
@@ -52,7 +52,7 @@ export function classServerOf(candidate: Candidate): ClassServer | undefined {
  *
  * @param other the same server in the other rendering
  */
-export function releaseOfClass(server: ClassServer, other: ClassServer | undefined): Release {
+export function releaseOfClass(server: ClassContainer, other: ClassContainer | undefined): Release {
   const byImage = releaseOf(server.image);
   const isOtherServer = byImage !== undefined && byImage.software.id !== server.id;
   const hasAnnotation = (server.version ?? other?.version) !== undefined;
@@ -67,7 +67,7 @@ export function releaseOfClass(server: ClassServer, other: ClassServer | undefin
 }
 
 /** A set without annotations counts as unchanged, unless its pod shows another release line than the other rendering names. */
-function assumedVersion({ line }: ClassServer, other: ClassServer | undefined): string | undefined {
+function assumedVersion({ line }: ClassContainer, other: ClassContainer | undefined): string | undefined {
   if (line === undefined) return undefined;
   if (other?.version !== undefined) return beginsWith(versionOf(other.version), line) ? other.version : line;
   // Two lines that are the same do not show that two unknown images have the same version.
@@ -75,7 +75,7 @@ function assumedVersion({ line }: ClassServer, other: ClassServer | undefined): 
 }
 
 /** An image that is called like the server may be a mirror, or a build with numbers of its own, such as `registry.example.com/postgres:3`. */
-function isTaggedWithVersion(server: ClassServer, other: ClassServer | undefined): boolean {
+function isTaggedWithVersion(server: ClassContainer, other: ClassContainer | undefined): boolean {
   if (softwareOf(server.image)?.original) return parseImage(server.image).tag !== '';
   const tagged = releaseOf(server.image)?.version;
   if (tagged === undefined || tagged[0] >= NO_MAJOR_VERSION) return false;
@@ -87,13 +87,13 @@ function isTaggedWithVersion(server: ClassServer, other: ClassServer | undefined
   return images.some((image) => isTested(releaseOf(image)?.version, server));
 }
 
-function overruledBy(tagged: Version | undefined, { version, serverClass }: ClassServer): string | undefined {
+function overruledBy(tagged: Version | undefined, { version, serverClass }: ClassContainer): string | undefined {
   if (tagged === undefined || version === undefined) return undefined;
   const annotated = versionOf(version)!;
   const [ofTag, ofAnnotation] = [tagged, annotated].map((each) => releaseLineOf(each, serverClass.versions.lines).name);
   return ofTag === ofAnnotation || beginsWith(tagged, annotated.join('.')) ? undefined : version;
 }
 
-function isTested(version: Version | undefined, { serverClass }: ClassServer): boolean {
+function isTested(version: Version | undefined, { serverClass }: ClassContainer): boolean {
   return serverClass.versions.lines.some((line) => beginsWith(version, line));
 }

@@ -1,4 +1,4 @@
-import type { Names, Page, Sign, StoredSetting, VersionLimit } from './upgrades';
+import type { SettingPatterns, ManualSection, Sign, StoredSetting, VersionLimit } from './upgrades';
 import { type VersionTest, olderMinor } from './version';
 
 /** The source of what e2e/upgrades shows with the real program. */
@@ -42,7 +42,7 @@ export function peerTls(names: Partial<StoredSetting>, source: string): StoredSe
 }
 
 /** Whether the members of a server class log in to each other. */
-export function peerLogin(names: Partial<StoredSetting>, page: Page, source: string): StoredSetting {
+export function peerLogin(names: Partial<StoredSetting>, page: ManualSection, source: string): StoredSetting {
   const outcome = 'restarted members and the others reject each other; restart all members at once';
   return {
     what: 'the login between members',
@@ -57,7 +57,7 @@ export function peerLogin(names: Partial<StoredSetting>, page: Page, source: str
 }
 
 /** Options that may also stand at the start of a line of a file, with dashes or underscores. The pattern captures the name. */
-export function anyOption(names: string): Names {
+export function anyOption(names: string): SettingPatterns {
   const alternatives = names.trim().split(/\s+/).join('|').replace(/[-_]/g, '[-_]');
   return { pattern: new RegExp(`(?:^[ \\t]*|--|-c )(${alternatives})(?![\\w.-])`, 'm') };
 }

@@ -1,4 +1,4 @@
-import type { Names, StoredSetting } from './upgrades';
+import type { SettingPatterns, StoredSetting } from './upgrades';
 
 const SECONDS: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, h: 3600, d: 86400, w: 604800, y: 31536000 };
 const SIZE_PREFIXES = 'KMGTPE';
@@ -24,7 +24,7 @@ export function sizeOf(value: string): number {
 export function retention(
   what: string,
   amountOf: (value: string) => number,
-  names: Names & Partial<StoredSetting>,
+  names: SettingPatterns & Partial<StoredSetting>,
   source: string,
 ): StoredSetting {
   const limitOf = (value: string): number => (amountOf(value) <= 0 ? Infinity : amountOf(value));

@@ -13,7 +13,7 @@ export interface Configured {
 }
 
 /** A section of our pages with the steps for a change to a server class. Its conditions are tested on both containers. */
-export interface Page extends Configured {
+export interface ManualSection extends Configured {
   readonly matches: Sign;
   /** Below docs. */
   readonly section: string;
@@ -26,12 +26,12 @@ export interface VersionLimit extends Sourced, Configured {
   readonly cannotOpen?: true;
   /** What happens, and what to do instead. */
   readonly outcome: string;
-  readonly page?: Page;
+  readonly page?: ManualSection;
   /** Set if it depends on something that manifests do not show. It is then reported as not judged. */
   readonly uncertain?: true;
 }
 
-export interface Names extends SettingNames {
+export interface SettingPatterns extends SettingNames {
   /** Captures it from the command line or a file, where a name is not enough. */
   readonly pattern?: RegExp;
   /** Paths of mounted files whose content it is. */
@@ -39,12 +39,12 @@ export interface Names extends SettingNames {
 }
 
 /** A setting that cannot simply be changed. `matches` is tested on the old container, `unless` on the new one. */
-export interface StoredSetting extends Sourced, Names, Configured {
+export interface StoredSetting extends Sourced, SettingPatterns, Configured {
   /** What a message calls it. Without `settings`, hazard ids are made from it, so its wording must not change. */
   readonly what: string;
   /** What happens, and what to do instead. */
   readonly outcome: string;
-  readonly page?: Page;
+  readonly page?: ManualSection;
   /** Its default, which may contain `$HOSTNAME` and `$(hostname -f)`. Without one, adding the setting is not judged. */
   readonly otherwise?: string;
   /** The default that the start script of Bitnami's image gives it instead. */
@@ -64,7 +64,7 @@ export interface StoredSetting extends Sourced, Names, Configured {
 export interface RemovedSettings extends Sourced {
   readonly since: string;
   /** One entry for each setting. A `pattern` captures the name of the setting. */
-  readonly names: readonly Names[];
+  readonly names: readonly SettingPatterns[];
   /** Set if it is the entry point of the official image that refuses them. */
   readonly officialOnly?: true;
 }
@@ -78,7 +78,7 @@ export interface DestructiveSetting extends Sourced, Configured {
   /** What happens, and what to do instead. */
   readonly outcome: string;
   /** The setting. Without it, `matches` shows whether it is on. */
-  readonly names?: Names;
+  readonly names?: SettingPatterns;
   /** The values with which it is on, if not all. */
   readonly value?: RegExp;
   /** Set if it also hurts where the pods have no persistent volume. */
@@ -94,7 +94,7 @@ export interface Joiner {
   /** `kubectl exec … --` into the server's container of the first pod, which stays. */
   readonly exec: string;
   /** A setting of this pod in the rendering that has it. If it is missing, secret or needs quotes in a shell, no procedure is printed. */
-  readonly setting: (names: Names) => string;
+  readonly setting: (names: SettingPatterns) => string;
 }
 
 /** A shell command, and a check whose last line shows that it worked. */
@@ -114,7 +114,7 @@ export interface MemberSteps extends Sourced, Configured {
   /** Run before the pod is created. */
   readonly announce?: (member: Joiner) => readonly ServerStep[];
   /** Options or variables that the new pod must start with. Without them it starts from the old template. */
-  readonly startWith?: (member: Joiner) => ReadonlyArray<readonly [Names, string]>;
+  readonly startWith?: (member: Joiner) => ReadonlyArray<readonly [SettingPatterns, string]>;
   /** Run once the pod exists. */
   readonly join?: (member: Joiner) => readonly ServerStep[];
 }
@@ -124,15 +124,15 @@ export interface Membership extends Sourced, Configured {
   /** What happens if pods just go, and what to do first. */
   readonly shrinks: string;
   /** For shrinking, if there are no `steps`. */
-  readonly page?: Page;
+  readonly page?: ManualSection;
   /** What happens to new pods; absent if they join by themselves. */
   readonly grows?: string;
   /** Shows that this set has something that makes them join. */
   readonly joins?: RegExp;
   /** Set if the members vote: the setting in which they name each other. */
-  readonly voters?: Names;
+  readonly voters?: SettingPatterns;
   /** The setting with the name of the cluster, which tells the sets of one quorum from those of another. */
-  readonly name?: Names;
+  readonly name?: SettingPatterns;
   /** The first that fits both renderings is printed. */
   readonly steps?: readonly MemberSteps[];
 }

@@ -1,10 +1,10 @@
 import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from './api-spelling';
 import { PLUS_DEFAULTS } from '../../rules/rule';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 /** Containers that were made with `new kplus.Container()`, and so carry what cdk8s-plus assumes for a web server. */
-export function attachedProblems(attached: readonly kplus.Container[]): Problem[] {
+export function attachedProblems(attached: readonly kplus.Container[]): DeclarationProblem[] {
   return attached.flatMap((container) => {
     const defaults = defaultsOf(container);
     return defaults.length === 0

@@ -2,7 +2,7 @@ import { Disruption, UnhealthyPodEviction } from '../disruption';
 import { Members } from '../members';
 import { disruptionBudgetSpec } from '../renderers/disruption-budget';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 /** What a budget is derived from, by a workload or alone. */
 export interface BudgetInput {
@@ -37,7 +37,7 @@ export function singleReplica({
   replicas,
   autoscale,
   disruption,
-}: Pick<StatefulWorkloadProps, 'replicas' | 'autoscale' | 'disruption'>): Problem[] {
+}: Pick<StatefulWorkloadProps, 'replicas' | 'autoscale' | 'disruption'>): DeclarationProblem[] {
   const fewest = autoscale?.min ?? replicas ?? 1;
   if (
     fewest !== 1 ||

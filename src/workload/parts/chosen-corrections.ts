@@ -1,7 +1,7 @@
 import { CORRECTIONS_AFTER_V1, CORRECTIONS_MISSING } from '../../rules/rule';
 import { Corrections } from '../corrections';
 import { type Declarer, acknowledgementOf } from '../validation/advice';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /** From the oldest to the newest. */
 const SETS = Object.values(Corrections);
@@ -29,7 +29,7 @@ export class ChosenCorrections {
     return this.chosen !== undefined && SETS.indexOf(this.chosen) >= SETS.indexOf(set);
   }
 
-  public problems(declarer: Declarer): Problem[] {
+  public problems(declarer: Declarer): DeclarationProblem[] {
     const newest = `corrections: Corrections.${SETS[SETS.length - 1].toUpperCase()}`;
     if (this.chosen !== undefined && !SETS.includes(this.chosen)) {
       const message = `${JSON.stringify(this.chosen)} is not a valid value for corrections in this release`;

@@ -5,7 +5,7 @@ import { SOURCE_PLACEHOLDER } from '../../rules/rule';
 import type { ClaimOptions } from '../claim-template';
 import { isToken, resolvedValue } from '../synth/tokens';
 import { entriesWithoutValue } from '../validation/entries';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 const KIBI_OF_MEBI = 1024;
 
@@ -20,7 +20,7 @@ export function isMissingSize(size: Size): boolean {
 }
 
 /** What is wrong with the options of a claim, before anything is rendered. */
-export function claimProblems(name: string, options: ClaimOptions): Problem[] {
+export function claimProblems(name: string, options: ClaimOptions): DeclarationProblem[] {
   const call = `claim(${JSON.stringify(name)})`;
   const size = sizeFault(options?.storage);
   return [
@@ -45,7 +45,7 @@ export function claimProblems(name: string, options: ClaimOptions): Problem[] {
 }
 
 /** Only a warning, and rendered as it is written: the template of a set that exists cannot change. */
-function placeholderProblem(field: string, source: unknown): Problem[] {
+function placeholderProblem(field: string, source: unknown): DeclarationProblem[] {
   if (typeof source !== 'string' || !hasPlaceholder(source)) return [];
   return [
     {
@@ -60,7 +60,7 @@ function placeholderProblem(field: string, source: unknown): Problem[] {
 }
 
 /** A second claim of one name. */
-export function duplicateClaim(name: string): Problem {
+export function duplicateClaim(name: string): DeclarationProblem {
   const quotedName = JSON.stringify(name);
   return {
     ruleId: 'vct-duplicate-name',

@@ -3,7 +3,7 @@ import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { PlainObject } from '../synth/plain-object';
 import { describeArgument } from '../validation/describe-argument';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 const CALL = 'restartOnChange';
 
@@ -12,7 +12,7 @@ export class Configuration {
   private readonly objects = new Set<ApiObject>();
 
   /** Reports and skips sources that cannot be tracked. */
-  public add(sources: readonly IConstruct[]): Problem[] {
+  public add(sources: readonly IConstruct[]): DeclarationProblem[] {
     if (sources.length === 0) {
       return [
         {
@@ -75,7 +75,7 @@ function objectOf(source: IConstruct): ApiObject | undefined {
   return object !== undefined && ApiObject.isApiObject(object) ? object : undefined;
 }
 
-function refused(source: IConstruct, object: ApiObject | undefined): Problem {
+function refused(source: IConstruct, object: ApiObject | undefined): DeclarationProblem {
   const imported = object === undefined && source?.node !== undefined && 'resourceName' in source;
   return {
     field: CALL,

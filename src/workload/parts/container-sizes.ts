@@ -4,9 +4,9 @@ import { MISSING_SIZE, isMissingSize } from './claim-options';
 import { spellingOf } from './spelled-size';
 import { attempt } from '../synth/plain';
 import { describeArgument } from '../validation/describe-argument';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
-type Fault = Pick<Problem, 'message' | 'fix'>;
+type SizeFault = Pick<DeclarationProblem, 'message' | 'fix'>;
 
 /** cdk8s-plus writes each amount in whole numbers of one unit. */
 const UNITS = { memory: 'mebibytes', ephemeralStorage: 'gibibytes' } as const;
@@ -17,8 +17,8 @@ const BOUNDS = ['request', 'limit'] as const;
 export function usableSizes(
   call: string,
   props: kplus.ContainerProps,
-): { readonly usable: kplus.ContainerProps; readonly problems: Problem[] } {
-  const problems: Problem[] = [];
+): { readonly usable: kplus.ContainerProps; readonly problems: DeclarationProblem[] } {
+  const problems: DeclarationProblem[] = [];
   let { resources } = props;
   for (const part of PARTS) {
     const said = resources?.[part];
@@ -32,7 +32,7 @@ export function usableSizes(
   return { usable: problems.length === 0 ? props : { ...props, resources }, problems };
 }
 
-function faultOf(size: Size | undefined, part: (typeof PARTS)[number]): Fault | undefined {
+function faultOf(size: Size | undefined, part: (typeof PARTS)[number]): SizeFault | undefined {
   if (!size || spellingOf(size) !== undefined) return undefined;
   if (typeof size.toKibibytes !== 'function') {
     return {

@@ -17,7 +17,7 @@ import type { Registry } from '../synth/registry';
 import type { Declaration } from '../validation/declaration';
 import { AlreadyReported } from '../validation/problem';
 
-interface Owner extends kplus.Workload {
+interface PodOwner extends kplus.Workload {
   readonly replicas: number;
   readonly hasAutoscaler: boolean;
   readonly _target: Target;
@@ -38,7 +38,7 @@ export class DeclaredPod {
   private readonly extras = new Map<kplus.Container, ContainerExtrasOptions>();
 
   public constructor(
-    private readonly owner: Owner,
+    private readonly owner: PodOwner,
     private readonly props: StatefulWorkloadProps,
     private readonly recommended: boolean,
     private readonly declaration: Declaration,

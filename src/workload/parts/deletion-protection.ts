@@ -7,7 +7,7 @@ import {
   protectionPolicySpec,
 } from '../renderers/deletion-protection';
 import type { Make } from '../synth/plain-object';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 const FIELD = 'deletionProtection';
 const API = 'admissionregistration.k8s.io/v1';
@@ -26,9 +26,9 @@ export function protect(
   place: { readonly set: string; readonly namespace?: string },
   minor: number,
   claims: () => readonly string[],
-): Problem[] {
+): DeclarationProblem[] {
   const { set, namespace } = place;
-  const problems: Problem[] = [];
+  const problems: DeclarationProblem[] = [];
   if (namespace === undefined) {
     problems.push({
       field: FIELD,

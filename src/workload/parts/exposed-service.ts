@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from './api-spelling';
 import { ServicePort } from '../renderers/service';
 import type { Make } from '../synth/plain-object';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /** What a Service of cdk8s-plus asks of the set behind it. */
 export interface Exposed {
@@ -12,7 +12,7 @@ export interface Exposed {
   /** Ports that were asked for; what the containers declare when absent. */
   readonly ports?: readonly kplus.ServicePort[];
   readonly published: () => readonly ServicePort[];
-  readonly report: (problem: Problem) => void;
+  readonly report: (problem: DeclarationProblem) => void;
 }
 
 /**
@@ -63,7 +63,7 @@ export class ExposedService extends kplus.Service {
   }
 
   /** Why an Ingress cannot lead here. */
-  private unreachable(path: string, ingress: kplus.Ingress): Pick<Problem, 'message' | 'fix'> | undefined {
+  private unreachable(path: string, ingress: kplus.Ingress): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
     const [here, there] = [this, ingress].map(({ metadata }) => JSON.stringify(metadata.namespace ?? 'default'));
     if (here !== there) {
       return {

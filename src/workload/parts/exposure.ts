@@ -1,7 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import { ServicePort } from '../renderers/service';
 import type { ClientServiceOptions } from '../service-options';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 /** What a Service or a policy asks of the ports of the containers. */
 export interface Exposure {
@@ -17,7 +17,7 @@ export interface Exposure {
   readonly missing?: string;
   readonly appProtocols?: { readonly [portName: string]: string };
   /** What comes of a set without any port, where that matters, and what to do then. */
-  readonly portless?: Pick<Problem, 'ruleId' | 'message' | 'fix'>;
+  readonly portless?: Pick<DeclarationProblem, 'ruleId' | 'message' | 'fix'>;
 }
 
 /** The rule about fields that a type of Service must and cannot have. */
@@ -39,7 +39,7 @@ export const PEERS_WITHOUT_PORT = {
 export function clientServiceProblems(
   { type, externalTrafficPolicy, loadBalancerClass }: ClientServiceOptions,
   call = 'addClientService',
-): Problem[] {
+): DeclarationProblem[] {
   if (type === kplus.ServiceType.EXTERNAL_NAME) {
     return [
       {
@@ -67,7 +67,7 @@ export function clientServiceProblems(
 }
 
 /** A Service for clients under the name that every pod has in its FQDN. */
-export function governingName(field: string, name: string): Problem {
+export function governingName(field: string, name: string): DeclarationProblem {
   return {
     ruleId: 'duplicate-object',
     field,
@@ -77,7 +77,7 @@ export function governingName(field: string, name: string): Problem {
 }
 
 /** What is asked for and is not there, once all containers are known. */
-export function exposureProblems(exposure: Exposure, published: readonly ServicePort[]): Problem[] {
+export function exposureProblems(exposure: Exposure, published: readonly ServicePort[]): DeclarationProblem[] {
   const { field, ports, numbers = [], list = 'ports', missing, appProtocols = {}, portless } = exposure;
   if (portless && published.length === 0) return [{ field, ...portless }];
   // Most Services publish every port, and name none.

@@ -6,7 +6,7 @@ import type { Json } from '../renderers/json';
 import { ServicePort, clientServiceSpec } from '../renderers/service';
 import type { ExternalAddressOptions } from '../service-options';
 import type { PodIdentity, StatefulIdentity } from '../stateful-identity';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 const CALL = 'addExternalServices';
 const EXTERNAL_DNS = 'external-dns.alpha.kubernetes.io/hostname';
@@ -18,7 +18,7 @@ export function externalProblems(
   options: ExternalAddressOptions,
   identity: StatefulIdentity,
   earlier?: string,
-): Problem[] {
+): DeclarationProblem[] {
   if (earlier !== undefined) {
     return [
       {
@@ -31,7 +31,10 @@ export function externalProblems(
   return [...hostProblems(options, identity), ...nodePortProblems(options, identity), ...rangeProblems(options)];
 }
 
-function* hostProblems({ host, nodePortBase }: ExternalAddressOptions, identity: StatefulIdentity): Iterable<Problem> {
+function* hostProblems(
+  { host, nodePortBase }: ExternalAddressOptions,
+  identity: StatefulIdentity,
+): Iterable<DeclarationProblem> {
   const field = `${CALL}.host`;
   const hosts = identity.pods.map(({ ordinal }) =>
     typeof host === 'string' ? fill(host, knownMember(identity._names, ordinal)) : '',
@@ -54,7 +57,7 @@ function* hostProblems({ host, nodePortBase }: ExternalAddressOptions, identity:
 function* nodePortProblems(
   { nodePortBase, sourceRanges, loadBalancerClass }: ExternalAddressOptions,
   identity: StatefulIdentity,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   if (nodePortBase === undefined) return;
   const field = `${CALL}.nodePortBase`;
   if (
@@ -75,7 +78,7 @@ function* nodePortProblems(
   }
 }
 
-function* rangeProblems({ sourceRanges }: ExternalAddressOptions): Iterable<Problem> {
+function* rangeProblems({ sourceRanges }: ExternalAddressOptions): Iterable<DeclarationProblem> {
   const field = `${CALL}.sourceRanges`;
   if (sourceRanges?.length === 0) {
     yield { field, message: 'an empty list allows all addresses', fix: 'add a range, or leave the list out' };

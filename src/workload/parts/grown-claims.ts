@@ -6,7 +6,7 @@ import { parseQuantity } from '../../model/values/quantity';
 import { GROWTH_AUTOSCALED } from '../../rules/rule';
 import type { Json } from '../renderers/json';
 import { resolvedValue } from '../synth/tokens';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /**
  * Renders the PVC of every member with the size `growTo`. After a mistake it renders none.
@@ -24,7 +24,7 @@ export function growClaims(claims: MemberClaims, template: Json, growTo: Size, f
   if (possible.length > ordinals.length) owner._report(pendingClaims(field, possible.length));
 }
 
-function growthFault({ spec }: Json, growTo: Size): Pick<Problem, 'message' | 'fix'> | undefined {
+function growthFault({ spec }: Json, growTo: Size): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
   const { storage } = spec.resources.requests;
   if (growTo.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024 < parseQuantity(storage)!) {
     return {
@@ -41,7 +41,7 @@ function growthFault({ spec }: Json, growTo: Size): Pick<Problem, 'message' | 'f
   return undefined;
 }
 
-function pendingClaims(field: string, most: number): Problem {
+function pendingClaims(field: string, most: number): DeclarationProblem {
   return {
     ruleId: GROWTH_AUTOSCALED,
     severity: 'warning',

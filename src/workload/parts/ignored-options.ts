@@ -1,12 +1,17 @@
 import { POD_METADATA_IGNORED } from '../../rules/rule';
 import type { ClientServiceOptions } from '../service-options';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /** Reports props that would not reach a manifest. */
-export function ignoredOptions({ podMetadata, headlessService, budget, disruption }: StatefulWorkloadProps): Problem[] {
+export function ignoredOptions({
+  podMetadata,
+  headlessService,
+  budget,
+  disruption,
+}: StatefulWorkloadProps): DeclarationProblem[] {
   // Rendering these fields would restart the pods of everybody who has set them.
-  const problems = givenExcept(podMetadata, ['labels', 'annotations']).map((key): Problem => ({
+  const problems = givenExcept(podMetadata, ['labels', 'annotations']).map((key): DeclarationProblem => ({
     ruleId: POD_METADATA_IGNORED,
     severity: 'warning',
     acknowledgeable: true,
@@ -37,9 +42,9 @@ export function ignoredOptions({ podMetadata, headlessService, budget, disruptio
 export function servicePortProblems(
   field: string,
   { servicePorts, ports, appProtocols }: ClientServiceOptions,
-): Problem[] {
+): DeclarationProblem[] {
   if (!servicePorts) return [];
-  const problems = givenExcept({ ports, appProtocols }, []).map((key): Problem => ({
+  const problems = givenExcept({ ports, appProtocols }, []).map((key): DeclarationProblem => ({
     field: `${field}.${key}`,
     message: 'servicePorts lists all ports of the Service, so the option has no effect',
     fix: 'keep one of the two',

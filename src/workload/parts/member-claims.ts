@@ -5,13 +5,13 @@ import { claimName } from '../../model/identity/names';
 import type { Json } from '../renderers/json';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { Make } from '../synth/plain-object';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
-export interface ClaimOwner extends IConstruct {
+export interface WorkloadWithClaims extends IConstruct {
   readonly identity: StatefulIdentity;
   readonly statefulSet: ApiObject;
   readonly matchLabels: Record<string, string>;
-  _report(...problems: Problem[]): void;
+  _report(...problems: DeclarationProblem[]): void;
 }
 
 /** The second keeps the app in sync for Argo CD once the claims are no longer rendered. */
@@ -28,7 +28,7 @@ export class MemberClaims {
   private readonly claims = new Map<string, MemberClaim>();
 
   public constructor(
-    public readonly owner: ClaimOwner,
+    public readonly owner: WorkloadWithClaims,
     private readonly make: Make,
   ) {}
 

@@ -2,18 +2,18 @@ import { upToThree } from '../../model/values/up-to-three';
 import { OrdinalCommand } from '../renderers/by-ordinal';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { ByOrdinalOptions } from '../stateful-workload-props';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 /** The commands of single ordinals, and what is wrong with the choice. */
 export function ordinalCases(
   options: ByOrdinalOptions,
   identity: StatefulIdentity,
-): { readonly cases: OrdinalCommand[]; readonly problems: Problem[] } {
+): { readonly cases: OrdinalCommand[]; readonly problems: DeclarationProblem[] } {
   const { first, ordinals = {}, others } = options;
   const single = Object.entries(ordinals).map(([ordinal, command]) => ({ ordinal: Number(ordinal), command }));
   const cases = [...(first ? [{ ordinal: identity._start, command: first }] : []), ...single];
   const said = new Set(cases.map(({ ordinal }) => ordinal));
-  const problems: Problem[] = [];
+  const problems: DeclarationProblem[] = [];
   const problem = (message: string, fix: string) => problems.push({ field: 'byOrdinal', message, fix });
   for (const { ordinal } of single.filter((one) => !identity._has(one.ordinal))) {
     problem(

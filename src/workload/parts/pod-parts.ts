@@ -1,6 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 import { ClaimTemplate } from '../claim-template';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 /** What a pod is put together from. */
 export interface PodParts {
@@ -14,7 +14,7 @@ export interface PodParts {
 }
 
 /** What cannot be put together, most of which cdk8s-plus would refuse in the middle of a rendering. */
-export function podProblems(parts: PodParts): Problem[] {
+export function podProblems(parts: PodParts): DeclarationProblem[] {
   const none =
     parts.containers.length > 0
       ? []
@@ -31,7 +31,7 @@ export function podProblems(parts: PodParts): Problem[] {
 }
 
 /** Claims and containers of other workloads: their volume would come out as an empty directory, or not at all. */
-function foreignParts({ containers, initContainers, claims, extended }: PodParts): Problem[] {
+function foreignParts({ containers, initContainers, claims, extended }: PodParts): DeclarationProblem[] {
   const own = new Set([...containers, ...initContainers]);
   const mountedIn = (volume: kplus.Volume) => [...own].find((c) => c.mounts.some((mount) => mount.volume === volume))!;
   const known = new Set(claims.map((claim) => claim._volume));
@@ -40,7 +40,7 @@ function foreignParts({ containers, initContainers, claims, extended }: PodParts
     .map((mount) => mount.volume)
     .filter((v) => ClaimTemplate._isPlaceholder(v) && !known.has(v));
   const others = [...claims.flatMap((claim) => claim._attached), ...extended].filter((c) => !own.has(c));
-  const problem = (message: string): Problem => ({
+  const problem = (message: string): DeclarationProblem => ({
     field: 'spec.template.spec',
     message,
     fix: 'use only volume claim templates and containers from this workload',
@@ -63,10 +63,10 @@ function ownerOf(volume: kplus.Volume): string {
 }
 
 /** Two volumes of one name. */
-function clashes({ containers, initContainers, volumes, claims }: PodParts): Problem[] {
+function clashes({ containers, initContainers, volumes, claims }: PodParts): DeclarationProblem[] {
   const own = new Set(claims.map((claim) => claim._volume));
   const named = new Map([...own].map((volume) => [volume.name, volume]));
-  const clashing = new Map<string, Problem>();
+  const clashing = new Map<string, DeclarationProblem>();
   const mounted = [...containers, ...initContainers].flatMap((c) => c.mounts).map((mount) => mount.volume);
   for (const volume of [...volumes, ...mounted]) {
     const known = named.get(volume.name) ?? volume;
@@ -78,7 +78,7 @@ function clashes({ containers, initContainers, volumes, claims }: PodParts): Pro
   return [...clashing.values()];
 }
 
-function clash(name: string, withClaim: boolean): Problem {
+function clash(name: string, withClaim: boolean): DeclarationProblem {
   const quotedName = JSON.stringify(name);
   return withClaim
     ? {

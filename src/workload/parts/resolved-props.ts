@@ -1,10 +1,10 @@
 import { Duration } from 'cdk8s';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { isToken, resolvedValue } from '../synth/tokens';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /** Checks of the values that were needed before the synth, by their resolved props. */
-const used = new WeakMap<object, Array<() => Problem[]>>();
+const used = new WeakMap<object, Array<() => DeclarationProblem[]>>();
 
 /** A substitute for a missing user id. */
 const ANY_USER = 1000;
@@ -14,7 +14,7 @@ const ANY_USER = 1000;
  * twice. Values that are only copied (annotations, images, command arguments) stay tokens until the manifest is rendered.
  */
 export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadProps {
-  const tokens: Array<() => Problem[]> = [];
+  const tokens: Array<() => DeclarationProblem[]> = [];
   const missing = (field: string, message: string, fix: string) => tokens.push(() => [{ field, message, fix }]);
   const named = <T extends { readonly name?: string } | undefined>(of: T, field: string, otherwise: string): T => {
     if (of?.name !== '') return of;
@@ -70,12 +70,12 @@ function secondsOf(value: unknown): unknown {
 }
 
 /** Reports values that were missing, came too late, or changed after use. */
-export function tokenProblems(props: StatefulWorkloadProps): Problem[] {
+export function tokenProblems(props: StatefulWorkloadProps): DeclarationProblem[] {
   return (used.get(props) ?? []).flatMap((problems) => problems());
 }
 
 /** What is wrong about a value that was used before it was final. */
-export function changed(field: string, before: unknown, after: unknown): Problem[] {
+export function changed(field: string, before: unknown, after: unknown): DeclarationProblem[] {
   if (before === undefined) {
     return [
       {
@@ -113,7 +113,7 @@ export class NamespaceToken {
     return value || undefined;
   }
 
-  public problems(): Problem[] {
+  public problems(): DeclarationProblem[] {
     const value = resolvedValue(this.metadata.namespace);
     const field = 'metadata.namespace, or namespace of the chart';
     if (value === '') {

@@ -3,7 +3,7 @@ import type { MemberClaims } from './member-claims';
 import { isDnsSubdomain } from '../../model/values/label-syntax';
 import type { RestoreClaimsOptions } from '../claim-template';
 import type { Json } from '../renderers/json';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /**
  * Adds the claims that the controller would make of a template, each with a snapshot as its source. After a mistake it adds none.
@@ -34,7 +34,7 @@ export function restoreClaims(
   return ordinals.map((ordinal, i) => claims.restore(template, ordinal, snapshots[i]));
 }
 
-function* templateProblems(field: string, template: Json | undefined): Iterable<Problem> {
+function* templateProblems(field: string, template: Json | undefined): Iterable<DeclarationProblem> {
   if (!template) {
     yield {
       field,
@@ -56,7 +56,7 @@ function* ordinalProblems(
   claims: MemberClaims,
   claim: string,
   ordinals: readonly number[] | undefined,
-): Iterable<Problem> {
+): Iterable<DeclarationProblem> {
   const { identity } = claims.owner;
   if (!Array.isArray(ordinals) || ordinals.length === 0) {
     yield {
@@ -87,7 +87,7 @@ function* ordinalProblems(
   }
 }
 
-function* snapshotProblems(field: string, snapshots: readonly string[]): Iterable<Problem> {
+function* snapshotProblems(field: string, snapshots: readonly string[]): Iterable<DeclarationProblem> {
   const invalid = snapshots.find((name) => !isDnsSubdomain(name));
   if (invalid !== undefined) {
     yield {

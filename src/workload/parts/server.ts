@@ -6,7 +6,7 @@ import { recipeFaults } from '../recipes/faults';
 import type { NamedSet, Recipe } from '../recipes/recipe';
 import { compact } from '../renderers/json';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
 /** The set that the server runs in. */
 interface ServedSet extends kplus.Workload, NamedSet {
@@ -34,7 +34,7 @@ export function withSoftware(props: StatefulWorkloadProps): StatefulWorkloadProp
 }
 
 /** Adds the container and the claim of the named software, with the user's overrides, and reports problems. */
-export function addServer(set: ServedSet, props: StatefulWorkloadProps): Problem[] {
+export function addServer(set: ServedSet, props: StatefulWorkloadProps): DeclarationProblem[] {
   const { software, server = {} } = props;
   const recipe = recipeOf(props);
   if (recipe === undefined) return unknown(props);
@@ -74,7 +74,7 @@ function merged(ours: readonly kplus.ContainerPort[], said: readonly kplus.Conta
   return [...ours.filter(({ name }) => !said.some((port) => port.name === name)), ...said];
 }
 
-function unknown({ software, server }: StatefulWorkloadProps): Problem[] {
+function unknown({ software, server }: StatefulWorkloadProps): DeclarationProblem[] {
   if (software !== undefined) {
     return [
       {
@@ -100,7 +100,7 @@ function withoutPassword(
   { password }: Recipe,
   variables: readonly string[],
   { envFrom = [] }: ServerOptions,
-): Problem[] {
+): DeclarationProblem[] {
   const { oneOf } = password ?? {};
   return oneOf === undefined || envFrom.length > 0 || oneOf.some((name) => variables.includes(name))
     ? []
@@ -118,8 +118,8 @@ function ignoredOptions(
   software: string,
   { data, password }: Recipe,
   { claim, passwordSecret }: ServerOptions,
-): Problem[] {
-  const problems: Problem[] = [];
+): DeclarationProblem[] {
+  const problems: DeclarationProblem[] = [];
   if (claim && !data) {
     problems.push({
       field: 'server.claim',

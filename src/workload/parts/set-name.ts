@@ -1,6 +1,6 @@
 import type { IConstruct } from 'constructs';
 import { nameFromId } from '../../model/identity/names';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /** The ids that the inner construct of a wrapper usually has. They say nothing about what it runs. */
 const GENERIC_IDS = ['Workload', 'Default', 'Resource'];
@@ -17,7 +17,7 @@ export function setName(
   { node }: IConstruct,
   given: string | undefined,
   prop: string,
-): { name: string; problems: Problem[] } {
+): { name: string; problems: DeclarationProblem[] } {
   const name = given ?? (GENERIC_IDS.includes(node.id) ? undefined : nameFromId(node.id));
   if (name !== undefined) return { name, problems: [] };
   const problem = {
@@ -29,7 +29,10 @@ export function setName(
 }
 
 /** A server names many objects after itself, and each of them would report an invalid name again. */
-export function serverName(server: IConstruct, given: string | undefined): { name: string; problems: Problem[] } {
+export function serverName(
+  server: IConstruct,
+  given: string | undefined,
+): { name: string; problems: DeclarationProblem[] } {
   const named = setName(server, given, 'name');
   const { name } = named;
   if (typeof name !== 'string' || !PLAIN_TEXT.test(name) || LABEL.test(name)) return named;

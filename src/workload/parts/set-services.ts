@@ -28,15 +28,15 @@ import type {
 import type { StatefulIdentity } from '../stateful-identity';
 import type { Make } from '../synth/plain-object';
 import type { Declaration } from '../validation/declaration';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 
-interface Owner extends kplus.Workload {
+interface ServicesOwner extends kplus.Workload {
   readonly statefulSet: ApiObject;
   readonly identity: StatefulIdentity;
 }
 
 /** Finds what the network policies of a set block although it is needed. */
-export type PolicyCheck = (policies: readonly PeerNetworkPolicyOptions[]) => Problem[];
+export type PolicyCheck = (policies: readonly PeerNetworkPolicyOptions[]) => DeclarationProblem[];
 
 /** Services and policies in front of a set, and what they ask of its ports. */
 export class SetServices {
@@ -55,7 +55,7 @@ export class SetServices {
   private peers?: ApiObject[];
 
   public constructor(
-    private readonly owner: Owner,
+    private readonly owner: ServicesOwner,
     private readonly declaration: Declaration,
     private readonly pod: DeclaredPod,
     private readonly make: Make,
@@ -69,7 +69,7 @@ export class SetServices {
   }
 
   /** What is asked for and no container has. */
-  public problems(): Problem[] {
+  public problems(): DeclarationProblem[] {
     const ports = this.pod.ports();
     return [
       ...this.exposures.flatMap((exposure) => exposureProblems(exposure, ports)),

@@ -1,10 +1,14 @@
 import * as kplus from 'cdk8s-plus-28';
 import { usableSizes } from './container-sizes';
 import { roundedForPlus } from './spelled-size';
-import { Problem } from '../validation/problem';
+import { DeclarationProblem } from '../validation/problem';
 import { unsaidPorts } from '../validation/unsaid-ports';
 
-type Built = { readonly container: kplus.Container; readonly said: kplus.ContainerProps; readonly problems: Problem[] };
+type Built = {
+  readonly container: kplus.Container;
+  readonly said: kplus.ContainerProps;
+  readonly problems: DeclarationProblem[];
+};
 
 /**
  * Builds a cdk8s-plus container. Parts that cdk8s-plus refuses are left out and returned as problems, so that the user's code
@@ -47,7 +51,11 @@ function bare(
 }
 
 /** Of init containers, only sidecars may have probes. */
-function withoutInitProbes(field: string, props: kplus.ContainerProps, problems: Problem[]): kplus.ContainerProps {
+function withoutInitProbes(
+  field: string,
+  props: kplus.ContainerProps,
+  problems: DeclarationProblem[],
+): kplus.ContainerProps {
   if (props.restartPolicy === 'Always') return props;
   const { readiness, liveness, startup, ...rest } = props;
   for (const [kind, probe] of Object.entries({ readiness, liveness, startup })) {
@@ -62,11 +70,15 @@ function withoutInitProbes(field: string, props: kplus.ContainerProps, problems:
 }
 
 /** Keeps the first port of each name, and of each number and protocol. `portNumber` comes before all others. */
-function withoutDuplicatePorts(field: string, props: kplus.ContainerProps, problems: Problem[]): kplus.ContainerProps {
+function withoutDuplicatePorts(
+  field: string,
+  props: kplus.ContainerProps,
+  problems: DeclarationProblem[],
+): kplus.ContainerProps {
   const portNumber = props.portNumber ?? props.port;
   const numbers = new Set(portNumber ? [numberAndProtocol({ number: portNumber })] : []);
   const names = new Set<string | undefined>();
-  const duplicates = new Map<string, Omit<Problem, 'field'>>();
+  const duplicates = new Map<string, Omit<DeclarationProblem, 'field'>>();
   const ports: kplus.ContainerPort[] = [];
   for (const port of props.ports ?? []) {
     const number = numberAndProtocol(port);

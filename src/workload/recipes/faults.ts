@@ -10,10 +10,10 @@ import {
 } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
 import type { ServerOptions, Software } from '../named-software';
-import type { Problem } from '../validation/problem';
+import type { DeclarationProblem } from '../validation/problem';
 
 /** Something that a recipe gets wrong, and has to go on rendering. */
-interface Fault extends Pick<Problem, 'ruleId' | 'message' | 'fix'> {
+interface RecipeFault extends Pick<DeclarationProblem, 'ruleId' | 'message' | 'fix'> {
   /** Whether the user's options avoid it. */
   readonly unless?: (server: ServerOptions, replicas: number) => boolean;
 }
@@ -33,7 +33,7 @@ function cacheFitsMemory({ args = [], resources }: ServerOptions): boolean {
   return cache > 64 === memory > 128;
 }
 
-const FAULTS: Partial<Record<Software, readonly Fault[]>> = {
+const FAULTS: Partial<Record<Software, readonly RecipeFault[]>> = {
   etcd: [
     {
       ruleId: SOFTWARE_EMPTY_MEMBER,
@@ -206,7 +206,7 @@ const FAULTS: Partial<Record<Software, readonly Fault[]>> = {
 };
 
 /** Warnings about what is known to be wrong with a recipe. With a command of their own, users do not run ours. */
-export function recipeFaults(software: Software, server: ServerOptions, replicas: number): Problem[] {
+export function recipeFaults(software: Software, server: ServerOptions, replicas: number): DeclarationProblem[] {
   if (server.command) return [];
   return (FAULTS[software] ?? [])
     .filter(({ unless }) => !unless?.(server, replicas))

@@ -55,7 +55,7 @@ export function textWriter(): (json: any) => any {
   const textOf = texts();
   return (json) => {
     const text = textOf(json);
-    return text === undefined ? json : new Written(text, json);
+    return text === undefined ? json : new SerializedDocument(text, json);
   };
 }
 
@@ -64,14 +64,14 @@ function texts(): (json: any) => string | undefined {
   const stringify = (...docs: unknown[]) => Yaml.stringify(...docs);
   const scalars = scalarsWrittenBy(stringify);
   const probe = yamlText(PROBE, scalars);
-  const document = probe === undefined ? PROBE : new Written(probe, PROBE);
+  const document = probe === undefined ? PROBE : new SerializedDocument(probe, PROBE);
   return document !== PROBE && stringify(document, document) === stringify(PROBE, PROBE)
     ? (json) => yamlText(json, scalars)
     : () => undefined;
 }
 
 /** Poses as a document of the `yaml` package, which lets documents serialize themselves. */
-class Written {
+class SerializedDocument {
   /** What cdk8s names a file after. */
   public readonly kind: unknown;
   public readonly metadata: unknown;
@@ -88,7 +88,7 @@ class Written {
     return this.text;
   }
 }
-Object.defineProperty(Written.prototype, ...DOCUMENT);
+Object.defineProperty(SerializedDocument.prototype, ...DOCUMENT);
 
 /** Scalars are written indented, as most are in a manifest: some are written differently in the first column. */
 function scalarsWrittenBy(stringify: (object: unknown) => string): Scalars {

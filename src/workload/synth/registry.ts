@@ -8,7 +8,7 @@ import { declarerOf } from '../validation/advice';
 import { LatestVerdict } from '../validation/latest-verdict';
 import { Refusals } from '../validation/refusals';
 import { printWarnings } from '../validation/report';
-import type { Verdict } from '../validation/verdict';
+import type { SynthVerdict } from '../validation/verdict';
 
 const NONE: string[] = [];
 const registries = new WeakMap<IConstruct, Registry>();
@@ -136,7 +136,7 @@ export class Registry {
     if (verdict.failed) this.synth.end();
   }
 
-  private print({ findings }: Verdict): void {
+  private print({ findings }: SynthVerdict): void {
     const declarers = new Map(
       [...findings].flatMap(([construct, list]) => list.map((finding) => [finding, declarerOf(construct)] as const)),
     );

@@ -1,4 +1,4 @@
-import type { Problem } from './problem';
+import type { DeclarationProblem } from './problem';
 import { RULES } from '../../rules/engine';
 import { ACKNOWLEDGEMENT, OF_DECLARATIONS, isForeign } from '../../rules/rule';
 
@@ -7,7 +7,9 @@ export function hasReason(reason: string | undefined): boolean {
 }
 
 /** Reports acknowledgements without a reason, and those of rules that do not exist. */
-export function acknowledgementProblems(reasons: ReadonlyArray<readonly [ruleId: string, reason: string]>): Problem[] {
+export function acknowledgementProblems(
+  reasons: ReadonlyArray<readonly [ruleId: string, reason: string]>,
+): DeclarationProblem[] {
   return reasons.flatMap(([ruleId, reason]) => {
     const where = { ruleId: ACKNOWLEDGEMENT, field: `acknowledge["${ruleId}"]` };
     if (!hasReason(reason)) {

@@ -5,7 +5,7 @@ import { CheckedConstruct, isWorkload } from '../synth/checked-construct';
 export type Declarer = 'workload' | 'server class';
 
 /** The prop or call that sets a field of the manifest. */
-interface Advice {
+interface PropAdvice {
   readonly write: string;
   /** Whether one of the choices acknowledges the finding by itself. */
   readonly accepts?: boolean;
@@ -15,7 +15,7 @@ const ALLOW = "Disruption.allowOutage('<why>')";
 const BLOCK = "Disruption.blockDrains('<why>')";
 
 /** By rule, where the field alone does not tell what to choose. */
-const BY_RULE: Readonly<Record<string, Advice>> = {
+const BY_RULE: Readonly<Record<string, PropAdvice>> = {
   'pdb-single-replica': { write: `disruption: ${ALLOW} or ${BLOCK}`, accepts: true },
   'pdb-quorum': {
     write: `disruption: Disruption.oneAtATime() with three replicas or more, or ${ALLOW}`,
@@ -129,7 +129,7 @@ export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   return parts.map((part) => `; ${part}`).join('');
 }
 
-function byField({ kind, path }: DetailedFinding, fields: ByField): Advice | undefined {
+function byField({ kind, path }: DetailedFinding, fields: ByField): PropAdvice | undefined {
   for (const [of, pattern, write] of fields) {
     const found = of === kind ? pattern.exec(path) : null;
     if (found) return { write: write.replace('$1', found[1] ?? '') };

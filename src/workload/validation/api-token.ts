@@ -1,4 +1,4 @@
-import type { Problem } from './problem';
+import type { DeclarationProblem } from './problem';
 import { mountsOf } from '../../model/objects/mounts';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { accountOf, roleBindingsOf } from '../../model/objects/permissions';
@@ -16,7 +16,7 @@ export function permissionsIn(objects: readonly Json[]): ObjectSet | undefined {
 }
 
 /** Warns if a role is bound to the ServiceAccount of a StatefulSet whose pods have no token to use it with. */
-export function unusableRoleProblems(statefulSet: Json, permissions: ObjectSet): Problem[] {
+export function unusableRoleProblems(statefulSet: Json, permissions: ObjectSet): DeclarationProblem[] {
   const set = new SetView(statefulSet, permissions);
   if (set.pod.automountServiceAccountToken !== false || mountsOwnToken(set)) return [];
   const account = accountOf(set);

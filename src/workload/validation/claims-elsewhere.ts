@@ -1,5 +1,5 @@
 import * as kplus from 'cdk8s-plus-28';
-import { Problem } from './problem';
+import { DeclarationProblem } from './problem';
 import { claimPrefix } from '../../model/identity/names';
 import type { ClaimTemplate } from '../claim-template';
 import type { CheckedConstruct } from '../synth/checked-construct';
@@ -10,7 +10,7 @@ type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContain
  * Finds claims of a set that a cdk8s-plus pod, such as a Deployment's, mounts: it would get an empty directory. Other sets report
  * this themselves.
  */
-export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly ClaimTemplate[]): Problem[] {
+export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly ClaimTemplate[]): DeclarationProblem[] {
   const volumes = [...new Set(claims.map((claim) => claim._volume))];
   const own = volumes.reduce((sum, volume) => sum + mounting(owner, volume).length, 0);
   // The whole app is looked through only where a claim was given to somebody else.

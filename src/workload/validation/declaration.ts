@@ -2,11 +2,11 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { acknowledgementProblems, hasReason } from './acknowledgements';
 import { describeArgument } from './describe-argument';
-import { Holder, emptyEntries } from './entries';
+import { WorkloadWithMaps, emptyEntries } from './entries';
 import { IdentityUse } from './identity-use';
-import { Problem, declared } from './problem';
+import { DeclarationProblem, declared } from './problem';
 import { scaleProblems } from './scale-problems';
-import { Settings } from './settings';
+import { ClusterSettings } from './settings';
 import {
   BOOTSTRAP_ANNOTATION,
   IGNORE_ANNOTATION,
@@ -25,7 +25,7 @@ import { ServicePort } from '../renderers/service';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { resolvedValue } from '../synth/tokens';
 
-interface Owner extends IConstruct, Holder {
+interface DeclaredWorkload extends IConstruct, WorkloadWithMaps {
   readonly statefulSet: ApiObject;
   readonly replicas: number;
 }
@@ -39,13 +39,13 @@ export class Declaration {
   public readonly use: IdentityUse;
   private readonly place: NamespaceToken;
   private readonly acknowledged = new Map<string, string>();
-  private readonly fixed = new Map<string, Problem>();
+  private readonly fixed = new Map<string, DeclarationProblem>();
   private nameless = 1;
 
   public constructor(
-    private readonly owner: Owner,
+    private readonly owner: DeclaredWorkload,
     private readonly props: StatefulWorkloadProps,
-    settings: Settings,
+    settings: ClusterSettings,
     private readonly members: Members,
     private readonly changed: () => void,
   ) {
@@ -107,7 +107,7 @@ export class Declaration {
   }
 
   /** Records problems that no later call can solve, without duplicates. */
-  public report(...problems: readonly Problem[]): void {
+  public report(...problems: readonly DeclarationProblem[]): void {
     for (const problem of problems) {
       const key = `${problem.field} ${problem.message}`;
       if (!this.fixed.has(key)) this.changed();
@@ -122,7 +122,7 @@ export class Declaration {
    * @param autoscaled whether an autoscaler targets the workload
    * @param late problems that a later call may still solve
    */
-  public findings(ports: readonly ServicePort[], autoscaled: boolean, late: readonly Problem[]): Finding[] {
+  public findings(ports: readonly ServicePort[], autoscaled: boolean, late: readonly DeclarationProblem[]): Finding[] {
     this.write();
     const asked = [
       ...acknowledgementProblems([...this.acknowledged]),
@@ -133,7 +133,7 @@ export class Declaration {
   }
 
   /** Values that were not there when they were needed. */
-  private missing(): Problem[] {
+  private missing(): DeclarationProblem[] {
     const { selector, nodeSelector } = this.props;
     return [
       ...this.place.problems(),
@@ -173,9 +173,9 @@ export class Declaration {
   }
 
   /** Drops the problems that the annotation acknowledges. */
-  public open(problems: readonly Problem[]): Finding[] {
+  public open(problems: readonly DeclarationProblem[]): Finding[] {
     const { statefulSet, node } = this.owner;
-    const stands = ({ ruleId, acknowledgeable }: Problem) =>
+    const stands = ({ ruleId, acknowledgeable }: DeclarationProblem) =>
       !acknowledgeable || acknowledged({ metadata: { annotations: this.annotations() } }, ruleId!) === undefined;
     return problems.filter(stands).map((problem) => declared(statefulSet, node.path, problem));
   }
@@ -185,14 +185,14 @@ export class Declaration {
   }
 
   /** Reports values derived from a replica count that may change. */
-  private derivations(autoscaled: boolean): Problem[] {
+  private derivations(autoscaled: boolean): DeclarationProblem[] {
     const {
       owner: { replicas },
       members,
       props,
       use,
     } = this;
-    const found: Problem[] = [];
+    const found: DeclarationProblem[] = [];
     if (use.bootstrapListed && members.bootstrapSize === undefined && replicas !== USUAL_SIZE && replicas > 1) {
       found.push({
         ruleId: RANGE_UNSTATED,

@@ -1,13 +1,13 @@
 import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Problem } from './problem';
+import { DeclarationProblem } from './problem';
 import { addNew } from '../../model/values/collections';
 import { ENTRY_WITHOUT_VALUE } from '../../rules/rule';
 import { declaredEntries } from '../synth/plain';
 import { resolvedValue } from '../synth/tokens';
 
 /** The maps of a workload with user-chosen keys. Entries without a value are not rendered, so rules cannot find them. */
-export interface Holder {
+export interface WorkloadWithMaps {
   readonly _objects: readonly ApiObject[];
   readonly podMetadata: ApiObjectMetadataDefinition;
   readonly containers: readonly kplus.Container[];
@@ -20,7 +20,10 @@ const isUnset = (variable: kplus.EnvValue | undefined) =>
   variable?.valueFrom === undefined && isMissing(variable?.value);
 
 /** Labels, annotations and variables that are named and have no value, each reported once. */
-export function emptyEntries(holder: Holder, selectors: Readonly<Record<string, object | undefined>>): Problem[] {
+export function emptyEntries(
+  holder: WorkloadWithMaps,
+  selectors: Readonly<Record<string, object | undefined>>,
+): DeclarationProblem[] {
   const maps = [...Object.entries(selectors), ...metadataOf(holder)];
   const containers = [...holder.containers, ...holder.initContainers];
   const found = [
@@ -33,7 +36,10 @@ export function emptyEntries(holder: Holder, selectors: Readonly<Record<string, 
 }
 
 /** Labels and annotations by the props that they are written in. */
-function metadataOf({ _objects: objects, podMetadata }: Holder): Array<[field: string, entries: object | undefined]> {
+function metadataOf({
+  _objects: objects,
+  podMetadata,
+}: WorkloadWithMaps): Array<[field: string, entries: object | undefined]> {
   const all = [
     ['podMetadata', podMetadata] as const,
     ...objects.map((object) => ['metadata', object.metadata] as const),
@@ -47,7 +53,7 @@ function metadataOf({ _objects: objects, podMetadata }: Holder): Array<[field: s
   });
 }
 
-function unsetVariables({ name: container, env }: kplus.Container): Problem[] {
+function unsetVariables({ name: container, env }: kplus.Container): DeclarationProblem[] {
   return Object.entries(env.variables)
     .filter(([, variable]) => isUnset(variable))
     .map(([name]) => ({
@@ -59,7 +65,7 @@ function unsetVariables({ name: container, env }: kplus.Container): Problem[] {
 }
 
 /** What is named in a map and has no value. */
-export function entriesWithoutValue(field: string, entries: object | undefined): Problem[] {
+export function entriesWithoutValue(field: string, entries: object | undefined): DeclarationProblem[] {
   return Object.entries(entries ?? {})
     .filter(([, value]) => isMissing(value))
     .map(([key]) => ({

@@ -1,5 +1,5 @@
-import { Problem } from './problem';
-import { IdentityWatch, Refusal } from '../../model/identity/watch';
+import { DeclarationProblem } from './problem';
+import { IdentityWatch, IdentityProblem } from '../../model/identity/watch';
 import { upToThree } from '../../model/values/up-to-three';
 import { PEER_SERVICES_UNUSED } from '../../rules/rule';
 import { ServicePort } from '../renderers/service';
@@ -23,7 +23,7 @@ export class IdentityUse implements IdentityWatch {
   private readonly said = new Set<string>();
 
   public constructor(
-    private readonly report: (problem: Problem) => void,
+    private readonly report: (problem: DeclarationProblem) => void,
     private readonly changed: () => void,
   ) {}
 
@@ -55,7 +55,7 @@ export class IdentityUse implements IdentityWatch {
     this.once(`srv ${record}`, () => this.records.set(record, { port, protocol }));
   }
 
-  public refused(refusal: Refusal): void {
+  public refused(refusal: IdentityProblem): void {
     this.report(refusal);
   }
 
@@ -86,11 +86,11 @@ export class IdentityUse implements IdentityWatch {
   }
 
   /** Reports names that the final ports and Services do not provide. */
-  public problems(published: readonly ServicePort[]): Problem[] {
+  public problems(published: readonly ServicePort[]): DeclarationProblem[] {
     return [...this.peerProblems(), ...this.recordProblems(published)];
   }
 
-  private peerProblems(): Problem[] {
+  private peerProblems(): DeclarationProblem[] {
     const named = upToThree(
       this.peersNamed,
       () => true,
@@ -130,7 +130,7 @@ export class IdentityUse implements IdentityWatch {
   }
 
   /** An SRV record is there for a named port of the headless Service and for nothing else. */
-  private recordProblems(published: readonly ServicePort[]): Problem[] {
+  private recordProblems(published: readonly ServicePort[]): DeclarationProblem[] {
     if (this.records.size === 0) return [];
     const known = published.map(({ name, protocol = 'TCP' }) => ({ name, protocol }));
     return [...this.records.values()]

@@ -1,10 +1,10 @@
-import { Problem } from './problem';
+import { DeclarationProblem } from './problem';
 
 /** Reports pod labels that contradict the selector, which Service, budget and spread use too. */
 export function labelProblems(
   selector: { readonly [key: string]: string },
   podLabels: { readonly [key: string]: string } = {},
-): Problem[] {
+): DeclarationProblem[] {
   return Object.keys(selector)
     .filter((key) => key in podLabels && podLabels[key] !== selector[key])
     .map((key) => ({

@@ -1,13 +1,13 @@
 import { Chart } from 'cdk8s';
 import { neighbours } from './neighbours';
-import { Verdict, judgeCharts } from './verdict';
+import { SynthVerdict, judgeCharts } from './verdict';
 import type { JudgedObject, CheckedConstruct } from '../synth/checked-construct';
 import { attempt } from '../synth/plain';
 import { same } from '../synth/plain-equality';
 
 /** Caches the verdict on all constructs, and detects when their rendering has changed since. */
 export class LatestVerdict {
-  private verdict?: Verdict;
+  private verdict?: SynthVerdict;
   /** The validation pass that it was made for; reading `findings` is not a pass. */
   private judgedIn?: number;
   /** How often anything was declared. */
@@ -18,7 +18,7 @@ export class LatestVerdict {
   public constructor(private readonly constructs: readonly CheckedConstruct[]) {}
 
   /** Undefined when something was declared since. */
-  public get known(): Verdict | undefined {
+  public get known(): SynthVerdict | undefined {
     return this.verdict;
   }
 
@@ -29,7 +29,7 @@ export class LatestVerdict {
   }
 
   /** Judges all constructs anew. @param pass the pass of validations that it is for */
-  public judge(pass?: number): Verdict {
+  public judge(pass?: number): SynthVerdict {
     this.judgedIn = undefined;
     this.compared.clear();
     const { changes } = this;
@@ -65,7 +65,7 @@ export class LatestVerdict {
   }
 
   /** The same for one object of a verdict. */
-  public holdsForObject(verdict: Verdict, object: JudgedObject): boolean {
+  public holdsForObject(verdict: SynthVerdict, object: JudgedObject): boolean {
     return this.looking(() => {
       const known = verdict.rendered.get(object);
       if (!object._isUnchanged(known) && !same(known, object._render(), object._render())) return false;
@@ -76,7 +76,7 @@ export class LatestVerdict {
     });
   }
 
-  private sameNeighbours(verdict: Verdict, chart: Chart): boolean {
+  private sameNeighbours(verdict: SynthVerdict, chart: Chart): boolean {
     const known = verdict.neighbours.get(chart);
     const now = neighbours(chart);
     return same(known, now) || same(known, now, neighbours(chart));

@@ -5,7 +5,7 @@ import type { DetailedFinding } from '../../rules/details';
 import { resolvedValue } from '../synth/tokens';
 
 /** A mistake in a declaration, described in terms of props and calls. */
-export interface Problem {
+export interface DeclarationProblem {
   /** Id of the rule that says the same of a manifest, where there is one; `declaration` when absent. */
   readonly ruleId?: string;
   /** The prop or the call. */
@@ -22,13 +22,13 @@ export interface Problem {
 }
 
 /** Finds mistakes that depend on what is declared later, or elsewhere in the app. */
-export type SynthCheck = (app: AppObjects) => Problem[];
+export type SynthCheck = (app: AppObjects) => DeclarationProblem[];
 
 /** Rendering failed for a reason that was already reported more clearly. */
 export class AlreadyReported extends Error {}
 
 /** A problem as a finding about the object that the declaration renders. */
-export function declared(object: ApiObject, constructPath: string, problem: Problem): DetailedFinding {
+export function declared(object: ApiObject, constructPath: string, problem: DeclarationProblem): DetailedFinding {
   return {
     ruleId: problem.ruleId ?? 'declaration',
     severity: problem.severity ?? 'error',

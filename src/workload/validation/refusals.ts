@@ -1,6 +1,6 @@
 import { declarerOf } from './advice';
 import { findingLine } from './report';
-import type { Verdict } from './verdict';
+import type { SynthVerdict } from './verdict';
 import { CheckedConstruct } from '../synth/checked-construct';
 
 const NONE: string[] = [];
@@ -13,7 +13,7 @@ export class Refusals {
   /** @param verdict the verdict as it is when cdk8s asks */
   public constructor(
     private readonly constructs: readonly CheckedConstruct[],
-    private readonly verdict: () => Verdict | undefined,
+    private readonly verdict: () => SynthVerdict | undefined,
   ) {}
 
   /** Gives the constructs with errors a validation. */

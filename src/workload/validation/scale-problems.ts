@@ -1,11 +1,11 @@
 import { Duration } from 'cdk8s';
-import { Problem } from './problem';
+import { DeclarationProblem } from './problem';
 import { MAX_ORDINAL, partitionOffset } from '../../model/identity/ordinals';
 import { Members } from '../members';
 import type { ReplicaRange, StatefulWorkloadProps } from '../stateful-workload-props';
 
 /** Numbers of a declaration that do not fit each other, or that no manifest can hold. */
-export function scaleProblems(props: StatefulWorkloadProps, members: Members): Problem[] {
+export function scaleProblems(props: StatefulWorkloadProps, members: Members): DeclarationProblem[] {
   return [
     ...rangeProblems(props),
     ...bootstrapProblems(props, members),
@@ -32,8 +32,8 @@ function isRange({ min, max }: ReplicaRange): boolean {
   return whole(min, 1) && whole(max, min) && max <= MAX_ORDINAL;
 }
 
-function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Problem[] {
-  const found: Problem[] = [];
+function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): DeclarationProblem[] {
+  const found: DeclarationProblem[] = [];
   if (autoscale && replicas !== undefined) {
     found.push({
       ruleId: 'replicas-or-autoscale',
@@ -53,7 +53,7 @@ function rangeProblems({ autoscale, replicas }: StatefulWorkloadProps): Problem[
   return found;
 }
 
-function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Members): Problem[] {
+function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Members): DeclarationProblem[] {
   const replicas = fewestReplicas(props);
   // Another rule reports an invalid replica count.
   if (bootstrapSize === undefined || !whole(replicas, 0) || (whole(bootstrapSize, 1) && bootstrapSize <= replicas)) {
@@ -70,7 +70,7 @@ function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Memb
 }
 
 /** An ordinal outside the set, which the manifest shows as an offset. */
-function updateProblems(props: StatefulWorkloadProps): Problem[] {
+function updateProblems(props: StatefulWorkloadProps): DeclarationProblem[] {
   const from = props.updatePolicy?._model.fromOrdinal;
   const start = props.ordinalsStart ?? 0;
   const most = props.autoscale?.max ?? props.replicas ?? 1;
@@ -101,7 +101,7 @@ function updateProblems(props: StatefulWorkloadProps): Problem[] {
   return [];
 }
 
-function durationProblems({ minReady, terminationGracePeriod }: StatefulWorkloadProps): Problem[] {
+function durationProblems({ minReady, terminationGracePeriod }: StatefulWorkloadProps): DeclarationProblem[] {
   const fields: ReadonlyArray<readonly [prop: string, field: string, value: Duration | undefined]> = [
     ['minReady', 'minReadySeconds', minReady],
     ['terminationGracePeriod', 'terminationGracePeriodSeconds', terminationGracePeriod],

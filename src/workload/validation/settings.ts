@@ -6,7 +6,7 @@ import { ClusterContext } from '../cluster-context';
 import { resolvedValue } from '../synth/tokens';
 
 /** The cluster that a declaration is for, with what is wrong about it. */
-export interface Settings {
+export interface ClusterSettings {
   readonly target: Target;
   readonly problems: ReadonlyArray<{
     readonly field: string;
@@ -16,10 +16,10 @@ export interface Settings {
   }>;
 }
 
-const shared = new Map<string, Settings>();
+const shared = new Map<string, ClusterSettings>();
 
 /** Reads props first, then the construct context, then the defaults. */
-export function settings(scope: IConstruct, version: string | undefined, domain: string | undefined): Settings {
+export function settings(scope: IConstruct, version: string | undefined, domain: string | undefined): ClusterSettings {
   const wantedVersion = resolvedValue(version ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION));
   const wantedDomain =
     resolvedValue(domain ?? scope.node.tryGetContext(ClusterContext.CLUSTER_DOMAIN)) ?? DEFAULT_CLUSTER_DOMAIN;
@@ -30,7 +30,7 @@ export function settings(scope: IConstruct, version: string | undefined, domain:
 }
 
 /** Equal settings share one object, so that members can be grouped by their target. */
-function read(wantedVersion: unknown, wantedDomain: unknown): Settings {
+function read(wantedVersion: unknown, wantedDomain: unknown): ClusterSettings {
   const problems = [];
   const minor = wantedVersion === undefined ? undefined : parseMinor(wantedVersion);
   if (wantedVersion !== undefined && minor === undefined) {

@@ -1,5 +1,5 @@
 import * as kplus from 'cdk8s-plus-28';
-import { Problem } from './problem';
+import { DeclarationProblem } from './problem';
 import { attempt } from '../synth/plain';
 
 /** The port that cdk8s-plus probes if neither the probe nor the container has one. */
@@ -8,7 +8,11 @@ const ASSUMED = 80;
 const MARK = 1;
 
 /** Reports probes and hooks without a port, in a container that only has `ports`: they would use port 80. */
-export function unsaidPorts(call: string, props: kplus.ContainerProps, container: kplus.Container): Problem[] {
+export function unsaidPorts(
+  call: string,
+  props: kplus.ContainerProps,
+  container: kplus.Container,
+): DeclarationProblem[] {
   const numbers = container.ports.map(({ number }) => number);
   // A port without a number is reported separately, and the probe usually lacks the same number.
   if (container.portNumber !== undefined || numbers.includes(ASSUMED) || numbers.some((number) => !number)) return [];

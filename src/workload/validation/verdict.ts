@@ -19,7 +19,7 @@ import type { JudgedObject, CheckedConstruct } from '../synth/checked-construct'
 import { attempt } from '../synth/plain';
 
 /** The findings for all constructs of a construct tree, and the objects that were checked. */
-export interface Verdict {
+export interface SynthVerdict {
   readonly rendered: ReadonlyMap<JudgedObject, any>;
   readonly findings: ReadonlyMap<CheckedConstruct, readonly Finding[]>;
   /** The other objects of each chart, as they were checked. */
@@ -38,7 +38,7 @@ interface RenderedChart {
 }
 
 /** Renders every object once and runs the rules, chart by chart. */
-export function judgeCharts(all: readonly CheckedConstruct[]): Verdict {
+export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
   const rendered = new Map<JudgedObject, any>();
   const around = new Map<Chart, readonly Neighbour[]>();
   const sets: RenderedSet[] = [];

@@ -25,7 +25,7 @@ export const TEXTS = {
     'apiVersion: example.org/v1\nkind: Gadget\nmetadata:\n  name: db\n  namespace: prod\nspec: {a: 1, "a": 2}\n...\nkind: B\n',
   ...DAMAGED,
 };
-export const SOUND = { 'x.yaml': 'kind: Gadget\n' };
+export const VALID = { 'x.yaml': 'kind: Gadget\n' };
 /** An info that stands in no file. */
 export const UNKNOWN_VERSION: Partial<Settings> = { target: { clusterDomain: 'cluster.local', minor: 40 } };
 

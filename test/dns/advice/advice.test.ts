@@ -12,7 +12,7 @@ import {
 } from '../../../src/dns/advice/notes';
 import { platformOf } from '../../../src/dns/advice/platforms';
 import { nodeLocalRemedy, remedy } from '../../../src/dns/advice/remedy';
-import { Scope } from '../../../src/dns/advice/service-name';
+import { UncachedScope } from '../../../src/dns/advice/service-name';
 import { parse } from '../../../src/model/corefile/parse';
 import { corefile, kubeadm } from '../../model/corefile/corefiles';
 
@@ -97,7 +97,7 @@ describe('advise', () => {
     return expect([second.kind, second.edit, second.costs, second.live]).toEqual(['nothing', undefined, [], []]);
   });
 
-  test.each<[Scope, string]>([
+  test.each<[UncachedScope, string]>([
     ['service', `etcd.prod.svc.cluster.local ${ZONE}`],
     ['namespace', 'prod.svc.cluster.local'],
     ['cluster', 'cluster.local'],
@@ -629,15 +629,15 @@ describe('remedy', () => {
   });
 
   test('disable tells that kubeadm up to 1.32 will not migrate it, where such an upgrade may come', () => {
-    const told = (id: string, kubernetesVersion: string) =>
+    const advisedFor = (id: string, kubernetesVersion: string) =>
       choose(id, { kubernetesVersion }).costs.some((cost) => cost.includes('CoreDNSUnsupportedPlugins'));
     expect([
-      told('kubeadm', '1.29'),
-      told('kubeadm', '1.31'),
-      told('kubeadm', '1.32'),
-      told('kubeadm', '1.35'),
-      told('kind', '1.29'),
-      told('eks', '1.29'),
+      advisedFor('kubeadm', '1.29'),
+      advisedFor('kubeadm', '1.31'),
+      advisedFor('kubeadm', '1.32'),
+      advisedFor('kubeadm', '1.35'),
+      advisedFor('kind', '1.29'),
+      advisedFor('eks', '1.29'),
     ]).toEqual([true, true, false, false, false, false]);
   });
 
@@ -730,13 +730,13 @@ describe('remedy', () => {
   });
 
   test('kubespray upgrades by kubeadm, and needs a run of its playbook before', () => {
-    const told = (more: object) => choose('kubespray', { coreDnsVersion: '1.11.3', ...more });
-    expect(told({ kubernetesVersion: '1.30' }).costs).toContainEqual(
+    const advisedFor = (more: object) => choose('kubespray', { coreDnsVersion: '1.11.3', ...more });
+    expect(advisedFor({ kubernetesVersion: '1.30' }).costs).toContainEqual(
       expect.stringMatching(/CoreDNSUnsupportedPlugins.*--about-to-upgrade.*--tags coredns/),
     );
     expect([
-      told({ aboutToUpgrade: true, kubernetesVersion: '1.30' }).disables,
-      told({ aboutToUpgrade: true, kubernetesVersion: '1.33' }).disables,
+      advisedFor({ aboutToUpgrade: true, kubernetesVersion: '1.30' }).disables,
+      advisedFor({ aboutToUpgrade: true, kubernetesVersion: '1.33' }).disables,
     ]).toEqual([false, true]);
   });
 });

@@ -196,9 +196,9 @@ describe('helm servers', () => {
         const found = helmValues(ported, { domain });
         if ('code' in found) return;
         values++;
-        const once = (told: unknown) =>
+        const once = (given: unknown) =>
           JSON.parse(
-            JSON.stringify(told).replaceAll('kubernetes cluster.local cluster.local', 'kubernetes cluster.local'),
+            JSON.stringify(given).replaceAll('kubernetes cluster.local cluster.local', 'kubernetes cluster.local'),
           );
         expect(once(words(renderHelmServers(found, { domain })))).toEqual(words(ported));
       }),
@@ -241,14 +241,14 @@ describe('helm template', () => {
 
 describe('known version', () => {
   test('what was told comes before what the Kubernetes version tells', () => {
-    const told = { platform: platformOf('kubeadm')!, kubernetesVersion: '1.29' };
-    expect(knownVersion({ ...told, coreDnsVersion: '1.9.3' })?.version).toEqual([1, 9, 3]);
-    expect(knownVersion(told)).toEqual({
+    const given = { platform: platformOf('kubeadm')!, kubernetesVersion: '1.29' };
+    expect(knownVersion({ ...given, coreDnsVersion: '1.9.3' })?.version).toEqual([1, 9, 3]);
+    expect(knownVersion(given)).toEqual({
       version: [1, 11, 1],
       name: 'CoreDNS 1.11.1',
       from: 'CoreDNS 1.11.1 or later, which comes with Kubernetes 1.29 on this platform,',
     });
-    expect(knownVersion({ ...told, platform: platformOf('kops')! })).toBeUndefined();
+    expect(knownVersion({ ...given, platform: platformOf('kops')! })).toBeUndefined();
   });
 
   test('the text of a node cache is read by the CoreDNS in its image', () => {

@@ -30,12 +30,12 @@ describe('answer', () => {
   });
 
   test('a node cache that a platform runs by default is counted, and one whose times are not known is named', () => {
-    const told = { coreDnsVersion: '1.11.3' };
-    expect(answer(adviceFor('kubespray', told))).toEqual({
+    const given = { coreDnsVersion: '1.11.3' };
+    expect(answer(adviceFor('kubespray', given))).toEqual({
       today: `${BOTH} up to 10 s late`,
       afterwards: `${BOTH} up to 5 s late`,
     });
-    expect(answer(adviceFor('kubespray', { ...told, withoutNodeLocal: true }))).toEqual({
+    expect(answer(adviceFor('kubespray', { ...given, withoutNodeLocal: true }))).toEqual({
       today: `${BOTH} up to 5 s late`,
       afterwards: `${BOTH} at once`,
     });

@@ -156,7 +156,7 @@ describe('input refusals', () => {
   const codes = (...args: Parameters<typeof situation>) =>
     inputRefusals(question(situation(...args))).map(({ code }) => code);
 
-  test('a sound question is refused nothing', () =>
+  test('a valid question is refused nothing', () =>
     expect(codes('kubeadm', { kubernetesVersion: '1.29', coreDnsVersion: '1.11.1' })).toEqual([]));
 
   test('fails for everything that is wrong, at once', () => {
@@ -170,7 +170,7 @@ describe('input refusals', () => {
     ).toEqual(['service-name', 'kubernetes-version', 'coredns-version', 'scope']);
   });
 
-  test('fails for another domain only once the rest is sound', () => {
+  test('fails for another domain only once the rest is valid', () => {
     const current = text(kubeadm('cache').replaceAll('cluster.local', 'a.test'));
     expect(codes('kubeadm', { current })).toEqual(['cluster-domain']);
     expect(codes('kubeadm', { current, kubernetesVersion: 'x' })).toEqual(['kubernetes-version']);

@@ -64,11 +64,11 @@ describe('own server block', () => {
   });
 
   test('a key that is named after the first Service is told to move with it', () => {
-    const told = (more: object) =>
+    const advisedFor = (more: object) =>
       plan(more).costs.some((cost) =>
         cost.startsWith('the key and the field manager are named after the first Service'),
       );
-    expect([told({}), told({ key: 'team-a' })]).toEqual([true, false]);
+    expect([advisedFor({}), advisedFor({ key: 'team-a' })]).toEqual([true, false]);
   });
 
   test('options of kubernetes that are not taken over are told', () => {

@@ -180,8 +180,8 @@ describe('isolated', () => {
   });
 
   test('what the server says names the namespaces of the page', () => {
-    const { told } = isolated([object('Service', 'db', {}, 'prod')], 'p1');
-    expect(told('Pod "p1-prod"/"db-0" beside p1/web, in p10')).toBe('Pod "prod"/"db-0" beside default/web, in p10');
+    const { reported } = isolated([object('Service', 'db', {}, 'prod')], 'p1');
+    expect(reported('Pod "p1-prod"/"db-0" beside p1/web, in p10')).toBe('Pod "prod"/"db-0" beside default/web, in p10');
   });
 
   test('a long namespace stays a valid name', () => {
@@ -347,15 +347,15 @@ describe('prove changes', () => {
     metadata: { name: 'db' },
     spec: { replicas: 1, serviceName: 'db', template: { spec: { containers: [{ name: 'db', image: 'a' }] } }, ...spec },
   });
-  const told = (spec: object, seen: object) =>
+  const reported = (spec: object, seen: object) =>
     contradiction(compare([set({})], [set(spec)], { minor: 37 }).changes, seen, { old: set({}), now: set(spec) });
   const template = { template: { spec: { containers: [{ name: 'db', image: 'b' }] } } };
 
   test('server and forecast agree', () => {
-    expect(told(template, { changes: true, revises: true })).toBeUndefined();
-    expect(told({ minReadySeconds: 5 }, { changes: true, revises: false })).toBeUndefined();
+    expect(reported(template, { changes: true, revises: true })).toBeUndefined();
+    expect(reported({ minReadySeconds: 5 }, { changes: true, revises: false })).toBeUndefined();
     expect(
-      told(
+      reported(
         { serviceName: 'x' },
         { refused: 'StatefulSet.apps "c1" is invalid: spec.serviceName: Invalid value: "x": field is immutable' },
       ),
@@ -363,15 +363,17 @@ describe('prove changes', () => {
   });
 
   test('each way in which they can differ is told', () => {
-    expect(told(template, { changes: true, revises: false })).toMatch(
+    expect(reported(template, { changes: true, revises: false })).toMatch(
       /^the controller writes no new revision, and diff says: rolling-restart/,
     );
-    expect(told({}, { changes: true, revises: false })).toBe('the stored spec is another one, and diff says: nothing');
-    expect(told({ serviceName: 'x' }, { changes: true, revises: false })).toMatch(
+    expect(reported({}, { changes: true, revises: false })).toBe(
+      'the stored spec is another one, and diff says: nothing',
+    );
+    expect(reported({ serviceName: 'x' }, { changes: true, revises: false })).toMatch(
       /^the server takes it, and diff says: rejected/,
     );
-    expect(told(template, { refused: 'no' })).toBe('diff has no refusal, and the server says: no');
-    expect(told({ serviceName: 'x' }, { refused: 'because' })).toMatch(
+    expect(reported(template, { refused: 'no' })).toBe('diff has no refusal, and the server says: no');
+    expect(reported({ serviceName: 'x' }, { refused: 'because' })).toMatch(
       /^diff says rejected .*, and the server: because$/,
     );
   });

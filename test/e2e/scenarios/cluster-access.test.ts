@@ -34,7 +34,7 @@ describe('cluster place', () => {
     return { client: client as any, namespaces };
   }
 
-  const scenario = { name: 'drain', law: 'drain', run: async () => undefined };
+  const scenario = { name: 'drain', description: 'drain', run: async () => undefined };
   const kubectl = { run: async () => 'text' } as any;
   const quiet = () => undefined;
   const placeOf = (client: any, logs = folder) => new ClusterPlace(client, kubectl, logs, async () => undefined);
@@ -231,7 +231,7 @@ describe('foreign', () => {
   describe('a scenario whose image must be ours', () => {
     const scenario = {
       name: 'etcd',
-      law: 'etcd',
+      description: 'etcd',
       run: async () => undefined,
       ownImages: new Map([['quay.io/etcd:v3', 'a shell']]),
     };
@@ -254,11 +254,11 @@ describe('foreign', () => {
   });
 
   test('a scenario of published images is never left out', () => {
-    expect(whyLeft({ name: 'redis', law: 'redis', run: async () => undefined }, THREE)).toBeUndefined();
+    expect(whyLeft({ name: 'redis', description: 'redis', run: async () => undefined }, THREE)).toBeUndefined();
   });
 
   describe('a scenario that drains nodes', () => {
-    const drain = { name: 'drain', law: 'drain', run: async () => undefined, disturbs: true };
+    const drain = { name: 'drain', description: 'drain', run: async () => undefined, disturbs: true };
     const pod = (name: string, nodeName: string, metadata: object = {}, phase = 'Running') => ({
       apiVersion: 'v1',
       kind: 'Pod',
@@ -285,7 +285,7 @@ describe('foreign', () => {
   });
 
   test('a scenario that changes the Corefile is left out where DNS is another one, and no other scenario is', () => {
-    const patch = { name: 'patch', law: 'patch', run: async () => undefined, disturbs: true, changesDns: true };
+    const patch = { name: 'patch', description: 'patch', run: async () => undefined, disturbs: true, changesDns: true };
     const noDnsChange = "the cluster's DNS is not kubeadm's: there is no Deployment coredns in kube-system";
     expect(whyLeft(patch, THREE, { noDnsChange })).toBe(noDnsChange);
     expect(whyLeft(patch, THREE)).toBeUndefined();

@@ -198,39 +198,39 @@ describe('pod history', () => {
   }
 
   test('what was there before is no news', async () => {
-    const told = await history([pod(0, true)]);
-    expect(told.stop()).toEqual([]);
+    const recorded = await history([pod(0, true)]);
+    expect(recorded.stop()).toEqual([]);
   });
 
   test('a pod is created, ready once, and deleted, in that order', async () => {
-    const told = await history([]);
-    told.see(pod(1, false), 'ADDED');
-    told.see(pod(1, true), 'MODIFIED');
-    told.see(pod(1, true), 'MODIFIED');
-    told.see(pod(1, true), 'DELETED');
-    told.see(pod(1, false, 'again'), 'ADDED');
-    told.see(pod(1, true, 'again'), 'MODIFIED');
-    expect(told.events).toEqual(['created 1', 'ready 1', 'deleted 1', 'created 1', 'ready 1']);
+    const recorded = await history([]);
+    recorded.see(pod(1, false), 'ADDED');
+    recorded.see(pod(1, true), 'MODIFIED');
+    recorded.see(pod(1, true), 'MODIFIED');
+    recorded.see(pod(1, true), 'DELETED');
+    recorded.see(pod(1, false, 'again'), 'ADDED');
+    recorded.see(pod(1, true, 'again'), 'MODIFIED');
+    expect(recorded.events).toEqual(['created 1', 'ready 1', 'deleted 1', 'created 1', 'ready 1']);
   });
 
   test('pods of others are not told of', async () => {
-    const told = await history([]);
-    told.see(pod(0, true, 'u', 'other'), 'ADDED');
-    expect(told.events).toEqual([]);
+    const recorded = await history([]);
+    recorded.see(pod(0, true, 'u', 'other'), 'ADDED');
+    expect(recorded.events).toEqual([]);
   });
 
   test('events that come late are waited for', async () => {
-    const told = await history([]);
-    const events = told.told(2, 5);
-    told.see(pod(0, false), 'ADDED');
-    setTimeout(() => told.see(pod(0, true), 'MODIFIED'), 60);
+    const recorded = await history([]);
+    const events = recorded.whenRecorded(2, 5);
+    recorded.see(pod(0, false), 'ADDED');
+    setTimeout(() => recorded.see(pod(0, true), 'MODIFIED'), 60);
     expect(await events).toEqual(['created 0', 'ready 0']);
   });
 
   test('fails with what was told, where it is less than what was waited for', async () => {
-    const told = await history([]);
-    told.see(pod(0, false), 'ADDED');
-    await expect(told.told(2, 0)).rejects.toThrow(
+    const recorded = await history([]);
+    recorded.see(pod(0, false), 'ADDED');
+    await expect(recorded.whenRecorded(2, 0)).rejects.toThrow(
       'waited 0 s for the watch to tell of 2 events; last answer: created 0',
     );
   });
@@ -260,12 +260,12 @@ describe('pod history', () => {
       metadata: { ...pod(1, true).metadata, deletionTimestamp: '2026-01-01T00:00:00Z' },
     };
     const events = async (endings?: boolean) => {
-      const told = await history([], undefined, endings);
-      told.see(pod(1, true), 'ADDED');
-      told.see(asked, 'MODIFIED');
-      told.see(asked, 'MODIFIED');
-      told.see(asked, 'DELETED');
-      return told.events;
+      const recorded = await history([], undefined, endings);
+      recorded.see(pod(1, true), 'ADDED');
+      recorded.see(asked, 'MODIFIED');
+      recorded.see(asked, 'MODIFIED');
+      recorded.see(asked, 'DELETED');
+      return recorded.events;
     };
     expect(await events()).toEqual(['created 1', 'ready 1', 'deleted 1']);
     expect(await events(true)).toEqual(['created 1', 'ready 1', 'ending 1', 'deleted 1']);

@@ -10,7 +10,7 @@ import { Schedule } from '../../../e2e/scenarios/schedule';
 
 const of = (name: string, more: Partial<Scenario> = {}): Scenario => ({
   name,
-  law: name,
+  description: name,
   run: async () => undefined,
   ...more,
 });
@@ -66,10 +66,10 @@ describe('choice', () => {
 
   test('every scenario has a unique name that a namespace can have, and a law', () => {
     expect(new Set(SCENARIOS.map(({ name }) => name)).size).toBe(SCENARIOS.length);
-    for (const { name, law } of SCENARIOS) {
+    for (const { name, description } of SCENARIOS) {
       expect(name).toMatch(/^[a-z][a-z0-9-]{2,40}$/);
       // One sentence, in which only a version may have dots.
-      expect(law).toMatch(/^([^.]|\.(?=\d)){20,}$/);
+      expect(description).toMatch(/^([^.]|\.(?=\d)){20,}$/);
     }
   });
 });
@@ -131,7 +131,7 @@ describe('context', () => {
 describe('result', () => {
   const PASSED: Result = {
     scenario: 'start',
-    law: 'pods start in order',
+    description: 'pods start in order',
     passed: true,
     seconds: 8.3,
     tries: 1,
@@ -139,7 +139,7 @@ describe('result', () => {
   };
   const FAILED: Result = {
     scenario: 'drained-node',
-    law: 'pods move',
+    description: 'pods move',
     passed: false,
     seconds: 61,
     tries: 2,
@@ -193,7 +193,7 @@ describe('runner', () => {
 
   const scenario = (name: string, run: Scenario['run'] = async () => undefined): Scenario => ({
     name,
-    law: `${name} holds`,
+    description: `${name} holds`,
     run,
   });
   const quiet = () => undefined;

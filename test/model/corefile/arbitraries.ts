@@ -129,7 +129,7 @@ const keys = fc.constantFrom(
   'db.prod.svc.cluster.local',
 );
 
-/** Corefiles of sound shape: server blocks with and without cache, in every style of writing. */
+/** Corefiles of valid shape: server blocks with and without cache, in every style of writing. */
 export const corefiles: fc.Arbitrary<string> = fc
   .record({
     eol: fc.constantFrom('\n', '\r\n'),

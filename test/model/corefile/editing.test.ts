@@ -11,7 +11,7 @@ import { print } from '../../../src/model/corefile/print';
 import {
   ownCache,
   refuseBroken,
-  Refused,
+  EditRefusedError,
   refuseGlued,
   refuseLeak,
   refuseUnreadable,
@@ -486,7 +486,7 @@ describe('refusal', () => {
       run();
       return undefined;
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof EditRefusedError)) throw error;
       const { code, line } = error.refusal;
       return [code, line];
     }

@@ -10,7 +10,7 @@ import { serviceViews } from '../../../src/model/objects/services';
 import { RULES } from '../../../src/rules';
 import { DNS_RULES } from '../../../src/rules/dns';
 import { judge } from '../../../src/rules/runner/run';
-import { parse, sound, SoundSet } from '../../rules/harness';
+import { parse, validSet, ValidSet } from '../../rules/harness';
 import { configMap, corefile } from '../../rules/page';
 import { corefiles, soup } from '../corefile/arbitraries';
 import { corefile as ofPlatform, platforms } from '../corefile/corefiles';
@@ -159,36 +159,36 @@ describe('corefiles', () => {
 });
 
 describe('names used', () => {
-  /** Why the names of single pods matter in the sound set after `change`. */
-  function needed(change: (s: SoundSet) => void): string | undefined {
-    const s = sound();
+  /** Why the names of single pods matter in the valid set after `change`. */
+  function needed(change: (s: ValidSet) => void): string | undefined {
+    const s = validSet();
     change(s);
     const [set] = new ObjectSet(s.objects).sets;
     return namesNeeded(set, set.serviceName);
   }
 
-  test('nothing in the sound set asks for a single pod', () => {
+  test('nothing in the valid set asks for a single pod', () => {
     expect(needed(() => undefined)).toBeUndefined();
   });
 
   test.each([
     [
       'an argument',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.container.args = ['--join', 'web-0.web:80'];
       },
       'web-0.web',
     ],
     [
       'a variable',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.container.env = [{ name: 'PEERS', value: 'web-1.web.prod.svc.cluster.local' }];
       },
       'web-1.web.prod.svc.cluster.local',
     ],
     [
       'a ConfigMap',
-      (s: SoundSet) =>
+      (s: ValidSet) =>
         s.objects.push({
           apiVersion: 'v1',
           kind: 'ConfigMap',
@@ -199,7 +199,7 @@ describe('names used', () => {
     ],
     [
       'a client in another namespace',
-      (s: SoundSet) =>
+      (s: ValidSet) =>
         s.objects.push(
           parse(
             '{ apiVersion: apps/v1, kind: Deployment, metadata: { name: c, namespace: shop }, spec: { template: { spec: { containers: [{ env: [{ name: DB, value: web-0.web.prod.svc }] }] } } } }',
@@ -293,7 +293,7 @@ describe('names used', () => {
 });
 
 describe('network policies', () => {
-  /** The sound set beside one policy over its pods. */
+  /** The valid set beside one policy over its pods. */
   function beside(spec: object, namespace = 'prod') {
     const policy = {
       apiVersion: 'networking.k8s.io/v1',
@@ -301,7 +301,7 @@ describe('network policies', () => {
       metadata: { name: 'web', namespace },
       spec: { podSelector: { matchLabels: { app: 'web' } }, ...spec },
     };
-    return { policy, set: new ObjectSet([...sound().objects, policy]).sets[0] };
+    return { policy, set: new ObjectSet([...validSet().objects, policy]).sets[0] };
   }
   const ingress = (...rules: object[]) => beside({ ingress: rules });
   const own = { podSelector: { matchLabels: { app: 'web' } } };
@@ -360,7 +360,7 @@ describe('own names', () => {
 
   /** The addresses in one argument, with these variables. */
   function names(literal: string, env: unknown[] = [field('POD_NAME', 'metadata.name')]) {
-    const { objects, container } = sound();
+    const { objects, container } = validSet();
     Object.assign(container, { env, args: [literal] });
     return ownNames(new ObjectSet(objects).sets[0]);
   }
@@ -430,7 +430,7 @@ describe('own names', () => {
 
 describe('peer names', () => {
   function set(args: unknown[]) {
-    const s = sound();
+    const s = validSet();
     s.container.args = args;
     return new ObjectSet(s.objects).sets[0];
   }
@@ -535,7 +535,7 @@ describe('services', () => {
     spec,
   });
   const views = (...more: any[]) =>
-    serviceViews(new ObjectSet([...sound().objects, ...more])).map((view) => ({
+    serviceViews(new ObjectSet([...validSet().objects, ...more])).map((view) => ({
       name: view.name,
       headless: view.headless,
       governs: view.governs.length,

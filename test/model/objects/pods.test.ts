@@ -12,11 +12,11 @@ import {
   spreadsItself,
 } from '../../../src/model/objects/spread-terms';
 import { resourcesValid } from '../../../src/rules/pod/resources-valid';
-import { afterChange, sound } from '../../rules/harness';
+import { afterChange, validSet } from '../../rules/harness';
 
 describe('init wait', () => {
   function waits(script: string, change: (s: any) => void = () => undefined) {
-    const s = sound();
+    const s = validSet();
     s.pod.initContainers = [{ name: 'wait', command: ['sh', '-c', script] }];
     change(s);
     return initWaits(new ObjectSet(s.objects).sets[0]).map(({ pod }) => pod);
@@ -61,7 +61,7 @@ describe('init wait', () => {
   });
 
   const command = (script: string, change: (s: any) => void = () => undefined) => {
-    const s = sound();
+    const s = validSet();
     s.container.command = ['sh', '-c', script];
     change(s);
     return entrypointWaits(new ObjectSet(s.objects).sets[0]).map(({ pod }) => pod);
@@ -80,7 +80,7 @@ describe('init wait', () => {
   });
 
   test('a readiness or startup probe that asks a higher ordinal is found, and a liveness probe is not', () => {
-    const s = sound();
+    const s = validSet();
     const exec = { exec: { command: ['sh', '-c', 'curl web-2.web'] } };
     s.container.readinessProbe = s.container.livenessProbe = s.container.startupProbe = exec;
     expect(probeWaits(new ObjectSet(s.objects).sets[0]).map(({ pod, path }) => [pod, path.at(-3)])).toEqual([
@@ -90,7 +90,7 @@ describe('init wait', () => {
   });
 
   test('whether a wait is certain is told', () => {
-    const s = sound();
+    const s = validSet();
     const certain = (script: string) => {
       s.pod.initContainers = [{ name: 'wait', command: ['sh', '-c', script] }];
       return initWaits(new ObjectSet(s.objects).sets[0]).map((wait) => wait.certain);
@@ -125,8 +125,8 @@ describe('init wait', () => {
 
 describe('needs members', () => {
   /** The server and the probe that waits for the others. */
-  const known = (container: any, change: (s: ReturnType<typeof sound>) => void = () => undefined) => {
-    const s = sound();
+  const known = (container: any, change: (s: ReturnType<typeof validSet>) => void = () => undefined) => {
+    const s = validSet();
     Object.assign(s.container, container);
     change(s);
     const found = peerDependency(new ObjectSet(s.objects).sets[0]);
@@ -272,8 +272,8 @@ describe('pod resources', () => {
 });
 
 describe('probes', () => {
-  function set(change: (s: ReturnType<typeof sound>) => void = () => undefined) {
-    const s = sound();
+  function set(change: (s: ReturnType<typeof validSet>) => void = () => undefined) {
+    const s = validSet();
     change(s);
     return new ObjectSet(s.objects).sets[0];
   }
@@ -313,7 +313,7 @@ describe('probes', () => {
 
 describe('references', () => {
   function references(pod: any, container: any = {}) {
-    const s = sound();
+    const s = validSet();
     Object.assign(s.pod, pod);
     Object.assign(s.container, container);
     return referencesOf(new ObjectSet(s.objects).sets[0]).map(({ kind, name, keys }) => [kind, name, ...keys]);
@@ -385,7 +385,7 @@ describe('references', () => {
       ['PriorityClass', 'high'],
       ['RuntimeClass', 'gvisor'],
     ]);
-    const s = sound();
+    const s = validSet();
     s.claim.spec.storageClassName = 'fast';
     expect(referencesOf(new ObjectSet(s.objects).sets[0])).toMatchObject([
       { kind: 'StorageClass', name: 'fast', path: ['spec', 'volumeClaimTemplates', 0, 'spec', 'storageClassName'] },
@@ -399,7 +399,7 @@ describe('references', () => {
 
 describe('spread terms', () => {
   function set(pod: any) {
-    const s = sound();
+    const s = validSet();
     Object.assign(s.pod, pod);
     return new ObjectSet(s.objects).sets[0];
   }

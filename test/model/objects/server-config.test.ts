@@ -6,7 +6,7 @@ import { serverConfigs } from '../../../src/model/objects/server-config';
 import { memberSettingShared } from '../../../src/rules/identity/member-setting-shared';
 import type { Rule } from '../../../src/rules/rule';
 import { dataOffClaim } from '../../../src/rules/storage/data-off-claim';
-import { findings, sound } from '../../rules/harness';
+import { findings, validSet } from '../../rules/harness';
 
 /** The fields of a container, and the files that it has in /etc/server. */
 interface Given {
@@ -18,7 +18,7 @@ interface Given {
 
 /** A set with a claim at `at`. */
 function rendering(image: string, { env = {}, files = {}, ...fields }: Given, at = '/data'): any[] {
-  const { objects, pod, container } = sound();
+  const { objects, pod, container } = validSet();
   Object.assign(container, fields, {
     image,
     env: Object.entries(env).map(([name, value]) => ({ name, value })),

@@ -8,7 +8,7 @@ import { intendedName, isSimilarName, isTypoOf } from '../../../src/model/object
 import { identityOf, namespaceOf, ObjectSet } from '../../../src/model/objects/object-set';
 import { ordinalRange } from '../../../src/model/objects/ordinal-range';
 import { isHook, isIndependent, isParked, isTestOnlyHook, title } from '../../../src/model/objects/other-workloads';
-import { Reference } from '../../../src/model/objects/references';
+import { RequiredObject } from '../../../src/model/objects/references';
 import { fewest, integer, most } from '../../../src/model/objects/scale';
 import { LabelIndex, SelectorIndex } from '../../../src/model/objects/selector-index';
 import {
@@ -23,7 +23,7 @@ import { cleaned, workloadsOf } from '../../../src/model/objects/workloads';
 import { selects } from '../../../src/model/values/selector';
 import { pdbPresent } from '../../../src/rules/disruption/pdb-present';
 import { spreadPresent } from '../../../src/rules/disruption/spread-present';
-import { afterChange, parse, sound } from '../../rules/harness';
+import { afterChange, parse, validSet } from '../../rules/harness';
 import { db, rendered } from '../../support';
 
 describe('acknowledged', () => {
@@ -44,7 +44,7 @@ describe('acknowledged', () => {
 
 describe('budget verdict', () => {
   function verdict(spec: any, replicas = 3, quorum = false) {
-    const s = sound();
+    const s = validSet();
     s.set.spec.replicas = replicas;
     if (quorum) s.set.metadata.annotations = { 'cdk8s-stateful.dev/members': 'quorum' };
     s.budget.spec = { selector: s.budget.spec.selector, ...spec };
@@ -92,8 +92,8 @@ describe('budget verdict', () => {
 });
 
 describe('budget view', () => {
-  function view(change: (s: ReturnType<typeof sound>) => void = () => undefined) {
-    const s = sound();
+  function view(change: (s: ReturnType<typeof validSet>) => void = () => undefined) {
+    const s = validSet();
     change(s);
     return budgetViews(new ObjectSet(s.objects))[0];
   }
@@ -140,7 +140,7 @@ describe('budget view', () => {
   });
 
   test('sets are listed by their namespace', () => {
-    const s = sound();
+    const s = validSet();
     expect(
       [...setsByNamespace(new ObjectSet([s.set, { ...s.set, metadata: { name: 'db', namespace: 'stage' } }]))].map(
         ([namespace, sets]) => [namespace, sets.length],
@@ -171,11 +171,11 @@ describe('declared', () => {
 
   test('a set that a construct declared is known by its label, YAML from elsewhere is not', () => {
     expect(declared(Object.values(rendered(db().chart)))).toBe(true);
-    expect(declared(sound().objects)).toBe(false);
+    expect(declared(validSet().objects)).toBe(false);
   });
 
   test('labels that are junk tell nothing', () => {
-    const { set, objects } = sound();
+    const { set, objects } = validSet();
     set.metadata.labels = 'cdk8s';
     expect(declared(objects)).toBe(false);
   });
@@ -184,9 +184,9 @@ describe('declared', () => {
 describe('intended set', () => {
   /** What the selector lacks of the pods of the sets that are there, by the name of the set that was meant. */
   function meant(selector: Record<string, string>, labels: Record<string, string>, calledLikeIt = false): unknown {
-    const s = sound();
+    const s = validSet();
     s.set.spec.template.metadata.labels = s.set.spec.selector.matchLabels = labels;
-    const all = new ObjectSet([...s.objects, ...sound('other').objects]);
+    const all = new ObjectSet([...s.objects, ...validSet('other').objects]);
     const found = intendedSet(
       selector,
       all,
@@ -224,8 +224,13 @@ describe('intended set', () => {
 });
 
 describe('made objects', () => {
-  const made = (kind: Reference['kind'], name: string, yaml = '') =>
-    isCreatedElsewhere(new ObjectSet([...sound().objects, ...parse(yaml)]), 'prod', { kind, name, keys: [], path: [] });
+  const made = (kind: RequiredObject['kind'], name: string, yaml = '') =>
+    isCreatedElsewhere(new ObjectSet([...validSet().objects, ...parse(yaml)]), 'prod', {
+      kind,
+      name,
+      keys: [],
+      path: [],
+    });
 
   test('the API server makes some objects by itself', () => {
     expect([
@@ -317,9 +322,9 @@ describe('misspelt names', () => {
     function meant(
       name: string,
       there: string,
-      change: (s: ReturnType<typeof sound>) => void = () => undefined,
+      change: (s: ReturnType<typeof validSet>) => void = () => undefined,
     ): string | undefined {
-      const s = sound();
+      const s = validSet();
       s.container.envFrom = [{ configMapRef: { name } }];
       s.objects.push({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: there, namespace: 'prod' } });
       change(s);
@@ -406,7 +411,7 @@ describe('object set', () => {
   });
 
   test('Services, budgets and sets are found by what selects what, within a namespace', () => {
-    const { objects, service, budget, set } = sound();
+    const { objects, service, budget, set } = validSet();
     const all = new ObjectSet([
       ...objects,
       object('v1', 'Service', 'other', 'prod', { selector: { app: 'x' } }),
@@ -442,7 +447,7 @@ describe('object set', () => {
 
 describe('ordinal range', () => {
   function range(spec: any, annotations?: any) {
-    const s = sound();
+    const s = validSet();
     Object.assign(s.set.spec, spec);
     s.set.metadata.annotations = annotations;
     return ordinalRange(new ObjectSet(s.objects).sets[0]);
@@ -508,7 +513,7 @@ describe('other workloads', () => {
 
 describe('scale', () => {
   function counts(spec: any, annotations?: any, hpa?: any) {
-    const s = sound();
+    const s = validSet();
     Object.assign(s.set.spec, spec);
     s.set.metadata.annotations = annotations;
     if (hpa) {
@@ -609,14 +614,14 @@ describe('selector index', () => {
 });
 
 describe('set view', () => {
-  function view(change: (s: ReturnType<typeof sound>) => void = () => undefined) {
-    const s = sound();
+  function view(change: (s: ReturnType<typeof validSet>) => void = () => undefined) {
+    const s = validSet();
     change(s);
     return new ObjectSet(s.objects).sets[0];
   }
 
   test('a set knows the objects around it', () => {
-    const s = sound();
+    const s = validSet();
     const [set] = new ObjectSet(s.objects).sets;
     expect([set.service, set.services, set.budgets, set.autoscaler]).toEqual([
       s.service,
@@ -771,7 +776,7 @@ describe('shards', () => {
 
 describe('update strategy', () => {
   function of(spec: any, quorum = false) {
-    const s = sound();
+    const s = validSet();
     Object.assign(s.set.spec, spec);
     if (quorum) s.set.metadata.annotations = { 'cdk8s-stateful.dev/members': 'quorum' };
     return new ObjectSet(s.objects).sets[0];
@@ -833,7 +838,7 @@ describe('workloads', () => {
   });
 
   const all = new ObjectSet([
-    ...sound().objects,
+    ...validSet().objects,
     of('Deployment', 'api', { template: template({ app: 'api', tier: 'front' }) }),
     of('CronJob', 'cron', { jobTemplate: { spec: { template: template({ app: 'cron' }) } } }),
     of('Pod', 'bare', {}, { labels: { app: 'web' } }),

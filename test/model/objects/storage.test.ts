@@ -14,11 +14,11 @@ import { beginsEmpty, isForLocalCluster } from '../../../src/model/objects/nothi
 import { ObjectSet } from '../../../src/model/objects/object-set';
 import { storageClassOf } from '../../../src/model/objects/storage-class';
 import { volatileData } from '../../../src/model/objects/volatile-data';
-import { sound, SoundSet } from '../../rules/harness';
+import { validSet, ValidSet } from '../../rules/harness';
 
 describe('claim names', () => {
   const named = (name: string, claim: string, spec: any = {}) => {
-    const { set } = sound();
+    const { set } = validSet();
     set.metadata.name = name;
     set.spec.volumeClaimTemplates[0].metadata.name = claim;
     Object.assign(set.spec, spec);
@@ -49,7 +49,7 @@ describe('claim names', () => {
 
 describe('data place', () => {
   function directory(container: object): string | undefined {
-    const { pod, objects } = sound();
+    const { pod, objects } = validSet();
     pod.containers = [container];
     const [set] = new ObjectSet(objects).sets;
     return dataPlaces(set, set.containers[0])[0]?.directory;
@@ -79,9 +79,9 @@ describe('data place', () => {
 });
 
 describe('keeps data', () => {
-  /** Whether the first container of the sound set keeps data after a change. */
-  function keeps(change: (s: ReturnType<typeof sound>) => void = () => undefined): boolean {
-    const s = sound();
+  /** Whether the first container of the valid set keeps data after a change. */
+  function keeps(change: (s: ReturnType<typeof validSet>) => void = () => undefined): boolean {
+    const s = validSet();
     change(s);
     const [set] = new ObjectSet(s.objects).sets;
     return keepsData(set, set.containers[0]);
@@ -112,8 +112,8 @@ describe('keeps data', () => {
 });
 
 describe('mounts', () => {
-  function set(change: (s: ReturnType<typeof sound>) => void = () => undefined) {
-    const s = sound();
+  function set(change: (s: ReturnType<typeof validSet>) => void = () => undefined) {
+    const s = validSet();
     change(s);
     return new ObjectSet(s.objects).sets[0];
   }
@@ -179,8 +179,8 @@ describe('mounts', () => {
 });
 
 describe('nothing to lose', () => {
-  const after = (change: (s: SoundSet) => void) => {
-    const s = sound();
+  const after = (change: (s: ValidSet) => void) => {
+    const s = validSet();
     change(s);
     return new ObjectSet(s.objects).sets[0];
   };
@@ -240,7 +240,7 @@ describe('storage class', () => {
 
 describe('volatile data', () => {
   function volatile(mountPath: string, source: any, claims = false, more: (s: any) => void = () => undefined) {
-    const s = sound();
+    const s = validSet();
     if (!claims) delete s.set.spec.volumeClaimTemplates;
     s.pod.volumes = [{ name: 'data', ...source }];
     s.container.volumeMounts = [{ name: 'data', mountPath }];
@@ -288,7 +288,7 @@ describe('volatile data', () => {
   });
 
   const certain = (mountPath: string, container: any) => {
-    const s = sound();
+    const s = validSet();
     delete s.set.spec.volumeClaimTemplates;
     s.pod.volumes = [{ name: 'data', emptyDir: {} }];
     Object.assign(s.container, { ports: [], ...container, volumeMounts: [{ name: 'data', mountPath }] });
@@ -415,7 +415,7 @@ describe('volatile data', () => {
   });
 
   test('a node of Elasticsearch whose roles may stand in a file is not known to keep data', () => {
-    const s = sound();
+    const s = validSet();
     delete s.set.spec.volumeClaimTemplates;
     s.pod.volumes = [
       { name: 'data', emptyDir: {} },

@@ -109,20 +109,21 @@ describe('decode', () => {
 });
 
 describe('odd letters', () => {
-  const told = (text: string) => [...oddLetters(text)].map(({ id, offset, message }) => `${offset} ${id}: ${message}`);
+  const reported = (text: string) =>
+    [...oddLetters(text)].map(({ id, offset, message }) => `${offset} ${id}: ${message}`);
 
   test('a letter that nobody sees is told in names, numbers, keys and commands, at its place', () => {
-    expect(told('replicas: 3\u00a0\n')).toEqual([
+    expect(reported('replicas: 3\u00a0\n')).toEqual([
       '11 yaml-odd-letter: "3\\u00a0" contains a no-break space (U+00A0), which is invisible but which Kubernetes reads as part of the value',
     ]);
-    expect(told('name: d\u200bb\n')).toEqual([
+    expect(reported('name: d\u200bb\n')).toEqual([
       '7 yaml-odd-letter: "d\\u200bb" contains a zero-width space (U+200B), which is invisible but which Kubernetes reads as part of the value',
     ]);
-    expect(told('\u00a0\u00a0x: 1\n')).toEqual([
+    expect(reported('\u00a0\u00a0x: 1\n')).toEqual([
       '0 yaml-odd-letter: "\\u00a0\\u00a0x" contains a no-break space (U+00A0), which is invisible but which Kubernetes reads as part of the key',
     ]);
-    expect(told('args: ["run --x\u00a0y"]\n')).toHaveLength(1);
-    expect(told('args:\n- |\n  one\n  two --x\u00a0y\n')).toEqual([
+    expect(reported('args: ["run --x\u00a0y"]\n')).toHaveLength(1);
+    expect(reported('args:\n- |\n  one\n  two --x\u00a0y\n')).toEqual([
       expect.stringMatching(/^25 .*: "two --x\\u00a0y" contains/),
     ]);
   });
@@ -137,28 +138,28 @@ describe('odd letters', () => {
       'a: 1 # b\u00a0c',
       'a: "b\\u00a0"',
     ]) {
-      expect([text, told(`${text}\n`)]).toEqual([text, []]);
+      expect([text, reported(`${text}\n`)]).toEqual([text, []]);
     }
   });
 
   test('quotes and dashes of a word processor are told where the keyboard has others', () => {
-    expect(told('image: “redis”\n')).toEqual([
+    expect(reported('image: “redis”\n')).toEqual([
       '7 yaml-odd-letter: "“redis”" has typographic quotes, which Kubernetes reads as part of the value',
     ]);
-    expect(told('args: [–port=1]\n')).toEqual([
+    expect(reported('args: [–port=1]\n')).toEqual([
       '7 yaml-odd-letter: "–port=1" has a typographic dash, which Kubernetes reads as part of the value',
     ]);
-    expect(told('args: ["––port"]\n')).toEqual([
+    expect(reported('args: ["––port"]\n')).toEqual([
       '8 yaml-odd-letter: "––port" has a typographic dash, which Kubernetes reads as part of the value',
     ]);
-    expect(told('args: ["a – b", "she said “no”"]\nannotations: {a: “b”}\n')).toEqual([]);
+    expect(reported('args: ["a – b", "she said “no”"]\nannotations: {a: “b”}\n')).toEqual([]);
   });
 
   test('a letter that was lost is told in every value, and in no comment', () => {
-    expect(told('a: Stra\ufffde # \ufffd\n')).toEqual([
+    expect(reported('a: Stra\ufffde # \ufffd\n')).toEqual([
       '7 yaml-lost-letter: "Stra\ufffde" has a character that is invalid in the encoding of the file; the applied value has \ufffd in its place',
     ]);
-    expect(told('annotations: {a: Stra\ufffde}\n')).toHaveLength(1);
+    expect(reported('annotations: {a: Stra\ufffde}\n')).toHaveLength(1);
   });
 });
 

@@ -17,15 +17,15 @@ import { fieldValues } from '../../../src/rules/pod/field-values';
 import { resourcesValid } from '../../../src/rules/pod/resources-valid';
 import { Rule } from '../../../src/rules/rule';
 import { allAfterChange } from '../all-rules';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('container-image-present', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerImagePresent, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(containerImagePresent, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([undefined, '', null])('fails the image %p', (image) => {
-    const change = ({ container }: SoundSet) => {
+    const change = ({ container }: ValidSet) => {
       container.image = image;
     };
     expect(afterChange(containerImagePresent, change)).toMatchObject([
@@ -64,12 +64,12 @@ describe('container-image-present', () => {
 });
 
 describe('container-name-valid', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerNameValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(containerNameValid, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['Web', 'we.b', 'w'.repeat(64), '', undefined])('fails the name %p', (name) => {
-    const change = ({ container }: SoundSet) => {
+    const change = ({ container }: ValidSet) => {
       container.name = name;
     };
     expect(afterChange(containerNameValid, change)).toMatchObject([
@@ -92,19 +92,19 @@ describe('container-name-valid', () => {
         container.name = 'w'.repeat(63);
       }),
     ).toEqual([]);
-    expect(findings(containerNameValid, [...sound().objects, ...sound().objects])).toEqual([]);
+    expect(findings(containerNameValid, [...validSet().objects, ...validSet().objects])).toEqual([]);
   });
 });
 
 describe('container-port-valid', () => {
   const ports =
     (...given: any[]) =>
-    ({ container }: SoundSet) => {
+    ({ container }: ValidSet) => {
       container.ports = given;
     };
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerPortValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(containerPortValid, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([
@@ -188,12 +188,12 @@ describe('container-port-valid', () => {
 });
 
 describe('container-present', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(containerPresent, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(containerPresent, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([undefined, null, []])('fails %p for containers', (containers) => {
-    const change = ({ pod }: SoundSet) => {
+    const change = ({ pod }: ValidSet) => {
       pod.containers = containers;
     };
     expect(afterChange(containerPresent, change)).toMatchObject([
@@ -227,8 +227,8 @@ describe('env-name-valid', () => {
       minor,
     );
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(envNameValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(envNameValid, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['1ST', 'a b', 'a$'])('fails %s before 1.32, which the pod refuses, and not from then on', (name) => {
@@ -261,7 +261,7 @@ describe('env-source-valid', () => {
   const from = (valueFrom: any) => env({ name: 'A', valueFrom });
 
   test('plain values pass, and so does every source', () => {
-    expect(findings(envSourceValid, sound().objects)).toEqual([]);
+    expect(findings(envSourceValid, validSet().objects)).toEqual([]);
     for (const given of [{ value: 'x' }, { value: 'x', valueFrom: null }, {}]) {
       expect(env({ name: 'A', ...given })).toEqual([]);
     }
@@ -342,7 +342,7 @@ describe('lifecycle-valid', () => {
     );
 
   test('a container without hooks passes, and so does one handler each', () => {
-    expect(findings(lifecycleValid, sound().objects)).toEqual([]);
+    expect(findings(lifecycleValid, validSet().objects)).toEqual([]);
     expect(hooks({ preStop: { exec: { command: ['x'] } }, postStart: { httpGet: { port: 80 } } })).toEqual([]);
     expect(hooks({ preStop: { sleep: { seconds: 5 } }, postStart: null })).toEqual([]);
   });
@@ -404,12 +404,12 @@ describe('lifecycle-valid', () => {
 });
 
 describe('liveness-success-threshold', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(livenessSuccessThreshold, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(livenessSuccessThreshold, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['livenessProbe', 'startupProbe'])('fails 2 in a %s', (kind) => {
-    const change = ({ container }: SoundSet) => {
+    const change = ({ container }: ValidSet) => {
       container[kind] = { exec: {}, successThreshold: 2 };
     };
     expect(afterChange(livenessSuccessThreshold, change)).toMatchObject([
@@ -440,13 +440,13 @@ describe('liveness-success-threshold', () => {
 describe('probe-fields-valid', () => {
   const readiness =
     (probe: any) =>
-    ({ container }: SoundSet) => {
+    ({ container }: ValidSet) => {
       container.readinessProbe = probe;
     };
   const AT = 'spec.template.spec.containers[0].readinessProbe';
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(probeFieldsValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(probeFieldsValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a probe with no handler, and one with two', () => {
@@ -533,13 +533,13 @@ describe('probe-fields-valid', () => {
 describe('quantity-valid', () => {
   const resources =
     (value: any) =>
-    ({ container }: SoundSet) => {
+    ({ container }: ValidSet) => {
       container.resources = value;
     };
   const AT = 'spec.template.spec.containers[0].resources';
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(quantityValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(quantityValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails text that is no quantity, which no version can read', () => {
@@ -625,15 +625,15 @@ describe('quantity-valid', () => {
 
 describe('security-context-valid', () => {
   const POD = 'spec.template.spec';
-  const change = (of: (s: SoundSet) => void, minor = 36) => afterChange(securityContextValid, of, minor);
+  const change = (of: (s: ValidSet) => void, minor = 36) => afterChange(securityContextValid, of, minor);
   const own = (securityContext: any, pod: any = {}, minor = 36) =>
     change((s) => {
       s.container.securityContext = securityContext;
       Object.assign(s.pod, pod);
     }, minor);
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(securityContextValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(securityContextValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a process that gains no privileges and has all of them', () => {
@@ -725,8 +725,8 @@ describe('sidecar-min-version', () => {
       minor,
     );
 
-  test('the sound set passes, and so does a plain init container', () => {
-    expect(findings(sidecarMinVersion, sound().objects)).toEqual([]);
+  test('the valid set passes, and so does a plain init container', () => {
+    expect(findings(sidecarMinVersion, validSet().objects)).toEqual([]);
     expect([init(undefined, 28), init(null, 28)]).toEqual([[], []]);
   });
 

@@ -8,7 +8,7 @@ import {
   templatePodValid,
 } from '../../../src/rules/constraints/pod';
 import { affinityValid, spreadValid } from '../../../src/rules/constraints/scheduling';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('affinity-valid', () => {
   const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -24,8 +24,8 @@ describe('affinity-valid', () => {
     );
   const paths = (given: any) => affinity(given).map(({ path }) => path.replace('spec.template.spec.affinity.', ''));
 
-  test('a pod without affinity passes, and so do sound terms of every kind', () => {
-    expect(findings(affinityValid, sound().objects)).toEqual([]);
+  test('a pod without affinity passes, and so do valid terms of every kind', () => {
+    expect(findings(affinityValid, validSet().objects)).toEqual([]);
     expect(
       affinity({
         podAntiAffinity: {
@@ -148,8 +148,8 @@ describe('pod-os-valid', () => {
   const paths = (...given: Parameters<typeof of>) => of(...given).map(({ path }) => path);
   const WINDOWS = { os: { name: 'windows' } };
 
-  test('the sound set is accepted, in every version, and so is it as a pod of linux', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(podOsValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version, and so is it as a pod of linux', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(podOsValid, validSet().objects, minor))).toEqual([]);
     expect(
       afterChange(podOsValid, ({ pod }) => {
         pod.os = { name: 'linux' };
@@ -228,8 +228,8 @@ describe('pod-security-ids', () => {
       pod.securityContext = security;
     }).map(({ path }) => path.replace('spec.template.spec.securityContext.', ''));
 
-  test('the sound set passes, and so do the first and the last id', () => {
-    expect(findings(podSecurityIds, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do the first and the last id', () => {
+    expect(findings(podSecurityIds, validSet().objects)).toEqual([]);
     expect(paths({ runAsUser: 0, runAsGroup: 2147483647, fsGroup: 0, supplementalGroups: [0, 2147483647] })).toEqual(
       [],
     );
@@ -290,8 +290,8 @@ describe('pod-security-ids', () => {
 });
 
 describe('restart-policy-always', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(restartPolicyAlways, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(restartPolicyAlways, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a policy that lets members end, and a deadline, which every version rejects', () => {
@@ -329,8 +329,8 @@ describe('spread-valid', () => {
       pod.topologySpreadConstraints = constraints.map((c) => ({ ...HOST, ...c }));
     }).map(({ path, message }) => [path.replace('spec.template.spec.topologySpreadConstraints', ''), message]);
 
-  test('the sound set passes, and so do one key in two ways and minDomains that must hold', () => {
-    expect(findings(spreadValid, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do one key in two ways and minDomains that must hold', () => {
+    expect(findings(spreadValid, validSet().objects)).toEqual([]);
     expect(
       spread(
         {},
@@ -411,7 +411,7 @@ describe('spread-valid', () => {
 
 describe('template-hostname-override', () => {
   test('a template without hostnameOverride passes', () => {
-    expect(findings(templateHostnameOverride, sound().objects, 36)).toEqual([]);
+    expect(findings(templateHostnameOverride, validSet().objects, 36)).toEqual([]);
     expect(
       afterChange(
         templateHostnameOverride,
@@ -468,8 +468,8 @@ describe('template-hostname-override', () => {
 });
 
 describe('template-labels-valid', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(templateLabelsValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(templateLabelsValid, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([
@@ -510,8 +510,8 @@ describe('template-labels-valid', () => {
 });
 
 describe('template-node-name', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(templateNodeName, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(templateNodeName, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a node name', () => {
@@ -554,8 +554,8 @@ describe('template-pod-valid', () => {
       minor,
     );
 
-  test('the sound set passes, and so do fields with sound values', () => {
-    expect(findings(templatePodValid, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do fields with valid values', () => {
+    expect(findings(templatePodValid, validSet().objects)).toEqual([]);
     expect(
       pod({
         nodeSelector: { 'example.com/disk': 'ssd', 'empty': '' },

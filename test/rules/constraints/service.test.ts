@@ -9,11 +9,11 @@ import {
   serviceTypeFields,
 } from '../../../src/rules/constraints/service';
 import { serviceNameLabel } from '../../../src/rules/constraints/stateful-set';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('cluster-ip-none-case', () => {
   test('None, an address and an omitted clusterIP pass', () => {
-    expect(findings(clusterIpNoneCase, sound().objects)).toEqual([]);
+    expect(findings(clusterIpNoneCase, validSet().objects)).toEqual([]);
     expect(
       afterChange(clusterIpNoneCase, ({ service }) => {
         service.spec.clusterIP = '10.0.0.7';
@@ -63,7 +63,7 @@ describe('headless-ineffective-fields', () => {
     });
 
   test('a headless Service without such fields passes, and so do the defaults that the server writes', () => {
-    expect(findings(headlessIneffectiveFields, sound().objects)).toEqual([]);
+    expect(findings(headlessIneffectiveFields, validSet().objects)).toEqual([]);
     expect(field('sessionAffinity', 'None')).toEqual([]);
     expect(field('internalTrafficPolicy', 'Cluster')).toEqual([]);
     expect(field('externalIPs', [])).toEqual([]);
@@ -123,7 +123,7 @@ describe('headless-ineffective-fields', () => {
 
 describe('headless-type-clusterip', () => {
   test('a headless Service of type ClusterIP and a NodePort with a virtual IP pass', () => {
-    expect(findings(headlessTypeClusterip, sound().objects)).toEqual([]);
+    expect(findings(headlessTypeClusterip, validSet().objects)).toEqual([]);
     expect(
       afterChange(headlessTypeClusterip, ({ objects }) =>
         objects.push({
@@ -171,8 +171,8 @@ describe('service-ip-families', () => {
       Object.assign(service.spec, spec);
     });
 
-  test('the sound set passes, and so do one family and two with a policy for two', () => {
-    expect(findings(serviceIpFamilies, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do one family and two with a policy for two', () => {
+    expect(findings(serviceIpFamilies, validSet().objects)).toEqual([]);
     const good = [
       { ipFamilies: ['IPv6'] },
       { ipFamilies: ['IPv4'], ipFamilyPolicy: 'SingleStack' },
@@ -222,7 +222,7 @@ describe('service-multiport-names', () => {
     });
 
   test('one port without a name, and two with their own names, pass', () => {
-    expect(findings(serviceMultiportNames, sound().objects)).toEqual([]);
+    expect(findings(serviceMultiportNames, validSet().objects)).toEqual([]);
     expect(ports({ port: 80 })).toEqual([]);
     expect(ports({ name: 'a', port: 80 }, { name: 'b', port: 81 })).toEqual([]);
   });
@@ -258,7 +258,7 @@ describe('service-multiport-names', () => {
 
 describe('service-name-dns1035', () => {
   test('a name that starts with a letter passes', () => {
-    expect(findings(serviceNameDns1035, sound().objects)).toEqual([]);
+    expect(findings(serviceNameDns1035, validSet().objects)).toEqual([]);
   });
 
   const named = (name: unknown, minor: number) =>
@@ -360,7 +360,7 @@ describe('service-name-dns1035', () => {
 
 describe('service-name-label', () => {
   test('a bare Service name passes, and a missing one is left to another rule', () => {
-    expect(findings(serviceNameLabel, sound().objects)).toEqual([]);
+    expect(findings(serviceNameLabel, validSet().objects)).toEqual([]);
     expect(
       afterChange(serviceNameLabel, ({ set }) => {
         set.spec.serviceName = '0-web';
@@ -412,7 +412,7 @@ describe('service-port-name-format', () => {
     });
 
   test('labels, short target port names and qualified protocols pass, and so do omitted ones', () => {
-    expect(findings(servicePortNameFormat, sound().objects)).toEqual([]);
+    expect(findings(servicePortNameFormat, validSet().objects)).toEqual([]);
     expect(port({ name: 'a'.repeat(63), targetPort: 'a23456789-12345', appProtocol: 'kubernetes.io/h2c' })).toEqual([]);
     expect(port({ appProtocol: 'HTTP_2.0' })).toEqual([]);
     expect(port({ name: null, targetPort: 80, appProtocol: null })).toEqual([]);
@@ -477,8 +477,8 @@ describe('service-type-fields', () => {
       minor,
     );
 
-  test('the sound set passes, and so does every type with the fields that it may have', () => {
-    expect(findings(serviceTypeFields, sound().objects)).toEqual([]);
+  test('the valid set passes, and so does every type with the fields that it may have', () => {
+    expect(findings(serviceTypeFields, validSet().objects)).toEqual([]);
     const good = [
       {},
       { type: 'ClusterIP', sessionAffinity: 'ClientIP' },
@@ -563,18 +563,18 @@ describe('service-type-fields', () => {
   });
 
   test('externalTrafficPolicy needs a type that clients outside reach; from 1.29 on external addresses will do', () => {
-    const told = (spec: any, minor: number) =>
+    const reported = (spec: any, minor: number) =>
       client({ externalTrafficPolicy: 'Local', ...spec }, minor).map(({ message }) => message.split(';')[0]);
     const outside = { externalIPs: ['198.18.0.1'] };
-    expect([28, 29, 36].map((minor) => told(outside, minor))).toEqual([
+    expect([28, 29, 36].map((minor) => reported(outside, minor))).toEqual([
       ['externalTrafficPolicy "Local" is set on type ClusterIP'],
       [],
       [],
     ]);
-    expect(told({ ...outside, type: 'ExternalName', externalName: 'a.example.com' }, 36)).toEqual([
+    expect(reported({ ...outside, type: 'ExternalName', externalName: 'a.example.com' }, 36)).toEqual([
       'externalTrafficPolicy "Local" is set on type ExternalName',
     ]);
-    expect(told({ ...outside, externalTrafficPolicy: 'local' }, 36)).toEqual(['externalTrafficPolicy is "local"']);
+    expect(reported({ ...outside, externalTrafficPolicy: 'local' }, 36)).toEqual(['externalTrafficPolicy is "local"']);
   });
 
   test('node ports that a server gives out by default pass, and so does the choice left to it', () => {

@@ -17,11 +17,11 @@ import {
 } from '../../../src/rules/constraints/stateful-set';
 import { pdbSelectorMatches } from '../../../src/rules/disruption/pdb-selector-matches';
 import { selectorMatchesTemplate } from '../../../src/rules/identity/selector-matches-template';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('annotation-keys-valid', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(annotationKeysValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(annotationKeysValid, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['a b', 'a/b/c', '', '/a', 'x/', 'a'.repeat(64)])(
@@ -55,22 +55,22 @@ describe('annotation-keys-valid', () => {
   test.each([
     [
       'the set',
-      ({ set }: SoundSet, annotations: object) => {
+      ({ set }: ValidSet, annotations: object) => {
         set.metadata.annotations = annotations;
       },
       'metadata.annotations',
     ],
     [
       'the template',
-      ({ set }: SoundSet, annotations: object) => {
+      ({ set }: ValidSet, annotations: object) => {
         set.spec.template.metadata.annotations = annotations;
       },
       'spec.template.metadata.annotations',
     ],
   ])('fails annotations of %s that have more than 262144 bytes in total, keys and values', (_, write, path) => {
-    const told = (annotations: object) => afterChange(annotationKeysValid, (s) => write(s, annotations));
-    expect(told({ a: 'x'.repeat(262142), b: '' })).toEqual([]);
-    expect(told({ a: 'x'.repeat(131070), b: 'x'.repeat(131073) })).toMatchObject([
+    const reported = (annotations: object) => afterChange(annotationKeysValid, (s) => write(s, annotations));
+    expect(reported({ a: 'x'.repeat(262142), b: '' })).toEqual([]);
+    expect(reported({ a: 'x'.repeat(131070), b: 'x'.repeat(131073) })).toMatchObject([
       {
         path,
         acknowledgeable: false,
@@ -78,8 +78,8 @@ describe('annotation-keys-valid', () => {
       },
     ]);
     // Bytes count, and not letters.
-    expect(told({ a: '\u00e9'.repeat(131071) })).toEqual([]);
-    expect(told({ a: '\u00e9'.repeat(131072) })).toHaveLength(1);
+    expect(reported({ a: '\u00e9'.repeat(131071) })).toEqual([]);
+    expect(reported({ a: '\u00e9'.repeat(131072) })).toHaveLength(1);
   });
 });
 
@@ -89,8 +89,8 @@ describe('max-unavailable-valid', () => {
       set.spec.updateStrategy = { type, rollingUpdate: { maxUnavailable } };
     });
 
-  test('the sound set passes, and so do numbers from 1 on and percentages', () => {
-    expect(findings(maxUnavailableValid, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do numbers from 1 on and percentages', () => {
+    expect(findings(maxUnavailableValid, validSet().objects)).toEqual([]);
     expect([1, 3, '1%', '100%', null].flatMap((value) => given(value))).toEqual([]);
   });
 
@@ -130,8 +130,8 @@ describe('max-unavailable-valid', () => {
 });
 
 describe('min-ready-seconds-nonnegative', () => {
-  test('the sound set passes', () => {
-    expect(findings(minReadySecondsNonnegative, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(minReadySecondsNonnegative, validSet().objects)).toEqual([]);
   });
 
   test('fails a negative number, which the API server refuses', () => {
@@ -156,7 +156,7 @@ describe('min-ready-seconds-nonnegative', () => {
 
 describe('ordinals-nonnegative', () => {
   test('numbers from zero on pass, and so do omitted ones', () => {
-    expect(findings(ordinalsNonnegative, sound().objects)).toEqual([]);
+    expect(findings(ordinalsNonnegative, validSet().objects)).toEqual([]);
     expect(
       afterChange(ordinalsNonnegative, ({ set }) => {
         set.spec.replicas = 0;
@@ -203,8 +203,8 @@ describe('ordinals-nonnegative', () => {
 });
 
 describe('pdb-api-version', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbApiVersion, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbApiVersion, validSet().objects)).toEqual([]);
   });
 
   const version = (apiVersion: any) =>
@@ -236,8 +236,8 @@ describe('pdb-api-version', () => {
 });
 
 describe('pdb-one-field', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbOneField, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbOneField, validSet().objects)).toEqual([]);
   });
 
   const fields = (given: any) =>
@@ -266,8 +266,8 @@ describe('pdb-one-field', () => {
 });
 
 describe('pdb-unhealthy-policy-value', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbUnhealthyPolicyValue, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbUnhealthyPolicyValue, validSet().objects)).toEqual([]);
   });
 
   const policy = (unhealthyPodEvictionPolicy: any) =>
@@ -299,8 +299,8 @@ describe('pdb-unhealthy-policy-value', () => {
 });
 
 describe('pdb-value-format', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbValueFormat, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbValueFormat, validSet().objects)).toEqual([]);
   });
 
   const value = (maxUnavailable: any) =>
@@ -341,8 +341,8 @@ describe('pdb-value-format', () => {
 });
 
 describe('pod-management-policy-valid', () => {
-  test('the sound set passes', () => {
-    expect(findings(podManagementPolicyValid, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(podManagementPolicyValid, validSet().objects)).toEqual([]);
   });
 
   test('a missing policy, an empty one and both known ones pass', () => {
@@ -369,8 +369,8 @@ describe('pod-management-policy-valid', () => {
 });
 
 describe('revision-history-nonnegative', () => {
-  test('the sound set passes', () => {
-    expect(findings(revisionHistoryNonnegative, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(revisionHistoryNonnegative, validSet().objects)).toEqual([]);
   });
 
   test('fails a negative limit, which crashes the controller manager of 1.28', () => {
@@ -412,8 +412,8 @@ describe('revision-history-nonnegative', () => {
 describe('selector-valid', () => {
   const WRONG = { matchExpressions: [{ key: 'app', operator: 'Equals', values: ['web'] }] };
 
-  test('the sound set passes', () => {
-    expect(findings(selectorValid, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(selectorValid, validSet().objects)).toEqual([]);
   });
 
   test('fails an operator that does not exist, in the selector of the set', () => {
@@ -492,7 +492,7 @@ describe('selector-valid', () => {
 
 describe('sts-name-dns-label', () => {
   test('a name of lower-case letters, digits and inner hyphens passes, also one that starts with a digit', () => {
-    expect(findings(stsNameDnsLabel, sound().objects)).toEqual([]);
+    expect(findings(stsNameDnsLabel, validSet().objects)).toEqual([]);
     expect(
       afterChange(stsNameDnsLabel, ({ set }) => {
         set.metadata.name = '0-web-1';
@@ -546,7 +546,7 @@ describe('sts-name-max-52', () => {
         set.metadata.name = 'a'.repeat(52);
       }),
     ).toEqual([]);
-    expect(findings(stsNameMax52, sound().objects)).toEqual([]);
+    expect(findings(stsNameMax52, validSet().objects)).toEqual([]);
   });
 
   test('fails a name of 53 characters, which the API server accepts and no pod survives', () => {
@@ -579,8 +579,8 @@ describe('sts-name-max-52', () => {
 });
 
 describe('update-strategy-valid', () => {
-  test('the sound set passes', () => {
-    expect(findings(updateStrategyValid, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(updateStrategyValid, validSet().objects)).toEqual([]);
   });
 
   const strategy = (updateStrategy: any) =>

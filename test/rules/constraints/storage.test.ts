@@ -16,7 +16,7 @@ import {
   mountSubpathRelative,
   volumeValid,
 } from '../../../src/rules/constraints/volumes';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('mount-options-valid', () => {
   const AT = 'spec.template.spec.containers[0].volumeMounts[0]';
@@ -30,8 +30,8 @@ describe('mount-options-valid', () => {
       minor,
     );
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountOptionsValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountOptionsValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails Bidirectional of a container that is not privileged', () => {
@@ -57,8 +57,8 @@ describe('mount-options-valid', () => {
 });
 
 describe('mount-path-absolute', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathAbsolute, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountPathAbsolute, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['data', './d', 'C:\\data'])('fails the path %s, which every version accepts', (mountPath) => {
@@ -74,7 +74,7 @@ describe('mount-path-absolute', () => {
   });
 
   test('fails a mount without a path, which 1.34 and later reject', () => {
-    const change = ({ container }: SoundSet) => {
+    const change = ({ container }: ValidSet) => {
       delete container.volumeMounts[0].mountPath;
     };
     expect(afterChange(mountPathAbsolute, change)).toMatchObject([
@@ -115,12 +115,12 @@ describe('mount-path-absolute', () => {
 });
 
 describe('mount-subpath-relative', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountSubpathRelative, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountSubpathRelative, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['/x', '../x', 'a/../b', '..'])('fails the subPath %s', (subPath) => {
-    const change = ({ container }: SoundSet) => {
+    const change = ({ container }: ValidSet) => {
       container.volumeMounts[0].subPath = subPath;
     };
     expect(afterChange(mountSubpathRelative, change)).toMatchObject([
@@ -159,8 +159,8 @@ describe('mount-subpath-relative', () => {
 });
 
 describe('pvc-retention-values', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcRetentionValues, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(pvcRetentionValues, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails delete in lower case, which every version rejects', () => {
@@ -199,8 +199,8 @@ describe('pvc-retention-values', () => {
 });
 
 describe('vct-access-mode-value', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctAccessModeValue, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctAccessModeValue, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails RWO and says what it stands for', () => {
@@ -229,12 +229,12 @@ describe('vct-access-mode-value', () => {
 });
 
 describe('vct-access-modes', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctAccessModes, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctAccessModes, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([undefined, null, []])('fails %p for access modes', (modes) => {
-    const change = ({ claim }: SoundSet) => {
+    const change = ({ claim }: ValidSet) => {
       claim.spec.accessModes = modes;
     };
     expect(afterChange(vctAccessModes, change)).toMatchObject([
@@ -266,8 +266,8 @@ describe('vct-data-source', () => {
       minor,
     );
 
-  test('the sound set passes, and so do a claim, a VolumeSnapshot and what dataSourceRef says', () => {
-    expect(findings(vctDataSource, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do a claim, a VolumeSnapshot and what dataSourceRef says', () => {
+    expect(findings(vctDataSource, validSet().objects)).toEqual([]);
     expect(from({ kind: 'PersistentVolumeClaim', name: 'old' })).toEqual([]);
     expect(from({ kind: 'VolumeSnapshot', name: 'monday', apiGroup: 'snapshot.storage.k8s.io' })).toEqual([]);
     expect(
@@ -319,8 +319,8 @@ describe('vct-data-source', () => {
 });
 
 describe('vct-metadata-labels-valid', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctMetadataLabelsValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctMetadataLabelsValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a label value with a blank, which even 1.36 accepts', () => {
@@ -377,8 +377,8 @@ describe('vct-metadata-labels-valid', () => {
 });
 
 describe('vct-name-label', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctNameLabel, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctNameLabel, validSet().objects, minor))).toEqual([]);
   });
 
   test('a name of 63 characters is accepted', () => {
@@ -390,7 +390,7 @@ describe('vct-name-label', () => {
   });
 
   test.each(['Data', 'da.ta', 'd'.repeat(64), 'data-', '', undefined])('fails the name %p', (name) => {
-    const change = ({ claim }: SoundSet) => {
+    const change = ({ claim }: ValidSet) => {
       claim.metadata.name = name;
     };
     expect(afterChange(vctNameLabel, change)).toMatchObject([
@@ -401,8 +401,8 @@ describe('vct-name-label', () => {
 });
 
 describe('vct-rwop-exclusive', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctRwopExclusive, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctRwopExclusive, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails ReadWriteOncePod beside another mode', () => {
@@ -428,8 +428,8 @@ describe('vct-rwop-exclusive', () => {
 });
 
 describe('vct-storage-class-name', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctStorageClassName, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctStorageClassName, validSet().objects, minor))).toEqual([]);
   });
 
   test('a class that is named right, and none at all, are accepted', () => {
@@ -446,7 +446,7 @@ describe('vct-storage-class-name', () => {
   });
 
   test('fails a class that no class can be named', () => {
-    const change = ({ claim }: SoundSet) => {
+    const change = ({ claim }: ValidSet) => {
       claim.spec.storageClassName = 'Fast_SSD';
     };
     expect(afterChange(vctStorageClassName, change)).toMatchObject([
@@ -484,8 +484,8 @@ describe('vct-storage-class-name', () => {
 });
 
 describe('vct-storage-request', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctStorageRequest, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctStorageRequest, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['1Gi', '0.5Ti', '1e9', 1073741824, ' 5G '])('a request of %p is accepted', (storage) => {
@@ -497,7 +497,7 @@ describe('vct-storage-request', () => {
   });
 
   test.each(['0', '-1Gi', 0, null])('fails a request of %p, from 1.34 on at the apply', (storage) => {
-    const change = ({ claim }: SoundSet) => {
+    const change = ({ claim }: ValidSet) => {
       claim.spec.resources.requests.storage = storage;
     };
     expect(afterChange(vctStorageRequest, change)).toMatchObject([
@@ -507,7 +507,7 @@ describe('vct-storage-request', () => {
   });
 
   test.each(['10GB', '10gi', 'ten', '', true])('fails a request of %p, which no version can read', (storage) => {
-    const change = ({ claim }: SoundSet) => {
+    const change = ({ claim }: ValidSet) => {
       claim.spec.resources.requests.storage = storage;
     };
     expect(afterChange(vctStorageRequest, change)).toMatchObject([{ acknowledgeable: false }]);
@@ -558,7 +558,7 @@ describe('vct-volume-mode', () => {
     );
 
   test('Filesystem, Block and nothing pass', () => {
-    expect(findings(vctVolumeMode, sound().objects)).toEqual([]);
+    expect(findings(vctVolumeMode, validSet().objects)).toEqual([]);
     expect([mode('Block'), mode(undefined), mode(null)]).toEqual([[], [], []]);
   });
 
@@ -597,7 +597,7 @@ describe('volume-valid', () => {
     );
 
   test('a pod without volumes passes, and so do volumes with one source each', () => {
-    expect(findings(volumeValid, sound().objects)).toEqual([]);
+    expect(findings(volumeValid, validSet().objects)).toEqual([]);
     for (const source of [
       { emptyDir: {} },
       { configMap: { name: 'x' } },

@@ -9,11 +9,11 @@ import { pdbSingleReplica } from '../../../src/rules/disruption/pdb-single-repli
 import { pdbSomeField } from '../../../src/rules/disruption/pdb-some-field';
 import { pdbUnhealthyPolicy } from '../../../src/rules/disruption/pdb-unhealthy-policy';
 import { quorumSize } from '../../../src/rules/disruption/quorum-size';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('pdb-counts-ready', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbCountsReady, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbCountsReady, validSet().objects)).toEqual([]);
   });
 
   test('fails minReadySeconds under a budget with an information, as a drain does not wait for it', () => {
@@ -57,8 +57,8 @@ describe('pdb-counts-ready', () => {
 });
 
 describe('pdb-hpa', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbHpa, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbHpa, validSet().objects)).toEqual([]);
   });
 
   const autoscaler = (minReplicas: any) => ({
@@ -113,8 +113,8 @@ describe('pdb-hpa', () => {
 });
 
 describe('pdb-never-evictable', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbNeverEvictable, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbNeverEvictable, validSet().objects)).toEqual([]);
   });
 
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
@@ -204,8 +204,8 @@ describe('pdb-never-evictable', () => {
 });
 
 describe('pdb-no-protection', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbNoProtection, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbNoProtection, validSet().objects)).toEqual([]);
   });
 
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
@@ -252,8 +252,8 @@ describe('pdb-no-protection', () => {
 });
 
 describe('pdb-not-for-rollouts', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbNotForRollouts, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbNotForRollouts, validSet().objects)).toEqual([]);
   });
 
   const second = (objects: any[], change: (set: any) => void = () => {}) => {
@@ -308,8 +308,8 @@ describe('pdb-not-for-rollouts', () => {
 });
 
 describe('pdb-percent-rounding', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbPercentRounding, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbPercentRounding, validSet().objects)).toEqual([]);
   });
 
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
@@ -372,8 +372,8 @@ describe('pdb-percent-rounding', () => {
 });
 
 describe('pdb-quorum', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbQuorum, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbQuorum, validSet().objects)).toEqual([]);
   });
 
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
@@ -451,8 +451,8 @@ describe('pdb-quorum', () => {
 });
 
 describe('pdb-single-replica', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbSingleReplica, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbSingleReplica, validSet().objects)).toEqual([]);
   });
 
   const budget = (given: any, replicas: any = 3, members = 'independent') =>
@@ -502,8 +502,8 @@ describe('pdb-single-replica', () => {
 });
 
 describe('pdb-some-field', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbSomeField, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbSomeField, validSet().objects)).toEqual([]);
   });
 
   test('fails a budget with neither field, which blocks every eviction', () => {
@@ -559,8 +559,8 @@ describe('pdb-some-field', () => {
 });
 
 describe('pdb-unhealthy-policy', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbUnhealthyPolicy, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbUnhealthyPolicy, validSet().objects)).toEqual([]);
   });
 
   test('fails a missing policy with an information, as the default may block drains', () => {
@@ -595,7 +595,7 @@ describe('pdb-unhealthy-policy', () => {
 
   test('many budgets are one finding, which names the others', () => {
     const objects = ['a', 'b', 'c'].flatMap((name) => {
-      const made = sound(name);
+      const made = validSet(name);
       delete made.budget.spec.unhealthyPodEvictionPolicy;
       return made.objects;
     });

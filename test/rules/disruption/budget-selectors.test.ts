@@ -7,7 +7,7 @@ import { pdbSelectorMatches } from '../../../src/rules/disruption/pdb-selector-m
 import { pdbSelectorNull } from '../../../src/rules/disruption/pdb-selector-null';
 import { pdbUnmanagedPods } from '../../../src/rules/disruption/pdb-unmanaged-pods';
 import { judge } from '../../../src/rules/runner/run';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 const workload = (kind: string, labels: any, namespace = 'prod') => ({
   apiVersion: 'apps/v1',
@@ -17,8 +17,8 @@ const workload = (kind: string, labels: any, namespace = 'prod') => ({
 });
 
 describe('pdb-namespace', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbNamespace, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbNamespace, validSet().objects)).toEqual([]);
   });
 
   test('fails a budget in another namespace than the pods that it selects', () => {
@@ -81,13 +81,13 @@ describe('pdb-namespace', () => {
   });
 
   test('two namespaces with a set and a budget each pass', () => {
-    const staging = sound().objects;
+    const staging = validSet().objects;
     for (const object of staging) object.metadata.namespace = 'staging';
-    expect(findings(pdbNamespace, [...sound().objects, ...staging])).toEqual([]);
+    expect(findings(pdbNamespace, [...validSet().objects, ...staging])).toEqual([]);
   });
 
   test('a budget without a namespace passes where the set has none either', () => {
-    const bare = sound().objects;
+    const bare = validSet().objects;
     for (const object of bare) delete object.metadata.namespace;
     expect(findings(pdbNamespace, bare)).toEqual([]);
   });
@@ -107,8 +107,8 @@ describe('pdb-namespace', () => {
 });
 
 describe('pdb-overlap', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbOverlap, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbOverlap, validSet().objects)).toEqual([]);
   });
 
   const another = (change: (budget: any) => void = () => {}) =>
@@ -194,8 +194,8 @@ describe('pdb-overlap', () => {
 });
 
 describe('pdb-present', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbPresent, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbPresent, validSet().objects)).toEqual([]);
   });
 
   const autoscaler = (minReplicas: any) => ({
@@ -308,8 +308,8 @@ describe('pdb-present', () => {
 });
 
 describe('pdb-selector-empty', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbSelectorEmpty, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbSelectorEmpty, validSet().objects)).toEqual([]);
   });
 
   const selector = (given: any) =>
@@ -353,8 +353,8 @@ describe('pdb-selector-empty', () => {
 });
 
 describe('pdb-selector-exact', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbSelectorExact, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbSelectorExact, validSet().objects)).toEqual([]);
   });
 
   test('fails a budget that counts the pods of a Deployment with those of the set', () => {
@@ -448,8 +448,8 @@ describe('pdb-selector-exact', () => {
 });
 
 describe('pdb-selector-matches', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbSelectorMatches, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbSelectorMatches, validSet().objects)).toEqual([]);
   });
 
   const selector = (given: any, ...more: any[]) =>
@@ -521,7 +521,7 @@ describe('pdb-selector-matches', () => {
 
   test('a selector that looks like no set may be for a workload from elsewhere: a warning, and an error in a closed world', () => {
     const strange = (name: string, labels: any) => {
-      const s = sound();
+      const s = validSet();
       Object.assign(s.budget, {
         metadata: { name, namespace: 'prod' },
         spec: { ...s.budget.spec, selector: { matchLabels: labels } },
@@ -547,8 +547,8 @@ describe('pdb-selector-matches', () => {
 });
 
 describe('pdb-selector-null', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbSelectorNull, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbSelectorNull, validSet().objects)).toEqual([]);
   });
 
   const selector = (given: any) =>
@@ -597,8 +597,8 @@ describe('pdb-selector-null', () => {
 });
 
 describe('pdb-unmanaged-pods', () => {
-  test('the sound set passes', () => {
-    expect(findings(pdbUnmanagedPods, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(pdbUnmanagedPods, validSet().objects)).toEqual([]);
   });
 
   const pod = (metadata: any = {}) => ({

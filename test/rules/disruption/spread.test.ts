@@ -3,11 +3,11 @@ import { spreadMatchLabelKeys } from '../../../src/rules/disruption/spread-match
 import { spreadPresent } from '../../../src/rules/disruption/spread-present';
 import { spreadSelectorSelf } from '../../../src/rules/disruption/spread-selector-self';
 import { judge } from '../../../src/rules/runner/run';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('required-anti-affinity-capacity', () => {
-  test('the sound set passes', () => {
-    expect(findings(requiredAntiAffinityCapacity, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(requiredAntiAffinityCapacity, validSet().objects)).toEqual([]);
   });
 
   const anti = (term: any, change: (set: any) => void = () => {}) =>
@@ -48,8 +48,8 @@ describe('required-anti-affinity-capacity', () => {
 });
 
 describe('spread-match-label-keys', () => {
-  test('the sound set passes', () => {
-    expect(findings(spreadMatchLabelKeys, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(spreadMatchLabelKeys, validSet().objects)).toEqual([]);
   });
 
   const keys = (matchLabelKeys: any) =>
@@ -88,8 +88,8 @@ describe('spread-match-label-keys', () => {
 });
 
 describe('spread-present', () => {
-  test('the sound set passes', () => {
-    expect(findings(spreadPresent, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(spreadPresent, validSet().objects)).toEqual([]);
   });
 
   test('fails three replicas that nothing spreads', () => {
@@ -194,8 +194,8 @@ describe('spread-present', () => {
 });
 
 describe('spread-selector-self', () => {
-  test('the sound set passes', () => {
-    expect(findings(spreadSelectorSelf, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(spreadSelectorSelf, validSet().objects)).toEqual([]);
   });
 
   const constraint = (labelSelector: any) =>
@@ -322,7 +322,7 @@ describe('spread-selector-self', () => {
 
   const severity = (labelSelector: any, closedWorld: boolean, change: (s: any) => void = () => {}) => {
     const spread = (term: 'constraint' | 'anti-affinity') => {
-      const s = sound();
+      const s = validSet();
       if (term === 'constraint') {
         s.pod.topologySpreadConstraints[0].labelSelector = labelSelector;
       } else {

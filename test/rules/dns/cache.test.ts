@@ -11,7 +11,7 @@ import { corefileTtlRaised } from '../../../src/rules/dns/corefile-ttl-raised';
 import { dnsNegativeCache } from '../../../src/rules/dns/dns-negative-cache';
 import { judge } from '../../../src/rules/runner/run';
 import { ACCEPTED, REFUSED } from '../cache-option-cases';
-import { findings, parse, sound, SOUND, SoundSet } from '../harness';
+import { findings, parse, validSet, VALID, ValidSet } from '../harness';
 import { configMap, corefile, holdsForPage, ofCorefile, ofKeys, places } from '../page';
 
 describe('corefile-cache-in-override', () => {
@@ -317,12 +317,12 @@ describe('dns-negative-cache', () => {
     ),
   });
 
-  const together = ({ set }: SoundSet) => {
+  const together = ({ set }: ValidSet) => {
     set.metadata.annotations = { 'cdk8s-stateful.dev/bootstrap': 'together' };
     set.spec.podManagementPolicy = 'Parallel';
   };
-  const with30 = (change: (s: SoundSet) => void, cache = '  cache 30', ttl = 30) => {
-    const s = sound();
+  const with30 = (change: (s: ValidSet) => void, cache = '  cache 30', ttl = 30) => {
+    const s = validSet();
     change(s);
     s.objects.push(configMap('coredns', { Corefile: corefile(cache, ttl) }));
     return findings(dnsNegativeCache, s.objects);
@@ -352,7 +352,7 @@ describe('dns-negative-cache', () => {
     expect(with30(together, '  cache 30 {\n    denial 9984 5\n  }')).toEqual([]);
     expect(with30(together, '')).toEqual([]);
     expect(with30(together, '  cache 30', 5)).toEqual([]);
-    const s = sound();
+    const s = validSet();
     together(s);
     expect(
       findings(dnsNegativeCache, [
@@ -363,9 +363,9 @@ describe('dns-negative-cache', () => {
   });
 
   test('a set judged among many is found as it is alone', () => {
-    const s = sound();
+    const s = validSet();
     together(s);
-    const others = parse(SOUND.replace(/\bweb\b/g, 'db'));
+    const others = parse(VALID.replace(/\bweb\b/g, 'db'));
     const found = judge([...others, ...s.objects, configMap('coredns', { Corefile: corefile('  cache 30') })], RULES, {
       minor: 28,
       clusterDomain: 'cluster.local',

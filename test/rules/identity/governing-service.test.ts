@@ -10,11 +10,11 @@ import { publishNotReadyAddresses } from '../../../src/rules/identity/publish-no
 import { serviceNameSet } from '../../../src/rules/identity/service-name-set';
 import { judge } from '../../../src/rules/runner/run';
 import { allAfterChange } from '../all-rules';
-import { afterChange, findings, parse, sound, SOUND } from '../harness';
+import { afterChange, findings, parse, validSet, VALID } from '../harness';
 
 describe('governing-service-exists', () => {
   test('a rendered Service of that name in the same namespace passes', () => {
-    expect(findings(governingServiceExists, sound().objects)).toEqual([]);
+    expect(findings(governingServiceExists, validSet().objects)).toEqual([]);
   });
 
   test('fails with a warning when no such Service is rendered, for it may be rendered elsewhere', () => {
@@ -106,7 +106,7 @@ describe('governing-service-exists', () => {
 
   test('an only pod that nobody calls by its name does without: an information, and an error in a closed world', () => {
     const single = (args: string[], closedWorld = false) => {
-      const { objects, set, container } = sound();
+      const { objects, set, container } = validSet();
       set.spec.replicas = 1;
       container.args = args;
       return judge(objects.slice(1), [governingServiceExists], {
@@ -121,7 +121,7 @@ describe('governing-service-exists', () => {
 
 describe('governing-service-headless', () => {
   test('clusterIP None passes', () => {
-    expect(findings(governingServiceHeadless, sound().objects)).toEqual([]);
+    expect(findings(governingServiceHeadless, validSet().objects)).toEqual([]);
   });
 
   test('fails a governing Service with a virtual IP, whose name resolves to it instead of the pods, where a pod is called by its name', () => {
@@ -164,11 +164,11 @@ describe('governing-service-headless', () => {
   });
 
   test('a set judged among many has the severity that it has alone', () => {
-    const one = sound();
+    const one = validSet();
     delete one.service.spec.clusterIP;
     const objects = [
       ...one.objects,
-      ...parse(SOUND.replace(/\bweb\b/g, 'db')),
+      ...parse(VALID.replace(/\bweb\b/g, 'db')),
       {
         apiVersion: 'v1',
         kind: 'ConfigMap',
@@ -253,8 +253,8 @@ describe('governing-service-headless', () => {
 });
 
 describe('governing-service-namespace', () => {
-  test('the sound set passes, and so does one whose Service is not rendered', () => {
-    expect(findings(governingServiceNamespace, sound().objects)).toEqual([]);
+  test('the valid set passes, and so does one whose Service is not rendered', () => {
+    expect(findings(governingServiceNamespace, validSet().objects)).toEqual([]);
     expect(
       afterChange(governingServiceNamespace, ({ objects }) => {
         objects.shift();
@@ -303,7 +303,7 @@ describe('governing-service-namespace', () => {
 
   test('a Service that has a set of its own there is no sign of a mistake, and the missing one may be in the cluster', () => {
     const objects = () => {
-      const [one, two] = [sound(), sound()];
+      const [one, two] = [validSet(), validSet()];
       for (const object of two.objects) object.metadata.namespace = 'staging';
       one.container.image = 'example/db:1';
       return [...one.objects.filter(({ kind }) => kind !== 'Service'), ...two.objects];
@@ -321,7 +321,7 @@ describe('governing-service-namespace', () => {
 
 describe('governing-service-not-externalname', () => {
   test('a ClusterIP Service passes, with its type written or not', () => {
-    expect(findings(governingServiceNotExternalname, sound().objects)).toEqual([]);
+    expect(findings(governingServiceNotExternalname, validSet().objects)).toEqual([]);
     expect(
       afterChange(governingServiceNotExternalname, ({ service }) => {
         service.spec.type = 'ClusterIP';
@@ -366,7 +366,7 @@ describe('governing-service-not-externalname', () => {
 
 describe('headless-port-named', () => {
   test('a named port passes, and so does a Service without ports', () => {
-    expect(findings(headlessPortNamed, sound().objects)).toEqual([]);
+    expect(findings(headlessPortNamed, validSet().objects)).toEqual([]);
     expect(
       afterChange(headlessPortNamed, ({ service }) => {
         delete service.spec.ports;
@@ -414,7 +414,7 @@ describe('headless-port-remap', () => {
     });
 
   test('equal numbers, no targetPort, and the name of a port with that number pass', () => {
-    expect(findings(headlessPortRemap, sound().objects)).toEqual([]);
+    expect(findings(headlessPortRemap, validSet().objects)).toEqual([]);
     expect(port({ name: 'http', port: 80 })).toEqual([]);
     expect(port({ name: 'http', port: 80, targetPort: 'http' })).toEqual([]);
   });
@@ -466,7 +466,7 @@ describe('headless-service-unreferenced', () => {
     );
 
   test('the governing Service passes', () => {
-    expect(findings(headlessServiceUnreferenced, sound().objects)).toEqual([]);
+    expect(findings(headlessServiceUnreferenced, validSet().objects)).toEqual([]);
   });
 
   test('fails a headless Service that selects the pods and is not their serviceName', () => {
@@ -537,7 +537,7 @@ describe('headless-target-port-exists', () => {
     });
 
   test('a number and the name of a declared port pass', () => {
-    expect(findings(headlessTargetPortExists, sound().objects)).toEqual([]);
+    expect(findings(headlessTargetPortExists, validSet().objects)).toEqual([]);
     expect(port({ port: 80, targetPort: 'http' })).toEqual([]);
   });
 
@@ -601,7 +601,7 @@ describe('headless-target-port-exists', () => {
 
 describe('publish-not-ready-addresses', () => {
   test('a set that declares nothing passes, also one of several members in parallel', () => {
-    expect(findings(publishNotReadyAddresses, sound().objects)).toEqual([]);
+    expect(findings(publishNotReadyAddresses, validSet().objects)).toEqual([]);
     expect(
       afterChange(publishNotReadyAddresses, ({ set }) => {
         set.spec.podManagementPolicy = 'Parallel';
@@ -710,7 +710,7 @@ describe('publish-not-ready-addresses', () => {
 
 describe('service-name-set', () => {
   test('a set that names its Service passes', () => {
-    expect(findings(serviceNameSet, sound().objects)).toEqual([]);
+    expect(findings(serviceNameSet, validSet().objects)).toEqual([]);
   });
 
   test('fails a set without serviceName beside the headless Service that was made for it', () => {

@@ -8,7 +8,7 @@ import { selectorNotEmpty } from '../../../src/rules/identity/selector-not-empty
 import { statefulSetKind } from '../../../src/rules/identity/stateful-set-kind';
 import { templateHostnameIgnored } from '../../../src/rules/identity/template-hostname-ignored';
 import { judge } from '../../../src/rules/runner/run';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('api-version-served', () => {
   const version = (apiVersion: unknown) =>
@@ -17,7 +17,7 @@ describe('api-version-served', () => {
     });
 
   test('apps/v1 passes', () => {
-    expect(findings(apiVersionServed, sound().objects)).toEqual([]);
+    expect(findings(apiVersionServed, validSet().objects)).toEqual([]);
   });
 
   test('fails versions that ended with Kubernetes 1.15, whose selector nobody fills in any more', () => {
@@ -171,8 +171,8 @@ describe('bare-pod-name-collision', () => {
       change(s);
     });
 
-  test('the sound set passes', () => {
-    expect(findings(barePodNameCollision, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(barePodNameCollision, validSet().objects)).toEqual([]);
   });
 
   test('fails a Pod that takes the name of a member', () => {
@@ -237,7 +237,7 @@ describe('duplicate-object', () => {
     });
 
   test('objects with names of their own pass', () => {
-    expect(findings(duplicateObject, sound().objects)).toEqual([]);
+    expect(findings(duplicateObject, validSet().objects)).toEqual([]);
   });
 
   test('fails a set that is rendered twice, at the second', () => {
@@ -341,7 +341,7 @@ describe('duplicate-object', () => {
   });
 
   test('fails two NetworkPolicies over the pods of a set, and names the first beside the second', () => {
-    const s = sound();
+    const s = validSet();
     const [first, second] = [policy('web'), policy('web')];
     s.objects.push(first, second);
     const [judged, ...others] = judge(s.objects, [duplicateObject], { minor: 28, clusterDomain: 'cluster.local' });
@@ -407,7 +407,7 @@ describe('fqdn-hostname-64', () => {
     });
 
   test('a set that does not ask for it passes, however long its names are', () => {
-    expect(findings(fqdnHostname64, sound().objects)).toEqual([]);
+    expect(findings(fqdnHostname64, validSet().objects)).toEqual([]);
     expect(asFqdn('a'.repeat(50), 3, false)).toEqual([]);
   });
 
@@ -430,7 +430,7 @@ describe('fqdn-hostname-64', () => {
 
   test('fails when the highest ordinal, or the cluster domain, makes the name too long', () => {
     expect(asFqdn('a'.repeat(35), 11)).toHaveLength(1);
-    const s = sound();
+    const s = validSet();
     s.pod.setHostnameAsFQDN = true;
     expect(findings(fqdnHostname64, s.objects, 28, 'cluster.local')).toEqual([]);
     expect(findings(fqdnHostname64, s.objects, 28, `${'a'.repeat(40)}.example`)).toHaveLength(1);
@@ -450,8 +450,8 @@ describe('object-name-valid', () => {
   const withObject = (apiVersion: string, kind: string, name: unknown, namespace: unknown = 'prod') =>
     afterChange(objectNameValid, ({ objects }) => objects.push({ apiVersion, kind, metadata: { name, namespace } }));
 
-  test('the sound set passes, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(objectNameValid, sound().objects, minor))).toEqual([]);
+  test('the valid set passes, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(objectNameValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a NetworkPolicy whose name is not a DNS subdomain, which nothing can acknowledge', () => {
@@ -537,7 +537,7 @@ describe('object-name-valid', () => {
 
 describe('pod-fqdn-253', () => {
   test('names under an ordinary cluster domain pass, also the longest', () => {
-    expect(findings(podFqdn253, sound().objects)).toEqual([]);
+    expect(findings(podFqdn253, validSet().objects)).toEqual([]);
     expect(
       afterChange(podFqdn253, ({ set }) => {
         set.metadata = { name: 'a'.repeat(52), namespace: 'b'.repeat(63) };
@@ -547,7 +547,7 @@ describe('pod-fqdn-253', () => {
   });
 
   const under = (domain: string, portName?: string) => {
-    const s = sound();
+    const s = validSet();
     s.service.spec.ports[0].name = portName;
     return findings(podFqdn253, s.objects, 28, domain);
   };
@@ -575,8 +575,8 @@ describe('pod-fqdn-253', () => {
 });
 
 describe('stateful-set-kind', () => {
-  test('the sound set passes, and so do other workloads with fields of their own', () => {
-    expect(findings(statefulSetKind, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do other workloads with fields of their own', () => {
+    expect(findings(statefulSetKind, validSet().objects)).toEqual([]);
     expect(
       afterChange(statefulSetKind, ({ objects }) =>
         objects.push({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'x' }, spec: { replicas: 1 } }),
@@ -629,7 +629,7 @@ describe('stateful-set-kind', () => {
 
 describe('template-hostname-ignored', () => {
   test('a template without names passes, and so does one that repeats the truth', () => {
-    expect(findings(templateHostnameIgnored, sound().objects)).toEqual([]);
+    expect(findings(templateHostnameIgnored, validSet().objects)).toEqual([]);
     expect(
       afterChange(templateHostnameIgnored, ({ set, pod }) => {
         pod.subdomain = 'web';

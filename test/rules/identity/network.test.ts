@@ -5,7 +5,7 @@ import { networkPolicyAdmitsClients } from '../../../src/rules/identity/network-
 import { networkPolicyAdmitsMembers } from '../../../src/rules/identity/network-policy-admits-members';
 import { networkPolicySelectsPods } from '../../../src/rules/identity/network-policy-selects-pods';
 import { db, rendered } from '../../support';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('dns-policy-cluster', () => {
   const policy = (fields: any, replicas = 3) =>
@@ -15,7 +15,7 @@ describe('dns-policy-cluster', () => {
     });
 
   test("no policy and the cluster's policies pass", () => {
-    expect(findings(dnsPolicyCluster, sound().objects)).toEqual([]);
+    expect(findings(dnsPolicyCluster, validSet().objects)).toEqual([]);
     expect(policy({ dnsPolicy: 'ClusterFirst' })).toEqual([]);
     expect(policy({ dnsPolicy: 'ClusterFirstWithHostNet', hostNetwork: true })).toEqual([]);
   });
@@ -65,7 +65,7 @@ describe('host-network-identity', () => {
   });
 
   test('pods off the host network pass', () => {
-    expect(findings(hostNetworkIdentity, sound().objects)).toEqual([]);
+    expect(findings(hostNetworkIdentity, validSet().objects)).toEqual([]);
     expect(host({ hostNetwork: false })).toEqual([]);
   });
 
@@ -111,7 +111,7 @@ describe('host-network-identity', () => {
 });
 
 describe('network-policy-admits-clients', () => {
-  type Sound = ReturnType<typeof sound>;
+  type ValidObjects = ReturnType<typeof validSet>;
 
   const members = { from: [{ podSelector: { matchLabels: { app: 'web' } } }] };
   const policy = (...ingress: any[]) => ({
@@ -128,8 +128,8 @@ describe('network-policy-admits-clients', () => {
   });
 
   /** What is said of a set with a Service for clients and a policy with these rules. */
-  function found(ingress: any[], service: object = {}, change: (s: Sound) => void = () => undefined) {
-    const made = sound();
+  function found(ingress: any[], service: object = {}, change: (s: ValidObjects) => void = () => undefined) {
+    const made = validSet();
     change(made);
     return findings(networkPolicyAdmitsClients, [...made.objects, clientService(service), policy(...ingress)]);
   }
@@ -258,8 +258,8 @@ describe('network-policy-admits-members', () => {
   const dns = { ports: [{ port: 53, protocol: 'UDP' }] };
 
   /** What is said of three members that know each other by name, below these policies. */
-  const found = (specs: any[], change: (s: ReturnType<typeof sound>) => void = () => undefined) => {
-    const made = sound();
+  const found = (specs: any[], change: (s: ReturnType<typeof validSet>) => void = () => undefined) => {
+    const made = validSet();
     made.container.ports = [
       { name: 'client', containerPort: 2379 },
       { name: 'peer', containerPort: 2380 },
@@ -402,7 +402,7 @@ describe('network-policy-admits-members', () => {
 describe('network-policy-selects-pods', () => {
   const found = (podSelector: any, name = 'clients', beside: any[] = []) =>
     findings(networkPolicySelectsPods, [
-      ...sound().objects,
+      ...validSet().objects,
       {
         apiVersion: 'networking.k8s.io/v1',
         kind: 'NetworkPolicy',

@@ -5,13 +5,13 @@ import { peerListDomain } from '../../../src/rules/identity/peer-list-domain';
 import { peerListMembers } from '../../../src/rules/identity/peer-list-members';
 import { peerListOrdinals } from '../../../src/rules/identity/peer-list-ordinals';
 import { familiesOf } from '../../../src/rules/runner/shortcuts/families';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('founders-are-members', () => {
-  type Sound = ReturnType<typeof sound>;
+  type ValidObjects = ReturnType<typeof validSet>;
 
   /** What is said of three members of Elasticsearch with this list, which look for each other under their own Service. */
-  const found = (list: string, change: (s: Sound) => void = () => undefined) =>
+  const found = (list: string, change: (s: ValidObjects) => void = () => undefined) =>
     afterChange(foundersAreMembers, (s) => {
       s.container.image = 'elasticsearch:9.5.2';
       s.container.env = [
@@ -68,19 +68,19 @@ describe('founders-are-members', () => {
   test.each([
     [
       'a unique name',
-      ({ container }: Sound) => {
+      ({ container }: ValidObjects) => {
         container.env.push({ name: 'node.name', value: 'first' });
       },
     ],
     [
       'an autoscaler that nobody knows the end of',
-      ({ set }: Sound) => {
+      ({ set }: ValidObjects) => {
         delete set.spec.replicas;
       },
     ],
     [
       'another server',
-      ({ container }: Sound) => {
+      ({ container }: ValidObjects) => {
         container.image = 'example/search:1';
       },
     ],
@@ -117,7 +117,7 @@ describe('founders-are-members', () => {
     ],
     ['of OpenSearch', 'cluster.initial_cluster_manager_nodes: es-0,es-1\ndiscovery.seed_hosts: web\n'],
   ])('reads the settings of a ConfigMap, %s', (_, text) => {
-    const made = sound();
+    const made = validSet();
     made.container.image = text.includes('manager')
       ? 'opensearchproject/opensearch:3.6.0'
       : 'docker.elastic.co/elasticsearch/elasticsearch:8.19.5';
@@ -138,14 +138,14 @@ describe('founders-are-members', () => {
 });
 
 describe('peer-list-complete', () => {
-  const env = (name: string, value: string, change: (s: SoundSet) => void = () => {}) =>
+  const env = (name: string, value: string, change: (s: ValidSet) => void = () => {}) =>
     afterChange(peerListComplete, (s) => {
       s.container.env = [{ name, value }];
       change(s);
     });
 
   test('a set without a list passes, and so does a list of all members', () => {
-    expect(findings(peerListComplete, sound().objects)).toEqual([]);
+    expect(findings(peerListComplete, validSet().objects)).toEqual([]);
     expect(
       env(
         'ETCD_INITIAL_CLUSTER',
@@ -263,7 +263,7 @@ describe('peer-list-domain', () => {
     });
 
   test('short names and the right full name pass, also with a final dot', () => {
-    expect(findings(peerListDomain, sound().objects)).toEqual([]);
+    expect(findings(peerListDomain, validSet().objects)).toEqual([]);
     expect(env('web-0.web,web-0.web.prod,web-0.web.prod.svc')).toEqual([]);
     expect(env('web-0.web.prod.svc.cluster.local.:80')).toEqual([]);
   });
@@ -291,7 +291,7 @@ describe('peer-list-domain', () => {
   });
 
   test('the cluster domain of the target counts, not the usual one', () => {
-    const s = sound();
+    const s = validSet();
     s.container.args = ['web-0.web.prod.svc.cluster.local'];
     expect(findings(peerListDomain, s.objects, 28, 'k8s.example')).toHaveLength(1);
     s.container.args = ['web-0.web.prod.svc.k8s.example'];
@@ -387,8 +387,8 @@ describe('peer-list-members', () => {
     });
   };
 
-  test('the sound set passes, and so do names of its members and of another set', () => {
-    expect(findings(peerListMembers, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do names of its members and of another set', () => {
+    expect(findings(peerListMembers, validSet().objects)).toEqual([]);
     expect(arg('web-0.web,web-1.web.prod.svc.cluster.local:80')).toEqual([]);
     expect(arg('zk-0.zk-headless:2181,zk-1.zk-headless.prod.svc.cluster.local:2181', withZk)).toEqual([]);
   });
@@ -444,7 +444,7 @@ describe('peer-list-members', () => {
 
   test('a name that leads to another set ties the two together', () => {
     const families = (value: string) => {
-      const s = sound();
+      const s = validSet();
       withZk(s);
       s.container.args = [value];
       s.objects.push({
@@ -575,8 +575,8 @@ describe('peer-list-members', () => {
   });
 
   test('of the own address a set that may be judged alone is judged with the Service that it names', () => {
-    const { objects, container } = sound();
-    const { objects: others } = sound();
+    const { objects, container } = validSet();
+    const { objects: others } = validSet();
     for (const object of others) object.metadata.name = 'db';
     Object.assign(others[1].spec, { serviceName: 'db' });
     const relabelled = JSON.parse(JSON.stringify(others).replaceAll('"app":"web"', '"app":"db"'));
@@ -609,7 +609,7 @@ describe('peer-list-ordinals', () => {
     });
 
   test('a set without peer names passes, and so do lists of some or all of its members', () => {
-    expect(findings(peerListOrdinals, sound().objects)).toEqual([]);
+    expect(findings(peerListOrdinals, validSet().objects)).toEqual([]);
     expect(env('web-0.web,web-1.web,web-2.web')).toEqual([]);
     expect(env('http://web-0.web.prod.svc.cluster.local:2380')).toEqual([]);
   });

@@ -4,7 +4,7 @@ import { memberSettingShared } from '../../../src/rules/identity/member-setting-
 import { ordinalsInt32 } from '../../../src/rules/identity/ordinals-int32';
 import { replicasExplicit } from '../../../src/rules/identity/replicas-explicit';
 import { replicasZero } from '../../../src/rules/identity/replicas-zero';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('autoscaler-target-exists', () => {
   const found = (
@@ -12,7 +12,7 @@ describe('autoscaler-target-exists', () => {
     { apiVersion = 'autoscaling/v2', kind = 'HorizontalPodAutoscaler', namespace = 'prod', beside = [] as any[] } = {},
   ) =>
     findings(autoscalerTargetExists, [
-      ...sound().objects,
+      ...validSet().objects,
       ...beside,
       { apiVersion, kind, metadata: { name: 'scaler', namespace }, spec: { scaleTargetRef } },
     ]);
@@ -202,7 +202,7 @@ describe('member-setting-shared', () => {
         { command: ['sh', '-c', 'KAFKA_NODE_ID=${HOSTNAME##*-} exec /etc/kafka/docker/run'] },
       ),
     ]).toEqual([[], [], []]);
-    expect(findings(memberSettingShared, sound().objects)).toEqual([]);
+    expect(findings(memberSettingShared, validSet().objects)).toEqual([]);
   });
 
   test('fails members of ZooKeeper with one number, also where it is left out', () => {
@@ -262,7 +262,7 @@ describe('ordinals-int32', () => {
     });
 
   test('ordinals up to 2147483647 pass', () => {
-    expect(findings(ordinalsInt32, sound().objects)).toEqual([]);
+    expect(findings(ordinalsInt32, validSet().objects)).toEqual([]);
     expect(from(2147483645, 3)).toEqual([]);
     expect(from(2147483647, 1)).toEqual([]);
   });
@@ -290,7 +290,7 @@ describe('ordinals-int32', () => {
 
 describe('replicas-explicit', () => {
   test('written replicas pass, also zero', () => {
-    expect(findings(replicasExplicit, sound().objects)).toEqual([]);
+    expect(findings(replicasExplicit, validSet().objects)).toEqual([]);
     expect(
       afterChange(replicasExplicit, ({ set }) => {
         set.spec.replicas = 0;

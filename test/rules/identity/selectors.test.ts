@@ -8,7 +8,7 @@ import { serviceSelectorMatchesTemplate } from '../../../src/rules/identity/serv
 import { serviceSelectorPresent } from '../../../src/rules/identity/service-selector-present';
 import { templateReservedLabels } from '../../../src/rules/identity/template-reserved-labels';
 import { workloadSelectorOverlap } from '../../../src/rules/identity/workload-selector-overlap';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('pod-index-label-min-version', () => {
   const REF = { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } };
@@ -22,7 +22,7 @@ describe('pod-index-label-min-version', () => {
     );
 
   test('a set that does not read the label passes under every version', () => {
-    expect(findings(podIndexLabelMinVersion, sound().objects, 20)).toEqual([]);
+    expect(findings(podIndexLabelMinVersion, validSet().objects, 20)).toEqual([]);
     expect(env({ fieldRef: { fieldPath: 'metadata.name' } }, 27)).toEqual([]);
   });
 
@@ -80,8 +80,8 @@ describe('selector-labels-stable', () => {
       Object.assign(set.spec.template.metadata.labels, labels);
     });
 
-  test('the sound set passes', () => {
-    expect(findings(selectorLabelsStable, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(selectorLabelsStable, validSet().objects)).toEqual([]);
   });
 
   test.each([
@@ -146,7 +146,7 @@ describe('selector-matches-template', () => {
     });
 
   test('labels and expressions that the template meets pass', () => {
-    expect(findings(selectorMatchesTemplate, sound().objects)).toEqual([]);
+    expect(findings(selectorMatchesTemplate, validSet().objects)).toEqual([]);
     expect(
       selector({
         matchExpressions: [
@@ -198,7 +198,7 @@ describe('selector-not-empty', () => {
     });
 
   test('a selector of labels or of expressions passes', () => {
-    expect(findings(selectorNotEmpty, sound().objects)).toEqual([]);
+    expect(findings(selectorNotEmpty, validSet().objects)).toEqual([]);
     expect(selector({ matchExpressions: [{ key: 'app', operator: 'Exists' }] })).toEqual([]);
   });
 
@@ -248,7 +248,7 @@ describe('selector-not-empty', () => {
 
 describe('selector-reserved-labels', () => {
   test('a selector of own labels passes', () => {
-    expect(findings(selectorReservedLabels, sound().objects)).toEqual([]);
+    expect(findings(selectorReservedLabels, validSet().objects)).toEqual([]);
   });
 
   test.each(['controller-revision-hash', 'statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index'])(
@@ -290,7 +290,7 @@ describe('selector-reserved-labels', () => {
 
 describe('service-selector-exact', () => {
   test('a selector that matches only its own set passes', () => {
-    expect(findings(serviceSelectorExact, sound().objects)).toEqual([]);
+    expect(findings(serviceSelectorExact, validSet().objects)).toEqual([]);
   });
 
   const withAnother = (change: (another: any, service: any) => void) =>
@@ -425,7 +425,7 @@ describe('service-selector-exact', () => {
 
 describe('service-selector-matches-template', () => {
   test('a selector of labels that the template carries passes, also beside further labels', () => {
-    expect(findings(serviceSelectorMatchesTemplate, sound().objects)).toEqual([]);
+    expect(findings(serviceSelectorMatchesTemplate, validSet().objects)).toEqual([]);
     expect(
       afterChange(serviceSelectorMatchesTemplate, ({ set }) => {
         set.spec.template.metadata.labels.tier = 'db';
@@ -503,7 +503,7 @@ describe('service-selector-matches-template', () => {
 
 describe('service-selector-present', () => {
   test('a governing Service with a selector passes', () => {
-    expect(findings(serviceSelectorPresent, sound().objects)).toEqual([]);
+    expect(findings(serviceSelectorPresent, validSet().objects)).toEqual([]);
   });
 
   test.each([undefined, null, {}, 'app=web', ['app']])(
@@ -579,7 +579,7 @@ describe('service-selector-present', () => {
 
 describe('template-reserved-labels', () => {
   test('a template of own labels passes', () => {
-    expect(findings(templateReservedLabels, sound().objects)).toEqual([]);
+    expect(findings(templateReservedLabels, validSet().objects)).toEqual([]);
   });
 
   test('fails a template that sets a label of the controller', () => {
@@ -619,7 +619,7 @@ describe('template-reserved-labels', () => {
 
 describe('workload-selector-overlap', () => {
   test('a set alone passes', () => {
-    expect(findings(workloadSelectorOverlap, sound().objects)).toEqual([]);
+    expect(findings(workloadSelectorOverlap, validSet().objects)).toEqual([]);
   });
 
   const withAnother = (change: (another: any) => void) =>

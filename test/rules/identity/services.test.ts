@@ -7,7 +7,7 @@ import { peerServiceSelector } from '../../../src/rules/identity/peer-service-se
 import { perPodServiceOrdinal } from '../../../src/rules/identity/per-pod-service-ordinal';
 import { perPodServiceSelector } from '../../../src/rules/identity/per-pod-service-selector';
 import { serviceAllocationUnique } from '../../../src/rules/identity/service-allocation-unique';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('client-service-hides-not-ready', () => {
   const client = (spec: any) =>
@@ -21,7 +21,7 @@ describe('client-service-hides-not-ready', () => {
     );
 
   test('the headless Service can publish, and a Service for clients that does not passes', () => {
-    expect(findings(clientServiceHidesNotReady, sound().objects)).toEqual([]);
+    expect(findings(clientServiceHidesNotReady, validSet().objects)).toEqual([]);
     expect(
       afterChange(clientServiceHidesNotReady, ({ service }) => {
         service.spec.publishNotReadyAddresses = true;
@@ -86,7 +86,7 @@ describe('client-service-selects-pods', () => {
     spec,
     beside = [],
   }: Given) => {
-    const { objects, set, service, budget } = sound();
+    const { objects, set, service, budget } = validSet();
     for (const selected of [set.spec.selector, budget.spec.selector]) selected.matchLabels = labels;
     service.spec.selector = labels;
     set.spec.template.metadata.labels = labels;
@@ -169,7 +169,7 @@ describe('client-service-selects-pods', () => {
   });
 
   test('fails app.kubernetes.io/name in place of app also when there are several sets', () => {
-    const { set: other } = sound();
+    const { set: other } = validSet();
     other.metadata.name = 'other';
     expect(
       found({ labels: { app: 'postgres' }, selector: { 'app.kubernetes.io/name': 'postgres' }, beside: [other] }),
@@ -189,7 +189,7 @@ describe('peer-service-address', () => {
     );
 
   test('a peer Service with an address passes, of any type that has one', () => {
-    expect(findings(peerServiceAddress, sound().objects)).toEqual([]);
+    expect(findings(peerServiceAddress, validSet().objects)).toEqual([]);
     expect(service('web-1-peer', {})).toEqual([]);
     expect(service('web-1-peer', { clusterIP: '10.0.0.7' })).toEqual([]);
     expect(service('web-1-peer', { type: 'NodePort' })).toEqual([]);
@@ -234,7 +234,7 @@ describe('peer-service-exists', () => {
     });
 
   test('a set without peer names passes, and so does one whose names have a Service each', () => {
-    expect(findings(peerServiceExists, sound().objects)).toEqual([]);
+    expect(findings(peerServiceExists, validSet().objects)).toEqual([]);
     expect(named('web-0-peer:80,web-1-peer.prod:80,http://web-2-peer.prod.svc.cluster.local:80', [0, 1, 2])).toEqual(
       [],
     );
@@ -372,7 +372,7 @@ describe('peer-service-not-ready', () => {
   const QUORUM = { 'cdk8s-stateful.dev/members': 'quorum' };
 
   test('a set that does not bootstrap together, and one whose peer Services publish, passes', () => {
-    expect(findings(peerServiceNotReady, sound().objects)).toEqual([]);
+    expect(findings(peerServiceNotReady, validSet().objects)).toEqual([]);
     expect(service('web-1-peer', undefined)).toEqual([]);
     expect(service('web-1-peer', true, TOGETHER)).toEqual([]);
   });
@@ -418,7 +418,7 @@ describe('peer-service-selector', () => {
   const of = (pod: string) => ({ 'app': 'web', 'statefulset.kubernetes.io/pod-name': pod });
 
   test('a peer Service that selects the pod of its name passes', () => {
-    expect(findings(peerServiceSelector, sound().objects)).toEqual([]);
+    expect(findings(peerServiceSelector, validSet().objects)).toEqual([]);
     expect(service('web-1-peer', of('web-1'))).toEqual([]);
   });
 
@@ -475,7 +475,7 @@ describe('per-pod-service-ordinal', () => {
     });
 
   test('Services for existing ordinals pass', () => {
-    expect(findings(perPodServiceOrdinal, sound().objects)).toEqual([]);
+    expect(findings(perPodServiceOrdinal, validSet().objects)).toEqual([]);
     expect(forPod('web-0')).toEqual([]);
     expect(forPod('web-2')).toEqual([]);
   });
@@ -576,7 +576,7 @@ describe('per-pod-service-selector', () => {
   const POD = { 'statefulset.kubernetes.io/pod-name': 'web-1' };
 
   test('a Service for one pod that asks for its labels, some of them or none passes', () => {
-    expect(findings(perPodServiceSelector, sound().objects)).toEqual([]);
+    expect(findings(perPodServiceSelector, validSet().objects)).toEqual([]);
     expect(selecting({ app: 'web', ...POD })).toEqual([]);
     expect(selecting(POD)).toEqual([]);
   });
@@ -620,15 +620,15 @@ describe('service-allocation-unique', () => {
   });
   const nodePort = (name: string, port: number, more: any = {}, namespace = 'prod') =>
     service(name, { type: 'NodePort', ports: [{ port: 80, nodePort: port, ...more }] }, namespace);
-  const told = (...services: any[]) =>
+  const reported = (...services: any[]) =>
     findings(serviceAllocationUnique, services).map(
       ({ name, path, message }) => `${name} ${path}: ${message.split(',')[0]}`,
     );
 
-  test('the sound set passes, and so do Services that leave the choice to the server or ask for different things', () => {
-    expect(findings(serviceAllocationUnique, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do Services that leave the choice to the server or ask for different things', () => {
+    expect(findings(serviceAllocationUnique, validSet().objects)).toEqual([]);
     expect(
-      told(
+      reported(
         nodePort('a', 30080),
         nodePort('b', 30081),
         nodePort('c', 0),
@@ -641,7 +641,7 @@ describe('service-allocation-unique', () => {
       service(`a${i}`, { clusterIP }),
       service(`b${i}`, { clusterIP }),
     ]);
-    expect(told(...nobody)).toEqual([]);
+    expect(reported(...nobody)).toEqual([]);
   });
 
   test('fails a node port of two Services, whatever their namespaces and protocols, at the second one', () => {
@@ -659,10 +659,10 @@ describe('service-allocation-unique', () => {
       message:
         'nodePort 30080 is also used by Service "a" in namespace "prod", but must be unique in the cluster; the API server rejects the Service that is applied later',
     });
-    expect(told(nodePort('a', 30080), nodePort('b', 30080, { protocol: 'UDP' }))).toEqual([
+    expect(reported(nodePort('a', 30080), nodePort('b', 30080, { protocol: 'UDP' }))).toEqual([
       'b spec.ports[0].nodePort: nodePort 30080 is also used by Service "a" in namespace "prod"',
     ]);
-    expect(told(nodePort('a', 30080), nodePort('b', 30080), nodePort('c', 30080))).toHaveLength(2);
+    expect(reported(nodePort('a', 30080), nodePort('b', 30080), nodePort('c', 30080))).toHaveLength(2);
   });
 
   test('one Service may have a node port for two protocols', () => {
@@ -673,43 +673,45 @@ describe('service-allocation-unique', () => {
         { name: 'b', port: 53, nodePort: 30053, protocol: 'UDP' },
       ],
     });
-    expect(told(both)).toEqual([]);
+    expect(reported(both)).toEqual([]);
   });
 
   test('fails the port of a health check that is a node port of another Service, where it is one', () => {
     const balancer = (type: string, policy: string) =>
       service('b', { type, externalTrafficPolicy: policy, healthCheckNodePort: 30080, ports: [{ port: 81 }] });
-    expect(told(nodePort('a', 30080), balancer('LoadBalancer', 'Local'))).toEqual([
+    expect(reported(nodePort('a', 30080), balancer('LoadBalancer', 'Local'))).toEqual([
       'b spec.healthCheckNodePort: healthCheckNodePort 30080 is also used by Service "a" in namespace "prod"',
     ]);
-    expect(told(balancer('LoadBalancer', 'Local'), nodePort('a', 30080))).toEqual([
+    expect(reported(balancer('LoadBalancer', 'Local'), nodePort('a', 30080))).toEqual([
       'a spec.ports[0].nodePort: nodePort 30080 is also used by Service "b" in namespace "prod"',
     ]);
-    expect(told(nodePort('a', 30080), balancer('LoadBalancer', 'Cluster'), balancer('NodePort', 'Local'))).toEqual([]);
+    expect(reported(nodePort('a', 30080), balancer('LoadBalancer', 'Cluster'), balancer('NodePort', 'Local'))).toEqual(
+      [],
+    );
   });
 
   test.each([
     ['198.18.0.7', '198.18.0.7'],
     ['fd00::7', 'FD00:0:0::7'],
   ])('fails the address %s of two Services, the second time as %s', (first, second) => {
-    expect(told(service('a', { clusterIP: first, clusterIPs: [first] }), service('b', { clusterIP: second }))).toEqual([
-      `b spec.clusterIP: clusterIP "${second}" is also used by Service "a" in namespace "prod"`,
-    ]);
+    expect(
+      reported(service('a', { clusterIP: first, clusterIPs: [first] }), service('b', { clusterIP: second })),
+    ).toEqual([`b spec.clusterIP: clusterIP "${second}" is also used by Service "a" in namespace "prod"`]);
   });
 
   test('fails the second address of a Service that the first of another one is', () => {
     const dual = (name: string, ...clusterIPs: string[]) =>
       service(name, { clusterIP: clusterIPs[0], clusterIPs, ipFamilyPolicy: 'RequireDualStack' });
-    expect(told(dual('a', '198.18.0.7', 'fd00::7'), dual('b', '198.18.0.8', 'fd00::7'))).toEqual([
+    expect(reported(dual('a', '198.18.0.7', 'fd00::7'), dual('b', '198.18.0.8', 'fd00::7'))).toEqual([
       'b spec.clusterIPs[1]: clusterIPs "fd00::7" is also used by Service "a" in namespace "prod"',
     ]);
-    expect(told(dual('a', '198.18.0.7', 'fd00::7'), dual('b', '198.18.0.8', 'fd00::8'))).toEqual([]);
+    expect(reported(dual('a', '198.18.0.7', 'fd00::7'), dual('b', '198.18.0.8', 'fd00::8'))).toEqual([]);
   });
 
   test('what no server gives out counts for nothing: of a headless Service, an ExternalName, or another type', () => {
-    expect(told(nodePort('a', 30080), service('b', { ports: [{ port: 80, nodePort: 30080 }] }))).toEqual([]);
+    expect(reported(nodePort('a', 30080), service('b', { ports: [{ port: 80, nodePort: 30080 }] }))).toEqual([]);
     expect(
-      told(
+      reported(
         service('a', { clusterIP: '198.18.0.7' }),
         service('b', { type: 'ExternalName', externalName: 'x.example.com', clusterIP: '198.18.0.7' }),
       ),
@@ -717,8 +719,8 @@ describe('service-allocation-unique', () => {
   });
 
   test('a copy of a Service is an update of it, of which another rule tells', () => {
-    expect(told(nodePort('a', 30080), nodePort('a', 30080))).toEqual([]);
-    expect(told(nodePort('a', 30080), nodePort('a', 30081), nodePort('b', 30080))).toEqual([]);
+    expect(reported(nodePort('a', 30080), nodePort('a', 30080))).toEqual([]);
+    expect(reported(nodePort('a', 30080), nodePort('a', 30081), nodePort('b', 30080))).toEqual([]);
   });
 
   test('hooks of Helm are made and removed one after the other', () => {
@@ -726,6 +728,6 @@ describe('service-allocation-unique', () => {
       ...nodePort(name, 30080),
       metadata: { name, namespace: 'prod', annotations: { 'helm.sh/hook': event } },
     });
-    expect(told(hook('a', 'pre-install'), hook('b', 'test'), nodePort('c', 30080))).toEqual([]);
+    expect(reported(hook('a', 'pre-install'), hook('b', 'test'), nodePort('c', 30080))).toEqual([]);
   });
 });

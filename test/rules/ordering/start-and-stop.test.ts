@@ -3,11 +3,11 @@ import { orderedReadyBootstrapDeadlock } from '../../../src/rules/ordering/order
 import { preStopWithinGrace } from '../../../src/rules/ordering/pre-stop-within-grace';
 import { terminationGraceShort } from '../../../src/rules/ordering/termination-grace-short';
 import { terminationGraceZero } from '../../../src/rules/ordering/termination-grace-zero';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('init-waits-for-higher-ordinal', () => {
-  test('the sound set passes', () => {
-    expect(findings(initWaitsForHigherOrdinal, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(initWaitsForHigherOrdinal, validSet().objects)).toEqual([]);
   });
 
   const waiting = (script: string, change: (set: any) => void = () => {}) =>
@@ -228,8 +228,8 @@ describe('init-waits-for-higher-ordinal', () => {
 });
 
 describe('ordered-ready-bootstrap-deadlock', () => {
-  test('the sound set passes', () => {
-    expect(findings(orderedReadyBootstrapDeadlock, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(orderedReadyBootstrapDeadlock, validSet().objects)).toEqual([]);
   });
 
   const together = (change: (spec: any) => void = () => {}) =>
@@ -393,8 +393,8 @@ describe('ordered-ready-bootstrap-deadlock', () => {
 });
 
 describe('pre-stop-within-grace', () => {
-  test('the sound set passes', () => {
-    expect(findings(preStopWithinGrace, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(preStopWithinGrace, validSet().objects)).toEqual([]);
   });
 
   const preStop = (hook: any, minor = 28, grace?: number) =>
@@ -509,8 +509,8 @@ describe('termination-grace-short', () => {
 });
 
 describe('termination-grace-zero', () => {
-  test('the sound set passes', () => {
-    expect(findings(terminationGraceZero, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(terminationGraceZero, validSet().objects)).toEqual([]);
   });
 
   const grace = (seconds: any) =>

@@ -7,11 +7,11 @@ import { parallelUpdateDropsQuorum } from '../../../src/rules/ordering/parallel-
 import { partitionBelowReplicas } from '../../../src/rules/ordering/partition-below-replicas';
 import { partitionIsOffset } from '../../../src/rules/ordering/partition-is-offset';
 import { revisionHistoryZero } from '../../../src/rules/ordering/revision-history-zero';
-import { afterChange, findings, sound } from '../harness';
+import { afterChange, findings, validSet } from '../harness';
 
 describe('max-unavailable-gated', () => {
-  test('the sound set passes', () => {
-    expect(findings(maxUnavailableGated, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(maxUnavailableGated, validSet().objects)).toEqual([]);
   });
 
   const gated = (maxUnavailable: any, minor = 28, quorum = false, replicas = 4) =>
@@ -71,8 +71,8 @@ describe('max-unavailable-gated', () => {
 });
 
 describe('max-unavailable-quorum', () => {
-  test('the sound set passes', () => {
-    expect(findings(maxUnavailableQuorum, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(maxUnavailableQuorum, validSet().objects)).toEqual([]);
   });
 
   const quorum = (maxUnavailable: any, replicas = 3, minor = 36, members = 'quorum') =>
@@ -115,8 +115,8 @@ describe('max-unavailable-quorum', () => {
 });
 
 describe('min-ready-seconds-parallel', () => {
-  test('the sound set passes', () => {
-    expect(findings(minReadySecondsParallel, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(minReadySecondsParallel, validSet().objects)).toEqual([]);
   });
 
   const parallel = (minReadySeconds: any, minor = 28, change: (spec: any) => void = () => {}) =>
@@ -157,8 +157,8 @@ describe('min-ready-seconds-parallel', () => {
 });
 
 describe('on-delete-manual', () => {
-  test('the sound set passes', () => {
-    expect(findings(onDeleteManual, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(onDeleteManual, validSet().objects)).toEqual([]);
   });
 
   test('fails OnDelete with an information, as somebody has to delete the pods', () => {
@@ -179,8 +179,8 @@ describe('on-delete-manual', () => {
 });
 
 describe('parallel-update-at-once', () => {
-  test('the sound set passes', () => {
-    expect(findings(parallelUpdateAtOnce, sound().objects, 37)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(parallelUpdateAtOnce, validSet().objects, 37)).toEqual([]);
   });
 
   const parallel = (change: (spec: any) => void = () => {}, members = 'quorum', minor = 37) =>
@@ -251,8 +251,8 @@ describe('parallel-update-at-once', () => {
 });
 
 describe('parallel-update-drops-quorum', () => {
-  test('the sound set passes', () => {
-    expect(findings(parallelUpdateDropsQuorum, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(parallelUpdateDropsQuorum, validSet().objects)).toEqual([]);
   });
 
   const quorum = (change: (spec: any) => void = () => {}, minor = 28) =>
@@ -320,8 +320,8 @@ describe('parallel-update-drops-quorum', () => {
 });
 
 describe('partition-below-replicas', () => {
-  test('the sound set passes', () => {
-    expect(findings(partitionBelowReplicas, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(partitionBelowReplicas, validSet().objects)).toEqual([]);
   });
 
   const partition = (value: any, change: (s: any) => void = () => {}) =>
@@ -387,8 +387,8 @@ describe('partition-below-replicas', () => {
 });
 
 describe('partition-is-offset', () => {
-  test('the sound set passes', () => {
-    expect(findings(partitionIsOffset, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(partitionIsOffset, validSet().objects)).toEqual([]);
   });
 
   const partition = (value: number, start: number) =>
@@ -424,8 +424,8 @@ describe('partition-is-offset', () => {
 });
 
 describe('revision-history-zero', () => {
-  test('the sound set passes', () => {
-    expect(findings(revisionHistoryZero, sound().objects)).toEqual([]);
+  test('the valid set passes', () => {
+    expect(findings(revisionHistoryZero, validSet().objects)).toEqual([]);
   });
 
   test('fails a limit of 0, which leaves nothing to roll back to', () => {

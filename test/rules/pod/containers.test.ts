@@ -7,7 +7,7 @@ import { resourcesValid } from '../../../src/rules/pod/resources-valid';
 import { serviceLinksMisread } from '../../../src/rules/pod/service-links-misread';
 import { templateAnnotationsValid } from '../../../src/rules/pod/template-annotations-valid';
 import { judge } from '../../../src/rules/runner/run';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 const POD = 'spec.template.spec';
 
@@ -55,14 +55,14 @@ describe('env-name-unique', () => {
 describe('host-port-unique', () => {
   const two =
     (one: any[], other: any[], hostNetwork = false) =>
-    ({ pod, container }: SoundSet) => {
+    ({ pod, container }: ValidSet) => {
       container.ports = one;
       pod.containers.push({ name: 'exporter', ports: other });
       pod.hostNetwork = hostNetwork;
     };
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(hostPortUnique, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(hostPortUnique, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a hostPort that is asked for twice, in one container and in two', () => {
@@ -130,10 +130,10 @@ describe('host-port-unique', () => {
 
 describe('memory-request-present', () => {
   const found = (
-    change: (s: ReturnType<typeof sound>) => void = () => undefined,
+    change: (s: ReturnType<typeof validSet>) => void = () => undefined,
     { minor = 28, beside = [] as any[] } = {},
   ) => {
-    const made = sound();
+    const made = validSet();
     made.container.image = 'postgres:17';
     change(made);
     return findings(memoryRequestPresent, [...made.objects, ...beside], minor);
@@ -227,8 +227,8 @@ describe('priority-from-class', () => {
       36,
     ).map(({ path }) => path);
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(priorityFromClass, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(priorityFromClass, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a priority and a policy that a pod without a class does not have', () => {
@@ -264,7 +264,7 @@ describe('priority-from-class', () => {
 
   test('without a class it is sure only where every object is known: a class of the cluster may be the default', () => {
     const severities = (closedWorld: boolean, pod: any, ...more: any[]) => {
-      const { objects, pod: own } = sound();
+      const { objects, pod: own } = validSet();
       Object.assign(own, pod);
       return judge([...objects, ...more], [priorityFromClass], {
         minor: 36,
@@ -301,8 +301,8 @@ describe('referenced-objects-exist', () => {
       s.objects.push(...objects);
     });
 
-  test('the sound set passes, and so does what is rendered with its keys', () => {
-    expect(findings(referencedObjectsExist, sound().objects)).toEqual([]);
+  test('the valid set passes, and so does what is rendered with its keys', () => {
+    expect(findings(referencedObjectsExist, validSet().objects)).toEqual([]);
     expect(given(env('a'), [object('ConfigMap', 'settings', { a: '1' })])).toEqual([]);
   });
 
@@ -363,8 +363,8 @@ describe('referenced-objects-exist', () => {
     expect(given(twice, [object('ConfigMap', 'settings', { a: '1' })])).toHaveLength(1);
   });
 
-  const severities = (change: (s: SoundSet) => void) => {
-    const s = sound();
+  const severities = (change: (s: ValidSet) => void) => {
+    const s = validSet();
     change(s);
     return [false, true].map((closedWorld) =>
       judge(s.objects, [referencedObjectsExist], { minor: 28, clusterDomain: 'cluster.local', closedWorld }).map(
@@ -376,49 +376,49 @@ describe('referenced-objects-exist', () => {
   test.each([
     [
       'ConfigMap',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.container.envFrom = [{ configMapRef: { name: 'x' } }];
       },
       'the pods cannot start',
     ],
     [
       'Secret',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.container.envFrom = [{ secretRef: { name: 'x' } }];
       },
       'the pods cannot start',
     ],
     [
       'ServiceAccount',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.pod.serviceAccountName = 'x';
       },
       'no pod can be created',
     ],
     [
       'PersistentVolumeClaim',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.pod.volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'x' } }];
       },
       'the pods cannot start',
     ],
     [
       'StorageClass',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.claim.spec.storageClassName = 'x';
       },
       'the PVCs stay Pending, and so do the pods',
     ],
     [
       'PriorityClass',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.pod.priorityClassName = 'x';
       },
       'no pod can be created',
     ],
     [
       'RuntimeClass',
-      (s: SoundSet) => {
+      (s: ValidSet) => {
         s.pod.runtimeClassName = 'x';
       },
       'no pod can be created',
@@ -451,7 +451,7 @@ describe('referenced-objects-exist', () => {
   test('what may all be in the cluster is told once for a run, and one by one in a closed world', () => {
     const found = (closedWorld: boolean) => {
       const objects = ['db', 'web', 'queue'].flatMap((name) => {
-        const made = sound(name);
+        const made = validSet(name);
         made.container.envFrom = [{ secretRef: { name: 'login' } }, { configMapRef: { name: `${name}-settings` } }];
         return made.objects;
       });
@@ -516,8 +516,8 @@ describe('resources-valid', () => {
       minor,
     );
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(resourcesValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(resourcesValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails storage of a container, which only a claim has', () => {
@@ -601,7 +601,7 @@ describe('service-links-misread', () => {
     name: string,
     { spec = {}, namespace = 'prod', container = {}, pod = {} }: any = {},
   ) => {
-    const s = sound();
+    const s = validSet();
     Object.assign(s.container, { image, ...container });
     Object.assign(s.pod, pod);
     const service = {
@@ -675,7 +675,7 @@ describe('service-links-misread', () => {
 describe('template-annotations-valid', () => {
   const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/web';
   const SECCOMP = 'seccomp.security.alpha.kubernetes.io/pod';
-  const of = (annotations: any, minor = 28, change: (s: SoundSet) => void = () => {}) =>
+  const of = (annotations: any, minor = 28, change: (s: ValidSet) => void = () => {}) =>
     afterChange(
       templateAnnotationsValid,
       (s) => {
@@ -685,8 +685,8 @@ describe('template-annotations-valid', () => {
       minor,
     );
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(templateAnnotationsValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(templateAnnotationsValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails an AppArmor profile of a container that is not there, and one that is no profile, in every version', () => {
@@ -724,7 +724,7 @@ describe('template-annotations-valid', () => {
     ]);
     expect(of({ [SECCOMP]: 'docker/default' })).toEqual([]);
     expect(of({ [SECCOMP]: 'strict' })).toMatchObject([{ acknowledgeable: false }]);
-    const field = ({ container }: SoundSet) => {
+    const field = ({ container }: ValidSet) => {
       container.securityContext.appArmorProfile = { type: 'Localhost', localhostProfile: 'a' };
     };
     expect([

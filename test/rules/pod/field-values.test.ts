@@ -1,9 +1,9 @@
 import { volumeValid } from '../../../src/rules/constraints/volumes';
 import { fieldValues } from '../../../src/rules/pod/field-values';
 import { allAfterChange } from '../all-rules';
-import { afterChange, findings, parse, SoundSet } from '../harness';
+import { afterChange, findings, parse, ValidSet } from '../harness';
 
-test('a sound set holds what is taken', () => {
+test('a valid set holds what is taken', () => {
   expect(afterChange(fieldValues, () => undefined)).toEqual([]);
   expect(afterChange(fieldValues, () => undefined, 36)).toEqual([]);
 });
@@ -95,14 +95,14 @@ test('fails in Services and policies, which every version refuses', () => {
 });
 
 test('fails a negative generation where the API server does not count it itself', () => {
-  const told = (head: string, rest = '') =>
+  const reported = (head: string, rest = '') =>
     findings(fieldValues, parse(`{ ${head}, metadata: { name: a, generation: -1 }${rest} }`)).map(({ path }) => path);
-  expect(told('apiVersion: v1, kind: Service', ', spec: { clusterIP: None }')).toEqual(['metadata.generation']);
-  expect(told('apiVersion: v1, kind: PersistentVolumeClaim')).toContain('metadata.generation');
-  expect(told('apiVersion: policy/v1, kind: PodDisruptionBudget', ', spec: { selector: {}, minAvailable: 1 }')).toEqual(
-    [],
-  );
-  expect(told('apiVersion: networking.k8s.io/v1, kind: NetworkPolicy', ', spec: { podSelector: {} }')).toEqual([]);
+  expect(reported('apiVersion: v1, kind: Service', ', spec: { clusterIP: None }')).toEqual(['metadata.generation']);
+  expect(reported('apiVersion: v1, kind: PersistentVolumeClaim')).toContain('metadata.generation');
+  expect(
+    reported('apiVersion: policy/v1, kind: PodDisruptionBudget', ', spec: { selector: {}, minAvailable: 1 }'),
+  ).toEqual([]);
+  expect(reported('apiVersion: networking.k8s.io/v1, kind: NetworkPolicy', ', spec: { podSelector: {} }')).toEqual([]);
 });
 
 test('fails a restart policy that no init container can have, from the version on that reads it', () => {
@@ -528,7 +528,7 @@ test('a budget may have a finalizer without a domain, and not one that is no nam
 });
 
 test('fails metadata of a set at the apply, and of its pods and claims once they are made', () => {
-  const finalizers = (at: (s: SoundSet) => any) =>
+  const finalizers = (at: (s: ValidSet) => any) =>
     afterChange(
       fieldValues,
       (s) => {
@@ -548,7 +548,7 @@ test('fails metadata of a set at the apply, and of its pods and claims once they
     { path: 'spec.volumeClaimTemplates[0].metadata.finalizers[0]', acknowledgeable: true },
   ]);
   // A pod has the set for its owner, whatever the template says.
-  const owners = (at: (s: SoundSet) => any) =>
+  const owners = (at: (s: ValidSet) => any) =>
     afterChange(fieldValues, (s) => {
       at(s).metadata.ownerReferences = [{ apiVersion: 'v1', kind: 'A', name: 'a' }];
     });
@@ -660,7 +660,7 @@ test('fails an action of a rule that no container knows', () => {
 });
 
 test('fails more rules of a restart, and more exit codes of one, than the API server takes', () => {
-  const told = (rules: number, codes: number, minor = 36) =>
+  const reported = (rules: number, codes: number, minor = 36) =>
     afterChange(
       fieldValues,
       ({ container }) => {
@@ -672,11 +672,11 @@ test('fails more rules of a restart, and more exit codes of one, than the API se
       },
       minor,
     ).map(({ path }) => path.replace('spec.template.spec.containers[0].', ''));
-  expect(told(20, 255)).toEqual([]);
-  expect(told(21, 1)).toEqual(['restartPolicyRules']);
-  expect(told(1, 256)).toEqual(['restartPolicyRules[0].exitCodes.values']);
+  expect(reported(20, 255)).toEqual([]);
+  expect(reported(21, 1)).toEqual(['restartPolicyRules']);
+  expect(reported(1, 256)).toEqual(['restartPolicyRules[0].exitCodes.values']);
   // Before, the rules are dropped unread.
-  expect(told(21, 256, 34)).toEqual([]);
+  expect(reported(21, 256, 34)).toEqual([]);
 });
 
 test('fails a key of a label that cannot be, and a node that is not told by one name', () => {
@@ -721,13 +721,13 @@ test.each([
 });
 
 test('where one field of an object is at fault, it is named, and not the whole', () => {
-  const told = (change: Parameters<typeof afterChange>[1], minor = 36) =>
+  const reported = (change: Parameters<typeof afterChange>[1], minor = 36) =>
     afterChange(fieldValues, change, minor).map(
       ({ path, message, fix }) => `${path}: ${message.split(';')[0]}; ${fix}`,
     );
   const pod = 'spec.template.spec';
   expect(
-    told((s) => {
+    reported((s) => {
       Object.assign(s.pod, { hostNetwork: true });
       s.pod.securityContext.sysctls = [
         { name: 'kernel.x', value: '1' },
@@ -738,21 +738,21 @@ test('where one field of an object is at fault, it is named, and not the whole',
     `${pod}.securityContext.sysctls[1].name: name is "net.x"; write network sysctls only in a pod without hostNetwork: true`,
   ]);
   expect(
-    told(({ container }) => {
+    reported(({ container }) => {
       container.resources = { claims: [{ name: 'gpu' }] };
     }),
   ).toEqual([
     `${pod}.containers[0].resources.claims[0].name: name is "gpu"; write the name of a resource claim that is listed in resourceClaims of the pod`,
   ]);
   expect(
-    told(({ container }) => {
+    reported(({ container }) => {
       container.restartPolicyRules = [{ action: 'Restart', exitCodes: { operator: 'In', values: [1] } }];
     }),
   ).toEqual([
     `${pod}.containers[0].restartPolicy: restartPolicy is missing; write restartPolicy, which restartPolicyRules need`,
   ]);
   expect(
-    told(({ claim }) => {
+    reported(({ claim }) => {
       claim.spec.dataSourceRef = { kind: 'Foo', name: 'x' };
     }),
   ).toEqual([
@@ -805,11 +805,11 @@ test('what older versions make a pod of is not told as if they did not', () => {
 test('an autoscaler goes down to nothing from 1.37 on, where a metric is there without a pod', () => {
   const metric =
     'metrics: [{ type: External, external: { metric: { name: queue }, target: { type: AverageValue, averageValue: 1 } } }]';
-  const told = (spec: string) => [36, 37].map((minor) => refused(autoscaler(spec), minor));
+  const reported = (spec: string) => [36, 37].map((minor) => refused(autoscaler(spec), minor));
   const zero = 'spec.minReplicas: minReplicas is 0; the API server rejects the HorizontalPodAutoscaler';
-  expect(told(`minReplicas: 0, maxReplicas: 3, ${metric}`)).toEqual([[zero], []]);
-  expect(told('minReplicas: 0, maxReplicas: 3')).toEqual([[zero], [zero]]);
-  expect(told(`minReplicas: -1, maxReplicas: 3, ${metric}`).map(({ length }) => length)).toEqual([1, 1]);
+  expect(reported(`minReplicas: 0, maxReplicas: 3, ${metric}`)).toEqual([[zero], []]);
+  expect(reported('minReplicas: 0, maxReplicas: 3')).toEqual([[zero], [zero]]);
+  expect(reported(`minReplicas: -1, maxReplicas: 3, ${metric}`).map(({ length }) => length)).toEqual([1, 1]);
 });
 
 test('volumes may be mounted with their SELinux label from 1.37 on', () => {
@@ -833,24 +833,24 @@ test('volumes may be mounted with their SELinux label from 1.37 on', () => {
 
 test('a projected bundle is named in one way, and a certificate has a signer, a key and a file', () => {
   const at = 'spec.template.spec.volumes[0].projected.sources[0].';
-  const told = (source: string, minor = 37) =>
+  const reported = (source: string, minor = 37) =>
     refused(reading(`projected: { sources: [{ ${source} }] }`), minor).map((each) =>
       each.split(':')[0].replace(at, ''),
     );
-  expect(told('clusterTrustBundle: { name: a, path: ca }')).toEqual([]);
-  expect(told('clusterTrustBundle: { signerName: example.org/ca, path: ca }')).toEqual([]);
-  expect(told('clusterTrustBundle: { name: a, signerName: example.org/ca, path: ca }')).toEqual([
+  expect(reported('clusterTrustBundle: { name: a, path: ca }')).toEqual([]);
+  expect(reported('clusterTrustBundle: { signerName: example.org/ca, path: ca }')).toEqual([]);
+  expect(reported('clusterTrustBundle: { name: a, signerName: example.org/ca, path: ca }')).toEqual([
     'clusterTrustBundle.signerName',
   ]);
-  expect(told('clusterTrustBundle: { name: a, labelSelector: {}, path: ca }')).toEqual([
+  expect(reported('clusterTrustBundle: { name: a, labelSelector: {}, path: ca }')).toEqual([
     'clusterTrustBundle.labelSelector',
   ]);
-  expect(told('clusterTrustBundle: { path: ca }')).toEqual(['clusterTrustBundle']);
-  expect(told('clusterTrustBundle: { signerName: ca, path: ca }')).toEqual(['clusterTrustBundle.signerName']);
-  expect(told('clusterTrustBundle: { name: "example.org:ca:a", path: ca }')).toEqual([]);
-  expect(told('clusterTrustBundle: { name: "example.org/ca:a", path: ca }')).toEqual(['clusterTrustBundle.name']);
+  expect(reported('clusterTrustBundle: { path: ca }')).toEqual(['clusterTrustBundle']);
+  expect(reported('clusterTrustBundle: { signerName: ca, path: ca }')).toEqual(['clusterTrustBundle.signerName']);
+  expect(reported('clusterTrustBundle: { name: "example.org:ca:a", path: ca }')).toEqual([]);
+  expect(reported('clusterTrustBundle: { name: "example.org/ca:a", path: ca }')).toEqual(['clusterTrustBundle.name']);
   const certificate = (rest: string) =>
-    told(`podCertificate: { signerName: example.org/ca, keyType: ED25519, ${rest} }`);
+    reported(`podCertificate: { signerName: example.org/ca, keyType: ED25519, ${rest} }`);
   expect([certificate('keyPath: key'), certificate('credentialBundlePath: all, maxExpirationSeconds: 3600')]).toEqual([
     [],
     [],
@@ -859,16 +859,16 @@ test('a projected bundle is named in one way, and a certificate has a signer, a 
   expect(certificate('keyPath: key, maxExpirationSeconds: 3599')).toEqual(['podCertificate.maxExpirationSeconds']);
   expect(certificate('keyPath: key, userAnnotations: { a: b }')).toEqual(['podCertificate.userAnnotations']);
   expect(
-    told(
+    reported(
       'podCertificate: { signerName: kubernetes.io/x, keyType: ED25519, keyPath: key, maxExpirationSeconds: 86401 }',
     ),
   ).toEqual(['podCertificate.maxExpirationSeconds']);
-  expect(told('podCertificate: { keyType: RSA, keyPath: ../key }')).toEqual([
+  expect(reported('podCertificate: { keyType: RSA, keyPath: ../key }')).toEqual([
     'podCertificate.signerName',
     'podCertificate.keyType',
     'podCertificate.keyPath',
   ]);
-  expect(told('clusterTrustBundle: { path: ca }', 36)).toEqual([]);
+  expect(reported('clusterTrustBundle: { path: ca }', 36)).toEqual([]);
 });
 
 test('a number that has no end to be named is told by its beginning', () => {

@@ -2,10 +2,10 @@ import { integerFields, textFields } from '../../../src/rules/constraints/types'
 import { fieldTypes } from '../../../src/rules/pod/field-types';
 import { missingValue } from '../../../src/rules/pod/missing-value';
 import { unknownField } from '../../../src/rules/pod/unknown-field';
-import { afterChange, findings, parse, sound, SoundSet } from '../harness';
+import { afterChange, findings, parse, validSet, ValidSet } from '../harness';
 
 describe('field-types', () => {
-  test('a sound set holds what can be read', () => {
+  test('a valid set holds what can be read', () => {
     expect(afterChange(fieldTypes, () => undefined)).toEqual([]);
   });
 
@@ -276,16 +276,16 @@ describe('field-types', () => {
     ],
     ['PersistentVolumeClaim', 'v1', 'capacity', '{ phase: Bound, capacity: { storage: PORT } }', '1Gi'],
     ['Namespace', 'v1', 'phase', '{ phase: PORT }', 'Active'],
-  ])('fails a status of a %s of %s whose %s cannot be read', (kind, apiVersion, field, status, sound) => {
-    const told = (value: unknown) =>
+  ])('fails a status of a %s of %s whose %s cannot be read', (kind, apiVersion, field, status, validSet) => {
+    const reported = (value: unknown) =>
       findings(
         fieldTypes,
         parse(
           `{ apiVersion: ${apiVersion}, kind: ${kind}, metadata: { name: a }, status: ${status.replace('PORT', JSON.stringify(value))} }`,
         ),
       );
-    expect(told(sound)).toEqual([]);
-    expect(told(['x'])).toMatchObject([{ path: `status.${field}`, acknowledgeable: false }]);
+    expect(reported(validSet)).toEqual([]);
+    expect(reported(['x'])).toMatchObject([{ path: `status.${field}`, acknowledgeable: false }]);
   });
 
   test('fails a status of a claim template that cannot be read', () => {
@@ -409,7 +409,7 @@ describe('missing-value', () => {
 
   test('fails an object in a list of hosts, also in a script and in a ConfigMap that the pods read', () => {
     const hosts = 'web-0.web.[object Object].svc.cluster.local';
-    const s = sound();
+    const s = validSet();
     s.container.env = [{ name: 'PEERS', value: hosts }];
     s.container.command = ['sh', '-c', `exec web --join ${hosts}:80`];
     s.container.envFrom = [{ configMapRef: { name: 'conf' } }];
@@ -471,7 +471,7 @@ describe('missing-value', () => {
   });
 
   test('fails the name of a Service before the pods', () => {
-    const s = sound();
+    const s = validSet();
     s.objects.push({
       apiVersion: 'v1',
       kind: 'Service',
@@ -485,10 +485,10 @@ describe('missing-value', () => {
 });
 
 describe('text-fields', () => {
-  const of = (change: (s: SoundSet) => void) => afterChange(textFields, change);
+  const of = (change: (s: ValidSet) => void) => afterChange(textFields, change);
 
   test('text in all places passes, and so does what is left out', () => {
-    expect(findings(textFields, sound().objects)).toEqual([]);
+    expect(findings(textFields, validSet().objects)).toEqual([]);
     expect(
       of(({ container }) =>
         Object.assign(container, {
@@ -578,7 +578,7 @@ describe('text-fields', () => {
 });
 
 describe('unknown-field', () => {
-  test('a sound set has known fields alone', () => {
+  test('a valid set has known fields alone', () => {
     expect(afterChange(unknownField, () => undefined)).toEqual([]);
     expect(afterChange(unknownField, () => undefined, 36)).toEqual([]);
   });

@@ -2,11 +2,13 @@ import { livenessDiffersFromReadiness } from '../../../src/rules/pod/liveness-di
 import { probePortExists } from '../../../src/rules/pod/probe-port-exists';
 import { readinessProbePresent } from '../../../src/rules/pod/readiness-probe-present';
 import { startupProbeRecovery } from '../../../src/rules/pod/startup-probe-recovery';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('liveness-differs-from-readiness', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(livenessDiffersFromReadiness, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(livenessDiffersFromReadiness, validSet().objects, minor))).toEqual(
+      [],
+    );
   });
 
   test('fails a liveness probe that asks the same, whatever its thresholds and the order of keys', () => {
@@ -110,8 +112,8 @@ describe('liveness-differs-from-readiness', () => {
 });
 
 describe('probe-port-exists', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(probePortExists, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(probePortExists, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a named port that the container does not have', () => {
@@ -248,8 +250,8 @@ describe('probe-port-exists', () => {
 });
 
 describe('readiness-probe-present', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(readinessProbePresent, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(readinessProbePresent, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a container that keeps data and has no probe', () => {
@@ -367,7 +369,7 @@ describe('readiness-probe-present', () => {
 
   test('nobody waits for a controller that keeps nothing and that no Service leads to, however many pods it has; where Services lead to it, they would', () => {
     const single = (service: boolean) => {
-      const { objects, set, container } = sound();
+      const { objects, set, container } = validSet();
       set.spec.replicas = 1;
       delete container.readinessProbe;
       delete set.spec.volumeClaimTemplates;
@@ -521,7 +523,7 @@ describe('startup-probe-recovery', () => {
   const ISREADY = { exec: { command: ['pg_isready', '-U', 'postgres'] } };
 
   /** What is said of a Postgres that is ready by a query and alive by another check. */
-  const found = (livenessProbe: object, change: (s: SoundSet) => void = () => undefined, image = 'postgres:17.11') =>
+  const found = (livenessProbe: object, change: (s: ValidSet) => void = () => undefined, image = 'postgres:17.11') =>
     afterChange(startupProbeRecovery, (s) => {
       Object.assign(s.container, {
         image,
@@ -551,14 +553,14 @@ describe('startup-probe-recovery', () => {
     [
       'begins when a startup probe has succeeded',
       ISREADY,
-      ({ container }: SoundSet) => {
+      ({ container }: ValidSet) => {
         container.startupProbe = { ...ISREADY, failureThreshold: 60 };
       },
     ],
     [
       'watches a server without data of its own',
       ISREADY,
-      ({ set, container }: SoundSet) => {
+      ({ set, container }: ValidSet) => {
         delete set.spec.volumeClaimTemplates;
         delete container.volumeMounts;
       },
@@ -566,7 +568,7 @@ describe('startup-probe-recovery', () => {
     [
       'asks the same as readiness, of which another rule speaks',
       ISREADY,
-      ({ container }: SoundSet) => {
+      ({ container }: ValidSet) => {
         container.readinessProbe = ISREADY;
       },
     ],

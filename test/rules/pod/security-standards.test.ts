@@ -11,18 +11,18 @@ import {
   ownUsers,
 } from '../../../src/rules/pod/security/check';
 import { policyOf } from '../../../src/rules/pod/security/enforced';
-import { afterChange, sound, SoundSet } from '../harness';
+import { afterChange, validSet, ValidSet } from '../harness';
 import { changesIn, reasons, viewAfter } from '../pod-security/reasons';
 
 const context =
   (values: object) =>
-  ({ container }: SoundSet) => {
+  ({ container }: ValidSet) => {
     Object.assign(container.securityContext, values);
   };
 
 const ofPod =
   (values: object) =>
-  ({ pod }: SoundSet) => {
+  ({ pod }: ValidSet) => {
     Object.assign(pod.securityContext, values);
   };
 
@@ -91,7 +91,7 @@ describe('enforced', () => {
   const ENFORCE = 'pod-security.kubernetes.io/enforce';
 
   function policy(labels: unknown, server = 30) {
-    const { set, objects } = sound();
+    const { set, objects } = validSet();
     return policyOf(
       new SetView(
         set,
@@ -163,13 +163,13 @@ describe('enforced', () => {
 describe('host checks', () => {
   const volume =
     (source: object) =>
-    ({ pod }: SoundSet) => {
+    ({ pod }: ValidSet) => {
       pod.volumes = [{ name: 'v', ...source }];
     };
 
   test('fails each namespace of the node in both levels and every version', () => {
     for (const field of ['hostNetwork', 'hostPID', 'hostIPC']) {
-      const change = ({ pod, container }: SoundSet) => {
+      const change = ({ pod, container }: ValidSet) => {
         pod[field] = true;
         delete container.ports;
       };
@@ -236,10 +236,10 @@ describe('host checks', () => {
   });
 
   test('fails a probe or a hook that asks another host, from 1.34 on', () => {
-    const probe = ({ container }: SoundSet) => {
+    const probe = ({ container }: ValidSet) => {
       container.livenessProbe = { tcpSocket: { port: 80, host: '192.0.2.1' } };
     };
-    const hook = ({ container }: SoundSet) => {
+    const hook = ({ container }: ValidSet) => {
       container.lifecycle = { preStop: { httpGet: { port: 80, host: 'x' } } };
     };
     expect(reasons(probe, 'baseline')).toEqual(['probe or lifecycle host: container "web": "192.0.2.1"']);
@@ -290,7 +290,7 @@ describe('privilege checks', () => {
   });
 
   test('pods of Windows need neither, from 1.25 on', () => {
-    const change = ({ pod, container }: SoundSet) => {
+    const change = ({ pod, container }: ValidSet) => {
       pod.os = { name: 'windows' };
       pod.securityContext = { runAsNonRoot: true };
       delete container.securityContext;
@@ -328,7 +328,7 @@ describe('privilege checks', () => {
   });
 
   test('pods with users of their own may be root, from 1.35 on', () => {
-    const change = ({ pod }: SoundSet) => {
+    const change = ({ pod }: ValidSet) => {
       pod.hostUsers = false;
       Object.assign(pod.securityContext, { runAsNonRoot: false, runAsUser: 0 });
     };
@@ -343,7 +343,7 @@ describe('privilege checks', () => {
 describe('profile checks', () => {
   const annotated =
     (key: string, value: string) =>
-    ({ set }: SoundSet) => {
+    ({ set }: ValidSet) => {
       set.spec.template.metadata.annotations = { [key]: value };
     };
   const sysctl = (name: string) => ofPod({ sysctls: [{ name, value: '1' }] });
@@ -378,7 +378,7 @@ describe('profile checks', () => {
   });
 
   test('fails an unmasked /proc on servers that keep the field, but for pods of level baseline with users of their own from 1.35 on', () => {
-    const unmasked = (s: SoundSet) => {
+    const unmasked = (s: ValidSet) => {
       s.pod.hostUsers = false;
       context({ procMount: 'Unmasked' })(s);
     };
@@ -440,7 +440,7 @@ describe('profile checks', () => {
 });
 
 describe('violations', () => {
-  test('the sound set passes every check of both levels in every version', () => {
+  test('the valid set passes every check of both levels in every version', () => {
     for (let version = 0; version <= 36; version++) {
       for (const level of ['baseline', 'restricted'] as const) {
         expect(reasons(() => undefined, level, version)).toEqual([]);

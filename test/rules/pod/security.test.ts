@@ -4,7 +4,7 @@ import { psaBaseline } from '../../../src/rules/pod/psa-baseline';
 import { psaRestricted } from '../../../src/rules/pod/psa-restricted';
 import { runAsNonRoot } from '../../../src/rules/pod/run-as-non-root';
 import { runAsUserKnown } from '../../../src/rules/pod/run-as-user-known';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('image-bitnami-legacy', () => {
   const image = (name: unknown) =>
@@ -12,8 +12,8 @@ describe('image-bitnami-legacy', () => {
       container.image = name;
     });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(imageBitnamiLegacy, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(imageBitnamiLegacy, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([
@@ -105,7 +105,7 @@ describe('image-tag-fixed', () => {
 
   test('containers that keep nothing are one info, and init containers are none', () => {
     const objects = ['a', 'b'].flatMap((name) => {
-      const made = sound(name);
+      const made = validSet(name);
       made.pod.containers.push({ name: 'exporter', image: 'exporter' });
       made.pod.initContainers = [{ name: 'wait', image: 'busybox' }];
       return made.objects;
@@ -117,7 +117,7 @@ describe('image-tag-fixed', () => {
 });
 
 describe('psa-baseline', () => {
-  const baseline = (change: (s: SoundSet) => void, level = 'baseline', minor = 28) =>
+  const baseline = (change: (s: ValidSet) => void, level = 'baseline', minor = 28) =>
     afterChange(
       psaBaseline,
       (s) => {
@@ -131,8 +131,8 @@ describe('psa-baseline', () => {
       minor,
     );
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(psaBaseline, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(psaBaseline, validSet().objects, minor))).toEqual([]);
   });
 
   test('a set without any security context meets the baseline standard', () => {
@@ -183,7 +183,7 @@ describe('psa-baseline', () => {
 });
 
 describe('psa-restricted', () => {
-  const restricted = (change: (s: SoundSet) => void, level = 'restricted', name = 'prod') =>
+  const restricted = (change: (s: ValidSet) => void, level = 'restricted', name = 'prod') =>
     afterChange(psaRestricted, (s) => {
       s.objects.push({
         apiVersion: 'v1',
@@ -193,11 +193,11 @@ describe('psa-restricted', () => {
       change(s);
     });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(psaRestricted, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(psaRestricted, validSet().objects, minor))).toEqual([]);
   });
 
-  test('the sound set meets the restricted standard', () => {
+  test('the valid set meets the restricted standard', () => {
     expect(restricted(() => undefined)).toEqual([]);
   });
 
@@ -265,7 +265,7 @@ describe('psa-restricted', () => {
   });
 
   test('another level, another namespace and a set that names none are accepted', () => {
-    const change = ({ pod }: SoundSet) => {
+    const change = ({ pod }: ValidSet) => {
       delete pod.securityContext;
     };
     expect(restricted(change, 'baseline')).toEqual([]);
@@ -302,8 +302,8 @@ describe('run-as-non-root', () => {
       36,
     );
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(runAsNonRoot, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(runAsNonRoot, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails user 0 of the container or of the pod, which no API server refuses', () => {
@@ -326,8 +326,8 @@ describe('run-as-non-root', () => {
 });
 
 describe('run-as-user-known', () => {
-  /** What is said of the sound set with another image, whose pod says no user. */
-  const of = (image: string, change: (s: SoundSet) => void = () => undefined) =>
+  /** What is said of the valid set with another image, whose pod says no user. */
+  const of = (image: string, change: (s: ValidSet) => void = () => undefined) =>
     afterChange(runAsUserKnown, (s) => {
       s.container.image = image;
       delete s.pod.securityContext.runAsUser;
@@ -436,7 +436,7 @@ describe('run-as-user-known', () => {
         pod.os = { name: 'windows' };
       }),
     ).toEqual([]);
-    expect(findings(runAsUserKnown, sound().objects)).toEqual([]);
+    expect(findings(runAsUserKnown, validSet().objects)).toEqual([]);
   });
 
   test.each(['busybox:1.36', 'docker.io/library/alpine:3.22'])(

@@ -10,7 +10,7 @@ import { alike, isOrdinary } from '../../../src/rules/runner/shortcuts/shape';
 import { planFor } from '../../../src/rules/runner/shortcuts/similar';
 import { readingsOf } from '../../../src/rules/runner/shortcuts/values-read';
 import { DEFAULT_TARGET } from '../../../src/rules/runner/target';
-import { sound } from '../harness';
+import { validSet } from '../harness';
 
 describe('families', () => {
   const target = { minor: 27, clusterDomain: 'cluster.local' };
@@ -27,7 +27,7 @@ describe('families', () => {
     },
   });
 
-  /** The sound set under another name, with one field changed. */
+  /** The valid set under another name, with one field changed. */
   interface Variant {
     readonly name: string;
     readonly namespace: string;
@@ -35,7 +35,7 @@ describe('families', () => {
   }
 
   /** Changes of every kind: silent ones, findings of one set, and ties between sets. */
-  const CHANGES: ReadonlyArray<(s: ReturnType<typeof sound>, name: string) => void> = [
+  const CHANGES: ReadonlyArray<(s: ReturnType<typeof validSet>, name: string) => void> = [
     () => undefined,
     ({ container }) => {
       container.image = 'other:1';
@@ -288,7 +288,7 @@ describe('families', () => {
 
   function build(variants: readonly Variant[]): any[] {
     return variants.flatMap(({ name, namespace, change }) => {
-      const s = sound(name);
+      const s = validSet(name);
       for (const { metadata } of s.objects) metadata.namespace = namespace;
       CHANGES[change](s, name);
       return s.objects;
@@ -351,7 +351,7 @@ describe('families', () => {
     expect(apart).toBeGreaterThan(50);
   });
 
-  test('every single change is judged alike, alone and beside sound sets', () => {
+  test('every single change is judged alike, alone and beside valid sets', () => {
     CHANGES.forEach((_, change) => {
       const objects = build([
         { name: 'tenant-a', namespace: 'prod', change: 0 },
@@ -549,11 +549,11 @@ describe('families', () => {
 describe('one template', () => {
   const target = { minor: 28, clusterDomain: 'cluster.local' };
 
-  type Change = (s: ReturnType<typeof sound>, name: string) => void;
+  type Change = (s: ReturnType<typeof validSet>, name: string) => void;
 
-  /** The objects of a sound set of that name, after a change. */
+  /** The objects of a valid set of that name, after a change. */
   function group(name: string, change: Change = () => undefined): any[] {
-    const s = sound(name);
+    const s = validSet(name);
     change(s, name);
     return s.objects;
   }
@@ -741,7 +741,7 @@ describe('one template', () => {
         claim.metadata.name = container.volumeMounts[0].name = name === 'web' ? 'data-a' : 'data';
       },
     ],
-  ])('declarations that ask for %s are told so, though each is sound by itself', (_, id, change) => {
+  ])('declarations that ask for %s are told so, though each is valid by itself', (_, id, change) => {
     const groups = ['a-web', 'web'].map((name) => group(name, change));
     expect(groups.map((each) => judge(each, RULES, target, emptyCache(), [each]))).toEqual([[], []]);
     expect(judge(groups.flat(), RULES, target, emptyCache(), groups).map(({ finding }) => finding.ruleId)).toEqual([
@@ -819,9 +819,9 @@ describe('shape', () => {
 describe('similar', () => {
   const COUNT = 130;
 
-  /** Values that sets of one template may differ in; sound ones, and some that a rule finds fault with. */
+  /** Values that sets of one template may differ in; valid ones, and some that a rule finds fault with. */
   const VALUES: ReadonlyArray<
-    readonly [values: readonly unknown[], write: (s: ReturnType<typeof sound>, value: any, name: string) => void]
+    readonly [values: readonly unknown[], write: (s: ReturnType<typeof validSet>, value: any, name: string) => void]
   > = [
     [
       ['a:1', 'b:2', 'redis:8.2.1', 'postgres:17.2', 'quay.io/coreos/etcd:v3.6.1', 'c', 'd:latest'],
@@ -895,7 +895,7 @@ describe('similar', () => {
   function build(chosen: readonly number[], picks: readonly number[]): any[] {
     return Array.from({ length: COUNT }, (_each, i) => {
       const name = `tenant-${i}x`;
-      const s = sound(name);
+      const s = validSet(name);
       chosen.forEach((which, k) => {
         const [values, write] = VALUES[which];
         write(s, values[picks[(i * (k + 3)) % picks.length] % values.length], name);
@@ -954,7 +954,7 @@ describe('similar', () => {
 
   test('sets of another shape are judged by every rule', () => {
     const objects = build([0], [0, 1, 2, 3, 4, 5]);
-    const other = sound('other');
+    const other = validSet('other');
     delete other.container.readinessProbe;
     const plan = planFor(
       new ObjectSet([...objects, ...other.objects]),

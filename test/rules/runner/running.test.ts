@@ -18,7 +18,7 @@ import { judge } from '../../../src/rules/runner/run';
 import { familiesOf } from '../../../src/rules/runner/shortcuts/families';
 import { DEFAULT_TARGET, parseDomain, parseMinor } from '../../../src/rules/runner/target';
 import { allAfterChange } from '../all-rules';
-import { afterChange, sound, SoundSet } from '../harness';
+import { afterChange, validSet, ValidSet } from '../harness';
 
 describe('consequences', () => {
   const finding = (ruleId: string, more: Partial<DetailedFinding> = {}): DetailedFinding => ({
@@ -125,7 +125,7 @@ describe('consequences', () => {
 });
 
 describe('constraints', () => {
-  type Change = (s: SoundSet) => void;
+  type Change = (s: ValidSet) => void;
 
   const TARGET = { minor: 28, clusterDomain: 'cluster.local' };
   const ruleOf = (...rows: Constraint[]) =>
@@ -185,7 +185,9 @@ describe('constraints', () => {
       ],
     ])('that holds %s is a warning that says so where no version is stated', (span, row) => {
       expect(
-        judge(sound().objects, [ruleOf(row)], { ...TARGET, minor: 37, older: [35, 36] }).map(({ finding }) => finding),
+        judge(validSet().objects, [ruleOf(row)], { ...TARGET, minor: 37, older: [35, 36] }).map(
+          ({ finding }) => finding,
+        ),
       ).toMatchObject([{ severity: 'warning', message: `replicas is 3; it breaks (${span})` }]);
     });
   });
@@ -193,7 +195,7 @@ describe('constraints', () => {
   describe('a refused field', () => {
     const REPLICAS = ['spec', 'replicas'];
     const ids = (path: FieldPath, other: Partial<Rule> = {}, change?: Change) => {
-      const s = sound();
+      const s = validSet();
       change?.(s);
       const relation: Rule = {
         id: 'relation',
@@ -457,7 +459,7 @@ describe('constraints', () => {
     test('keeps its verdict where another field is refused, or that field of another set', () => {
       expect(
         ids(({ container, objects }) => {
-          const other = sound('other');
+          const other = validSet('other');
           other.container.volumeMounts = 5;
           objects.push(...other.objects);
           Object.assign(container, { workingDir: 5, volumeMounts: [] });
@@ -533,7 +535,7 @@ describe('run', () => {
 
   test('a field that a row refuses is not reported by field-values, acknowledged or not', () => {
     const ids = (volumeMode: string, reason?: string) => {
-      const { objects, set, claim } = sound();
+      const { objects, set, claim } = validSet();
       claim.spec.volumeMode = volumeMode;
       if (reason) set.metadata.annotations = { [IGNORE]: reason };
       return judge(objects, RULES, { minor: 28, clusterDomain: 'cluster.local' })
@@ -542,7 +544,7 @@ describe('run', () => {
     };
     expect(ids('Blocks')).toEqual(['vct-volume-mode']);
     expect(ids('Blocks', 'vct-volume-mode: not applied before it is corrected')).toEqual([]);
-    const { objects, service } = sound();
+    const { objects, service } = validSet();
     service.spec.externalIPs = ['nobody'];
     expect(
       judge(objects, RULES, { minor: 28, clusterDomain: 'cluster.local' }).map(({ finding }) => finding.ruleId),
@@ -551,7 +553,7 @@ describe('run', () => {
 
   /** What the rules say of the set, without what they say of its soundness at run time. */
   const refusals = (change: Parameters<typeof afterChange>[1], reason?: string, minor = 28) => {
-    const all = sound();
+    const all = validSet();
     change(all);
     if (reason) all.set.metadata.annotations = { [IGNORE]: reason };
     return judge(all.objects, RULES, { minor, clusterDomain: 'cluster.local' })
@@ -586,8 +588,8 @@ describe('run', () => {
     'what is wrong with a field does not hide what is wrong with the whole that it is in: %s',
     (_, change, reason, ids) => {
       const found = refusals(change);
-      const told = (within: string[]) => ids.map((id) => within.some((each) => each.startsWith(id)));
-      expect([told(found), told(refusals(change, reason))]).toEqual([
+      const reported = (within: string[]) => ids.map((id) => within.some((each) => each.startsWith(id)));
+      expect([reported(found), reported(refusals(change, reason))]).toEqual([
         [true, true],
         [false, true],
       ]);
@@ -610,7 +612,7 @@ describe('run', () => {
       set: (set, tell) => tell({ object: set.object, path: ['spec', 'template'], message: '', fix: '' }),
     };
     const paths = (reason?: string) => {
-      const { objects, set, pod } = sound();
+      const { objects, set, pod } = validSet();
       pod.hostAliases = [{ ip: 'nobody' }];
       if (reason) set.metadata.annotations = { [IGNORE]: reason };
       return judge(objects, [whole, fieldValues], { minor: 28, clusterDomain: 'cluster.local' }).map(
@@ -669,7 +671,7 @@ describe('run', () => {
     { key: 'a', effect: 'NoExecute', tolerationSeconds: '5' },
   ])('the toleration %j, with one mistake, has one finding in every version', (toleration) => {
     for (const minor of [28, 33, 34, 36]) {
-      const { objects, pod } = sound();
+      const { objects, pod } = validSet();
       pod.tolerations = [toleration];
       expect(
         judge(objects, RULES, { minor, clusterDomain: 'cluster.local' }).map(
@@ -679,9 +681,9 @@ describe('run', () => {
     }
   });
 
-  /** The sound set under a unique name, so that it has nothing to do with the others. */
+  /** The valid set under a unique name, so that it has nothing to do with the others. */
   function family(name: string): any[] {
-    const { objects, service, set, budget } = sound();
+    const { objects, service, set, budget } = validSet();
     for (const { metadata } of [service, set, budget]) metadata.name = name;
     set.spec.serviceName = name;
     for (const object of objects) object.metadata.namespace = name;
@@ -752,7 +754,7 @@ describe('target', () => {
 describe('versions', () => {
   const at = (minor: number): Target => ({ minor, clusterDomain: 'cluster.local' });
 
-  /** What is said of the sound set by a rule that finds `replicas` wrong on some versions. */
+  /** What is said of the valid set by a rule that finds `replicas` wrong on some versions. */
   function said(
     on: (minor: number) => Partial<Problem> | undefined,
     {
@@ -761,7 +763,7 @@ describe('versions', () => {
       rule = {},
     }: { target?: Target; reason?: string; rule?: Partial<Rule> } = {},
   ) {
-    const { set, objects } = sound();
+    const { set, objects } = validSet();
     if (reason) set.metadata.annotations = { 'cdk8s-stateful.dev/ignore': `pdb-hpa: ${reason}` };
     const found: Rule = {
       id: 'pdb-hpa',
@@ -830,7 +832,7 @@ describe('versions', () => {
   test('a rule that does not ask for the version is asked once', () => {
     let times = 0;
     judge(
-      sound().objects,
+      validSet().objects,
       [
         {
           id: 'x',
@@ -848,7 +850,7 @@ describe('versions', () => {
   });
 
   test('sidecars, and hooks that sleep, need no version to be said', () => {
-    const { objects, pod, container } = sound();
+    const { objects, pod, container } = validSet();
     pod.initContainers = [
       {
         ...container,
@@ -886,7 +888,7 @@ describe('versions', () => {
   ])(
     'without a version, a value that only some servers refuse is a warning with their versions: %s',
     (_, pod, severity, versions) => {
-      const { pod: template, objects } = sound();
+      const { pod: template, objects } = validSet();
       Object.assign(template, {
         securityContext: { ...template.securityContext, ...('seLinuxChangePolicy' in pod ? pod : {}) },
         ...('volumes' in pod ? pod : {}),

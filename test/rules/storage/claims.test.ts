@@ -12,14 +12,14 @@ import { vctShadowsVolume } from '../../../src/rules/storage/vct-shadows-volume'
 import { vctTypeWritten } from '../../../src/rules/storage/vct-type-written';
 import { vctUnmounted } from '../../../src/rules/storage/vct-unmounted';
 import { volumeFitsClaim } from '../../../src/rules/storage/volume-fits-claim';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('claims-tracked-by-label', () => {
   const INSTANCE = 'app.kubernetes.io/instance';
 
-  /** A sound set that also selects by the label of an instance. */
-  function labelled(name: string, ignore?: string): ReturnType<typeof sound> {
-    const made = sound(name);
+  /** A valid set that also selects by the label of an instance. */
+  function labelled(name: string, ignore?: string): ReturnType<typeof validSet> {
+    const made = validSet(name);
     for (const labels of [made.set.spec.selector.matchLabels, made.set.spec.template.metadata.labels]) {
       labels[INSTANCE] = name;
     }
@@ -32,7 +32,7 @@ describe('claims-tracked-by-label', () => {
     delete set.spec.volumeClaimTemplates;
     pod.volumes = [{ name: 'data', emptyDir: {} }];
     expect(container.volumeMounts).toHaveLength(1);
-    expect(findings(claimsTrackedByLabel, [...objects, ...sound('other').objects])).toEqual([]);
+    expect(findings(claimsTrackedByLabel, [...objects, ...validSet('other').objects])).toEqual([]);
   });
 
   test('many sets are one finding, which counts them', () => {
@@ -64,8 +64,8 @@ describe('pvc-name-collision', () => {
     },
   });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcNameCollision, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(pvcNameCollision, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails claim templates of two sets that make the same claim', () => {
@@ -132,8 +132,8 @@ describe('pvc-preexisting', () => {
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1024Mi' } }, ...spec },
   });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcPreexisting, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(pvcPreexisting, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a claim of a member that differs from the template, and names the fields', () => {
@@ -198,8 +198,8 @@ describe('pvc-preexisting', () => {
 });
 
 describe('pvc-when-deleted-delete', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcWhenDeletedDelete, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(pvcWhenDeletedDelete, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails Delete with a warning', () => {
@@ -231,7 +231,7 @@ describe('pvc-when-deleted-delete', () => {
 });
 
 describe('pvc-when-scaled-delete', () => {
-  const scaled = (whenScaled: string, change: (s: SoundSet) => void = () => undefined) =>
+  const scaled = (whenScaled: string, change: (s: ValidSet) => void = () => undefined) =>
     afterChange(pvcWhenScaledDelete, (s) => {
       s.set.spec.persistentVolumeClaimRetentionPolicy = { whenScaled };
       change(s);
@@ -243,8 +243,8 @@ describe('pvc-when-scaled-delete', () => {
     spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'web' }, maxReplicas: 5 },
   });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(pvcWhenScaledDelete, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(pvcWhenScaledDelete, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails Delete with a warning', () => {
@@ -277,7 +277,7 @@ describe('pvc-when-scaled-delete', () => {
 });
 
 describe('storage-class-binding-mode', () => {
-  const inClass = (volumeBindingMode: unknown, change: (s: SoundSet) => void = () => undefined) =>
+  const inClass = (volumeBindingMode: unknown, change: (s: ValidSet) => void = () => undefined) =>
     afterChange(storageClassBindingMode, (s) => {
       s.claim.spec.storageClassName = 'fast';
       s.objects.push({
@@ -290,8 +290,8 @@ describe('storage-class-binding-mode', () => {
       change(s);
     });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(storageClassBindingMode, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(storageClassBindingMode, validSet().objects, minor))).toEqual([]);
   });
 
   test.each(['Immediate', undefined])(
@@ -337,8 +337,8 @@ describe('vct-attributes-class-gated', () => {
       minor,
     );
 
-  test('the sound set passes in every version', () => {
-    expect([28, 31, 36].flatMap((minor) => findings(vctAttributesClassGated, sound().objects, minor))).toEqual([]);
+  test('the valid set passes in every version', () => {
+    expect([28, 31, 36].flatMap((minor) => findings(vctAttributesClassGated, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a class where the API server drops it from the claims', () => {
@@ -365,8 +365,8 @@ describe('vct-attributes-class-gated', () => {
 });
 
 describe('vct-duplicate-name', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctDuplicateName, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctDuplicateName, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails the second claim template of a name', () => {
@@ -387,8 +387,8 @@ describe('vct-duplicate-name', () => {
 });
 
 describe('vct-labels-stable', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctLabelsStable, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctLabelsStable, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([
@@ -442,8 +442,8 @@ describe('vct-labels-stable', () => {
 });
 
 describe('vct-metadata-owner', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctMetadataOwner, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctMetadataOwner, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails an owner, a finalizer and a foreign namespace, which are copied or ignored', () => {
@@ -485,8 +485,8 @@ describe('vct-metadata-owner', () => {
 });
 
 describe('vct-shadows-volume', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctShadowsVolume, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctShadowsVolume, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a volume with the name of a claim template', () => {
@@ -520,14 +520,14 @@ describe('vct-shadows-volume', () => {
 
 describe('vct-type-written', () => {
   const untyped = (name: string) => {
-    const made = sound(name);
+    const made = validSet(name);
     delete made.claim.apiVersion;
     delete made.claim.kind;
     return made;
   };
 
   test('a claim template with both passes, and a set without any', () => {
-    expect(findings(vctTypeWritten, sound().objects)).toEqual([]);
+    expect(findings(vctTypeWritten, validSet().objects)).toEqual([]);
     expect(
       afterChange(vctTypeWritten, ({ set }) => {
         delete set.spec.volumeClaimTemplates;
@@ -567,8 +567,8 @@ describe('vct-type-written', () => {
 });
 
 describe('vct-unmounted', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(vctUnmounted, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(vctUnmounted, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a claim template that no container mounts', () => {
@@ -628,7 +628,7 @@ describe('volume-fits-claim', () => {
 
   /** What is said of volumes beside a set whose claims ask for 8Gi of class manual. */
   const found = (volumes: any[], claim: any = {}, beside: any[] = []) => {
-    const made = sound();
+    const made = validSet();
     Object.assign(made.claim.spec, {
       storageClassName: 'manual',
       resources: { requests: { storage: '8Gi' } },
@@ -702,11 +702,11 @@ describe('volume-fits-claim', () => {
   });
 
   test('among many different claims of one class nobody can tell which one a volume is for', () => {
-    const told = (count: number) =>
+    const reported = (count: number) =>
       findings(volumeFitsClaim, [
         volume({ capacity: { storage: '1Gi' } }),
         ...Array.from({ length: count }, (_, i) => {
-          const made = sound(`web-${i}x`);
+          const made = validSet(`web-${i}x`);
           Object.assign(made.claim.spec, {
             storageClassName: 'manual',
             resources: { requests: { storage: `${i + 2}Gi` } },
@@ -714,6 +714,6 @@ describe('volume-fits-claim', () => {
           return made.objects;
         }).flat(),
       ]).length;
-    expect([told(2), told(51)]).toEqual([1, 0]);
+    expect([reported(2), reported(51)]).toEqual([1, 0]);
   });
 });

@@ -3,7 +3,7 @@ import { dataPathEphemeral } from '../../../src/rules/storage/data-path-ephemera
 import { fsGroupSet } from '../../../src/rules/storage/fs-group-set';
 import { sharedClaimInTemplate } from '../../../src/rules/storage/shared-claim-in-template';
 import { statefulWithoutStorage } from '../../../src/rules/storage/stateful-without-storage';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('data-off-claim', () => {
   const COPY =
@@ -16,8 +16,8 @@ describe('data-off-claim', () => {
       s.container.volumeMounts = [{ name: 'data', mountPath }, ...(container.volumeMounts ?? [])];
     });
 
-  test('the sound set passes, and a claim at the data directory, above it without a volume between, or below', () => {
-    expect(findings(dataOffClaim, sound().objects)).toEqual([]);
+  test('the valid set passes, and a claim at the data directory, above it without a volume between, or below', () => {
+    expect(findings(dataOffClaim, validSet().objects)).toEqual([]);
     expect([
       found('postgres:17', '/var/lib/postgresql/data'),
       found('postgres:18', '/var/lib/postgresql/'),
@@ -116,7 +116,7 @@ describe('data-off-claim', () => {
 });
 
 describe('data-path-ephemeral', () => {
-  const at = (mountPath: string, volume: any, change: (s: SoundSet) => void = () => undefined) =>
+  const at = (mountPath: string, volume: any, change: (s: ValidSet) => void = () => undefined) =>
     afterChange(dataPathEphemeral, (s) => {
       delete s.set.spec.volumeClaimTemplates;
       s.pod.volumes = [{ name: 'data', ...volume }];
@@ -141,8 +141,8 @@ describe('data-path-ephemeral', () => {
     expect(found).toHaveLength(count);
   });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(dataPathEphemeral, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(dataPathEphemeral, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([
@@ -221,8 +221,8 @@ describe('data-path-ephemeral', () => {
 });
 
 describe('fs-group-set', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(fsGroupSet, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(fsGroupSet, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a non-root pod that writes to a claim without fsGroup', () => {
@@ -253,18 +253,18 @@ describe('fs-group-set', () => {
 
   test('root, a claim that is only read, a Block claim and a pod without claims are accepted', () => {
     for (const change of [
-      ({ pod }: SoundSet) => {
+      ({ pod }: ValidSet) => {
         pod.securityContext = { runAsUser: 0, runAsNonRoot: true };
       },
-      ({ pod, container }: SoundSet) => {
+      ({ pod, container }: ValidSet) => {
         delete pod.securityContext.fsGroup;
         container.volumeMounts[0].readOnly = true;
       },
-      ({ pod, claim }: SoundSet) => {
+      ({ pod, claim }: ValidSet) => {
         delete pod.securityContext.fsGroup;
         claim.spec.volumeMode = 'Block';
       },
-      ({ pod, set }: SoundSet) => {
+      ({ pod, set }: ValidSet) => {
         delete pod.securityContext.fsGroup;
         set.spec.volumeClaimTemplates = [];
       },
@@ -275,7 +275,7 @@ describe('fs-group-set', () => {
 });
 
 describe('shared-claim-in-template', () => {
-  const shared = (more: any = {}, change: (s: SoundSet) => void = () => undefined) =>
+  const shared = (more: any = {}, change: (s: ValidSet) => void = () => undefined) =>
     afterChange(sharedClaimInTemplate, (s) => {
       s.pod.volumes = [{ name: 'share', persistentVolumeClaim: { claimName: 'one', ...more } }];
       s.container.volumeMounts.push({ name: 'share', mountPath: '/share' });
@@ -283,7 +283,7 @@ describe('shared-claim-in-template', () => {
     });
   const inRendering =
     (accessModes: string[]) =>
-    ({ objects }: SoundSet) => {
+    ({ objects }: ValidSet) => {
       objects.push({
         apiVersion: 'v1',
         kind: 'PersistentVolumeClaim',
@@ -292,8 +292,8 @@ describe('shared-claim-in-template', () => {
       });
     };
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(sharedClaimInTemplate, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(sharedClaimInTemplate, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails one claim for three members', () => {
@@ -342,7 +342,7 @@ describe('shared-claim-in-template', () => {
 
   const beside =
     (term: any) =>
-    ({ pod }: SoundSet) => {
+    ({ pod }: ValidSet) => {
       pod.affinity = {
         podAffinity: {
           requiredDuringSchedulingIgnoredDuringExecution: [
@@ -357,7 +357,7 @@ describe('shared-claim-in-template', () => {
   };
   const OTHER_NODES = { severity: 'error', message: expect.stringContaining('pods on other nodes never start') };
 
-  test.each<[string, (s: SoundSet) => void]>([
+  test.each<[string, (s: ValidSet) => void]>([
     ['a required affinity to their own', beside({})],
     ['one with their namespace', beside({ namespaces: ['x', 'prod'] })],
     [
@@ -419,8 +419,8 @@ describe('shared-claim-in-template', () => {
 });
 
 describe('stateful-without-storage', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(statefulWithoutStorage, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(statefulWithoutStorage, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a set without claim templates, as a hint', () => {

@@ -1,11 +1,11 @@
 import { dataOffClaim } from '../../../src/rules/storage/data-off-claim';
 import { fsGroupKeepsPrivate } from '../../../src/rules/storage/fs-group-keeps-private';
 import { fsGroupSet } from '../../../src/rules/storage/fs-group-set';
-import { type SoundSet, afterChange } from '../harness';
+import { type ValidSet, afterChange } from '../harness';
 
 const running =
   (image: string, mountPath: string, securityContext: object = {}, more: object = {}) =>
-  ({ pod, container }: SoundSet) => {
+  ({ pod, container }: ValidSet) => {
     pod.securityContext = securityContext;
     Object.assign(container, { image, securityContext: undefined, ...more });
     container.volumeMounts[0].mountPath = mountPath;

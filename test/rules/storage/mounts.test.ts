@@ -7,11 +7,11 @@ import { mountVolumeExists } from '../../../src/rules/storage/mount-volume-exist
 import { projectedSourcesValid } from '../../../src/rules/storage/projected-sources-valid';
 import { volumeDeviceValid } from '../../../src/rules/storage/volume-device-valid';
 import { volumeNameUnique } from '../../../src/rules/storage/volume-name-unique';
-import { afterChange, findings, sound, SoundSet } from '../harness';
+import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('block-mode-device', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(blockModeDevice, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(blockModeDevice, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a Block claim in volumeMounts', () => {
@@ -54,8 +54,8 @@ describe('mount-path-nested', () => {
       ];
     });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathNested, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountPathNested, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails a claim mounted inside another, in whatever order', () => {
@@ -75,8 +75,8 @@ describe('mount-path-nested', () => {
 });
 
 describe('mount-path-unique-normalised', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathUniqueNormalised, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountPathUniqueNormalised, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails /d next to /d/, which every version accepts', () => {
@@ -112,12 +112,12 @@ describe('mount-path-unique-normalised', () => {
 });
 
 describe('mount-path-unique', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountPathUnique, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountPathUnique, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails the second mount at a path', () => {
-    const change = ({ container }: SoundSet) => {
+    const change = ({ container }: ValidSet) => {
       container.volumeMounts = [
         { name: 'data', mountPath: '/d' },
         { name: 'log', mountPath: '/l' },
@@ -148,8 +148,8 @@ describe('mount-root-not-empty', () => {
       Object.assign(container.volumeMounts[0], { mountPath: '/var/lib/postgresql/data', ...mount });
     });
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountRootNotEmpty, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountRootNotEmpty, validSet().objects, minor))).toEqual([]);
   });
 
   test.each([
@@ -196,8 +196,8 @@ describe('mount-root-not-empty', () => {
 });
 
 describe('mount-volume-exists', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(mountVolumeExists, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(mountVolumeExists, validSet().objects, minor))).toEqual([]);
   });
 
   test('a mount of a claim template, a volume or a device of either is accepted, in init containers and sidecars too', () => {
@@ -213,7 +213,7 @@ describe('mount-volume-exists', () => {
   });
 
   test('fails a mount of a volume that does not exist, which servers before 1.34 accept', () => {
-    const change = ({ container }: SoundSet) => container.volumeMounts.push({ name: 'nope', mountPath: '/x' });
+    const change = ({ container }: ValidSet) => container.volumeMounts.push({ name: 'nope', mountPath: '/x' });
     const [finding, ...others] = afterChange(mountVolumeExists, change);
     expect(others).toEqual([]);
     expect(finding).toMatchObject({
@@ -247,8 +247,8 @@ describe('projected-sources-valid', () => {
       minor,
     );
 
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(projectedSourcesValid, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(projectedSourcesValid, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails two sources that write one file, and one that writes it twice', () => {
@@ -336,8 +336,8 @@ describe('volume-device-valid', () => {
       message.split('; ')[0],
     ]);
 
-  test('the sound set passes, and so do devices with names and paths of their own', () => {
-    expect(findings(volumeDeviceValid, sound().objects)).toEqual([]);
+  test('the valid set passes, and so do devices with names and paths of their own', () => {
+    expect(findings(volumeDeviceValid, validSet().objects)).toEqual([]);
     expect(
       devices([
         { name: 'a', devicePath: '/dev/a' },
@@ -446,12 +446,12 @@ describe('volume-device-valid', () => {
 });
 
 describe('volume-name-unique', () => {
-  test('the sound set is accepted, in every version', () => {
-    expect([28, 34, 36].flatMap((minor) => findings(volumeNameUnique, sound().objects, minor))).toEqual([]);
+  test('the valid set is accepted, in every version', () => {
+    expect([28, 34, 36].flatMap((minor) => findings(volumeNameUnique, validSet().objects, minor))).toEqual([]);
   });
 
   test('fails the second volume of a name', () => {
-    const change = ({ pod }: SoundSet) => {
+    const change = ({ pod }: ValidSet) => {
       pod.volumes = [
         { name: 'v', emptyDir: {} },
         { name: 'w', emptyDir: {} },

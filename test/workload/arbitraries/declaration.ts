@@ -39,7 +39,7 @@ export const declarations: fc.Arbitrary<Declaration> = fc.record({
 });
 
 /** How many members a declaration is allowed to have for its kind: a quorum of one or two has no useful budget. */
-export function sound(d: Declaration): Declaration {
+export function madeValid(d: Declaration): Declaration {
   return d.quorum && d.replicas < 3 ? { ...d, replicas: 3 } : d;
 }
 

@@ -313,9 +313,9 @@ describe('exposed service', () => {
       '[test/db] duplicate-object: StatefulSet prod/db exposeViaService("db"): "db" is the name of the headless Service: ' +
         'one Service would overwrite the other, so either the pods lose their DNS names or the clients lose their address; leave the name out, or choose another one',
     );
-    const sound = db();
-    sound.workload.exposeViaService();
-    expect(rendered(sound.chart)['StatefulSet/db'].spec.serviceName).toBe('db');
+    const valid = db();
+    valid.workload.exposeViaService();
+    expect(rendered(valid.chart)['StatefulSet/db'].spec.serviceName).toBe('db');
   });
 
   test('fails an Ingress that has no single port to lead to, and says what to write', () => {

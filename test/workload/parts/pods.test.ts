@@ -276,7 +276,7 @@ describe('container sizes', () => {
     ]);
   });
 
-  test('sound sizes are rendered as declared', () => {
+  test('valid sizes are rendered as declared', () => {
     const props = { name: 'two', image: 'example/two:1', resources: { memory: { request: Size.mebibytes(64) } } };
     expect(usableSizes('addContainer', props).usable).toBe(props);
     const { workload, chart } = db();

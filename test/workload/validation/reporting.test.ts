@@ -207,7 +207,7 @@ describe('consequences', () => {
       for (const one of [workload, known]) expect(said(one)).toEqual([['integer-fields', 'spec.ordinals.start']]);
     });
 
-    test('a pod that is not there is still told of where the number is sound', () => {
+    test('a pod that is not there is still told of where the number is valid', () => {
       const { workload } = db();
       workload.fqdn(7);
       expect(said(workload)).toEqual([['ordinal-unknown', 'fqdn(7)']]);

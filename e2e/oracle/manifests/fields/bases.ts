@@ -3,7 +3,7 @@ import { join } from 'path';
 import * as fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { exampleManifests } from '../../../../scripts/docs/example-folders';
-import { declarations, render, sound } from '../../../../test/workload/arbitraries/declaration';
+import { declarations, render, madeValid } from '../../../../test/workload/arbitraries/declaration';
 
 /** Kinds that the constructs render or whose fields rules read; of others rules know no more than whom they select and what they are called. */
 export const KINDS: ReadonlySet<string> = new Set([
@@ -47,7 +47,7 @@ export function exampleSets(): any[][] {
 export function generatedSets(count: number, seed: number): any[][] {
   return fc
     .sample(declarations, { numRuns: count, seed })
-    .map(sound)
+    .map(madeValid)
     .map((declaration) => {
       const { service, set, budget } = render(declaration);
       return [service, set, budget].filter((object) => object !== undefined);

@@ -78,7 +78,7 @@ async function evict(bench: Bench, { metadata: { name, namespace } }: Kubernetes
     return undefined;
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    return bench.isolated.told([refusal(error), ...error.causes.map(({ message }) => message)].join('; '));
+    return bench.isolated.reported([refusal(error), ...error.causes.map(({ message }) => message)].join('; '));
   }
 }
 

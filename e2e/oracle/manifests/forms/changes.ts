@@ -20,7 +20,7 @@ async function refused(bench: Bench, label: string, text: string): Promise<strin
     () => 'it is accepted',
     (error) => {
       if (!(error instanceof ApiError)) throw error;
-      const said = bench.isolated.told(refusal(error));
+      const said = bench.isolated.reported(refusal(error));
       return said.includes(text) ? undefined : `the server says: ${said}`;
     },
   );

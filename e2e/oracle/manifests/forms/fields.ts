@@ -108,7 +108,7 @@ async function says(bench: Bench, kind: string, name: string, text: string): Pro
         ({ involvedObject, message }) =>
           involvedObject.kind === kind &&
           involvedObject.name === name &&
-          bench.isolated.told(message ?? '').includes(text),
+          bench.isolated.reported(message ?? '').includes(text),
       ),
   );
   return undefined;
@@ -131,5 +131,5 @@ async function refusedByKubectl(
     ...kubectl.each(isolated.objects).flatMap((file) => ['-f', file]),
   );
   if (code === 0) return 'kubectl applies it';
-  return isolated.told(output).includes(text) ? undefined : `kubectl says ${isolated.told(output)}`;
+  return isolated.reported(output).includes(text) ? undefined : `kubectl says ${isolated.reported(output)}`;
 }

@@ -1,10 +1,10 @@
 import { kept } from './gitops';
 import { KubernetesObject, Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
 /** The whole ConfigMap: the new Corefile, and every other key as it was fetched. */
-export function configMapObject({ current, name, namespace, text }: Edit): KubernetesObject {
+export function configMapObject({ current, name, namespace, text }: ConfigMapEdit): KubernetesObject {
   const { labels, annotations } = current.metadata ?? {};
   return {
     apiVersion: 'v1',
@@ -15,7 +15,7 @@ export function configMapObject({ current, name, namespace, text }: Edit): Kuber
   };
 }
 
-export function configMap(edit: Edit): Rendered {
+export function configMap(edit: ConfigMapEdit): Rendered {
   const object = configMapObject(edit);
   const partial = edit.current.metadata
     ? []

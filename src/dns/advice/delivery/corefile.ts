@@ -1,8 +1,8 @@
 import { Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 
 /** The new Corefile alone, to the byte. */
-export function corefile({ name, namespace, text }: Edit): Rendered {
+export function corefile({ name, namespace, text }: ConfigMapEdit): Rendered {
   return {
     fileName: `${name}.Corefile`,
     text,
@@ -11,7 +11,7 @@ export function corefile({ name, namespace, text }: Edit): Rendered {
 }
 
 /** The same where the platform overwrites an edited ConfigMap. */
-export function corefileToLookAt({ name, text }: Edit, taken: string): Rendered {
+export function corefileToLookAt({ name, text }: ConfigMapEdit, taken: string): Rendered {
   return {
     fileName: `${name}.Corefile`,
     text,

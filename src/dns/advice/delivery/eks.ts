@@ -1,8 +1,8 @@
 import { Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 
 /** The configuration values of the EKS add-on: JSON with the whole Corefile. */
-export function eksConfigurationValues({ text }: Edit): Rendered {
+export function eksConfigurationValues({ text }: ConfigMapEdit): Rendered {
   const fileName = 'eks-configuration-values.json';
   return {
     fileName,

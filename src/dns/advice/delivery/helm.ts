@@ -1,11 +1,11 @@
 import { Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 import { helmValues } from '../helm-servers';
 import { HelmChart, HelmValues } from '../helm-template';
 import { yamlText } from '../yaml-text';
 
 /** Refused before, so that there is a way to say the text here. */
-function values({ text, current }: Edit, chart: HelmChart): HelmValues {
+function values({ text, current }: ConfigMapEdit, chart: HelmChart): HelmValues {
   const found = helmValues(text, chart);
   if ('code' in found) throw new Error(found.message);
   const zoneFiles = Object.entries(current.otherData).map(([filename, contents]) => ({ filename, contents }));
@@ -13,7 +13,7 @@ function values({ text, current }: Edit, chart: HelmChart): HelmValues {
 }
 
 /** Values of the CoreDNS Helm chart, with the servers list in full. */
-export function helmValuesFile(edit: Edit, chart: HelmChart): Rendered {
+export function helmValuesFile(edit: ConfigMapEdit, chart: HelmChart): Rendered {
   const fileName = 'coredns.values.yaml';
   const found = values(edit, chart);
   return {
@@ -26,7 +26,7 @@ export function helmValuesFile(edit: Edit, chart: HelmChart): Rendered {
 }
 
 /** RKE2's way to give values to the chart that it installs. */
-export function helmChartConfig(edit: Edit, chart: HelmChart): Rendered {
+export function helmChartConfig(edit: ConfigMapEdit, chart: HelmChart): Rendered {
   const fileName = 'rke2-coredns.yaml';
   const object = {
     apiVersion: 'helm.cattle.io/v1',

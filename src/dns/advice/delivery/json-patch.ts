@@ -1,8 +1,8 @@
 import { Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 
 /** The operations: the first fails the patch if the text is no longer the one that was fetched. */
-export function operations({ current, text }: Edit): object[] {
+export function operations({ current, text }: ConfigMapEdit): object[] {
   const path = '/data/Corefile';
   return [
     { op: 'test', path, value: current.corefile },
@@ -10,7 +10,7 @@ export function operations({ current, text }: Edit): object[] {
   ];
 }
 
-export function jsonPatch(edit: Edit): Rendered {
+export function jsonPatch(edit: ConfigMapEdit): Rendered {
   const fileName = `${edit.name}.patch.json`;
   return {
     fileName,

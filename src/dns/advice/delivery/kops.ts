@@ -1,9 +1,9 @@
 import { Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
 /** The part of a kOps cluster spec that holds the whole Corefile. */
-export function kops(edit: Edit | undefined, nodeLocal: Edit | undefined): Rendered {
+export function kops(edit: ConfigMapEdit | undefined, nodeLocal: ConfigMapEdit | undefined): Rendered {
   const kubeDNS = {
     ...(edit && { provider: 'CoreDNS', externalCoreFile: edit.text }),
     ...(nodeLocal && { nodeLocalDNS: { externalCoreFile: nodeLocal.text } }),

@@ -2,7 +2,7 @@ import { Rendered } from './rendered';
 import { parse } from '../../../model/corefile/parse';
 import { answering, directives } from '../../../model/corefile/server-block';
 import { zoneOf } from '../../../model/corefile/zone';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
 /** The cache directive of the server block that answers for a zone, without its indentation. */
@@ -21,7 +21,7 @@ function cacheBlock(text: string, zone: string): string {
 }
 
 /** The variable whose text kubespray writes in the place of the cache directive. */
-export function kubespray({ text }: Edit, zone: string): Rendered {
+export function kubespray({ text }: ConfigMapEdit, zone: string): Rendered {
   const fileName = 'kubespray-coredns.yml';
   return {
     fileName,

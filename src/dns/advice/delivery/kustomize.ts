@@ -1,10 +1,10 @@
 import { operations } from './json-patch';
 import { Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
 /** A Kustomize component with one guarded patch for each ConfigMap. */
-export function kustomize(edits: readonly Edit[]): Rendered {
+export function kustomize(edits: readonly ConfigMapEdit[]): Rendered {
   const patches = edits.map((edit) => ({
     target: { version: 'v1', kind: 'ConfigMap', name: edit.name, namespace: edit.namespace },
     patch: `${JSON.stringify(operations(edit), undefined, 2)}\n`,

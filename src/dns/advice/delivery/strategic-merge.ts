@@ -1,9 +1,9 @@
 import { Rendered } from './rendered';
-import { Edit } from '../advice';
+import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
 /** A patch that leaves every other key alone. */
-export function strategicMerge({ name, namespace, text }: Edit): Rendered {
+export function strategicMerge({ name, namespace, text }: ConfigMapEdit): Rendered {
   const fileName = `${name}.patch.yaml`;
   return {
     fileName,

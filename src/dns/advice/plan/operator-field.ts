@@ -1,9 +1,9 @@
-import { CURED, isCured, nothing, Plan } from './plan';
+import { CURED, isCured, nothing, DeliveryPlan } from './plan';
 import { Question } from '../question';
 import { remedy, SHORTEST } from '../remedy';
 
 /** The time of negative answers that a DNS operator renders. */
-export function operatorField(question: Question): Plan {
+export function operatorField(question: Question): DeliveryPlan {
   const { situation, zones, file } = question;
   if (isCured(file, question, { ...remedy(situation, zones, file), disables: false })) return nothing(CURED);
   return {

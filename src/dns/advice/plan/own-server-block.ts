@@ -1,4 +1,4 @@
-import { CURED, isCured, nothing, Plan, refused } from './plan';
+import { CURED, isCured, nothing, DeliveryPlan, refused } from './plan';
 import { lostOptions, lostPlugins, serverBlock, serverBlockRefusals } from '../own-server-block';
 import { Question } from '../question';
 import { remedy } from '../remedy';
@@ -22,7 +22,7 @@ const NAMED_AFTER =
   'twice; choose a stable key (--key, key)';
 
 /** A server block for the zones alone, where the main one cannot be changed. */
-export function ownServerBlock(question: Question): Plan {
+export function ownServerBlock(question: Question): DeliveryPlan {
   const {
     situation: { platform, key },
     services,

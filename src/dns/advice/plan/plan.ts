@@ -8,20 +8,20 @@ import { Remedy, SHORTEST } from '../remedy';
 import { memberName } from '../service-name';
 
 /** What one way of delivery comes to. */
-export interface Plan extends Partial<Pick<Advice, 'edit' | 'serverBlock' | 'negativeTtl'>> {
+export interface DeliveryPlan extends Partial<Pick<Advice, 'edit' | 'serverBlock' | 'negativeTtl'>> {
   readonly kind: Advice['kind'];
   readonly reasons: readonly string[];
   readonly costs: readonly string[];
   readonly refusals: readonly AdviceRefusal[];
 }
 
-export function nothing(reason: string, ...reasons: readonly string[]): Plan {
+export function nothing(reason: string, ...reasons: readonly string[]): DeliveryPlan {
   return { kind: 'nothing', reasons: [reason, ...reasons], costs: [], refusals: [] };
 }
 
 export const CURED = 'CoreDNS already expires these names soon enough: its Corefile needs no change';
 
-export function refused(refusals: readonly AdviceRefusal[]): Plan {
+export function refused(refusals: readonly AdviceRefusal[]): DeliveryPlan {
   return { kind: 'refused', reasons: [], costs: [], refusals };
 }
 

@@ -1,12 +1,12 @@
-import { Reading } from '../../../model/corefile/cst';
+import { CoreDnsContext } from '../../../model/corefile/cst';
 import { BlockInfo, patchCache, Unread } from '../../../model/corefile/edit';
-import { AdviceRefusal, Edit } from '../advice';
+import { AdviceRefusal, ConfigMapEdit } from '../advice';
 import { Current } from '../current';
 import { Remedy } from '../remedy';
 
 /** What became of one Corefile: unchanged, edited, or refused. */
 export interface TextEdit {
-  readonly edit?: Edit;
+  readonly edit?: ConfigMapEdit;
   readonly refusals: readonly AdviceRefusal[];
   /** Imported files that were not read. */
   readonly unread: Unread;
@@ -14,7 +14,7 @@ export interface TextEdit {
 }
 
 /** Where a Corefile is if it was given without its ConfigMap, and what messages call it. */
-export interface Place {
+export interface CorefileHome {
   readonly what: string;
   readonly configMap: string;
   readonly namespace: string;
@@ -26,8 +26,8 @@ const NONE: Unread = { between: [], inside: [] };
 export function editText(
   current: Current,
   { request }: Remedy,
-  { what, ...place }: Place,
-  reading: Reading = {},
+  { what, ...place }: CorefileHome,
+  reading: CoreDnsContext = {},
 ): TextEdit {
   const result = patchCache(current.corefile, request, reading);
   const refused = (refusal: AdviceRefusal): TextEdit => ({ refusals: [refusal], unread: NONE, blocks: [] });

@@ -1,4 +1,4 @@
-import { CURED, isCured, nothing, Plan, refused, unreadReasons } from './plan';
+import { CURED, isCured, nothing, DeliveryPlan, refused, unreadReasons } from './plan';
 import { editText, TextEdit } from './text-edit';
 import { parse } from '../../../model/corefile/parse';
 import { AdviceRefusal } from '../advice';
@@ -60,7 +60,7 @@ function deliverable(
 }
 
 /** The present Corefile with other caches, as a whole. */
-export function wholeText(question: Question): Plan {
+export function wholeText(question: Question): DeliveryPlan {
   const { situation, zones, names, file } = question;
   const { platform, current } = situation;
   const cure = remedy(situation, zones, file);

@@ -2,11 +2,11 @@ import type { SetView } from '../../../model/objects/set-view';
 import { isSet, map, shown } from '../../../model/values/json';
 import type { FieldPath, Json } from '../../rule';
 
-export type Level = 'baseline' | 'restricted';
+export type SecurityLevel = 'baseline' | 'restricted';
 
 /** What a Namespace enforces. */
 export interface Policy {
-  readonly level: Level;
+  readonly level: SecurityLevel;
   /** Minor version of Kubernetes whose checks are held against the pods: never above the server's own. */
   readonly version: number;
   /** Minor version of the API server, which drops what it does not know before it checks. */
@@ -21,11 +21,11 @@ export interface Breach {
 }
 
 /** A check of the Pod Security admission. */
-export interface Check {
+export interface PodSecurityCheck {
   /** As the API server calls it. */
   readonly reason: string;
   /** The level that alone has it: of both where it is missing. */
-  readonly level?: Level;
+  readonly level?: SecurityLevel;
   /** The first version that has it: all where it is missing. */
   readonly since?: number;
   readonly breaches: (set: SetView, policy: Policy) => readonly Breach[];
@@ -34,7 +34,7 @@ export interface Check {
 }
 
 /** A security context that is there, of the pod or of a container. */
-export interface Holder {
+export interface SecurityContextHolder {
   readonly who: string;
   /** The securityContext; empty where there is none. */
   readonly context: Json;
@@ -42,24 +42,24 @@ export interface Holder {
   readonly path: FieldPath;
 }
 
-export const podHolder = (set: SetView): Holder => ({
+export const podHolder = (set: SetView): SecurityContextHolder => ({
   who: 'pod',
   context: map(set.pod.securityContext),
   path: set.podPath('securityContext'),
 });
 
-export const containerHolders = (set: SetView): Holder[] =>
+export const containerHolders = (set: SetView): SecurityContextHolder[] =>
   set.containers.map(({ container, path }) => ({
     who: `container ${shown(container.name)}`,
     context: map(container.securityContext),
     path: [...path, 'securityContext'],
   }));
 
-export const holders = (set: SetView): Holder[] => [podHolder(set), ...containerHolders(set)];
+export const holders = (set: SetView): SecurityContextHolder[] => [podHolder(set), ...containerHolders(set)];
 
 /** Breaches of the holders whose value of a field is forbidden. */
 export function forbidden(
-  among: readonly Holder[],
+  among: readonly SecurityContextHolder[],
   field: string,
   wrong: (value: any) => unknown,
   named = true,

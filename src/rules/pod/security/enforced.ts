@@ -1,4 +1,4 @@
-import type { Level, Policy } from './check';
+import type { SecurityLevel, Policy } from './check';
 import { violations } from './violations';
 import type { SetView } from '../../../model/objects/set-view';
 import { map, shown, text } from '../../../model/values/json';
@@ -19,7 +19,7 @@ export function policyOf(set: SetView, server: number): Policy | undefined {
 
 /** Tells what makes the pods of a set impossible where its Namespace enforces this level. */
 export const enforced =
-  (level: Level): NonNullable<Rule['set']> =>
+  (level: SecurityLevel): NonNullable<Rule['set']> =>
   (set, report, { minor }) => {
     const policy = policyOf(set, minor);
     if (policy?.level !== level) return;

@@ -1,4 +1,4 @@
-import { type Breach, type Check, forbidden, holders } from './check';
+import { type Breach, type PodSecurityCheck, forbidden, holders } from './check';
 import type { SetView } from '../../../model/objects/set-view';
 import { list, map, shown } from '../../../model/values/json';
 import type { FieldPath, Json } from '../../rule';
@@ -44,7 +44,7 @@ const HOOKS = ['postStart', 'preStop'];
 const NAMESPACES = ['hostNetwork', 'hostPID', 'hostIPC'];
 
 /** Checks of what a pod shares with its node, and of volumes. */
-export const HOST_CHECKS: readonly Check[] = [
+export const HOST_CHECKS: readonly PodSecurityCheck[] = [
   {
     reason: 'host namespaces',
     breaches: (set) =>

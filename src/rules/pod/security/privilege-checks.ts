@@ -1,4 +1,13 @@
-import { type Breach, type Check, containerHolders, forbidden, holders, ofWindows, ownUsers, podHolder } from './check';
+import {
+  type Breach,
+  type PodSecurityCheck,
+  containerHolders,
+  forbidden,
+  holders,
+  ofWindows,
+  ownUsers,
+  podHolder,
+} from './check';
 import type { SetView } from '../../../model/objects/set-view';
 import { isSet, list, map, shown } from '../../../model/values/json';
 
@@ -23,7 +32,7 @@ const DROP_ALL = 22;
 const RESTRICTED_CAPABILITIES = ['NET_BIND_SERVICE'];
 
 /** Checks of what a process may do, and of who it is. */
-export const PRIVILEGE_CHECKS: readonly Check[] = [
+export const PRIVILEGE_CHECKS: readonly PodSecurityCheck[] = [
   {
     reason: 'privileged',
     breaches: (set) => forbidden(containerHolders(set), 'privileged', (value) => value === true, false),

@@ -1,6 +1,6 @@
 import {
   type Breach,
-  type Check,
+  type PodSecurityCheck,
   type Policy,
   containerHolders,
   forbidden,
@@ -24,7 +24,7 @@ const PROC_MOUNT_FIELD = 33;
 const SECCOMP_FIELD = 19;
 
 /** Checks of what the kernel of the node enforces or lets be changed. */
-export const PROFILE_CHECKS: readonly Check[] = [
+export const PROFILE_CHECKS: readonly PodSecurityCheck[] = [
   {
     reason: 'forbidden AppArmor profile',
     breaches: (set, { server }) => [

@@ -1,4 +1,4 @@
-import type { Breach, Check, Policy } from './check';
+import type { Breach, PodSecurityCheck, Policy } from './check';
 import { HOST_CHECKS } from './host-checks';
 import { PRIVILEGE_CHECKS } from './privilege-checks';
 import { PROFILE_CHECKS } from './profile-checks';
@@ -6,13 +6,13 @@ import type { SetView } from '../../../model/objects/set-view';
 
 /** A check that the pods of a set do not pass. */
 export interface Violation {
-  readonly check: Check;
+  readonly check: PodSecurityCheck;
   /** At least one. */
   readonly breaches: readonly Breach[];
 }
 
 /** Every check. */
-const CHECKS: readonly Check[] = [...HOST_CHECKS, ...PRIVILEGE_CHECKS, ...PROFILE_CHECKS];
+const CHECKS: readonly PodSecurityCheck[] = [...HOST_CHECKS, ...PRIVILEGE_CHECKS, ...PROFILE_CHECKS];
 
 /**
  * What the Pod Security admission has against the pods of a set.

@@ -14,7 +14,7 @@ export interface SetWithObjects {
 }
 
 /** The role of a string for the rules. */
-type Place = 'name' | 'labels' | 'text' | 'other';
+type StringRole = 'name' | 'labels' | 'text' | 'other';
 
 /** Whether a family is far from every limit that depends on the length or the letters of its name, and its name was not missing. */
 export function isOrdinary({ set }: SetWithObjects, target: Target): boolean {
@@ -69,7 +69,7 @@ interface Differences {
 
 /** The strings of the first set with its name removed. Cached, since hundreds of sets are compared with it. */
 class Template {
-  private readonly known: Readonly<Record<Place, Map<string, readonly string[] | undefined>>> = {
+  private readonly known: Readonly<Record<StringRole, Map<string, readonly string[] | undefined>>> = {
     name: new Map(),
     labels: new Map(),
     text: new Map(),
@@ -79,7 +79,7 @@ class Template {
   constructor(public readonly name: string) {}
 
   /** The parts of a text around the name; undefined where the name is used in a way that is not understood. */
-  public partsOf(value: string, place: Place): readonly string[] | undefined {
+  public partsOf(value: string, place: StringRole): readonly string[] | undefined {
     const known = this.known[place];
     if (!known.has(value)) known.set(value, replaced(value, this.name, place)?.split(OWN));
     return known.get(value);
@@ -101,7 +101,7 @@ class NamePair {
     private readonly differences?: Differences,
   ) {}
 
-  same(x: Json, y: Json, place: Place): boolean {
+  same(x: Json, y: Json, place: StringRole): boolean {
     if (typeof x === 'string' && typeof y === 'string') return this.sameText(x, y, place) || this.differs();
     if (x === null || y === null || x === undefined || y === undefined) return x === y;
     if (typeof x !== 'object' && typeof y !== 'object') return x === y || this.differs();
@@ -123,7 +123,7 @@ class NamePair {
     return this.differences !== undefined;
   }
 
-  private sameText(x: string, y: string, place: Place): boolean {
+  private sameText(x: string, y: string, place: StringRole): boolean {
     const hasA = x.includes(this.a.name);
     const hasB = y.includes(this.b);
     if (!hasA && !hasB) return x === y;
@@ -142,7 +142,7 @@ function occurrences(text: string, name: string): number {
 }
 
 /** The text with its name taken out; undefined where the name is used in a way that is not understood. */
-function replaced(value: string, name: string, place: Place): string | undefined {
+function replaced(value: string, name: string, place: StringRole): string | undefined {
   if ((place === 'name' || place === 'labels') && value === name) return OWN;
   if (place === 'labels' && /^-[0-9]+$/.test(value.slice(name.length)) && value.startsWith(name)) {
     return OWN + value.slice(name.length);
@@ -158,7 +158,7 @@ function inText(name: string): RegExp {
   return new RegExp(`(?<![A-Za-z0-9-])${name}(?=-[0-9]|\\.)|(?<=-[0-9]+\\.)${name}(?![A-Za-z0-9])`, 'g');
 }
 
-function placeOf(key: string, place: Place): Place {
+function placeOf(key: string, place: StringRole): StringRole {
   if (place === 'labels') return 'labels';
   switch (key) {
     case 'labels':

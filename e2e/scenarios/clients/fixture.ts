@@ -61,7 +61,7 @@ export function kubeClient(chart: Chart, name: string, image: string): kplus.k8s
 }
 
 /** A server called `db` with its clients. Nothing is pruned, as with a plain `kubectl apply`. */
-export class Site {
+export class ClientFixture {
   public readonly folder = new PrivateFolder();
   private job?: string;
   private hasCertificate = false;

@@ -19,7 +19,7 @@ export interface Living {
 }
 
 /** One set, and the app of its name. */
-export class Site {
+export class DeliveredSet {
   private app?: App;
 
   public constructor(

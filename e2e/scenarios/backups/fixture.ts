@@ -26,25 +26,25 @@ type Props = Partial<Omit<SubjectProps, 'backup'>> & { readonly backup?: Partial
 export function scenario(
   name: string,
   subject: Subject,
-  law: string,
-  run: (site: Site, s3: S3Server) => Promise<void>,
+  description: string,
+  run: (fixture: BackupFixture, s3: S3Server) => Promise<void>,
 ): Scenario {
   return {
     name,
-    law,
+    description,
     system: `Backups of ${subject.title}`,
     slow: true,
     images: () => [...subject.images(), ...s3Images()],
     packages: subject.packages,
     run: async (context) => {
       const s3 = await S3Server.start(await otherNamespace(context, 's3'));
-      await run(new Site(context, subject, s3), s3);
+      await run(new BackupFixture(context, subject, s3), s3);
     },
   };
 }
 
 /** One server with a password and TLS in a namespace. By default it has one member and keeps one backup in the bucket. */
-export class Site {
+export class BackupFixture {
   public readonly folder: string;
   private readonly authority: Authority;
   private readonly localFiles = new PrivateFolder();

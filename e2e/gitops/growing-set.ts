@@ -32,7 +32,7 @@ export interface Declared {
 }
 
 /** A set in a namespace of its own, with the app that delivers it. */
-export class GrowingSite {
+export class GrowingSet {
   public app!: App;
   private declared: Declared = {};
   /** The uid of each PVC, from when it was first seen bound. */

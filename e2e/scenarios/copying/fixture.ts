@@ -24,10 +24,10 @@ export function transferImage(): Image {
 }
 
 /** A namespace that is changed as a GitOps tool does it: by applying all manifests, and pruning the rest. */
-export class Site {
-  public static async open(context: Context): Promise<Site> {
+export class CopyFixture {
+  public static async open(context: Context): Promise<CopyFixture> {
     await createSecret(context, 'password', { password: PASSWORD });
-    return new Site(context);
+    return new CopyFixture(context);
   }
 
   private readonly merges: Merges;
