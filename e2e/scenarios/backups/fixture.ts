@@ -81,11 +81,13 @@ export class BackupFixture {
     await context.apply(rendered);
   }
 
-  /** Applies the server, and waits until all members are ready. */
+  /** Applies the server, and waits until all members are ready and the Service answers. */
   public async start(change: Props = {}): Promise<void> {
     await this.apply(change);
     this.context.step(`waiting for the server in ${this.context.namespace}`);
     await this.context.until('all members to be ready', 2 * PATIENCE, () => this.isReady(), 1000);
+    // kube-proxy routes to a pod only some time after the pod is ready, and the tests do not retry a backup Job.
+    await this.context.eventually('the Service to answer', () => this.shell(this.subject.ping));
   }
 
   public async isReady(): Promise<boolean> {

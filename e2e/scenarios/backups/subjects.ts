@@ -21,6 +21,8 @@ export interface Subject {
   readonly declare: (chart: Chart, props: SubjectProps) => StatefulServer;
   /** Where its PVC is mounted. */
   readonly volume?: string;
+  /** Fails unless the server answers through the Service that its backups use. */
+  readonly ping: string;
   readonly write: (word: string) => string;
   /** Prints the words that were written. */
   readonly read: string;
@@ -41,6 +43,7 @@ export const POSTGRES: Subject = {
       initScripts: { 'words.sql': 'CREATE TABLE words (word text)' },
     }),
   volume: '/var/lib/postgresql/data',
+  ping: `pg_isready -h ${NAME}-primary`,
   write: (word) => `${PSQL} -c "INSERT INTO words VALUES ('${word}')"`,
   read: `${PSQL} -c 'SELECT word FROM words'`,
   trialSays: /^Tables in the database shop: 1$/m,
@@ -59,6 +62,7 @@ export const MYSQL: Subject = {
       settings: { innodb_buffer_pool_size: '32M', innodb_redo_log_capacity: '16M', innodb_log_writer_threads: 'OFF' },
     }),
   volume: '/var/lib/mysql',
+  ping: `mysqladmin -uroot -h ${NAME}-primary --connect-timeout=10 ping`,
   write: (word) => `mysql -uroot shop -e "INSERT INTO words VALUES ('${word}')"`,
   read: "mysql -uroot -N shop -e 'SELECT word FROM words'",
   trialSays: /^Tables in the database shop: 1$/m,
@@ -71,6 +75,7 @@ export const REDIS: Subject = {
   declare: (chart, props) =>
     new Redis(chart, NAME, { ...props, version: VERSIONS.redis, sentinel: props.replicas === 1 ? undefined : {} }),
   volume: '/data',
+  ping: `timeout 10 redis-cli -e --tls --cacert /etc/tls/ca.crt -h ${NAME}-read ping`,
   write: (word) => `redis-cli -e -s /run/redis/redis.sock sadd words ${word}`,
   read: 'redis-cli -e -s /run/redis/redis.sock smembers words',
   trialSays: /^Keys: 1$/m,
@@ -80,6 +85,7 @@ export const ETCD: Subject = {
   title: 'etcd',
   images: () => [etcd.serverImage(), staticBusybox()],
   declare: (chart, props) => new Etcd(chart, NAME, { ...props, version: etcd.VERSION }),
+  ping: `ETCDCTL_ENDPOINTS=https://${NAME}-client:2379 etcdctl endpoint health`,
   write: (word) => `etcdctl put words/${word} ${word}`,
   read: 'etcdctl get --prefix --print-value-only words/',
 };
