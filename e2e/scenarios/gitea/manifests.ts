@@ -1,6 +1,7 @@
-import { ApiObject, Chart, Duration, Size } from 'cdk8s';
+import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { GITEA_FILES, GITEA_IMAGE, GITEA_USER } from './image';
+import { addHandWrittenServer } from '../hand-written-server';
 import { MAJOR_VERSIONS } from '../postgres/images';
 
 export const GITEA_PORT = 3000;
@@ -44,14 +45,6 @@ export function connectToOldServer(gitea: kplus.Deployment): void {
 
 /** A Postgres as tutorials declare it: the application's user is its superuser. */
 export function addOldServer(chart: Chart): void {
-  const labels = { app: OLD_SERVER };
-  const metadata = { name: OLD_SERVER };
-  new ApiObject(chart, 'old-service', {
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata,
-    spec: { selector: labels, ports: [{ port: 5432 }] },
-  });
   const container = {
     name: 'postgres',
     image: `postgres:${OLD_VERSION}`,
@@ -61,25 +54,6 @@ export function addOldServer(chart: Chart): void {
       { name: 'POSTGRES_USER', value: 'gitea' },
       { name: 'POSTGRES_PASSWORD', valueFrom: { secretKeyRef: { name: OLD_PASSWORD_SECRET, key: 'password' } } },
     ],
-    readinessProbe: { tcpSocket: { port: 5432 }, periodSeconds: 2 },
-    volumeMounts: [{ name: 'data', mountPath: '/var/lib/postgresql/data' }],
   };
-  const claim = {
-    metadata: { name: 'data' },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-  };
-  new ApiObject(chart, 'old-set', {
-    apiVersion: 'apps/v1',
-    kind: 'StatefulSet',
-    metadata,
-    spec: {
-      serviceName: OLD_SERVER,
-      selector: { matchLabels: labels },
-      template: {
-        metadata: { labels },
-        spec: { securityContext: { runAsUser: 999, fsGroup: 999 }, containers: [container] },
-      },
-      volumeClaimTemplates: [claim],
-    },
-  });
+  addHandWrittenServer(chart, { name: OLD_SERVER, port: 5432, dataPath: '/var/lib/postgresql/data', container });
 }

@@ -1,5 +1,6 @@
-import { ApiObject, Chart } from 'cdk8s';
+import { Chart } from 'cdk8s';
 import { OLD_IMAGE } from './images';
+import { addHandWrittenServer } from '../hand-written-server';
 
 /** The Secret with the keys `root` and `app`, which are the passwords of a hand-written server. */
 export const OLD_PASSWORDS = 'old-passwords';
@@ -10,15 +11,7 @@ export const OLD_PASSWORDS = 'old-passwords';
  * @param application the name of the database, and of its user
  */
 export function addHandWrittenMariaDb(chart: Chart, name: string, application: string): void {
-  const labels = { app: name };
-  const metadata = { name };
   const password = (key: string) => ({ secretKeyRef: { name: OLD_PASSWORDS, key } });
-  new ApiObject(chart, 'old-service', {
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata,
-    spec: { selector: labels, ports: [{ port: 3306 }] },
-  });
   const container = {
     name: 'mariadb',
     image: OLD_IMAGE,
@@ -29,25 +22,6 @@ export function addHandWrittenMariaDb(chart: Chart, name: string, application: s
       { name: 'MARIADB_USER', value: application },
       { name: 'MARIADB_PASSWORD', valueFrom: password('app') },
     ],
-    readinessProbe: { tcpSocket: { port: 3306 }, periodSeconds: 2 },
-    volumeMounts: [{ name: 'data', mountPath: '/var/lib/mysql' }],
   };
-  const claim = {
-    metadata: { name: 'data' },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-  };
-  new ApiObject(chart, 'old-set', {
-    apiVersion: 'apps/v1',
-    kind: 'StatefulSet',
-    metadata,
-    spec: {
-      serviceName: name,
-      selector: { matchLabels: labels },
-      template: {
-        metadata: { labels },
-        spec: { securityContext: { runAsUser: 999, fsGroup: 999 }, containers: [container] },
-      },
-      volumeClaimTemplates: [claim],
-    },
-  });
+  addHandWrittenServer(chart, { name, port: 3306, dataPath: '/var/lib/mysql', container });
 }
