@@ -18,7 +18,7 @@ interface PatchOutcome {
   readonly refusals: readonly AdviceRefusal[];
 }
 
-/** The patches of each tree, in construction order. */
+/** The patches of each app, keyed by its root construct, in construction order. */
 const patches = new WeakMap<IConstruct, CoreDnsPatch[]>();
 
 /**
@@ -67,12 +67,12 @@ export class CoreDnsPatch extends Construct {
   private readonly registry: Registry;
   private readonly ops: JsonPatch[] = [];
   private outcome?: PatchOutcome;
-  /** The outcome that the children show. */
+  /** The outcome from which the current child constructs were created. */
   private shown?: PatchOutcome;
   private main?: ApiObject;
-  /** Whether the app has asked for the change as text or files, or was told to. */
+  /** Whether the app has read the change as a string or as files, or the warning to do so has been printed. */
   private isHandedOver = false;
-  /** Whether the app has asked if a change is needed or why, or was told. */
+  /** Whether the app has read `isNeeded` or `reasons`, or the explanation has been printed. */
   private isExplained = false;
 
   /**
@@ -90,7 +90,7 @@ export class CoreDnsPatch extends Construct {
     const all = patches.get(this.node.root) ?? [];
     patches.set(this.node.root, all);
     all.push(this);
-    // The last moment before the objects are collected: whatever workload comes before it is seen.
+    // Validation is the last hook before cdk8s collects the objects, so it also sees workloads that are added later.
     this.node.addValidation({ validate: () => this.validate() });
   }
 
@@ -242,7 +242,7 @@ export class CoreDnsPatch extends Construct {
     const advice = this.advice();
     const { deliver, formatsOf } = dnsDelivery();
     if (!formatsOf(advice.platform.delivery).includes(format)) return undefined;
-    // A change of the node cache alone is in these two formats only; elsewhere it is a file of its own.
+    // Only kustomize and kops include a NodeLocal DNSCache change in their main file. Others use a separate file.
     const whole = advice.edit !== undefined || format === 'kustomize' || format === 'kops';
     this.isHandedOver ||= whole;
     return whole ? deliver(advice, format)[0]?.text : undefined;
@@ -258,7 +258,7 @@ export class CoreDnsPatch extends Construct {
     return advice;
   }
 
-  /** cdk8s validates an app once for every chart; only another workload calls for another decision. */
+  /** Computes the outcome, and caches it until a workload is added, because cdk8s validates the app once per chart. */
   private decide(): PatchOutcome {
     const constructs = this.registry.size;
     if (this.outcome?.constructs !== constructs) {
@@ -278,7 +278,7 @@ export class CoreDnsPatch extends Construct {
     return [];
   }
 
-  /** An empty manifest does not show whether the cluster's DNS is fine, or cannot be changed. */
+  /** Prints why the chart is empty: the cluster's DNS either needs no change or cannot be changed. */
   private explainEmptyChart(advice: Advice): void {
     if (this.isExplained) return;
     this.isExplained = true;
@@ -293,7 +293,7 @@ export class CoreDnsPatch extends Construct {
     process.stderr.write(`${[headline, ...reasons, ...ways].join('\n  ')}\n`);
   }
 
-  /** An empty manifest reads as "nothing to do", also where the change is no Kubernetes object. */
+  /** Warns if the change is not a Kubernetes object, because the empty manifest would suggest that none is needed. */
   private warnUnlessRendered(advice: Advice): void {
     if (this.main !== undefined) return;
     const { deliver, formatsOf } = dnsDelivery();
@@ -311,7 +311,7 @@ export class CoreDnsPatch extends Construct {
     );
   }
 
-  /** Makes the children what the decision says, and tells what is refused. */
+  /** Recreates the child constructs if the outcome has changed, and returns the validation errors. */
   private show(): string[] {
     const outcome = this.decide();
     if (this.shown !== outcome) {
@@ -323,7 +323,7 @@ export class CoreDnsPatch extends Construct {
     return [...outcome.refusals, ...this.collisions()].map(refusalLine);
   }
 
-  /** What this patch and an earlier one both change, as far as they may be for one cluster: the second apply would undo the first. */
+  /** Finds earlier patches that may change the same thing in the same cluster, since one would undo the other. */
   private collisions(): AdviceRefusal[] {
     const all = patches.get(this.node.root)!;
     const before = all.slice(0, all.indexOf(this));
@@ -345,7 +345,7 @@ export class CoreDnsPatch extends Construct {
     });
   }
 
-  /** What is changed, each with what tells clusters apart: one of them has one platform, one version and one present text. */
+  /** Maps each thing that this patch changes to a fingerprint of the cluster: name, platform, versions and Corefile. */
   private targets(): ReadonlyMap<string, string> {
     const { advice } = this.decide();
     const named = this.node.tryGetContext(ClusterContext.CLUSTER);
@@ -385,7 +385,7 @@ export class CoreDnsPatch extends Construct {
       metadata: { ...metadata, labels: { ...labels }, annotations: { ...annotations } },
       ...body,
     });
-    // cdk8s puts the namespace of the chart into every object, and the API server refuses it in one of the cluster.
+    // cdk8s adds the chart's namespace to every object, but the API server rejects it on a cluster-scoped one.
     if (metadata.namespace === undefined && Chart.of(this).namespace !== undefined) {
       object.addJsonPatch(JsonPatch.remove('/metadata/namespace'));
     }

@@ -53,7 +53,7 @@ export class CurrentCorefile {
   /** @internal */ public readonly _read: Current | Unusable;
 
   private constructor(
-    /** What messages call it. @internal */ public readonly _name: string,
+    /** The name in messages. @internal */ public readonly _name: string,
     read: Current | Unusable,
   ) {
     this._read = currentDns().lostLetter(read) ?? read;

@@ -3,23 +3,23 @@ import { WaitExplanation } from './explain';
 import { Platform } from './platform';
 import { UncachedScope, ServiceName } from './service-name';
 
-/** What is known of a cluster and what is wanted. */
+/** The input of `advise`: facts about the cluster, and the names that should not be cached. */
 export interface Situation {
   readonly platform: Platform;
-  /** As `1.29`. */
+  /** For example `1.29`. */
   readonly kubernetesVersion?: string;
-  /** As `1.11.3`; where it is not given, the Kubernetes version may tell it. */
+  /** For example `1.11.3`. If absent, it is derived from the Kubernetes version where possible. */
   readonly coreDnsVersion?: string;
-  /** A control plane of kubeadm is going to be upgraded. */
+  /** Whether the control plane is about to be upgraded with kubeadm. */
   readonly aboutToUpgrade?: boolean;
   readonly current?: Current;
-  /** A NodeLocal DNSCache in front. */
+  /** The Corefile of the NodeLocal DNSCache in front of CoreDNS. */
   readonly nodeLocal?: Current;
-  /** The version of CoreDNS in the node cache, or the tag of its image. */
+  /** The version of CoreDNS in NodeLocal DNSCache, or the tag of its image. */
   readonly nodeLocalCoreDnsVersion?: string;
-  /** There is none, whatever the platform runs by default. */
+  /** The cluster has no NodeLocal DNSCache, even if the platform runs one by default. */
   readonly withoutNodeLocal?: boolean;
-  /** As `1.145`. */
+  /** For example `1.145`. */
   readonly gardenerVersion?: string;
   readonly services: readonly ServiceName[];
   /** Whether the user stated the cluster domain, rather than it being read from the Corefile. */
@@ -27,11 +27,11 @@ export interface Situation {
   readonly scope: UncachedScope;
   /** Leave positive answers in the cache. */
   readonly denialOnly?: boolean;
-  /** Key of coredns-custom, without `.server`. */
+  /** The key in the ConfigMap coredns-custom, without the `.server` suffix. */
   readonly key?: string;
 }
 
-/** Why nothing is written, where, and what to do. */
+/** A problem that prevents generating the change, with its location and a fix. */
 export interface AdviceRefusal {
   readonly code: string;
   readonly where: string;
@@ -39,7 +39,7 @@ export interface AdviceRefusal {
   readonly fix: string;
 }
 
-/** A ConfigMap whose Corefile becomes another. */
+/** A change to the Corefile in a ConfigMap. `text` is the new Corefile. */
 export interface ConfigMapEdit {
   readonly current: Current;
   readonly name: string;
@@ -49,23 +49,23 @@ export interface ConfigMapEdit {
 
 export type AdviceKind = 'nothing' | 'edit' | 'own-server-block' | 'operator-field' | 'refused';
 
-/** What to do about the caches of a cluster, and why. */
+/** The recommended change to a cluster's DNS caching, with its explanation. */
 export interface Advice {
   readonly kind: AdviceKind;
   readonly platform: Platform;
   readonly services: readonly ServiceName[];
   readonly zones: readonly string[];
-  /** Why this and no other way. */
+  /** Why this change was chosen. */
   readonly reasons: readonly string[];
-  /** What has to be made sure of first: otherwise the change may stop DNS. */
+  /** Conditions to check before applying the change, which could otherwise break DNS. */
   readonly dangers: readonly string[];
-  /** What it costs, and what has to be known. */
+  /** The drawbacks and side effects of the change. */
   readonly costs: readonly string[];
-  /** What only the image and the cluster can tell. */
+  /** Assumptions and warnings that can only be checked against the real cluster or image. */
   readonly notes: readonly string[];
-  /** How the change comes alive. */
+  /** How and when the change takes effect. */
   readonly live: readonly string[];
-  /** What the Corefile says today, and what it will say; absent where it was not given. */
+  /** The cache delays before and after the change. Absent if there is no Corefile to compute them from. */
   readonly before?: WaitExplanation;
   readonly after?: WaitExplanation;
   /** The change of CoreDNS's own Corefile. */
@@ -74,7 +74,7 @@ export interface Advice {
   readonly nodeLocalEdit?: ConfigMapEdit;
   /** A server block for coredns-custom. */
   readonly serverBlock?: { readonly key: string; readonly text: string };
-  /** Seconds, for a DNS operator. */
+  /** The TTL of negative answers in seconds, for OpenShift's DNS operator. */
   readonly negativeTtl?: number;
   readonly refusals: readonly AdviceRefusal[];
 }

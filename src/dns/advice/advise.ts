@@ -45,7 +45,7 @@ function explained({ situation: { current }, services, front, readings }: Questi
   return current && explain(current.corefile, front, services, readings);
 }
 
-/** What the new texts say, read like the old ones. */
+/** Computes the cache delays that remain after the planned change. */
 function effect(
   { situation, services, zones, readings, ...asked }: Question,
   own: DeliveryPlan,
@@ -57,7 +57,7 @@ function effect(
   if (own.serverBlock) return explain(`${current?.corefile ?? ''}\n${own.serverBlock.text}`, front, services, readings);
   if (!current) return undefined;
   if (own.negativeTtl === undefined) return explain(own.edit?.text ?? current.corefile, front, services, readings);
-  // What the operator renders from its field.
+  // Simulate the Corefile that the DNS operator renders for `negativeTTL`.
   const result = patchCache(current.corefile, shortened(zones, own.negativeTtl), readings.coreDns);
   return result.refusal ? undefined : explain(result.text, front, services, readings);
 }
@@ -98,7 +98,7 @@ function notes({ situation, file, nodeLocalFile, services }: Question, after: Wa
   ];
 }
 
-/** Decides what to do about the caches of a cluster: the whole decision, from texts and words alone. */
+/** Decides how to change a cluster's DNS caching. Uses only its input, and never contacts the cluster. */
 export function advise(situation: Situation): Advice {
   const asked = question(situation);
   const wrong = inputRefusals(asked);

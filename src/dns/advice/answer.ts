@@ -2,7 +2,7 @@ import { Advice } from './advice';
 import { CacheWait } from './chain';
 import { WaitExplanation, ServiceWait } from './explain';
 
-/** What somebody wants to know first, in a sentence each. */
+/** A summary of the cache delays before and after the change, in one sentence each. */
 export interface Answer {
   readonly today: string;
   readonly afterwards: string;
@@ -13,14 +13,14 @@ function late({ seconds }: CacheWait): string {
   return seconds === 0 ? 'at once' : `up to ${seconds} s late`;
 }
 
-/** The longest of some times; one that is not known may be the longest. */
+/** The longest of the delays. An unknown delay counts as the longest. */
 function worst(waits: readonly CacheWait[]): CacheWait {
   return waits.reduce((most, each) =>
     most.seconds !== undefined && (each.seconds === undefined || each.seconds > most.seconds) ? each : most,
   );
 }
 
-/** How late members are found, in the worst case. */
+/** Describes the worst-case delay before a member can be found through DNS. */
 export function found({ services }: WaitExplanation): string {
   const [negative, positive] = [
     worst(services.map((each) => each.negative)),
@@ -53,7 +53,6 @@ function afterwards({ kind, after, refusals, dangers, platform: { unknownCache }
   return `${after ? found(after) : 'a peer that was looked up too early is found sooner; provide the current Corefile to see by how much'}${besides}`;
 }
 
-/** The answer of an advice. */
 export function answer(advice: Advice): Answer {
   const { before, platform } = advice;
   return {

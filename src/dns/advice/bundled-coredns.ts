@@ -1,6 +1,6 @@
 import { CoreDnsRelease } from './version';
 
-/** Who decides which CoreDNS a Kubernetes version comes with. */
+/** A distribution that ships a known CoreDNS version with each Kubernetes version. */
 export type Bundle = 'kubeadm' | 'eks';
 
 /**
@@ -41,7 +41,7 @@ const KUBEADM: Readonly<Record<number, CoreDnsRelease>> = {
 /** The lowest CoreDNS of each minor version of EKS, from the table of the add-on's versions in the EKS user guide. */
 const EKS: Readonly<Record<number, CoreDnsRelease>> = { 25: [1, 9, 3], 26: [1, 9, 3], 27: [1, 10, 1] };
 
-/** The lowest CoreDNS that a Kubernetes version comes with; a minor after the table has at least the last one. */
+/** The oldest CoreDNS that a Kubernetes version ships with. Versions newer than the table use its last entry. */
 export function bundledCoreDns(bundle: Bundle, minor: number): CoreDnsRelease | undefined {
   const table = bundle === 'kubeadm' ? KUBEADM : EKS;
   const last = Math.max(...Object.keys(table).map(Number));

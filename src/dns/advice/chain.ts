@@ -2,14 +2,14 @@ import { CacheKind } from '../../model/corefile/cache-options';
 import { Caching, caching } from '../../model/corefile/caching';
 import { Corefile } from '../../model/corefile/cst';
 
-/** How long an answer that is no longer true is given, with every cache on its way counted. */
+/** How long clients can get a stale DNS answer, across all caches. */
 export interface CacheWait {
-  /** Seconds, or undefined if the Corefiles do not tell. */
+  /** Undefined if the delay cannot be determined from the Corefiles. */
   readonly seconds: number | undefined;
-  /** False if `seconds` is only what the Corefiles let one expect. */
+  /** False if `seconds` is only an estimate from the Corefiles. */
   readonly exact: boolean;
   readonly because: string;
-  /** It is so for short names alone, which a search list completes. */
+  /** Whether the delay applies only to short names, which the client expands with its DNS search list. */
   readonly ofShortName?: boolean;
 }
 
@@ -17,9 +17,8 @@ export const CORE_DNS = 'CoreDNS';
 export const NODE_LOCAL = 'NodeLocal DNSCache';
 
 /**
- * What a cache in front adds, in the worst case: it asks in the last moment in which the one behind still has the old
- * answer, whose TTL is then almost used up, and keeps it for its own shortest time at least; or it asks first, and keeps
- * it for the whole TTL.
+ * The worst-case delay that NodeLocal DNSCache adds to that of CoreDNS. It either fetches the stale answer just before
+ * it expires in CoreDNS and keeps it for its own minimum TTL, or fetches it early and keeps it for the full TTL.
  */
 function added(
   behind: Caching,
@@ -40,7 +39,7 @@ function kept(seconds: number): string {
   return seconds === 0 ? 'does not cache it' : `serves it for up to ${seconds} s`;
 }
 
-/** The times of CoreDNS and of a cache in front of it: they add. */
+/** The combined cache delay of CoreDNS and NodeLocal DNSCache for one name. */
 export function wait(coreDns: Corefile, nodeLocal: Corefile | undefined, name: string, kind: CacheKind): CacheWait {
   const behind = caching(coreDns, name, kind);
   const { seconds, exact, because } = behind;

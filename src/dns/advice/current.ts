@@ -1,6 +1,6 @@
 import { parseAllDocuments } from 'yaml';
 
-/** Metadata of a fetched ConfigMap that its new text keeps. */
+/** The metadata that is copied from the fetched ConfigMap to the generated one. */
 export interface ConfigMapMetadata {
   readonly name: string;
   readonly namespace: string;
@@ -27,9 +27,9 @@ export interface Unusable {
 const KEY = 'Corefile';
 const FETCH =
   'provide the output of `kubectl -n kube-system get configmap coredns -o yaml`, or the value of its Corefile key';
-/** kubectl keeps the whole object in it; it would be out of date at once. */
+/** This annotation holds a copy of the old object, so it is not carried over. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
-/** How a Kubernetes object begins, whatever comes after. */
+/** Recognizes the YAML or JSON of a Kubernetes object by a typical line, even if the rest is malformed. */
 const OBJECT =
   /^(?:---|(?:apiVersion|kind|metadata|data|binaryData|items)\s*:|\{\s*"(?:apiVersion|kind|metadata|data|items)")/m;
 
@@ -49,7 +49,6 @@ function texts(value: unknown): Record<string, string> {
     : {};
 }
 
-/** Reads a Corefile. */
 export function fromCorefile(text: string): Current | Unusable {
   if (text.trim() === '') return unusable('the Corefile is empty: CoreDNS would serve its built-in default');
   return { corefile: text, otherData: {}, immutable: false };
@@ -95,7 +94,7 @@ function fromObject(object: Record<string, any>): Current | Unusable {
   };
 }
 
-/** The objects of a YAML or JSON text, those of lists one by one. */
+/** Parses YAML or JSON into objects, and expands each List into its items. */
 function objectsOf(text: string): Record<string, any>[] | Unusable {
   const documents = parseAllDocuments(text);
   if (!Array.isArray(documents)) return [];
@@ -131,20 +130,20 @@ export function fromConfigMap(text: string): Current | Unusable {
   );
 }
 
-/** Whether a text is YAML or JSON of an object rather than a Corefile, which is no map in YAML. */
+/** Whether the input is a YAML or JSON object rather than a Corefile, which does not parse as a YAML map. */
 function looksLikeObject(text: string): boolean {
   if (OBJECT.test(text)) return true;
   const objects = objectsOf(text);
   return Array.isArray(objects) && objects.length > 0;
 }
 
-/** Reads a Corefile or a ConfigMap, whichever a text is. */
+/** Reads either a Corefile or a ConfigMap, and detects which one the input is. */
 export function readCurrent(text: string): Current | Unusable {
   if (text.trim() === '') return unusable('the input is empty');
   return looksLikeObject(text) ? fromConfigMap(text) : fromCorefile(text);
 }
 
-/** Why a text is not written again: a letter of it is gone, since the file was in another encoding than UTF-8. To read it does no harm. */
+/** Reports a character that was lost because the file is not UTF-8. Such input can be analyzed, but not rewritten. */
 export function lostLetter(read: Current | Unusable): Unusable | undefined {
   if ('unusable' in read) return undefined;
   const [key, text] =

@@ -16,7 +16,7 @@ import { kubernetesDomains } from './kubernetes-domain';
 import { Delivery } from './platform';
 import { parse } from '../../model/corefile/parse';
 
-/** A way to write the change down. */
+/** An output format for the DNS change. */
 export type Format =
   | 'configmap'
   | 'json-patch'
@@ -32,7 +32,7 @@ export type Format =
   | 'kubespray'
   | 'dns-operator';
 
-/** The formats of a delivery, the usual one first. */
+/** The output formats of each delivery method, with the default first. */
 const FORMATS: Readonly<Record<Delivery, readonly Format[]>> = {
   'config-map': ['configmap', 'json-patch', 'kustomize', 'strategic-merge', 'corefile'],
   'own-server-block': ['coredns-custom', 'server-block'],
@@ -53,7 +53,7 @@ export function formatsOf(delivery: Delivery): readonly Format[] {
   return FORMATS[delivery];
 }
 
-/** The ways to write a changed ConfigMap down, one file each. */
+/** The formats that render each changed ConfigMap as one file. */
 const EDITS: Readonly<Partial<Record<Format, (edit: ConfigMapEdit) => Rendered>>> = {
   'configmap': configMap,
   'json-patch': jsonPatch,
@@ -80,7 +80,7 @@ function main(advice: Advice, format: Format): Rendered | undefined {
   return apply === undefined ? rendered : { ...rendered, how: (path) => [...rendered.how(path), apply] };
 }
 
-/** The files of an advice in one of its platform's formats; none if there is nothing to do. */
+/** Renders the change in one of its platform's formats. Returns no files if nothing changes. */
 export function deliver(advice: Advice, format: Format): readonly Rendered[] {
   const { edit, nodeLocalEdit, platform } = advice;
   if (!formatsOf(platform.delivery).includes(format)) {
@@ -100,7 +100,7 @@ export function deliver(advice: Advice, format: Format): readonly Rendered[] {
   return [main(advice, format), front].filter((each) => each !== undefined);
 }
 
-/** Every file that an advice can be written as, one for each name. */
+/** Renders the change in all of its platform's formats, without duplicate file names. */
 export function deliverAll(advice: Advice): readonly Rendered[] {
   const files = formatsOf(advice.platform.delivery).flatMap((format) => deliver(advice, format));
   return [...new Map(files.map((file) => [file.fileName, file])).values()];

@@ -8,16 +8,16 @@ import { parse } from '../../model/corefile/parse';
 /** How long the caches keep the members of one Service from finding each other. */
 export interface ServiceWait {
   readonly service: ServiceName;
-  /** How long a peer that was looked up too early stays invisible. */
+  /** How long a cached NXDOMAIN hides a pod that was looked up before it existed. */
   readonly negative: CacheWait;
-  /** How long the address of a restarted member is still answered. */
+  /** How long the old IP address of a restarted pod is still returned. */
   readonly positive: CacheWait;
 }
 
-/** The same for several Services, as data and as sentences. */
+/** The cache delays of several Services, as data and as sentences. */
 export interface WaitExplanation {
   readonly services: readonly ServiceWait[];
-  /** One for each different reading. */
+  /** Describes the delays. Services with identical results share their sentences. */
   readonly sentences: readonly string[];
 }
 
@@ -57,7 +57,7 @@ function who(waits: readonly ServiceWait[], alone: boolean): string {
   return waits.length > NAMED ? `${names} and ${waits.length - NAMED} more: ` : `${names}: `;
 }
 
-/** How long the old address of a member is given, under whichever of its names it is asked for. */
+/** How long a member's old IP address is returned, for its full or its short name, whichever takes longer. */
 export function positiveWait(coreDns: Corefile, front: Corefile | undefined, service: ServiceName): CacheWait {
   const own = wait(coreDns, front, memberName(service), 'success');
   if (own.seconds === undefined || !keepsSearched(coreDns, searchedName(service))) return own;
@@ -73,7 +73,7 @@ export function positiveWait(coreDns: Corefile, front: Corefile | undefined, ser
   };
 }
 
-/** What Corefiles do to the names of some Services. */
+/** Computes and describes the cache delays that the Corefiles cause for the given Services. */
 export function explain(
   corefile: string,
   nodeLocal: string | undefined,

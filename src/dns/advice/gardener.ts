@@ -3,8 +3,10 @@ import { atLeast, coreDnsVersion, CoreDnsRelease, versionText } from './version'
 import { Corefile } from '../../model/corefile/cst';
 
 /**
- * Gardener copies the server blocks of coredns-custom into the text of its node cache, whose image has no plugin kubernetes, so that the node cache
- * does not start: pkg/component/networking/nodelocaldns/resources.go of the tags. The adapter of 1.145 copies a `forward` to CoreDNS in their place.
+ * The Gardener versions that copy the server blocks of coredns-custom into NodeLocal DNSCache, which has no kubernetes
+ * plugin and then fails to start. Since 1.145, an adapter writes a `forward` to CoreDNS instead.
+ *
+ * Source: pkg/component/networking/nodelocaldns/resources.go at each Gardener tag.
  */
 const COPIES: ReadonlyArray<readonly [from: CoreDnsRelease, before: CoreDnsRelease]> = [
   [
@@ -27,7 +29,7 @@ const HOW =
 
 type Asked = Pick<Situation, 'platform' | 'gardenerVersion' | 'withoutNodeLocal' | 'nodeLocal'>;
 
-/** Whether a text is that of Gardener's own node cache, with the server blocks of coredns-custom. */
+/** Whether the Corefile of NodeLocal DNSCache imports the server blocks that Gardener copies from coredns-custom. */
 export function hasCopiedBlocks(nodeLocalFile: Corefile | undefined): boolean {
   return nodeLocalFile?.imports.some(({ pattern }) => COPIED.test(pattern.text)) ?? false;
 }
@@ -36,7 +38,7 @@ function known({ gardenerVersion }: Asked): CoreDnsRelease | undefined {
   return gardenerVersion === undefined ? undefined : coreDnsVersion(gardenerVersion);
 }
 
-/** Refuses a server block with which the node cache would not start. */
+/** Rejects an invalid `gardenerVersion`, and a change that would keep Gardener's NodeLocal DNSCache from starting. */
 export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefined): AdviceRefusal[] {
   const { platform, gardenerVersion, withoutNodeLocal, nodeLocal } = asked;
   const version = known(asked);
@@ -77,14 +79,14 @@ export function gardenerRefusals(asked: Asked, nodeLocalFile: Corefile | undefin
   ];
 }
 
-/** The same as a warning, where nothing tells whether it is so. */
+/** Warns that the change may break Gardener's NodeLocal DNSCache, if the input is not enough to decide that. */
 export function gardenerDangers(asked: Asked): string[] {
   const { platform, withoutNodeLocal, nodeLocal } = asked;
   if (platform.id !== 'gardener' || withoutNodeLocal || nodeLocal || known(asked)) return [];
   return [`${SAID}; ${HOW}`];
 }
 
-/** What the node cache then does with the names: it hands them on, and keeps nothing. */
+/** The server block that Gardener 1.145 and later adds to NodeLocal DNSCache. It forwards the zones uncached. */
 export function copiedBlocks(
   asked: Asked,
   nodeLocalFile: Corefile | undefined,

@@ -7,7 +7,7 @@ import { Token } from '../../model/corefile/lexer';
 import { parse } from '../../model/corefile/parse';
 import { zoneOf } from '../../model/corefile/zone';
 
-/** The chart of a delivery: RKE2's knows the cluster domain by itself. */
+/** Selects the variant of the Helm chart. RKE2's variant inserts the cluster domain itself. */
 export function chartOf(delivery: Delivery, domains: readonly string[]): HelmChart {
   return delivery === 'helm-chart-config' && domains.length > 0 ? { domain: domains[0] } : {};
 }
@@ -31,7 +31,7 @@ function zonesAndPort(block: ServerBlock): Pick<HelmServer, 'zones' | 'port'> {
   if (port === undefined) {
     throw new Inexpressible(token.line, `the chart cannot express the key ${text} without a port`, `write ${text}:53`);
   }
-  // Only the last zone gets the port of the server; the others carry their own.
+  // The chart appends `port` only to the last zone, so the other zones keep their port in their name.
   const zones = block.keys.map((key, at) => {
     const [, scheme, zone] = KEY.exec(key.text)!;
     const name = at < last ? key.text.slice((scheme ?? '').length) : zone;
@@ -100,7 +100,7 @@ function plugins(source: string, block: ServerBlock, chart: HelmChart): HelmPlug
   return [...lines, ...imports].sort((a, b) => a.at - b.at).map((line) => line.plugin);
 }
 
-/** What must be the same before and after: keys, plugins and options by their words. */
+/** Reduces a Corefile to its keys, plugins and options, so that two can be compared regardless of formatting. */
 function outline(file: Corefile, chart: HelmChart): string {
   const words = ({ name, tokens, args }: Directive) => {
     const all = tokens
@@ -142,7 +142,7 @@ function outside(file: Corefile): HelmValues['extraConfig'] {
   return line && { import: { parameters: raw(file.source, [line.pattern]) } };
 }
 
-/** The comments that the values of the chart have no place for. */
+/** The Corefile's comments that are lost in the conversion to Helm values. */
 export function lostComments(text: string, values: HelmValues): string[] {
   const kept = values.servers
     .flatMap(({ plugins: own }) => own.map(({ configBlock: inner }) => inner ?? ''))
@@ -152,7 +152,7 @@ export function lostComments(text: string, values: HelmValues): string[] {
     .filter((comment) => !kept.includes(comment));
 }
 
-/** What a Corefile reads from its own folder: the other keys of its ConfigMap. */
+/** The files that a Corefile reads from /etc/coredns, which are the other keys of its ConfigMap. */
 export function filesBeside({ tokens }: Corefile): string[] {
   return [
     ...new Set(
@@ -163,7 +163,7 @@ export function filesBeside({ tokens }: Corefile): string[] {
   ];
 }
 
-/** Files beside the Corefile that the values do not bring along: the chart mounts the keys Corefile and those of zoneFiles, and nothing else. */
+/** Warns about ConfigMap keys that the Helm values would lose. The chart mounts only the Corefile and `zoneFiles`. */
 export function lostFiles({ metadata, binaryData }: Current, file: Corefile): string[] {
   const binary = Object.keys(binaryData ?? {});
   const read = metadata ? [] : filesBeside(file);
@@ -179,7 +179,7 @@ export function lostFiles({ metadata, binaryData }: Current, file: Corefile): st
   ];
 }
 
-/** A Corefile as values of the chart; proved by rendering them as the chart does, or refused. */
+/** Converts a Corefile to Helm values, and rejects it unless the values render back to an equivalent Corefile. */
 export function helmValues(text: string, chart: HelmChart = {}): HelmValues | AdviceRefusal {
   const file = parse(text);
   const refusal = (where: string, message: string, fix: string): AdviceRefusal => ({

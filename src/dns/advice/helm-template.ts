@@ -11,7 +11,7 @@ export interface HelmServer {
   readonly plugins: readonly HelmPlugin[];
 }
 
-/** What the CoreDNS Helm chart renders a Corefile from. */
+/** The values from which the CoreDNS Helm chart renders a Corefile. */
 export interface HelmValues {
   readonly extraConfig?: Readonly<Record<string, { readonly parameters: string }>>;
   readonly servers: readonly HelmServer[];
@@ -19,12 +19,12 @@ export interface HelmValues {
   readonly zoneFiles?: ReadonlyArray<{ readonly filename: string; readonly contents: string }>;
 }
 
-/** How a chart differs: RKE2's puts the cluster domain in front of the arguments of kubernetes. */
+/** A variant of the CoreDNS chart. RKE2's prepends the cluster domain to the arguments of the kubernetes plugin. */
 export interface HelmChart {
   readonly domain?: string;
 }
 
-/** What the template of the chart makes of its values (charts/coredns/templates/configmap.yaml, and its change in RKE2). */
+/** Renders a Corefile as charts/coredns/templates/configmap.yaml does, or as RKE2's variant of that template. */
 export function renderHelmServers({ extraConfig, servers }: HelmValues, chart: HelmChart): string {
   const extra = Object.entries(extraConfig ?? {}).map(([name, { parameters }]) => `${name} ${parameters}\n`);
   const blocks = servers.map(({ zones, port, plugins: own }) => {

@@ -14,13 +14,13 @@ import { unreadable } from '../../model/corefile/refusal';
 import { directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
 
-/** A text that runs may be for an old version. */
+/** Appended to the fix for an error that older CoreDNS versions do not have. */
 const OLDER = '; or, if an older CoreDNS runs with it, specify its version (--coredns-version, coreDnsVersion)';
-/** What messages call the text of a node cache. */
+/** The name of NodeLocal DNSCache's Corefile in messages. */
 export const NODE_CACHE = 'NodeLocal DNSCache, Corefile';
 const BY_HAND =
   'let the members retry until their peers answer, or give each member its own Service, whose name exists before the pod does';
-/** Deliveries that take a whole text, and so need the present one. */
+/** The delivery methods that are generated from the whole Corefile, and therefore need the current one. */
 const NEEDS_TEXT: ReadonlySet<Delivery> = new Set<Delivery>([
   'config-map',
   'eks-add-on',
@@ -61,7 +61,7 @@ function plainVersion(text: string): NodeCacheVersion | undefined {
   return version && { version };
 }
 
-/** Refuses an invalid version, or one that an option of the Corefile contradicts. */
+/** Rejects a CoreDNS version that is invalid, or too old for an option in the Corefile. */
 function checkVersion(
   refuse: Refuse,
   field: string,
@@ -87,7 +87,11 @@ function checkVersion(
   );
 }
 
-/** Refuses versions that are invalid or that the Corefiles contradict. With `ofNodeCache` the first Corefile is a node cache's. */
+/**
+ * Rejects versions that are invalid or that the Corefiles contradict.
+ *
+ * @param ofNodeCache whether `file` is the Corefile of NodeLocal DNSCache rather than of CoreDNS
+ */
 export function versionRefusals(
   situation: Versions,
   file: Corefile | undefined,
@@ -114,7 +118,7 @@ export function versionRefusals(
       'specify the image tag of the CoreDNS pods, and pass this one as the version of NodeLocal DNSCache (--node-local-coredns-version, nodeLocalCoreDnsVersion)',
     );
   } else if (own !== undefined) {
-    // It applies to a node cache's Corefile only if the cache's own version is not stated.
+    // `coreDnsVersion` applies to NodeLocal DNSCache's Corefile only if `nodeLocalCoreDnsVersion` is not set.
     checkVersion(
       refuse,
       'coreDnsVersion',
@@ -179,7 +183,7 @@ function platform({ situation: { platform: stated, current, nodeLocal, scope } }
   }
 }
 
-/** A zone that an expression of Go or Jinja stands for. */
+/** Finds a zone that is still a Go or Jinja template expression, such as `{{ domain }}`. */
 function unfilled({ blocks }: Corefile): Token | undefined {
   const words = blocks.flatMap((block) => [
     ...block.keys.map(({ token }) => token),
@@ -188,7 +192,7 @@ function unfilled({ blocks }: Corefile): Token | undefined {
   return words.find(({ text }) => text.includes('{{'));
 }
 
-/** Refuses a text that CoreDNS does not read, does not start with, or reads differently from how it looks: it does nothing for anybody. */
+/** Rejects a Corefile that is an unfilled template, that CoreDNS cannot start with, or that it would misread. */
 export function textRefusals(file: Corefile | undefined, nodeLocalFile: Corefile | undefined): AdviceRefusal[] {
   const refusals: AdviceRefusal[] = [];
   for (const [what, text] of [
@@ -230,7 +234,7 @@ function keys({ situation: { key, platform: stated } }: Question, refuse: Refuse
   if (problem) refuse('key', 'key', problem.message, problem.fix);
 }
 
-/** Whether the texts are those of the cluster's CoreDNS and of its node cache. */
+/** Checks that the Corefiles really belong to this cluster's CoreDNS and NodeLocal DNSCache, respectively. */
 function roles({ situation: { platform: stated }, file, nodeLocalFile, services: names }: Question): AdviceRefusal[] {
   const isNodeCache = stated.id === NODE_LOCAL_PLATFORM;
   const domains = file ? domainRefusals(file, names) : [];
@@ -243,7 +247,7 @@ function roles({ situation: { platform: stated }, file, nodeLocalFile, services:
   return [...own, ...(nodeLocalFile ? nodeCacheRefusals(nodeLocalFile, names, NODE_CACHE) : [])];
 }
 
-/** What is wrong with the question itself, all of it. */
+/** Validates the user's input, and returns all problems at once. */
 export function inputRefusals(question: Question): AdviceRefusal[] {
   const refusals: AdviceRefusal[] = [];
   const refuse = collector(refusals);

@@ -7,7 +7,7 @@ import { CoreDnsContext } from '../../model/corefile/cst';
 export interface KnownVersion {
   readonly version: CoreDnsRelease;
   readonly name: string;
-  /** The same where a later one does as well. */
+  /** The version as a lower bound for messages, such as "CoreDNS 1.11.1 or later, which comes with …". */
   readonly from: string;
 }
 
@@ -24,14 +24,14 @@ function ofNodeCache(stated: string): KnownVersion | undefined {
   return found && { version: found.version, name: nodeCacheName(found), from: nodeCacheName(found) };
 }
 
-/** The version of the CoreDNS that reads the text: stated, or derived from the Kubernetes version. */
+/** The CoreDNS version that the user stated, or else the one that the Kubernetes version ships with. */
 export function knownVersion({
   coreDnsVersion: own,
   nodeLocalCoreDnsVersion,
   kubernetesVersion,
   platform,
 }: StatedVersions): KnownVersion | undefined {
-  // There, the text is that of the node cache.
+  // On the platform node-local-dns, the main Corefile is that of NodeLocal DNSCache.
   const ofNode = platform?.id === NODE_LOCAL_PLATFORM ? (nodeLocalCoreDnsVersion ?? own) : undefined;
   if (ofNode !== undefined) return ofNodeCache(ofNode);
   const version = own === undefined ? undefined : coreDnsVersion(own);
@@ -47,13 +47,13 @@ export function knownVersion({
   );
 }
 
-/** What is known of the two servers that read the texts. */
+/** The CoreDNS version and cluster domain with which each of the two Corefiles is parsed. */
 export interface Readings {
   readonly coreDns: CoreDnsContext;
   readonly nodeLocal: CoreDnsContext;
 }
 
-/** How the texts of a cluster are read. */
+/** Derives the parser contexts for CoreDNS and NodeLocal DNSCache from the stated versions. */
 export function readings(stated: StatedVersions, domain: string | undefined): Readings {
   const version = knownVersion(stated)?.version;
   const ofNode =

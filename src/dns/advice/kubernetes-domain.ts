@@ -8,7 +8,7 @@ import { hasVariable, ROOT, zoneOf } from '../../model/corefile/zone';
 import { DEFAULT_CLUSTER_DOMAIN } from '../../model/identity/names';
 
 const REVERSE = /(^|\.)(in-addr|ip6)\.arpa$/;
-/** A word that no domain is, such as REVERSE_CIDRS of a template that nobody filled in. */
+/** Matches a string that cannot be a domain, such as the unfilled placeholder REVERSE_CIDRS. */
 const NO_DOMAIN = /[^-.a-z0-9]/;
 
 function domainsAmong(zones: readonly string[]): readonly string[] {
@@ -31,7 +31,10 @@ function forwardsTo(block: ServerBlock): string {
     .join(' ');
 }
 
-/** The cluster domains of a node cache: what it forwards to where reverse lookups of the cluster go, or else not to where outside names go. */
+/**
+ * Infers the cluster domains from NodeLocal DNSCache's Corefile: the zones that are forwarded to the same server as
+ * reverse lookups or, if there is no reverse zone, to a different server than external names.
+ */
 export function nodeCacheDomains(file: Corefile): readonly string[] {
   const reverse = file.blocks.find((block) => blockZones(block).some((zone) => REVERSE.test(zone)));
   const outside = file.blocks.find((block) => blockZones(block).includes(ROOT));
@@ -42,7 +45,7 @@ export function nodeCacheDomains(file: Corefile): readonly string[] {
   return looksLikeNodeCache(file) ? domainsAmong(file.blocks.filter(inside).flatMap(blockZones)) : [];
 }
 
-/** The cluster domains that a text may be for; the first is the likeliest. */
+/** The possible cluster domains of a Corefile, with the most likely first. */
 export function likelyDomains(file: Corefile): readonly string[] {
   const served = kubernetesDomains(file);
   const all = served.length > 0 ? served : nodeCacheDomains(file);
@@ -51,7 +54,7 @@ export function likelyDomains(file: Corefile): readonly string[] {
     : all;
 }
 
-/** Whether a server block for a name lets it go on to the next plugin where kubernetes does not have it. */
+/** Whether the kubernetes plugin passes a name that it cannot resolve to the next plugin (`fallthrough`). */
 export function missesFallThrough(file: Corefile, name: string): boolean {
   return answering(file, zoneOf(name)).some((block) => {
     const kubernetes = kubernetesOf(block, zoneOf(name));
@@ -59,7 +62,7 @@ export function missesFallThrough(file: Corefile, name: string): boolean {
   });
 }
 
-/** Refuses a Corefile whose kubernetes plugin serves another domain than the names were declared for. */
+/** Rejects a Corefile whose kubernetes plugin does not serve the cluster domain of the Services. */
 export function domainRefusals(file: Corefile, services: readonly ServiceName[]): AdviceRefusal[] {
   const variable = file.blocks
     .flatMap((block) => directives(block, 'kubernetes'))
@@ -88,7 +91,7 @@ export function domainRefusals(file: Corefile, services: readonly ServiceName[])
   }));
 }
 
-/** Whether plugins that are not known here, of an imported file or a custom build, may answer in a server block. */
+/** Whether a server block may contain unknown plugins, from an imported file or a custom build. */
 function mayHoldMore(file: Corefile, block: ServerBlock): boolean {
   return block.imports.some((line) => !line.snippet) || hasForeignPlugin(file, block);
 }
@@ -99,7 +102,10 @@ function looksLikeNodeCache(file: Corefile): boolean {
   );
 }
 
-/** Refuses a Corefile in which no kubernetes plugin answers for the names: its change would cure nothing, and take the place of CoreDNS's own text. */
+/**
+ * Rejects a Corefile in which no kubernetes plugin answers for the Services. Applying a patched copy would fix nothing,
+ * and would overwrite the real Corefile of CoreDNS.
+ */
 export function answerRefusals(file: Corefile, services: readonly ServiceName[]): AdviceRefusal[] {
   const name = services.map(memberName).find((each) => {
     const blocks = answering(file, zoneOf(each));
@@ -129,7 +135,7 @@ export function answerRefusals(file: Corefile, services: readonly ServiceName[])
   ];
 }
 
-/** Refuses a Corefile that is not that of a NodeLocal DNSCache, which forwards the names and answers none from the API server. */
+/** Rejects a Corefile that does not forward the Services' names to CoreDNS, as NodeLocal DNSCache would. */
 export function nodeCacheRefusals(file: Corefile, services: readonly ServiceName[], what: string): AdviceRefusal[] {
   const domains = nodeCacheDomains(file);
   for (const [name, domain] of services.map((service) => [memberName(service), service.domain])) {

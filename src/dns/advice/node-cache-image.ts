@@ -1,8 +1,9 @@
 import { atLeast, coreDnsVersion, CoreDnsRelease, versionText } from './version';
 
 /**
- * The first tag of k8s-dns-node-cache with each CoreDNS: go.mod of kubernetes/dns at every tag from 1.16.0 to 1.26.7, Gopkg.toml before. 1.21.0
- * went back to an older one.
+ * The tags of k8s-dns-node-cache at which the bundled CoreDNS version changed. Tag 1.21.0 downgraded it.
+ *
+ * Source: go.mod of kubernetes/dns at every tag from 1.16.0 to 1.26.7, and Gopkg.toml for earlier tags.
  */
 const TAGS: ReadonlyArray<readonly [tag: CoreDnsRelease, contains: CoreDnsRelease]> = [
   [
@@ -49,30 +50,30 @@ const TAGS: ReadonlyArray<readonly [tag: CoreDnsRelease, contains: CoreDnsReleas
 
 const [[FIRST]] = TAGS;
 const IMAGE = /node-?(?:local-?dns|cache)[^/]*:/i;
-/** CoreDNS is far from this version, so it is a tag of the node cache even where that of CoreDNS is asked for. */
+/** CoreDNS is far from reaching this version, so a "CoreDNS version" this high is a NodeLocal DNSCache image tag. */
 const NO_CORE_DNS_YET: CoreDnsRelease = [1, 20, 0];
 const LAST_TAGS: CoreDnsRelease = [1, 27, 0];
 
-/** The version of CoreDNS in a node cache. */
+/** The version of CoreDNS inside NodeLocal DNSCache. */
 export interface NodeCacheVersion {
   readonly version: CoreDnsRelease;
-  /** The image tag that it was derived from; absent if the version was stated. */
+  /** The image tag from which `version` was derived. Absent if the version was stated directly. */
   readonly tag?: string;
 }
 
 /**
- * Parses the CoreDNS version of a node cache: the version itself, or the image's tag or name, which is numbered differently.
- * Otherwise undefined.
+ * Finds the CoreDNS version of NodeLocal DNSCache from either the version itself or the image's name or tag, which is
+ * numbered differently. Returns undefined for invalid input.
  */
 export function nodeCacheVersion(text: string): NodeCacheVersion | undefined {
   const parsed = coreDnsVersion(text);
-  // 1.15.0 is a version of CoreDNS, which is asked for, and the tag of an image of 2018.
+  // 1.15.0 is both a CoreDNS version and an image tag from 2018. Without an image name, it means the version.
   if (!parsed || (!IMAGE.test(text) && atLeast(FIRST, parsed))) return parsed && { version: parsed };
   const [, version] = TAGS.filter(([tag]) => atLeast(parsed, tag)).at(-1) ?? TAGS[0];
   return { version, tag: versionText(parsed) };
 }
 
-/** Whether a supposed CoreDNS version names the image of a node cache. */
+/** Whether a value given as a CoreDNS version is really the name or tag of a NodeLocal DNSCache image. */
 export function isNodeCacheImage(text: string): boolean {
   const parsed = coreDnsVersion(text);
   return (
@@ -81,7 +82,7 @@ export function isNodeCacheImage(text: string): boolean {
   );
 }
 
-/** How sentences name it. */
+/** Formats the version for messages. */
 export function nodeCacheName({ version, tag }: NodeCacheVersion): string {
   return `CoreDNS ${versionText(version)}${tag === undefined ? '' : `, which NodeLocal DNSCache ${tag} contains,`}`;
 }

@@ -15,14 +15,14 @@ import { domainWord } from '../../model/corefile/template-words';
 import { hasVariable } from '../../model/corefile/zone';
 import { podName } from '../../model/identity/names';
 
-/** The plugins of custom builds, which only the image can prove. */
+/** Warns about plugins that need a custom CoreDNS build, since the image cannot be checked here. */
 export function foreignNotes(file: Corefile | undefined, nodeLocalFile: Corefile | undefined): string[] {
   return [['Corefile', file] as const, [NODE_CACHE, nodeLocalFile] as const].flatMap(([what, text]) =>
     text ? foreignPlugins(text).map(({ token, message, fix }) => `${what} line ${token.line}: ${message}; ${fix}`) : [],
   );
 }
 
-/** A ConfigMap that is another than the platform's. */
+/** Warns if the provided ConfigMap is not the one that the platform normally uses. */
 export function configMapNotes({ platform, current }: Situation): string[] {
   const { metadata } = current ?? {};
   if (
@@ -37,7 +37,7 @@ export function configMapNotes({ platform, current }: Situation): string[] {
   ];
 }
 
-/** Several zones of kubernetes, of which the pods use one. */
+/** States which cluster domain was assumed, if the Corefile serves several. */
 export function domainNotes(file: Corefile | undefined, domain: string | undefined): string[] {
   const domains = file ? likelyDomains(file) : [];
   if (domains.length < 2 || domain === undefined) return [];
@@ -47,7 +47,7 @@ export function domainNotes(file: Corefile | undefined, domain: string | undefin
   ];
 }
 
-/** A template that is read as if it were filled in. */
+/** States which value was assumed, if the Corefile has a placeholder for the cluster domain. */
 export function templateNotes(file: Corefile | undefined, domain: string | undefined): string[] {
   const word = file?.tokens
     .map(({ start, end }) => domainWord(file.source.slice(start, end)))
@@ -57,13 +57,13 @@ export function templateNotes(file: Corefile | undefined, domain: string | undef
     : [`the Corefile is a template: ${word} is read as ${domain}; fill it in with the same value`];
 }
 
-/** The ports of the probes, the same in every manifest of CoreDNS that was read, and what comes of a probe that nothing answers. */
+/** The ports that the known CoreDNS manifests use for their probes, and the effect of each probe failing. */
 const PROBES = {
   health: { port: 8080, asks: 'alive', fate: 'the pod restarts repeatedly' },
   ready: { port: 8181, asks: 'ready', fate: 'no pod becomes ready' },
 } as const;
 
-/** What keeps the pods with a text from staying alive or becoming ready. */
+/** Reports a missing `health` or `ready` plugin, which would make the CoreDNS pods fail their probes. */
 export function probeProblems(
   { probes }: Platform,
   file: Corefile | undefined,
@@ -101,7 +101,7 @@ export function probeNotes(platform: Platform, file: Corefile | undefined): stri
   return probeProblems(platform, file).map(({ message, fix }) => `${message}; ${fix}`);
 }
 
-/** A node cache that is there unless somebody switched it off. */
+/** States that the platform's default NodeLocal DNSCache was assumed, if the user did not specify it. */
 export function nodeCacheNotes({
   platform: { nodeCache, title },
   nodeLocal,
@@ -114,7 +114,7 @@ export function nodeCacheNotes({
   ];
 }
 
-/** Names that autopath has the cache keep where the change does not reach. */
+/** Warns that the autopath plugin caches short names under a zone that the change does not cover. */
 export function autopathNotes(after: WaitExplanation | undefined): string[] {
   const found = after?.services.find(({ positive }) => positive.ofShortName);
   if (!found) return [];
@@ -127,7 +127,7 @@ export function autopathNotes(after: WaitExplanation | undefined): string[] {
 
 const CUSTOM = /(^|\/)custom\/\*\.(override|server)$/;
 
-/** A text of a platform that restores its ConfigMap, where another platform is named. */
+/** Warns if the Corefile seems to come from a platform that reverts edits, such as AKS, but another was selected. */
 export function restoredNotes({ platform, current }: Situation, file: Corefile | undefined): string[] {
   if (!current || !file || platform.delivery === 'own-server-block') return [];
   const line = [...file.imports, ...file.blocks.flatMap(({ imports }) => imports)].find(({ pattern }) =>
@@ -141,7 +141,10 @@ export function restoredNotes({ platform, current }: Situation, file: Corefile |
   ];
 }
 
-/** A text that the CoreDNS of this Kubernetes would not start with: another may run there, so it is no refusal. */
+/**
+ * Warns if the Corefile has an option that is too new for the CoreDNS bundled with this Kubernetes version. This is not
+ * an error, because the cluster may run a newer CoreDNS.
+ */
 export function bundleNotes(
   {
     platform: { bundle },

@@ -5,7 +5,10 @@ import { Corefile, Option, ServerBlock } from '../../model/corefile/cst';
 import { answering, blockZones } from '../../model/corefile/server-block';
 import { zoneOf } from '../../model/corefile/zone';
 
-/** Plugins of a main server block that the own one has too, or that concern the whole process or outside names. */
+/**
+ * Plugins that are not reported as lost when zones move to a separate server block. That block has them too, or they
+ * affect only the whole process or external names.
+ */
 const NO_LOSS = new Set([
   'errors',
   'kubernetes',
@@ -21,7 +24,10 @@ const NO_LOSS = new Set([
   'bind',
   'bufsize',
 ]);
-/** Options of kubernetes that decide how the API server is reached and what is served: plugin/kubernetes/setup.go ParseStanza. */
+/**
+ * The options of the kubernetes plugin that are copied to the new server block. They control how the API server is
+ * reached and which names are served. See ParseStanza in plugin/kubernetes/setup.go.
+ */
 const TAKEN_OVER = new Set([
   'endpoint',
   'tls',
@@ -37,18 +43,18 @@ const TAKEN_OVER = new Set([
   'ignore',
   'zonal',
 ]);
-/** Options that say nothing about these names, or that the server block decides by itself. */
+/** Options of the kubernetes plugin that are irrelevant for Service names, or that the new server block sets itself. */
 const OWN = new Set(['ttl', 'pods', 'fallthrough']);
 /**
- * These only look at the server blocks that name them. Without `ready`, a pod is ready before it listens, and without `prometheus`, the
- * requests are not counted: e2e/oracle/corefile/monitored-block.ts.
+ * These plugins cover only the server blocks that list them. Without `ready`, a pod is ready before it listens. Without
+ * `prometheus`, requests are not counted. See e2e/oracle/corefile/monitored-block.ts.
  */
 const MONITORING = new Set(['ready', 'prometheus']);
-/** As in the Corefiles of AKS, k3s, DigitalOcean and Gardener. */
+/** The monitoring plugins in the default Corefiles of AKS, k3s, DigitalOcean and Gardener. */
 const USUAL_MONITORING = ['ready', 'prometheus :9153'];
 const SERVERS = /\.server$/;
 
-/** Why a wish for a key of coredns-custom cannot be met; undefined if it can. */
+/** Validates the requested key of coredns-custom. Returns undefined if the key can be used. */
 export function keyProblem(
   key: string,
   platform: Platform,
@@ -72,18 +78,18 @@ function portOf(block: ServerBlock): string | undefined {
   return /:(\d+)$/.exec(block.keys[0].text)?.[1];
 }
 
-/** The block that answers for the names today. */
+/** The server block that currently answers for the zones. */
 function mainBlock(file: Corefile, zones: readonly string[]): ServerBlock | undefined {
   return answering(file, zoneOf(zones[0]))[0];
 }
 
-/** The options of the kubernetes plugin that answers for the names today. */
+/** The options of the kubernetes plugin that currently answers for the zones. */
 function optionsOfMain(file: Corefile | undefined, zones: readonly string[]): readonly Option[] {
   const main = file && mainBlock(file, zones);
   return (main && kubernetesOf(main, zoneOf(zones[0]))?.block?.options) ?? [];
 }
 
-/** The options of the main kubernetes plugin that its own server block does without. */
+/** The options of the main kubernetes plugin that are not copied to the new server block. */
 export function lostOptions(file: Corefile | undefined, zones: readonly string[]): string[] {
   return [
     ...new Set(
@@ -122,7 +128,7 @@ function wordsOf({ name, args }: Pick<Option, 'name' | 'args'>, { source }: Core
   return [name, ...args].map(({ start, end }) => source.slice(start, end)).join(' ');
 }
 
-/** The lines are those of the main server block, so that they open no other port, and change no option that holds for the whole process. */
+/** Copies `ready` and `prometheus` from the main block, so that no new port opens and no global option changes. */
 function monitoringLines(file: Corefile | undefined, main: ServerBlock | undefined): string[] {
   if (file === undefined) return [...USUAL_MONITORING];
   const copied = main?.directives.filter(({ name }) => MONITORING.has(name.text)) ?? [];
@@ -134,11 +140,10 @@ function monitoringLines(file: Corefile | undefined, main: ServerBlock | undefin
 }
 
 /**
- * A server block for some zones, without a cache. All zones share it, and with it one set of watches: a second key
- * costs nothing, a second block doubles them.
+ * Generates one server block without a cache for all the zones. Each further block would need its own API watches.
  *
- * The domain of kubernetes is the whole one: with the zone it would look for Services of that name. It reaches the API
- * server as the main one does, and serves the same namespaces and labels.
+ * The kubernetes plugin gets the cluster domain rather than the zones, because it looks up Services relative to that
+ * argument. Its API server, namespace and label options are copied from the main block.
  */
 export function serverBlock(
   zones: readonly string[],
@@ -169,7 +174,7 @@ export function serverBlock(
   ].join('\n');
 }
 
-/** The plugins of the main server block whose work the zones lose. */
+/** The plugins of the main server block that no longer apply once the zones have their own block. */
 export function lostPlugins(file: Corefile | undefined, zones: readonly string[]): string[] {
   const main = file && mainBlock(file, zones);
   return [...new Set(main?.directives.map(({ name }) => name.text).filter((name) => !NO_LOSS.has(name)))];

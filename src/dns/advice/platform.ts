@@ -1,6 +1,6 @@
 import { Bundle } from './bundled-coredns';
 
-/** What a platform takes a change of its cluster DNS by. */
+/** The method by which a DNS change is applied on a platform. */
 export type Delivery =
   /** The ConfigMap that holds the Corefile. */
   | 'config-map'
@@ -20,47 +20,47 @@ export type Delivery =
   | 'dns-operator'
   /** No Corefile, and no negative caching. */
   | 'no-corefile'
-  /** Nothing that can be set. */
+  /** The platform has no cache setting. */
   | 'no-setting';
 
-/** The platform whose text is that of the node cache, and not of CoreDNS behind it. */
+/** The platform ID for changing the Corefile of NodeLocal DNSCache instead of that of CoreDNS. */
 export const NODE_LOCAL_PLATFORM = 'node-local-dns';
 
-/** What is known of the cluster DNS of a platform. */
+/** Describes how a platform runs and configures cluster DNS. */
 export interface Platform {
-  /** The word of the command line. */
+  /** The platform's name on the command line. */
   readonly id: string;
   readonly title: string;
   readonly delivery: Delivery;
-  /** The ConfigMap of the Corefile, unless the fetched one says otherwise. */
+  /** The default name of the Corefile's ConfigMap. The name of a provided ConfigMap takes precedence. */
   readonly configMap: string;
   readonly namespace: string;
   /** Whether the ConfigMap has another name in some clusters. */
   readonly anyConfigMap?: boolean;
-  /** The port of the server blocks, where the Corefile is not given. */
+  /** The port to use for server blocks if no Corefile is provided. */
   readonly port: number;
-  /** Who decides the version of CoreDNS, if the Kubernetes version tells it. */
+  /** The distribution whose table maps Kubernetes versions to CoreDNS versions, if there is one. */
   readonly bundle?: Bundle;
-  /** The Corefile of the NodeLocal DNSCache that it runs by default, with placeholders for the domain and the servers. */
+  /** The Corefile of the platform's default NodeLocal DNSCache, with placeholders for the domain and servers. */
   readonly nodeCache?: string;
-  /** A cache in front that is on by default in some clusters, and whose times are not known. */
+  /** The name of a cache in front of CoreDNS that some clusters enable by default, and whose delay is unknown. */
   readonly unknownCache?: string;
-  /** How late members are found where no text can tell it. */
+  /** A fixed description of the cache delays, for a platform that has no Corefile. */
   readonly found?: string;
   /** Whether `kubeadm upgrade` migrates the Corefile. */
   readonly kubeadmUpgrade?: boolean;
-  /** Who asks these plugins, by probes of the kubelet, whether a pod is alive and ready: without them in the text, none stays or becomes so. */
+  /** Set if the CoreDNS pods' probes need the `health` and `ready` plugins. The values name each probe's origin. */
   readonly probes?: Readonly<Record<'health' | 'ready', string>>;
-  /** Why there may be no text to begin with, and where one is found. */
+  /** Replaces the error for a missing Corefile, on a platform where it cannot be fetched from the cluster. */
   readonly firstText?: { readonly message: string; readonly fix: string };
-  /** How a new text reaches CoreDNS, where no pod mounts it. */
+  /** Describes how a new Corefile takes effect, if CoreDNS does not mount it from a ConfigMap. */
   readonly live?: string;
-  /** How the object is taken into use, beside being applied. */
+  /** An extra step that the user must take after applying the object. */
   readonly apply?: string;
-  /** Why this way, or why nothing can be done. */
+  /** Explains why the platform needs this delivery method, or why it cannot be changed. */
   readonly because: string;
-  /** What has to be known beside it. */
+  /** Caveats of the platform that are shown to the user. */
   readonly notes: readonly string[];
-  /** Where this was read. */
+  /** The documents, issues or source files that these facts come from. */
   readonly source: string;
 }

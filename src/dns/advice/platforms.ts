@@ -10,7 +10,7 @@ const CUSTOM_BECAUSE =
   'the platform reverts changes to the Corefile, and a cache in *.override would be a second cache in the server block, ' +
   'which prevents CoreDNS from starting: only a separate server block in coredns-custom works';
 
-/** What kubespray runs on each node as it is installed: nodelocaldns-config.yml.j2, and so the published manifest. */
+/** kubespray's default settings for NodeLocal DNSCache (nodelocaldns-config.yml.j2), as in the upstream manifest. */
 const NODE_CACHE = `__PILLAR__DNS__DOMAIN__:53 {
     cache {
         success 9984 30

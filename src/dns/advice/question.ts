@@ -4,18 +4,18 @@ import { memberName, ServiceName, zonesOf } from './service-name';
 import { Corefile } from '../../model/corefile/cst';
 import { parse } from '../../model/corefile/parse';
 
-/** A situation with what follows from it. */
+/** The user's input together with values derived from it, such as the parsed Corefiles. */
 export interface Question {
   readonly situation: Situation;
-  /** Each once, in order of name. */
+  /** The Services without duplicates, sorted by name. */
   readonly services: readonly ServiceName[];
   readonly zones: readonly string[];
-  /** A member's name of each Service. */
+  /** The DNS name of one sample pod for each Service. */
   readonly names: readonly string[];
   readonly file?: Corefile;
   readonly nodeLocalFile?: Corefile;
   readonly readings: Readings;
-  /** The text of the cache in front: as given, or as the platform runs one by default. */
+  /** The Corefile of NodeLocal DNSCache: the provided one, or else the platform's default. */
   readonly front?: string;
 }
 

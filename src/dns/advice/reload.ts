@@ -4,20 +4,20 @@ import { directives } from '../../model/corefile/server-block';
 
 const INTERVAL = 30;
 const JITTER = 15;
-/** What the kubelet needs to write a changed ConfigMap into a running pod: Kubernetes documentation, kubernetes/kubernetes#63265. */
+/** Sources for this delay: the Kubernetes documentation and kubernetes/kubernetes#63265. */
 const KUBELET = 'the kubelet may take two minutes to write the new Corefile into the pods';
 
-/** How long after its arrival in the pod CoreDNS takes up a text, at most; undefined without the plugin reload. */
+/** The longest time that CoreDNS takes to notice a changed Corefile in its pod. Undefined without `reload`. */
 export function reloadSeconds(file: Corefile): number | undefined {
   const [reload] = file.blocks.flatMap((block) => directives(block, 'reload'));
   if (!reload) return undefined;
   const [first, second] = reload.args.map(({ text }) => goDuration(text));
   const interval = first ?? INTERVAL;
-  // plugin/reload/setup.go: at most half the interval, and half of that to either side.
+  // The jitter is capped at half the interval, and adds at most half its value: plugin/reload/setup.go.
   return interval + Math.min(second ?? JITTER, interval / 2) / 2;
 }
 
-/** How a new text comes alive. */
+/** Describes how and when a new Corefile takes effect. */
 export function liveSentences(file: Corefile | undefined, other?: string): string[] {
   if (other !== undefined) return [other];
   if (!file) return [`${KUBELET}; CoreDNS then loads it with its reload plugin, or at its next start`];

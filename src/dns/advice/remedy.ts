@@ -8,7 +8,7 @@ import { Corefile, Option } from '../../model/corefile/cst';
 import { Token } from '../../model/corefile/lexer';
 import { directives } from '../../model/corefile/server-block';
 
-/** How the caches are to be changed. */
+/** A change to the cache plugin: either disable it for some zones, or shorten the TTL of negative answers. */
 export interface Remedy {
   readonly disables: boolean;
   readonly request: CacheRequest;
@@ -18,14 +18,14 @@ export interface Remedy {
 
 /** CoreDNS's default capacity, which must be written in order to set a TTL. */
 const CAPACITY = 9984;
-/** CoreDNS refuses a TTL of 0. */
+/** CoreDNS rejects a TTL of 0. */
 export const SHORTEST = 1;
-/** The last kubeadm whose migration of Corefiles does not know `disable`: it bundles corefile-migration v1.0.24. */
+/** The last kubeadm minor version that cannot migrate `disable`. It bundles corefile-migration v1.0.24. */
 const MIGRATES_WITHOUT_DISABLE = 32;
 /** Options of the cache plugin that no CoreDNS before 1.9.4 has. */
 const LATER_OPTIONS = new Set(['disable', 'servfail', 'keepttl', 'serve_stale_policy']);
 
-/** Zones that a sentence names. */
+/** The maximum number of zones that a message lists. */
 const NAMED = 3;
 const DISABLE_COST =
   'every lookup of these names, AAAA included, reaches the kubernetes plugin, which answers from memory: ' +
@@ -37,14 +37,14 @@ const UPGRADE_COST =
   `kubeadm up to 1.${MIGRATES_WITHOUT_DISABLE} does not support disable: an upgrade that changes the CoreDNS version fails its preflight checks ` +
   '(CoreDNSUnsupportedPlugins); before such an upgrade, fetch the Corefile, render again with --about-to-upgrade (aboutToUpgrade), which removes disable, and apply the result; ' +
   'after the upgrade, repeat this without that option';
-/** Its playbook writes the Corefile after the upgrade, so the text of before counts. */
+/** kubespray writes the Corefile only after the upgrade, so kubeadm checks the one from the previous run. */
 const UPGRADE_BY_PLAYBOOK =
   'with kubespray, apply each change by running the playbook with --tags coredns, and apply the first one before the run that upgrades';
 
 const AGAIN =
   'after the upgrade, fetch the Corefile, render again without --about-to-upgrade (aboutToUpgrade), and apply the result';
 
-/** An option that proves a later CoreDNS: one before 1.9.4 would not have started with it. */
+/** Finds a cache option that proves that CoreDNS is 1.9.4 or later, since older versions do not start with it. */
 export function provenBy(file: Corefile | undefined): Token | undefined {
   const options = file?.blocks
     .flatMap((block) => directives(block, 'cache'))
@@ -79,7 +79,7 @@ function disable(situation: Situation, zones: readonly string[], reason: string)
   };
 }
 
-/** Keeps every negative answer of the server blocks for some zones no longer than some seconds. */
+/** A request to limit the TTL of all negative answers in the server blocks that serve the zones. */
 export function shortened(zones: readonly string[], ttl: number): CacheRequest {
   return { zones, disable: [], denial: { capacity: CAPACITY, ttl } };
 }
@@ -94,7 +94,7 @@ function versionOptions({ platform }: Situation): string {
   return platform.bundle ? WITH_KUBERNETES_OPTIONS : VERSION_OPTIONS;
 }
 
-/** The version is not known, and what telling it would change. */
+/** The remedy that works with any CoreDNS version, with a hint that stating the version may allow a better one. */
 function forUnknownVersion(zones: readonly string[], situation: Situation): Remedy {
   const { kubernetesVersion, platform } = situation;
   const silent =
@@ -124,7 +124,7 @@ function minorOf({ kubernetesVersion }: Pick<Situation, 'kubernetesVersion'>): n
   return kubernetesVersion === undefined ? undefined : kubernetesMinor(kubernetesVersion);
 }
 
-/** Whether a control plane is about to be upgraded by a kubeadm that may refuse `disable`. */
+/** Whether the control plane is about to be upgraded by a kubeadm that may reject `disable`. */
 function upgradeRefuses({ platform, aboutToUpgrade, kubernetesVersion }: Situation): boolean {
   const minor = minorOf({ kubernetesVersion });
   return (
@@ -132,7 +132,7 @@ function upgradeRefuses({ platform, aboutToUpgrade, kubernetesVersion }: Situati
   );
 }
 
-/** The `disable` lines at which such an upgrade stops. */
+/** The `disable` lines that would make the planned kubeadm upgrade fail. */
 export function upgradeStops(situation: Situation, file: Corefile | undefined): readonly Option[] {
   // kubeadm 1.32 writes disable itself, and 1.33, which upgrades it, knows the option.
   if (!upgradeRefuses(situation) || minorOf(situation) === MIGRATES_WITHOUT_DISABLE) return [];
@@ -140,8 +140,8 @@ export function upgradeStops(situation: Situation, file: Corefile | undefined): 
 }
 
 /**
- * Refuses a Corefile that such an upgrade will not migrate. Without a version they may be those of kubeadm from 1.32 on,
- * which have to stay, so none is taken out.
+ * Rejects a Corefile whose `disable` lines would block the planned kubeadm upgrade. If the Kubernetes version is
+ * unknown, they are not removed automatically, because they may be the defaults of kubeadm 1.32 or later.
  */
 export function upgradeRefusals(situation: Situation, file: Corefile | undefined): AdviceRefusal[] {
   const [line] = upgradeStops(situation, file);
@@ -188,7 +188,7 @@ export function remedy(situation: Situation, zones: readonly string[], file: Cor
   return shorten(zones, `${known.name} does not support disable (${since}) and would not start with it`);
 }
 
-/** The same for a node cache, whose version no Kubernetes version tells. */
+/** Chooses the remedy for NodeLocal DNSCache, whose version cannot be derived from the Kubernetes version. */
 export function nodeLocalRemedy(situation: Situation, zones: readonly string[], file: Corefile): Remedy {
   const { coreDnsVersion: _, kubernetesVersion: __, aboutToUpgrade: ___, ...rest } = situation;
   return remedy(

@@ -1,6 +1,6 @@
 import { hostFqdn, namespaceFqdn, podName, serviceFqdn } from '../../model/identity/names';
 
-/** A headless Service, as DNS knows it. */
+/** The parts of a headless Service's DNS name. */
 export interface ServiceName {
   readonly service: string;
   readonly namespace: string;
@@ -22,7 +22,7 @@ export function readService(text: string, domain: string): ServiceName | undefin
   return more.length === 0 && isService({ service, namespace, domain }) ? { service, namespace, domain } : undefined;
 }
 
-/** The lines of a file of such names, without comments and blank lines; `line` counts from 1. */
+/** Splits a file of Service names into lines, without comments and blank lines. `line` counts from 1. */
 export function serviceLines(text: string): { readonly text: string; readonly line: number }[] {
   return text
     .split(/\r?\n/)
@@ -30,7 +30,7 @@ export function serviceLines(text: string): { readonly text: string; readonly li
     .filter((each) => each.text !== '');
 }
 
-/** Whether the three parts make a name that DNS can hold. */
+/** Whether the Service name, namespace and cluster domain are all valid. */
 export function isService({ service, namespace, domain }: Partial<ServiceName>): boolean {
   return SERVICE.test(service ?? '') && LABEL.test(namespace ?? '') && isDomain(domain ?? '');
 }
@@ -39,22 +39,24 @@ export function isDomain(domain: string): boolean {
   return domain.length <= 253 && domain.split('.').every((label) => LABEL.test(label));
 }
 
-/** `<service>.<namespace>`, the way in which people and flags say it. */
+/** Formats a Service as `<service>.<namespace>`, as in flags and messages. */
 export function serviceText({ service, namespace }: ServiceName): string {
   return `${service}.${namespace}`;
 }
 
-/** A name that one of its members may have: what is looked up too early. */
+/** The fully qualified name of a sample pod of the Service, used to evaluate caching. */
 export function memberName(name: ServiceName): string {
   return hostFqdn(name, podName(name.service, 0));
 }
 
-/** The first name for which a resolver of the same namespace asks where the member is called `<pod>.<service>.<namespace>`: its search list begins there. */
+/**
+ * The first name that a pod in the same namespace queries when its search list expands `<pod>.<service>.<namespace>`.
+ */
 export function searchedName(name: ServiceName): string {
   return `${podName(name.service, 0)}.${serviceText(name)}.${namespaceFqdn(name)}`;
 }
 
-/** The zones of a scope that hold the members of some Services, each once, in order of name. */
+/** The DNS zones that cover the Services at the given scope, sorted and without duplicates. */
 export function zonesOf(services: readonly ServiceName[], scope: UncachedScope): string[] {
   const zone = (name: ServiceName) =>
     scope === 'service' ? serviceFqdn(name) : scope === 'namespace' ? namespaceFqdn(name) : name.domain;

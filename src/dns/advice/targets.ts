@@ -1,11 +1,11 @@
 import { Advice, ConfigMapEdit } from './advice';
 import { NODE_LOCAL_PLATFORM } from './platform';
 
-/** What an advice changes in a cluster. */
+/** A part of the cluster's DNS configuration that a patch changes. */
 export interface PatchedObject {
-  /** As people call it: no two changes of one cluster may have one of them in common. */
+  /** A description for messages. Two patches for one cluster conflict if they have the same value here. */
   readonly what: string;
-  /** The present text of a node cache, which is the same whatever platform its patch names. */
+  /** The current Corefile of NodeLocal DNSCache. It identifies the cluster even if patches name different platforms. */
   readonly nodeCache?: string;
 }
 

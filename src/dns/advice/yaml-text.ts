@@ -1,9 +1,8 @@
 import { Document, Scalar, visit } from 'yaml';
 
 /**
- * Whether every YAML reader gives a text back from a block literal. Trailing blanks make kubectl print a quoted string,
- * a line that begins with a tab is refused by Go's YAML reader where it has to guess the indentation, and other line
- * ends become line feeds.
+ * Whether a string survives as a block literal in every YAML parser. Trailing spaces make kubectl print a quoted
+ * string, Go's parser rejects a leading tab when it must detect the indentation, and other line endings become LF.
  */
 function literal(text: string): boolean {
   return (
@@ -15,15 +14,18 @@ function literal(text: string): boolean {
   );
 }
 
-/** Line ends of YAML 1.1, which Go's YAML reader folds, and what editors drop; they are in double quotes only. */
+/**
+ * Characters to escape: YAML 1.1 line breaks, which Go's parser folds, and characters that editors drop. They occur
+ * only inside double-quoted strings.
+ */
 const BREAKS = /[\u007f-\u009f\u2028\u2029\ufeff]/g;
 
-/** Texts that a YAML 1.1 reader takes for something else, and that the writer does not know of: PyYAML's value key, octal numbers of Go. */
+/** Strings that the yaml package leaves unquoted but other parsers misread: `=` in PyYAML, and `0o17` in Go. */
 const TAKEN = /^(=|[-+]?0[xob][\da-f_]+)$/i;
 
 /**
- * An object as YAML: texts of several lines as block literals, or quoted where a literal would not hold them to the byte.
- * Readers of YAML 1.1 read it as those of 1.2 do: kubectl, Helm and Ansible take an unquoted `yes` for a boolean.
+ * Serializes a value as YAML. Multi-line strings become block literals, or are quoted if a literal would alter them.
+ * The output means the same in YAML 1.1 and 1.2, since kubectl, Helm and Ansible read an unquoted `yes` as a boolean.
  */
 export function yamlText(value: unknown): string {
   const document = new Document(value, { compat: 'yaml-1.1' });

@@ -11,7 +11,7 @@ import { type ServiceName, readService, serviceLines } from '../advice/service-n
 import type { CoreDnsPatchProps } from '../core-dns-patch-props';
 import type { CurrentCorefile } from '../current-corefile';
 
-/** A situation, or everything that keeps one from being known. */
+/** Either the input for `advise`, or the problems found while reading the props. */
 export interface DnsQuestion {
   readonly situation?: Situation;
   readonly refusals: readonly AdviceRefusal[];
@@ -95,7 +95,7 @@ class PatchPropsReader {
   }
 }
 
-/** Reads what a patch is declared with. */
+/** Converts the props of a `CoreDnsPatch` into the input for `advise`. */
 export function dnsQuestion(scope: IConstruct, props: CoreDnsPatchProps): DnsQuestion {
   const { platform, scope: width, denialOnly, key } = props;
   const { kubernetesVersion, coreDnsVersion, nodeLocalDns, nodeLocalCoreDnsVersion, withoutNodeLocalDns } =

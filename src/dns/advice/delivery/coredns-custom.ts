@@ -7,12 +7,15 @@ const NAME = 'coredns-custom';
 /** Field managers have at most 128 characters: metav1/validation ValidateFieldManager. */
 const LONGEST = 128;
 
-/** Who applies a key: two owners under one name delete each other's keys, and kubectl, Argo CD and Flux have one name for everybody. */
+/**
+ * A separate field manager for each key. Users who share a field manager delete each other's keys, and kubectl, Argo CD
+ * and Flux each use one name for everyone by default.
+ */
 export function fieldManager(key: string): string {
   return key.replace(/\.server$/, '').slice(0, LONGEST);
 }
 
-/** A key of the ConfigMap that the platform's Corefile imports. */
+/** Renders the server block as a key of the ConfigMap coredns-custom, which the platform's Corefile imports. */
 export function corednsCustom(
   { key, text }: { readonly key: string; readonly text: string },
   namespace: string,
@@ -35,7 +38,7 @@ export function corednsCustom(
   };
 }
 
-/** The server block alone. */
+/** Renders the server block as a plain file, without a ConfigMap. */
 export function serverBlockText({ key, text }: { readonly key: string; readonly text: string }): Rendered {
   return { fileName: key, text, how: () => [`the value of the key ${key} in ConfigMap ${NAME}`] };
 }

@@ -1,7 +1,7 @@
 import { Rendered } from './rendered';
 import { ConfigMapEdit } from '../advice';
 
-/** The new Corefile alone, to the byte. */
+/** Renders the new Corefile as a plain file, byte for byte. */
 export function corefile({ name, namespace, text }: ConfigMapEdit): Rendered {
   return {
     fileName: `${name}.Corefile`,
@@ -10,7 +10,7 @@ export function corefile({ name, namespace, text }: ConfigMapEdit): Rendered {
   };
 }
 
-/** The same where the platform overwrites an edited ConfigMap. */
+/** Renders the new Corefile for review only, for platforms that overwrite an edited ConfigMap. */
 export function corefileToLookAt({ name, text }: ConfigMapEdit, taken: string): Rendered {
   return {
     fileName: `${name}.Corefile`,

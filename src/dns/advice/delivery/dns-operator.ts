@@ -2,7 +2,7 @@ import { kept } from './gitops';
 import { Rendered } from './rendered';
 import { yamlText } from '../yaml-text';
 
-/** The field from which OpenShift's DNS operator renders `denial` in every server block. */
+/** Sets `negativeTTL`, from which OpenShift's DNS operator renders the `denial` option in every server block. */
 export function dnsOperator(seconds: number): Rendered {
   const fileName = 'dns-operator.yaml';
   const object = {

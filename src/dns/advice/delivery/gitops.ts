@@ -1,7 +1,7 @@
 const ARGO = 'argocd.argoproj.io/sync-options';
-/** Merged into what a fetched object has: Argo CD documentation, Sync Options. */
+/** Merged with the object's existing sync options. See "Sync Options" in the Argo CD documentation. */
 const ARGO_OPTIONS = ['ServerSideApply=true', 'Prune=false', 'Delete=false'];
-/** Flux FAQ, How to patch CoreDNS and other pre-installed addons. */
+/** See "How to patch CoreDNS and other pre-installed addons" in the Flux FAQ. */
 const FLUX = { 'kustomize.toolkit.fluxcd.io/prune': 'disabled', 'kustomize.toolkit.fluxcd.io/ssa': 'merge' };
 
 function optionName(option: string): string {
@@ -9,8 +9,8 @@ function optionName(option: string): string {
 }
 
 /**
- * Annotations with which neither Argo CD nor Flux deletes an object that is not theirs alone: an app that is pruned
- * would take the cluster's DNS with it.
+ * Adds annotations that keep Argo CD and Flux from deleting a shared object. Without them, pruning the app would break
+ * the cluster's DNS.
  */
 export function kept(annotations: Readonly<Record<string, string>> = {}): Record<string, string> {
   const ours = new Set(ARGO_OPTIONS.map(optionName));

@@ -4,7 +4,7 @@ import { helmValues } from '../helm-servers';
 import { HelmChart, HelmValues } from '../helm-template';
 import { yamlText } from '../yaml-text';
 
-/** Refused before, so that there is a way to say the text here. */
+/** Converts an edit to Helm values. `advise` has already rejected any Corefile that the chart cannot express. */
 function values({ text, current }: ConfigMapEdit, chart: HelmChart): HelmValues {
   const found = helmValues(text, chart);
   if ('code' in found) throw new Error(found.message);
@@ -25,7 +25,7 @@ export function helmValuesFile(edit: ConfigMapEdit, chart: HelmChart): Rendered 
   };
 }
 
-/** RKE2's way to give values to the chart that it installs. */
+/** Renders a HelmChartConfig, which passes values to the CoreDNS chart that RKE2 installs. */
 export function helmChartConfig(edit: ConfigMapEdit, chart: HelmChart): Rendered {
   const fileName = 'rke2-coredns.yaml';
   const object = {

@@ -1,7 +1,7 @@
 import { Rendered } from './rendered';
 import { ConfigMapEdit } from '../advice';
 
-/** The operations: the first fails the patch if the text is no longer the one that was fetched. */
+/** The JSON patch operations. `test` makes the patch fail if the Corefile has changed since it was fetched. */
 export function operations({ current, text }: ConfigMapEdit): object[] {
   const path = '/data/Corefile';
   return [

@@ -20,7 +20,7 @@ function cacheBlock(text: string, zone: string): string {
     .join('\n');
 }
 
-/** The variable whose text kubespray writes in the place of the cache directive. */
+/** Renders the Ansible variable that kubespray inserts as the Corefile's cache directive. */
 export function kubespray({ text }: ConfigMapEdit, zone: string): Rendered {
   const fileName = 'kubespray-coredns.yml';
   return {

@@ -3,7 +3,7 @@ import { Rendered } from './rendered';
 import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
-/** A Kustomize component with one guarded patch for each ConfigMap. */
+/** A Kustomize component with a JSON patch for each ConfigMap. A patch fails if its Corefile has changed. */
 export function kustomize(edits: readonly ConfigMapEdit[]): Rendered {
   const patches = edits.map((edit) => ({
     target: { version: 'v1', kind: 'ConfigMap', name: edit.name, namespace: edit.namespace },

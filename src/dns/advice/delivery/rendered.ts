@@ -1,10 +1,10 @@
-/** One file that carries a change into a cluster. */
+/** A generated file that contains the DNS change. */
 export interface Rendered {
   readonly fileName: string;
   readonly text: string;
-  /** The Kubernetes object in it, if it is one: what a chart can hold. */
+  /** The file's content as a Kubernetes object that can be added to a chart. Absent for patches and values. */
   readonly object?: KubernetesObject;
-  /** How it is applied, once it is saved at a path, which is given as one word of a shell. */
+  /** Returns instructions for applying the file. `path` must already be quoted for a shell. */
   readonly how: (path: string) => readonly string[];
 }
 
@@ -13,7 +13,7 @@ export interface KubernetesObject {
   readonly kind: string;
   readonly metadata: {
     readonly name: string;
-    /** Absent for an object of the cluster. */
+    /** Absent for a cluster-scoped object. */
     readonly namespace?: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;

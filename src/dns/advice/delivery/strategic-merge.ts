@@ -2,7 +2,7 @@ import { Rendered } from './rendered';
 import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
-/** A patch that leaves every other key alone. */
+/** A patch that replaces only the Corefile key of the ConfigMap. */
 export function strategicMerge({ name, namespace, text }: ConfigMapEdit): Rendered {
   const fileName = `${name}.patch.yaml`;
   return {

@@ -6,9 +6,9 @@ import { Question } from '../question';
 import { nodeLocalRemedy } from '../remedy';
 
 const WHAT = 'NodeLocal DNSCache, Corefile';
-/** kubespray calls it otherwise: roles/kubernetes-apps/ansible/templates/nodelocaldns-config.yml.j2. */
+/** kubespray has its own name for the ConfigMap: roles/kubernetes-apps/ansible/templates/nodelocaldns-config.yml.j2. */
 const NAMES: Readonly<Partial<Record<Delivery, string>>> = { 'kubespray-variable': 'nodelocaldns' };
-/** The template has no variable for its cache. */
+/** kubespray's template for NodeLocal DNSCache has no variable for the cache settings. */
 const REWRITTEN =
   "kubespray's playbook rewrites this ConfigMap on every run, which reverts the change: apply it again after each run";
 const RECONCILED = 'if the addon manager reconciles its ConfigMap, it reverts the change';
@@ -23,7 +23,7 @@ export interface NodeLocalPlan extends Pick<TextEdit, 'edit' | 'refusals'> {
 
 const NONE: NodeLocalPlan = { refusals: [], reasons: [], costs: [] };
 
-/** What to do about the cache on each node, whose times add to those of CoreDNS. */
+/** Plans the change to NodeLocal DNSCache, whose delay adds to that of CoreDNS. */
 export function nodeLocalPlan(question: Question): NodeLocalPlan {
   const { situation, zones, nodeLocalFile } = question;
   if (!nodeLocalFile) return NONE;

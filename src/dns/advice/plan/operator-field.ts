@@ -2,7 +2,7 @@ import { CURED, isCured, nothing, DeliveryPlan } from './plan';
 import { Question } from '../question';
 import { remedy, SHORTEST } from '../remedy';
 
-/** The time of negative answers that a DNS operator renders. */
+/** Plans a shorter TTL for negative answers, set through OpenShift's DNS operator. */
 export function operatorField(question: Question): DeliveryPlan {
   const { situation, zones, file } = question;
   if (isCured(file, question, { ...remedy(situation, zones, file), disables: false })) return nothing(CURED);

@@ -21,7 +21,7 @@ const NAMED_AFTER =
   'the key and the field manager are named after the first Service in alphabetical order: if that Service changes, the old key remains, and its zones are then served ' +
   'twice; choose a stable key (--key, key)';
 
-/** A server block for the zones alone, where the main one cannot be changed. */
+/** Plans a separate server block for the zones, for platforms on which the main block cannot be changed. */
 export function ownServerBlock(question: Question): DeliveryPlan {
   const {
     situation: { platform, key },

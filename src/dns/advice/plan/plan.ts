@@ -7,7 +7,7 @@ import { Question } from '../question';
 import { Remedy, SHORTEST } from '../remedy';
 import { memberName } from '../service-name';
 
-/** What one way of delivery comes to. */
+/** The planned change to CoreDNS for one delivery method. */
 export interface DeliveryPlan extends Partial<Pick<Advice, 'edit' | 'serverBlock' | 'negativeTtl'>> {
   readonly kind: Advice['kind'];
   readonly reasons: readonly string[];
@@ -25,7 +25,7 @@ export function refused(refusals: readonly AdviceRefusal[]): DeliveryPlan {
   return { kind: 'refused', reasons: [], costs: [], refusals };
 }
 
-/** Imported files may hold a server block of the names, or plugins that answer before the others. */
+/** Warns about imported files that were not read, since their server blocks or plugins may answer first. */
 export function unreadReasons({ between, inside }: Unread): string[] {
   return [
     ...(between.length === 0
@@ -35,7 +35,7 @@ export function unreadReasons({ between, inside }: Unread): string[] {
   ];
 }
 
-/** Whether a Corefile surely does already what a remedy is for. */
+/** Whether the Corefile is certain to have the effect of the remedy already, so that it needs no change. */
 export function isCured(file: Corefile | undefined, { services, situation }: Question, { disables }: Remedy): boolean {
   if (!file || file.errors.length > 0) return false;
   const longest = disables ? 0 : SHORTEST;
@@ -44,7 +44,7 @@ export function isCured(file: Corefile | undefined, { services, situation }: Que
     const negative = wait(file, undefined, name, 'denial');
     if (!negative.exact || negative.seconds === undefined || negative.seconds > longest) return false;
     if (!disables || situation.denialOnly) return true;
-    // Names that are searched lie in no narrower zone.
+    // Names expanded by the search list are outside a Service's zone, so only the wider scopes can cover them.
     const positive =
       situation.scope === 'service' ? wait(file, undefined, name, 'success') : positiveWait(file, undefined, service);
     return positive.exact && positive.seconds === 0;

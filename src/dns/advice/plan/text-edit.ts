@@ -4,7 +4,7 @@ import { AdviceRefusal, ConfigMapEdit } from '../advice';
 import { Current } from '../current';
 import { Remedy } from '../remedy';
 
-/** What became of one Corefile: unchanged, edited, or refused. */
+/** The result of editing one Corefile: unchanged, edited or rejected. */
 export interface TextEdit {
   readonly edit?: ConfigMapEdit;
   readonly refusals: readonly AdviceRefusal[];
@@ -13,7 +13,7 @@ export interface TextEdit {
   readonly blocks: readonly BlockInfo[];
 }
 
-/** Where a Corefile is if it was given without its ConfigMap, and what messages call it. */
+/** A Corefile's name in messages, and the ConfigMap to assume if it was provided without one. */
 export interface CorefileHome {
   readonly what: string;
   readonly configMap: string;

@@ -11,12 +11,12 @@ import { remedy, upgradeRefusals } from '../remedy';
 const FALLTHROUGH_COST =
   'the kubernetes plugin has fallthrough for these names: each miss goes to the following plugins, and upstream if one of them forwards';
 
-/** What keeps a new text from being delivered in the way of the platform, and what is lost on that way. */
+/** Checks whether the platform's format can hold the new Corefile, and lists anything that it would lose. */
 function deliverable(
   { situation: { platform, current }, file }: Question,
   { edit, blocks }: TextEdit,
 ): { refusals: AdviceRefusal[]; costs: string[] } {
-  // There the text is carried to newer pods, which ask what those of before may not have asked.
+  // EKS keeps a custom Corefile across add-on upgrades, and newer pods may have probes that the current ones lack.
   const problems = platform.delivery === 'eks-add-on' ? probeProblems(platform, file) : [];
   if (problems.length > 0) {
     return { costs: [], refusals: problems.map((problem) => ({ code: 'no-probe', where: 'Corefile', ...problem })) };
@@ -59,7 +59,7 @@ function deliverable(
   };
 }
 
-/** The present Corefile with other caches, as a whole. */
+/** Plans replacing the whole Corefile with a copy that has new cache settings. */
 export function wholeText(question: Question): DeliveryPlan {
   const { situation, zones, names, file } = question;
   const { platform, current } = situation;
