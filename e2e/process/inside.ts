@@ -2,26 +2,26 @@ import { ChildProcess, spawn } from 'child_process';
 import { guardGroup } from './guard';
 import { within } from './wait';
 
-/** Seconds for a run that has been asked to end, which is more than it gives itself. */
+/** Seconds between SIGTERM and SIGKILL. This is longer than the child's own cleanup timeout. */
 const STOP = 60;
 
-/** The command line of this process, for a program that runs it once more: in other namespaces, for example. */
+/** The command line of this process, used to run it again, for example in other Linux namespaces. */
 export function thisCommand(): string[] {
   return [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
 }
 
 export interface RunInsideOptions {
-  /** What it is told, beside this process's environment. */
+  /** Environment variables to add to those of this process. */
   readonly env: Readonly<Record<string, string>>;
-  /** What it does, for errors. */
+  /** Describes the command in error messages. */
   readonly what: string;
-  /** Seconds for all of it. */
+  /** The command's timeout in seconds. */
   readonly limit: number;
 }
 
-/** A command that takes the place of this one: it writes where this process does, and ends with it. */
+/** A child process that takes over this process's work. It inherits stdio, and is killed when this process exits. */
 export class RunInside {
-  /** With its exit code. */
+  /** Resolves to the child's exit code. */
   public readonly ended: Promise<number>;
   private readonly child: ChildProcess;
 
@@ -30,7 +30,7 @@ export class RunInside {
     private readonly options: RunInsideOptions,
   ) {
     const { env, what, limit } = options;
-    // A group of its own: whoever ends this process, even by SIGKILL, ends that one.
+    // The child gets its own process group, which the guard kills even if this process dies from SIGKILL.
     this.child = spawn(program, args, { stdio: 'inherit', detached: true, env: { ...process.env, ...env } });
     const guard = this.child.pid === undefined ? undefined : guardGroup(this.child.pid);
     const ended = new Promise<number>((resolve, reject) => {
@@ -46,7 +46,7 @@ export class RunInside {
     return this.child.exitCode !== null || this.child.signalCode !== null;
   }
 
-  /** Lets it take back what it has changed, and ends it if that takes too long. */
+  /** Sends SIGTERM so that the child can clean up, and SIGKILL if that takes too long. */
   public async stop(): Promise<void> {
     this.child.kill('SIGTERM');
     await within(STOP, `${this.options.what} to stop`, this.ended).catch((error) => {

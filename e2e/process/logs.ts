@@ -2,10 +2,10 @@ import { existsSync, readdirSync, rmSync, statSync } from 'fs';
 import { join } from 'path';
 import { cacheFolder } from '../build/go-binary';
 
-/** So many runs can be looked at afterwards. */
+/** The number of recent runs whose logs are kept. */
 const KEPT = 30;
 
-/** Where logs outlive their runs, each in a folder of its own. */
+/** The folder that keeps the logs of finished runs, with a subfolder for each run. */
 export function logsFolder(): string {
   return join(cacheFolder(), 'logs');
 }

@@ -2,7 +2,7 @@ import { constants } from 'os';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Ends this process by its normal way out, where what it has started is ended too, when somebody asks it to end. */
+/** Turns termination signals into a normal exit, so that the exit handlers stop the child processes. */
 export function exitOnSignals(): void {
   for (const signal of SIGNALS) {
     process.once(signal, () => {
@@ -12,10 +12,7 @@ export function exitOnSignals(): void {
   }
 }
 
-/**
- * Stops something in its own time before this process ends, when somebody asks it to end; a second signal does not
- * wait for that.
- */
+/** On a termination signal, awaits `stop` and then exits. A second signal exits immediately. */
 export function stopOnSignals(stop: () => Promise<void>): void {
   let asked = false;
   for (const signal of SIGNALS) {

@@ -1,10 +1,10 @@
 import { createSocket } from 'dgram';
 import { createServer } from 'net';
 
-/** Below the range from which Linux takes ports of outgoing connections, so that nobody is given one by chance. */
+/** These ports are below Linux's ephemeral range, so no outgoing connection takes one by chance. */
 const [FIRST, COUNT] = [20_000, 12_000];
 
-/** So many are remembered: who was given an earlier one has ended. */
+/** The number of recently returned ports that are not reused. Older ones are assumed to be no longer needed. */
 const REMEMBERED = COUNT / 2;
 
 const handedOut = new Set<number>();
@@ -14,7 +14,7 @@ function remember(port: number): void {
   if (handedOut.size > REMEMBERED) handedOut.delete(handedOut.values().next().value!);
 }
 
-/** A port that is free for TCP and UDP at every address of this machine, and given to nobody else of this process. */
+/** Finds a port that is free for TCP and UDP on all local addresses and was not returned recently. */
 export async function freePort(): Promise<number> {
   for (let tries = 0; tries < 200; tries++) {
     const port = FIRST + Math.floor(Math.random() * COUNT);

@@ -4,7 +4,7 @@ import { basename, join } from 'path';
 import { Guard, guardFolder } from './guard';
 import { logsFolder, pruneLogs } from './logs';
 
-/** A folder for one run: certificates, tokens, data and logs. It is gone when the run has ended, however it ends. */
+/** A temporary folder for a run's certificates, tokens, data and logs. It is removed even if the run is killed. */
 export class PrivateFolder {
   public readonly path = realpathSync(mkdtempSync(join(tmpdir(), 'cdk8s-stateful-')));
   private readonly guard: Guard = guardFolder(this.path);
@@ -20,9 +20,9 @@ export class PrivateFolder {
   }
 
   /**
-   * Copies the logs to where they outlive the run.
+   * Copies the logs to the cache folder, so that they can be read after the run.
    *
-   * @returns the folder
+   * @returns the folder of the copy
    */
   public keepLogs(): string {
     const kept = join(logsFolder(), basename(this.path));

@@ -5,7 +5,7 @@ import { Readable } from 'stream';
 import { Guard, guardGroup } from './guard';
 import { Ended } from './wait';
 
-/** Lines of a log that an error shows. */
+/** The number of log lines that an error message includes. */
 const SHOWN = 25;
 
 export interface StartOptions {
@@ -16,25 +16,25 @@ export interface StartOptions {
    */
   readonly cwd?: string;
   /**
-   * Its environment.
+   * The program's complete environment.
    *
    * @default - this process's
    */
   readonly env?: Readonly<Record<string, string>>;
   /**
-   * How long it may take to end by itself when it is stopped; with 0 it is killed at once.
+   * The time between SIGTERM and SIGKILL when the program is stopped. With 0, it is killed immediately.
    *
    * @default 5
    */
   readonly graceSeconds?: number;
   /**
-   * Told of what it writes to its standard output, which is in the log as well. For a program that starts no others.
+   * Called with the program's standard output, which is also logged. Only for programs without child processes.
    *
-   * @default - the log alone
+   * @default - the output is only logged
    */
   readonly onStdout?: (text: string) => void;
   /**
-   * It is spoken to by `write`, and what it answers is not in the log.
+   * Opens the program's standard input for `write`, and keeps the output passed to `onStdout` out of the log.
    *
    * @default false
    */
@@ -76,14 +76,14 @@ export class RunningProcess {
         resolve();
       };
       this.child.once('error', (error) => over(`cannot be started: ${error.message}`));
-      // What is left in a pipe comes before it is closed.
+      // Unlike 'exit', 'close' fires only after all piped output has been delivered.
       this.child.once(onStdout ? 'close' : 'exit', (code, signal) =>
         over(signal ? `was ended by ${signal}` : `ended with code ${code}`),
       );
     });
   }
 
-  /** @throws Ended if it could not be started */
+  /** @throws Ended if the program could not be started */
   public get pid(): number {
     if (this.child.pid === undefined) throw this.error ?? new Ended(`${this.name} was not started`);
     return this.child.pid;
@@ -98,7 +98,7 @@ export class RunningProcess {
     return readFileSync(this.logFile, 'utf8');
   }
 
-  /** The last lines of it. */
+  /** The last lines of the log, indented for an error message. */
   public get lastLines(): string {
     return this.log
       .trimEnd()
@@ -108,12 +108,12 @@ export class RunningProcess {
       .join('\n');
   }
 
-  /** Writes to the standard input of a program that was started for a dialogue. */
+  /** Writes to the standard input of a program that was started with `dialogue`. */
   public write(text: string): void {
     this.child.stdin!.write(text);
   }
 
-  /** Why it does not run any more, with the end of its log; undefined while it runs. */
+  /** An error with the exit reason and the end of the log, or undefined while the program is running. */
   public get error(): Ended | undefined {
     return this.running ? undefined : new Ended(`${this.name} ${this.failure}; the end of its log:\n${this.lastLines}`);
   }
@@ -134,7 +134,7 @@ export class RunningProcess {
     this.signal('SIGKILL');
   }
 
-  /** Sends a signal to the whole group. */
+  /** Sends a signal to the program's whole process group. */
   public signal(signal: NodeJS.Signals): void {
     try {
       if (this.child.pid !== undefined) process.kill(-this.child.pid, signal);
@@ -149,7 +149,7 @@ export class RunningProcess {
     stdout.on('data', onStdout);
   }
 
-  /** A pipe hands out pieces of lines, and the standard error goes straight into the log: it must not land between two pieces. */
+  /** Logs stdout in whole lines. stderr goes directly to the same file, and must not land in the middle of a line. */
   private keepLines(stdout: Readable): void {
     let unfinished = '';
     stdout.on('data', (piece: string) => {
@@ -178,7 +178,7 @@ export class Processes {
     this.logs = join(folder, 'logs');
     mkdirSync(this.logs, { recursive: true });
     this.atExit = () => this.all.forEach((each) => each.signal('SIGKILL'));
-    // Before the listener that removes their folder.
+    // Kill the processes before another exit listener removes their folder.
     process.prependOnceListener('exit', this.atExit);
   }
 
@@ -189,7 +189,7 @@ export class Processes {
     return started;
   }
 
-  /** Ends all programs, those last that were started first. */
+  /** Stops all programs, in the reverse of their start order. */
   public async stop(): Promise<void> {
     for (const each of [...this.all].reverse()) await each.stop();
     process.off('exit', this.atExit);

@@ -1,10 +1,9 @@
 import { PrivateFolder } from './private-folder';
 import { Processes } from './processes';
 
-/** A run: its folder, and the programs that end with it. */
+/** The temporary folder and the child processes of one test run. */
 export class Run {
   public readonly folder = new PrivateFolder();
-  /** More can be started at any time. */
   public readonly processes = new Processes(this.folder.path);
 
   /** Ends every program and removes every file. */

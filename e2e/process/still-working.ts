@@ -1,12 +1,12 @@
 import { spawn } from 'child_process';
 
-/** Seconds between two lines. */
+/** Seconds between progress messages. */
 const EVERY = 30;
 
 /**
- * Says now and then that something goes on: while a program is waited for with `spawnSync`, this process says nothing.
+ * Prints progress messages from a separate process, because this one cannot print while `spawnSync` blocks it.
  *
- * @param every seconds between two lines
+ * @param every seconds between messages
  */
 export function stillWorking(what: string, every = EVERY): { stop(): void } {
   const script =
@@ -21,7 +21,7 @@ export function stillWorking(what: string, every = EVERY): { stop(): void } {
       try {
         if (shell.pid !== undefined) process.kill(-shell.pid, 'SIGKILL');
       } catch {
-        // It has ended.
+        // The shell has already exited.
       }
     },
   };

@@ -1,7 +1,7 @@
-/** A wait that is given up. */
+/** Thrown when a wait times out. */
 export class WaitedTooLong extends Error {}
 
-/** Thrown by a probe when waiting on is of no use. */
+/** Thrown by a probe to abort `waitFor`, because the condition can no longer be met. */
 export class Ended extends Error {}
 
 export function pause(milliseconds: number): Promise<void> {
@@ -9,12 +9,12 @@ export function pause(milliseconds: number): Promise<void> {
 }
 
 /**
- * Asks until there is an answer: a value other than undefined and false.
+ * Polls `probe` until it returns a value other than undefined or false.
  *
  * @param what names the condition in the error
- * @param seconds limit, from 0 on
- * @param every milliseconds between two questions
- * @throws WaitedTooLong, with the last error of the probe; an Ended of the probe at once
+ * @param seconds the timeout; with 0, the probe runs once
+ * @param every milliseconds between attempts
+ * @throws WaitedTooLong with the probe's last error, or Ended as soon as the probe throws it
  */
 export async function waitFor<T>(
   what: string,
@@ -39,10 +39,10 @@ export async function waitFor<T>(
 }
 
 /**
- * Starts something, and once more if that fails: the machine may have been too busy.
+ * Calls `start`, and retries once if it fails, since the machine may have been too busy.
  *
- * @param tell told why it is tried again
- * @throws what the second try has failed with
+ * @param tell called with the reason for the retry
+ * @throws the error of the second attempt
  */
 export function twice<T>(start: () => Promise<T>, tell: (line: string) => void): Promise<T> {
   return start().catch((error: Error) => {
@@ -52,9 +52,9 @@ export function twice<T>(start: () => Promise<T>, tell: (line: string) => void):
 }
 
 /**
- * What is waited for, in time.
+ * Awaits a promise with a timeout.
  *
- * @param what names it in the error
+ * @param what names the awaited event in the error
  * @throws WaitedTooLong
  */
 export function within<T>(seconds: number, what: string, wait: Promise<T>): Promise<T> {
