@@ -2,32 +2,32 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { dirname, join, resolve } from 'path';
 import { ClusterVersion } from '../build/programs';
 
-/** The process that keeps a cluster, and when it was started, as /proc tells: numbers of processes are given again. */
+/** The process that owns a cluster. PIDs are reused, so its start time from /proc identifies it too. */
 export interface Keeper {
   readonly pid: number;
   readonly startTime: string;
 }
 
-/** What others need to know of a cluster that runs. */
+/** The details that other processes need to use a running cluster. */
 export interface ClusterState {
   readonly keeper: Keeper;
-  /** A process in its network namespace. */
+  /** A process in the cluster's network namespace. */
   readonly insidePid: number;
-  /** Of the administrator; the server's address is one of that namespace. */
+  /** Path of the admin kubeconfig. It works only inside the cluster's network namespace. */
   readonly kubeconfig: string;
   readonly groups: readonly NodeGroup[];
-  /** What was asked for: its programs are of this version of Kubernetes, and so is the kubectl for it. */
+  /** The requested Kubernetes minor version, which also selects the kubectl to use. */
   readonly version: ClusterVersion;
   readonly versions: ClusterVersions;
-  /** Seconds from its first program to ready. */
+  /** How long the cluster took to become ready. */
   readonly seconds: number;
 }
 
-/** Nodes that one scenario has for itself. */
+/** Nodes that one scenario uses exclusively. */
 export interface NodeGroup {
-  /** Value of the label of its nodes. */
+  /** The value of `GROUP_LABEL` on the group's nodes. */
   readonly name: string;
-  /** Sockets of their containerds. */
+  /** The containerd socket of each node. */
   readonly containerds: readonly string[];
 }
 
@@ -39,18 +39,18 @@ export interface ClusterVersions {
   readonly kernel: string;
 }
 
-/** One cluster for each checkout. */
+/** The state file is inside the checkout, so each checkout has its own cluster. */
 const FILE = resolve(__dirname, '..', '..', '.cache', 'cluster.json');
 const STARTING = resolve(__dirname, '..', '..', '.cache', 'cluster-starting.json');
 
-/** When a process was started, in ticks since the start of the machine; undefined if there is none. */
+/** The start time of a process in clock ticks since boot, or undefined if the process does not exist. */
 export function startTime(pid: number): string | undefined {
   const file = join('/proc', `${pid}`, 'stat');
-  // The name in parentheses may hold blanks.
+  // The command name in parentheses may contain spaces, so count the fields after it.
   return existsSync(file) ? readFileSync(file, 'utf8').split(') ')[1].split(' ')[19] : undefined;
 }
 
-/** The cluster of this checkout that runs; undefined if none does. */
+/** The state of this checkout's cluster, or undefined if none is running. */
 export function runningCluster(file = FILE): ClusterState | undefined {
   if (!existsSync(file)) return undefined;
   const state = JSON.parse(readFileSync(file, 'utf8')) as ClusterState;
@@ -63,30 +63,26 @@ export function writeState(state: ClusterState, file = FILE): void {
   renameSync(`${file}.new`, file);
 }
 
-/**
- * Removes what is known of a cluster.
- *
- * @param keeper whose cluster it must be: that of another process, which has been started since, stays known
- */
+/** Removes the state file if it belongs to the given keeper. The state of a cluster started later is kept. */
 export function removeState({ pid, startTime: since }: Keeper, file = FILE): void {
   if (!existsSync(file)) return;
   const { keeper } = JSON.parse(readFileSync(file, 'utf8')) as ClusterState;
   if (keeper.pid === pid && keeper.startTime === since) rmSync(file, { force: true });
 }
 
-/** This process, as the one that keeps a cluster. */
+/** Identifies this process as the owner of a cluster. */
 export function thisKeeper(): Keeper {
   return { pid: process.pid, startTime: startTime(process.pid)! };
 }
 
-/** The process that starts a cluster of this checkout and has not ended; undefined if there is none. */
+/** The process that is currently starting a cluster for this checkout, if any. */
 export function startingKeeper(file = STARTING): Keeper | undefined {
   if (!existsSync(file)) return undefined;
   const keeper = JSON.parse(readFileSync(file, 'utf8')) as Keeper;
   return startTime(keeper.pid) === keeper.startTime ? keeper : undefined;
 }
 
-/** Lets others know of a cluster before it is ready; @param keeper undefined when it is, or will never be. */
+/** Records that a cluster is starting. Pass undefined to clear the record once the start succeeded or failed. */
 export function writeStarting(keeper: Keeper | undefined, file = STARTING): void {
   mkdirSync(dirname(file), { recursive: true });
   if (keeper) writeFileSync(file, JSON.stringify(keeper));

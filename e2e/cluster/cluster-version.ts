@@ -2,7 +2,6 @@ import { Option } from 'commander';
 import { ClusterState } from './cluster-state';
 import { CLUSTER_VERSIONS, ClusterVersion } from '../build/programs';
 
-/** The option by which a cluster of another version is asked for. */
 export function kubernetesOption(): Option {
   return new Option(
     '--kubernetes <version>',
@@ -11,10 +10,10 @@ export function kubernetesOption(): Option {
 }
 
 /**
- * The version to start, or the one that runs.
+ * The Kubernetes version of the running cluster, or else the version to start.
  *
- * @param asked as the option says it
- * @throws if another one runs: it is not ended for that, since somebody may use it
+ * @param asked the value of `--kubernetes`
+ * @throws if a cluster of another version is running; it is not stopped, because it may be in use
  */
 export function versionOf(asked: ClusterVersion | undefined, there: ClusterState | undefined): ClusterVersion {
   if (there && asked !== undefined && there.version !== asked) {

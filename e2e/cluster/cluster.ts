@@ -14,20 +14,19 @@ import { twice, waitFor } from '../process/wait';
 
 const TS_NODE = ['-r', 'ts-node/register/transpile-only'];
 const LIMIT = 400;
-/** Seconds in which the kernel gives a cgroup back on a busy machine. */
+/** Seconds to wait until a cgroup can be removed, allowing for a busy machine. */
 const CGROUP = 60;
 
 /**
- * A whole Kubernetes: control plane, nodes in groups of three, network, DNS, volumes. Processes, mounts, interfaces and addresses
- * are in namespaces of their own, which end with this process, however it ends.
+ * A complete Kubernetes cluster: control plane, nodes in groups of three, network, DNS and volumes. It runs in its own
+ * Linux namespaces, which disappear when this process exits or is killed.
  */
 export class Cluster {
   /**
-   * Starts it, and waits until its nodes and its DNS are ready; tried once more if that fails.
+   * Starts a cluster and waits until its nodes and DNS are ready. Retries once on failure.
    *
-   * @param version of Kubernetes
-   * @param groups of three nodes: so many scenarios can run at once
-   * @param progress told of each step
+   * @param groups the number of three-node groups, which is how many scenarios can run at once
+   * @param progress called with a message for each step
    */
   public static start(version: ClusterVersion, groups: number, progress: (line: string) => void): Promise<Cluster> {
     return twice(() => Cluster.startOnce(version, groups, progress), progress);
@@ -102,7 +101,7 @@ export class Cluster {
     };
   }
 
-  /** Ends when the cluster does. */
+  /** Resolves when the cluster has stopped. */
   public get ended(): Promise<void> {
     return this.unshare.ended;
   }
@@ -111,7 +110,7 @@ export class Cluster {
     return this.folder.keepLogs();
   }
 
-  /** Ends everything. What is left of it is told, and is no fault of what has run: the guard goes on when this process has ended. */
+  /** Stops the cluster. A failed cleanup is only a warning, because the guards retry it after this process exits. */
   public stop(): Promise<void> {
     return (this.stopping ??= this.takeDown());
   }
@@ -129,7 +128,7 @@ export class Cluster {
   private async removeCgroups(): Promise<void> {
     for (const controller of readdirSync(CGROUPS)) {
       const group = join(CGROUPS, controller, this.cgroup);
-      // The last processes of a group go a moment after their namespace.
+      // The last processes of a cgroup exit shortly after their namespace is torn down.
       await waitFor(`the cgroup ${group} to be empty`, CGROUP, () => {
         removeTree(group);
         return true;
@@ -142,7 +141,7 @@ function warn({ message }: Error): void {
   console.error(`warning: ${message}`);
 }
 
-/** Only the folders of a cgroup can be removed, from the innermost on. */
+/** A cgroup is removed with rmdir, children first. Its files cannot be deleted. */
 function removeTree(group: string): void {
   if (!existsSync(group)) return;
   for (const entry of readdirSync(group, { withFileTypes: true })) {

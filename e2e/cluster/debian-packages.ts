@@ -3,17 +3,17 @@ import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'fs'
 import { startTime } from './cluster-state';
 import { stillWorking } from '../process/still-working';
 
-/** Of the packages of a busy mirror; a build of Kubernetes' size is `go-binary.ts`'s. */
+/** Timeout of apt-get in seconds, allowing for a busy mirror. */
 const LIMIT = 1200;
-/** Asked by packages before they start what they install; 101 forbids it. */
+/** Debian packages run this script before they start a service. Exit code 101 forbids the start. */
 const POLICY = '/usr/sbin/policy-rc.d';
 const OURS = '# Of cdk8s-stateful, for as long as this process of it installs packages:';
-/** Another apt may be at work for a while, and a server may be busy. */
+/** Wait for the lock of another apt process, and retry downloads from a busy mirror. */
 const PATIENCE = ['-o', 'DPkg::Lock::Timeout=300', '-o', 'Acquire::Retries=3'];
 
-/** Installs Debian packages, none of which starts anything. */
+/** Installs Debian packages without starting their services. */
 export function installPackages(names: readonly string[]): void {
-  // Before anything else: it would keep other packages from starting what they install for ever.
+  // Always remove a policy left by a killed run, or no package on this machine could start its service again.
   takeBackPolicy();
   if (names.length === 0) return;
   console.log(`installing ${names.join(', ')}`);
@@ -28,16 +28,16 @@ export function installPackages(names: readonly string[]): void {
   }
 }
 
-/** Nothing that is installed from now on starts; what was there before is kept beside it. */
+/** Writes a policy-rc.d that keeps packages from starting services, and backs up the existing one. */
 export function writePolicy(policy = POLICY): void {
   if (existsSync(policy) && !readFileSync(policy, 'utf8').includes(OURS)) renameSync(policy, kept(policy));
   writeFileSync(policy, `#!/bin/sh\n${OURS} ${process.pid} ${startTime(process.pid)}\nexit 101\n`, { mode: 0o755 });
 }
 
 /**
- * Brings back what was there before.
+ * Removes our policy-rc.d and restores the original, if the process that wrote it is no longer running.
  *
- * @param pid whose policy it may be besides that of a process that has ended: one that was killed could not do it itself
+ * @param pid a running process whose policy is removed as well
  */
 export function takeBackPolicy(policy = POLICY, pid?: number): void {
   if (!existsSync(policy)) return;

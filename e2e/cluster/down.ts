@@ -1,7 +1,7 @@
 import { removeState, runningCluster, startingKeeper } from './cluster-state';
 import { waitFor } from '../process/wait';
 
-/** Seconds: a cluster ends at once, and the kernel may need a minute to give back what it had. */
+/** Timeout in seconds. The cluster stops at once, but the kernel may need a minute to release its resources. */
 const LIMIT = 120;
 
 async function main(): Promise<void> {

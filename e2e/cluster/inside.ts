@@ -19,13 +19,13 @@ import { baseImages } from '../images/library';
 import { Processes } from '../process/processes';
 import { waitFor } from '../process/wait';
 
-// The whole of a cluster, in namespaces that are new and empty: see `cluster.ts`, which starts this with its folder, a version
-// and the number of groups.
+// Runs all components of a cluster inside new, empty Linux namespaces. `cluster.ts` starts this script with the
+// cluster's folder, the Kubernetes version and the number of node groups.
 
-/** Seconds for a machine that is busy with other things. */
+/** Timeout of each readiness wait in seconds, allowing for a busy machine. */
 const LIMIT = 180;
 
-/** What `cluster.ts` is told when everything is ready. */
+/** The content of the `ready` file, which `cluster.ts` waits for. */
 export interface Ready {
   readonly kubernetes: string;
   readonly groups: readonly NodeGroup[];
@@ -36,7 +36,7 @@ function tell(progress: string): void {
   console.log(`  ${progress}`);
 }
 
-/** Starts a program that talks to the API server as a user of its own. */
+/** Starts a Kubernetes component with a kubeconfig for the given user. */
 function startAs(
   user: User,
   plane: ControlPlane,
@@ -57,7 +57,7 @@ async function startNodes(host: NodeHost, plans: readonly NodePlan[]): Promise<N
   return nodes;
 }
 
-/** The groups, without that of the system. */
+/** The node groups for scenarios, which excludes the system group. */
 function groupsOf(nodes: readonly Node[]): readonly NodeGroup[] {
   const names = [...new Set(nodes.map(({ group }) => group))].filter((name) => name !== SYSTEM);
   return names.map((name) => ({

@@ -3,8 +3,8 @@ import { removeState, thisKeeper, writeStarting, writeState } from './cluster-st
 import { ClusterVersion } from '../build/programs';
 import { stopOnSignals } from '../process/on-signal';
 
-// The process that a cluster lives in when `up.ts` has ended, of the version and with the groups of its arguments. It ends with the
-// cluster, and the cluster with it.
+// The background process that keeps a cluster running after `up.ts` exits. Its arguments are the Kubernetes version
+// and the number of node groups. If either this process or the cluster stops, so does the other.
 
 async function main(): Promise<void> {
   let cluster: Cluster | undefined;
@@ -19,7 +19,7 @@ async function main(): Promise<void> {
   ).finally(() => writeStarting(undefined));
   writeState(cluster.state);
   await cluster.ended;
-  // It has ended by itself: its guards, its folder and its cgroups are still there.
+  // The cluster stopped on its own, so its guards, folder and cgroups still need to be cleaned up.
   await cluster.stop();
   removeState(thisKeeper());
 }

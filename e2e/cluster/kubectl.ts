@@ -3,7 +3,7 @@ import { runningCluster } from './cluster-state';
 import { entering } from './entering';
 import { kubernetesBinary } from '../build/kubernetes-binary';
 
-// kubectl in the cluster that `npm run e2e:up` has started.
+// Runs kubectl against the cluster that `npm run e2e:up` started.
 
 const state = runningCluster();
 if (state) {

@@ -1,15 +1,15 @@
 import { KubernetesObject } from '../control-plane/resource-paths';
 
-/** Name of the provisioner in classes and annotations. */
+/** The provisioner's name in StorageClasses and annotations. */
 export const PROVISIONER = 'cdk8s-stateful.dev/local';
-/** The annotation by which the provisioner of a volume is known when it is to be deleted. */
+/** The annotation that names the provisioner responsible for deleting a PersistentVolume. */
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
-/** Written by the scheduler where a class waits for the first consumer. */
+/** The scheduler sets this annotation on a PVC whose StorageClass has `WaitForFirstConsumer`. */
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
-/** Written by a controller where a class names a provisioner outside of it. */
+/** The volume controller sets this annotation on a PVC that needs an external provisioner. */
 const ASKED = 'volume.kubernetes.io/storage-provisioner';
 
-/** A class whose volumes are folders of the node on which their first pod is scheduled. */
+/** A StorageClass whose volumes are folders on the node where their first pod is scheduled. */
 export function storageClass(name: string, isDefault: boolean): KubernetesObject {
   return {
     apiVersion: 'storage.k8s.io/v1',
@@ -21,22 +21,22 @@ export function storageClass(name: string, isDefault: boolean): KubernetesObject
   };
 }
 
-/** The node on which a claim waits for a volume of ours; undefined if it waits for something else, or not at all. */
+/** The node selected for a PVC that is waiting for this provisioner, or undefined for any other PVC. */
 export function wantedOn({ metadata, spec, status }: KubernetesObject): string | undefined {
   const waits = status?.phase === 'Pending' && !spec.volumeName && !metadata.deletionTimestamp;
   return waits && metadata.annotations?.[ASKED] === PROVISIONER ? metadata.annotations[SELECTED_NODE] : undefined;
 }
 
-/** Whether nobody wants a volume of ours any more, and what it holds is to be deleted. */
+/** Whether a PersistentVolume of this provisioner is released and its data should be deleted. */
 export function isReleased({ metadata, spec, status }: KubernetesObject): boolean {
   const ours = metadata.annotations?.[PROVISIONED_BY] === PROVISIONER;
   return ours && status?.phase === 'Released' && spec.persistentVolumeReclaimPolicy === 'Delete';
 }
 
 /**
- * The volume of a claim, in a folder of a node.
+ * The PersistentVolume for a PVC, backed by a folder on a node.
  *
- * @param reclaimPolicy that of the class
+ * @param reclaimPolicy the reclaim policy of the StorageClass
  */
 export function localVolume(
   claim: KubernetesObject,

@@ -1,7 +1,7 @@
-/** Where the controllers of cgroup v1 are, each with a tree of its own. */
+/** The folder in which each cgroup v1 controller has its hierarchy. */
 export const CGROUPS = '/sys/fs/cgroup';
 
-/** A line of shell that moves its process into a group of the name $1 of every controller. */
+/** Shell code that moves its own process into a new cgroup named $1 under every controller. */
 const OWN_GROUP = `for controller in ${CGROUPS}/*/; do
   group=$controller$1
   mkdir "$group" 2>/dev/null || continue
@@ -14,25 +14,24 @@ done`;
 const WEIGHT_OF_PODS = `mkdir "${CGROUPS}/cpu/$1/k8s.io"
 echo 16384 >"${CGROUPS}/cpu/$1/k8s.io/cpu.shares"`;
 
-/** Shows the group of the cluster as the root of every tree, so that whatever is made in it is below the group. */
+/** Mounts the cluster's cgroup over the root of each hierarchy, so that all new cgroups are created below it. */
 const GROUP_AS_ROOT = `for controller in ${CGROUPS}/*/; do
   [ ! -d "$controller$1" ] || mount --bind "$controller$1" "$controller"
 done`;
 
-/** Everything in the new namespaces ends when their first process does, and that one ends with `unshare`. */
+/** Killing `unshare` kills PID 1 of the new namespace (`--kill-child`), and with it every other process there. */
 const UNSHARE = 'unshare --net --mount --pid --cgroup --fork --kill-child --mount-proc --propagation private';
 
-/** The first process of a namespace has to take care of those that have lost their parent. */
+/** The script for PID 1 of the namespace, which must reap orphaned processes. */
 const FIRST = `${GROUP_AS_ROOT}
 shift
 "$@" &
 while kill -0 $! 2>/dev/null; do wait; done`;
 
 /**
- * The arguments of `sh` for a program in network, mount, process and cgroup namespaces of its own, none of which has a
- * way out.
+ * The arguments for `sh` that run a program in new, isolated network, mount, PID and cgroup namespaces.
  *
- * @param cgroup name of the group for all its processes, and those of its pods
+ * @param cgroup the name of the cgroup for all its processes, including pods
  */
 export function inOwnNamespaces(cgroup: string, program: readonly string[]): string[] {
   return [

@@ -4,7 +4,7 @@ import { basename, join } from 'path';
 import { NodePlan } from './nodes';
 import { API_SERVER, SERVICE_CIDR, UPSTREAM } from '../control-plane/addresses';
 
-/** Kernel settings that every kubelet changes. They are not of a namespace, and this machine keeps its own. */
+/** Sysctls that every kubelet changes. They are not namespaced, so the host's values must be protected. */
 const KEPT = [
   'vm/overcommit_memory',
   'vm/panic_on_oom',
@@ -20,18 +20,18 @@ function run(program: string, ...args: readonly string[]): void {
   if (error || status !== 0) throw new Error(`${program} ${args.join(' ')}: ${error?.message ?? stderr.trim()}`);
 }
 
-/** Sets up the new network namespace that this process is in: it has no interface, so no way leads out of it. */
+/** Sets up this process's new network namespace, which has no interface to the outside. */
 export function setUpNetwork(nodes: readonly NodePlan[]): void {
   run('ip', 'link', 'set', 'lo', 'up');
   for (const address of [API_SERVER, UPSTREAM, ...nodes.map((node) => node.address)]) {
     run('ip', 'address', 'add', `${address}/32`, 'dev', 'lo');
   }
-  // What this process sends to a Service needs a route before kube-proxy's rules send it to a pod.
+  // Packets to a Service IP need a route before kube-proxy's rules can redirect them to a pod.
   run('ip', 'route', 'add', SERVICE_CIDR, 'dev', 'lo', 'src', API_SERVER);
   run('sysctl', '-qw', ...FORWARDING);
 }
 
-/** Puts files in front of the settings that kubelets change, in the mount namespace that this process is in. */
+/** Bind-mounts plain files over the sysctls that kubelets change, so that the host's values stay as they are. */
 export function keepKernelSettings(folder: string): void {
   mkdirSync(join(folder, 'sysctl'));
   for (const setting of KEPT) {

@@ -1,32 +1,31 @@
-/** One of the nodes: all of them share a network namespace, and each has mounts of its own. */
+/** The settings of one node. All nodes share a network namespace, but each has its own mount namespace. */
 export interface NodePlan {
   readonly name: string;
-  /** Where its kubelet listens. */
+  /** The IP address on which the kubelet listens. */
   readonly address: string;
-  /** The addresses of its pods. */
   readonly podCidr: string;
-  /** Name of the bridge that its pods are connected to. */
+  /** The bridge that the node's pods are connected to. */
   readonly bridge: string;
-  /** `topology.kubernetes.io/zone` */
+  /** The value of the label `topology.kubernetes.io/zone`. */
   readonly zone: string;
-  /** Value of `GROUP_LABEL`: those of a group are one scenario's. */
+  /** The value of `GROUP_LABEL`. The nodes of a group run one scenario at a time. */
   readonly group: string;
 }
 
-/** The label by which the nodes of a group are known. */
+/** The node label that holds the name of the node's group. */
 export const GROUP_LABEL = 'cdk8s-stateful.dev/group';
-/** The annotation of a namespace whose pods stay on the nodes with this label: of the admission plugin PodNodeSelector. */
+/** The namespace annotation with which the PodNodeSelector admission plugin restricts pods to certain nodes. */
 export const NODE_SELECTOR = 'scheduler.alpha.kubernetes.io/node-selector';
-/** The group of the node that holds CoreDNS and nothing else: nobody drains it. */
+/** The group of the node that runs only CoreDNS and is never drained. */
 export const SYSTEM = 'system';
-/** As many nodes as members of a small quorum, each in a zone of its own. */
+/** Each group has one node per zone, enough for a quorum of three members. */
 const ZONES = ['zone-a', 'zone-b', 'zone-c'];
-/** Groups of a cluster, unless somebody asks for another number: with four, two processors run all scenarios in twelve minutes. */
+/** The default number of node groups. */
 export const GROUPS = 4;
-/** Thirty nodes are more than enough for one machine. */
+/** Nine groups make 28 nodes, which is more than enough for one machine. */
 export const MOST_GROUPS = 9;
 
-/** Addresses of the benchmarking range, see `control-plane/addresses.ts`. */
+/** Nodes and pods get addresses in 198.18.0.0/15: see `control-plane/addresses.ts`. */
 function plan(number: number, zone: string, group: string): NodePlan {
   return {
     name: `node-${number}`,

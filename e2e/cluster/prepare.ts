@@ -15,10 +15,10 @@ const COMMANDS: readonly KubernetesCommand[] = [
 ];
 
 /**
- * Gets everything that a cluster is made of, while there is a way to the outside: programs of Debian, those that are
- * built, and images.
+ * Installs or builds the packages, binaries and images of a cluster. This must happen first, because the cluster's
+ * network namespace cannot download anything.
  *
- * @throws one error with all that this machine lacks
+ * @throws one error that lists all requirements that this machine does not meet
  */
 export function prepare(version: ClusterVersion): void {
   const problems = obstacles(THIS_MACHINE);

@@ -8,12 +8,12 @@ import { Follow } from '../control-plane/follow';
 import { KubernetesObject } from '../control-plane/resource-paths';
 import { waitFor } from '../process/wait';
 
-/** Seconds in which a step is tried again: the server may be busy, and nobody else makes the volume. */
+/** Seconds for which creating or deleting a volume is retried, since the API server may be busy. */
 const PATIENCE = 300;
 
 export const PROVISIONER_USER: User = { name: 'system:local-volume-provisioner', groups: [] };
 
-/** Lets the provisioner do what provisioners of volumes may do. */
+/** Grants the provisioner the built-in ClusterRole for volume provisioners. */
 export const PROVISIONER_RIGHTS: KubernetesObject = {
   apiVersion: 'rbac.authorization.k8s.io/v1',
   kind: 'ClusterRoleBinding',
@@ -23,11 +23,11 @@ export const PROVISIONER_RIGHTS: KubernetesObject = {
 };
 
 /**
- * Makes a folder and a PersistentVolume for every claim that waits for one, and takes both away when the claim is
- * gone. The volumes are of the type `local`, so that a kubelet gives them to the group of the pod.
+ * Creates a folder and a PersistentVolume for each pending PVC, and removes both when the PVC is deleted. The volumes
+ * have the type `local`, so that the kubelet applies the pod's `fsGroup`.
  */
 export class Provisioner {
-  /** @param folder in it each node has a folder of its name */
+  /** @param folder the cluster's folder, which has a subfolder for each node */
   public static async start(client: ApiClient, folder: string): Promise<Provisioner> {
     const provisioner = new Provisioner(client, folder);
     await Follow.start(client, '/api/v1/persistentvolumeclaims', (claim, change) => {
@@ -46,7 +46,7 @@ export class Provisioner {
     return provisioner;
   }
 
-  /** Steps that are under way: each object has its own, so that none waits for another. */
+  /** The PVCs and volumes that are being processed. They are handled concurrently. */
   private readonly begun = new Set<string>();
 
   private constructor(
@@ -54,7 +54,7 @@ export class Provisioner {
     private readonly folder: string,
   ) {}
 
-  /** Tries a step until it is done; one that is under way already is not begun again. */
+  /** Retries a step in the background, unless a step for the same object is already running. */
   private begin(what: string, step: () => Promise<void>): void {
     if (this.begun.has(what)) return;
     this.begun.add(what);
@@ -68,7 +68,7 @@ export class Provisioner {
       `/apis/storage.k8s.io/v1/storageclasses/${claim.spec.storageClassName}`,
     );
     const path = join(this.folder, node, 'volumes', `pvc-${claim.metadata.uid}`);
-    // As a new file system is: of root, and the pod's group is given it by fsGroup.
+    // Owned by root, like a new file system. A pod gets write access through `fsGroup`.
     mkdirSync(path, { recursive: true, mode: 0o755 });
     await this.client.create(localVolume(claim, node, path, reclaimPolicy));
   }
@@ -79,7 +79,7 @@ export class Provisioner {
   }
 }
 
-/** A volume that is there already was made for its claim, and one that has gone need not be removed. */
+/** Treats "already exists" on create and "not found" on delete as success. */
 function doneBefore(error: Error): true {
   if (isGone(error)) return true;
   throw error;

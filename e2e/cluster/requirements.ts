@@ -4,19 +4,19 @@ import { delimiter, join } from 'path';
 import { CGROUPS } from './namespaces';
 import { CNI_PLUGINS } from './node/containerd-config';
 
-/** What a machine must be; asked in a test without being one. */
+/** The properties of a host that a cluster depends on. Tests pass a fake. */
 export interface Machine {
   readonly platform: NodeJS.Platform;
   readonly uid: number | undefined;
-  /** What `go version` prints; undefined where there is no Go. */
+  /** The output of `go version`, or undefined if Go is not installed. */
   readonly go: string | undefined;
-  /** Whether the controllers of cgroup v1 are there. */
+  /** Whether the cgroup v1 controllers are mounted. */
   readonly cgroupV1: boolean;
-  /** Whether a program or a file is there. */
+  /** Whether a program is on the PATH, or an absolute path exists. */
   has(programOrFile: string): boolean;
 }
 
-/** Programs and files with the Debian package that brings them. */
+/** The required programs and files, each with its Debian package. */
 export const PACKAGES: ReadonlyMap<string, string> = new Map([
   ['containerd', 'containerd'],
   ['ctr', 'containerd'],
@@ -31,15 +31,15 @@ export const PACKAGES: ReadonlyMap<string, string> = new Map([
   ['nsenter', 'util-linux'],
 ]);
 
-/** The oldest that builds all programs. */
+/** The oldest Go version that builds all programs. */
 const GO = [1, 26];
 
-/** The packages that are not there, each once. */
+/** The Debian packages that still need to be installed, without duplicates. */
 export function missingPackages(machine: Machine, packages: ReadonlyMap<string, string> = PACKAGES): string[] {
   return [...new Set([...packages].filter(([program]) => !machine.has(program)).map(([, name]) => name))];
 }
 
-/** Everything that stands in the way of a cluster, in full sentences. */
+/** The reasons why a cluster cannot run on a machine. */
 export function obstacles(machine: Machine): string[] {
   if (machine.platform !== 'linux') {
     return [`this is ${machine.platform}, and nodes need Linux: their namespaces are those of its kernel`];
@@ -66,7 +66,7 @@ function recentGo(version: string | undefined): boolean {
   return Number(major) > GO[0] || (Number(major) === GO[0] && Number(minor) >= GO[1]);
 }
 
-/** One message that says all of it. */
+/** Combines the unmet requirements into one error message. */
 export function refusal(problems: readonly string[]): string {
   return [
     'a cluster cannot be started here:',
@@ -75,7 +75,6 @@ export function refusal(problems: readonly string[]): string {
   ].join('\n');
 }
 
-/** This machine. */
 export const THIS_MACHINE: Machine = {
   platform: process.platform,
   uid: process.getuid?.(),

@@ -10,16 +10,16 @@ import { ClusterVersion } from '../build/programs';
 import { Ended, waitFor } from '../process/wait';
 
 const LOG = resolve(__dirname, '..', '..', '.cache', 'cluster.log');
-/** Seconds; `cluster.ts` gives up before, after its second try. */
+/** Timeout in seconds. It is longer than both start attempts of `cluster.ts` together. */
 const LIMIT = 1000;
-/** By which somebody asks this process to end; the keeper has a group of its own and hears of none of them. */
+/** Signals that abort the start. The keeper is in another process group, so it must be stopped explicitly. */
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 const GROUPS_OPTION = new Option('--groups <number>', 'groups of three nodes: so many scenarios run at once')
   .choices(Array.from({ length: MOST_GROUPS }, (_, index) => `${index + 1}`))
   .default(`${GROUPS}`);
 
-/** Starts the process that keeps the cluster, shows what it says, and leaves it when the cluster is ready. */
+/** Starts `keeper.ts` in the background, prints its output, and detaches from it once the cluster is ready. */
 async function startKeeper(version: ClusterVersion, groups: number): Promise<ClusterState> {
   mkdirSync(join(LOG, '..'), { recursive: true });
   const log = openSync(LOG, 'w');

@@ -1,4 +1,4 @@
-# What kubeadm 1.28 installs, from kubernetes v1.28.15 cmd/kubeadm/app/phases/addons/dns/manifests.go with its
+# CoreDNS as kubeadm 1.28 installs it, from kubernetes v1.28.15 cmd/kubeadm/app/phases/addons/dns/manifests.go with its
 # templates filled in: image of cmd/kubeadm/app/constants (v1.10.1), two replicas, cluster.local, 198.19.0.10.
 apiVersion: v1
 kind: ServiceAccount

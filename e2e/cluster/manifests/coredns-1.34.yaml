@@ -1,4 +1,4 @@
-# What kubeadm 1.34 installs, from kubernetes v1.34.12 cmd/kubeadm/app/phases/addons/dns/manifests.go with its
+# CoreDNS as kubeadm 1.34 installs it, from kubernetes v1.34.12 cmd/kubeadm/app/phases/addons/dns/manifests.go with its
 # templates filled in: CoreDNS 1.15.0 instead of kubeadm's 1.12.1, two replicas, cluster.local, 198.19.0.10.
 apiVersion: v1
 kind: ServiceAccount

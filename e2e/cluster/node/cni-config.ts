@@ -10,7 +10,7 @@ export function cniConfig({ bridge, podCidr }: NodePlan): object {
         type: 'bridge',
         bridge,
         isGateway: true,
-        // A pod may reach itself by its Service.
+        // Lets a pod reach itself through its Service.
         hairpinMode: true,
         ipMasq: false,
         ipam: { type: 'host-local', ranges: [[{ subnet: podCidr }]], routes: [{ dst: '0.0.0.0/0' }] },

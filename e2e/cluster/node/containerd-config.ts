@@ -2,17 +2,17 @@ import { PAUSE } from '../../images/library';
 
 /** Where one containerd keeps its files. */
 export interface ContainerdPlaces {
-  /** Reached from everywhere on this machine. */
+  /** A socket path that is also visible outside the node's mount namespace. */
   readonly socket: string;
   readonly cniFolder: string;
-  /** A folder that it makes, and that must not be /opt. */
+  /** containerd creates this folder, so it must not be in the host's /opt. */
   readonly optFolder: string;
 }
 
-/** Where Debian's containernetworking-plugins puts them. */
+/** Where Debian's containernetworking-plugins package installs the CNI plugins. */
 export const CNI_PLUGINS = '/usr/lib/cni';
 
-/** `config.toml` of containerd 1.6; its root and state are the usual ones, in the mounts of the node. */
+/** `config.toml` for containerd 1.6. `root` and `state` keep their defaults, since each node has its own mounts. */
 export function containerdConfig({ socket, cniFolder, optFolder }: ContainerdPlaces): string {
   return `version = 2
 

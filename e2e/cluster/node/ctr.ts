@@ -16,18 +16,18 @@ export async function whenContainerdAnswers(containerd: RunningProcess, socket: 
   await until(containerd, `${containerd.name} to answer`, () => ctr(socket, 'version'));
 }
 
-/** Gives a node the images of an archive; those that it has already are as good. */
+/** Imports the images of an archive into a node. Importing an image again is harmless. */
 export async function importImage(socket: string, archive: string): Promise<void> {
   await ctr(socket, 'images', 'import', archive);
 }
 
-/** The name and the digest of each image that a node has, as one text for each. */
+/** Lists the images on a node, each as `<name> <digest>`. */
 export async function imagesOf(socket: string): Promise<string[]> {
   const { stdout } = await ctr(socket, 'images', 'list');
   return [...stdout.matchAll(/^(\S+) +\S+ +(sha256:\w+)/gm)].map(([, name, digest]) => `${name} ${digest}`);
 }
 
-/** The containers of a pod that run on a node, whatever the API server says of it. */
+/** The IDs of a pod's running containers according to containerd, regardless of the pod's status in the API. */
 export async function runningContainersOf(socket: string, podUid: string): Promise<readonly string[]> {
   const { stdout: ofPod } = await ctr(
     socket,
@@ -37,11 +37,11 @@ export async function runningContainersOf(socket: string, podUid: string): Promi
     `labels."io.kubernetes.pod.uid"==${podUid}`,
   );
   const { stdout: tasks } = await ctr(socket, 'tasks', 'list');
-  // A kubelet leaves the remains of a container for a minute.
+  // The kubelet keeps exited containers for a minute, so check that the task is running.
   return ofPod.split('\n').filter((id) => id !== '' && new RegExp(`^${id}\\s+\\d+\\s+RUNNING`, 'm').test(tasks));
 }
 
-/** Sends a signal to all processes in the containers of a pod. Its kubelet starts those again that end. */
+/** Sends a signal to all processes in a pod's containers. The kubelet restarts containers that exit. */
 export async function signalContainersOf(socket: string, podUid: string, signal: NodeJS.Signals): Promise<void> {
   const { stdout } = await ctr(socket, 'containers', 'list', '--quiet', 'labels."io.cri-containerd.kind"==sandbox');
   const running = (await runningContainersOf(socket, podUid)).filter((id) => !stdout.includes(id));

@@ -5,7 +5,7 @@ export interface KubeletPlaces {
   readonly containerdSocket: string;
   /** The file that pods with `dnsPolicy: Default` are given. */
   readonly resolvConf: string;
-  /** Where it looks for volume plugins; its default is below /usr. */
+  /** Where the kubelet looks for volume plugins. The default is below /usr. */
   readonly pluginFolder: string;
 }
 
@@ -19,7 +19,7 @@ export function kubeletConfig(
     kind: 'KubeletConfiguration',
     address,
     healthzPort: 0,
-    // Nobody but this cluster is in its network namespace.
+    // Anonymous access is safe, because only this cluster runs in the network namespace.
     authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
     authorization: { mode: 'AlwaysAllow' },
     containerRuntimeEndpoint: `unix://${containerdSocket}`,
@@ -28,14 +28,14 @@ export function kubeletConfig(
     resolvConf,
     volumePluginDir: pluginFolder,
     cgroupDriver: 'cgroupfs',
-    // Groups for classes of pods would be the same ones for every node of this machine.
+    // All nodes on this machine would share the same QoS cgroups.
     cgroupsPerQOS: false,
     enforceNodeAllocatable: [],
     failSwapOn: false,
     oomScoreAdj: 0,
     localStorageCapacityIsolation: false,
     makeIPTablesUtilChains: false,
-    // A full disk is the machine's business, not a reason to evict.
+    // The nodes share the host's disk, and pods should not be evicted just because it is nearly full.
     evictionHard: { 'memory.available': '50Mi', 'nodefs.available': '1%', 'imagefs.available': '1%' },
     imageGCHighThresholdPercent: 100,
     // A changed ConfigMap reaches its pods within ten seconds; the default is a minute.

@@ -3,15 +3,15 @@ import { readFileSync, readdirSync, readlinkSync } from 'fs';
 import { join } from 'path';
 import { waitFor } from '../../process/wait';
 
-/** A process, as /proc tells of it. */
+/** A process, as read from /proc. */
 export interface Seen {
   readonly pid: number;
   readonly parent: number;
-  /** What its mount namespace is called. */
+  /** The ID of the process's mount namespace. */
   readonly mounts: string;
 }
 
-/** The processes with these mounts, and all that descend from them: containers have mounts of their own. */
+/** The PIDs in a mount namespace and their descendants, which include containers with their own mount namespaces. */
 export function familyOf(mounts: string, all: readonly Seen[]): number[] {
   const family = new Set(all.filter((each) => each.mounts === mounts).map(({ pid }) => pid));
   for (let before = -1; before !== family.size;) {
@@ -21,7 +21,7 @@ export function familyOf(mounts: string, all: readonly Seen[]): number[] {
   return [...family];
 }
 
-/** A process may end while it is looked at. */
+/** Reads a process from /proc. Returns an empty list if the process has exited in the meantime. */
 function seen(pid: string): Seen[] {
   try {
     const [, parent] = readFileSync(join('/proc', pid, 'stat'), 'utf8')
@@ -34,14 +34,14 @@ function seen(pid: string): Seen[] {
 }
 
 /**
- * A node that nobody hears of any more: kubelet, containerd and all containers stand still, and no packet reaches its
- * pods. Others cannot tell whether it has no power, no network, or hangs.
+ * Simulates an unreachable node: its kubelet, containerd and containers are frozen, and no packet reaches its pods. The
+ * rest of the cluster cannot distinguish this from a power failure, a network failure or a hang.
  */
 export class LostNode {
   private readonly bridge: string;
   private readonly mounts: string;
 
-  /** @param folder where the node keeps its files; this process is in the network namespace of the cluster */
+  /** @param folder the node's folder; the caller must run in the cluster's network namespace */
   public constructor(folder: string) {
     const {
       plugins: [{ bridge }],
@@ -50,10 +50,10 @@ export class LostNode {
     this.mounts = readlinkSync(join('/proc', containerdPid(folder), 'ns', 'mnt'));
   }
 
-  /** Takes it away. */
+  /** Freezes the node's processes and disconnects its pods. */
   public async lose(): Promise<void> {
     const still = new Set<number>();
-    // What is started in between stands still in the next round.
+    // Repeat until no new process appears, since a process can fork before it is stopped.
     await waitFor(
       'every process of the node to stand still',
       10,
@@ -67,7 +67,7 @@ export class LostNode {
     this.link('down');
   }
 
-  /** Brings it back, as it was. */
+  /** Reconnects the node's pods and resumes its processes. */
   public bringBack(): void {
     this.link('up');
     for (const pid of this.processes()) signal(pid, 'SIGCONT');
@@ -90,7 +90,7 @@ export class LostNode {
   }
 }
 
-/** The containerd of the node that keeps its files in this folder. */
+/** The PID of containerd on the node that keeps its files in this folder. */
 export function containerdPid(folder: string): string {
   const config = join(folder, 'containerd.toml');
   const pid = readdirSync('/proc').find((name) => {
@@ -106,7 +106,7 @@ export function containerdPid(folder: string): string {
   return pid;
 }
 
-/** Whether it was there. */
+/** Sends a signal, and returns whether the process still existed. */
 function signal(pid: number, name: NodeJS.Signals): boolean {
   try {
     return process.kill(pid, name);

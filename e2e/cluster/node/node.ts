@@ -12,10 +12,10 @@ import { ControlPlane } from '../../control-plane/control-plane';
 import { Processes, RunningProcess } from '../../process/processes';
 import { GROUP_LABEL, NodePlan, SYSTEM } from '../nodes';
 
-/** The taint that kubeadm gives to the node of CoreDNS. */
+/** kubeadm's control plane taint, which reserves the system node for CoreDNS. */
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane=:NoSchedule';
 
-/** What all nodes share. */
+/** The resources and settings that all nodes share. */
 export interface NodeHost {
   readonly processes: Processes;
   /** The folder of the cluster. */
@@ -35,7 +35,7 @@ export class Node {
     return node;
   }
 
-  /** The socket of its containerd. */
+  /** The node's containerd socket. */
   public readonly socket: string;
   private readonly containerd: RunningProcess;
 
@@ -61,12 +61,11 @@ export class Node {
     ]);
   }
 
-  /** Of its plan. */
   public get group(): string {
     return this.plan.group;
   }
 
-  /** Starts its kubelet, which registers the node. */
+  /** Starts the kubelet, which registers the node. */
   public join(plane: ControlPlane): void {
     const { resolvConf, processes, version } = this.host;
     const { name, address, zone, group } = this.plan;

@@ -2,10 +2,10 @@
 const OWN = ['var/lib/kubelet', 'var/lib/containerd', 'var/lib/cni', 'var/log/pods', 'var/log/containers'];
 
 /**
- * A line of shell that gives its process the mounts of a node, and then becomes the program of its arguments.
+ * A shell script that sets up a node's mounts and then execs its remaining arguments.
  *
- * $1 is the folder of the node, $2 that of its pods' logs. What is above the folders is empty and in memory, so that
- * nothing is made in those of the machine. Mounts of pods must propagate to containerd, and to no other node.
+ * $1 is the node's folder, and $2 the folder for pod logs. The parents of the mount points are tmpfs, so that nothing
+ * is created on the host. Pod mounts must propagate to the node's containerd, but not to other nodes.
  */
 export const OWN_MOUNTS = `set -e
 node=$1 logs=$2
