@@ -1,6 +1,6 @@
 import { generateKeyPairSync, randomBytes } from 'crypto';
 
-/** Who talks to the API server, as in a cluster of kubeadm. */
+/** A user of the API server, named as in a kubeadm cluster. */
 export interface User {
   readonly name: string;
   readonly groups: readonly string[];
@@ -11,16 +11,16 @@ export const CONTROLLER_MANAGER: User = { name: 'system:kube-controller-manager'
 export const SCHEDULER: User = { name: 'system:kube-scheduler', groups: [] };
 export const PROXY: User = { name: 'system:kube-proxy', groups: [] };
 
-/** The kubelet of a node: it may write what belongs to this node, and nothing else. */
+/** The user of a node's kubelet, which may only modify that node's objects. */
 export function kubelet(node: string): User {
   return { name: `system:node:${node}`, groups: ['system:nodes'] };
 }
 
-/** The tokens of a run: random, and of no use after it. */
+/** Random bearer tokens that are valid for one run. */
 export class Tokens {
   private readonly tokens = new Map<string, string>();
 
-  /** @param users those that the API server is told of when it starts */
+  /** @param users all users, since the API server reads the tokens only at startup */
   public constructor(private readonly users: readonly User[]) {
     for (const { name } of users) this.tokens.set(name, randomBytes(24).toString('hex'));
   }
@@ -47,7 +47,7 @@ export interface Access {
   readonly token: string;
 }
 
-/** A kubeconfig with one context, `local`. JSON is YAML. */
+/** A kubeconfig with one context, `local`. It is written as JSON, which is valid YAML. */
 export function kubeconfig({ server, ca, token }: Access): string {
   return JSON.stringify(
     {

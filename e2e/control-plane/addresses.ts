@@ -2,12 +2,12 @@
 export const SERVICE_CIDR = '198.19.0.0/16';
 /** The address of the Service `kubernetes`: the first of the range. */
 export const KUBERNETES_SERVICE = '198.19.0.1';
-/** What the API server announces as its own address; nobody connects to it where there is no real node. */
+/** The address that the API server advertises. Clients use it only in a cluster with real nodes. */
 export const API_SERVER = '198.18.255.1';
 export const NODE = '198.18.255.2';
-/** Where the cluster's DNS server is asked, as kubeadm chooses it: the tenth of the range. */
+/** The IP of the DNS Service: the tenth of the Service range, as in kubeadm. */
 export const CLUSTER_DNS = '198.19.0.10';
-/** The server for names outside of the cluster. */
+/** The upstream DNS server for names outside the cluster. */
 export const UPSTREAM = '198.18.255.3';
 
 const HOSTS = 254;

@@ -9,20 +9,20 @@ const FIELD_MANAGER = 'cdk8s-stateful-e2e';
 const LIMIT = 30_000;
 
 export interface WriteOptions {
-  /** Judge, and store nothing (`dryRun=All`). */
+  /** Validate the request without storing anything (`dryRun=All`). */
   readonly dryRun?: boolean;
-  /** Refuse fields that are unknown or written twice, in `create`; the server drops them and warns otherwise. */
+  /** Makes `create` reject unknown or duplicate fields. By default, the API server drops them with a warning. */
   readonly strict?: boolean;
-  /** Told of every warning that comes with the answer. */
+  /** Called with each warning in the response. */
   readonly warned?: (warning: string) => void;
   /**
-   * Whose fields they become.
+   * The field manager that owns the written fields.
    *
-   * @default - this runner's
+   * @default FIELD_MANAGER
    */
   readonly fieldManager?: string;
   /**
-   * Take over the fields of others (`--force-conflicts`), in `apply`.
+   * Makes `apply` take over fields of other field managers, like `--force-conflicts`.
    *
    * @default true
    */
@@ -33,11 +33,10 @@ const MERGE = 'application/merge-patch+json';
 const APPLY = 'application/apply-patch+yaml';
 
 /**
- * A client of the API server.
+ * A minimal client for the API server.
  *
- * A small one of our own: @kubernetes/client-node 2.0.1 loads undici 8, which does not load on Node 20 (its `engines`
- * ask for 22.19), and Node's own fetch takes no certificate authority. Its line 1.x names no `engines` and uses node-fetch; it
- * was looked up and not tried: 2.x is what is kept up, and all that is needed of it here are the calls below.
+ * Version 2.0.1 of `@kubernetes/client-node` needs undici 8, which requires Node 22.19 and does not load on Node 20.
+ * Node's built-in fetch does not accept a custom CA.
  */
 export class ApiClient {
   private readonly agent: http.Agent;
@@ -67,7 +66,7 @@ export class ApiClient {
     );
   }
 
-  /** Puts an object in the place of the one of its name, whatever version that has. */
+  /** Replaces the object of the same name, regardless of its current version. */
   public async replace<T extends KubernetesObject>(
     object: T,
     { dryRun, fieldManager = FIELD_MANAGER }: WriteOptions = {},
@@ -75,7 +74,7 @@ export class ApiClient {
     return this.call('PUT', `${await this.paths.one(object)}${query(fieldManager, dryRun)}`, object);
   }
 
-  /** Where an object is, as the path of a URL. */
+  /** The URL path of an object. */
   public pathOf(object: KubernetesObject): Promise<string> {
     return this.paths.one(object);
   }
@@ -104,23 +103,22 @@ export class ApiClient {
     return this.call('DELETE', path, { apiVersion: 'v1', kind: 'DeleteOptions', ...options });
   }
 
-  /** The raw answer of a GET that does not end by itself. */
+  /** Sends a GET request and returns the response as a stream, for example for a watch. */
   public open(path: string): Promise<IncomingMessage> {
     return this.send('GET', path);
   }
 
-  /** Closes every connection, open answers included; what follows something by this client ends too. */
+  /** Closes all connections, which also ends the watches that use this client. */
   public close(): void {
     this.closed = true;
     this.agent.destroy();
   }
 
-  /** Whether it asks nothing any more. */
   public get isClosed(): boolean {
     return this.closed;
   }
 
-  /** `kubectl proxy` speaks HTTP, and says itself who asks. */
+  /** Whether the server is `kubectl proxy`, which uses plain HTTP and adds the credentials itself. */
   private get isPlain(): boolean {
     return this.access.server.startsWith('http:');
   }
@@ -144,7 +142,7 @@ export class ApiClient {
     if (this.closed) return Promise.reject(new Error(`${method} ${path}: this client is closed`));
     return new Promise((resolve, reject) => {
       const text = body && JSON.stringify(body);
-      // Node leaves the length out for DELETE, and the server takes the body for the next request.
+      // Node omits Content-Length for DELETE, so the server would read the body as the next request.
       const headers = {
         ...(token && { Authorization: `Bearer ${token}` }),
         Accept: 'application/json',
@@ -165,7 +163,7 @@ export class ApiClient {
   }
 }
 
-/** @throws if it does not end in time: the server may have gone in the middle of it */
+/** @throws if the body is not complete in time, for example because the server stopped */
 async function bodyOf(answer: IncomingMessage, what: string): Promise<string> {
   const late = setTimeout(
     () => answer.destroy(new Error(`${what}: the answer has not ended after ${LIMIT / 1000} s`)),
@@ -184,7 +182,7 @@ function query(fieldManager: string, dryRun: boolean | undefined): string {
   return `?fieldManager=${encodeURIComponent(fieldManager)}${dryRun ? '&dryRun=All' : ''}`;
 }
 
-/** The texts of a Warning header: `299 - "text", 299 - "text"`. */
+/** Extracts the messages from a Warning header such as `299 - "text", 299 - "text"`. */
 export function warningsOf(header: string | undefined): string[] {
   return [...(header ?? '').matchAll(/\b299 \S+ ("(?:[^"\\]|\\.)*")/g)].map(([, quoted]) =>
     quoted.slice(1, -1).replace(/\\(.)/g, '$1'),

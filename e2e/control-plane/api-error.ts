@@ -1,8 +1,8 @@
-/** A refusal of the API server. */
+/** An error response from the API server. */
 export class ApiError extends Error {
   /** `metav1.Status.reason`, for example `Invalid`, `NotFound`, `Conflict`. */
   public readonly reason: string;
-  /** `metav1.Status.details.causes`: one for each field that is refused. */
+  /** `metav1.Status.details.causes`: one for each rejected field. */
   public readonly causes: readonly { readonly field?: string; readonly reason?: string; readonly message?: string }[];
 
   /** @param body a `metav1.Status` as JSON, or any text */
@@ -26,7 +26,7 @@ function parse(body: string): { message?: string; reason?: string; details?: { c
   }
 }
 
-/** Whether an error says that the object is gone, or is another one by now. */
+/** Whether an error is Not Found or Conflict, as when the object was deleted or replaced. */
 export function isGone(error: unknown): boolean {
   return error instanceof ApiError && (error.code === 404 || error.code === 409);
 }

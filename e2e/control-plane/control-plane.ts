@@ -18,13 +18,13 @@ export interface ControlPlaneOptions {
    */
   readonly nodes?: readonly string[];
   /**
-   * Flags of kube-controller-manager, beside those that it needs.
+   * Additional flags for kube-controller-manager.
    *
-   * @default - none: its own defaults
+   * @default - none
    */
   readonly managerFlags?: readonly string[];
   /**
-   * Others that get a token.
+   * Additional users that get a token.
    *
    * @default - none
    */
@@ -42,7 +42,7 @@ export interface ControlPlaneOptions {
  * certificates and tokens of their own: real admission, RBAC and controllers, and no node.
  */
 export class ControlPlane {
-  /** Starts everything and waits until a pod could be created; ends everything if that fails. */
+  /** Starts the components and waits until pods can be created. Stops them all on failure. */
   public static async start({
     version,
     nodes = ['node-0'],
@@ -95,12 +95,12 @@ export class ControlPlane {
     return this.run.folder;
   }
 
-  /** The programs of this run: more can be started, they end with it. */
+  /** The control plane's processes. Any process added here is stopped along with them. */
   public get processes(): Processes {
     return this.run.processes;
   }
 
-  /** kube-controller-manager. */
+  /** The kube-controller-manager process. */
   public get controllers(): RunningProcess {
     return this.manager!;
   }
@@ -110,12 +110,12 @@ export class ControlPlane {
     return this.server.gitVersion;
   }
 
-  /** How a user reaches the API server. */
+  /** The API server's address and the credentials of a user. */
   public accessOf(user: User): Access {
     return this.accessWith(this.tokens.of(user));
   }
 
-  /** How the bearer of a token reaches the API server, for example a ServiceAccount. */
+  /** The API server's address with any bearer token, such as that of a ServiceAccount. */
   public accessWith(token: string): Access {
     return { server: this.server.url, ca: this.server.ca, token };
   }

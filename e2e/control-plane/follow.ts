@@ -5,15 +5,15 @@ import { pause } from '../process/wait';
 
 export type Change = 'ADDED' | 'MODIFIED' | 'DELETED';
 
-/** Told of every object there is, and then of every change. */
+/** Called for each existing object, and then for each change. */
 export type Follower = (object: KubernetesObject, change: Change) => void;
 
-/** A list and a watch behind it, renewed when the server ends it, until it is stopped or its client is closed. */
+/** Lists and then watches a collection, like an informer. Reconnects until it is stopped or its client is closed. */
 export class Follow {
   /**
-   * Starts to follow a collection; the first list has been told when this returns.
+   * Starts watching a collection. Resolves after `follower` has been called for all existing objects.
    *
-   * @param path of the collection, without a query
+   * @param path the collection's URL path, without a query
    */
   public static async start(client: ApiClient, path: string, follower: Follower): Promise<Follow> {
     const follow = new Follow(client, path, follower);
@@ -38,7 +38,7 @@ export class Follow {
   private async list(): Promise<string> {
     const { kind, apiVersion, items, metadata } = await this.client.get(this.path);
     const there = new Set(items.map((item: KubernetesObject) => item.metadata.uid));
-    // What has gone while nobody watched.
+    // Report the objects that were deleted while no watch was open.
     for (const [uid, object] of this.known) if (!there.has(uid)) this.tell(object, 'DELETED');
     for (const item of items) this.tell({ ...item, apiVersion, kind: kind.replace(/List$/, '') }, 'ADDED');
     return metadata.resourceVersion;
@@ -57,14 +57,14 @@ export class Follow {
         version ??= await this.list();
         version = await this.watch(version);
       } catch {
-        // The server is going away, or the version is too old: the next list or the caller's own wait will tell.
+        // The server is stopping or the resourceVersion is too old. List again; callers have their own timeouts.
         version = undefined;
         await pause(200);
       }
     }
   }
 
-  /** @returns the version to go on from, or undefined if it must be listed again */
+  /** @returns the resourceVersion to resume from, or undefined if the collection must be listed again */
   private async watch(from: string): Promise<string | undefined> {
     let version: string | undefined = from;
     const answer = await this.client.open(`${this.path}?watch=true&resourceVersion=${version}`);

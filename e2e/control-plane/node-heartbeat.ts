@@ -3,10 +3,10 @@ import { ApiClient } from './api-client';
 import { waitFor } from '../process/wait';
 
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
-/** Seconds between two renewals, those of a kubelet; after 40 the controllers call a node unknown. */
+/** Seconds between Lease renewals, as in a kubelet. After 40 seconds without one, the node's status is Unknown. */
 const EVERY = 10;
 
-/** A Node that is ready, and the Lease that keeps it so. */
+/** Creates a ready Node, and keeps it ready by renewing its Lease. */
 export class NodeHeartbeat {
   private timer?: NodeJS.Timeout;
 
@@ -43,7 +43,7 @@ export class NodeHeartbeat {
       }),
     );
     this.timer = setInterval(() => {
-      // One renewal that fails is made up by the next.
+      // A failed renewal is harmless, because the next one follows in time.
       this.kubelet.patch(`${LEASES}/${this.node}`, { spec: { renewTime: microTime() } }).catch(() => undefined);
     }, EVERY * 1000);
   }
@@ -53,7 +53,7 @@ export class NodeHeartbeat {
   }
 }
 
-/** Now, as `metav1.MicroTime` wants it: with exactly six digits. */
+/** The current time as a `metav1.MicroTime`, which needs exactly six fractional digits. */
 function microTime(): string {
   return new Date().toISOString().replace(/Z$/, '000Z');
 }

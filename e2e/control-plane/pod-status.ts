@@ -46,7 +46,7 @@ export function succeededStatus(pod: KubernetesObject, now: string): object {
   };
 }
 
-/** Whether a pod or a node says that it is ready. */
+/** Whether the Ready condition of a pod or node is true. */
 export function isReady({ status }: { readonly [field: string]: any }): boolean {
   return status?.conditions?.some(({ type, status: is }: any) => type === 'Ready' && is === 'True') ?? false;
 }

@@ -13,24 +13,24 @@ interface Resource {
   readonly namespaced: boolean;
 }
 
-/** The URL paths of objects, learned from the server's own discovery, once for an API version. */
+/** Finds the URL paths of objects through API discovery, which is cached per API version. */
 export class ResourcePaths {
   private readonly known = new Map<string, Promise<readonly Resource[]>>();
 
   public constructor(private readonly get: (path: string) => Promise<{ resources: Resource[] }>) {}
 
-  /** Where objects of a kind are created. */
+  /** The URL path of the collection that an object belongs to. */
   public async collection({ apiVersion, kind, metadata }: KubernetesObject): Promise<string> {
     const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
     const resource = (await this.resources(root)).find((each) => each.kind === kind && !each.name.includes('/'));
-    // The words of kubectl.
+    // kubectl prints the same message.
     if (!resource) throw new Error(`no matches for kind "${kind}" in version "${apiVersion}"`);
     return resource.namespaced
       ? `${root}/namespaces/${metadata.namespace ?? 'default'}/${resource.name}`
       : `${root}/${resource.name}`;
   }
 
-  /** Where one object is. */
+  /** The URL path of a single object. */
   public async one(object: KubernetesObject): Promise<string> {
     return `${await this.collection(object)}/${encodeURIComponent(object.metadata.name)}`;
   }
@@ -42,7 +42,7 @@ export class ResourcePaths {
   }
 }
 
-/** A version that the server does not have has no resources; any other error stays one. */
+/** Treats an API version that is not served as having no resources, and rethrows other errors. */
 function noneIfGone(error: Error): readonly Resource[] {
   if (isGone(error)) return [];
   throw error;

@@ -13,21 +13,21 @@ import { Ended } from '../process/wait';
 interface Started {
   readonly address: string;
   ready: boolean;
-  /** Whether the API server knows. */
+  /** Whether the pod's status has been sent to the API server. */
   reported: boolean;
 }
 
 /**
- * A node without containers: it binds every pod to itself, reports it as running with an address of its own, and
- * removes it when it is deleted. The real controllers do their work on that. A pod of the same name that is created
- * again gets another address, as in a cluster. The pod of a Job succeeds at once.
+ * A fake scheduler and kubelet, which lets the real controllers work without containers. It binds every pod to one
+ * node, reports it as running, and removes it when it is deleted. A recreated pod gets a new IP address, as in a real
+ * cluster. The pod of a Job succeeds immediately.
  */
 export class ScriptedKubelet {
-  /** @param node one of those that the control plane was started with */
+  /** @param node one of the `nodes` that the control plane was started with */
   public static async start(plane: ControlPlane, node: string = DEFAULT_NODE): Promise<ScriptedKubelet> {
     const scripted = new ScriptedKubelet(plane, node);
     await scripted.heartbeat.start();
-    // As the scheduler, who may see every pod: since 1.32 a kubelet may list those of its node alone.
+    // Watch as the scheduler, because since Kubernetes 1.32 a kubelet may only list the pods of its own node.
     scripted.follow = await Follow.start(scripted.scheduler, '/api/v1/pods', (pod, change) =>
       scripted.see(pod, change),
     );
@@ -36,11 +36,11 @@ export class ScriptedKubelet {
 
   /** The latest state of each pod, by `namespace/name`. */
   private readonly pods = new Map<string, KubernetesObject>();
-  /** By uid. */
+  /** The started pods, by UID. */
   private readonly started = new Map<string, Started>();
   private readonly held = new Set<string>();
   private readonly kept = new Set<string>();
-  /** The work on each pod, one step after the other. */
+  /** A promise chain for each pod, so that its updates run in sequence. */
   private readonly work = new Map<string, Promise<void>>();
   private readonly kubelet: ApiClient;
   private readonly scheduler: ApiClient;
@@ -58,17 +58,17 @@ export class ScriptedKubelet {
     this.heartbeat = new NodeHeartbeat(this.kubelet, node);
   }
 
-  /** From now on a new pod of this name is bound, but does not start. */
+  /** Makes new pods with this name stay Pending after they are bound, until `release` is called. */
   public hold(namespace: string, pod: string): void {
     this.held.add(`${namespace}/${pod}`);
   }
 
-  /** From now on a pod of this name that is deleted takes its time to stop. */
+  /** Makes a deleted pod with this name stay Terminating until `release` is called. */
   public keep(namespace: string, pod: string): void {
     this.kept.add(`${namespace}/${pod}`);
   }
 
-  /** Starts a pod that was held, or removes one that was kept; the promise ends when the API server knows. */
+  /** Undoes `hold` or `keep`, so the pod starts or is removed. Resolves once the API server has the change. */
   public release(namespace: string, pod: string): Promise<void> {
     this.held.delete(`${namespace}/${pod}`);
     this.kept.delete(`${namespace}/${pod}`);
@@ -113,7 +113,7 @@ export class ScriptedKubelet {
     return started?.reported ? started.address : undefined;
   }
 
-  /** @throws the first error that was met since the start */
+  /** @throws the first error that occurred while syncing pods */
   public async stop(): Promise<void> {
     this.follow?.stop();
     this.heartbeat.stop();

@@ -7,10 +7,10 @@ import { PrivateFolder } from '../process/private-folder';
 import { Processes, RunningProcess } from '../process/processes';
 import { Ended, waitFor } from '../process/wait';
 
-/** Seconds after which a program that is not ready is given up, on a machine that is busy with other things. */
+/** Seconds to wait for a component to become ready, allowing for a busy machine. */
 const LIMIT = 90;
 
-/** Waits for a program that was started; its end, or the limit, is an error with the end of its log. */
+/** Polls `probe` until it succeeds. If the program exits or time runs out, throws with the end of its log. */
 export function until<T>(program: RunningProcess, what: string, probe: () => Promise<T>): Promise<T> {
   return waitFor(
     what,
@@ -37,7 +37,7 @@ export async function startEtcd(program: string, folder: PrivateFolder, processe
     `--listen-peer-urls=${peer}`,
     `--initial-advertise-peer-urls=${peer}`,
     `--initial-cluster=default=${peer}`,
-    // The data lives as long as this run.
+    // The data is discarded after the run, so it need not be durable.
     '--unsafe-no-fsync',
   ]);
   await until(
@@ -51,7 +51,7 @@ export async function startEtcd(program: string, folder: PrivateFolder, processe
 /** A kube-apiserver that is ready. */
 export interface StartedServer {
   readonly url: string;
-  /** PEM of the authority that signed its certificate. */
+  /** The CA of the server's certificate, in PEM format. */
   readonly ca: string;
   readonly gitVersion: string;
 }
@@ -59,7 +59,7 @@ export interface StartedServer {
 /**
  * Starts kube-apiserver, and waits until it is ready.
  *
- * @param forNodes it listens at every address, `API_SERVER` among them, which nodes and pods connect to
+ * @param forNodes whether to listen on all addresses, so that nodes and pods can connect to `API_SERVER`
  */
 export async function startApiServer(
   program: string,
@@ -79,7 +79,7 @@ export async function startApiServer(
     `--bind-address=${forNodes ? '0.0.0.0' : '127.0.0.1'}`,
     `--secure-port=${port}`,
     `--advertise-address=${API_SERVER}`,
-    // It signs a certificate of its own here.
+    // The API server writes a self-signed certificate to this folder.
     `--cert-dir=${folder.file('apiserver')}`,
     `--token-auth-file=${folder.file('tokens.csv')}`,
     '--authorization-mode=Node,RBAC',
@@ -94,7 +94,7 @@ export async function startApiServer(
   ]);
   const url = `https://${forNodes ? API_SERVER : '127.0.0.1'}:${port}`;
   const ca = await until(server, 'the certificate of kube-apiserver', async () => {
-    // The key is written after the certificate: with it, both are whole.
+    // The key is written after the certificate, so the certificate is complete once the key exists.
     readFileSync(folder.file('apiserver', 'apiserver.key'));
     return readFileSync(folder.file('apiserver', 'apiserver.crt'), 'utf8');
   });
@@ -123,11 +123,11 @@ export async function startControllers(
     '--use-service-account-credentials=true',
     `--service-account-private-key-file=${folder.file('sa.key')}`,
     `--root-ca-file=${folder.file('ca.crt')}`,
-    // Nobody asks it anything.
+    // The controller manager's HTTPS endpoint is not used.
     '--secure-port=0',
     ...flags,
   ]);
-  // A pod is refused until its namespace has this account, which a controller makes.
+  // Pods are rejected until a controller has created the namespace's default ServiceAccount.
   await until(manager, 'the ServiceAccount default of the namespace default', () =>
     admin.get('/api/v1/namespaces/default/serviceaccounts/default'),
   );

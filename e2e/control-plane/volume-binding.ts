@@ -5,8 +5,8 @@ import { KubernetesObject } from './resource-paths';
 export const DEFAULT_NODE = 'node-0';
 
 /**
- * What the scheduler does for the PVCs in a pod's `volumes` whose class waits for the first consumer: it names the node, and only then does
- * the volume controller ask for a volume.
+ * Annotates a pod's `WaitForFirstConsumer` PVCs with the selected node, as the scheduler does. The volume controller
+ * requests a volume only after that.
  */
 export async function selectNode(scheduler: ApiClient, pod: KubernetesObject, node: string): Promise<void> {
   const ifThere = (path: string) =>
@@ -25,8 +25,8 @@ export async function selectNode(scheduler: ApiClient, pod: KubernetesObject, no
 }
 
 /**
- * The same for a PVC that is created after its pod, as Flux does it for a Deployment. A real scheduler keeps such a pod waiting, while the
- * scripted one has bound it already.
+ * Selects the node for a PVC that is created after its pod, as happens when Flux applies a Deployment. A real scheduler
+ * would keep the pod pending, but `ScriptedKubelet` has already bound it.
  */
 export async function selectNodeLate(client: ApiClient, { metadata }: KubernetesObject): Promise<void> {
   const { items: pods } = await client.get(`/api/v1/namespaces/${metadata.namespace}/pods`);
