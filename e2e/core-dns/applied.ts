@@ -13,14 +13,14 @@ import { print } from '../../src/model/corefile/print';
 import { answering, directives } from '../../src/model/corefile/server-block';
 import { zoneOf } from '../../src/model/corefile/zone';
 
-/** What is read in a cluster once the files of an advice are applied; absent where it stays as it is. */
+/** A cluster's DNS configuration after the generated files are applied. Unchanged parts are absent. */
 export interface Applied {
   readonly coreDns?: ServerText;
   /** The Corefile of NodeLocal DNSCache. */
   readonly nodeLocal?: string;
 }
 
-/** Reads the Corefiles out of one file, by the name of their ConfigMap; `MAIN` where the file does not name it. */
+/** Extracts the Corefiles from a generated file, keyed by ConfigMap name, or by `MAIN` if the file names none. */
 type Reader = (file: Rendered, advice: Advice, current: string) => Readonly<Record<string, string>>;
 
 const MAIN = '';
@@ -40,17 +40,17 @@ function patched(operations: readonly Operation[], current: string): string {
   }, current);
 }
 
-/** The present Corefile of one of the two ConfigMaps. */
+/** The current Corefile in the named ConfigMap, which belongs to either CoreDNS or NodeLocal DNSCache. */
 function currentOf({ nodeLocalEdit }: Advice, name: string, current: string): string {
   return name === nodeLocalEdit?.name ? nodeLocalEdit.current.corefile : current;
 }
 
-/** What a chart of Helm makes of the values, by our account of its template. */
+/** The Corefile that the Helm chart renders from these values, according to our model of its template. */
 function rendered(values: string, { platform }: Advice, current: string): string {
   return renderHelmServers(parseYaml(values), chartOf(platform.delivery, kubernetesDomains(parse(current))));
 }
 
-/** What kubespray writes in the place of its variable: every line but the first is indented. */
+/** Replaces the cache directive with `block` as kubespray's template does, indenting all lines but the first. */
 function withCacheBlock(block: string, { zones }: Advice, current: string): string {
   const file = parse(current);
   const [cache] = answering(file, zoneOf(zones[0])).flatMap((each) => directives(each, 'cache'));
@@ -59,7 +59,7 @@ function withCacheBlock(block: string, { zones }: Advice, current: string): stri
   ]);
 }
 
-/** What the DNS operator renders from its field, in every server block. */
+/** The Corefile that OpenShift's DNS operator renders for `spec.cache.negativeTTL`. */
 function fromOperator(
   { spec }: { spec: { cache: { negativeTTL: string } } },
   { zones }: Advice,
@@ -108,14 +108,14 @@ const READERS: Readonly<Partial<Record<Format, Reader>>> = {
   'dns-operator': ({ text }, advice, current) => ({ [MAIN]: fromOperator(parseYaml(text), advice, current) }),
 };
 
-/** The keys of `coredns-custom`, by name. */
+/** The data that a file adds to the ConfigMap `coredns-custom`, or undefined for other formats. */
 function customOf(format: Format, { fileName, text }: Rendered): Record<string, string> | undefined {
   if (format === 'server-block') return { [fileName]: text };
   return format === 'coredns-custom' ? parseYaml(text).data : undefined;
 }
 
 /**
- * The texts that an advice brings into a cluster, read out of the very files that are handed to its user.
+ * Computes the resulting DNS configuration from the same generated files that a user would apply.
  *
  * @param current the present Corefile of CoreDNS
  */
@@ -126,7 +126,7 @@ export function applied(advice: Advice, format: Format, current: string): Applie
   const reader = onlyFront && first.object ? configMap : READERS[format]!;
   const texts = {
     ...(first && !custom && reader(first, advice, current)),
-    // A change of the node cache is a file of its own: of the same kind, or the ConfigMap.
+    // A change to NodeLocal DNSCache is a separate file, either in the same format or as a ConfigMap.
     ...Object.assign(
       {},
       ...fronts.map((front) => (front.object ? configMap : READERS[format]!)(front, advice, current)),

@@ -7,7 +7,7 @@ import { PrivateFolder } from '../process/private-folder';
 import { Processes, RunningProcess } from '../process/processes';
 import { Ended, within } from '../process/wait';
 
-/** Where programs run: a control plane, or a run without one. */
+/** The folder and process list that CoreDNS runs in: a `ControlPlane` or a `Run`. */
 export interface Host {
   readonly folder: PrivateFolder;
   readonly processes: Processes;
@@ -15,27 +15,27 @@ export interface Host {
 
 export interface CoreDnsOptions {
   readonly version: CoreDnsVersion;
-  /** The files of its working folder by name, `Corefile` among them. */
+  /** The files to write to CoreDNS's working directory, by name. They must include `Corefile`. */
   readonly files: Readonly<Record<string, string>>;
-  /** The port of server blocks that name none, and the one that is asked. */
+  /** The default port of server blocks, to which test queries are sent. */
   readonly port: number;
   /**
-   * The only variables that the Corefile can name.
+   * The complete environment of CoreDNS, whose variables the Corefile can refer to.
    *
-   * @default - none, so that none of this machine reaches it
+   * @default - empty; nothing is inherited from this process
    */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** Seconds until CoreDNS serves or ends; its kubernetes plugin waits five for an API server. */
+/** Seconds to wait for CoreDNS to serve or exit. Its kubernetes plugin waits five seconds for the API server. */
 const LIMIT = 60;
-/** What is said before and beside the zones and the reason. */
+/** Matches log lines that are neither a served zone nor a startup error. */
 const REMARK = /^(?:maxprocs: |\[|Warning: |[IWE]\d{4} )/;
 
 let started = 0;
 const programs = new Map<CoreDnsVersion, string>();
 
-/** Looked up once: that takes a process. */
+/** The path of the CoreDNS binary. It is cached, because each lookup runs `go version`. */
 function program(version: CoreDnsVersion): string {
   const found = programs.get(version) ?? goBinary(coreDns(version));
   programs.set(version, found);
@@ -46,7 +46,7 @@ function spoken(text: string): string[] {
   return text.split('\n').filter((line) => !REMARK.test(line));
 }
 
-/** A CoreDNS of this machine, in a folder and with a log of its own. */
+/** A local CoreDNS process with its own folder and log. */
 export class CoreDns {
   /** A new folder for the files of one CoreDNS. */
   public static folder(host: Host, version: CoreDnsVersion): string {
@@ -56,7 +56,7 @@ export class CoreDns {
   }
 
   /**
-   * Starts it, and waits until it serves or ends.
+   * Starts CoreDNS, and waits until it either serves or exits.
    *
    * @param folder see `CoreDns.folder`
    * @throws if it does neither in time
@@ -73,7 +73,7 @@ export class CoreDns {
         `CoreDNS ${options.version} to serve or to end`,
         Promise.race([dns.serving, dns.process.ended]),
       );
-      // A program that could not even be started has said nothing.
+      // An empty log means that the binary did not run at all, rather than that it rejected the Corefile.
       if (!dns.started && dns.log === '') dns.process.check();
       return dns;
     } catch (error) {
@@ -84,7 +84,7 @@ export class CoreDns {
     }
   }
 
-  /** Asks the port of the options. */
+  /** Sends queries to this server on `options.port`. */
   public readonly resolver: Resolver;
   private readonly process: RunningProcess;
   private readonly serving: Promise<void>;
@@ -121,12 +121,12 @@ export class CoreDns {
     return this.options.port;
   }
 
-  /** Whether it has said its version, which comes when every server listens and every plugin has started. */
+  /** Whether CoreDNS has printed its version, which it does once all servers listen and all plugins have started. */
   public get started(): boolean {
     return `\n${this.said}`.includes(this.banner);
   }
 
-  /** The zones that it serves, with their ports, sorted. */
+  /** The zones that CoreDNS serves, with their ports, sorted. */
   public get served(): readonly string[] {
     return this.started
       ? spoken(`\n${this.said}`.split(this.banner)[0])
@@ -135,27 +135,26 @@ export class CoreDns {
       : [];
   }
 
-  /** Why it did not start, without its folder; undefined if it did. */
+  /** The startup error with the working directory removed from paths, or undefined if CoreDNS started. */
   public get refusal(): string | undefined {
     return this.started ? undefined : spoken(this.process.log).join('\n').trim().replaceAll(`${this.folder}/`, '');
   }
 
-  /** All that it has said. */
   public get log(): string {
     return this.process.log;
   }
 
-  /** The end of it. */
+  /** The last lines of the log. */
   public get lastLines(): string {
     return this.process.lastLines;
   }
 
-  /** Why it does not run any more, with the end of its log; undefined while it runs. */
+  /** An error with the exit reason and the end of the log, or undefined while CoreDNS is running. */
   public get ended(): Error | undefined {
     return this.process.error;
   }
 
-  /** Ends it and removes its folder; its log stays. */
+  /** Stops CoreDNS and removes its folder, but keeps its log. */
   public async stop(): Promise<void> {
     this.resolver.close();
     await this.process.stop();

@@ -3,24 +3,24 @@ import { Token } from '../../src/model/corefile/lexer';
 import { parse } from '../../src/model/corefile/parse';
 import { print, Splice } from '../../src/model/corefile/print';
 
-/** Where a Corefile of a cluster is served on this machine. */
+/** The local ports, addresses and paths that replace those in a cluster's Corefile. */
 export interface LocalPlaces {
   /**
    * The port of every server block.
    *
-   * @default - the one that each names
+   * @default - each server block keeps its port
    */
   readonly port?: number;
   readonly health: number;
   readonly ready: number;
   readonly metrics: number;
-  /** The line of `kubernetes` that tells the API server: `kubeconfig FILE CONTEXT` or `endpoint URL`. */
+  /** The option that points the kubernetes plugin to the API server: `kubeconfig FILE CONTEXT` or `endpoint URL`. */
   readonly api: string;
-  /** What stands for /etc/coredns. */
+  /** The folder that replaces /etc/coredns. */
   readonly folder: string;
-  /** `address:port` that stands for the servers of /etc/resolv.conf. */
+  /** The `address:port` that replaces /etc/resolv.conf as the upstream server. */
   readonly upstream: string;
-  /** `address:port` of the cluster's DNS server, for a cache in front of it. */
+  /** The `address:port` of CoreDNS, to which a NodeLocal DNSCache forwards. */
   readonly clusterDns?: string;
 }
 
@@ -34,7 +34,7 @@ function after({ end }: Token, text: string): Splice {
   return { start: end, end, text };
 }
 
-/** The arguments of a directive, replaced as a whole. */
+/** An edit that replaces all arguments of a directive. */
 function withArguments({ name, args }: Directive, text: string): Splice {
   const last = args.at(-1);
   return last ? replace({ start: args[0].start, end: last.end }, text) : after(name, ` ${text}`);
@@ -90,8 +90,8 @@ function imports(lines: readonly Import[], places: LocalPlaces): Splice[] {
 }
 
 /**
- * The same Corefile on this machine: where it listens, where the API server and the upstream servers are, and the
- * folder of imported files are changed, and nothing that decides how long an answer is kept.
+ * Adapts a cluster's Corefile to run locally. Changes the listen addresses, the API server, the upstream servers and
+ * the import paths, but nothing that affects caching.
  */
 export function localCorefile(text: string, places: LocalPlaces): string {
   const file: Corefile = parse(text);

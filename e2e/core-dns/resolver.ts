@@ -1,17 +1,17 @@
 import { createSocket, Socket } from 'dgram';
 import { decode, encode, RECURSION_DESIRED, Answer as Record } from 'dns-packet';
 
-/** What a server says about a name. */
+/** A DNS response. */
 export interface Answer {
   /** `NOERROR`, `NXDOMAIN`, `SERVFAIL`, … */
   readonly rcode: string;
   /** IPv4 addresses, sorted. */
   readonly addresses: readonly string[];
-  /** Seconds for which it may be kept: the smallest TTL of its answers, or of its SOA record where it has none. */
+  /** The smallest TTL of the answer records in seconds, or the TTL of the SOA record if there are no answers. */
   readonly ttl: number | undefined;
 }
 
-/** Asks one DNS server for A records, over UDP. It keeps nothing. */
+/** Queries one DNS server for A records over UDP, without caching. */
 export class Resolver {
   private readonly socket: Socket = createSocket('udp4');
   private readonly waiting = new Map<number, (packet: Buffer) => void>();
@@ -23,7 +23,7 @@ export class Resolver {
     private readonly limit = 5,
   ) {
     this.socket.on('message', (packet) => this.waiting.get(packet.readUInt16BE(0))?.(packet));
-    // A port on which nobody listens yet.
+    // Ignore socket errors, since the server may not be listening yet.
     this.socket.on('error', () => undefined);
   }
 
@@ -54,7 +54,7 @@ export class Resolver {
 }
 
 function read(packet: Buffer): Answer {
-  // The types leave the rcode out, which the decoder gives.
+  // The decoder returns `rcode`, but its type declarations omit it.
   const { rcode, answers = [], authorities = [] } = decode(packet) as ReturnType<typeof decode> & { rcode: string };
   const ttls = [...answers, ...authorities].map((record) => (record as Record & { ttl?: number }).ttl ?? 0);
   return {

@@ -2,7 +2,7 @@
 export interface ServerText {
   readonly corefile: string;
   /**
-   * By name.
+   * The contents of the imported files, by file name.
    *
    * @default - none
    */

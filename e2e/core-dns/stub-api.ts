@@ -3,7 +3,7 @@ import { AddressInfo } from 'net';
 
 const NAMESPACE = 'prod';
 const SERVICE = 'db';
-/** A version that serves everything for which these versions of CoreDNS ask. */
+/** A Kubernetes version that has all the APIs that the tested CoreDNS versions use. */
 const VERSION = { major: '1', minor: '21', gitVersion: 'v1.21.14' };
 const KINDS: Readonly<Record<string, string>> = {
   services: 'Service',
@@ -12,7 +12,10 @@ const KINDS: Readonly<Record<string, string>> = {
   namespaces: 'Namespace',
   pods: 'Pod',
 };
-/** Names that come with every change: a name that nobody asked for yet tells that the change has arrived. */
+/**
+ * The number of new host names published with each change. A name that was never queried cannot be cached, so it shows
+ * whether CoreDNS has received the change.
+ */
 const MARKERS = 500;
 
 interface Asked {
@@ -20,7 +23,7 @@ interface Asked {
   readonly apiVersion: string;
 }
 
-/** An API server with one headless Service `prod/db`, whose pods come and go at a word, for the kubernetes plugin of CoreDNS. */
+/** A fake API server for CoreDNS, with one headless Service `prod/db` whose pods are set with `publish`. */
 export class StubApi {
   public static start(): Promise<StubApi> {
     return new Promise((resolve, reject) => {
@@ -49,12 +52,12 @@ export class StubApi {
     return `http://127.0.0.1:${this.port}`;
   }
 
-  /** The n-th name of the Service that resolves after the change it came with, and not before. */
+  /** The nth host name that resolves only once CoreDNS has received the latest `publish`. */
   public marker(n: number): string {
     return `m${this.version}-${n % MARKERS}`;
   }
 
-  /** Lets these pods of the Service be there, and no others. */
+  /** Replaces the Service's pods and notifies the watchers. */
   public publish(pods: readonly string[]): void {
     this.pods = pods;
     this.version++;
@@ -109,7 +112,7 @@ export class StubApi {
     }
   }
 
-  /** A watch stays open. Newer clients list by watching, up to a bookmark. */
+  /** Keeps a watch open. Newer clients also list through the watch, and expect a bookmark after the initial objects. */
   private watch({ kind, apiVersion }: Asked, lists: boolean, response: ServerResponse): void {
     response.flushHeaders();
     if (lists) {
