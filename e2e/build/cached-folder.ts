@@ -6,7 +6,7 @@ import { cacheFolder } from './go-binary';
 import { unfinished } from './unfinished';
 import { stillWorking } from '../process/still-working';
 
-/** Seconds for one command; a mirror may be busy. */
+/** Timeout of one command, in seconds. It is long because a package mirror may be busy. */
 const LIMIT = 1200;
 
 /**
@@ -21,7 +21,7 @@ export function cachedFolder(name: string, key: string, fill: (folder: string) =
   if (existsSync(folder)) return folder;
   console.error(`preparing ${name}, once for this machine`);
   const place = unfinished(folder);
-  // An interrupted process may have had the same id.
+  // An interrupted process with the same PID may have left this folder behind.
   rmSync(place, { recursive: true, force: true });
   const work = stillWorking(`preparing ${name}`);
   try {

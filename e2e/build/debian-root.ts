@@ -10,7 +10,7 @@ const TOOLS: ReadonlyMap<string, string> = new Map([['/usr/sbin/debootstrap', 'd
 /** Manuals and translations, which the slim images of Debian leave out too. */
 const UNREAD_FOLDERS = ['/usr/share/doc', '/usr/share/info', '/usr/share/locale', '/usr/share/man'];
 
-/** What is added to a root file system, as by the lines of a Dockerfile. */
+/** Changes to a root file system, like the lines of a Dockerfile. */
 export interface DebianLayer {
   /** Names the folder in the cache. */
   readonly name: string;
@@ -54,7 +54,7 @@ function minimalRoot(): string {
   });
 }
 
-/** Where this machine gets Debian's packages. */
+/** The URL of the Debian mirror that this machine uses. */
 function mirror(): string {
   const targets = runTool('apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Label: Debian');
   const [address] = targets.split('\n');
@@ -64,7 +64,7 @@ function mirror(): string {
 
 function configureDpkg(root: string, { name, without = [] }: DebianLayer): void {
   const patterns = [...UNREAD_FOLDERS.map((folder) => `${folder}/*`), ...without];
-  // Packages put links to their manuals into these folders.
+  // The man folders are kept, because packages create links in them.
   const options = [
     'force-unsafe-io',
     ...patterns.map((path) => `path-exclude ${path}`),
@@ -82,7 +82,7 @@ function runCommands(root: string, commands: readonly string[]): void {
     'apt-get update --error-on=any',
     ...commands,
   ].join('\n');
-  // The mirror is found as on this machine. In a container, the runtime replaces both files.
+  // Lets the chroot resolve the mirror's host name. In a container, the runtime replaces both files.
   const resolverFiles = ['/etc/hosts', '/etc/resolv.conf'];
   for (const file of resolverFiles) writeFileSync(join(root, file), readFileSync(file));
   runTool('unshare', '--mount', 'chroot', root, 'bash', '-ec', script);

@@ -10,7 +10,7 @@ import { stillWorking } from '../process/still-working';
 export interface GoProgram {
   /** Folder of go.mod, from the root of the repository: `e2e/go/etcd`. */
   readonly module: string;
-  /** The main package; `.` is the module's own. */
+  /** The import path of the main package, or `.` for the module's root package. */
   readonly package: string;
   /**
    * Values that the linker sets, by variable.
@@ -19,7 +19,7 @@ export interface GoProgram {
    */
   readonly variables?: Readonly<Record<string, string>>;
   /**
-   * Build tags, for what is left out or taken in.
+   * Go build tags.
    *
    * @default - none
    */
@@ -46,20 +46,20 @@ export interface GoProgram {
 
 type GoModule = Pick<GoProgram, 'module' | 'toolchain'>;
 
-/** Seconds: the largest takes a tenth of it on two processors, and modules may have to be fetched first. */
+/** Timeout in seconds. The largest build takes a tenth of this on two CPUs, but may have to download modules first. */
 const LIMIT = 3600;
 const ROOT = resolve(__dirname, '..', '..');
 /** The linker drops debugging information (-w), so the compiler need not make it. */
 const BUILD = ['build', '-p', '2', '-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false'];
-/** The compiler collects its garbage less often than it would: memory is cheaper here than time. */
+/** A high GOGC makes the compiler collect garbage less often, which trades memory for build time. */
 const ENVIRONMENT = { CGO_ENABLED: '0', GOGC: '400' };
 
-/** Where everything that is slow to make outlives the checkout. */
+/** The cache folder for everything that is slow to build. It is outside the checkout. */
 export function cacheFolder(): string {
   return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'cdk8s-stateful');
 }
 
-/** Path of the program; built at the first call for these sources, flags and compiler, found again ever after. */
+/** Builds a Go program and returns its path. The binary is cached by sources, flags and compiler version. */
 export function goBinary(program: GoProgram): string {
   const { variables = {}, tags = [] } = program;
   const flags = [
@@ -84,9 +84,9 @@ export function goBinary(program: GoProgram): string {
 }
 
 /**
- * Where the sources of a module are that a program is built of, for the manifests among them; fetched where they are missing.
+ * Downloads a Go dependency if needed and returns its source folder, so that its manifests can be read.
  *
- * @param path of the module: `github.com/argoproj/argo-cd/v2`
+ * @param path the module path, such as `github.com/argoproj/argo-cd/v2`
  */
 export function goSources(module: GoModule, path: string): string {
   return JSON.parse(go(['mod', 'download', '-json', path], module)).Dir;

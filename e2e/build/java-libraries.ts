@@ -3,17 +3,17 @@ import { join, resolve } from 'path';
 import { cachedFolder, runTool } from './cached-folder';
 
 const ROOT = resolve(__dirname, '..', '..');
-/** Nothing is asked, nothing coloured, and only what goes wrong is told. */
+/** Makes Maven run without prompts or colors, and print only errors. */
 const QUIET = ['--batch-mode', '--quiet'];
 
-/** What Java programs are fetched and run with, and the Debian packages that bring them. */
+/** The tools needed to download and run Java programs, each with its Debian package. */
 export const JAVA_PACKAGES: ReadonlyMap<string, string> = new Map([
   ['jlink', 'openjdk-17-jdk-headless'],
   ['mvn', 'maven'],
 ]);
 
 /**
- * The jars that a pom.xml of this repository pins, with what they depend on; fetched at the first call, and found again ever after.
+ * Downloads and caches the jars that a pom.xml of this repository pins, and their dependencies.
  *
  * @param name the folder below `e2e/java`
  * @param version replaces the property `server.version` of that pom.xml

@@ -1,6 +1,6 @@
 import { cachedFolder, runTool } from './cached-folder';
 
-/** What servers use of Java: all of it but tools and compilers. */
+/** The Java modules that the servers need. Tools and compilers are left out. */
 const MODULES = [
   'java.se',
   'jdk.unsupported',
@@ -12,7 +12,10 @@ const MODULES = [
   'jdk.net',
   'jdk.zipfs',
 ];
-/** A third of the size that Debian installs, and a start as quick: each probe of some servers begins a Java. */
+/**
+ * jlink options for a runtime that is a third of the size of Debian's and starts as fast. Startup time matters because
+ * some servers start a JVM for every probe.
+ */
 const SMALL = [
   '--strip-java-debug-attributes',
   '--no-man-pages',
@@ -20,10 +23,10 @@ const SMALL = [
   '--compress=1',
   '--generate-cds-archive',
 ];
-/** Servers of a test live for minutes and share few processors: the optimizing compiler and a parallel collector cost more than they save. */
+/** Test servers run for minutes on few CPUs, so the optimizing JIT and a parallel GC cost more than they save. */
 const FRUGAL = '--add-options=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 
-/** The Java of this machine as a folder that runs anywhere; made at the first call for this version, and found again ever after. */
+/** Builds a relocatable runtime from this machine's JDK and returns its folder. The result is cached. */
 export function javaRuntime(): string {
   const args = ['--add-modules', MODULES.join(), ...SMALL, FRUGAL];
   return cachedFolder('java/runtime', runTool('java', '-version') + args.join(), (folder) =>

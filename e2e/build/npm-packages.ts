@@ -3,7 +3,7 @@ import { join, resolve } from 'path';
 import { cachedFolder, runTool } from './cached-folder';
 
 /**
- * Installs what a folder below `e2e/npm` pins, without native add-ons.
+ * Installs the packages that a folder below `e2e/npm` pins, without native add-ons.
  *
  * @returns the folder that has `node_modules`
  */
@@ -22,7 +22,7 @@ export function npmPackages(name: string): string {
       '--no-audit',
       '--prefer-offline',
     );
-    // Half of the files, each of which every node would unpack.
+    // Source maps and TypeScript files are half of all files, and every node would have to unpack them.
     runTool('find', folder, '-type', 'f', '(', '-name', '*.map', '-o', '-name', '*.ts', ')', '-delete');
   });
 }

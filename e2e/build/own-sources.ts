@@ -1,7 +1,7 @@
 import { Module } from 'module';
 import { resolve } from 'path';
 
-/** What users import: the examples do too. */
+/** The package name by which the examples import the library. */
 const PACKAGE = 'cdk8s-stateful';
 const SOURCES = resolve(__dirname, '..', '..', 'src');
 

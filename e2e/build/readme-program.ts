@@ -6,13 +6,13 @@ import { App, Chart } from 'cdk8s';
 import { transformSync } from 'esbuild';
 import * as library from '../../src';
 
-/** The program of the README, up to its app. */
+/** The README's quick-start code, up to the line that creates the App. */
 export function readmeProgram(): string {
   const readme = readFileSync(resolve(__dirname, '../../README.md'), 'utf8');
   return /<!-- quick-start -->\s*```ts\n([^]*?)\nconst app = /.exec(readme)![1];
 }
 
-/** Adds the chart of a program like that of the README to an app. */
+/** Runs code such as the README's quick start, and adds its `MyChart` to an app. */
 export function declareProgram(app: App, program: string, namespace: string): Chart {
   const { code } = transformSync(program.replace("'prod'", `'${namespace}'`), { loader: 'ts', format: 'cjs' });
   const module = { exports: {} as any };

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readdirSync, rmSync } from 'fs';
 import { basename, dirname, join } from 'path';
 
 /**
- * Where a file is written first, so that one that was stopped does not look finished: beside its place, with the number of this process
- * behind its name. What processes have left that were killed is removed.
+ * Returns the temporary path `<file>.<pid>` to write to, so that an interrupted build does not look complete. Also
+ * removes such files that dead processes left behind.
  */
 export function unfinished(file: string): string {
   mkdirSync(dirname(file), { recursive: true });
