@@ -1,7 +1,7 @@
 import { DEFAULT_TEXTS, Image } from './image';
 import { busybox } from './library';
 
-/** Of the programs that the test images take from Debian, the only one that an Alpine variant installs. */
+/** bash is the only program from Debian's /usr/bin that the published Alpine images also install. */
 const BASH = '/usr/bin/bash';
 
 /**

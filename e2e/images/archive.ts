@@ -10,12 +10,11 @@ import { unfinished } from '../build/unfinished';
 import { PrivateFolder } from '../process/private-folder';
 
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
-/** The same files give the same bytes. */
+/** tar options that make the archive reproducible. */
 const SAME_BYTES = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner'];
 
 /**
- * An archive that `docker load` and `ctr images import` read, made at the first call for these files and found again
- * ever after.
+ * Builds and caches an image archive for `docker load` or `ctr images import`.
  *
  * @returns its path in the user's cache
  */
@@ -48,13 +47,13 @@ function writeArchive(work: string, image: Image): void {
   writeFileSync(join(archive, 'manifest.json'), JSON.stringify(manifest));
 }
 
-/** What the image is made of: its description, and the bytes of its programs and their libraries. */
+/** The cache key of an image: a hash of its definition, its programs and their libraries. */
 function keyOf(image: Image): string {
   const hash = createHash('sha256').update('1').update(JSON.stringify(image));
   for (const program of Object.values(image.programs)) {
     for (const file of [program, ...sharedLibraries(program)]) hash.update(readFileSync(file));
   }
-  // Folders are large, and what fills them writes new files.
+  // Folders are too large to hash by content. Rebuilding one writes new files, so size and mtime are enough.
   for (const folder of Object.values(image.folders ?? {})) {
     for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
       const { size, mtimeMs } = lstatSync(join(folder, name));

@@ -2,7 +2,10 @@ import { join } from 'path';
 import { Image } from './image';
 import { busybox } from './library';
 
-/** A shell, and programs of a conda folder on the path. They stay in that folder, since they find their libraries relative to themselves. */
+/**
+ * Adds BusyBox and programs from a conda environment to an image. The programs are linked into /usr/bin instead of
+ * moved, because they find their libraries by relative paths.
+ */
 export function condaPrograms(folder: string, names: readonly string[]): Required<Pick<Image, 'programs' | 'links'>> {
   const { programs, links } = busybox();
   const file = (name: string) => join(folder, 'bin', name);

@@ -1,43 +1,43 @@
 /** A container image that is made of files of this machine. */
 export interface Image {
-  /** The name under which manifests know it, tag included: `busybox:1.37.0`, `registry.k8s.io/pause:3.9`. */
+  /** The image reference that manifests use, such as `busybox:1.37.0` or `registry.k8s.io/pause:3.9`. */
   readonly name: string;
   /**
-   * A folder with a whole file system, to which the rest is added. Its content never changes.
+   * A folder with the base file system of the image. Its content must never change.
    *
    * @default - an empty one
    */
   readonly root?: string;
-  /** Programs by their place in the image, each with the file that it is made of; their shared libraries come along. */
+  /** Maps paths in the image to executables on the host. Their shared libraries are copied too. */
   readonly programs: Readonly<Record<string, string>>;
   /**
-   * Symbolic links by their place, each with what it points to.
+   * Maps the paths of symbolic links in the image to their targets.
    *
    * @default - none
    */
   readonly links?: Readonly<Record<string, string>>;
   /**
-   * Text files by their place.
+   * Maps paths in the image to the contents of text files.
    *
    * @default - without `root`: `/etc/passwd`, `/etc/group` and `/etc/nsswitch.conf`
    */
   readonly texts?: Readonly<Record<string, string>>;
   /**
-   * Whole folders by their place, each with the folder that is copied.
+   * Maps paths in the image to the host folders that are copied there.
    *
    * @default - none
    */
   readonly folders?: Readonly<Record<string, string>>;
   /**
-   * Folders that every user may write to, besides those of every image.
+   * World-writable folders, in addition to `WRITABLE_FOLDERS`.
    *
    * @default - none
    */
   readonly writable?: readonly string[];
   /**
-   * What runs when a manifest says nothing else.
+   * The command that runs if the container specifies none.
    *
-   * @default - a manifest must say it
+   * @default - none
    */
   readonly entrypoint?: readonly string[];
   /**
@@ -53,14 +53,14 @@ export interface Image {
    */
   readonly variables?: Readonly<Record<string, string>>;
   /**
-   * The signal that asks its containers to stop, such as `SIGINT`.
+   * The signal that stops a container, such as `SIGINT`.
    *
    * @default - `SIGTERM`
    */
   readonly stopSignal?: string;
 }
 
-/** Folders that every image has, the writable ones with the mode of /tmp. */
+/** Folders that are created in every image that has no base file system. */
 export const EMPTY_FOLDERS: readonly string[] = [
   '/proc',
   '/sys',
@@ -82,7 +82,7 @@ export const DEFAULT_TEXTS: Readonly<Record<string, string>> = {
   '/etc/nsswitch.conf': 'hosts: files dns\n',
 };
 
-/** The name with which a runtime keeps the image: manifests may leave out the registry, and the tag `latest`. */
+/** Adds the default registry and tag as a runtime does: `busybox` becomes `docker.io/library/busybox:latest`. */
 export function qualifiedName(name: string): string {
   const [first, ...rest] = name.split('/');
   const hasRegistry = rest.length > 0 && /[.:]|^localhost$/.test(first);

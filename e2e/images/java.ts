@@ -4,11 +4,11 @@ import { javaRuntime } from '../build/java-runtime';
 
 const HOME = '/opt/java';
 
-/** Java, on the path of an image. */
+/** Adds a Java runtime to an image and puts `java` on the PATH. */
 export function java(): Required<Pick<Image, 'programs' | 'links' | 'folders'>> {
   const runtime = javaRuntime();
   return {
-    // The virtual machine is loaded late: the program itself does not name the libraries that it needs.
+    // `java` loads libjvm.so at run time, so it is listed separately to have its shared libraries copied.
     programs: Object.fromEntries(
       ['bin/java', 'lib/server/libjvm.so'].map((file) => [join(HOME, file), join(runtime, file)]),
     ),

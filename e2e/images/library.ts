@@ -4,14 +4,14 @@ import { goBinary } from '../build/go-binary';
 import { ClusterVersion, coreDns, CoreDnsVersion } from '../build/programs';
 
 const BUSYBOX_FILE = '/bin/busybox';
-/** The published BusyBox has this command, and Debian's does not. So the images get that of util-linux. */
+/** The published BusyBox has flock but Debian's does not, so the images get it from util-linux. */
 export const FLOCK_FILE = '/usr/bin/flock';
 
-/** A shell and the usual small programs. The tag is that of the image with Debian's version. */
+/** The tag matches the version of Debian's BusyBox, from which the image is built. */
 export const BUSYBOX = 'busybox:1.35.0';
-/** The container that keeps the namespaces of a pod. */
+/** The sandbox image, whose container holds a pod's namespaces. */
 export const PAUSE = 'registry.k8s.io/pause:3.9';
-/** 1.28 has the version that kubeadm installs. 1.34 has the current one, which the other DNS tests build anyway. */
+/** Kubernetes 1.28 gets the CoreDNS that kubeadm installs. 1.34 gets the current one, which other tests build too. */
 const CORE_DNS: ReadonlyMap<ClusterVersion, CoreDnsVersion> = new Map([
   ['1.28', '1.10.1'],
   ['1.34', '1.15.0'],
@@ -48,7 +48,7 @@ export function pause(): Image {
   };
 }
 
-/** Under the name that kubeadm writes. */
+/** A CoreDNS image with the name that kubeadm's manifests use. */
 export function coreDnsImage(version: CoreDnsVersion): Image {
   return {
     name: `registry.k8s.io/coredns/coredns:v${version}`,
@@ -57,7 +57,7 @@ export function coreDnsImage(version: CoreDnsVersion): Image {
   };
 }
 
-/** What a cluster needs before anything else is put into it. */
+/** The images that every node gets when the cluster starts. */
 export function baseImages(kubernetes: ClusterVersion): readonly Image[] {
   return [pause(), busybox(), coreDnsImage(coreDnsOf(kubernetes))];
 }

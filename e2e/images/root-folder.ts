@@ -29,7 +29,7 @@ export function fillRootFolder(
   }
 }
 
-/** A file behind all its links, which any user may run. */
+/** Copies a file into the image, following symbolic links, and makes it executable for all users. */
 function copy(root: string, place: string, file: string): void {
   const target = join(root, place);
   if (existsSync(target)) return;

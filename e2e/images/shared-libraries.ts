@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 
-/** The libraries and the loader that a program asks for, by the path under which it asks; none for a static one. */
+/** The paths of a program's shared libraries and loader. Empty for a statically linked program. */
 export function sharedLibraries(program: string): string[] {
   const { status, stdout, stderr, error } = spawnSync('ldd', [program], { encoding: 'utf8' });
   if (error) throw new Error(`ldd cannot be started: ${error.message}`);
@@ -10,7 +10,7 @@ export function sharedLibraries(program: string): string[] {
 }
 
 /**
- * Reads what ldd prints.
+ * Extracts the library paths from the output of ldd.
  *
  * @throws if a library is not found
  */

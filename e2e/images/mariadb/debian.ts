@@ -14,7 +14,7 @@ export function mariaDbRoot(): string {
       'chown mysql:mysql /var/lib/mysql /run/mysqld && chmod 1777 /run/mysqld',
       "sed -Ei 's/^(bind-address|log|user\\s)/#&/' /etc/mysql/mariadb.conf.d/*.cnf",
       "printf '[mariadb]\\nhost-cache-size=0\\nskip-name-resolve\\n' > /etc/mysql/mariadb.conf.d/05-skipcache.cnf",
-      // The published image has these names only in the compatibility packages, which it does not install.
+      // The published image has no mysql* commands, because it does not install the compatibility packages.
       'find /usr/bin /usr/sbin -name "mysql*" -type l -delete',
     ],
     without: [

@@ -4,7 +4,7 @@ import { USUAL_PATH } from '../image';
 /** The major version that Debian has. */
 export const DEBIAN_MAJOR = 17;
 
-/** The variables of the published image. */
+/** The environment variables of the published image. */
 export const DEBIAN_VARIABLES = {
   PATH: `${USUAL_PATH}:/usr/lib/postgresql/${DEBIAN_MAJOR}/bin`,
   LANG: 'en_US.utf8',
@@ -30,7 +30,7 @@ export function postgresRoot(): string {
   });
 }
 
-/** The same with pgvector and PostGIS, as in the images that are derived from the published one. */
+/** `postgresRoot` plus pgvector and PostGIS, as in the images derived from the published Postgres image. */
 export function postgresRootWithExtensions(): string {
   const packages = ['pgvector', 'postgis-3', 'postgis-3-scripts'].map((name) => `postgresql-${DEBIAN_MAJOR}-${name}`);
   return debianRoot(
