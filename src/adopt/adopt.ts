@@ -23,21 +23,21 @@ export interface AdoptOptions {
   readonly packages: Packages;
   /** Id of the chart, and so the name of the file that it writes. */
   readonly chartName: string;
-  /** The severities that the settings give to rules. */
+  /** Severity overrides from the settings file, by rule id. */
   readonly severities?: ReadonlyMap<string, Severity>;
 }
 
-/** A program that is proved to render its input. */
+/** A generated program that has been verified to render the input objects. */
 export interface Adoption {
   readonly program: string;
   readonly selection: Selection;
-  /** Each set, with the patches of all its objects. */
+  /** Each StatefulSet, with the JSON patches for it, its Services and its PodDisruptionBudget. */
   readonly sets: ReadonlyArray<{ readonly set: Json; readonly patches: readonly PatchOperation[] }>;
-  /** What the program acknowledges, with the severities of `check`. */
+  /** The findings that the program acknowledges, with the severities that `check` reports. */
   readonly findings: readonly Finding[];
-  /** What it renders. */
+  /** The manifests that the program renders. */
   readonly manifests: readonly Json[];
-  /** The text of its IdentitySnapshot. */
+  /** The text of the chart's IdentitySnapshot. */
   readonly identities: string;
 }
 
@@ -49,10 +49,11 @@ export class AdoptionError extends Error {
 }
 
 /**
- * Writes the program for some objects in three rounds. The first uses props alone, and what it fails to render becomes patches. The second
- * shows the findings to acknowledge. The third is the final text, which is run and compared with the input.
+ * Generates the program for the input objects in three passes. The first uses only props, and the fields that it fails
+ * to render become JSON patches. The second collects the findings to acknowledge. The third produces the final code,
+ * which is run and compared with the input.
  *
- * @throws Refusal
+ * @throws AdoptionError
  */
 export function adopt(input: readonly Json[], { target, packages, chartName, severities }: AdoptOptions): Adoption {
   const selection = select(input);
@@ -104,7 +105,7 @@ function clusterOf({ minor, older, clusterDomain }: Target): Cluster {
   };
 }
 
-/** The objects of a program, unchecked. */
+/** Runs a program and returns its objects, without validating them. */
 function render(program: Program): { readonly chart: Chart; readonly objects: Json[] } {
   return rendering(() => {
     const chart = program.run();
@@ -118,7 +119,7 @@ function render(program: Program): { readonly chart: Chart; readonly objects: Js
   });
 }
 
-/** Turns what cdk8s, cdk8s-plus or the rules throw into a refusal. */
+/** Runs a step, and wraps any error from cdk8s, cdk8s-plus or the rules in an AdoptionError. */
 function rendering<T>(step: () => T): T {
   try {
     return step();
@@ -129,7 +130,7 @@ function rendering<T>(step: () => T): T {
   }
 }
 
-/** What a synth reports, which includes findings about props that no manifest shows. */
+/** The acknowledgeable errors and warnings of a synth, including those about props that no manifest shows. */
 function declarationFindings(chart: Chart): HeldFinding[] {
   const workloads = chart.node.children.filter((child) => child instanceof StatefulWorkload);
   const { findings } = judgeCharts(workloads);
@@ -141,7 +142,10 @@ function declarationFindings(chart: Chart): HeldFinding[] {
   );
 }
 
-/** Without a stated version the proof is made for the newest one, so what that alone rejects is refused too. */
+/**
+ * Lists the reasons why the API server would reject the input. If the user gave no Kubernetes version, the program is
+ * verified against the newest one, so input that only the newest version rejects is listed too.
+ */
 function rejections(objects: readonly Json[], target: Target): string[] {
   const everywhere = rejectionsOf(objects, target).map(rejectionLine);
   if (everywhere.length > 0 || target.older === undefined) return everywhere;

@@ -2,7 +2,10 @@ import { isSame } from '../diff/engine/differences';
 import { isLive, lastApplied } from '../diff/engine/kept';
 import { Json, map } from '../model/values/json';
 
-/** What the API server fills into the spec of the other kinds that run pods. `npm run test:all -- adopt -- styles` holds it against a real one. */
+/**
+ * The defaults that the API server adds to the spec of workloads other than StatefulSets.
+ * `npm run test:all -- adopt -- styles` compares them with a real API server.
+ */
 const DEFAULTS: Readonly<Record<string, Json>> = {
   Deployment: {
     revisionHistoryLimit: 10,
@@ -23,13 +26,16 @@ const DEFAULTS: Readonly<Record<string, Json>> = {
   },
 };
 
-/** Filled in only if both are missing: either one alone means something else. */
+/** These two fields of a Job count as defaults only together: setting just one has a different meaning. */
 const SINGLE_RUN = { completions: 1, parallelism: 1 };
 
-/** With them, the API server refuses to create the Job again. */
+/** Labels that the API server adds to a Job. It refuses to create the Job again from a manifest that has them. */
 const JOB_LABELS = ['controller-uid', 'job-name', 'batch.kubernetes.io/controller-uid', 'batch.kubernetes.io/job-name'];
 
-/** The fields of a spec that the server has filled in. What the last apply held is not among them: the next one would try to remove it. */
+/**
+ * The fields of a live object's spec that the API server has defaulted. Fields of the last applied configuration are
+ * excluded: if the code left them out, the next apply would try to remove them.
+ */
 export function filledFields(object: Json): string[] {
   if (!isLive(object)) return [];
   const spec = map(object.spec);
@@ -42,7 +48,7 @@ export function filledFields(object: Json): string[] {
   return filledLabels(object).length > 0 ? [...filled, 'selector'] : filled;
 }
 
-/** The labels that the server has given to an object and to its pod template. */
+/** The keys of the labels that the API server has added to an object and its pod template. */
 export function filledLabels(object: Json): string[] {
   return object.apiVersion === 'batch/v1' && object.kind === 'Job' && isLive(object) && !object.spec?.manualSelector
     ? JOB_LABELS

@@ -11,7 +11,7 @@ const EDIT_FIRST =
 
 const IMMUTABLE = /^(metadata\.name|spec\.(selector|serviceName|podManagementPolicy|volumeClaimTemplates))/;
 
-/** Rules whose cure is in another field than the one that they report. */
+/** Rules whose fix changes a different field than the one that they report, with the impact of that fix. */
 const CURED_ELSEWHERE = new Map<string, string>([
   ['data-path-ephemeral', NEW_SET],
   ['stateful-without-storage', NEW_SET],
@@ -23,7 +23,7 @@ const CURED_ELSEWHERE = new Map<string, string>([
   ['unknown-field', MAYBE_RESTART],
 ]);
 
-/** What it does to the running pods to fix a finding. */
+/** Describes how fixing a finding affects the running pods. */
 export function costOfCure({ ruleId, kind, path }: Finding): string {
   const known = CURED_ELSEWHERE.get(ruleId);
   if (known) return known;

@@ -28,8 +28,8 @@ const STRATEGY_DEFAULTS = {
 };
 
 /**
- * What a person would declare of an object: no status, and nothing that the server fills in. A file and its dump give the same, and two objects
- * with the same essentials are stored alike.
+ * Strips an object of its status and of everything that the API server fills in. A manifest and its live copy from
+ * `kubectl get` give the same result, and two objects with the same result are stored identically.
  */
 export function essentials(object: Json): Json {
   const { apiVersion, kind, metadata: _, status: __, ...body } = withoutNulls(object);
@@ -59,7 +59,7 @@ function metadataOf(object: Json): Json {
   });
 }
 
-/** Undefined for a kind whose defaults are not known. */
+/** The spec without the API server's defaults; undefined for a kind whose defaults are not known. */
 function specOf(object: Json): Json {
   switch (`${object.apiVersion}/${object.kind}`) {
     case 'apps/v1/StatefulSet':
@@ -88,7 +88,7 @@ function jobTemplate(given: Json): Json {
   return compact({ metadata: omit(metadata, []), spec: { ...spec, template: podTemplate(given?.spec?.template, []) } });
 }
 
-/** The server fills in every pod template as it does that of a set. */
+/** Strips the defaults from a pod template. They are the same for every kind, so this reuses the StatefulSet code. */
 function podTemplate(given: Json, serverLabels: readonly string[]): Json {
   const { metadata, spec } = setSpec({
     apiVersion: 'apps/v1',
@@ -103,7 +103,7 @@ function setSpec(set: Json): Json {
   const declared = list(set.spec?.volumeClaimTemplates);
   return compact({
     ...spec,
-    // Absent is not the same as 1: an apply then keeps the number of pods that runs.
+    // Do not default to 1: without `replicas`, an apply keeps the current number of pods.
     replicas: set.spec?.replicas ?? undefined,
     updateStrategy: withoutStrategyDefaults(spec.updateStrategy),
     persistentVolumeClaimRetentionPolicy: withoutStrategyDefaults(spec.persistentVolumeClaimRetentionPolicy),
@@ -111,7 +111,7 @@ function setSpec(set: Json): Json {
   });
 }
 
-/** All metadata of a claim template is immutable, and its sizes keep their units. */
+/** Keeps all metadata of a volume claim template, because it is immutable, and keeps sizes in their original units. */
 function claimTemplate({ metadata, spec }: Json, declared: Json): Json {
   const sizes = (bound: string) =>
     Object.fromEntries(
@@ -161,19 +161,19 @@ function withoutDefaults(filled: Json, type: string): Json {
 
 function isDefault(filled: Json, type: string, key: string): boolean {
   if (type === 'ResourceFieldSelector') return key === 'divisor' && filled.divisor === '0';
-  // A volume without a source is an emptyDir, but nobody writes it so.
+  // Keep `emptyDir: {}`. It is the default source of a volume, but people always write it out.
   if (DEFAULTS[type] === undefined || type === 'Volume') return false;
   const { [key]: value, ...others } = filled;
   DEFAULTS[type](others);
   return isSame(value, others[key]);
 }
 
-/** In a mapping of texts, the server reads null as an empty one. */
+/** Replaces null values in a string map with empty strings, as the API server does. */
 function texts(mapping: Json): Json {
   return Object.fromEntries(Object.entries(map(mapping)).map(([key, value]) => [key, value ?? '']));
 }
 
-/** A field with null says the same as none. */
+/** Removes null fields recursively, because null is equivalent to an absent field. */
 function withoutNulls(value: Json): Json {
   if (Array.isArray(value)) return value.map(withoutNulls);
   if (!isMap(value)) return value;

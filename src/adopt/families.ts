@@ -3,15 +3,15 @@ import { Sets } from '../diff/engine/sets';
 import { namespaceOf } from '../model/objects/object-set';
 import { Json, map } from '../model/values/json';
 
-/** A set with the objects that its StatefulWorkload declares. */
+/** A StatefulSet with the related objects that its StatefulWorkload declares. */
 export interface WorkloadObjects {
   readonly set: Json;
   headless?: Json;
   readonly clients: Json[];
   budget?: Json;
-  /** A budget that also covers other pods, and is declared beside the workload. */
+  /** A PodDisruptionBudget that also covers other pods. It is declared as a separate ApiObject. */
   sharedBudget?: Json;
-  /** Declared beside the workload. */
+  /** The HorizontalPodAutoscaler of the StatefulSet. It is declared as a separate ApiObject. */
   autoscaler?: Json;
 }
 
@@ -19,7 +19,10 @@ export function objectsOf({ set, headless, clients, budget }: WorkloadObjects): 
   return [set, headless, ...clients, budget].filter((object) => object !== undefined);
 }
 
-/** Gives each set the Services and the budget that serve it alone. A headless Service that several sets share goes to the first. */
+/**
+ * Groups each StatefulSet with the Services and the PodDisruptionBudget that select no other StatefulSet. A headless
+ * Service that several StatefulSets share is assigned to the first.
+ */
 export function familiesOf(objects: readonly Json[]): WorkloadObjects[] {
   const sets = new Sets(objects);
   const families = new Map<Json, WorkloadObjects>(

@@ -7,7 +7,7 @@ import { RULES, acknowledged, judge } from '../rules/engine';
 import type { Finding } from '../rules/finding';
 import type { Json, Target } from '../rules/rule';
 
-/** A finding with the key of the object that acknowledges it: its set, if it has one. */
+/** A finding with the key of the object that acknowledges it, which is the related StatefulSet if there is one. */
 export interface HeldFinding {
   readonly finding: Finding;
   readonly holder: string;
@@ -37,7 +37,7 @@ export function findingsOf(objects: readonly Json[], target: Target): HeldFindin
   return found;
 }
 
-/** What the API server would reject. */
+/** The findings for which the API server would reject an object. */
 export function rejectionsOf(objects: readonly Json[], target: Target): Finding[] {
   const secrets = new Secrets(objects);
   return judge(objects, RULES, target)
@@ -45,7 +45,7 @@ export function rejectionsOf(objects: readonly Json[], target: Target): Finding[
     .map(({ finding, object, path }) => secrets.hideInFinding(finding, { object, path }));
 }
 
-/** Adds a line to the annotation of an object. */
+/** Acknowledges a rule by adding a line to the object's ignore annotation. */
 export function acknowledge(object: Json, ruleId: string): void {
   if (acknowledged(object, ruleId)) return;
   const { annotations } = object.metadata;

@@ -8,7 +8,7 @@ export interface PatchOperation {
   readonly value?: Json;
 }
 
-/** The operations that turn what was rendered into what is wanted, in the order in which they apply. */
+/** The JSON patch operations that turn `rendered` into `wanted`, in the order in which they must be applied. */
 export function patchesBetween(rendered: Json, wanted: Json, path: FieldPath = []): PatchOperation[] {
   if (isSame(rendered, wanted)) return [];
   if (wanted === undefined) return [{ op: 'remove', path }];
@@ -23,12 +23,12 @@ export function patchesBetween(rendered: Json, wanted: Json, path: FieldPath = [
   return ofItems ?? [{ op: 'replace', path, value: wanted }];
 }
 
-/** `/spec/template/metadata/labels/app.kubernetes.io~1name`. */
+/** Formats a path as a JSON pointer, such as `/spec/template/metadata/labels/app.kubernetes.io~1name`. */
 export function pointer(path: FieldPath): string {
   return path.map((key) => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
 
-/** Inserts the items that were left out and corrects the others; undefined if the order differs too. */
+/** Patches that insert missing list items and correct the others; undefined if items must be moved or removed. */
 function itemPatches(
   rendered: readonly Json[],
   wanted: readonly Json[],

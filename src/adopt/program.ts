@@ -7,11 +7,14 @@ import { format } from './code/format';
 /** A statement at the top level of the program. */
 export interface TopLevelStatement {
   readonly code: Code;
-  /** What makes JavaScript of it. Each text first occurs in its signature, before any text of the input. */
+  /**
+   * String replacements that turn the statement into JavaScript. Only the first match is replaced, which is always in
+   * the signature and never in a string from the input.
+   */
   readonly toJavaScript?: ReadonlyArray<readonly [typed: string, plain: string]>;
 }
 
-/** The packages that a program imports, which differ between the two lines of cdk8s-plus. */
+/** The packages that the program imports. Their names depend on which cdk8s-plus package is used. */
 export interface Packages {
   readonly library: string;
   readonly plus: string;
@@ -50,7 +53,7 @@ export class Program {
     return `${format(joined(imports, '\n').text)}\n${body.text}`;
   }
 
-  /** Constructs the chart in an app of its own. Nothing is written. */
+  /** Runs the program to construct its chart in a new App. Writes no files. */
   run(): cdk8s.Chart {
     const statements = this.parts.map(({ code: { text }, toJavaScript = [] }) =>
       toJavaScript.reduce((rest, [typed, plain]) => rest.replace(typed, plain), text),

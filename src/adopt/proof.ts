@@ -6,14 +6,15 @@ import { IGNORE_ANNOTATION, REPLICAS_ANNOTATION } from '../model/identity/labels
 import { Json, formatPath } from '../model/values/json';
 import { compact } from '../workload/renderers/json';
 
-/** What a rendered object lacks to be stored like the original. The annotations that the library writes for its rules do not count. */
+/** The patches that make a rendered object equivalent to the original, ignoring this library's own annotations. */
 export function missingFrom(rendered: Json, original: Json): PatchOperation[] {
   return patchesBetween(comparable(rendered), comparable(original));
 }
 
 /**
- * Why applying the rendering would change what runs; empty if it would not. It compares as `diff` does, and then every field of every object,
- * since `diff` looks at a few kinds only. Fields are named without their values, which may be passwords.
+ * Lists how applying the rendered manifests would change the original objects; empty if it would not. Runs `diff` first
+ * and then compares every field, because `diff` covers only a few kinds. Values are not printed, because they may be
+ * passwords.
  */
 export function disproofs(originals: readonly Json[], rendered: readonly Json[], minor: number): string[] {
   const effects = compare(originals, rendered, { minor }).changes.filter(

@@ -4,11 +4,11 @@ import { Sets } from '../diff/engine/sets';
 import { namespaceOf } from '../model/objects/object-set';
 import { Json, list, map } from '../model/values/json';
 
-/** The objects of the input, by what becomes of them. */
+/** The input objects, split into those to adopt (`kept`) and those to leave out. */
 export interface Selection {
   readonly kept: Json[];
   readonly secrets: Json[];
-  /** Made by the cluster or a controller, which goes on looking after them. */
+  /** Objects that the cluster or a controller created and still manages. */
   readonly generated: Json[];
   /** Hooks that Helm does not run at an install or upgrade. An apply would start them, and some delete data. */
   readonly hooks: Json[];
@@ -39,7 +39,7 @@ export function select(objects: readonly Json[]): Selection {
   return selection;
 }
 
-/** Operators have kinds of the same name in groups of their own. */
+/** Checks the API group too, because some operators define their own kind named StatefulSet. */
 export function isStatefulSet({ apiVersion, kind }: Json): boolean {
   return kind === 'StatefulSet' && String(apiVersion).startsWith('apps/');
 }
@@ -48,17 +48,17 @@ export function keyOf(object: Json): string {
   return JSON.stringify([object.apiVersion, object.kind, namespaceOf(object), object.metadata?.name]);
 }
 
-/** `StatefulSet prod/db`. */
+/** Names an object for messages, for example `StatefulSet prod/db`. */
 export function titleOf(object: Json): string {
   return `${object.kind} ${[namespaceOf(object), object.metadata?.name].filter(Boolean).join('/')}`.trim();
 }
 
-/** `prod/db`. */
+/** The namespace and name of an object, for example `prod/db`. */
 export function nameOf(object: Json): string {
   return `${namespaceOf(object)}/${object.metadata?.name}`;
 }
 
-/** The name of the set that an autoscaler scales, as `nameOf()` gives it. */
+/** The `namespace/name` of the StatefulSet that a HorizontalPodAutoscaler scales; undefined for other objects. */
 export function scaledBy(object: Json): string | undefined {
   const { kind, name } = map(object.spec?.scaleTargetRef);
   return object.kind === 'HorizontalPodAutoscaler' && kind === 'StatefulSet'
@@ -66,7 +66,10 @@ export function scaledBy(object: Json): string | undefined {
     : undefined;
 }
 
-/** Whether a running set has `replicas` that its last apply did not hold. Only then does an apply without them keep the pods. */
+/**
+ * Whether a live StatefulSet has `replicas` although its last applied configuration does not. Only in that case does
+ * applying a manifest without `replicas` keep the number of pods.
+ */
 export function hasForeignReplicas(object: Json): boolean {
   if (!isStatefulSet(object) || !isLive(object) || object.spec?.replicas === undefined) return false;
   const applied = lastApplied(object);
@@ -77,7 +80,10 @@ function withoutReplicas({ spec: { replicas: _, ...spec }, ...set }: Json): Json
   return { ...set, spec };
 }
 
-/** Charts often leave the namespace of a Service or budget to `helm install -n`. It can only be that of its set. */
+/**
+ * Gives a Service or PodDisruptionBudget without a namespace the namespace of its StatefulSet. Helm charts often leave
+ * it to `helm install -n`.
+ */
 function besideItsSet(object: Json, sets: Sets): Json {
   if (namespaceOf(object) !== '' || !['Service', 'PodDisruptionBudget'].includes(object.kind)) return object;
   const namespace = sets.of(object)?.metadata?.namespace;

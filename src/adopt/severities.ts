@@ -3,14 +3,14 @@ import { RULES, judge } from '../rules/engine';
 import type { Finding } from '../rules/finding';
 import type { Json, Severity, Target } from '../rules/rule';
 
-/** Stands in for the severity of a finding about the program, which `check` does not report for the manifests. */
+/** Shown instead of a severity for a finding that a synth reports about the code, but `check` does not report. */
 export const ONLY_AT_SYNTH = 'only at synth';
 
 /**
- * Gives findings the severity that `check` reports for the same input. A synth is stricter about some rules, since a declaration
- * chooses what a chart only leaves behind.
+ * Gives findings the severity that `check` reports for the same input. A synth is stricter about some rules, because a
+ * setting in code is a choice, while in a Helm chart it may be a leftover.
  *
- * @param configured the severities of the settings file, by rule
+ * @param configured the severities from the settings file, by rule id
  */
 export function withSeverityOfCheck(
   findings: readonly Finding[],
@@ -34,7 +34,10 @@ export function withSeverityOfCheck(
   });
 }
 
-/** From the most exact to the least: a declaration reports a prop, where `check` reports a field that may be in another object. */
+/**
+ * Keys for matching a finding of the synth with one of `check`, the most specific first. Looser keys are needed because
+ * the synth reports a prop, while `check` reports a field that may be in another object.
+ */
 function keysOf({ ruleId, kind, namespace, name, path }: Finding): string[] {
   return [
     `${ruleId} ${kind} ${namespace}/${name} ${path}`,

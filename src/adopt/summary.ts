@@ -17,7 +17,7 @@ import { logged, oneLine } from '../text/printable';
 const MANAGED_BY = 'app.kubernetes.io/managed-by';
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
-/** What was proved, what needs attention before the apply, and what to improve afterwards. */
+/** The report of `adopt`: what was verified, what needs attention before applying, and what to improve afterwards. */
 export function summaryOf(adoption: Adoption): string {
   const sections = [verdict(adoption), ...warnings(adoption), ...nextSteps(adoption.findings)].filter(
     (lines) => lines.length > 0,

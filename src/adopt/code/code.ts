@@ -1,9 +1,12 @@
 import { stringLiteral } from './strings';
 import { oneLine } from '../../text/printable';
 
-/** A piece of the program. Values of the input become code through `literal()` and `comment()` alone, so they never run. */
+/**
+ * A fragment of generated code. Input values only enter through `literal()` and `comment()`, which escape them, so they
+ * are never executed.
+ */
 export class Code {
-  /** @param uses the identifiers in it, which decide what is imported and which results need a variable */
+  /** @param uses the identifiers in `text`; they decide what is imported and which results need a variable */
   constructor(
     readonly text: string,
     readonly uses: ReadonlySet<string> = new Set(),
@@ -12,15 +15,15 @@ export class Code {
 
 const IDENTIFIERS = /(?<![.\w])[A-Za-z_]\w*/g;
 const PLAIN_KEY = /^[A-Za-z_]\w*$/;
-/** A list or mapping longer than this gets a line for each entry. The formatter keeps that choice, and does the rest. */
+/** A list or object with more characters than this gets one line per entry. The formatter keeps those line breaks. */
 const SHORT = 84;
 
-/** Code that we wrote ourselves, never a text of the input. */
+/** Wraps trusted source code without escaping it. Never pass a string from the input. */
 export function source(text: string): Code {
   return new Code(text, new Set(text.match(IDENTIFIERS)));
 }
 
-/** Tag for templates of code: each `${value}` is written as a literal, unless it is code already. */
+/** Template tag that builds code: each `${value}` is written as a literal, unless it is already a `Code`. */
 export function code(parts: TemplateStringsArray, ...values: unknown[]): Code {
   return joined(
     parts.flatMap((part, i) => (i < values.length ? [source(part), literal(values[i])] : source(part))),
@@ -40,7 +43,7 @@ export function paragraphs(groups: ReadonlyArray<readonly Code[]>): Code {
   );
 }
 
-/** JSON as code. It may contain code; keys without a value are left out. */
+/** Writes a JSON value as a literal. Nested `Code` is kept as it is, and undefined properties are left out. */
 export function literal(value: unknown): Code {
   if (value instanceof Code) return value;
   if (typeof value === 'string') return new Code(stringLiteral(value));
@@ -49,12 +52,12 @@ export function literal(value: unknown): Code {
   return new Code(String(value));
 }
 
-/** `{ ...base, more }`. */
+/** Generates the object literal `{ ...base, key: value }`, with the properties of `more`. */
 export function extended(base: Code, more: object): Code {
   return bracketed('{', [code`...${base}`, ...properties(more)], '}');
 }
 
-/** A call without the undefined arguments at its end. */
+/** Generates a function call, leaving out trailing undefined arguments. */
 export function call(callee: Code, ...args: unknown[]): Code {
   while (args.length > 0 && args.at(-1) === undefined) args.pop();
   return code`${callee}(${joined(args.map(literal), ', ')})`;
@@ -63,7 +66,7 @@ export function call(callee: Code, ...args: unknown[]): Code {
 /** Line comments, wrapped between words. */
 export function comment(text: string): Code {
   const lines = oneLine(text).match(/\S.{0,108}(?= |$)|\S+/g) ?? [];
-  // The compiler and the formatter obey comments that contain these words.
+  // Break up `@ts-` and `dprint-`, which the compiler and the formatter would read as directives.
   return new Code(lines.map((line) => `// ${line.replace(/(@ts|dprint)-/g, '$1 ')}`).join('\n'));
 }
 
@@ -86,7 +89,7 @@ function properties(object: object): Code[] {
 }
 
 function propertyName(key: string): Code {
-  // Written plainly, the first sets the prototype, and a template is no key.
+  // Use a computed key: a plain `__proto__` key would set the prototype, and a template literal is not a valid key.
   if (key === '__proto__' || key.includes('\n')) return code`[${key}]`;
   return PLAIN_KEY.test(key) ? new Code(key) : literal(key);
 }

@@ -4,7 +4,7 @@ import { getPath } from '@dprint/typescript';
 
 let formatter: Formatter | undefined;
 
-/** Lays TypeScript out in the style of an app of `cdk8s init`. */
+/** Formats TypeScript in the style of the apps that `cdk8s init` creates. */
 export function format(text: string): string {
   if (formatter === undefined) {
     formatter = createFromBuffer(readFileSync(getPath()));

@@ -1,16 +1,16 @@
-/** Words of the language, and what every program declares. */
+/** Reserved words of JavaScript, and identifiers that the generated program uses for other purposes. */
 const RESERVED = new Set(
   `arguments async await break case catch class const continue debugger default delete do else enum eval export exports extends false
   finally for function if implements import in instanceof interface let module new null package private protected public require return static super switch
   this throw true try typeof undefined var void while with yield app chart id kplus scope volume`.split(/\s+/),
 );
 
-/** Hands out each name once. */
+/** Allocates unique names for variables and construct ids. */
 export class VariableNames {
-  /** How often each was asked for. */
+  /** How often each name has been requested. */
   private readonly taken = new Map<string, number>();
 
-  /** The first of the names that is free; otherwise the last one with a number. */
+  /** Reserves the first name that is free. If all are taken, appends a number to the last one. */
   take(...wishes: string[]): string {
     const wish = wishes.find((name) => !this.taken.has(name)) ?? wishes.at(-1)!;
     const count = (this.taken.get(wish) ?? 0) + 1;
@@ -18,7 +18,7 @@ export class VariableNames {
     return count === 1 ? wish : this.take(`${wish}${count}`);
   }
 
-  /** A variable called after a name, such as `redis`; if that is not possible, with its kind: `redisContainer`. */
+  /** Reserves a variable name such as `redis`. If that is taken or invalid, adds the kind: `redisContainer`. */
   variable(name: string, kind: string): string {
     const wishes = [name, withKind(name, kind)]
       .map(camelCase)
@@ -27,7 +27,7 @@ export class VariableNames {
   }
 }
 
-/** `config volume` for both `config` and `config-volume`. */
+/** Appends the kind unless the name ends with it: `config` becomes `config volume`, `config-volume` is unchanged. */
 export function withKind(name: string, kind: string): string {
   return words(name).join('').endsWith(words(kind).join('')) ? name : `${name} ${kind}`;
 }

@@ -1,12 +1,12 @@
-/** Control and invisible characters, odd spaces and halves of surrogate pairs: editors and compilers do not leave them alone. */
+/** Characters that editors or compilers may alter: control and invisible ones, unusual spaces and lone surrogates. */
 const UNPRINTABLE = /(?![ \t\n])[\p{C}\p{Z}]/gu;
 
-/** Whether a text is easier to read on several lines. */
+/** Whether a string has a line break other than at its start or end. */
 export function isMultiline(text: string): boolean {
   return text.trim().includes('\n');
 }
 
-/** A text as a string of TypeScript. */
+/** Writes a string as a TypeScript string literal. */
 export function stringLiteral(text: string): string {
   if (isMultiline(text)) return templateLiteral([text], []);
   const quote = text.includes("'") && !text.includes('"') ? '"' : "'";
@@ -18,18 +18,18 @@ export function stringLiteral(text: string): string {
   return `${quote}${escaped.replace(UNPRINTABLE, escapeCharacter)}${quote}`;
 }
 
-/** A template of texts with an expression between each two of them. */
+/** Writes a template literal that alternates between `texts` and `expressions`. */
 export function templateLiteral(texts: readonly string[], expressions: readonly string[]): string {
   const body = texts
     .map((text, i) => escapeInTemplate(text) + (i < expressions.length ? `\${${expressions[i]}}` : ''))
     .join('');
-  // After a backslash, the first line starts at the margin like the others.
+  // A multi-line literal starts with an escaped newline, so that its first line is aligned with the others.
   return isMultiline(body) ? `\`\\\n${body}\`` : `\`${body.replaceAll('\n', '\\n')}\``;
 }
 
 function escapeInTemplate(text: string): string {
   const escaped = text.replace(/[\\`]|\$\{/g, '\\$&').replace(UNPRINTABLE, escapeCharacter);
-  // An editor that trims the ends of lines would restart the pods.
+  // Escape trailing whitespace. If an editor trimmed it, the pod template would change and the pods would restart.
   return escaped.replaceAll(' \n', '\\x20\n').replaceAll('\t\n', '\\t\n');
 }
 

@@ -4,7 +4,9 @@ import type { Finding } from '../../rules/finding';
 import { Code, call, code, comment, joined, source } from '../code/code';
 import { PatchOperation, pointer } from '../patches';
 
-/** What a first rendering shows to be needed, by object. */
+/**
+ * The JSON patches and the findings to acknowledge for each object, as collected by the earlier passes of `adopt()`.
+ */
 export interface Amendments {
   readonly patches: ReadonlyMap<Json, readonly PatchOperation[]>;
   readonly findings: ReadonlyMap<Json, readonly Finding[]>;
@@ -12,7 +14,7 @@ export interface Amendments {
 
 export const ADOPTED = 'already so when adopted';
 
-/** Why a field that has a prop can still need a patch, by the end of its path. */
+/** Explanations of why a field needs a JSON patch although it has a prop, matched against the path of the patch. */
 const REASONS: ReadonlyArray<readonly [path: RegExp, reason: string]> = [
   [/^\/spec\/replicas$/, 'Without replicas, applying the manifest keeps the current number of pods.'],
   [/^\/spec\/serviceName$/, 'The StatefulSet was created without a serviceName, which cannot be added later.'],
@@ -34,7 +36,7 @@ const REASONS: ReadonlyArray<readonly [path: RegExp, reason: string]> = [
   [/Probe$|\/lifecycle(\/\w+)?$/, 'cdk8s-plus cannot express this action.'],
 ];
 
-/** Patches an object, with a comment on why. */
+/** Generates an `addJsonPatch()` call, with comments that explain why the patches are needed. */
 export function declarePatches(target: Code, patches: readonly PatchOperation[] = []): Code[] {
   if (patches.length === 0) return [];
   const lines = patches.flatMap((patch, i) => {

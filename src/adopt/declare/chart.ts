@@ -9,10 +9,13 @@ import { VariableNames, camelCase, kebabCase, withKind } from '../code/names';
 import { WorkloadObjects, objectsOf } from '../families';
 import type { TopLevelStatement } from '../program';
 
-/** What the user has said about the cluster. */
+/** The Kubernetes version and cluster domain that the user specified. */
 export type Cluster = Pick<ChartContext, 'kubernetesVersion' | 'clusterDomain'>;
 
-/** Declares all objects in the class MyChart. A single set stands in its constructor; of several, each gets a function. */
+/**
+ * Generates the class MyChart with all objects. A single StatefulSet is declared in the constructor; if there are
+ * several, each gets its own function.
+ */
 export function declareChart(
   objects: readonly Json[],
   families: readonly WorkloadObjects[],

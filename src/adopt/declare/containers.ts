@@ -4,7 +4,7 @@ import { Json, list, map } from '../../model/values/json';
 import { compact } from '../../workload/renderers/json';
 import { Code, call, code } from '../code/code';
 
-/** Keys that an object of JavaScript moves to the front, or treats specially. */
+/** Names that cannot be keys of `envVariables`: JavaScript reorders numeric keys and treats `__proto__` specially. */
 const UNFIT_KEY = /^(\d+|__proto__)$/;
 
 /** Declares a container with its mounts. */
@@ -36,7 +36,7 @@ export function declareContainer(
   return uses.length === 0 ? [added] : [code`const ${variable} = ${added}`, ...uses];
 }
 
-/** Without a second port of the same number and protocol, which cdk8s-plus refuses. */
+/** The ports of a container, without repeats of the same number and protocol, which cdk8s-plus rejects. */
 export function portsOf(container: Json): Json[] {
   const ports = list(container.ports);
   return ports.filter(

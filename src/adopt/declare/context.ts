@@ -8,18 +8,18 @@ import { omit } from '../essentials';
 
 export type StringLabels = Readonly<Record<string, string>>;
 
-/** What all declarations of one program share. */
+/** State shared by all declarations in one generated program. */
 export interface ChartContext {
-  /** The chart, as the declaration of a set refers to it. */
+  /** The expression that refers to the chart in the generated code: `this` or `chart`. */
   readonly chart: Code;
-  /** Set on the chart if all objects have it. */
+  /** The namespace of the chart, if all objects are in the same one. */
   readonly namespace?: string;
   readonly kubernetesVersion?: string;
   readonly clusterDomain?: string;
   readonly ids: VariableNames;
   /** Names at the top level of the file. */
   readonly globals: VariableNames;
-  /** The constant of each script, by its text. */
+  /** Maps the text of each multi-line script to the constant that holds it. */
   readonly scripts: Map<string, Code>;
 }
 
@@ -29,14 +29,14 @@ const IMPORTERS = {
   Claim: code`kplus.PersistentVolumeClaim.fromClaimName`,
 };
 
-/** The variables in the declaration of one set, with the statements that define them. */
+/** Tracks the variables in the generated code for one StatefulSet, and the statements that define them. */
 export class SetContext {
   readonly workload: Code;
-  /** At the top level of the file. */
+  /** Constants for multi-line scripts, declared at the top level of the file. */
   readonly scripts: Code[] = [];
-  /** Before the workload. */
+  /** Constants for shared labels, declared before the workload. */
   readonly constants: Code[] = [];
-  /** After it: what the pods refer to by name. */
+  /** Variables for the Secrets, ConfigMaps and PVCs that the pods refer to, declared after the workload. */
   readonly references: Code[] = [];
   private readonly variables = new VariableNames();
   private readonly ids = new VariableNames();
@@ -58,18 +58,18 @@ export class SetContext {
     return source(this.variables.variable(name, kind));
   }
 
-  /** An id for a construct below the workload. */
+  /** Reserves a unique construct id for a child of the workload. */
   id(name: string): string {
     return this.ids.take(kebabCase(name));
   }
 
-  /** `tls secret` for the Secret `db-tls` of the set `db`. */
+  /** Drops the StatefulSet's name and adds the kind: Secret `db-tls` of StatefulSet `db` becomes `tls Secret`. */
   shortName(name: string, kind: string): string {
     const prefix = `${this.set.metadata.name}-`;
     return withKind(`${name}-`.startsWith(prefix) ? name.slice(prefix.length) : name, kind);
   }
 
-  /** The variable of an object that the pods refer to by its name. */
+  /** Returns the variable for a Secret, ConfigMap or PVC that the pods refer to, and declares it on first use. */
   reference(kind: keyof typeof IMPORTERS, name = ''): Code {
     const key = `${kind}/${name}`;
     if (!this.referred.has(key)) {
@@ -81,7 +81,7 @@ export class SetContext {
     return this.referred.get(key)!;
   }
 
-  /** A text of a container. One of several lines becomes a constant of this name, so that the container stays short. */
+  /** Generates a string in a container. A multi-line one moves to a constant, to keep the container short. */
   text(value: string, name: string): Code {
     const written = this.members.inText(value);
     if (!isMultiline(value) || written.uses.size > 0) return written;
@@ -100,7 +100,7 @@ export class SetContext {
     this.labelGroups.unshift({ labels, variable });
   }
 
-  /** Labels, by the largest constant that they contain. */
+  /** Generates a label map, reusing the largest constant from `shareLabels()` that is a subset of it. */
   labels(labels: StringLabels | undefined): Code | undefined {
     if (labels === undefined) return undefined;
     const group = this.labelGroups.find((known) => contains(labels, known.labels));

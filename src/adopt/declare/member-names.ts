@@ -3,17 +3,17 @@ import { Json, isMap } from '../../model/values/json';
 import { Code, code, joined, literal } from '../code/code';
 import { templateLiteral } from '../code/strings';
 
-/** Without a dot at its end, which stays text. */
+/** Matches a host name, excluding any trailing dot. */
 const HOST = /[\w-]+(\.[\w-]+)*/g;
 const MEMBER = /^([^.]+)-(\d+)\.[^.]+\.([^.]+)\./;
 
-/** Writes the full names of members as calls of `fqdn()`, where that gives the same text. */
+/** Replaces the DNS names of pods in strings with `fqdn()` calls, where the call returns exactly the same name. */
 export class MemberNames {
   private readonly sets = new Map<string, { readonly set: Json; readonly variable: Code }>();
 
   constructor(private readonly domain: string) {}
 
-  /** From here on, the program knows a set by this variable. */
+  /** Registers a StatefulSet and the variable that holds its workload in the generated code. */
   add(set: Json, variable: Code): void {
     const { name, namespace = 'default' } = set.metadata;
     this.sets.set(`${namespace}/${name}`, { set, variable });

@@ -4,7 +4,7 @@ import { type Json, list } from '../../model/values/json';
 import { compact } from '../../workload/renderers/json';
 import { type Code, call, code } from '../code/code';
 
-/** A projected volume; undefined if the types cannot express one of its sources. */
+/** Generates a projected volume; undefined if `ProjectedSource` cannot express one of its sources. */
 export function projectedVolume(
   name: string,
   { sources, defaultMode }: Json,

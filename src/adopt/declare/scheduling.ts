@@ -52,7 +52,7 @@ export function declareScheduling(context: SetContext): Code[] {
   return statements;
 }
 
-/** The prop `spread`. */
+/** Generates the `spread` prop from the topology spread constraints. */
 export function spreadOf(context: SetContext): Code | undefined {
   const { selector, template } = context.set.spec;
   const constraints = each(

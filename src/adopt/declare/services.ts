@@ -6,7 +6,7 @@ import { Json, list } from '../../model/values/json';
 import { compact } from '../../workload/renderers/json';
 import { ServicePort, publishedPorts } from '../../workload/renderers/service';
 
-/** The prop `headlessService`. */
+/** Generates the `headlessService` prop. */
 export function headlessOptions(service: Json, commonLabels: StringLabels, context: SetContext): object | undefined {
   const {
     metadata,
@@ -50,7 +50,7 @@ function sharedOptions({ metadata, spec }: Json, commonLabels: StringLabels, con
   };
 }
 
-/** By the names of container ports, where that renders the same. */
+/** Lists a Service's ports by container port name if that renders the same ports, and otherwise in full. */
 function clientPorts(service: Json, set: Json): object {
   const ports = list(service.spec.ports);
   const published = containerPorts(set).map((port) => asPublished(port, port.targetable ? port.name : undefined));

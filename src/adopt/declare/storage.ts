@@ -8,11 +8,11 @@ import { Code, call, code, comment } from '../code/code';
 
 export interface Storage {
   readonly statements: Code[];
-  /** What containers mount, by the name of the claim template or volume. */
+  /** The variables to pass to `mount()`, by the name of the volume claim template or volume. */
   readonly variables: ReadonlyMap<string, Code>;
 }
 
-/** Declares the claim templates and the volumes of a set. */
+/** Declares the volume claim templates and the volumes of a StatefulSet. */
 export function declareStorage(context: SetContext): Storage {
   const {
     workload,
@@ -32,7 +32,7 @@ export function declareStorage(context: SetContext): Storage {
   const shadowed = new Map<string, object | undefined>(
     list(pod.volumes).map((volume) => [volume.name, shadowedVolume(volume)]),
   );
-  /** What `addVolume()` takes, in the order of the pod template. */
+  /** The argument of `addVolume()` for each volume, in the order of the pod template. */
   const volumes = new Map<string, Code>();
 
   for (const claim of list(volumeClaimTemplates)) {
@@ -74,7 +74,10 @@ export function declareStorage(context: SetContext): Storage {
   return { statements, variables };
 }
 
-/** The fewest volumes to add by hand so that the others, which follow in the order of their mounts, end up in their places. */
+/**
+ * The fewest leading volumes that need an explicit `addVolume()` to keep the original order. The remaining volumes are
+ * rendered in the order of their mounts.
+ */
 function addedFirst(volumes: readonly string[], mounted: readonly string[]): string[] {
   const follows = (rest: readonly string[]) =>
     isSame(
@@ -86,7 +89,7 @@ function addedFirst(volumes: readonly string[], mounted: readonly string[]): str
   return volumes.slice(0, count);
 }
 
-/** The option for a volume that has the name of a claim template. */
+/** The `shadowedVolume` option, for a pod volume that has the same name as a volume claim template. */
 function shadowedVolume({ persistentVolumeClaim, emptyDir }: Json): object | undefined {
   return persistentVolumeClaim ? { claimName: persistentVolumeClaim.claimName } : emptyDir && {};
 }
@@ -100,7 +103,7 @@ function claimOptions({ metadata, spec = {} }: Json, context: SetContext): objec
       ? undefined
       : each(spec.accessModes, (mode) => plusEnum('PersistentVolumeAccessMode', mode)),
     volumeMode: plusEnum('PersistentVolumeMode', spec.volumeMode),
-    // Written out: a claim template cannot be changed, so it must not follow a shared constant.
+    // A volume claim template is immutable, so its labels share no constant except that of the (immutable) selector.
     labels: isSame(metadata.labels, context.set.spec.selector.matchLabels)
       ? context.labels(metadata.labels)
       : metadata.labels,

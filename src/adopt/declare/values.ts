@@ -4,7 +4,8 @@ import { Json, map } from '../../model/values/json';
 import { compact } from '../../workload/renderers/json';
 import { Code, call, code, source } from '../code/code';
 
-// Each function returns undefined for a value that is absent, or that the types cannot express. The latter then becomes a JSON patch.
+// The functions in this file return undefined for a value that is absent, or that the props cannot express. A value
+// that cannot be expressed becomes a JSON patch later.
 
 const SIZE_UNITS: Readonly<Record<string, string>> = {
   Ki: 'kibibytes',
@@ -21,7 +22,7 @@ const OPERATORS = new Map([
   ['Lt', 'lt'],
 ]);
 
-/** A member of an enum of the installed cdk8s-plus. */
+/** Generates a reference to the member of a cdk8s-plus enum that has this value in the installed version. */
 export function plusEnum(name: keyof typeof kplus, value: unknown): Code | undefined {
   return member(`kplus.${name}`, kplus[name], value);
 }
@@ -35,7 +36,7 @@ function member(name: string, members: object | undefined, value: unknown): Code
   return found && source(`${name}.${found[0]}`);
 }
 
-/** The items that can be expressed; undefined if there is none. */
+/** Maps the items with `express` and drops undefined results. Returns undefined instead of an empty list. */
 export function each<T>(items: readonly Json[] | undefined, express: (item: Json) => T | undefined): T[] | undefined {
   const expressed = (items ?? []).map(express).filter((item) => item !== undefined);
   return expressed.length > 0 ? expressed : undefined;
@@ -48,7 +49,7 @@ export function duration(seconds: number | undefined): Code | undefined {
     : code`Duration.seconds(${seconds})`;
 }
 
-/** @param units those that the receiving prop renders without loss */
+/** Generates a `Size` if the quantity has one of `units`, the units that the receiving prop renders without loss. */
 export function binarySize(quantity: unknown, units: readonly string[]): Code | undefined {
   const [, amount, unit] = /^(\d+)(\w+)$/.exec(String(quantity)) ?? [];
   return units.includes(unit) ? call(source(`Size.${SIZE_UNITS[unit]}`), Number(amount)) : undefined;

@@ -10,13 +10,13 @@ import { Code, Commented, call, code } from '../code/code';
 import { kebabCase } from '../code/names';
 import { WorkloadObjects, objectsOf } from '../families';
 
-/** cdk8s-plus refuses more, although Kubernetes takes 32. */
+/** cdk8s-plus rejects more DNS search domains than this, although Kubernetes accepts 32. */
 const MOST_SEARCH_DOMAINS = 6;
 const FROZEN_CHECKSUM =
   'A Helm chart computed this checksum to restart the pods when their configuration changes. It is now a ' +
   'constant, so change it together with the configuration. Removing it restarts the pods.';
 
-/** The labels that all objects of a family have. */
+/** The labels that a StatefulSet shares with all of its Services and its PodDisruptionBudget. */
 export function commonLabelsOf(family: WorkloadObjects): StringLabels {
   const isCommon = ([key, value]: [string, string]) =>
     objectsOf(family).every(({ metadata }) => metadata.labels?.[key] === value);

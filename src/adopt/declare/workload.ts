@@ -10,7 +10,7 @@ import { list } from '../../model/values/json';
 import { Code, code, paragraphs } from '../code/code';
 import type { WorkloadObjects } from '../families';
 
-/** The statements that declare a set with its Services, claims and budget. */
+/** Generates the statements that declare a StatefulSet with its Services, storage and PodDisruptionBudget. */
 export function declareWorkload(family: WorkloadObjects, { patches, findings }: Amendments, context: SetContext): Code {
   const { workload, set, shared } = context;
   const { name, namespace = 'default' } = set.metadata;
