@@ -3,9 +3,9 @@ import type { Correction } from '../model/values/correction';
 import type { Subjects } from '../model/values/subjects';
 import type { Message } from '../text/message';
 
-/** A finding inside the library: its texts for people, and the same as data. */
+/** The internal form of a finding, which adds structured data to the human-readable strings. */
 export interface DetailedFinding extends Finding {
-  /** `message` in its parts. */
+  /** The structured form of `message`, which keeps the problem and its explanation apart. */
   readonly explanation?: Message;
   readonly subjects?: Subjects;
   readonly correction?: Correction;
@@ -20,7 +20,7 @@ export function messageOf(finding: DetailedFinding): Message {
   return finding.explanation ?? finding.message;
 }
 
-/** What the API returns. */
+/** Strips the internal fields from a finding, for the public API. */
 export function publicFinding({ explanation, subjects, correction, ...finding }: DetailedFinding): Finding {
   return finding;
 }

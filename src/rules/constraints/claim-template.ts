@@ -106,7 +106,7 @@ export const vctVolumeMode = constraintRule({
   ],
 });
 
-/** Volumes without a class among the objects, or a claim that picks its volume, show that `""` is intended. */
+/** Whether `storageClassName: ""` looks intended: the PVC selects its volume, or a PersistentVolume has no class. */
 function hasStaticVolumes({ parent, set }: FieldContext): boolean {
   return (
     Boolean(parent.selector || parent.volumeName) ||

@@ -57,7 +57,7 @@ export const containerImagePresent = constraintRule({
     {
       field: `${CONTAINER}.image`,
       accepts: (image) => image === image.trim(),
-      // Blanks around the name are checked in pods only, not in templates.
+      // The API server checks for whitespace around the image only in pods, not in pod templates.
       rejected: false,
       message: (image, at) => `${containerAt(at)} has the image ${shown(image)}`,
       fix: (image) => (image.trim() === '' ? 'write the image with its tag' : `write image: ${image.trim()}`),
@@ -164,7 +164,9 @@ export const quantityValid = constraintRule({
   rows: [{ field: `${CONTAINER}.resources.{requests,limits}`, anyType: true, faults: quantityFaults }],
 });
 
-/** The minor version that reads other values, which it drops unless a gate is on (ContainerRestartRules, alpha). */
+/**
+ * The minor version that drops restart policies other than Always unless the alpha gate ContainerRestartRules is on.
+ */
 const RULES_MINOR = 34;
 /** The minor version from which an init container may have every restart policy. */
 const EVERY_MINOR = 35;

@@ -6,7 +6,10 @@ import { since } from '../rule';
 
 const STRICT = /^(?!\.$|\.\.)[-._a-zA-Z][-._a-zA-Z0-9]*$/;
 const RELAXED = /^[ -<>-~]+$/;
-/** The minor version from which names may be any printable ASCII text without "=" (gate RelaxedEnvironmentVariableValidation). */
+/**
+ * The minor version from which a variable name may have any printable ASCII character except "=" (feature gate
+ * RelaxedEnvironmentVariableValidation).
+ */
 const RELAXED_MINOR = 32;
 
 export const envNameValid = constraintRule({
@@ -30,7 +33,7 @@ export const envNameValid = constraintRule({
 
 const VALUE_FROM = `${CONTAINER}.env[].valueFrom`;
 const SOURCES = ['fieldRef', 'resourceFieldRef', 'configMapKeyRef', 'secretKeyRef'];
-/** The minor version whose API server keeps a source of variables in files (gate EnvFiles). */
+/** The first minor version that supports `fileKeyRef` (feature gate EnvFiles). */
 const FILES = 35;
 
 const sourcesIn = (minor: number) => (minor < FILES ? SOURCES : [...SOURCES, 'fileKeyRef']);

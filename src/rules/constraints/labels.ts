@@ -15,7 +15,7 @@ const ofAnnotations = (annotations: unknown): Fault[] =>
 export const templateLabelsValid = constraintRule({
   id: 'template-labels-valid',
   title: 'the labels of the StatefulSet and of its pod template are valid',
-  // Of the template's fields every version checks labels and annotations, though it leaves the pod spec to 1.34 and later.
+  // Every version validates the pod template's labels, although only 1.34 and later validate its pod spec.
   source:
     'kubernetes pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForStatefulSet: ValidateLabels(template.Labels))',
   rejected: ALWAYS,
@@ -27,7 +27,7 @@ export const annotationKeysValid = constraintRule({
   id: 'annotation-keys-valid',
   title:
     'the annotations of the StatefulSet and of its pod template have valid keys, string values and at most 256 KiB in total',
-  // Of the template's fields every version checks labels and annotations, though it leaves the pod spec to 1.34 and later.
+  // Every version validates the pod template's annotations, although only 1.34 and later validate its pod spec.
   source:
     'kubernetes pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForStatefulSet: ValidateAnnotations(template.Annotations)); ' +
     'apimachinery pkg/api/validation/objectmeta.go L62 (ValidateAnnotationsSize); run of v1.28.15 and v1.36.3',

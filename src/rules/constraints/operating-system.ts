@@ -5,7 +5,11 @@ import { since } from '../rule';
 
 const hostProcessOf = (holder: Json): unknown => holder?.securityContext?.windowsOptions?.hostProcess;
 
-/** @param harmless values that the API server cannot tell from an absent field */
+/**
+ * Forbids a field in pods with this `os.name`.
+ *
+ * @param harmless matches values that the API server cannot distinguish from an absent field
+ */
 const notOn = (os: string, harmless?: (value: Json) => boolean): Pick<ValueRow, 'accepts' | 'message' | 'fix'> => ({
   accepts: (value, at) => podOf(at).os?.name !== os || harmless?.(value) === true,
   message: (_, { key }) => `${key} is set in a pod with os.name ${os}`,
@@ -34,7 +38,7 @@ export const podOsValid = constraintRule({
       field: `${CONTAINER}.securityContext.{capabilities,readOnlyRootFilesystem,privileged,allowPrivilegeEscalation}`,
       ...notOn('windows'),
     },
-    // Earlier versions drop these fields.
+    // Versions before `since` drop the following fields instead of rejecting them.
     { field: `${SECURITY_CONTEXT}.appArmorProfile`, since: 30, ...notOn('windows') },
     {
       field: `${POD}.{hostUsers,securityContext.supplementalGroupsPolicy,securityContext.seLinuxChangePolicy}`,
@@ -88,7 +92,7 @@ const DNS_DOMAIN = /^[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(\.[a-zA-Z0-9]([
 const CONTROL = /[\u0000-\u001f\u007f]/;
 const NOT_IN_USER = /["/\\:;|=,+*?<>@[\]]/;
 
-/** `user` or `domain\user`. */
+/** Whether a name is a valid Windows user name, in the form `user` or `domain\user`. */
 function isWindowsUser(name: string): boolean {
   const [user, domain, ...more] = name.split('\\').reverse();
   if (more.length > 0 || CONTROL.test(name)) return false;

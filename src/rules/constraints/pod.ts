@@ -89,7 +89,7 @@ export const templatePodValid = constraintRule({
     },
     {
       field: `${POD}.{priorityClassName,runtimeClassName,serviceAccountName,serviceAccount}`,
-      // The deprecated field only counts where the new one is empty.
+      // The deprecated `serviceAccount` is only used if `serviceAccountName` is empty.
       when: ({ key, parent }) => key !== 'serviceAccount' || !parent.serviceAccountName,
       accepts: isObjectName,
       message: (name, { key }) => `${key} ${shown(name)} is not a valid object name`,
@@ -98,7 +98,7 @@ export const templatePodValid = constraintRule({
     {
       field: `${POD}.schedulerName`,
       accepts: isObjectName,
-      // Nothing validates it: the pod waits for a scheduler of that name.
+      // The API server does not validate schedulerName: the pod waits for a scheduler of that name.
       severity: 'warning',
       rejected: false,
       message: (name) => `schedulerName is ${shown(name)}, which is an unlikely name for a scheduler`,

@@ -24,7 +24,10 @@ const keepsRunning = (at: FieldContext, minor: number) =>
 const probeAt = (at: FieldContext) => `${at.path[5]} of ${containerAt(at)}`;
 const hasNumber: OfValue<string> = (value, at) => `${probeAt(at)} has ${at.key} ${shown(value)}`;
 
-/** An invalid name that the container declares is a mistake of that port. Text without a letter is a number in quotes. */
+/**
+ * Whether a probe may use this port name. An invalid name that the container declares is reported on the port instead,
+ * unless it has no letter and so is a quoted number.
+ */
 const isProbedName = (port: string, at: FieldContext) =>
   isPortName(port) || (portNames(entryOf(at)).includes(port) && /[A-Za-z]/.test(port));
 
@@ -33,7 +36,7 @@ const PORT: Omit<ValueRow, 'field' | 'accepts' | 'fix'> = {
   when: (at, minor) => keepsRunning(at, minor) && setFields(entryOf(at)[at.path[5]], HANDLERS).length === 1,
   message: (port, at) => `${probeAt(at)} has ${port === undefined ? 'no port' : `the port ${shown(port)}`}`,
 };
-/** Zero stands for the default. */
+/** The constraint on a probe's numeric fields. Zero is valid, and selects the default. */
 const COUNT = {
   when: keepsRunning,
   accepts: isNotNegative,
@@ -98,13 +101,16 @@ export const livenessSuccessThreshold = constraintRule({
 });
 
 const HOOK = `${CONTAINER}.lifecycle.{postStart,preStop}`;
-/** The minor version whose API server keeps `sleep`. */
+/** The first minor version that supports the `sleep` handler; older ones drop it. */
 const SLEEP = 30;
 
 const hookAt = (at: FieldContext) => `${at.key} of ${containerAt(at)}`;
 const gracePeriod = (at: FieldContext) => integer(podOf(at).terminationGracePeriodSeconds) ?? 30;
 
-/** The handlers that a version keeps. The lone sleep of a preStop hook always counts: `pre-stop-within-grace` knows its replacement. */
+/**
+ * The handlers of a hook that this version does not drop. A preStop hook with only `sleep` counts in every version,
+ * because `pre-stop-within-grace` reports it and suggests a replacement.
+ */
 function handlersOf(hook: Json, { key }: FieldContext, minor: number): string[] {
   const handlers = setFields(hook, ['exec', 'httpGet', 'tcpSocket', 'sleep']);
   return minor < SLEEP && (key === 'postStart' || handlers.length > 1)

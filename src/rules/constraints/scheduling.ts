@@ -8,9 +8,12 @@ const POD_AFFINITY = `${POD}.affinity.{podAffinity,podAntiAffinity}`;
 const NODE_AFFINITY = `${POD}.affinity.nodeAffinity`;
 const NODE_EXPRESSION = `${NODE_AFFINITY}.{${REQUIRED}.nodeSelectorTerms[],${PREFERRED}[].preference}.matchExpressions[]`;
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'];
-/** The minor version whose API server keeps `matchLabelKeys` of an affinity (gate MatchLabelKeysInPodAffinity). */
+/** The first minor version that supports `matchLabelKeys` in an affinity (feature gate MatchLabelKeysInPodAffinity). */
 const LABEL_KEYS = 31;
-/** The minor version whose API server adds the values of keys to the selector (gate MatchLabelKeysInPodTopologySpreadSelectorMerge). */
+/**
+ * The first minor version that merges the `matchLabelKeys` of a spread constraint into its selector (feature gate
+ * MatchLabelKeysInPodTopologySpreadSelectorMerge).
+ */
 const MERGED = 34;
 
 const isPositive = (value: Json) => Number.isInteger(value) && value >= 1;
@@ -26,7 +29,7 @@ function keyFaults(term: Json, at: FieldContext, byNameAlone: boolean): Fault[] 
     : [];
 }
 
-/** Whether the place is in a preferred term whose fields are one level too high. */
+/** Whether the enclosing preferred term has `topologyKey` next to `weight` instead of under `podAffinityTerm`. */
 function isFlattened(at: FieldContext): boolean {
   const [, , , , affinity, terms, i] = at.path;
   const { podAffinityTerm, topologyKey } = map(podOf(at).affinity[affinity][terms][i]);

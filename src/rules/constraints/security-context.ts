@@ -3,12 +3,18 @@ import { list, shown, stated } from '../../model/values/json';
 import type { FieldContext } from '../fields/constraint';
 import { since } from '../rule';
 
-/** Minor versions whose API servers keep these fields: UserNamespacesSupport, ProcMountType; AppArmorFields. */
+/**
+ * The first minor versions that support `hostUsers` and `procMount` (feature gates UserNamespacesSupport and
+ * ProcMountType), and `appArmorProfile` (AppArmorFields).
+ */
 const USER_NAMESPACES = 33;
 const APP_ARMOR = 30;
-/** The first that was seen to refuse devices in a user namespace. */
+/** The first minor version that was observed to reject `volumeDevices` together with `hostUsers: false`. */
 const NO_DEVICES = 34;
-/** Before this version the finding is a warning, because releases of this library let such a synth pass. */
+/**
+ * Before this minor version, `volumeDevices` with `hostUsers: false` is only a warning, because earlier releases of
+ * this library accepted it.
+ */
 const NO_DEVICES_ERROR = 36;
 
 const PROFILES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
@@ -35,7 +41,7 @@ export const securityContextValid = constraintRule({
       accepts: (name, at) => podOf(at).hostIPC !== true || !OF_IPC.test(name.replaceAll('/', '.')),
       message: (name) =>
         `the kernel parameter ${name} is set together with hostIPC: true, which would change it for the node`,
-      // Older API servers leave it to the kubelet, which does not admit the pod.
+      // Older API servers accept this combination, and the kubelet then rejects the pod.
       effect: 'the pod cannot start',
       fix: 'remove one of them',
     },

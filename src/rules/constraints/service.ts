@@ -248,12 +248,12 @@ export const serviceIpFamilies = constraintRule({
   ],
 });
 
-/** The default range of API servers. */
+/** The default of the API server's --service-node-port-range. */
 const [FIRST_NODE_PORT, LAST_NODE_PORT] = [30_000, 32_767];
 
 const withoutRoot = (name: string) => name.replace(/\.$/, '');
 
-/** A construct reports a set without ports once, not for each of its peer Services. */
+/** Whether this is a peer Service of a construct without container ports. The construct reports that once itself. */
 function isPeerOfPortlessSet(at: FieldContext): boolean {
   const set = viewAt(at)?.peerOf?.set;
   return (
@@ -339,7 +339,7 @@ export const serviceTypeFields = constraintRule({
 
 const isHeadlessOfSet = (at: FieldContext) => at.parent.clusterIP === 'None' && hasAddress(at) && ofSet(at);
 
-/** A field that only means something with a virtual IP, and its default as JSON. */
+/** A constraint for a field that has no effect without a virtual IP. `neutral` is its default value, as JSON. */
 const ineffective = (field: string, neutral: string): ValueRow => ({
   field: `${SERVICE}.${field}`,
   accepts: (value) => shown(value) === neutral,

@@ -79,12 +79,12 @@ export const mountSubpathRelative = constraintRule({
 });
 
 const POD_VOLUME = `${POD}.volumes[]`;
-/** The minor version whose API server checks the reference of an image in a template. */
+/** The first minor version that validates the `reference` of an image volume in a pod template. */
 const READS_IMAGES = 37;
 
 const volumeAt = (at: FieldContext) => `volume ${shown(entryOf(at).name)}`;
 
-/** The sources that a version knows; it drops other keys unread. */
+/** The sources of a volume that this Kubernetes version knows. The API server drops other keys. */
 function sourcesOf(volume: Json, minor: number): string[] {
   const { fields } = VOLUME;
   return Object.keys(volume).filter(
@@ -92,7 +92,7 @@ function sourcesOf(volume: Json, minor: number): string[] {
   );
 }
 
-/** The ephemeral volume whose claim, `<pod>-<volume>`, has this name for a pod of the set. */
+/** Finds the ephemeral volume whose PVC (`<pod>-<volume>`) is named `claim` for one of the StatefulSet's pods. */
 function ephemeralOf(set: SetView, claim: string): string | undefined {
   if (!claim.startsWith(`${set.name}-`)) return undefined;
   for (const { ephemeral, name } of set.volumes) {
@@ -176,7 +176,7 @@ export const volumeValid = constraintRule({
   ],
 });
 
-/** The minor version whose API server keeps `recursiveReadOnly`; older ones drop it. */
+/** The first minor version that supports `recursiveReadOnly`; older ones drop it. */
 const RECURSIVE = 31;
 const isNotRecursive = (mode: string) => mode !== 'Enabled' && mode !== 'IfPossible';
 

@@ -4,7 +4,7 @@ import type { Rule } from '../rule';
 
 export const pdbCountsReady: Rule = {
   id: 'pdb-counts-ready',
-  // No warning: both fields are right as they are, and what they mean together is all there is to say.
+  // Only info: minReadySeconds and the PodDisruptionBudget are both correct; the rule explains how they interact.
   severity: 'info',
   scope: 'set',
   title: 'a StatefulSet does not rely on minReadySeconds to slow down a node drain',

@@ -17,7 +17,7 @@ export const pdbNamespace: Rule = {
       report({
         object,
         path: ['metadata', 'namespace'],
-        // An omitted namespace is chosen by whoever applies, and may be the other one.
+        // An omitted namespace is chosen at apply time, so the two objects may still end up in the same one.
         severity: (namespace === '' || set.namespace === '') && !isDeclared(set) ? 'warning' : 'error',
         message: causing(
           `the PodDisruptionBudget is in ${where(namespace)}, but the pods of StatefulSet ${shown(set.name)}, which it is meant to select, are in ${where(set.namespace)}`,

@@ -11,7 +11,7 @@ export const pdbNotForRollouts: Rule = {
   source: 'kubernetes#89820, kubernetes#91808, kubernetes#58146',
   all: (all, report) => {
     for (const { object, sets, others } of budgetViews(all)) {
-      // A set that is rendered twice counts once.
+      // Count by name, so that a duplicated StatefulSet counts once.
       if (new Set(sets.map(({ name }) => name)).size < 2 || others.length > 0) continue;
       if (sets.every(({ spec }) => spec.updateStrategy?.type === 'OnDelete')) continue;
       const more = sets.length > 3 ? ` and ${sets.length - 3} more` : '';

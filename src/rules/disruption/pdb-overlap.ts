@@ -20,7 +20,7 @@ export const pdbOverlap: Rule = {
         else bySet.set(set, [budget]);
       }
     }
-    // Of two sets with one name, which is a finding of its own, the second has nothing to add.
+    // Report each StatefulSet name once. Duplicate StatefulSets get a separate finding.
     const reported = new Set<string>();
     for (const [set, budgets] of bySet) {
       const key = `${set.namespace}/${set.name}`;

@@ -31,7 +31,7 @@ export const pdbPercentRounding: Rule = {
   },
 };
 
-/** More than half of the pods is a majority at any size, which no fixed number is. */
+/** Whether minAvailable is above 50%. Unlike a fixed number, that keeps a majority at any number of replicas. */
 function isMajority(minAvailable: unknown): boolean {
   return typeof minAvailable === 'string' && parseInt(minAvailable, 10) > 50;
 }

@@ -22,7 +22,7 @@ export const pdbPresent: Rule = {
       report({
         object: set.object,
         path: ['spec', 'replicas'],
-        // No other pod does the part of one that is evicted, or knows what it knew.
+        // Only info on a local cluster, or if no other pod could take over the work or the data of an evicted one.
         severity: splitsWork(set) || beginsEmpty(set) || isForLocalCluster(set) ? 'info' : undefined,
         message: causing(
           `no PodDisruptionBudget selects the ${replicas} pods`,

@@ -22,7 +22,7 @@ export const pdbQuorum: Rule = {
       report({
         object: budget.object,
         path: verdict.path,
-        // What the image and its settings tell is less certain than a declaration.
+        // An error needs a declared quorum. One that is inferred from the image and its settings is less certain.
         severity: set.quorum && allowed > tolerated(fewest(set)) ? 'error' : 'warning',
         message: causing(
           `${verdict.written}: ${allowed} of ${pods} pods may be evicted at once, but the ${members} ${members < fewest(set) ? 'voters' : 'members'} of StatefulSet ${shown(set.name)} need ${majority(members)} for a majority`,

@@ -7,7 +7,7 @@ import { causing } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Json, Rule } from '../rule';
 
-/** How many sets are compared with one selector. */
+/** The maximum number of StatefulSets to search for the closest match to a selector. */
 const COMPARED = 20;
 
 export const pdbSelectorMatches: Rule = {
@@ -34,19 +34,19 @@ export const pdbSelectorMatches: Rule = {
       ) {
         continue;
       }
-      // What is copied from a set whose own template lacks it is no second mistake.
+      // Skip a selector that is copied from a StatefulSet: the mismatch is already reported on that StatefulSet.
       copied ??= new Set(all.sets.map((set) => selectorKey(set.namespace, set.selector)));
       if (copied.has(selectorKey(namespace, selector))) continue;
       const closest = meant ?? closestSet(selector, known);
       const likely = meant !== undefined && (meant.name === name || resembles(selector, meant));
       const [covering] = closest.budgets;
-      // Charts often render a budget for a component that is turned off.
+      // Helm charts often render a PodDisruptionBudget for a component that is turned off.
       const isSpare = likely && covering !== undefined;
       report({
         object,
         path: ['spec', 'selector'],
         severity: isSpare ? 'warning' : 'error',
-        // Unless it looks like a set's, it may be for a workload that is applied from elsewhere.
+        // A selector that resembles no StatefulSet here may be for a workload outside these manifests.
         outside: !likely,
         message: causing(
           mismatch(selector, closest),
@@ -65,13 +65,13 @@ function selectorKey(namespace: string, selector: Json): string {
   return `${namespace}/${JSON.stringify(selector)}`;
 }
 
-/** Whether a selector asks for labels that the template of a set has, with other values or beside others. */
+/** Whether a selector uses at least one label key of the StatefulSet's pod template. */
 function resembles(selector: Json, { templateLabels }: SetView): boolean {
   const { matchLabels, matchExpressions } = cleaned(selector);
   return [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)].some((key) => key in templateLabels);
 }
 
-/** The labels of a selector that the pods of a set lack, or have with another value. */
+/** The labels of a selector that the pod template lacks, or has with another value. */
 function differingLabels(selector: Json, { templateLabels }: SetView): Array<[string, unknown]> {
   return Object.entries(cleaned(selector).matchLabels).filter(([key, value]) => templateLabels[key] !== value);
 }
@@ -81,7 +81,7 @@ function closestSet(selector: Json, sets: readonly SetView[]): SetView {
   return sets.slice(0, COMPARED).reduce((best, set) => (distance(set) < distance(best) ? set : best));
 }
 
-/** Names the labels that differ if others match: a whole selector is cut off before the difference shows. */
+/** Describes the mismatch. If some labels match, names one that differs, because a long selector would be truncated. */
 function mismatch(selector: Json, set: SetView): string {
   const differing = differingLabels(selector, set);
   if (differing.length === 0 || differing.length === Object.keys(cleaned(selector).matchLabels).length) {

@@ -19,7 +19,7 @@ export const pdbSingleReplica: Rule = {
       report({
         object: budget.object,
         path: verdict.path,
-        // A declaration chooses; a chart renders the budget whatever the number of replicas, and it does no harm.
+        // Only info outside constructs: Helm charts render a harmless PodDisruptionBudget for any number of replicas.
         severity: isDeclared(verdict.set) ? 'warning' : 'info',
         message: causing(
           `${verdict.written} for the only pod`,

@@ -15,7 +15,7 @@ export const pdbSomeField: Rule = {
       report({
         object,
         path: ['spec'],
-        // What selects nothing protects nothing either: both have to be fixed.
+        // Reported even if the selector matches no pods, because both mistakes have to be fixed.
         message: causing(
           'neither minAvailable nor maxUnavailable is set',
           `${selects ? 'the PodDisruptionBudget blocks every eviction' : 'once the PodDisruptionBudget selects pods, it blocks their eviction'}, so node drains hang`,

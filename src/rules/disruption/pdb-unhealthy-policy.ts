@@ -5,7 +5,7 @@ import type { Rule } from '../rule';
 
 export const pdbUnhealthyPolicy: Rule = {
   id: 'pdb-unhealthy-policy',
-  // No warning: the default that applies is the right one wherever an unready member may hold the last copy.
+  // Only info: the default policy is the right one if a pod that is not ready may hold the last copy of some data.
   severity: 'info',
   scope: 'set',
   title: 'a PodDisruptionBudget sets unhealthyPodEvictionPolicy',
@@ -28,7 +28,7 @@ export const pdbUnhealthyPolicy: Rule = {
         fix: 'write unhealthyPodEvictionPolicy: AlwaysAllow, or IfHealthyBudget if a pod that is not ready may hold the only copy of some data',
         correction: { set: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } },
         set,
-        // The same default for all of them.
+        // The message is the same for every PodDisruptionBudget, so merge the findings into one.
         oneOf: shown(name),
       });
     }

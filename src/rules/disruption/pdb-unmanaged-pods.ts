@@ -3,7 +3,7 @@ import { shown, text } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Whether the controller asks the owners of the pods for their scale: an integer minAvailable needs none. */
+/** Whether the disruption controller needs the scale of the pods' owners. With an integer minAvailable it does not. */
 export function dependsOnOwners({ spec }: BudgetView): boolean {
   return (spec.maxUnavailable ?? undefined) !== undefined || typeof spec.minAvailable === 'string';
 }

@@ -6,7 +6,7 @@ import type { Rule } from '../rule';
 
 export const requiredAntiAffinityCapacity: Rule = {
   id: 'required-anti-affinity-capacity',
-  // No warning: how many nodes and zones there are is not in any manifest.
+  // Only info: the manifests do not show how many nodes and zones the cluster has.
   severity: 'info',
   scope: 'set',
   title: 'the cluster has a node or zone for every pod that a required anti-affinity keeps apart',

@@ -21,7 +21,7 @@ export const spreadPresent: Rule = {
     report({
       object: set.object,
       path: set.podPath('topologySpreadConstraints'),
-      // The part of a pod that is gone is gone, wherever the others run.
+      // Only info on a local cluster, or if each pod has its own share of the work, which spreading cannot protect.
       severity: splitsWork(set) || isForLocalCluster(set) ? 'info' : undefined,
       message: causing(
         `neither topologySpreadConstraints nor a pod anti-affinity spreads the ${replicas} pods`,

@@ -25,7 +25,7 @@ export const spreadSelectorSelf: Rule = {
   dependsOn: [`${POD}.topologySpreadConstraints[].labelSelector`],
   all: (all, report) => {
     for (const set of all.sets) {
-      // A template that lacks the set's labels is reported elsewhere; copying the set's selector is not a second mistake.
+      // Another rule reports a StatefulSet selector that misses its own pods. Do not report copies of it again.
       if (set.selector !== undefined && !selects(cleaned(set.selector), set.templateLabels)) continue;
       const constraints = spreadConstraints(set).filter(
         (term) => !spreadsItself(set, term) || countsNothing(set, term),
@@ -58,7 +58,10 @@ export const spreadSelectorSelf: Rule = {
   },
 };
 
-/** An error where it was meant for the set itself; pods of other labels may be outside, or are those of a workload that is known. */
+/**
+ * Chooses the severity for a selector that misses the StatefulSet's pods. It is an error if the selector was meant for
+ * them, a warning if it selects another known workload, and otherwise may refer to pods outside the manifests.
+ */
 function verdict(
   all: ObjectSet,
   set: SetView,
@@ -69,7 +72,7 @@ function verdict(
   return valuesOf(labelSelector).every(isOwn(set)) ? {} : { outside: true };
 }
 
-/** What the pods have to do with a selector that misses them. */
+/** The part of the message that explains why the selector does not match the pods. */
 function reading(set: SetView, labelSelector: unknown): string {
   if (!isSelector(labelSelector)) return 'which selects no pod';
   return isEmpty(labelSelector)
@@ -77,7 +80,10 @@ function reading(set: SetView, labelSelector: unknown): string {
     : `but the pods have the labels ${shown(set.templateLabels)}`;
 }
 
-/** The scheduler counts no pod for an empty selector, though elsewhere it selects all; a label of matchLabelKeys fills it. */
+/**
+ * Whether a spread constraint has an empty selector to which matchLabelKeys adds no label. The scheduler then counts no
+ * pods, although an empty selector matches all pods elsewhere.
+ */
 function countsNothing({ templateLabels }: SetView, { term }: SpreadTerm): boolean {
   return (
     isEmpty(term.labelSelector) &&
@@ -90,7 +96,10 @@ function isEmpty(selector: unknown): boolean {
   return Object.keys(matchLabels).length === 0 && matchExpressions.length === 0;
 }
 
-/** To keep away from another workload is legal: a mistake looks like the set itself and selects nothing else that is known. */
+/**
+ * Whether an anti-affinity term was probably meant for the StatefulSet's own pods: it resembles their labels and
+ * selects no known workload. Avoiding another workload is legitimate.
+ */
 function isMistake(all: ObjectSet, set: SetView, { term }: SpreadTerm): boolean {
   if (term.namespaces || term.namespaceSelector || term.mismatchLabelKeys) return false;
   if (!isSelector(term.labelSelector)) return true;
@@ -108,7 +117,7 @@ function valuesOf(selector: Json): Array<readonly [key: string, value: string]> 
   return [...Object.entries(matchLabels).map(([key, value]) => [key, String(value)] as const), ...listed];
 }
 
-/** Whether a value names the set, under whatever key: by its name or by what tells its pods from others. */
+/** Returns a test for whether a label's value, under any key, is the StatefulSet's name or a value of its selector. */
 function isOwn(set: SetView): (label: readonly [key: string, value: string]) => boolean {
   const values = new Set([set.name, ...Object.values(cleaned(set.selector).matchLabels).map(String)]);
   return ([, value]) => values.has(value);

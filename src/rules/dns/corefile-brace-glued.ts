@@ -5,19 +5,19 @@ import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** A word to which a `{` is glued, and whether CoreDNS stops at it. */
+/** A token that ends in `{` without a space, such as `cache{`, and whether CoreDNS fails to start because of it. */
 interface Glued {
   readonly token: Token;
   readonly refused: boolean;
 }
 
-/** Options that have the name of a plugin, which a server block may hold. */
+/** Options that are also plugin names, and so are still valid directly inside a server block. */
 const ALSO_PLUGINS = new Set(['reload', 'tls']);
 
-/** The root with a brace is not a domain name; any other zone may have a brace in its name. */
+/** Matches a key for the root zone. CoreDNS rejects an attached `{` there, but accepts it in other zone names. */
 const ROOT_KEY = /^(?:[a-z0-9]+:\/\/)?\./i;
 
-/** The words behind which a `{` is missing because it is glued to them. */
+/** Finds the tokens whose `{` opens no block because there is no space before it. */
 export function gluedBraces(file: Corefile): Glued[] {
   return file.blocks.flatMap((block) => {
     const key = block.open ? undefined : block.keys.at(-1)?.token;

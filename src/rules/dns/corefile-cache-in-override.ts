@@ -4,13 +4,13 @@ import { type CorefileView, corefileViews, problemAt } from '../../model/objects
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Whether an import of a folder's files, such as `custom/*.override`, brings the file of this name. */
+/** Whether an import pattern such as `custom/*.override` matches the file of this ConfigMap key. */
 function importsFile(pattern: string, key: string): boolean {
   const [prefix, suffix] = pattern.split('/').at(-1)!.split('*');
   return suffix === undefined ? prefix === key : key.startsWith(prefix) && key.endsWith(suffix);
 }
 
-/** The server blocks of the rendering's own Corefile that import files; undefined if it is not rendered. */
+/** The server blocks of the main Corefile that have imports; undefined if that Corefile is not in the manifests. */
 function importingBlocks(views: readonly CorefileView[]): readonly ServerBlock[] | undefined {
   const main = views.find(({ role, object }) => role === 'main' && object.metadata.name === 'coredns');
   return main?.file.blocks.filter(({ imports }) => imports.length > 0);

@@ -7,7 +7,7 @@ import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** The first argument of a cache that CoreDNS takes for a zone and that can hardly be meant as one. */
+/** The first argument of `cache` that CoreDNS reads as a zone but that was probably not meant as one, such as `30s`. */
 function strange({ args }: Directive): Token | undefined {
   const zones = args.slice(integer(args[0]?.text) === undefined ? 0 : 1).filter(({ text }) => !hasVariable(text));
   const glued = args.find((token) => token.glued);

@@ -5,7 +5,7 @@ import { type CorefileView, corefileViews, problemAt } from '../../model/objects
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** The texts of a CoreDNS that asks another one: they need no kubernetes. */
+/** ConfigMaps of node-local DNS caches. They forward to the cluster DNS, and so need no kubernetes plugin. */
 const FRONTS = new Set(['node-local-dns', 'nodelocaldns']);
 const START = { line: 1, column: 1 };
 
@@ -30,7 +30,7 @@ export const corefileClusterZone: Rule = {
       const domain = zoneOf(clusterDomain);
       if (answering(file, domain).some((block) => serves(block, domain))) continue;
       const written = served(view);
-      // A server block that does not answer for the zones of its own kubernetes says nothing about the cluster domain.
+      // A kubernetes plugin covers the cluster domain, so the domain is right even if its server block's zones are not.
       if (written.some(({ zones }) => zones.some((zone) => covers(zone, domain)))) continue;
       const [first] = written;
       report(
@@ -46,7 +46,7 @@ export const corefileClusterZone: Rule = {
                 fix: `write a server block ".:53" with kubernetes ${clusterDomain} in-addr.arpa ip6.arpa as in the original Corefile, and keep your own server blocks next to it`,
               }
             : {
-                // The kubelet has the domain from a flag that no manifest shows.
+                // Only a warning: the real cluster domain is a kubelet setting, which the manifests do not show.
                 severity: 'warning',
                 message: causing(
                   `kubernetes serves ${written
@@ -63,7 +63,7 @@ export const corefileClusterZone: Rule = {
   },
 };
 
-/** The content of an imported file that is not rendered is unknown. */
+/** Whether the Corefile imports other files, whose content may be unknown. */
 function imports({ imports: lines, blocks }: Corefile): boolean {
   return [...lines, ...blocks.flatMap((block) => block.imports)].some((line) => !line.snippet);
 }
@@ -77,7 +77,7 @@ function serves(block: ServerBlock, domain: string): boolean {
     directives(block, 'kubernetes').some((directive) =>
       zonesOf(block, directive).some((zone) => hasVariable(zone) || covers(zone, domain)),
     ) ||
-    // A block for the domain that hands it on was written for that.
+    // A server block that names the cluster domain and forwards it is intentional.
     (blockZones(block).includes(domain) && directives(block, 'forward').length > 0)
   );
 }

@@ -15,7 +15,7 @@ export const corefileCustomSuffix: Rule = {
   all: (all, report) =>
     overCorefiles(all, report, ({ key, role, file }, say) => {
       for (const { name } of role === 'override' ? file.blocks.flatMap((block) => block.directives) : []) {
-        // No plugin has such a name.
+        // A name with ".", ":" or "/" must be a zone, because no plugin name has these characters.
         if (!/[.:/]/.test(name.text) || hasVariable(name.text)) continue;
         say(name, {
           message: causing(

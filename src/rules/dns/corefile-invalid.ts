@@ -22,7 +22,7 @@ export const corefileInvalid: Rule = {
   source: 'coredns/caddy v1.1.4 caddyfile/parse.go; CoreDNS 1.15.0 started with the text exits 1',
   all: (all, report) => {
     for (const view of corefileViews(all)) {
-      // Where its braces end depends on the file that imports it.
+      // How an override with unbalanced braces parses depends on the Corefile that imports it.
       if (view.role === 'override' && view.unpaired.length > 0) continue;
       for (const error of view.file.errors) {
         report(

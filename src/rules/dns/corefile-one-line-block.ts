@@ -5,10 +5,15 @@ import { closedOnOptionLine, overCorefiles } from '../../model/objects/corefiles
 import { type Message, causing, explained, withPrefix } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** A plugin that stops CoreDNS at such a brace, whatever the option; others may keep it as a zone, a host or an address. */
+/**
+ * With this plugin, a `}` on the line of any option makes CoreDNS exit. Other plugins may accept the brace as a zone,
+ * host or address.
+ */
 const REFUSING = 'log';
 
-/** What CoreDNS makes of the brace, and whether it stops. */
+/**
+ * Whether a `}` on the line of this option makes CoreDNS exit, and the end of the message that describes the effect.
+ */
 function reading(
   plugin: string,
   { name, args }: Option,

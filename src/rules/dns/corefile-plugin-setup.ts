@@ -11,7 +11,7 @@ const OWN: ReadonlySet<StartProblem['code']> = new Set<StartProblem['code']>([
   'kubernetes-zone',
   'zone-name',
 ]);
-/** Consequences of a glued brace: see `corefile-brace-glued`. */
+/** Problems that can follow from a missing space before `{`, which `corefile-brace-glued` already reports. */
 const OF_GLUED: ReadonlySet<StartProblem['code']> = new Set<StartProblem['code']>(['unknown-plugin', 'zone-name']);
 
 export const corefilePluginSetup: Rule = {

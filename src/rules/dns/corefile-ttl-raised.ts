@@ -6,7 +6,7 @@ import { isWithin, overCorefiles, parsedCaches } from '../../model/objects/coref
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** The zones of Services and pods; those of addresses hold no name that a peer waits for. */
+/** The zones of the kubernetes plugin without the reverse zones, which hold no names that peers wait for. */
 function serviceZones(kubernetes: Directive, block: ServerBlock): readonly string[] {
   const zones = kubernetes.args.length > 0 ? kubernetes.args.map(({ text }) => zoneOf(text)) : blockZones(block);
   return zones.filter((zone) => !zone.endsWith('.arpa') && !zone.includes('/'));
@@ -22,7 +22,7 @@ export const corefileTtlRaised: Rule = {
     overCorefiles(all, report, (view, say) => {
       for (const { block, cache } of parsedCaches(view)) {
         const { denial, denialMinTtl, denialTtl, disabled, zones } = cacheOptions(cache);
-        // A shortest TTL that is written is what was wanted.
+        // An explicit minimum TTL (the third argument of `denial`) is intentional.
         if (denial?.args[2]) continue;
         const off = new Set(disabled.denial);
         const limits = zones && new Set(zones);

@@ -11,7 +11,7 @@ export const corefileUnpaired: Rule = {
     'coredns/caddy v1.1.4 caddyfile/parse.go: the end of the file closes a server block, and a "}" too many is a zone; CoreDNS 1.15.0 starts with it',
   all: (all, report) => {
     for (const view of corefileViews(all)) {
-      // A glued "{" is the cause of its lone "}", and what stops CoreDNS has to be fixed first.
+      // Report the cause first: a "{" without a space before it leaves an unpaired "}", and parse errors stop CoreDNS.
       if (gluedBraces(view.file).length > 0 || (view.role !== 'override' && view.file.errors.length > 0)) continue;
       for (const problem of view.unpaired) {
         report(

@@ -5,7 +5,7 @@ import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Texts that CoreDNS reads as one file: the Corefile, and the server blocks that it imports from coredns-custom. */
+/** Groups the files that CoreDNS reads as one: a Corefile and the `.server` files it imports from coredns-custom. */
 function together(views: readonly CorefileView[]): CorefileView[][] {
   const servers = new Map<string, CorefileView[]>();
   const files = views.filter(({ role }) => role === 'main').map((view) => [view]);

@@ -8,7 +8,7 @@ import { explained } from '../../text/message';
 import { SPEC } from '../constraints/rows';
 import type { Rule } from '../rule';
 
-/** Seconds that CoreDNS keeps every answer at least, unless its cache is switched off for the name. */
+/** The minimum number of seconds for which CoreDNS caches an answer, unless caching is disabled for the name. */
 const LEAST = 5;
 
 export const dnsNegativeCache: Rule = {
@@ -42,7 +42,7 @@ export const dnsNegativeCache: Rule = {
   },
 };
 
-/** Whether the members of a set look for each other when they start. */
+/** Whether the pods of a StatefulSet look each other up in DNS at startup, before all of them exist. */
 export function asksEarly(set: SetView): boolean {
   if (set.serviceName === undefined || set.replicas < 2) return false;
   return set.bootstrapTogether || (set.parallel && (set.quorum || peerNames(set).length > 0));

@@ -1,4 +1,7 @@
-/** The minor version from which on leading zeros, IPv4 in IPv6 and bits behind the prefix are refused (gate StrictIPCIDRValidation). */
+/**
+ * The first minor version that rejects leading zeros, IPv4-mapped IPv6 addresses and CIDRs with host bits set (feature
+ * gate StrictIPCIDRValidation).
+ */
 const STRICT = 36;
 
 const V4 = /^(0*(25[0-5]|2[0-4]\d|1?\d?\d)(\.(?!$)|$)){4}$/;
@@ -12,7 +15,7 @@ interface Address {
   readonly size: number;
 }
 
-/** Whether the API server of a minor version reads it as an address. */
+/** Whether the API server of this minor version accepts the string as an IP address. */
 export function isIp(text: string, minor: number): boolean {
   const address = addressOf(text);
   return address !== undefined && (minor < STRICT || !isLoose(text, address));
@@ -24,7 +27,7 @@ export function addressKey(text: string): string | undefined {
   return address && `address ${address.size}/${address.value}`;
 }
 
-/** Whether it reads it as a range. */
+/** Whether the API server of this minor version accepts the string as a CIDR range. */
 export function isCidr(text: string, minor: number): boolean {
   const range = rangeOf(text);
   if (!range) return false;
@@ -57,7 +60,7 @@ function hostMask({ address, bits }: Range): bigint {
   return (1n << BigInt(address.size - bits)) - 1n;
 }
 
-/** IPv4 that is written as IPv6, or with zeros in front, which some read as octal. */
+/** Whether an address is IPv4-mapped IPv6, or IPv4 with leading zeros, which some parsers read as octal. */
 function isLoose(text: string, { value, size }: Address): boolean {
   return size === 32 ? LEADING_ZERO.test(text) : value >> 32n === 0xffffn;
 }
@@ -80,7 +83,7 @@ function number(parts: readonly number[], width: number): bigint {
   return parts.reduce((sum, part) => (sum << BigInt(width)) + BigInt(part), 0n);
 }
 
-/** The eight words of an IPv6 address. */
+/** Expands an IPv6 address into its eight 16-bit groups; undefined if it is invalid. */
 function wordsOf(text: string): string[] | undefined {
   const halves = text.split('::');
   // IPv4 is only allowed at the end.
@@ -92,7 +95,7 @@ function wordsOf(text: string): string[] | undefined {
   return words.every((word) => V6_WORD.test(word)) ? words : undefined;
 }
 
-/** IPv4 as two words. */
+/** Converts an IPv4 address that is embedded in IPv6 into two 16-bit groups. Other groups are unchanged. */
 function embedded(word: string): string[] {
   if (!V4.test(word)) return [word];
   const [a, b, c, d] = word.split('.').map(Number);

@@ -22,13 +22,13 @@ export const exact =
   (value, minor) =>
     holds(value, minor) ? undefined : expected;
 
-/** One of these words; an empty string stands for the default. */
+/** Accepts one of these values, or the empty string, which selects the default. */
 export const words = (...allowed: readonly string[]): Allow =>
   filled(allowed.join(' or '), (value) => allowed.includes(value));
 /** One of these values; the empty string is invalid. */
 export const exactWords = (...allowed: readonly string[]): Allow =>
   exact(allowed.join(' or '), (value) => allowed.includes(value));
-/** For a field where the empty text does not stand for the default. */
+/** Rejects the empty string, for fields where it does not select the default. */
 export const notEmpty = (expected: string): Allow => exact(expected, (value) => value !== '');
 export function range(min: number, max: number): Allow {
   const expected = max < 2 ** 31 ? `a number from ${min} to ${max}` : `a number of ${min} or more`;
@@ -40,7 +40,7 @@ export const qualifiedOrEmpty = filled('a qualified name such as example.org/nam
 export const labelValue = exact('a label value: at most 63 letters, digits, "-", "_" and "."', isLabelValue);
 export const dnsLabel = exact('a DNS label: at most 63 lower-case letters, digits and inner hyphens', isDnsLabel);
 export const dnsSubdomain = exact('a DNS name in lower case', isDnsSubdomain);
-/** From 1.33 on also "." and labels with an underscore (gate RelaxedDNSSearchValidation). */
+/** A DNS search domain. Kubernetes 1.33 and later also accept "." and underscores (gate RelaxedDNSSearchValidation). */
 export const searchDomain = exact('a DNS name in lower case', (value, minor) =>
   minor < 33
     ? isDnsSubdomain(value.replace(/\.$/, ''))
@@ -60,25 +60,25 @@ export const annotations: Allow = (value) => {
 export const ip = exact('an IP address', isIp);
 export const cidr = exact('a CIDR range such as 10.0.0.0/8', isCidr);
 export const clusterIp = filled('None or an IP address', (value, minor) => value === 'None' || isIp(value, minor));
-/** An address that can come from outside of a node. */
+/** Accepts an IP address that is reachable from outside a node. */
 export const externalIp = exact(
   'an IP address that is neither unspecified, loopback nor link-local',
   (value, minor) =>
     isIp(value, minor) && !/^(0\.0\.0\.0$|127\.|169\.254\.|224\.0\.0\.|::$|::1$|fe[89ab]|ff02)/i.test(value),
 );
-/** A number from 1, or the name of a port. */
+/** Accepts a port number or a port name. */
 export const port: Allow = (value) => {
   if (typeof value === 'number') return range(1, 65535)(value, 0);
   const isPortName = /^(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*$/.test(value);
   return isPortName ? undefined : 'a number from 1 to 65535 or the name of a port';
 };
-/** As `port`, where 0 and an empty name stand for the port itself. */
+/** Like `port`, but also accepts 0 and '', with which a targetPort defaults to the Service's port. */
 export const portOrNothing: Allow = (value, minor) => (value === 0 || value === '' ? undefined : port(value, minor));
 export const configKey = exact(
   'a key: letters, digits, "-", "_" and "."',
   (value) => /^[-._a-zA-Z0-9]{1,253}$/.test(value) && value !== '.' && !value.startsWith('..'),
 );
-/** Before 1.32 of letters, digits, "_", "-" and "."; then of anything printable but "=". */
+/** An `envFrom` prefix: letters, digits, "_", "-" and "." before 1.32, and any printable ASCII except "=" since. */
 export const envPrefix: Allow = (value, minor) => {
   const isValid =
     minor >= 32
@@ -98,7 +98,7 @@ export const innerPath = exact(
   'a relative path without ".."',
   (value) => !value.startsWith('/') && !value.split('/').includes('..'),
 );
-/** A path within a volume whose first folder does not start with `..` either: the kubelet keeps its own there. */
+/** Like `innerPath`, but must not start with `..`, a prefix that the kubelet reserves for its own directories. */
 export const projectedPath = exact(
   'a relative path without ".."',
   (value) => !value.startsWith('/') && !value.startsWith('..') && !value.split('/').includes('..'),
@@ -110,7 +110,7 @@ export const noLessThanNothing: Allow = (value) =>
 export const positive: Allow = (value) => ((parseQuantity(value) ?? 0) > 0 ? undefined : 'a quantity greater than 0');
 export const some: Allow = (value) => (value.length > 0 ? undefined : 'at least one entry');
 
-/** No two entries have the same text in a field. */
+/** Requires the entries of a list to have distinct values in `field`. */
 export const unique =
   (field: string): Allow =>
   (value: any[]) => {
@@ -118,12 +118,12 @@ export const unique =
     return new Set(names).size === names.length ? undefined : `each ${field} only once`;
   };
 
-/** Exactly one of the fields, whatever it holds. */
+/** Requires exactly one of the fields to be set. */
 export const oneOf =
   (...fields: readonly string[]): Allow =>
   (value) =>
     countSet(value, fields) === 1 ? undefined : `one of ${fields.join(', ')}`;
-/** At least one of the fields. */
+/** Requires at least one of the fields to be set. */
 export const anyOf =
   (...fields: readonly string[]): Allow =>
   (value) =>

@@ -5,9 +5,9 @@ import { ValueCheck, typed } from './typed';
 import { list as listOf, map } from '../../model/values/json';
 import { isDnsSubdomain } from '../../model/values/label-syntax';
 
-/** The minor version whose API server reads the apiVersion of what is named; some before it do so as well. */
+/** The minor version from which the apiVersion of an object reference is validated. Some older ones validate it too. */
 const READS_VERSION = 34;
-/** A group and a version; a described object may omit the group. */
+/** Checks an apiVersion. `scaleTargetRef` needs a group, while `describedObject` may omit it. */
 const apiVersion =
   (needsGroup: boolean): Allow =>
   (value, minor) => {
@@ -54,7 +54,7 @@ const RESOURCE_NAME = /^(cpu|memory|ephemeral-storage|hugepages-.+|.+\/.+)$/;
 const resourceName: Allow = (value, minor) =>
   qualified(value, minor) ?? (RESOURCE_NAME.test(value) ? undefined : 'cpu, memory, or a resource with a prefix');
 
-/** The field that belongs to each type of metric, and what it holds. */
+/** For each metric type, the field of MetricSpec that configures it and the shape of that field. */
 const SOURCES: Readonly<Record<string, readonly [field: string, shape: Shape]>> = {
   Resource: ['resource', typed('ResourceMetricSource', { target: OF_RESOURCES }, ['name', 'target'])],
   ContainerResource: [
@@ -117,9 +117,9 @@ const SCALING = typed('HPAScalingRules', {
   tolerance: noLessThanNothing,
 });
 
-/** The minor version whose API server lets an autoscaler go down to nothing (gate HPAScaleToZero). */
+/** The first minor version that accepts `minReplicas: 0` (feature gate HPAScaleToZero). */
 const TO_ZERO = 37;
-/** Metrics that are there without a pod. */
+/** Metric types that have a value even when no pod is running. */
 const WITHOUT_PODS = ['Object', 'External'];
 
 /** Scaling up from zero needs a metric that exists without pods. */
@@ -148,7 +148,6 @@ const COMMON: Readonly<Record<string, ValueCheck>> = {
 const NEEDS = ['scaleTargetRef', 'maxReplicas'];
 const META = metadata(isDnsSubdomain, 'a DNS name in lower case');
 
-/** autoscaling/v2. */
 export const AUTOSCALER = typed(
   'autoscaling/v2/HorizontalPodAutoscaler',
   {
@@ -167,7 +166,7 @@ export const AUTOSCALER = typed(
   ['spec'],
 );
 
-/** autoscaling/v1, which knows one metric. */
+/** The autoscaling/v1 form, whose only metric is CPU utilization. */
 export const AUTOSCALER_V1 = typed(
   'autoscaling/v1/HorizontalPodAutoscaler',
   {

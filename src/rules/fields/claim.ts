@@ -10,7 +10,7 @@ const modes: Allow = (value: any[], minor) => {
   return isMixed ? 'ReadWriteOncePod without other access modes' : some(value, minor);
 };
 
-/** A standalone claim. */
+/** A standalone PVC, as opposed to a volume claim template. */
 export const PERSISTENT_VOLUME_CLAIM = typed(
   'v1/PersistentVolumeClaim',
   {

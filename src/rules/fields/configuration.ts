@@ -15,7 +15,7 @@ const keys: Allow = (value, minor) =>
     .find((refused) => refused !== undefined);
 const sizeOf = (values: object) =>
   Object.values(values).reduce<number>((sum, value) => sum + Buffer.byteLength(String(value ?? '')), 0);
-/** Four base64 characters encode three bytes. */
+/** The total decoded size of base64 values, in bytes. */
 const sizeOfBytes = (values: object) =>
   Object.values(values).reduce<number>((sum, value) => sum + Buffer.from(String(value ?? ''), 'base64').length, 0);
 
@@ -26,13 +26,13 @@ const twice: Allow = (value) => {
   return sizeOf(map(data)) + sizeOfBytes(map(binaryData)) > MOST ? 'at most 1 MiB of data' : undefined;
 };
 
-/** A ConfigMap or a Secret whose data is not looked at. */
+/** The shape for validating only the metadata of a ConfigMap or Secret. */
 export const WITHOUT_DATA = struct({ metadata: META });
 
 export const CONFIG_MAP = typed('v1/ConfigMap', { metadata: META, data: keys, binaryData: keys }, [], twice);
 
 const TOKEN = 'kubernetes.io/service-account.name';
-/** Keys without which a Secret of a type is refused: one of each group. */
+/** The keys that each type of Secret requires: at least one from each inner list. */
 const NEEDED: Readonly<Record<string, ReadonlyArray<readonly string[]>>> = {
   'kubernetes.io/dockercfg': [['.dockercfg']],
   'kubernetes.io/dockerconfigjson': [['.dockerconfigjson']],
@@ -80,7 +80,7 @@ export const SECRET = typed('v1/Secret', { metadata: META, data: keys, stringDat
 export const SERVICE_ACCOUNT = typed('v1/ServiceAccount', { metadata: META });
 
 const LEVEL = exactWords('privileged', 'baseline', 'restricted');
-/** The labels that admission reads, beside those that every object has. */
+/** Validates the labels of a Namespace, including the values of the Pod Security Admission labels. */
 const namespaceLabels: Allow = (value, minor) => {
   const bad = badLabels(value);
   if (bad.length > 0) {

@@ -8,7 +8,7 @@ import type { Message } from '../../text/message';
 export interface FieldContext {
   readonly object: Json;
   readonly path: FieldPath;
-  /** Name of the field; for an entry of a list, that of the list. */
+  /** The name of the field. For a list entry, this is the name of the list. */
   readonly key: string;
   /** The object or list that holds the value. */
   readonly parent: Json;
@@ -16,40 +16,44 @@ export interface FieldContext {
   readonly set: SetView | undefined;
 }
 
-/** What is wrong with a value. */
+/** A violation of a constraint. */
 export interface Fault {
-  /** @default - the field of the row itself */
+  /** The path of the invalid value, relative to the constraint's field. @default - that field itself */
   readonly path?: FieldPath;
   readonly message: Message;
-  /** What breaks; it follows the message after a semicolon. @default - that of the row */
+  /** What breaks; it follows the message after a semicolon. @default - the effect of the constraint */
   readonly effect?: string;
   readonly fix: string;
   readonly correction?: Correction;
-  /** @default - that of the rule */
+  /** @default - the severity of the rule */
   readonly severity?: 'error' | 'warning';
-  /** Whether the API server rejects the object at apply: always, never or `since(34)`. @default - that of the rule */
+  /**
+   * Whether the API server rejects the object: true, false or a test such as `since(34)`.
+   *
+   * @default - the rule's `rejected`
+   */
   readonly rejected?: boolean | ((minor: number) => boolean);
 }
 
-/** Computed from a value, its place and the minor version of Kubernetes. */
+/** A function of a field's value, its location in the manifest and the Kubernetes minor version. */
 export type OfValue<T> = (value: Json, at: FieldContext, minor: number) => T;
 
 interface ConstraintRow extends Pick<Fault, 'effect' | 'severity' | 'rejected'> {
   /** The kind, then the path: `Service.spec.ports[].{port,nodePort}`. `[]` is each entry of a list, braces hold alternatives. */
   readonly field: string;
-  /** The first minor version that the row holds for. @default - all */
+  /** The first minor version that the constraint applies to. @default - all versions */
   readonly since?: number;
-  /** Limits the row to some places. It is only asked about values that fail, so it may be slow. */
+  /** Restricts where the constraint applies. It is only called for invalid values, so it may be slow. */
   readonly when?: (at: FieldContext, minor: number) => boolean;
-  /** Whether the row also gets values of the wrong type, to explain them better than `field-types` does. */
+  /** Whether the constraint also gets values of the wrong type, to explain them better than `field-types` does. */
   readonly anyType?: boolean;
-  /** Whether the field must be set: `true` where its parent is, `always` even where that is not. */
+  /** Whether the field is required: `true` only if its parent is set, `always` even if the parent is absent. */
   readonly required?: true | 'always';
 }
 
-/** A predicate over one value. */
+/** A constraint that checks one value with a predicate. */
 export interface ValueRow extends ConstraintRow {
-  /** Is not asked about a field that is absent or null. */
+  /** Whether the value is valid. Not called for a field that is absent or null. */
   readonly accepts: OfValue<boolean>;
   /** @default - `<field> is <value>` */
   readonly message?: Message | OfValue<Message>;
@@ -57,25 +61,28 @@ export interface ValueRow extends ConstraintRow {
   readonly correction?: Correction | OfValue<Correction | undefined>;
 }
 
-/** For a value that can be wrong in several ways or places, such as a map of labels. The types of its parts are not yet checked. */
+/**
+ * A constraint on a value that can have several faults, such as a label map. Nested values are not type-checked yet
+ * when `faults` is called.
+ */
 export interface FaultsRow extends ConstraintRow {
   readonly faults: OfValue<readonly Fault[]>;
 }
 
-/** One thing that Kubernetes demands of one field. */
+/** One requirement that Kubernetes places on one field. It is a row in the table of a rule. */
 export type Constraint = ValueRow | FaultsRow;
 
-/** Stands for every entry of a list. */
+/** The path segment that matches every entry of a list. */
 export const EACH = '[]';
 
-/** Rows by the path of their field, so that one walk over a manifest meets them all. */
+/** Constraints indexed by field path, so that a single walk over a manifest can check them all. */
 export class ConstraintTree {
   public readonly rows: Constraint[] = [];
   public readonly fields = new Map<string, ConstraintTree>();
   /** Fields that are visited even where they are absent. */
   public readonly required = new Set<string>();
 
-  /** Throws unless the API has a field at the path. */
+  /** Adds a constraint at a path. Throws if the Kubernetes API has no such field. */
   public add(row: Constraint, [key, ...rest]: readonly string[], shape: Shape): void {
     if (key === undefined) {
       this.rows.push(row);
@@ -90,7 +97,7 @@ export class ConstraintTree {
   }
 }
 
-/** Expands the `field` of a row into its paths, each with the kind first. */
+/** Expands a field pattern into paths: `Service.{a,b}` becomes `[['Service', 'a'], ['Service', 'b']]`. */
 export function pathsOf(field: string): string[][] {
   const braces = /\{([^{}]*)\}/.exec(field);
   if (!braces) return [field.replaceAll(EACH, `.${EACH}`).split('.')];

@@ -28,7 +28,7 @@ const PROBE: Readonly<Record<string, ValueCheck>> = {
   httpGet: typed('HTTPGetAction', HTTP),
   terminationGracePeriodSeconds: (value) => (value > 0 ? undefined : 'a number of 1 or more'),
 };
-/** Readiness never ends a container. */
+/** A readiness probe never stops a container, so it must not set terminationGracePeriodSeconds. */
 const READINESS = typed('Probe', PROBE, [], (value) =>
   (map(value).terminationGracePeriodSeconds ?? undefined) === undefined
     ? undefined
@@ -50,13 +50,16 @@ export const WINDOWS = typed('WindowsSecurityContextOptions', {
   gmsaCredentialSpec: notEmpty('a credential spec'),
 });
 
-/** Minor versions whose API servers keep these fields (gates DynamicResourceAllocation, InPlacePodVerticalScaling, ContainerRestartRules, and
- * RecursiveReadOnlyMounts). */
+/**
+ * The first minor versions that support `resources.claims`, `resizePolicy`, `restartPolicyRules` and
+ * `recursiveReadOnly` (feature gates DynamicResourceAllocation, InPlacePodVerticalScaling, ContainerRestartRules and
+ * RecursiveReadOnlyMounts).
+ */
 const CLAIMS = 34;
 const RESIZE = 33;
 const RESTARTS = 35;
 const READS_ONLY = 31;
-/** The minor version that drops restart policies other than those of sidecars, since it knows them and its gate is off. */
+/** The one minor version that drops a restartPolicy other than a sidecar's, because its feature gate is still off. */
 const DROPS = 34;
 
 const atMost =
@@ -74,7 +77,7 @@ const RESTART_RULE = typed(
   ['action', 'exitCodes'],
 );
 
-/** What older versions read and drop. */
+/** Applies a check only from minor version `since` on, for a field that older versions parse and then drop. */
 const fromMinor =
   (since: number, allow: Allow): Allow =>
   (value, minor) =>
@@ -90,7 +93,7 @@ const uniqueClaims: Allow = (value: any[]) => {
     new Set(keys).size < keys.length || value.map(map).some(({ name, request }) => request && whole.includes(name));
   return twice ? 'each resource claim, or each of its requests, only once' : undefined;
 };
-/** Older versions read it and drop it. */
+/** Requires both fields of a resize policy, except in older versions, which drop the policy. */
 const whole: AllowWhole = (value, minor) => {
   const missing =
     minor < RESIZE ? undefined : ['resourceName', 'restartPolicy'].find((field) => (value[field] ?? '') === '');
@@ -160,7 +163,7 @@ export const CONTAINER = typed(
   [],
   rulesHavePolicy,
 );
-/** The minor version whose API server keeps `restartPolicy` of an init container. */
+/** The first minor version that supports sidecars, which are init containers with `restartPolicy: Always`. */
 export const SIDECARS = 29;
 
 /** Before 1.34 only `Always` is allowed; versions before 1.29 drop the field. */
@@ -186,7 +189,7 @@ export const INIT_CONTAINER = typed('Container', { ...FIELDS, restartPolicy: res
   if (rules) return rules;
   const isSidecar = restartPolicy === 'Always' && minor >= SIDECARS;
   if (isSidecar || lifecycle === undefined || lifecycle === null) return undefined;
-  // The API server refuses even a lifecycle without hooks.
+  // Hooks on an init container are reported by `lifecycle-valid`, but the API server rejects an empty lifecycle too.
   const hasHooks = (map(lifecycle).preStop ?? map(lifecycle).postStart ?? undefined) !== undefined;
   if (hasHooks) return undefined;
   return {

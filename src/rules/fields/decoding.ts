@@ -12,7 +12,7 @@ const isByte = (value: unknown) => Number.isInteger(value) && Number(value) >= 0
 
 export function isBytes(value: unknown): boolean {
   if (typeof value === 'string') return BASE64.test(value.replace(/[\r\n]/g, ''));
-  // Go reads bytes of a list of numbers too.
+  // Go's JSON decoder also accepts a list of numbers for a []byte.
   if (Array.isArray(value)) return value.every((each) => each === null || isByte(each));
   return value === null;
 }
@@ -21,7 +21,7 @@ export function isBytes(value: unknown): boolean {
 const TIME = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-3]):[0-5]\d:[0-5]\d([.,]\d+)?(Z|[+-]\d\d:\d\d)$/;
 const isQuantity = (value: unknown) => value === null || parseQuantity(value) !== undefined;
 
-/** Whether a value can be read as the type, and what it is called in a message. */
+/** For each type, how messages describe it (`expected`) and whether a value decodes as that type (`reads`). */
 export const TYPES: Readonly<
   Record<Shape['type'], { readonly expected: string; readonly reads: (value: any) => boolean }>
 > = {
@@ -57,7 +57,7 @@ export const TYPES: Readonly<
   'struct': { expected: 'an object', reads: isMap },
 };
 
-/** What the server makes of null in a list: the empty value of its type. */
+/** The zero value of each type, to which the API server decodes a null list entry. */
 export const EMPTY: ReadonlyMap<Shape['type'], unknown> = new Map<Shape['type'], unknown>([
   ['text', ''],
   ['struct', {}],

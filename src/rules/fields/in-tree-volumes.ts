@@ -8,7 +8,7 @@ const LUN = range(0, 255);
 const PARTITION = range(0, 255);
 const NAMED_SECRET = typed('LocalObjectReference', {}, ['name']);
 
-/** A name that an iSCSI node or target has anywhere in the world. */
+/** Accepts the globally unique name of an iSCSI initiator or target, in iqn, eui or naa format. */
 const iqn = exact(
   'a name such as iqn.2001-04.org.example:storage, eui. with 16 or naa. with 32 letters and digits',
   (value) =>
@@ -24,7 +24,7 @@ const withSecret: AllowWhole = (value) => {
     : undefined;
 };
 
-/** The node finds the session again by both together. */
+/** With an initiatorName, `<volume name>:<targetPortal>` identifies the iSCSI session and is limited to 64 bytes. */
 export const initiated: AllowWhole = (volume) => {
   const { initiatorName, targetPortal } = map(map(volume).iscsi);
   const length = Buffer.byteLength(`${textOf(map(volume).name) ?? ''}:${textOf(targetPortal) ?? ''}`);
@@ -62,7 +62,7 @@ const disk: AllowWhole = (value) => {
       };
 };
 
-/** What Go splits into a host and a port. */
+/** Matches the `host:port` strings that Go's net.SplitHostPort accepts. */
 const ADDRESS = /^(\[[^[\]]*\]|[^:[\]]*):[^:[\]]*$/;
 const registry: AllowWhole = (value) => {
   const { tenant, registry: addresses } = map(value);

@@ -28,13 +28,14 @@ export const KINDS: ReadonlyArray<readonly [kind: string, shape: Struct, version
   ['Secret', SECRET],
 ];
 
-/** Calls `visit` for every object of these kinds, with the shape to validate it against. */
+/** Calls `visit` for every object whose kind is in `KINDS`, with the shape to validate it against. */
 export function eachDescribed(all: ObjectSet, visit: (object: Json, shape: Struct) => void): void {
   for (const [kind, shape, version] of KINDS) {
     const holdsData = kind === 'ConfigMap' || kind === 'Secret';
     for (const object of all.ofKind(kind)) {
       if (version !== undefined && object.apiVersion !== version) continue;
-      // Data may be large: it is only read where a set or the cluster's DNS uses it.
+      // The data of a ConfigMap or Secret may be large, so validate it only if a StatefulSet or the cluster DNS uses
+      // it.
       visit(object, holdsData && !owningSet(all, object) && !isClusterDns(object) ? WITHOUT_DATA : shape);
     }
   }
@@ -49,7 +50,7 @@ export function describeMismatch(object: Json, { path, value, unreadable }: Shap
   const field = typeof path.at(-1) === 'number' ? formatPath(path.slice(-2)) : String(path.at(-1));
   if (value === undefined) return `${field} is missing`;
   if (object.kind === 'Secret') return `${field} has a value that is not shown here`;
-  // A truncated object would not help.
+  // Do not print an object that is so long that it would be truncated.
   if (isLong(value)) return unreadable ? `${field} is a mapping` : `${field} has an invalid combination of values`;
   return `${field} is ${shown(value)}`;
 }

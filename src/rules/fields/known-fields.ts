@@ -5,18 +5,18 @@ import type { FieldPath, Json } from '../../model/values/json';
 /** A field that the API server of a version does not know. */
 export interface UnknownField {
   readonly path: FieldPath;
-  /** The minor version that brought it. */
+  /** The minor version that added the field. */
   readonly since?: number;
-  /** The minor version that took it away. */
+  /** The minor version that removed the field. */
   readonly until?: number;
   /** The field that was probably meant: the same name elsewhere, or a similar name here. */
   readonly meant?: FieldPath;
 }
 
 export interface KnownField {
-  /** What it holds; undefined for a value, or keys that are the user's. */
+  /** The struct type of the field; undefined for a scalar, or a map with arbitrary keys. */
   readonly type?: string;
-  /** What is read there otherwise, see `KNOWN`. */
+  /** The value type, such as `text` or `int32`, if `type` is undefined. See `KNOWN`. */
   readonly value?: string;
   readonly list: boolean;
   readonly since: number;
@@ -24,16 +24,16 @@ export interface KnownField {
 }
 export type FieldsByName = ReadonlyMap<string, KnownField>;
 
-/** A struct on the way to a field. */
+/** A struct that contains a field, directly or indirectly. */
 interface EnclosingStruct {
   readonly type: string;
   readonly path: FieldPath;
 }
 
 const FIELD = /^(\w+)(?:@(\d+))?(?:<(\d+))?(?:([:=])(\*?)([-\w.]+))?$/;
-/** This many letters may be wrong of a name of three times as many. */
+/** A name counts as a typo of a field if at most one in this many characters differs. */
 const WRONG = 3;
-/** The depth from a StatefulSet's spec to a container: template, spec, containers. */
+/** How many levels down to search for a misplaced field: enough to get from a StatefulSet's spec to a container. */
 const DEPTH = 3;
 /** Resource names, which are map keys and not fields. */
 const QUANTITIES = new Set(['cpu', 'memory', 'storage', 'ephemeral-storage']);
@@ -41,7 +41,7 @@ const QUANTITIES = new Set(['cpu', 'memory', 'storage', 'ephemeral-storage']);
 let lines: ReadonlyMap<string, string> | undefined;
 const types = new Map<string, FieldsByName>();
 
-/** The fields of a type, read when it is first asked for. Kinds are types with their version, as `apps/v1/StatefulSet`. */
+/** The fields of a type, parsed on first use. A kind is named with its apiVersion, as in `apps/v1/StatefulSet`. */
 export function fieldsOf(type: string): FieldsByName | undefined {
   const known = types.get(type);
   if (known) return known;
@@ -75,7 +75,7 @@ export function fieldsOf(type: string): FieldsByName | undefined {
 
 const isKnownIn = (field: KnownField, minor: number) => minor >= field.since && minor < field.until;
 
-/** The fields of an object that the API server of a minor version does not know; none of a kind that is not in the list. */
+/** The fields of an object that this Kubernetes version does not know. Empty if the kind is not in `KNOWN`. */
 export function unknownFields(object: Json, minor: number): UnknownField[] {
   const type = `${String(object?.apiVersion)}/${String(object?.kind)}`;
   const fields = fieldsOf(type);
@@ -85,11 +85,11 @@ export function unknownFields(object: Json, minor: number): UnknownField[] {
   return walk.found;
 }
 
-/** Nearly every field is known: the way to it grows and shrinks in place, and is copied for those that are not. */
+/** Walks an object to find unknown fields. They are rare, so the path is mutated in place and copied only for a hit. */
 class UnknownFieldSearch {
   public readonly found: UnknownField[] = [];
   private readonly path: Array<string | number> = [];
-  /** The structs on the way, and how long the path to each is. */
+  /** The stack of enclosing struct types; `lengths` has the length of the path to each. */
   private readonly types: string[] = [];
   private readonly lengths: number[] = [];
 
@@ -110,7 +110,7 @@ class UnknownFieldSearch {
     this.lengths.pop();
   }
 
-  /** A value of the wrong type has no fields to look at. */
+  /** Descends into the value of a field, unless the value has the wrong type. */
   private held(value: any, key: string, { type, list }: KnownField): void {
     if (value === null || typeof value !== 'object' || Array.isArray(value) !== list) return;
     const fields = fieldsOf(type!)!;
@@ -149,7 +149,7 @@ function unknown(
   return minor < field.since ? { path, since: field.since } : { path, until: field.until };
 }
 
-/** The same name in a struct on the way, or in one that such a struct holds, the nearest first. */
+/** Finds where a misplaced field belongs, by searching the enclosing structs and their children, nearest first. */
 function elsewhere(name: string, steps: readonly EnclosingStruct[], minor: number): FieldPath | undefined {
   const seen = new Set<string>();
   let level = [...steps].reverse();
@@ -170,7 +170,7 @@ function elsewhere(name: string, steps: readonly EnclosingStruct[], minor: numbe
   return undefined;
 }
 
-/** What a struct holds: other structs, or lists of them, of which the first stands for all. */
+/** The child structs of a struct or, with `ofLists`, the first entry of each of its lists of structs. */
 function inside({ type: holder, path }: EnclosingStruct, ofLists: boolean): EnclosingStruct[] {
   const first = ofLists ? [0] : [];
   return [...fieldsOf(holder)!].flatMap(([key, { type, list }]) =>
@@ -178,7 +178,7 @@ function inside({ type: holder, path }: EnclosingStruct, ofLists: boolean): Encl
   );
 }
 
-/** A name of the same struct that differs by few letters, or says more, as updateStrategy does for the strategy of a Deployment. */
+/** Finds a similarly named field of the same struct: a near spelling, or `updateStrategy` for `strategy`. */
 function nearlyHere(name: string, { type, path }: EnclosingStruct, minor: number): FieldPath | undefined {
   let best: string | undefined;
   let least = Math.max(1, Math.floor(name.length / WRONG)) + 1;

@@ -4,7 +4,7 @@ import { ValueCheck, typed } from './typed';
 import { map } from '../../model/values/json';
 import { isQualifiedName } from '../../model/values/label-syntax';
 
-/** Letters of a generateName that the API server uses. */
+/** The API server truncates a generateName to this many characters. */
 const MADE_FROM = 58;
 
 type NameTest = (name: string, minor: number) => boolean;
@@ -14,7 +14,7 @@ const OWNER = typed('OwnerReference', {}, ['apiVersion', 'kind', 'name', 'uid'],
   if (/\/$|\/.*\//.test(String(apiVersion))) return 'an apiVersion with a group and a version, such as apps/v1';
   return apiVersion === 'v1' && kind === 'Event' ? 'an owner other than an Event' : undefined;
 });
-/** The same owner twice counts once. */
+/** Allows at most one owner with `controller: true`. Identical owner references count as one. */
 const oneController: Allow = (value: any[]) => {
   const controllers = value
     .map(map)
@@ -26,7 +26,7 @@ const oneController: Allow = (value: any[]) => {
 };
 const OWNERS = list(OWNER, oneController);
 
-/** Names that have no domain. */
+/** The built-in finalizers, which need no domain prefix. */
 const STANDARD = ['kubernetes', 'orphan', 'foregroundDeletion'];
 const FINALIZER = 'a name with a domain, such as example.org/name';
 const qualifiedFinalizer: Allow = (value) => (isQualifiedName(value) ? undefined : FINALIZER);
@@ -38,20 +38,20 @@ const oneWay: Allow = (value: any[]) =>
     : undefined;
 const FINALIZERS = list(text(standardFinalizer), oneWay);
 
-/** The server counts these itself only for some kinds; of others it reads what is there. */
+/** The API server overwrites `generation` only for some kinds. For the others, it rejects a negative value. */
 const GENERATION = int64((value) =>
   value < 0 ? 'the metadata without generation, which the API server sets itself' : undefined,
 );
 
-/** `ObjectMeta` of a pod's template, whose owners no pod gets. */
+/** `ObjectMeta` of a pod template. Its ownerReferences are not checked, because pods do not inherit them. */
 export const POD_METADATA = typed('ObjectMeta', { finalizers: FINALIZERS });
-/** `ObjectMeta` of a claim's template, which the claim gets as it is. */
+/** `ObjectMeta` of a volume claim template, which is copied to the PVCs. */
 export const CLAIM_METADATA = typed('ObjectMeta', {
   finalizers: FINALIZERS,
   generation: GENERATION,
   ownerReferences: OWNERS,
 });
-/** `ObjectMeta` of a set. */
+/** `ObjectMeta` of a StatefulSet. */
 export const setMetadata = (generated: NameTest, expected: string): Struct =>
   typed(
     'ObjectMeta',
@@ -67,17 +67,17 @@ const checked = (generated: NameTest, expected: string): Readonly<Record<string,
   finalizers: FINALIZERS,
   generation: GENERATION,
 });
-/** `ObjectMeta` of any other object. */
+/** `ObjectMeta` of an object other than a StatefulSet. `other` overrides the checks of individual fields. */
 export const metadata = (
   generated: NameTest,
   expected: string,
   other: Readonly<Record<string, ValueCheck>> = {},
 ): Struct => typed('ObjectMeta', { ...checked(generated, expected), ...other }, [], generates(generated, expected));
 
-/** For a kind whose generation begins with 1, whatever is written. */
+/** Accepts any `generation`, for kinds where the API server resets it to 1 on creation. */
 export const COUNTED = { generation: INT64 };
 
-/** For a kind whose names of finalizers need no domain. */
+/** Overrides the finalizer check, for kinds that accept finalizers without a domain prefix. */
 export const ANY_FINALIZER = { finalizers: list(text(qualifiedFinalizer), oneWay) };
 
 /** Requires a name that is valid for the kind, or a generated one. */

@@ -6,12 +6,12 @@ import { typed } from './typed';
 import { list as listOf, map } from '../../model/values/json';
 import { isDnsSubdomain } from '../../model/values/label-syntax';
 
-/** The name of a PodDisruptionBudget can be any segment of a path. */
+/** The name of a PodDisruptionBudget only has to be a valid URL path segment, not a DNS name. */
 export const BUDGET = typed('policy/v1/PodDisruptionBudget', {
   metadata: metadata((name) => /^[^/%]+$/.test(name), 'a name without "/" and "%"', { ...COUNTED, ...ANY_FINALIZER }),
 });
 
-/** Only valid ranges can be compared. */
+/** Requires each `except` range of an ipBlock to lie within its `cidr`. Invalid ranges are reported separately. */
 const within: Allow = (value, minor) => {
   const outer = map(value).cidr;
   if (typeof outer !== 'string' || cidr(outer, minor) !== undefined) return undefined;
@@ -57,7 +57,7 @@ const PORTS = {
   ),
 };
 
-/** A NetworkPolicy, but for its name. */
+/** The shape of a NetworkPolicy. Its name is checked by `object-name-valid`. */
 export const NETWORK_POLICY = typed('networking.k8s.io/v1/NetworkPolicy', {
   metadata: metadata(isDnsSubdomain, 'a DNS name in lower case', COUNTED),
   spec: typed('NetworkPolicySpec', {

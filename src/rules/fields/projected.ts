@@ -5,14 +5,19 @@ import { typed } from './typed';
 import { map } from '../../model/values/json';
 import { isDnsLabel, isDnsSubdomain } from '../../model/values/label-syntax';
 
-/** The minor version whose API server keeps trust bundles and certificates (gates ClusterTrustBundleProjection, PodCertificateRequest). */
+/**
+ * The first minor version that supports projected trust bundles and pod certificates (feature gates
+ * ClusterTrustBundleProjection and PodCertificateRequest).
+ */
 export const CERTIFICATES = 37;
 
 const DAY = 24 * 60 * 60;
-/** Seconds that a certificate lives at least, at most, and at most from a signer of Kubernetes itself. */
+/**
+ * Limits of a certificate's lifetime in seconds: the minimum, the maximum and the maximum for kubernetes.io signers.
+ */
 const [SHORTEST, LONGEST, OF_KUBERNETES] = [3600, 91 * DAY, DAY];
 
-/** `example.org/ca`: a domain of two labels or more, and names behind it. */
+/** Whether a value is a signer name such as `example.org/ca`: a domain of at least two labels, a slash and a path. */
 function isSigner(value: string): boolean {
   const [domain, path = '', ...more] = value.split('/');
   return (
@@ -25,7 +30,7 @@ function isSigner(value: string): boolean {
 }
 const signer = exact('a signer, such as example.org/ca', isSigner);
 
-/** The bundle of a signer is called after it: `example.org:ca:name`. */
+/** The name of a ClusterTrustBundle may have its signer as a prefix, as in `example.org:ca:name`. */
 const bundleName = exact('the name of a ClusterTrustBundle', (value) => {
   const end = value.lastIndexOf(':');
   return isDnsSubdomain(value.slice(end + 1)) && !value.slice(0, Math.max(0, end)).includes('/');

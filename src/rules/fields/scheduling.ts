@@ -4,7 +4,7 @@ import type { Allow } from './shape';
 import { ValueCheck, typed } from './typed';
 import { map } from '../../model/values/json';
 
-/** What a node must have: Gt and Lt name one value. */
+/** In a node selector requirement, the operators Gt and Lt need exactly one value. */
 const nodeRequirement: Allow = (value) => {
   const { operator, values } = map(value);
   const count = Array.isArray(values) ? values.length : 0;

@@ -62,7 +62,7 @@ const areRanges = (value: string, minor: number) =>
 const at = (expected: string, ...path: ReadonlyArray<string | number>): FieldFault => ({ path, expected });
 const annotation = (expected: string, name: string): FieldFault => at(expected, 'metadata', 'annotations', name);
 
-/** Checks that involve several fields, or the annotations that preceded fields. */
+/** Checks of a Service that involve several fields, or its legacy annotations. */
 const whole: AllowWhole = (value, minor) => {
   const spec = map(map(value).spec);
   const { [SOURCE_RANGES]: annotated, [HINTS]: hints, [MODE]: mode } = map(map(map(value).metadata).annotations);
@@ -70,7 +70,7 @@ const whole: AllowWhole = (value, minor) => {
   if (hints !== undefined && mode !== undefined && hints !== mode) {
     return annotation(`the same value for ${HINTS} and ${MODE}, or only one of them`, MODE);
   }
-  // The annotation is ignored if the field is set.
+  // The source ranges annotation is ignored if `loadBalancerSourceRanges` is set.
   if (typeof annotated === 'string' && listOf(spec.loadBalancerSourceRanges).length === 0) {
     if (!balancer) return annotation(`the annotation ${SOURCE_RANGES} only if type is LoadBalancer`, SOURCE_RANGES);
     if (!areRanges(annotated, minor)) {

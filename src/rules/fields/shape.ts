@@ -1,7 +1,7 @@
 /** Checks a value of the right type. Returns what was expected, or undefined if it is valid. */
 export type Allow = (value: any, minor: number) => string | undefined;
 
-/** What is wrong within an object, and the field of it that is meant. */
+/** An invalid field within an object: its relative path, and what was expected there. */
 export interface FieldFault {
   readonly path: ReadonlyArray<string | number>;
   readonly expected: string;
@@ -10,9 +10,9 @@ export interface FieldFault {
 /** Like `Allow`, for an object whose fields all have the right type. It may name the field at fault. */
 export type AllowWhole = (value: any, minor: number) => string | FieldFault | undefined;
 
-/** What the API server reads at a place of a manifest. */
+/** The schema of a field: the type that the API server decodes, and the check of its value. */
 export type Shape = Typed & {
-  /** Minor version that brought the field; older ones drop it unread. */
+  /** The minor version that added the field. Older versions drop it without validation. */
   readonly since?: number;
 };
 
@@ -27,7 +27,7 @@ type Typed =
 export interface Struct {
   readonly type: 'struct';
   readonly fields: Readonly<Record<string, Shape>>;
-  /** Fields without which it is refused. */
+  /** The required fields. */
   readonly needs: readonly string[];
   readonly allow?: AllowWhole;
 }
@@ -41,9 +41,9 @@ export const struct = (
   allow?: AllowWhole,
 ): Struct => ({ type: 'struct', fields, needs, allow });
 
-/** A field that older versions do not know. */
+/** Marks a field as supported only from minor version `since` on. */
 export function sinceMinor(since: number, shape: Shape): Shape {
-  // The fields of a type are read late, see `typed()`.
+  // Do not spread a struct: that would evaluate its lazy `fields` getter (see `typed()`).
   return shape.type === 'struct'
     ? {
         type: 'struct',

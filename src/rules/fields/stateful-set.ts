@@ -21,7 +21,7 @@ import { isDnsLabel } from '../../model/values/label-syntax';
 
 export const NO_NETWORK_SYSCTL = 'network sysctls only in a pod without hostNetwork: true';
 
-/** A pod on the network of its node may not change it. */
+/** A pod with hostNetwork must not set `net.*` sysctls, which would change the node's network. */
 const network: AllowWhole = (value) => {
   const { hostNetwork, securityContext } = map(value);
   const ofNetwork = listOf(map(securityContext).sysctls).findIndex((each) => /^net[./]/.test(String(map(each).name)));
@@ -30,14 +30,14 @@ const network: AllowWhole = (value) => {
     : undefined;
 };
 
-/** What a resolver reads of its configuration. */
+/** A resolver reads at most three nameservers from resolv.conf. */
 const few: Allow = (value) => (value.length > 3 ? 'at most 3 nameservers' : undefined);
 const shortList: Allow = (value) =>
   value.length > 32 || value.join(' ').length > 2048
     ? 'at most 32 search domains, with at most 2048 characters in total'
     : undefined;
 
-/** The minor version whose API server keeps claims of resources. */
+/** The first minor version that supports `resourceClaims` in a pod. */
 const RESOURCE_CLAIMS = 34;
 const RESOURCE_CLAIM = typed(
   'PodResourceClaim',
@@ -46,7 +46,7 @@ const RESOURCE_CLAIM = typed(
   oneOf('resourceClaimName', 'resourceClaimTemplateName'),
 );
 
-/** Containers name claims that the pod has. */
+/** Requires every resource claim of a container to be listed in the pod's `resourceClaims`. */
 const claimed: AllowWhole = (value, minor) => {
   if (minor < RESOURCE_CLAIMS) return undefined;
   let known: Set<unknown> | undefined;
@@ -66,7 +66,7 @@ const claimed: AllowWhole = (value, minor) => {
   return undefined;
 };
 
-/** The minor version whose API server takes volumes that are mounted with a label (gate SELinuxMount). */
+/** The first minor version that accepts `seLinuxChangePolicy: MountOption` (feature gate SELinuxMount). */
 const SELINUX_MOUNTS = 37;
 
 const SECURITY = typed('PodSecurityContext', {

@@ -28,7 +28,9 @@ const TERM = typed('TopologySelectorTerm', {
     all: (value: any[]) => (once(value.map((each) => map(each).key)) ? undefined : 'each key only once'),
   },
 });
-/** A term without expressions counts as a duplicate. */
+/**
+ * Requires distinct `allowedTopologies` terms. The API server rejects a term without expressions as a duplicate too.
+ */
 const terms: Allow = (value: any[]) => {
   const said = value.map((term) =>
     JSON.stringify(

@@ -4,15 +4,15 @@ import { sinceMinor, type Allow, type AllowWhole, type Shape, type Struct } from
 /** The check of a field that has the right type: a predicate, `all` for a list and `each` for its entries, or a whole shape. */
 export type ValueCheck = Allow | Shape | { readonly each?: ValueCheck; readonly all?: Allow };
 
-/** Types whose fields are only type-checked. */
+/** Caches the shapes of types that have no checks beyond the types of their fields. */
 const plain = new Map<string, Struct>();
 
 /**
- * A type of the API with the types of all its fields, as the API server publishes them.
+ * Builds the shape of a Kubernetes API type, with the field types from its OpenAPI schema.
  *
- * @param refused by field, what is refused though it has the right type
- * @param needs fields without which it is refused
- * @param allow what is refused of the fields together
+ * @param refused additional checks of values, by field name
+ * @param needs the required fields
+ * @param allow a check that involves several fields
  */
 export function typed(
   type: string,
@@ -21,7 +21,7 @@ export function typed(
   allow?: AllowWhole,
 ): Struct {
   let fields: Struct['fields'] | undefined;
-  // Read when a first object is checked: most programs meet few types.
+  // Build the fields lazily, because most programs use only a few types.
   return {
     type: 'struct',
     needs,
@@ -39,7 +39,7 @@ function shapesOf(type: string, refused: Readonly<Record<string, ValueCheck>>): 
   if (unknown !== undefined) throw new Error(`${type} has no field ${unknown}`);
   const shapes: Record<string, Shape> = {};
   for (const [name, field] of fields) {
-    // What newer servers no longer know, they drop unread.
+    // Skip fields that were removed from the API: newer versions drop them without validation.
     if (field.until !== Infinity) continue;
     const shape = shapeOf(field, refused[name]);
     if (shape) shapes[name] = field.since === 0 || shape.since !== undefined ? shape : sinceMinor(field.since, shape);
@@ -47,7 +47,7 @@ function shapesOf(type: string, refused: Readonly<Record<string, ValueCheck>>): 
   return shapes;
 }
 
-/** Undefined for what holds anything. */
+/** The shape of a field; undefined if the field has no type and accepts any value. */
 function shapeOf({ type, value, list, ...field }: KnownField, refused?: ValueCheck): Shape | undefined {
   if (refused !== undefined && 'type' in refused) return refused;
   if (!list) return valueOf(type ?? value, refused as Allow | undefined);
@@ -59,7 +59,7 @@ function shapeOf({ type, value, list, ...field }: KnownField, refused?: ValueChe
 function valueOf(type: string | undefined, allow?: Allow): Shape | undefined {
   if (type === undefined) return undefined;
   if (type === 'anything') return { type: 'struct', fields: {}, needs: [] };
-  // Types of the API begin with a capital letter, or with the version that they are of.
+  // Struct types start with a capital letter or a version such as `v1.`. The rest are value types such as `text`.
   if (!/^[A-Z]|\./.test(type)) return { type: type as 'text', allow };
   if (allow) return typed(type, {}, [], allow);
   const known = plain.get(type) ?? typed(type);

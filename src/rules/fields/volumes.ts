@@ -29,7 +29,7 @@ const UNITS = ['0', '1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi'
   parseQuantity,
 );
 export const KEYED = /^metadata\.(labels|annotations)\['([^']+)'\]$/;
-/** The minor version whose API server takes all addresses of a node (gate PodHostIPs). */
+/** The first minor version whose downward API supports `status.hostIPs` (feature gate PodHostIPs). */
 const HOST_IPS = 29;
 const FIELDS = ['metadata.name', 'metadata.namespace', 'metadata.uid'];
 export const FIELDS_OF_ENV = [
@@ -77,7 +77,7 @@ const resourceField: Allow = (value) => {
 export const RESOURCE_FIELD = typed('ResourceFieldSelector', {}, [], resourceField);
 export const ENV_FIELD = fieldRef(FIELDS_OF_ENV);
 
-/** In a volume, the container must be named. */
+/** A `resourceFieldRef` in a downward API volume, where `containerName` is required. */
 const FILE_RESOURCE = typed('ResourceFieldSelector', {}, ['containerName', 'resource'], resourceField);
 
 const ITEM = typed('KeyToPath', { path: projectedPath, mode: fileMode }, ['key', 'path']);
@@ -91,17 +91,19 @@ const DOWNWARD = {
 };
 const ITEMS = { items: { each: ITEM } };
 
-/** The minor version whose API server looks at the group of a source; some before it do so as well. */
+/** The minor version from which the apiGroup of a data source is validated. Some older ones validate it too. */
 const READS_GROUP = 34;
 const SNAPSHOTS = 'snapshot.storage.k8s.io';
-/** The minor version whose API server keeps the class of attributes by itself. */
+/** The first minor version that supports `volumeAttributesClassName` by default. */
 export const ATTRIBUTES = 34;
 export const className = filled('a DNS name in lower case', isDnsSubdomain);
 
 type VolumeSource = Record<string, unknown> | undefined;
 
 const group = (source: VolumeSource) => String(source?.apiGroup ?? '');
-/** What the API server keeps of a `dataSource` that stands alone: others it drops without warning. */
+/**
+ * Whether the API server keeps a `dataSource` without `dataSourceRef`. It silently drops all but PVCs and snapshots.
+ */
 const isKept = (source: VolumeSource) =>
   group(source) === ''
     ? source?.kind === 'PersistentVolumeClaim'
@@ -109,7 +111,11 @@ const isKept = (source: VolumeSource) =>
 const asSource = (value: unknown): VolumeSource =>
   value === null || typeof value !== 'object' ? undefined : map(value);
 
-/** Both fields of a source name the same one; where the server drops what it cannot use, one from another namespace is gone. */
+/**
+ * Checks that `dataSource` and `dataSourceRef` are complete and name the same source.
+ *
+ * @param drops whether the API server first drops unsupported sources, such as one in another namespace
+ */
 export const sourcesOf =
   (drops: (minor: number) => boolean): AllowWhole =>
   (value, minor) => {
@@ -145,7 +151,7 @@ const CLAIM_FIELDS: Readonly<Record<string, ValueCheck>> = {
   selector: CHECKED_SELECTOR,
   volumeAttributesClassName: sinceMinor(ATTRIBUTES, text(className)),
 };
-/** The minor version whose API server validates the templates of a set, and does so before it drops anything from its claims. */
+/** The first minor version that validates volume claim templates, before any unsupported data source is dropped. */
 const TEMPLATES_VALIDATED = 34;
 const templateSources = sourcesOf((minor) => minor < TEMPLATES_VALIDATED);
 const CLAIM_SPEC = typed('PersistentVolumeClaimSpec', CLAIM_FIELDS, [], (value, minor) =>
@@ -162,14 +168,14 @@ const alone: Allow = (value) => {
     ? 'ReadWriteOncePod without other access modes'
     : undefined;
 };
-/** The claim gets its name from the pod. */
+/** The metadata of an ephemeral volume's PVC may only have labels and annotations. The PVC is named after the pod. */
 const nameless: Allow = (value) =>
   Object.entries(map(value)).every(
     ([key, each]) => ['labels', 'annotations'].includes(key) || [null, '', 0].includes(each),
   )
     ? undefined
     : 'only labels and annotations';
-/** What is refused in the spec of a claim that no set makes. */
+/** Checks for the spec of a standalone or ephemeral PVC, as opposed to a volume claim template. */
 export const ALONE: Readonly<Record<string, ValueCheck>> = {
   ...CLAIM_FIELDS,
   volumeMode: exactWords('Filesystem', 'Block'),
@@ -187,7 +193,7 @@ const EPHEMERAL = typed(
 
 const HOST_TYPES = ['DirectoryOrCreate', 'Directory', 'FileOrCreate', 'File', 'Socket', 'CharDevice', 'BlockDevice'];
 
-/** The minor version whose API server keeps images as volumes (gate ImageVolume). */
+/** The first minor version that supports image volumes (feature gate ImageVolume). */
 const IMAGES = 35;
 const csiDriver = exact(
   'the name of a CSI driver: at most 63 characters, in the form of a DNS name',

@@ -18,30 +18,30 @@ export interface ShapeMismatch {
   /** Undefined where the field is missing. */
   readonly value: unknown;
   readonly expected: string;
-  /** Whether it has the wrong type, so that the API server cannot decode the object. */
+  /** Whether the value has the wrong type, so that the API server cannot decode the object. */
   readonly unreadable: boolean;
 }
 
-/** Gets what a walk finds: for each field first the faults of its rows, then its mismatch. */
+/** Receives the results of a `Walk`. For each field, constraint faults come before the shape mismatch. */
 export interface WalkListener {
   fault(row: Constraint, path: FieldPath, fault: Fault, unreadable: boolean): void;
   mismatch(mismatch: ShapeMismatch): void;
 }
 
-/** Everything in a value that its shape does not accept. */
+/** Validates a value against a shape, and returns all mismatches. */
 export function mismatches(value: unknown, shape: Shape, minor: number): ShapeMismatch[] {
   const found: ShapeMismatch[] = [];
   new Walk(value, [minor], { fault: () => undefined, mismatch: (each) => found.push(each) }).visit(value, shape);
   return found;
 }
 
-/** One pass over a manifest that checks types, shapes and rows. Null counts as absent, except in a list. */
+/** One pass over a manifest that checks types, shapes and constraints. Null counts as absent, except in a list. */
 export class Walk implements FieldContext {
   /** Nearly every value is valid, so the path changes in place and is only copied for a finding. */
   public readonly path: Array<string | number> = [];
   private unreadable = 0;
 
-  /** @param minors the newest first; a predicate that takes the version as a parameter is asked for each, any other once */
+  /** @param minors the versions to check, newest first; a check without a `minor` parameter is not repeated for each */
   constructor(
     public readonly object: Json,
     private readonly minors: readonly number[],

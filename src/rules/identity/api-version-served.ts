@@ -3,13 +3,13 @@ import { explained } from '../../text/message';
 import { ALWAYS, type Json, type Problem, type Rule } from '../rule';
 
 interface Served {
-  /** What is served, the one to write first. */
+  /** The apiVersions that are served, the recommended one first. */
   readonly served: readonly string[];
-  /** Versions that no API server from 1.27 on serves, with where they ended. */
+  /** Removed apiVersions, each with the minor version that removed it (all before 1.27). */
   readonly gone?: Readonly<Record<string, number>>;
 }
 
-/** The kinds that rules read. For the versions of a budget, see `pdb-api-version`. */
+/** The kinds that the rules read. Old versions of PodDisruptionBudget are reported by `pdb-api-version`. */
 const KINDS: Readonly<Record<string, Served>> = {
   StatefulSet: { served: ['apps/v1'], gone: { 'apps/v1beta1': 16, 'apps/v1beta2': 16 } },
   HorizontalPodAutoscaler: {
@@ -28,7 +28,7 @@ const KINDS: Readonly<Record<string, Served>> = {
   ServiceAccount: { served: ['v1'] },
 };
 const SPELLED: ReadonlyMap<string, string> = new Map(Object.keys(KINDS).map((kind) => [kind.toLowerCase(), kind]));
-/** The API's own groups, whose kinds are its own; elsewhere a custom resource may be called StatefulSet as well. */
+/** Built-in API groups. In any other group, a custom resource may reuse a kind such as StatefulSet. */
 const OWN = new Set([
   '',
   'apps',
@@ -41,13 +41,15 @@ const OWN = new Set([
   'scheduling.k8s.io',
 ]);
 
-/** Whether an object is a StatefulSet of a version in which the API server filled the selector in. */
+/** Whether an object has a beta version of the `apps` group, in which the API server defaulted the selector. */
 export function isBeta({ apiVersion }: Json): boolean {
   return apiVersion === 'apps/v1beta1' || apiVersion === 'apps/v1beta2';
 }
 
 const groupOf = (apiVersion: string) => (apiVersion.includes('/') ? apiVersion.split('/')[0].trim().toLowerCase() : '');
-/** The group of a custom resource has a dot; what has none and is not the API's is most likely a typo. */
+/**
+ * Whether a group can belong to a custom resource, which needs a dot. An unknown group without one is likely a typo.
+ */
 const isForeign = (group: string) => !OWN.has(group) && group.includes('.');
 
 export const apiVersionServed: Rule = {
@@ -70,7 +72,7 @@ export const apiVersionServed: Rule = {
 function wrong(object: Json): Problem | undefined {
   const writtenKind = text(object?.kind) ?? '';
   const apiVersion = text(object?.apiVersion);
-  // Without what a web page or a sentence brought along.
+  // Ignore case, punctuation and invisible characters, which may have been pasted along with the kind.
   const kind = SPELLED.get(
     writtenKind
       .normalize('NFKC')
@@ -83,7 +85,7 @@ function wrong(object: Json): Problem | undefined {
   const isServed = served.includes(apiVersion);
   if (isForeign(group) || (isServed && writtenKind === kind)) return undefined;
   const [now] = served;
-  // A group that nobody knows may be one of an API server of somebody's own.
+  // Only a warning for an unknown group, which an aggregated API server may serve.
   const severity = OWN.has(group) ? undefined : 'warning';
   const rejected = OWN.has(group) ? undefined : false;
   if (writtenKind !== kind) {
@@ -97,7 +99,7 @@ function wrong(object: Json): Problem | undefined {
       correction: isServed ? { set: { kind } } : undefined,
     };
   }
-  // See `pdb-api-version`.
+  // `pdb-api-version` reports this case.
   if (kind === 'PodDisruptionBudget' && (!apiVersion.includes('/') || apiVersion.startsWith('policy/'))) {
     return undefined;
   }
@@ -117,7 +119,7 @@ function wrong(object: Json): Problem | undefined {
   };
 }
 
-/** What else has to change with the version, so that the object is accepted. */
+/** The other edits that the object needs when its apiVersion is updated. */
 function changesBeside(object: Json): string[] {
   if (isBeta(object)) {
     return ['add spec.selector', 'and set updateStrategy type: OnDelete if you rely on that default of v1beta1'];

@@ -7,7 +7,7 @@ import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { FieldPath, Json, Rule } from '../rule';
 
-/** Kinds that scale a workload, the field that names it, and what is taken where that leaves out the kind. */
+/** Autoscaler kinds, each with its API group, the field that names its target, and the target's default kind. */
 const AUTOSCALERS: ReadonlyArray<readonly [kind: string, group: string, field: string, kindByDefault?: string]> = [
   ['HorizontalPodAutoscaler', 'autoscaling', 'scaleTargetRef'],
   ['VerticalPodAutoscaler', 'autoscaling.k8s.io', 'targetRef'],
@@ -48,7 +48,7 @@ export const autoscalerTargetExists: Rule = {
   },
 };
 
-/** Of so many sets none is looked for that may be meant. */
+/** With more StatefulSets than this, the search for a similar name is skipped. */
 const MANY = 50;
 
 interface TargetFault {
@@ -71,7 +71,7 @@ function faultOf(
   const target = `${kind} ${shown(name)}`;
   if (kind === 'StatefulSet') {
     if (!set) return { ...missing(target, String(name), namespace, all, own), field: ['name'], outside: true };
-    // Without a group the controller looks for the kind among the core ones.
+    // The target needs the group `apps`. Without a group, the controller looks for the kind in the core API.
     if (String(apiVersion).split('/')[0] === 'apps') return undefined;
     return {
       field: ['apiVersion'],
@@ -91,7 +91,7 @@ function faultOf(
   };
 }
 
-/** The set that a wrong name probably means. */
+/** The StatefulSet that a wrong target name was probably meant to refer to. */
 function intendedTarget(name: string, sets: readonly SetView[]): SetView | undefined {
   if (sets.length === 1) return sets[0];
   if (sets.length > MANY) return undefined;

@@ -26,7 +26,7 @@ export const barePodNameCollision: Rule = {
         object,
         path: ['metadata', 'name'],
         set,
-        // A hook's Pod comes and goes: mostly the member is there first, and the hook is what fails.
+        // Only a warning for a Helm hook: the StatefulSet's pod usually exists first, so it is the hook that fails.
         severity: isHook({ object }) ? 'warning' : 'error',
         message: explained(
           `${shown(name)} is the name of a pod of StatefulSet ${shown(set.name)}`,
@@ -40,7 +40,7 @@ export const barePodNameCollision: Rule = {
   },
 };
 
-/** Where nobody can tell the range, every ordinal is the set's. */
+/** Whether the StatefulSet has a pod with this ordinal. Assumes that it does if the range of ordinals is unknown. */
 function exists(set: SetView, ordinal: number): boolean {
   const range = ordinalRange(set);
   return range === undefined || (ordinal >= range.first && ordinal <= range.last);

@@ -11,8 +11,8 @@ export const clientServiceHidesNotReady: Rule = {
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go L42; hashicorp/vault#8162',
   all: (all, report) => {
     for (const { service, spec, name, set, headless, governs, externalName, member } of serviceViews(all)) {
-      // A governing Service has to become headless, and then publishes rightly. Behind a Service for
-      // one pod there is no other that would be ready, and members reach each other by it (Redis of Argo CD: announce-0).
+      // A governing Service should be headless, where this setting is right. A per-pod Service has no other ready pod
+      // to choose, and members use it to reach each other (such as announce-0 in Argo CD's Redis).
       if (headless || externalName || governs.length > 0 || member || spec.publishNotReadyAddresses !== true) continue;
       report({
         object: service,

@@ -7,7 +7,7 @@ import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Json, Rule } from '../rule';
 
-/** What a Service for the clients of a set is called, beside the set's own name. */
+/** Common suffixes that a client Service adds to the name of its StatefulSet. */
 const ENDING =
   /-(client|clients|service|svc|lb|loadbalancer|nodeport|external|public|internal|headless|hs|cs|rw|ro|read|readonly|write|primary|master|leader|secondary|replicas?)$/;
 
@@ -37,7 +37,7 @@ export const clientServiceSelectsPods: Rule = {
         object: service,
         path: ['spec', 'selector', Object.keys(missing)[0]],
         set,
-        // A workload that is applied from elsewhere may have such pods.
+        // The selector may match a workload outside these manifests.
         outside: true,
         message: explained(
           `the selector requires ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not have, and it matches no other pods in the manifests`,
@@ -49,7 +49,7 @@ export const clientServiceSelectsPods: Rule = {
   },
 };
 
-/** Services with a selector that concern no set. */
+/** Services that have a selector but are not related to any StatefulSet. */
 function loneServices(all: ObjectSet): readonly Json[] {
   const taken = new Set(serviceViews(all).map(({ service }) => service));
   return all.services.filter((service) => {
@@ -63,7 +63,9 @@ function loneServices(all: ObjectSet): readonly Json[] {
   });
 }
 
-/** Whether a port of the Service is one of the set's containers: another workload may have a name that is nearly the set's. */
+/**
+ * Whether the Service targets a container port of the StatefulSet. A similar name alone could mean another workload.
+ */
 function leadsTo(service: Json, set: SetView): boolean {
   const ports = set.containers.flatMap(({ container }) => [container.ports].flat()).map(map);
   const wanted = [map(service.spec).ports]

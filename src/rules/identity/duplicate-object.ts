@@ -46,12 +46,12 @@ export const duplicateObject: Rule = {
   },
 };
 
-/** A budget says what it is for even where its pods are not rendered. */
+/** Whether an object is a PodDisruptionBudget with a selector. Its duplicates are reported even without its pods. */
 function isBudget(object: Json): boolean {
   return object.kind === 'PodDisruptionBudget' && !isEmptySelector(cleaned(map(object.spec).selector));
 }
 
-/** The set that an object is for; looked up for copies only, and joined once. */
+/** Builds a lookup from an object to the StatefulSet that it belongs to. Only needed if there are duplicates. */
 function owners(all: ObjectSet): (object: Json) => SetView | undefined {
   const known = new Map<Json, SetView>(all.sets.map((set) => [set.object, set]));
   for (const { service, set } of serviceViews(all)) known.set(service, set);

@@ -24,7 +24,7 @@ export const foundersAreMembers: Rule = {
     const range = founders && ordinalRange(set);
     if (!range) return;
     const texts = namedTexts(set);
-    // Names of nodes are those of their pods unless somebody says otherwise.
+    // This rule assumes that members are named after their pods, so skip it if a setting names them differently.
     if (texts.some((one) => isOtherName(one, founders.memberName))) return;
     for (const one of texts) {
       const names = listIn(one, founders.called);
@@ -37,12 +37,12 @@ export const foundersAreMembers: Rule = {
   },
 };
 
-/** The server of the set, if a list founds its cluster. */
+/** The server that the StatefulSet runs, if it bootstraps its cluster from a list of initial members. */
 function foundedServer(set: SetView): SoftwareFacts | undefined {
   return serversOf(set).find(({ founders }) => founders);
 }
 
-/** Whether a text gives the members other names than their pods have. */
+/** Whether a string sets the member name (`setting`) to something other than the pod name. */
 function isOtherName({ called, literal }: Literal, setting: string): boolean {
   const name =
     called === setting ? literal : new RegExp(`(?:^|[\\s-]E?)${setting}\\s*[:=]\\s*(.+)`, 'm').exec(literal)?.[1];
@@ -53,7 +53,7 @@ function isOtherName({ called, literal }: Literal, setting: string): boolean {
   );
 }
 
-/** The names of pods in a list: on the line of the setting, or as YAML below it; none where something else is among them. */
+/** The pod names that a setting lists, inline or as a YAML list. Empty if any item is not a pod name. */
 function listIn({ called: name = '', literal }: Literal, called: RegExp): readonly string[] {
   const inText = new RegExp(`^(?!\\s*#).*${called.source}["']?\\s*[:=]([^\\n]*(?:\\n\\s*-[^\\n]*)*)`, 'm').exec(
     literal,
@@ -63,7 +63,9 @@ function listIn({ called: name = '', literal }: Literal, called: RegExp): readon
   return words.every((word) => /^[a-z0-9-]*[a-z0-9]-\d+(\.[a-z0-9.-]+)?$/.test(word)) ? [...new Set(words)] : [];
 }
 
-/** The list is compared with the names of the members, and never resolved. */
+/**
+ * Reports DNS names in the bootstrap list. The server compares the entries with member names and never resolves them.
+ */
 function hostFault(set: SetView, names: readonly string[]): Pick<Problem, 'message' | 'fix'> | undefined {
   const isOwnHost = (name: string) => name.includes('.') && name.startsWith(`${set.name}-`);
   const mayHaveFullNames =
@@ -101,7 +103,7 @@ function faultOf(
       fix,
     };
   }
-  // Members of another set may found it as well.
+  // The other names may be pods of another StatefulSet in the same cluster.
   if (own.length < names.length) return undefined;
   const existing = own.filter((name) => {
     const ordinal = Number(name.slice(set.name.length + 1));
@@ -126,7 +128,7 @@ function faultOf(
   };
 }
 
-/** Whether the members look for each other under the Service of their own set alone. */
+/** Whether all seed addresses point to the StatefulSet's own Services. */
 function seedsAreOwnServices(set: SetView): boolean {
   const setting = foundedServer(set)?.seeds;
   if (!setting) return false;

@@ -3,7 +3,7 @@ import { shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** The longest host name that Linux takes. */
+/** The maximum length of a host name on Linux. */
 const MAX_HOSTNAME = 64;
 
 export const fqdnHostname64: Rule = {

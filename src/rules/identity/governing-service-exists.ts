@@ -9,7 +9,7 @@ import type { Rule } from '../rule';
 
 export const governingServiceExists: Rule = {
   id: 'governing-service-exists',
-  // Milder than the loss it stands for where nothing shows that the Service is missing: it may be applied from elsewhere.
+  // A warning by default, because the Service may be defined outside these manifests.
   severity: 'warning',
   scope: 'set',
   title: 'the Service named in spec.serviceName exists',
@@ -17,7 +17,7 @@ export const governingServiceExists: Rule = {
   dependsOn: ['Service.metadata.name'],
   set: (set, report, { closedWorld }) => {
     const { object, serviceName, service } = set;
-    // In another namespace it is misplaced, not missing: see `governing-service-namespace`.
+    // `governing-service-namespace` reports a Service that exists in another namespace.
     if (
       serviceName === undefined ||
       service ||
@@ -28,10 +28,10 @@ export const governingServiceExists: Rule = {
     }
     const [misnamed] = set.services.filter(({ spec }) => map(spec).clusterIP === 'None');
     const other = misnamed && text(map(misnamed.metadata).name);
-    // A Service that selects other workloads too would give their addresses to the members.
+    // Do not suggest a Service that also selects other workloads: members would mistake those pods for peers.
     const replacement = misnamed && !isShared(set, misnamed) ? other : undefined;
     const outside = !misnamed && !isDeclared(set);
-    // Operators and controllers name a Service because the field was required, and never make it.
+    // The StatefulSets of operators often name a Service that never exists, because serviceName used to be required.
     const isUnused =
       outside && closedWorld !== true && !mayNeedNames(set) && namesNeeded(set, serviceName) === undefined;
     report({

@@ -26,7 +26,8 @@ export const governingServiceHeadless: Rule = {
         object: service,
         path: ['spec', 'clusterIP'],
         set,
-        // Nothing is lost while clients use the Service as a whole and nobody asks for a single pod. Without a selector somebody writes its addresses.
+        // A virtual IP is harmless if nothing uses per-pod DNS names. A Service without a selector has its endpoints
+        // managed elsewhere.
         severity:
           needed !== undefined ? 'error' : mayNeedNames(set) && Object.keys(selector).length > 0 ? 'warning' : 'info',
         message: explained(
@@ -39,7 +40,7 @@ export const governingServiceHeadless: Rule = {
   },
 };
 
-/** The API server refuses `None` for a Service that is reached from outside. */
+/** The fix for a Service of this type. A NodePort or LoadBalancer Service cannot be headless, so it must be split. */
 function headlessBeside(type: string | undefined): string {
   return type === 'NodePort' || type === 'LoadBalancer'
     ? `move type: ${type} and every nodePort to a second Service for clients, and write clusterIP: None here, because a Service cannot have both`

@@ -26,7 +26,7 @@ export const governingServiceNamespace: Rule = {
     report({
       object,
       path: ['spec', 'serviceName'],
-      // An omitted namespace is chosen by whoever applies, and may be the other one.
+      // An omitted namespace is chosen at apply time, so the two objects may still end up in the same one.
       severity: namespace === '' || others.some((other) => namespaceOf(other) === '') ? 'warning' : 'error',
       message: explained(
         `the Service ${shown(serviceName)} is in ${elsewhere}, but the StatefulSet is in ${where(namespace)}`,
@@ -37,7 +37,7 @@ export const governingServiceNamespace: Rule = {
   },
 };
 
-/** Services of the name in other namespaces, without those that have a set of their own there: they were not meant for this one. */
+/** Services with this name in other namespaces, except those that belong to a StatefulSet there. */
 export function misplaced({ all }: SetView, serviceName: string): readonly Json[] {
   return all.findAnywhere('Service', serviceName).filter((service) => !isTaken(all, service));
 }

@@ -11,7 +11,7 @@ export const headlessPortNamed: Rule = {
   source: 'coredns v1.11.1 plugin/kubernetes/kubernetes.go (matchPortAndProtocol)',
   all: (all, report) => {
     for (const { service, name, ports, set, headless } of serviceViews(all)) {
-      // Only a single port may have no name.
+      // With several ports, names are required, and `service-multiport-names` reports missing ones.
       if (!headless || ports.length !== 1 || ports[0].name) continue;
       report({
         object: service,

@@ -22,15 +22,15 @@ export const headlessServiceUnreferenced: Rule = {
       governs,
       selects: [set],
     } of serviceViews(all)) {
-      // Another rule reports a set without a serviceName.
+      // `service-name-set` reports a StatefulSet without a serviceName.
       if (!headless || governs.length > 0 || !set || set.serviceName === undefined) continue;
-      // Beside a governing one that gives the names it is mostly there to find all members by one name.
+      // Next to a headless governing Service, a second one is usually there to discover all members by one name.
       const beside = set.service !== undefined && map(set.service.spec).clusterIP === 'None';
       report({
         object: service,
         path: ['metadata', 'name'],
         set,
-        // One name for the pods of several workloads is no set's own.
+        // A Service that spans several workloads was probably not meant as this StatefulSet's governing Service.
         severity:
           beside || workloadsOf(all).selectedBy(namespace, { matchLabels: selector }).length > 1 ? 'info' : 'warning',
         message: explained(

@@ -20,7 +20,7 @@ export const hostNetworkIdentity: Rule = {
     report({
       object: set.object,
       path: set.podPath('hostNetwork'),
-      // An agent of its node is no member that others look for.
+      // Only info for node agents, which nobody looks up by DNS name.
       severity: shared || mayNeedNames(set) ? 'warning' : 'info',
       message: causing(
         'hostNetwork is true',

@@ -20,7 +20,8 @@ export const hpaOwnsReplicas: Rule = {
       report({
         object,
         path: ['spec', 'replicas'],
-        // The pods run under either number; members that decide by majority lose it, and a declaration has `autoscale` for both.
+        // An error if resetting replicas can break a quorum, or in a construct, which has the `autoscale` prop for
+        // this.
         severity: quorum || isDeclared(set) ? 'error' : 'warning',
         message: causing(
           `replicas is ${replicas}, and ${name} also changes it`,

@@ -54,7 +54,11 @@ function faultOf(
   return warning && { problem: warning, isWarning: true };
 }
 
-/** @param plain whether no script runs before the server */
+/**
+ * Reports a value that is the same for every member, or that contains the pod's changing IP address.
+ *
+ * @param plain whether no script runs before the server
+ */
 function ofValue(
   set: SetView,
   holder: ContainerView,
@@ -64,7 +68,7 @@ function ofValue(
 ): SharedSettingProblem | undefined {
   const { name, value, object, path } = setting;
   if (!value || own.free?.test(value)) return undefined;
-  // A script that reads the variable may make something of its own from it.
+  // A script that reads the variable may derive a per-pod value from it.
   if (setting.form === 'variable' && commandLine(holder).some(({ word }) => word.includes(name))) return undefined;
   const where = `${name} of container ${shown(holder.container.name)}`;
   const variables = variablesOf(set, holder);
@@ -89,7 +93,7 @@ function ofValue(
   return left && { object, path, message: explained(`${shared}, since ${left.why}`, own.shared), fix: left.fix };
 }
 
-/** An id that comes from the name or the ordinal of the pod, while the list of members gives that pod another one. */
+/** Reports a member id, taken from the pod's name or ordinal, that differs from the pod's id in the member list. */
 function ofList(
   set: SetView,
   holder: ContainerView,
@@ -118,7 +122,7 @@ function ofList(
   };
 }
 
-/** One address that all members share, in a list whose others are their own. */
+/** Reports an address that is the same for every member, in a list of otherwise per-member addresses. */
 function ofAddresses(
   set: SetView,
   holder: ContainerView,
@@ -140,13 +144,13 @@ function ofAddresses(
       };
 }
 
-/** Whether a value is the same in all pods. What a shell, a template or an unknown variable puts in may be each member's own. */
+/** Whether a value is the same in all pods. Shell expansions, templates and unknown variables may differ per pod. */
 function isConstant(value: string, variables: readonly ContainerInput[]): boolean {
   const known = new Map(variables.map((each) => [each.name, each.field === 'metadata.namespace' ? '' : each.value]));
   return !/[$`{]/.test(value.replace(REFERENCE, (whole, name) => known.get(name) ?? whole));
 }
 
-/** A reference in a variable that reaches the server as it is written. */
+/** Explains a `$(NAME)` or `${NAME}` in an environment variable that reaches the server unexpanded. */
 function unexpanded(
   { container }: ContainerView,
   own: OwnSetting,
@@ -173,7 +177,7 @@ function unexpanded(
       };
 }
 
-/** Where nothing is written each member may have the same one. */
+/** Reports a missing setting whose default is the same for every member. */
 function ofNothing(
   set: SetView,
   { container, path }: ContainerView,

@@ -53,19 +53,19 @@ export const networkPolicyAdmitsClients: Rule = {
   },
 };
 
-/** The set whose clients a Service is for; undefined where it may be for the members themselves, or leads elsewhere as well. */
+/** The one StatefulSet that a client Service leads to; undefined if it selects several, or may be meant for peers. */
 function servedTo({ headless, externalName, governs, selects, member, peerOf }: ServiceView): SetView | undefined {
   if (headless || externalName || governs.length > 0 || peerOf) return undefined;
-  // People give members a Service each to know one another by; ours are called so.
+  // A hand-written per-pod Service is often for peers. In a construct, peer Services are recognized by their names.
   if (member) return isDeclared(member.set) ? member.set : undefined;
   return selects.length === 1 ? selects[0] : undefined;
 }
 
-/** Where the containers listen behind a Service, but for ports by which members talk to each other. */
+/** The container ports that a Service targets, excluding ports for traffic between members. */
 function clientPorts(set: SetView, ports: readonly Json[]): readonly Listening[] {
   const open = set.containers.flatMap(({ container }) => list(container.ports).map(map));
   const known = peerPortsOf(set);
-  // Members of MongoDB talk to each other where clients do.
+  // Exclude peer ports only if there is another port: MongoDB uses the same port for peers and clients.
   const apart = open.some(({ containerPort }) => !known.includes(containerPort));
   return ports.flatMap(({ name, port, targetPort = port, protocol }) => {
     const number =
@@ -76,7 +76,7 @@ function clientPorts(set: SetView, ports: readonly Json[]): readonly Listening[]
   });
 }
 
-/** Whether the members call a Service by its name. */
+/** Whether the pods' own settings mention the Service, which suggests that the members use it. */
 function isForMembers(set: SetView, name: string): boolean {
   return textsOf(set).some((one) => one.split(/[^\w-]+/).includes(name));
 }

@@ -21,7 +21,7 @@ export const networkPolicyAdmitsMembers: Rule = {
       const [ingress, egress] = [closing(set, 'ingress'), closing(set, 'egress')];
       if (ingress.length + egress.length === 0 || most(set) < 2 || !talkToEachOther(set)) continue;
       const reportAt = (policies: readonly Json[], field: string, message: Message, fix: string) =>
-        // A policy that is applied from elsewhere may allow it.
+        // A NetworkPolicy outside these manifests may allow the traffic.
         report({ object: policies[0], set, outside: true, path: ['spec', field], message, fix });
       const labels = shown(map(set.selector).matchLabels ?? set.templateLabels);
       const members = `the members of StatefulSet ${shown(set.name)}`;
@@ -54,14 +54,17 @@ export const networkPolicyAdmitsMembers: Rule = {
   },
 };
 
-/** Whether members talk to each other: they have each other's names, or are known to. */
+/** Whether the members connect to each other, judging by their settings, their Service or the server that they run. */
 function talkToEachOther(set: SetView): boolean {
   if (set.quorum || set.bootstrapTogether || map(set.service?.spec).publishNotReadyAddresses === true) return true;
   const advertisesItself = ownNames(set).some(({ service }) => service === set.serviceName);
   return advertisesItself || peerNames(set).length > 0 || peerPortsOf(set).length > 0;
 }
 
-/** ` on port 2380` for the first of the members' own ports that is closed, nothing where everything is; undefined where all are open. */
+/**
+ * Describes blocked peer traffic for a message: ` on port 2380` for the first blocked peer port, '' if all traffic is
+ * blocked, and undefined if all peer ports are open.
+ */
 function closedPort(set: SetView, policies: readonly Json[], direction: 'ingress' | 'egress'): string | undefined {
   if (!letsMembersThrough(set, policies, direction)) return '';
   const named: Listening[] = set.containers
@@ -76,7 +79,10 @@ function closedPort(set: SetView, policies: readonly Json[], direction: 'ingress
 
 const ADDRESS = new RegExp(`${NAME.source}:(\\d+)`, 'g');
 
-/** The same for addresses such as `db-0.db:5432`. They name no protocol, and some may be meant for clients, so one open port is enough. */
+/**
+ * Like `closedPort()`, for the ports in addresses such as `db-0.db:5432`. Addresses name no protocol, and some may be
+ * meant for clients, so one open port is enough.
+ */
 function closedAddress(set: SetView, policies: readonly Json[], direction: 'ingress' | 'egress'): string | undefined {
   const ports = [
     ...new Set(

@@ -5,7 +5,7 @@ import { list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Json, Rule } from '../rule';
 
-/** What a policy for a set is called, before or after the set's own name. */
+/** Common prefixes and suffixes that a NetworkPolicy adds to the name of its StatefulSet. */
 const AROUND = /^(allow|deny)-|-(allow|deny|netpol|np|policy|network-?policy|ingress|egress|internal|peers|members)$/g;
 
 export const networkPolicySelectsPods: Rule = {
@@ -38,7 +38,7 @@ export const networkPolicySelectsPods: Rule = {
         object: policy,
         path: ['spec', 'podSelector'],
         set,
-        // A workload that is applied from elsewhere may have such pods.
+        // The selector may match a workload outside these manifests.
         outside: true,
         message: explained(
           `podSelector requires ${shown(missing)}, which the pods of StatefulSet ${shown(set.name)} do not have, and it matches no other pods in the manifests`,
@@ -50,7 +50,7 @@ export const networkPolicySelectsPods: Rule = {
   },
 };
 
-/** The labels that a selector asks for by one value each; of one that asks for more than that, none. */
+/** Converts a selector to a plain label map. Empty if it has an expression other than `In` with a single value. */
 function asked({ matchLabels, matchExpressions }: Json): Readonly<Record<string, unknown>> {
   const single = list(matchExpressions)
     .map(map)

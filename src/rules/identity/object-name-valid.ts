@@ -5,8 +5,8 @@ import { explained } from '../../text/message';
 import { ALWAYS, type Rule } from '../rule';
 
 /**
- * Kinds whose name is a DNS subdomain. Those of StatefulSets and Services are stricter; the
- * API server takes any path segment for a PodDisruptionBudget (run of v1.28.15).
+ * Kinds whose name is a DNS subdomain. StatefulSets and Services have stricter names, and the API server accepts any
+ * path segment for a PodDisruptionBudget (tested on v1.28.15).
  */
 const SUBDOMAIN: readonly string[] = [
   'NetworkPolicy',

@@ -13,7 +13,7 @@ import { shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Names of lists that are meant to be part of it. */
+/** Matches settings, such as seed lists, that need to name only some of the members. */
 const PART = /seed|join|contact|client/i;
 
 export const peerListComplete: Rule = {
@@ -24,11 +24,11 @@ export const peerListComplete: Rule = {
   source:
     'etcd.io/docs/v3.5/op-guide/clustering (static: "--initial-cluster" is the whole cluster); zookeeper.apache.org/doc/r3.9.3/zookeeperStarted.html (server.N)',
   set: (set, report) => {
-    // How many are on purpose fewer is in the declaration; an autoscaler makes another number every day.
+    // Skip StatefulSets without a fixed number of replicas, and constructs, which may list fewer members on purpose.
     if (!set.replicasWritten || set.autoscaler || set.range || isDeclared(set)) return;
     for (const [first, ordinals] of lists(set)) {
       const absent = missing(set, ordinals);
-      // A member that never exists is reported first.
+      // `peer-list-ordinals` reports a list that names a nonexistent ordinal, so skip such lists here.
       if (
         ordinals.size < 2 ||
         absent.length === 0 ||
@@ -51,12 +51,12 @@ export const peerListComplete: Rule = {
   },
 };
 
-/** Lists by their place: the first name, and the ordinals of this set. */
+/** Groups the pod names by the member list that they are in. Returns the first name and the ordinals of each list. */
 function lists(set: SetView): Array<[PodName, Set<number>]> {
   const found = new Map<string, [PodName, Set<number>]>();
   for (const peer of memberNames(set)) {
     if (namespaceOfName(set, peer) !== set.namespace || !isMembership(peer)) continue;
-    // URLs that are arguments of their own make one list.
+    // URLs that are passed as separate arguments form one list.
     const place =
       typeof peer.path.at(-1) === 'number' && /^(\w+|\S*:\d+) https?:\/\/$/.test(peer.context)
         ? placeOf({ ...peer, path: peer.path.slice(0, -1) })
@@ -68,7 +68,7 @@ function lists(set: SetView): Array<[PodName, Set<number>]> {
   return [...found.values()];
 }
 
-/** Whether what precedes a name tells that its list is the whole membership. */
+/** Whether the text before a pod name shows that it is in a list of all members, rather than in a seed list. */
 export function isMembership({ context }: PodName): boolean {
   return lastOf(MEMBERSHIP, context) !== -1 && !PART.test(context);
 }
@@ -76,7 +76,7 @@ export function isMembership({ context }: PodName): boolean {
 /** Up to three members that a list lacks. */
 function missing(set: SetView, ordinals: ReadonlySet<number>): string[] {
   const absent: string[] = [];
-  // Each step finds one that is listed or one that is missing, so there are few.
+  // The loop is short even for huge replica counts: each step finds a listed ordinal or one of three missing ones.
   for (let ordinal = set.start; ordinal <= set.last && absent.length < 3; ordinal++) {
     if (!ordinals.has(ordinal)) absent.push(set.podName(ordinal));
   }

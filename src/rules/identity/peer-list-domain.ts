@@ -25,7 +25,7 @@ export const peerListDomain: Rule = {
       const place = placeOf(peer);
       if (svc !== 'svc' || reported.has(place)) continue;
       const domain = labels.join('.');
-      // A set of this name in that namespace makes it a real peer; an omitted namespace says nothing.
+      // Another namespace is fine if it has a StatefulSet of the same name, or if this one's namespace is omitted.
       const elsewhere =
         set.namespace !== '' && namespace !== set.namespace && !set.all.find('StatefulSet', namespace, set.name);
       const foreign = domain !== '' && domain !== clusterDomain;
@@ -35,7 +35,7 @@ export const peerListDomain: Rule = {
         object,
         path,
         word: name,
-        // A set that is declared in one place has its members there; YAML from elsewhere may join a cluster in another namespace.
+        // A construct's members are all in its own namespace, but other manifests may join a cluster in another one.
         severity: elsewhere && isDeclared(set) ? 'error' : 'warning',
         message: explained(
           `${shown(name)} has ${

@@ -21,7 +21,7 @@ export const peerListMembers: Rule = {
   dependsOn: ['StatefulSet.metadata.name', `${SPEC}.{serviceName,replicas,ordinals}`],
   all: (all, report) => {
     const judge = memberChecker(all);
-    // A ConfigMap that several sets read is reported once.
+    // A ConfigMap that several StatefulSets read is reported once.
     const reported = new Set<string>();
     const checkPod = (pod: PodName, namespace: string, set: SetView | undefined, names: readonly PodName[]) => {
       const place = `${namespace}/${placeOf(pod)}`;
@@ -33,7 +33,7 @@ export const peerListMembers: Rule = {
         path: pod.path,
         word: pod.name,
         set: set ?? fault.of,
-        // Without the namespace it may be the name of a file, or a host of another network.
+        // A name without `.<namespace>.svc` may be a file name or an external host.
         severity: pod.rest[1] === 'svc' ? 'error' : 'warning',
         message: explained(
           `${shown(pod.name)}: ${fault.what}`,
@@ -71,12 +71,12 @@ export const peerListMembers: Rule = {
   },
 };
 
-/** Workloads that may know the members of a set by name. */
+/** Kinds of workloads that may refer to a StatefulSet's pods by DNS name. */
 const CLIENTS = ['Deployment', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob', 'Pod'];
-/** Endings of files that look like a Service behind a pod. */
+/** File extensions that could be mistaken for the Service in `<pod>.<service>`, as in `db-0.log`. */
 const ENDINGS = new Set(['log', 'crt', 'key', 'pem', 'json', 'yaml', 'yml', 'conf', 'txt', 'gz', 'tar', 'sql', 'out']);
 
-/** Whether a member's own address is under another Service than the one that governs the set, for all that is known. */
+/** Whether a pod's own address appears to use a Service other than the governing one. */
 function isMisplaced(all: ObjectSet, set: SetView, own: OwnName): boolean {
   const { serviceName } = set;
   const {
@@ -84,7 +84,7 @@ function isMisplaced(all: ObjectSet, set: SetView, own: OwnName): boolean {
     rest: [namespace, svc],
     host,
   } = own;
-  // Where the namespace follows the pod, it is the name of a Service for this pod.
+  // In `<pod>.<namespace>` and `<pod>.<namespace>.svc`, the first part is the name of a per-pod Service.
   if (
     serviceName === undefined ||
     service === serviceName ||
@@ -95,7 +95,7 @@ function isMisplaced(all: ObjectSet, set: SetView, own: OwnName): boolean {
   }
   if (namespace !== undefined && set.namespace !== '' && namespace !== set.namespace) return false;
   if (svc === 'svc' || (svc === undefined && all.find('Service', set.namespace, service) !== undefined)) return true;
-  // A single word behind the pod may be the ending of a file.
+  // A single word after the pod name may be a file extension.
   return (
     svc === undefined &&
     !ENDINGS.has(service) &&
@@ -132,7 +132,7 @@ function memberChecker(
   };
 }
 
-/** Two and more members under one word in one place are hosts; a single one may be the name of a file. */
+/** Whether the same field names another pod with the same suffix. A single `db-0.x` could be a file name. */
 function isList({ owner, service, ordinal, path }: PodName, names: readonly PodName[]): boolean {
   const place = path.join();
   return (
@@ -160,7 +160,7 @@ function faultOf(
       of,
     };
   }
-  // For the ordinals of the set itself, see `peer-list-ordinals`.
+  // `peer-list-ordinals` checks a StatefulSet's references to its own pods.
   const range = of === set ? undefined : ordinalRange(of);
   return range === undefined || (ordinal >= range.first && ordinal <= range.last)
     ? undefined

@@ -17,7 +17,7 @@ export const peerListOrdinals: Rule = {
   set: (set, report) => {
     const range = ordinalRange(set);
     if (!range) return;
-    // Of several in one place, report one that counts as a member.
+    // If a field has several wrong names, prefer to report one that is in a list of all members.
     const counted = (peer: PodName) => isMembership(peer) || isDeclared(set);
     const reported = new Map<string, PodName>();
     for (const peer of memberNames(set)) {
@@ -25,7 +25,7 @@ export const peerListOrdinals: Rule = {
         ordinal,
         rest: [namespace, svc],
       } = peer;
-      // web-0.web.example.com is no cluster name, web-0.web.other.svc is another set's.
+      // Skip external names such as web-0.web.example.com, and other namespaces such as web-0.web.other.svc.
       const own =
         namespace === undefined ||
         (namespace === set.namespace && (svc === undefined || svc === 'svc')) ||
@@ -39,7 +39,7 @@ export const peerListOrdinals: Rule = {
         object: peer.object,
         path: peer.path,
         word: peer.name,
-        // A seed that is missing, or a name in a script, may do no harm.
+        // A nonexistent pod in a seed list or a script may be harmless.
         severity: counted(peer) ? 'error' : 'warning',
         message: explained(
           `${shown(peer.name)} names ordinal ${peer.ordinal}, but the StatefulSet has ordinals ${range.first} to ${range.last}`,

@@ -20,7 +20,7 @@ export const peerServiceExists: Rule = {
       const some = withPeerServices.has(set);
       const reported = new Set<string>();
       for (const named of peerServiceNames(set)) {
-        // Without any such Service, a bare name may be a file or a label.
+        // If the StatefulSet has no peer Services at all, a bare name may be a file name or a label.
         if (!some && !named.host) continue;
         const missing = missingOf(named, set, all);
         const place = named.path.join('/');
@@ -46,13 +46,13 @@ export const peerServiceExists: Rule = {
   },
 };
 
-/** The first Service that the name needs and that is not there; another namespace is left to the rule about domains. */
+/** The first missing peer Service that a name needs. `peer-list-domain` reports names in other namespaces. */
 function missingOf({ ordinal, rest: [namespace] }: PeerServiceName, set: SetView, all: ObjectSet): string | undefined {
   if (namespace !== undefined && set.namespace !== '' && namespace !== set.namespace) return undefined;
   const absent = (o: number) => all.find('Service', set.namespace, peerServiceName(set.podName(o))) === undefined;
   if (ordinal !== undefined) return absent(ordinal) ? peerServiceName(set.podName(ordinal)) : undefined;
   const range = ordinalRange(set);
-  // Ends at the first that is missing, so it never counts further than there are Services.
+  // The loop stops at the first missing Service, so it is short even for huge replica counts.
   for (let o = range?.first ?? 0; range && o <= range.last; o++) if (absent(o)) return peerServiceName(set.podName(o));
   return undefined;
 }

@@ -39,7 +39,7 @@ export const perPodServiceOrdinal: Rule = {
   },
 };
 
-/** Services for a pod of a set that is not rendered. */
+/** Reports Services that select a pod of a StatefulSet that is not in the manifests. */
 function reportUnknownSets(all: ObjectSet, report: Report): void {
   for (const service of all.services) {
     const pod = text(map(map(service.spec).selector)[POD_NAME_LABEL]);
@@ -58,9 +58,12 @@ function reportUnknownSets(all: ObjectSet, report: Report): void {
   }
 }
 
-/** A single Service may be for a primary; of several the one that is missing was mostly forgotten when the set grew. */
+/**
+ * Reports a pod without its own Service if several others have one, which usually means that it was forgotten when
+ * scaling up. A single per-pod Service may just point to the primary.
+ */
 function gap(set: SetView, ordinals: ReadonlySet<number>, report: Report): void {
-  // A construct makes one for each; one that was patched is another matter.
+  // A construct creates a Service for every pod, so a gap there comes from a patch and not from scaling up.
   if (ordinals.size < 2 || isDeclared(set) || set.autoscaler || set.range || !set.replicasWritten) return;
   let ordinal = set.start;
   while (ordinals.has(ordinal)) ordinal++;

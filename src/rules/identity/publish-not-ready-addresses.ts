@@ -36,7 +36,7 @@ export const publishNotReadyAddresses: Rule = {
   },
 };
 
-/** The Service by whose own name the members look for each other: it need not be the governing one. */
+/** The Service that the seed setting names for peer discovery. It need not be the governing Service. */
 function seedService(set: SetView, called: RegExp): Json | undefined {
   const hosts = new Set(
     valuesOf(set, called)
@@ -46,7 +46,7 @@ function seedService(set: SetView, called: RegExp): Json | undefined {
   return set.services.find((service) => hosts.has(map(service.metadata).name));
 }
 
-/** Without a probe a member is ready as soon as it runs, and DNS hides it for a moment only. */
+/** Whether a probe delays readiness. Without one, a pod is ready and gets its DNS record as soon as it runs. */
 function probed(set: SetView): boolean {
   return set.containers.some(
     (view) => !view.init && (hasProbe(view, 'readinessProbe') || hasProbe(view, 'startupProbe')),

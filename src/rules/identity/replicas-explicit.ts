@@ -3,7 +3,7 @@ import type { Rule } from '../rule';
 
 export const replicasExplicit: Rule = {
   id: 'replicas-explicit',
-  // No warning: the API's default of 1 is a sound number, and the harm needs a second release that drops the field.
+  // Only info: the default of 1 is valid, and harm only comes from removing the field from a running StatefulSet.
   severity: 'info',
   scope: 'set',
   title: 'spec.replicas is set, unless an autoscaler manages it',

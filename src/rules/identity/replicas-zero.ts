@@ -14,7 +14,7 @@ export const replicasZero: Rule = {
     report({
       object,
       path: ['spec', 'replicas'],
-      // Published manifests park sets on purpose; a declaration is asked to say so.
+      // Published manifests often have 0 replicas on purpose. A construct should acknowledge it explicitly.
       severity: isDeclared(set) ? 'warning' : 'info',
       message: explained('replicas is 0, so no pod runs and no DNS name resolves', 'existing PVCs are kept'),
       fix: 'write the number of replicas, or acknowledge that the StatefulSet is scaled to zero on purpose',

@@ -16,7 +16,7 @@ export const selectorLabelsStable: Rule = {
   set: (set, report) => {
     const { matchLabels } = cleaned(set.selector);
     for (const [key, value] of Object.entries(matchLabels).filter(moves)) {
-      // No pod ever carries it as written, so it cannot change.
+      // The controller overwrites these labels on every pod; `selector-reserved-labels` reports them.
       if (CONTROLLER_LABELS.includes(key)) continue;
       report({
         object: set.object,
@@ -31,7 +31,7 @@ export const selectorLabelsStable: Rule = {
       });
     }
     for (const [key, value] of Object.entries(map(map(set.service?.spec).selector)).filter(moves)) {
-      // What the set itself asks for stays as long as the set.
+      // A label that is also in the StatefulSet's immutable selector cannot change during a rollout.
       if (key in matchLabels) continue;
       report({
         object: set.service,

@@ -18,7 +18,7 @@ export const selectorMatchesTemplate: Rule = {
   set: (set, report) => {
     const { object, selector, templateLabels } = set;
     const readable = cleaned(selector);
-    // What an invalid selector matches is unknown.
+    // Skip empty and invalid selectors, which other rules report.
     if (isEmptySelector(readable) || selects(readable, templateLabels) || selectorFaults(selector).length > 0) return;
     report({
       object,

@@ -6,12 +6,12 @@ import { explained } from '../../text/message';
 import { addressKey } from '../fields/addresses';
 import { ALWAYS, type FieldPath, type Json, type Rule } from '../rule';
 
-/** An address, or a port of all nodes, that a Service asks for by itself. */
+/** A cluster IP or node port that a Service requests explicitly. */
 export interface Allocation {
-  /** Equal for whatever the server takes for the same. */
+  /** A canonical form of the value, so that different spellings of one address are equal. */
   readonly key: string;
   readonly field: string;
-  /** Below `spec`. */
+  /** The path of the field, relative to `spec`. */
   readonly path: FieldPath;
   readonly value: unknown;
 }
@@ -48,12 +48,12 @@ export const serviceAllocationUnique: Rule = {
   },
 };
 
-/** The Services that ask for something; of copies of one, which are updates of it, the last. */
+/** The Services that request a cluster IP or node port. Among duplicates of a Service, the last one wins. */
 function asking(services: readonly Json[]): Map<Json, Allocation[]> {
   const last = new Map<unknown, readonly [Json, Allocation[]]>();
   for (const service of services) {
     const allocations = allocationsOf(service);
-    // Helm makes and removes its hooks one after the other.
+    // Helm creates and deletes its hooks one at a time, so they do not conflict.
     if (allocations.length > 0 && !isHook({ object: service })) {
       last.set(identityOf(service) ?? service, [service, allocations]);
     }
@@ -66,7 +66,10 @@ function nameOf(service: Json): string {
   return `Service ${shown(map(service.metadata).name)}${namespace === '' ? '' : ` in namespace ${shown(namespace)}`}`;
 }
 
-/** What a Service asks for, each once: its own ports of the nodes may have two protocols, and `clusterIPs` repeats `clusterIP`. */
+/**
+ * The cluster IPs and node ports that a Service requests, without duplicates: a node port may be listed for two
+ * protocols, and `clusterIPs` repeats `clusterIP`.
+ */
 export function allocationsOf(service: Json): Allocation[] {
   const spec = map(service.spec);
   if (spec.type === 'ExternalName' || spec.clusterIP === 'None') return [];

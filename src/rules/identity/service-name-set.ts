@@ -19,7 +19,7 @@ export const serviceNameSet: Rule = {
     report({
       object,
       path: ['spec', 'serviceName'],
-      // From Kubernetes 1.33 on the field is documented as optional: a set whose pods nobody calls by name works without.
+      // serviceName is documented as optional since Kubernetes 1.33. It only matters if per-pod DNS names are used.
       severity: needed !== undefined ? 'error' : mayNeedNames(set) ? 'warning' : 'info',
       message: explained(
         `spec.serviceName is ${stated(spec.serviceName)}`,

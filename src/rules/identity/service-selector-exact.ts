@@ -6,7 +6,7 @@ import { abridged, firstFew } from '../../model/values/up-to-three';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** The kinds of other workloads, the most harmful first. */
+/** Categories of other workloads that the selector may match, the most harmful first. */
 const OVERLAPS = [
   { applies: (workload: Workload) => !isParked(workload) && !isHook(workload), severity: 'error', when: '' },
   { applies: isHook, severity: 'warning', when: 'while Helm runs them, ' },
@@ -21,14 +21,14 @@ export const serviceSelectorExact: Rule = {
   source:
     'run of kube-controller-manager v1.28.15 and v1.36.3: a foreign pod with the same labels is in the headless record',
   all: (all, report) => {
-    // Services with one and the same selector share one look-up, so that a namespace full of them stays linear.
+    // Cache lookups by selector, so that many Services with the same selector do not take quadratic time.
     const known = new Map<string, readonly Workload[]>();
     for (const { service, selector, name, namespace, governs } of serviceViews(all)) {
       if (governs.length === 0 || Object.keys(selector).length === 0) continue;
       const key = `${namespace}/${JSON.stringify(selector)}`;
       const found = known.get(key) ?? workloadsOf(all).selectedBy(namespace, { matchLabels: selector });
       known.set(key, found);
-      // Sets that name the Service as theirs share it on purpose, and their pods do get names.
+      // StatefulSets with this Service as their serviceName share it on purpose, and their pods do get DNS names.
       const wanted = (workload: Workload) => isIndependent(workload) && workload.set?.serviceName !== name;
       const worst = OVERLAPS.find(({ applies }) => found.some((workload) => wanted(workload) && applies(workload)));
       if (!worst) continue;

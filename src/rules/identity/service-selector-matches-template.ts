@@ -14,7 +14,7 @@ export const serviceSelectorMatchesTemplate: Rule = {
     for (const { service, selector, governs } of serviceViews(all)) {
       const pairs = Object.entries(selector);
       for (const set of governs) {
-        // Labels that the set's own selector also misses are reported there, and the API server refuses the set.
+        // Skip labels that the StatefulSet's own selector also requires: `selector-matches-template` reports those.
         const own = map(map(set.selector).matchLabels);
         const missing = pairs.filter(
           ([key, value]) => !mapSelects({ [key]: value }, set.templateLabels) && !mapSelects({ [key]: value }, own),

@@ -33,7 +33,7 @@ export const serviceSelectorPresent: Rule = {
         object: service,
         path: ['spec', 'selector'],
         set,
-        // As with a virtual IP: nothing is lost while nobody asks for a single pod, and what writes the endpoints may be elsewhere.
+        // Only a warning if nothing uses per-pod DNS names, because the endpoints may be managed elsewhere.
         severity: needed === undefined ? 'warning' : 'error',
         message: explained(
           `the selector of ${shown(name)} is ${stated(spec.selector)}`,

@@ -2,7 +2,7 @@ import { map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Fields that no other kind of apps/v1 has. */
+/** Spec fields that only a StatefulSet has among the kinds of apps/v1. */
 const FIELDS = [
   'serviceName',
   'volumeClaimTemplates',

@@ -10,7 +10,7 @@ export const templateHostnameIgnored: Rule = {
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L436',
   set: (set, report) => {
     const meta = map(map(set.spec.template).metadata);
-    // What repeats the truth is ignored too, and does no harm.
+    // `harmless` is the value that the controller would set anyway, which is not reported.
     const fields: Array<[value: unknown, path: FieldPath, harmless?: string]> = [
       [set.pod.hostname, set.podPath('hostname')],
       [set.pod.subdomain, set.podPath('subdomain'), set.serviceName],
@@ -22,7 +22,7 @@ export const templateHostnameIgnored: Rule = {
       report({
         object: set.object,
         path,
-        // Nobody takes the template's own name for a host.
+        // Only info for the template's metadata.name, which nobody expects to become the host name.
         severity: value === meta.name && path.at(-1) === 'name' ? 'info' : 'warning',
         message: explained(
           `the template's ${path[path.length - 1]} is ${stated(value)}`,

@@ -13,7 +13,7 @@ export const templateReservedLabels: Rule = {
   set: ({ object, selector, templateLabels }, report) => {
     const { matchLabels, matchExpressions } = cleaned(selector);
     for (const key of CONTROLLER_LABELS) {
-      // In the selector too, it is an error: see `selector-reserved-labels`.
+      // If the label is also in the selector, `selector-reserved-labels` reports it as an error.
       if (!(key in templateLabels) || key in matchLabels || matchExpressions.some((e) => e.key === key)) continue;
       report({
         object,

@@ -27,8 +27,8 @@ const OF_JOB = {
 };
 
 /**
- * Whether another controller runs the same image for the same labels: a Job with its tools, or the older way to run it, left in the folder.
- * What one app renders is applied together.
+ * Whether a workload of another kind runs the StatefulSet's image, such as a Job that uses its tools or a leftover
+ * alternative in the same folder. Always false for a construct, because all objects of an app are applied together.
  */
 function hasSameImage(set: SetView, { object, set: other }: Workload): boolean {
   const first = (pod: Json) => parseImage(text(map(list(map(pod).containers)[0]).image) ?? '').repository;
@@ -48,7 +48,7 @@ export const workloadSelectorOverlap: Rule = {
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set.go L308; run of v1.28.15 and v1.36.3 with a ReplicaSet',
   all: (all, report) => {
-    // Workloads with one and the same selector share one look-up, so that a namespace full of them stays linear.
+    // Cache lookups by selector, so that many workloads with the same selector do not take quadratic time.
     const known = new Map<string, readonly Workload[]>();
     const selected = (namespace: string, selector: Json, labels: Json, wanted: (workload: Workload) => boolean) => {
       const key = `${namespace}/${JSON.stringify([selector, labels])}`;
@@ -91,7 +91,8 @@ export const workloadSelectorOverlap: Rule = {
           set,
           subjects: { workloads },
           path: ['spec', 'selector'],
-          // Of two that are parked, or take turns, nothing comes until both are scaled up.
+          // The overlap only does harm while both run, so it is milder for Helm hooks and workloads that are scaled to
+          // 0.
           severity: bothRun ? 'error' : found.some((other) => foreign(other) && isHook(other)) ? 'warning' : 'info',
           message: explained(`${shown(selector)} also matches the pods of ${abridged(workloads)}`, BREAKS),
           fix: FIX,
@@ -105,7 +106,7 @@ export const workloadSelectorOverlap: Rule = {
       const selector = object.kind === 'ReplicationController' ? { matchLabels: map(rawSelector) } : rawSelector;
       const labels = map(map(map(template).metadata).labels);
       if (isEmptySelector(cleaned(selector))) continue;
-      // If the set's selector also matches this workload's pods, it is reported at the set.
+      // If the StatefulSet's selector also matches this workload's pods, the loop above has reported the overlap.
       const overlapped = selected(
         namespaceOf(object),
         selector,

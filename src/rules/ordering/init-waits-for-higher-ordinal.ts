@@ -15,7 +15,7 @@ export const initWaitsForHigherOrdinal: Rule = {
       report({
         object: set.object,
         path: view.path,
-        // A loop may have an end of its own, and what a program does without the pod is not written here.
+        // Uncertain waits are warnings: the loop may time out, or the program may continue without the pod.
         severity: certain ? 'error' : 'warning',
         message: explained(
           `init container ${shown(view.container.name)} ${certain ? 'waits' : 'may wait'} for ${pod}, which OrderedReady creates only when ${first} is ready`,
@@ -29,7 +29,7 @@ export const initWaitsForHigherOrdinal: Rule = {
       report({
         object: set.object,
         path: view.path,
-        // Whether the loop precedes the server, and ends by itself, is for the script to say.
+        // Only a warning: the script may start the server before it waits, or may time out.
         severity: 'warning',
         message: explained(
           `the command of container ${shown(view.container.name)} waits for ${pod}, which OrderedReady creates only when ${first} is ready`,

@@ -21,7 +21,7 @@ export const maxUnavailableGated: Rule = {
   set: (set, report, { minor }) => {
     const maxUnavailable = rollingUpdate(set).maxUnavailable ?? undefined;
     if (!isMaxUnavailable(maxUnavailable) || minor >= MAX_UNAVAILABLE || !rolls(set) || takesQuorum(set, minor)) return;
-    // One pod at a time is what was asked for.
+    // If maxUnavailable amounts to one pod, dropping the field changes nothing.
     if (Math.min(takenDown(set, most(set)), most(set)) < 2) return;
     const off = minor === 35 ? 'Kubernetes 1.35, from 1.35.4 on,' : `Kubernetes 1.${minor}`;
     report({

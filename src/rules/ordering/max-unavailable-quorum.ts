@@ -18,7 +18,7 @@ export const maxUnavailableQuorum: Rule = {
     report({
       object: set.object,
       path: ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'],
-      // What the image and its settings tell is less certain than a declaration.
+      // An error needs a declared quorum. One that is inferred from the image and its settings is less certain.
       severity: set.quorum && taken > tolerated(set.replicas) ? 'error' : 'warning',
       message: explained(
         `maxUnavailable is ${shown(rollingUpdate(set).maxUnavailable)}, which takes down ${taken} of ${set.replicas} members at once${minor < MAX_UNAVAILABLE ? ' if the feature gate MaxUnavailableStatefulSet is on' : ''}`,

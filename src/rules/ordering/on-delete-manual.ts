@@ -4,7 +4,7 @@ import type { Rule } from '../rule';
 
 export const onDeleteManual: Rule = {
   id: 'on-delete-manual',
-  // No warning: somebody wrote OnDelete, and operators that do so delete the pods themselves.
+  // Only info: OnDelete is a deliberate choice, and operators that use it delete the pods themselves.
   severity: 'info',
   scope: 'set',
   title: 'with the OnDelete update strategy, you or an operator delete the pods after each change',

@@ -51,7 +51,7 @@ function ofDeclaration({ podName, start, replicas }: SetView): DeadlockProblem {
   };
 }
 
-/** What is known of the server that the members are. */
+/** Detects the deadlock from what is known about the server software that the pods run. */
 function ofServer(set: SetView): DeadlockProblem | undefined {
   const { podName, start, replicas, service } = set;
   const known = peerDependency(set);

@@ -5,7 +5,7 @@ import { partition } from '../../model/objects/update-strategy';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Whether a partition is written as an ordinal and so lies above every index. */
+/** Whether the partition seems to be an ordinal rather than an offset from ordinals.start, and so excludes all pods. */
 export function misreadPartition(set: SetView): boolean {
   return set.start > 0 && most(set) > 0 && partition(set) >= set.start && partition(set) >= most(set);
 }

@@ -3,11 +3,13 @@ import { list, map, shown, isSet } from '../../model/values/json';
 import { causing, withPrefix } from '../../text/message';
 import type { Json, Rule, Problem } from '../rule';
 
-/** The minor version whose API server takes a sleep of 0 seconds (gate PodLifecycleSleepActionAllowZero). */
+/** The first minor version that accepts a sleep of 0 seconds (feature gate PodLifecycleSleepActionAllowZero). */
 const ZERO = 33;
 const UNITS: Record<string, number> = { s: 1, m: 60, h: 3600, d: 86400 };
 
-/** The longest literal `sleep` of a command: branches of a script need not add up. */
+/**
+ * The longest literal `sleep` in a command, in seconds. Sleeps are not summed, as they may be in different branches.
+ */
 function sleepOf(command: unknown): number {
   const script = list(command)
     .map((part) => (typeof part === 'object' ? '' : String(part)))
@@ -18,12 +20,12 @@ function sleepOf(command: unknown): number {
   );
 }
 
-/** The seconds of a `sleep` handler: none are 0. */
+/** The seconds of a hook's `sleep` handler, which default to 0; undefined if it has no such handler. */
 function nativeSleep({ sleep }: Json): unknown {
   return (sleep ?? undefined) === undefined ? undefined : (map(sleep).seconds ?? 0);
 }
 
-/** What is wrong with a preStop hook. */
+/** Checks the sleep of a preStop hook against the grace period and the Kubernetes version. */
 function problem(
   preStop: Json,
   grace: number,
@@ -76,7 +78,7 @@ export const preStopWithinGrace: Rule = {
     const grace = integer(set.pod.terminationGracePeriodSeconds) ?? 30;
     for (const { container, path } of set.containers) {
       const preStop = map(map(container.lifecycle).preStop);
-      // No hook fits into a grace period of 0, so only what the API server refuses counts there.
+      // No hook fits into a grace period of 0, so in that case report only a `sleep` that the API server rejects.
       const native = nativeSleep(preStop);
       if (grace <= 0 && (native === undefined || native === grace)) continue;
       const found = problem(preStop, grace, minor);

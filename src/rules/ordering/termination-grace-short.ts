@@ -5,7 +5,7 @@ import { serverOf } from '../../software';
 import { explained } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Projects choose their time for the largest installations, so the Kubernetes default is not reported. */
+/** The default grace period. It is not reported, because upstream charts size theirs for the largest installations. */
 const DEFAULT = 30;
 
 export const terminationGraceShort: Rule = {
@@ -17,7 +17,7 @@ export const terminationGraceShort: Rule = {
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/kuberuntime_container.go (killContainer); times: src/software, each with its source',
   set: (set, report) => {
     const seconds = integer(set.pod.terminationGracePeriodSeconds) ?? DEFAULT;
-    // For 0, see `termination-grace-zero`.
+    // `termination-grace-zero` reports a grace period of 0.
     if (seconds <= 0 || seconds >= DEFAULT) return;
     for (const holder of set.containers) {
       const software = serverOf(text(holder.container.image) ?? '')?.software;

@@ -5,19 +5,19 @@ import { serverConfigs } from '../../model/objects/server-config';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { list, map, shown } from '../../model/values/json';
 
-/** Why nothing seems to listen on a port, and where something does. */
+/** The reason why nothing seems to listen on a port, and the port that was probably intended. */
 export interface ClosedPort {
   readonly reason: string;
   readonly intended: number;
 }
 
-/** For a port that no container declares: the evidence that it is closed. Undefined if the server may well listen there. */
+/** Looks for evidence that an undeclared port is closed. Undefined if the server may be listening on it. */
 export function closedPort(set: SetView, holder: ContainerView, port: number): ClosedPort | undefined {
   if (meets(set, { matches: new RegExp(`(?<![\\d.])${port}(?![\\w.])`) })) return undefined;
   return portOfService(set, holder, port) ?? portOfNoListener(set, holder, port);
 }
 
-/** A Service that maps the port to another one shows where the container listens. */
+/** Detects a Service's `port` that is used where its `targetPort` was meant. */
 function portOfService({ services }: SetView, { container }: ContainerView, port: number): ClosedPort | undefined {
   const declared = list(container.ports).map((each) => map(each).containerPort);
   const mappings = services.flatMap(({ metadata, spec }) =>
@@ -39,7 +39,7 @@ function portOfService({ services }: SetView, { container }: ContainerView, port
   );
 }
 
-/** The ports of a known server are known, if the manifests show all of its settings and no other container may listen. */
+/** Detects a port that a known server does not bind, if all its settings are visible and it has the pod to itself. */
 function portOfNoListener(set: SetView, holder: ContainerView, port: number): ClosedPort | undefined {
   const config = serverConfigs(set).find((each) => each.holder === holder);
   if (!config?.official || !config.isFullyKnown) return undefined;

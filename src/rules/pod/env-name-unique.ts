@@ -18,7 +18,7 @@ export const envNameUnique: Rule = {
           const meaning = JSON.stringify([variable.value ?? '', variable.valueFrom ?? null]);
           const first = before.get(name);
           before.set(name, { i, meaning });
-          // A value that is built on the one before it needs both.
+          // A definition that extends the previous one, such as `PATH=$(PATH):/opt`, is not a mistake.
           if (name === '' || !first || (!variable.valueFrom && String(variable.value).includes(`$(${name})`))) return;
           report({
             object: set.object,

@@ -6,7 +6,9 @@ import { NO_NETWORK_SYSCTL } from '../fields/stateful-set';
 import type { ShapeMismatch } from '../fields/walk';
 import { FieldPath, Rule, since } from '../rule';
 
-/** Below a template: no server looks at it before a pod or a claim is made of it. */
+/**
+ * Whether a path is in the metadata of a pod or PVC template, which is only validated when the pod or PVC is created.
+ */
 const isMetadata = (path: FieldPath) =>
   path[0] === 'spec' && (path[1] === 'template' ? path[2] : path[3]) === 'metadata';
 
@@ -20,7 +22,7 @@ export const fieldValues: Rule = {
     'and pkg/apis/storage/validation/validation.go; ' +
     'v1.28.15 pkg/volume/util/atomic_writer.go (validatePath), v1.30.0 L1156 (AllowNonLocalProjectedTokenPath); ' +
     'run of v1.28.15 and v1.36.3 with each of these fields',
-  // Of a set's template and claims; those of other objects are refused by every version.
+  // This applies to a StatefulSet's templates. Invalid values anywhere else are rejected by every version.
   rejected: since(34),
   mismatch: (mismatch, object, minor, all) => {
     const { path, expected, unreadable } = mismatch;
@@ -40,13 +42,16 @@ export const fieldValues: Rule = {
   },
 };
 
-/** Minor versions from which the API server looks at what others refused later before: the kubelet, and the scheduler. */
+/**
+ * The first minor versions whose API server rejects network sysctls with hostNetwork, and invalid node affinity values.
+ * Before, the pod only failed in the kubelet or the scheduler.
+ */
 const NETWORK_SYSCTLS = 31;
 const VALUES_OF_NODES = 32;
-/** The minor version whose API server looks at the path of a token; the kubelet writes none that leads out of the volume. */
+/** The first minor version that validates the path of a projected token. Before, only the kubelet rejected it. */
 const TOKEN_PATHS = 30;
 
-/** What becomes of the set where a version takes it. */
+/** Describes how the pods fail if the API server accepts the StatefulSet. */
 function outcome({ path, value, expected }: ShapeMismatch, minor: number): string {
   if (minor < NETWORK_SYSCTLS && expected === NO_NETWORK_SYSCTL) {
     return 'the kubelet rejects the pod, which is recreated again and again';

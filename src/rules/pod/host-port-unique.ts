@@ -2,7 +2,7 @@ import { list, map, shown } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { type Rule, since } from '../rule';
 
-/** Where a port of the node is asked for first, and whether it is written rather than filled in when the pod is made. */
+/** The first container to request a host port, and whether its hostPort is explicit or defaulted by hostNetwork. */
 interface Claim {
   readonly container: unknown;
   readonly written: boolean;
@@ -20,11 +20,11 @@ export const hostPortUnique: Rule = {
     const hostNetwork = set.pod.hostNetwork === true;
     let ofPod: Map<string, Claim> | undefined;
     for (const { container, path, init } of set.containers) {
-      // Init containers run one after the other: the server counts each by itself, sidecars too.
+      // Init containers run one at a time, so the API server checks each separately. That includes sidecars.
       let seen = init ? undefined : ofPod;
       list(container.ports).forEach((each, i) => {
         const { hostPort, containerPort, protocol, hostIP } = map(each);
-        // On the network of the node each port is one of the node; the pod gets it, the template does not.
+        // With hostNetwork, hostPort defaults to containerPort. The default is applied to the pod, not the template.
         const number = hostPort || (hostNetwork ? containerPort : undefined);
         if (!number) return;
         const written = Boolean(hostPort);

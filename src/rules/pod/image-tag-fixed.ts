@@ -5,9 +5,9 @@ import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** A release of a distribution is a version by its name. */
+/** A release codename, as in `debian:bookworm`, counts as a version. */
 const RELEASE = /(^|\/)(debian|ubuntu):[a-z]+(-slim)?$/;
-/** What a template puts in later. */
+/** Characters of a placeholder that a templating tool fills in later. */
 const LATER = /[${}<>%]/;
 
 export const imageTagFixed: Rule = {
@@ -31,9 +31,9 @@ export const imageTagFixed: Rule = {
       ) {
         continue;
       }
-      // An image that is never pulled is put on each node by hand: no registry decides what a node gets.
+      // An image that is never pulled is preloaded on the nodes, so a registry cannot change its version.
       if (holder.container.imagePullPolicy === 'Never') continue;
-      // `missing-value` reports this.
+      // `missing-value` reports images such as `redis:` and `redis:undefined`.
       if (hasEmptyPart(image) || unfilledPart(`image:${tag}`, 'image') !== undefined) continue;
       const keeps = keepsData(set, holder);
       report({

@@ -13,11 +13,11 @@ import { explained } from '../../text/message';
 import { isMembership } from '../identity/peer-list-complete';
 import type { Json, Rule } from '../rule';
 
-/** Commands that ask the process itself, or are called after liveness: they do not fail for want of other members. */
+/** Probe commands that check only the local process, or have "live" in their name. They pass without other members. */
 const OF_ITSELF = anyOf(/\bping\b|ping_|live/, () => true);
-/** Of these, the ones that succeed while data is still being read. */
+/** Probe commands that succeed even while the server is still loading its data. */
 const AT_ONCE = anyOf(/live/, ({ atOnce }) => atOnce);
-/** Seconds for a server whose time to recover is not known: the most common figure of the known ones. */
+/** The assumed crash recovery time in seconds, if a server's is unknown. It is the most common of the known times. */
 const USUAL_RECOVERY = 300;
 
 export const livenessDiffersFromReadiness: Rule = {
@@ -35,7 +35,7 @@ export const livenessDiffersFromReadiness: Rule = {
       const command = list(map(map(livenessProbe).exec).command).join(' ');
       const port = Boolean(map(livenessProbe).tcpSocket);
       const want = most(set) > 1 && !port && !OF_ITSELF.test(command) ? wantOf(set, holder) : undefined;
-      // It has no others to wait for, and may have to read its data first.
+      // Even a server without peers may fail the probe while it recovers its data.
       const recovery = !port && !AT_ONCE.test(command) && !waitsForRecovery(holder) && keepsData(set, holder);
       if (!want && !recovery) continue;
       report({
@@ -62,13 +62,13 @@ function waitsForRecovery(holder: ContainerView): boolean {
   return hasProbe(holder, 'startupProbe') || (secondsUntilKilled(map(livenessProbe)) ?? 0) >= needed;
 }
 
-/** Whether liveness and readiness of a container ask one thing. */
+/** Whether the liveness and readiness probes of a container have identical handlers. */
 export function asksTheSame({ container: { livenessProbe, readinessProbe } }: ContainerView): boolean {
   const asked = canonical(handlers(livenessProbe));
   return asked !== '{}' && asked === canonical(handlers(readinessProbe));
 }
 
-/** What a member needs from the others before it can serve; undefined if nothing suggests that it needs them. */
+/** Why a member cannot serve without the others, such as `no primary`; undefined if nothing suggests that. */
 function wantOf(set: SetView, holder: ContainerView): string | undefined {
   const image = text(holder.container.image) ?? '';
   const software = serverOf(image)?.software;
@@ -81,7 +81,7 @@ function wantOf(set: SetView, holder: ContainerView): string | undefined {
     return decides === 'primary' ? 'no primary' : undefined;
   }
   if (NO_SERVER.test(image)) return undefined;
-  // Of an image that nobody knows, what it says of its members.
+  // For an unknown image, a list of all members in the container's settings suggests a quorum.
   const listed = peerNames(set).some(
     (peer) => isMembership(peer) && holder.path.every((part, i) => peer.path[i] === part),
   );
@@ -101,7 +101,7 @@ function handlers(probe: Json): Json {
   );
 }
 
-/** JSON in which the order of keys does not count. */
+/** Serializes a value as JSON with sorted keys. */
 function canonical(value: Json): string {
   return JSON.stringify(value, (_, part) => {
     if (part === null || typeof part !== 'object' || Array.isArray(part)) return part;

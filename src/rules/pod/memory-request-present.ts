@@ -8,7 +8,7 @@ import { parseImage } from '../../software/image';
 import { causing } from '../../text/message';
 import type { Json, Rule } from '../rule';
 
-/** Servers whose memory is most of what they are: caches, indices, heaps. */
+/** Image name patterns of servers that depend heavily on memory, for caches, indexes or heaps. */
 const DATABASES: readonly RegExp[] = [
   ...SOFTWARE.filter(({ memoryIntensive }) => memoryIntensive).map(({ words }) => words),
   OTHER_DATABASES,
@@ -53,13 +53,13 @@ export const memoryRequestPresent: Rule = {
   },
 };
 
-/** A limit is the request too where that is left out. */
+/** Whether a memory request or limit is set. The request defaults to the limit. */
 function hasMemory(resources: unknown): boolean {
   const { requests, limits } = map(resources);
   return (map(requests).memory ?? map(limits).memory ?? undefined) !== undefined;
 }
 
-/** Whether a LimitRange of the namespace fills it in, or an autoscaler measures it. */
+/** Whether a LimitRange in the namespace or a VerticalPodAutoscaler supplies the memory request. */
 function isGiven({ all, namespace, name }: SetView): boolean {
   const here = (object: Json) => (text(map(object.metadata).namespace) ?? '') === namespace;
   const specsOf = (kind: string) =>

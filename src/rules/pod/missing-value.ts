@@ -22,9 +22,9 @@ const NAMES = new Set([
   'hostname',
   'subdomain',
 ]);
-/** Fields of containers whose texts programs put together. */
+/** Container fields whose strings are often assembled by code. */
 const ARGUMENTS = new Set(['command', 'args', 'value']);
-/** Objects whose values are short words: a part `undefined` of one was put there by a program. */
+/** Label maps. Their values are short names, so `undefined` within one must come from a bug. */
 const WORDS = new Set(['labels', 'matchLabels', 'nodeSelector']);
 
 const MISSING = [
@@ -64,7 +64,7 @@ export const missingValue: Rule = {
     for (const { service, set } of serviceViews(all)) {
       const name = text(map(service.metadata).name) ?? '';
       const word = unfilledPart(name, 'name');
-      // The set's own names were already reported.
+      // Skip a Service that is named after a broken StatefulSet name or serviceName, which is reported itself.
       const isCovered =
         word === undefined ||
         [set.serviceName, set.name].some(
@@ -77,7 +77,7 @@ export const missingValue: Rule = {
       ofSet(set, report);
       for (const { kind, name } of referencesOf(set)) {
         const object = kind === 'ConfigMap' || kind === 'Secret' ? all.find(kind, set.namespace, name) : undefined;
-        // Several sets may read one.
+        // Check each ConfigMap or Secret once, even if several StatefulSets use it.
         if (object === undefined || !addNew(read, object)) continue;
         if (kind === 'Secret') ofSecret(object, set, report);
         else ofConfigMap(object, set, report);
@@ -96,7 +96,7 @@ function ofConfigMap(object: Json, set: SetView, report: Report): void {
   }
 }
 
-/** A password may be any text, so this is only a warning, and it quotes nothing. */
+/** Checks a Secret. A password can be any string, so this only warns, and never quotes the value. */
 function ofSecret(object: Json, set: SetView, report: Report): void {
   for (const [key, { content, path }] of entriesOf(object)) {
     const fault = templateLeftover(content)?.fault;
@@ -110,7 +110,7 @@ function ofSecret(object: Json, set: SetView, report: Report): void {
 }
 
 function ofSet(set: SetView, report: Report): void {
-  // Names come first: what is called after the set or its namespace has the word from there.
+  // Broken names that were reported. Names are visited first, so that strings derived from them are not reported too.
   const names = new Set<string>();
   const visit = (value: unknown, path: Array<string | number>, kind: TextKind) => {
     if (typeof value === 'string') {

@@ -27,7 +27,7 @@ export const priorityFromClass: Rule = {
       report({
         object: set.object,
         path: set.podPath(field),
-        // The default of the cluster may be a class that is not among the objects.
+        // The cluster may have a default PriorityClass that is not in the manifests.
         outside: !named && known === NO_CLASS,
         message: explained(
           `${field} is ${shown(actual)}, but ${of} has ${shown(value)}${known === NO_CLASS ? ', unless the cluster has a default PriorityClass' : ''}`,
@@ -41,7 +41,9 @@ export const priorityFromClass: Rule = {
   },
 };
 
-/** What the class of the pod holds; without one that is nothing, unless one of the cluster is the default. */
+/**
+ * The pod's PriorityClass: the named one, else the global default, else `NO_CLASS`. Undefined if the name is unknown.
+ */
 function classOf(set: SetView): Json | undefined {
   const name = text(set.pod.priorityClassName);
   if (name) return Object.hasOwn(OF_SYSTEM, name) ? OF_SYSTEM[name] : set.all.find('PriorityClass', '', name);

@@ -7,7 +7,7 @@ import { causing, explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
 import type { FieldPath, Json, Problem, Rule, Severity } from '../rule';
 
-/** Something that the kubelet asks a port for. */
+/** The port that a probe or lifecycle hook connects to. */
 interface Asking {
   readonly kind: string;
   readonly port: unknown;
@@ -15,7 +15,10 @@ interface Asking {
   readonly toOtherHost: boolean;
 }
 
-/** What comes of a port that is not there. Without an answer a container stays what it was: not ready, not started, or alive. */
+/**
+ * The effect of an unknown port name. Such a probe has no result, so the container keeps its initial state: not ready,
+ * not started, or alive.
+ */
 const OUTCOME: Readonly<Record<string, readonly [severity: Severity, outcome: string]>> = {
   livenessProbe: ['warning', 'it has no result, so a container that hangs is not restarted'],
   readinessProbe: ['error', 'it never succeeds, so the pod never becomes ready'],
@@ -24,7 +27,7 @@ const OUTCOME: Readonly<Record<string, readonly [severity: Severity, outcome: st
   preStop: ['warning', 'it fails, so the container is stopped without running the hook'],
 };
 
-/** Unlike an unknown name, a number is tried, and a refused connection is a failure. */
+/** Unlike an unknown port name, a closed port number makes a liveness probe fail, because the connection is refused. */
 const LIVENESS_REFUSED = 'it fails, so the container is restarted again and again';
 
 const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'];
@@ -64,7 +67,7 @@ type PortProblem = Omit<Problem, 'object' | 'path'>;
 function unknownName({ container }: ContainerView, { kind, port }: Asking): PortProblem | undefined {
   const name = text(port) ?? '';
   const names = portNames(container);
-  // Without a letter it is a number in quotes, not a name.
+  // Skip invalid names, such as a quoted number, which other rules report.
   if (!isPortName(name) || names.includes(name)) return undefined;
   const [severity, outcome] = OUTCOME[kind];
   return {
@@ -81,9 +84,10 @@ function unknownName({ container }: ContainerView, { kind, port }: Asking): Port
 }
 
 /**
- * A server may listen where no port is declared, and often does for health checks. So this is a hint, unless something shows that the port is closed.
+ * Reports a port number that the container does not declare. Servers often listen on undeclared ports for health
+ * checks, so this is only info unless there is evidence that the port is closed.
  *
- * @param declaring the names of the containers, by the ports that they declare
+ * @param declaring maps each declared port to the name of its container
  */
 function undeclaredNumber(
   set: SetView,
@@ -135,7 +139,7 @@ function askingOf(holder: ContainerView): Asking[] {
     path: [...holder.path, 'lifecycle', kind],
   }));
   const probes = probesOf(holder).map(({ kind, probe, path }) => ({ kind, handler: map(probe), path }));
-  // With two handlers it is unknown which port counts.
+  // Skip probes and hooks with several handlers, because it is unclear which port would be used.
   return (
     [...probes, ...hooks]
       .filter(({ handler }) => HANDLERS.filter((action) => handler[action] !== undefined).length === 1)

@@ -29,7 +29,7 @@ export const readinessProbePresent: Rule = {
       report({
         object: set.object,
         path: [...holder.path, 'readinessProbe'],
-        // Until an only pod serves its clients are refused, with a probe or without.
+        // Only info for a single pod: until it can serve, its clients fail with or without a probe.
         severity: most(set) > 1 && !isWebServer(holder) ? 'warning' : 'info',
         message: explained(
           `container ${shown(holder.container.name)} has no readiness probe, so it counts as ready once started`,
@@ -43,7 +43,10 @@ export const readinessProbePresent: Rule = {
 
 const SERVES = 'add a readinessProbe that succeeds once the member can serve';
 
-/** What to write. A probe that fails without the other members is never advised alone where it would keep them from being created, or from being found. */
+/**
+ * Builds the fix. If a readiness probe could keep the other members from being created or found in DNS, the fix also
+ * names the settings that prevent that deadlock.
+ */
 function advice(set: SetView, holder: ContainerView): string {
   const { service } = set;
   if (most(set) < 2) return SERVES;
@@ -73,7 +76,7 @@ function advice(set: SetView, holder: ContainerView): string {
   );
 }
 
-/** The containers without a probe that tell whether the member serves. What is beside a server, such as a backup, an exporter or a proxy, does not. */
+/** The server containers without a readiness or startup probe. Helpers such as exporters and proxies are excluded. */
 function unprobedServers(set: SetView): readonly ContainerView[] {
   const main = set.containers.filter(({ init }) => !init);
   const open = main.filter((holder) => !hasProbe(holder, 'readinessProbe') && !hasProbe(holder, 'startupProbe'));
@@ -86,13 +89,13 @@ function unprobedServers(set: SetView): readonly ContainerView[] {
   const probed = new Set(main.filter((holder) => !open.includes(holder)).flatMap(dataOf));
   const keepers = open.filter((holder) => dataOf(holder).some((name) => !probed.has(name)));
   const servers = keepers.filter(hasPorts);
-  // A probed server keeps the data: another one has a port and data of its own.
+  // If a probed container mounts a PVC, another one counts as a server only if it has a port and its own PVC.
   if (servers.length > 0 || probed.size > 0) return servers;
   if (keepers.length > 0) return keepers.slice(0, 1);
   return open.length < main.length ? [] : [open.find(hasPorts) ?? open[0]];
 }
 
-/** Whether a container is a web server as its image starts it: hardly any time passes until it serves. */
+/** Whether a container runs a web server with its default command, and so is ready almost immediately. */
 function isWebServer({ container }: ContainerView): boolean {
   return (
     WEB_SERVER.test(text(container.image) ?? '') &&
@@ -105,7 +108,7 @@ function hasPorts({ container }: ContainerView): boolean {
   return list(container.ports).length > 0;
 }
 
-/** Whether anybody waits for a member to be ready: who calls it, or needs its data. Controllers and agents are waited for by nobody. */
+/** Whether readiness matters, because the pods have clients or hold data. It does not for controllers and agents. */
 function isWaitedFor(set: SetView): boolean {
   return set.services.length > 0 || (set.claims.length > 0 && (most(set) > 1 || set.containers.some(hasPorts)));
 }

@@ -28,7 +28,7 @@ export const referencedObjectsExist: Rule = {
       if (!fault || reported.has(once)) continue;
       reported.add(once);
       const title = `${reference.kind} ${shown(reference.name)}`;
-      // Secrets and classes are mostly made elsewhere, on purpose: in an open world that is worth one line for a run.
+      // Secrets and classes are often created elsewhere, so without `closedWorld` merge these into one info finding.
       if (fault.outside && fault.meant === undefined && target.closedWorld !== true) {
         report({
           object: set.object,
@@ -59,20 +59,20 @@ interface ReferenceFault {
   readonly outside?: boolean;
   /** The name of the object that was most likely meant. */
   readonly meant?: string;
-  /** What comes of it, where it is not what comes of a missing object. */
+  /** The effect on the pods, if it differs from the effect of a missing object. */
   readonly outcome?: string;
 }
 
 function faultOf(reference: RequiredObject, set: SetView, { closedWorld }: Target): ReferenceFault | undefined {
   const { kind, name, keys } = reference;
-  // A name that no object can have is a finding of its own.
+  // Other rules report an invalid name.
   if (!isDnsSubdomain(name)) return undefined;
   const object = set.all.find(kind, set.namespace, name);
   if (object) {
     if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;
     const missing = upToThree(keys, (key) => !has(object, key), shown);
     if (missing !== undefined) return { what: `has no key ${missing}` };
-    // A reference to the whole object has no key to check.
+    // A reference to the whole object names no keys, so look for any key whose value is undefined.
     const unset = keys.length > 0 ? undefined : upToThree(unsetIn(object), () => true, shown);
     return unset === undefined
       ? undefined
@@ -90,7 +90,7 @@ function faultOf(reference: RequiredObject, set: SetView, { closedWorld }: Targe
       meant,
     };
   }
-  // An omitted namespace is chosen by whoever applies, and may be the other one.
+  // An omitted namespace is chosen at apply time, so the two objects may still end up in the same one.
   if (set.namespace === '' || others.some((other) => namespaceOf(other) === '')) return undefined;
   const elsewhere = upToThree(
     others,
@@ -117,13 +117,13 @@ function dataOf(object: Json): Array<Record<string, unknown>> {
   return ['data', 'binaryData', 'stringData'].map((field) => map(object[field]));
 }
 
-/** Keys of an object of the app whose value was missing at synth; no text has any. */
+/** The keys of a ConfigMap or Secret whose value is undefined. That can happen at synth, but not in parsed YAML. */
 function unsetIn(object: Json): string[] {
   return dataOf(object).flatMap((part) => Object.keys(part).filter((key) => part[key] === undefined));
 }
 
 function has(object: Json, key: string): boolean {
   const data = dataOf(object);
-  // A generator or an operator fills an empty one later.
+  // Assume that a generator or an operator fills an empty ConfigMap or Secret later.
   return data.every((part) => Object.keys(part).length === 0) || data.some((part) => part[key] !== undefined);
 }

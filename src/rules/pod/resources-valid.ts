@@ -61,7 +61,7 @@ export const resourcesValid: Rule = {
   },
 };
 
-/** Whether the RuntimeClass brings this overhead; undefined where the class is not among the objects. */
+/** Whether the RuntimeClass defines exactly this overhead; undefined if it is not in the manifests. */
 function has(set: SetView, name: string, overhead: unknown): boolean | undefined {
   const found = set.all.find('RuntimeClass', '', name);
   if (!found) return undefined;

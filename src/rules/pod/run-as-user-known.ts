@@ -5,7 +5,7 @@ import type { ImageUser } from '../../software/software';
 import { causing } from '../../text/message';
 import type { Json, Rule, Problem } from '../rule';
 
-/** A container that the kubelet does not start, since it cannot tell that the image runs as another user than root. */
+/** A container that the kubelet will not start, because it cannot verify that the image's user is not root. */
 interface RejectedContainer {
   readonly holder: ContainerView;
   readonly image: string;
@@ -15,7 +15,7 @@ interface RejectedContainer {
 
 export const runAsUserKnown: Rule = {
   id: 'run-as-user-known',
-  // No error: OpenShift, and policies of a cluster, write a number into pods that have none.
+  // Only a warning: OpenShift and admission policies add a runAsUser to pods that have none.
   severity: 'warning',
   scope: 'set',
   title: 'a container with runAsNonRoot has a numeric user ID from its image or from runAsUser',
@@ -25,7 +25,7 @@ export const runAsUserKnown: Rule = {
   set: (set, report) => {
     const refused =
       set.pod.os?.name === 'windows' ? [] : set.containers.flatMap((holder) => refusal(set, holder) ?? []);
-    // One number of the pod does for all its containers, if all need the same.
+    // If all containers can run as the same user, suggest a single runAsUser on the pod.
     const servers = refused.filter(({ software }) => !software.anyUser);
     const shared =
       refused.length === set.containers.length && servers.every(({ user }) => user.runAs === servers[0].user.runAs);
@@ -78,7 +78,7 @@ function fixOf(
   };
 }
 
-/** The end of a fix, for an image that needs variables to start without root. */
+/** The clause to append to a fix if the image needs environment variables to start as a non-root user. */
 export function andVariables(names: readonly string[]): string {
   if (names.length === 0) return '';
   const settings = names.map((name) => `${name}: "true"`).join(' and ');

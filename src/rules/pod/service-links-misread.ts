@@ -7,7 +7,7 @@ import type { Misread } from '../../software/software';
 import { explained } from '../../text/message';
 import type { Json, Rule } from '../rule';
 
-/** A Service, and a variable that every container of its namespace gets by it. */
+/** A service link: an environment variable that the kubelet adds for a Service to every container in its namespace. */
 interface Link {
   readonly service: string;
   readonly variable: string;
@@ -48,12 +48,12 @@ export const serviceLinksMisread: Rule = {
   },
 };
 
-/** Finds the links that an image misreads: once for each namespace, since many sets may have the image. */
+/** Builds a lookup of the service links that an image misreads. Cached by namespace, as many pods may use the image. */
 function reader(all: ObjectSet): (set: SetView, misread: Misread) => readonly Link[] {
   const byNamespace = new Map<string, Link[]>();
   for (const service of all.services) {
     const spec = map(service.spec);
-    // Without an address of its own a Service makes none.
+    // A Service without a cluster IP and a port produces no environment variables.
     if (
       String(spec.clusterIP).toLowerCase() === 'none' ||
       spec.type === 'ExternalName' ||
@@ -77,7 +77,7 @@ function reader(all: ObjectSet): (set: SetView, misread: Misread) => readonly Li
   };
 }
 
-/** Whether the image sees the variables as they are: a script before it may take them away. */
+/** Whether the image will read the service link variables. A wrapper script may unset them first. */
 function isRead(container: Json, { beside }: Misread): boolean {
   return (
     (beside === undefined || has(container, beside)) &&

@@ -29,7 +29,7 @@ export const startupProbeRecovery: Rule = {
       ) {
         continue;
       }
-      // One that repeats the readiness probe has to change anyway, unless it only opens a port.
+      // `liveness-differs-from-readiness` reports a copy of the readiness probe, unless it is a tcpSocket probe.
       if (asksTheSame(holder) && !map(container.livenessProbe).tcpSocket) continue;
       const { seconds, checks } = server.recovery;
       const limitSeconds = secondsUntilKilled(map(container.livenessProbe));

@@ -18,7 +18,7 @@ const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 /** The minor version whose API server compares AppArmor annotations with fields. */
 const APP_ARMOR_FIELDS = 30;
-/** The minor version whose API server validates templates. */
+/** The first minor version that validates the pod spec in a StatefulSet's template. */
 const TEMPLATES = 34;
 
 export const templateAnnotationsValid: Rule = {
@@ -54,13 +54,13 @@ export const templateAnnotationsValid: Rule = {
 interface AnnotationFault {
   readonly message: string;
   readonly fix: string;
-  /** Whether versions that do not look into templates take the set, and refuse its pods. */
+  /** Whether versions before 1.34 accept the StatefulSet and only reject its pods. */
   readonly onlyPods?: boolean;
 }
 
 function faultOf(set: SetView, key: string, value: string, minor: number): AnnotationFault | undefined {
   if (key === DELETION_COST) {
-    // As the server reads it: zeros may lead behind a minus alone.
+    // Like the API server, accept leading zeros only after a minus sign.
     const isValid = /^(0|[1-9]\d*|-\d+)$/.test(value) && Number(value) >= -(2 ** 31) && Number(value) < 2 ** 31;
     return isValid
       ? undefined
@@ -94,7 +94,7 @@ function faultOf(set: SetView, key: string, value: string, minor: number): Annot
       fix: 'write localhost/ and a relative path without ".."',
     };
   }
-  // Of a container that is not there the server says nothing.
+  // The API server ignores a seccomp annotation for a container that does not exist.
   const seccomp = key === SECCOMP_POD ? map(set.pod.securityContext) : contextOf(set, key.slice(SECCOMP.length));
   if (!seccomp) return undefined;
   return differs(seccomp.seccompProfile, value, ['runtime/default', 'docker/default'])
@@ -106,7 +106,7 @@ function faultOf(set: SetView, key: string, value: string, minor: number): Annot
     : undefined;
 }
 
-/** Tolerations were an annotation; the server still reads it. */
+/** Whether the legacy tolerations annotation, which the API server still validates, has a valid value. */
 function areTolerations(value: string, minor: number): boolean {
   if (value === '') return true;
   let parsed: unknown;
@@ -142,7 +142,7 @@ function appArmor(set: SetView, container: string, value: string, minor: number)
     : undefined;
 }
 
-/** Whether a profile of a field and the word of an annotation are two. */
+/** Whether a seccomp or AppArmor profile field contradicts the value of the equivalent annotation. */
 function differs(profile: unknown, value: string, ofRuntime: readonly string[]): boolean {
   const { type, localhostProfile } = map(profile);
   switch (type) {

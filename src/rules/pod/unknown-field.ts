@@ -3,7 +3,9 @@ import { explained } from '../../text/message';
 import { type UnknownField, unknownFields } from '../fields/known-fields';
 import type { Json, Rule, Problem } from '../rule';
 
-/** `template-hostname-override` advises against it in every version, so an upgrade is no fix. */
+/**
+ * Fields with their own rule. `template-hostname-override` reports this one in every version, so upgrading is no fix.
+ */
 const OWN_RULE = new Set(['spec.template.spec.hostnameOverride']);
 
 export const unknownField: Rule = {

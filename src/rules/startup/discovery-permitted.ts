@@ -24,7 +24,10 @@ const RESOURCES: ReadonlyMap<string, string> = new Map(
   ].flatMap((names) => names.map((name) => [name, names[0]] as const)),
 );
 
-/** By the words in the name of an image: the requests often come from a sidecar or another build, and their settings are unmistakable. */
+/**
+ * The Kubernetes API requests that an image may make. Images are matched loosely by words in their name, because the
+ * requests often come from a sidecar or another build, and the settings that enable them are unambiguous.
+ */
 const requestsOf = memoized((image: string): readonly ApiRequest[] => {
   const { repository, tag } = parseImage(image);
   const name = repository.slice(repository.lastIndexOf('/') + 1);
@@ -52,7 +55,7 @@ export const discoveryPermitted: Rule = {
   },
 };
 
-/** What a command or script asks with kubectl. */
+/** The API requests that a container's command or script makes with `kubectl get`. */
 function kubectlRequests(set: SetView, holder: ContainerView): Request[] {
   return containerCommands(set, holder).flatMap(({ words, inScript }) => {
     const line = words.map(({ word }) => word).join(' ');
@@ -61,12 +64,12 @@ function kubectlRequests(set: SetView, holder: ContainerView): Request[] {
     if (!resource || /^(echo|printf) |\|\|/.test(line) || (inScript && !mustSucceed(inScript))) return [];
     const request = { resource, unless: /kubeconfig|\.kube\b|--token/i, outcome: 'kubectl fails' };
     if (/^[ /][\w$]/.test(rest)) return [{ ...request, verb: 'get' }];
-    // A name may also follow the options.
+    // Assume `list` only with no arguments or with a selector, because an object name may follow other options.
     return rest.trim() === '' || / (-l|--selector)\b/.test(rest) ? [{ ...request, verb: 'list' }] : [];
   });
 }
 
-/** A RoleBinding allows nothing outside its namespace. */
+/** Whether a binding permits the request. A RoleBinding grants nothing outside its own namespace. */
 function allows(set: SetView, binding: Json, { verb, resource, ownNamespace }: Request): boolean {
   const isElsewhere =
     binding.kind === 'RoleBinding' && set.namespace !== '' && ![set.namespace, ''].includes(namespaceOf(binding));
@@ -93,7 +96,7 @@ function missingToken(set: SetView, { verb, resource, outcome }: Request): Probl
 function missingPermission(set: SetView, requests: readonly Request[]): Problem | undefined {
   const account = accountOf(set);
   const bindings = roleBindingsOf(set);
-  // An account that is created elsewhere gets its permissions there too.
+  // A ServiceAccount that is defined outside the manifests probably gets its permissions there too.
   if (account !== 'default' && bindings.length === 0 && !findBeside(set, 'ServiceAccount', account)) return undefined;
   const refused = requests.filter((request) => !bindings.some((binding) => allows(set, binding, request)));
   if (refused.length === 0) return undefined;

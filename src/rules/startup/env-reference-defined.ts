@@ -6,9 +6,12 @@ import { explained } from '../../text/message';
 import { SETTINGS } from '../constraints/rows';
 import type { Report, Rule } from '../rule';
 
-/** `$$` is an escaped dollar. */
+/** Matches `$(NAME)`, and also `$$` so that an escaped dollar sign is skipped. */
 const REFERENCE = /\$\$|\$\(([\w.-]+)\)/g;
-/** Names that people expect a pod to have. Any other undefined name may be a placeholder of the program, or be added by a webhook. */
+/**
+ * Variables that people expect every pod to have. Any other undefined name may be a placeholder for the program, or be
+ * added by a webhook.
+ */
 const OF_THE_POD = /^(HOSTNAME|(\w+_)?(POD_?(NAME|IP|INDEX)|NAMESPACE))$/;
 
 export const envReferenceDefined: Rule = {
@@ -67,7 +70,10 @@ function checkContainer(set: SetView, holder: ContainerView, report: Report): vo
   }
 }
 
-/** Arguments may refer to any variable of `env`, but not to one that only the runtime sets. Scripts have `$(…)` of their own. */
+/**
+ * Checks `$(NAME)` in command and args, which can use any variable in `env` but not one that the runtime sets. Scripts
+ * are skipped, because `$(…)` is also shell syntax.
+ */
 function checkArguments(set: SetView, holder: ContainerView, report: Report): void {
   const isUndefined = (name: string) =>
     !variablesOf(set, holder).some((each) => each.name === name) && !hasUnknownVariables(set, holder, [name]);
@@ -91,7 +97,7 @@ function checkArguments(set: SetView, holder: ContainerView, report: Report): vo
   }
 }
 
-/** A script that reads the variable may replace the reference itself. */
+/** Whether the command reads the variable, in which case a script may expand the reference itself. */
 function isInCommand(holder: ContainerView, name: string): boolean {
   return commandLine(holder).some(({ word }) => word.includes(`$${name}`) || word.includes(`\${${name}`));
 }

@@ -68,14 +68,14 @@ function numberOf(config: ServerConfig, count: MemberCount): (Omit<Value, 'origi
   return setting && /^\d+$/.test(setting.value) ? { ...setting, number: Number(setting.value) } : undefined;
 }
 
-/** The titles of the servers in a pod that may count their members. */
+/** The titles of the servers in a pod that have a setting for the expected number of members. */
 function countingServers(pod: Json): string[] {
   return serversIn(pod)
     .filter(({ startup }) => startup?.memberCounts)
     .map(({ title }) => title);
 }
 
-/** Several workloads of a namespace may form one cluster. */
+/** Counts the pods by namespace and server, because several workloads in a namespace may form one cluster. */
 function podsByServer(all: ObjectSet): Map<string, number> {
   const pods = new Map<string, number>();
   const add = (object: Json, replicas: number) => {

@@ -10,7 +10,7 @@ import type { Rule } from '../rule';
 
 const GROUP_READ = 0o040;
 const OTHERS_READ = 0o004;
-/** What the kubelet adds to the files of a read-only volume under `fsGroup`. */
+/** The permission bits that the kubelet adds to the files of a read-only volume if `fsGroup` is set. */
 const FS_GROUP_BITS = 0o440;
 
 export const keyFileMode: Rule = {
@@ -54,7 +54,7 @@ function fixFor({ refusedBits }: KeyFile, { path }: ProjectedFile, hasFsGroup: b
   return `set ${path.at(-1)} to 288, which is 0440${hasFsGroup ? '' : ", and set fsGroup in the pod's securityContext"}`;
 }
 
-/** Whether the server may read a file of root:root. */
+/** Whether the server can read a file with this mode that is owned by root:root. */
 function mayRead({ set, holder, official, startedBy }: ServerConfig, { dropsRoot }: KeyFile, mode: number): boolean {
   if (mode & OTHERS_READ) return true;
   const user = securityField(set, holder, 'runAsUser');

@@ -17,7 +17,7 @@ export const listenAddressReachable: Rule = {
   dependsOn: [SETTINGS],
   set: (set, report) => {
     for (const config of serverConfigs(set)) {
-      // One setting may bind several ports.
+      // Report each fix once, because one setting may bind several ports.
       const reported = new Set<string>();
       const bindings = bindingsOf(config);
       for (const { port, loopback } of bindings) {
@@ -64,7 +64,7 @@ function causeOf(
   return { ...at(holder.container.args ? 'args' : 'command'), reason: 'no address is set and loopback is its default' };
 }
 
-/** Who needs the port from outside the pod; undefined if nobody does, or a proxy beside the server may take the connections. */
+/** Names who connects to the port from outside the pod; undefined if nobody does, or a sidecar may proxy the port. */
 function callerOf({ set, holder, software, startup }: ServerConfig, port: number): string | undefined {
   const { container } = holder;
   const declares = (ports: unknown) => list(ports).some((each) => each?.containerPort === port);

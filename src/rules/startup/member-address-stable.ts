@@ -18,7 +18,7 @@ export const memberAddressStable: Rule = {
   source: 'valkey-io/valkey-operator#275; servers: src/software, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.lifecycle`, `${SPEC}.replicas`],
   set: (set, report) => {
-    // On the network of its node, a pod with a local volume keeps its address. An operator may repair the list.
+    // With hostNetwork and a local volume, a pod keeps its IP address. An owning operator may repair stale addresses.
     if (most(set) < 2 || set.pod.hostNetwork === true || list(map(set.object.metadata).ownerReferences).length > 0) {
       return;
     }
@@ -50,7 +50,7 @@ function isFullyVisible(config: ServerConfig): boolean {
   );
 }
 
-/** Where the manifest makes the server store the address of its pod; undefined if it stores one that lasts. */
+/** The field that makes the server store its pod's IP address; undefined if the server stores a stable address. */
 function placeOfPodAddress(
   config: ServerConfig,
   { setting }: StoredAddresses,
@@ -70,7 +70,7 @@ function placeOfPodAddress(
     : { object: set.object, path: [...holder.path, holder.container.args ? 'args' : 'command'] };
 }
 
-/** The claim that holds the server's data directory, or its first claim if a script chooses the directory. */
+/** The persistent volume with the server's data directory, or the first one if a script chooses the directory. */
 function claimWithData({ set, holder }: ServerConfig): string | undefined {
   const claims = lastingVolumes(set);
   const [place] = dataPlaces(set, holder);

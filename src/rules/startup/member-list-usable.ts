@@ -7,7 +7,7 @@ import { SETTINGS, SPEC } from '../constraints/rows';
 import type { Report, Rule } from '../rule';
 
 const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0)$/;
-/** Programs beside a server that take connections on loopback and pass them on. */
+/** Matches sidecar images that accept connections on loopback and forward them. */
 const TUNNEL = /tunnel|envoy|proxy/i;
 
 export const memberListUsable: Rule = {
@@ -19,7 +19,7 @@ export const memberListUsable: Rule = {
   dependsOn: [SETTINGS, `${SPEC}.replicas`],
   set: (set, report) => {
     if (most(set) < 2) return;
-    // A server beside the main container often serves only its own pod.
+    // Check only the first container, because a server in a sidecar often serves only its own pod.
     const config = serverConfigs(set).find(({ holder }) => holder === set.containers[0]);
     if (config) checkList(config, report);
   },
@@ -79,7 +79,7 @@ function isPodOf(set: SetView, host: string): boolean {
   return /^([a-z0-9-]+)-\d+(\.|$)/.exec(host)?.[1] === set.name;
 }
 
-/** The host of another pod, written in the same way. */
+/** Replaces the pod name in `host` with the name of another pod of the StatefulSet. */
 function otherPod(set: SetView, host: string): string {
   const [pod, ...domain] = host.split('.');
   const first = set.podName(set.start);

@@ -10,16 +10,16 @@ import { explained } from '../../text/message';
 import { CONTAINER, SETTINGS } from '../constraints/rows';
 import type { Rule } from '../rule';
 
-/** Memory that a setting lets a process take. */
+/** An amount of memory that one setting gives to a heap or cache. */
 interface Share extends Pick<ContainerInput, 'object' | 'path'> {
   readonly label: string;
   readonly bytes: number;
 }
 
 const MEBIBYTE = 2 ** 20;
-/** A process needs more than its heap or cache, so 1000m does not fit into 1Gi either. */
+/** The fraction of the limit that counts as full. A process needs more than its heap, so -Xmx1000m does not fit 1Gi. */
 const FULL = 0.95;
-/** Variables with the options of other JVMs than the server's. */
+/** Matches variables that hold options for JVMs other than the server's, such as command-line tools. */
 const OF_TOOLS = /CLI(ENT)?_|TOOLS_|MAVEN|GRADLE|AGENT|EXECUTOR|WORKER|TASK|DRIVER|CHILD/;
 
 export const memoryFitsLimit: Rule = {
@@ -33,7 +33,7 @@ export const memoryFitsLimit: Rule = {
     for (const holder of set.containers) {
       const { memory } = map(map(holder.container.resources).limits);
       const limit = parseQuantity(memory);
-      // Less is a wrong unit, which has its own rule.
+      // A limit below 1Mi has the wrong unit, which `memory-unit-plausible` reports.
       if (limit === undefined || limit < MEBIBYTE) continue;
       const shares = sharesOf(set, holder, limit);
       const total = shares.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -60,7 +60,8 @@ function sharesOf(set: SetView, holder: ContainerView, limit: number): Share[] {
     const share = meets(set, setting) ? shareOf(config!, setting, limit) : undefined;
     if (share) (setting.heap ? heaps : caches).push(share);
   }
-  // Which of several heap sizes wins depends on the start script, so the smallest counts. One that is not known may be smaller still.
+  // The start script decides which of several heap sizes wins, so assume the smallest. If one is unknown, it may be
+  // smaller still, so count no heap.
   const heap = heaps.some(({ bytes }) => Number.isNaN(bytes))
     ? []
     : heaps.sort((a, b) => a.bytes - b.bytes).slice(0, 1);
@@ -70,7 +71,7 @@ function sharesOf(set: SetView, holder: ContainerView, limit: number): Share[] {
 function shareOf(config: ServerConfig, setting: MemorySetting, limit: number): Share | undefined {
   const values = config.valuesOf(setting);
   const last = (values ?? config.givenToScript(setting)).at(-1);
-  // Options of the JVM have been read already.
+  // `heapOptions()` has already counted JVM options.
   if (last?.value.includes('-X')) return undefined;
   if (last) {
     const { part = 1, relative, unit } = setting;
@@ -91,7 +92,7 @@ function shareOf(config: ServerConfig, setting: MemorySetting, limit: number): S
   };
 }
 
-/** The heap that each variable, the command and each file of options give to a JVM, of whichever image. */
+/** The JVM heap sizes in a container's environment variables, command and option files, for any image. */
 function heapOptions(set: SetView, holder: ContainerView, config: ServerConfig | undefined, limit: number): Share[] {
   const environment = environmentOf(set, holder);
   const variables = variablesOf(set, holder)
@@ -114,7 +115,7 @@ function heapOptions(set: SetView, holder: ContainerView, config: ServerConfig |
   return byPrecedence.find((shares) => shares.length > 0) ?? [];
 }
 
-/** Init containers and sidecars often get the variables of the main container, and run no JVM. */
+/** False for a variable that an init container or sidecar shares with the main container, as they often run no JVM. */
 function isMeantFor(set: SetView, holder: ContainerView, { name, value }: ContainerInput): boolean {
   const main = serverConfigs(set).at(0)?.holder ?? set.containers.find(({ init }) => !init);
   return !main || holder === main || !variablesOf(set, main).some((each) => each.name === name && each.value === value);

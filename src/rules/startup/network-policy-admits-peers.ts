@@ -11,14 +11,14 @@ interface Connection {
   readonly from: SetView;
   readonly to: SetView;
   readonly port: number;
-  /** The set that names the other. */
+  /** The StatefulSet whose settings name the other one as a peer. */
   readonly naming: SetView;
 }
 
 const HOST = /(?<![\w.-])([a-z0-9][a-z0-9.-]*)(?::(\d+))?/g;
-/** Without a port, only such a setting makes a word a host. */
+/** Settings that list peers. A word without a port counts as a host only in such a setting. */
 const PEER_SETTING = /seed|unicast|join|peer|discovery|hosts|members|routes|cluster_formation/i;
-/** Names the set that a replica copies from, through the port for clients. */
+/** Settings that name the primary, to which a replica connects on the client port. */
 const PRIMARY_SETTING = /replicaof|slaveof|sentinel monitor|(master|primary)_host/i;
 /** A host and its port as Redis and ClickHouse write them. */
 const HOST_AND_PORT = /((?:replicaof|slaveof|sentinel monitor \S+) \S+) (\d+)|<host>([\w.-]+)<\/host>\s*<port>(\d+)/g;
@@ -76,7 +76,7 @@ function connectionsOf(set: SetView): Connection[] {
     const withPorts = literal.replace(HOST_AND_PORT, (_, host, port, xmlHost, xmlPort) =>
       host ? `${host}:${port}` : `hosts ${xmlHost}:${xmlPort}`,
     );
-    // The items of a YAML list belong to the line of their key.
+    // Split into lines, but keep the items of a YAML list together with their key.
     return withPorts
       .split(/\n(?![ \t]*- )/)
       .map((line) => ({ line, setting: `${called} ${line}`, isOwn: object === set.object }));
@@ -84,7 +84,7 @@ function connectionsOf(set: SetView): Connection[] {
   return lines.flatMap(({ line, setting, isOwn }) => {
     const isPrimary = PRIMARY_SETTING.test(setting) && !PEER_SETTING.test(setting);
     const isPeerSetting = isPrimary || PEER_SETTING.test(setting);
-    // A file may be shared by several sets, and name hosts that only one of them connects to.
+    // Several StatefulSets may share a configuration file that names hosts which only one of them connects to.
     const hasPortsOfPeers = isOwn || /connect|voters/.test(line);
     return [...line.matchAll(HOST)]
       .filter(([, , port]) => isPeerSetting || (port !== undefined && hasPortsOfPeers))
@@ -106,7 +106,7 @@ function connectionsTo(set: SetView, host: string, written: string | undefined, 
   });
 }
 
-/** The usual port of a server for its clients, if its Service has that. */
+/** The default client ports of the StatefulSet's servers, if the Service exposes them under the same number. */
 function clientPorts(set: SetView, { spec }: Json): number[] {
   const usual = serverConfigs(set).flatMap(({ startup }) => startup.listeners?.[0].port ?? []);
   return usual.filter((port) =>
@@ -114,7 +114,7 @@ function clientPorts(set: SetView, { spec }: Json): number[] {
   );
 }
 
-/** The other set behind `<service>` or `<pod>.<service>`, with or without a namespace. */
+/** Resolves `<service>` or `<pod>.<service>`, with or without a namespace, to another StatefulSet. */
 function peerAt(set: SetView, host: string): { peer: SetView; service: Json } | undefined {
   const labels = host.split('.').filter(Boolean);
   const owner = labels.length > 1 ? /^(.+)-\d+$/.exec(labels[0])?.[1] : undefined;

@@ -37,7 +37,7 @@ export const peerNameLevels: Rule = {
 function faultOf(set: SetView, { labels }: MemberHost, clusterDomain: string): string | undefined {
   const { serviceName, namespace } = set;
   const svc = labels.indexOf('svc');
-  // Names across clusters have the cluster as a further level.
+  // Skip ambiguous names, and multi-cluster (clusterset) names, which have an extra label for the cluster.
   if (serviceName === 'svc' || namespace === 'svc' || labels.includes('clusterset')) return undefined;
   if (svc === 0) return 'lacks the Service and the namespace';
   if (svc > 2) return 'has an extra part before svc';
@@ -74,7 +74,7 @@ function faultOf(set: SetView, { labels }: MemberHost, clusterDomain: string): s
   return labels.join('.').endsWith(`.${clusterDomain}`) ? 'lacks svc before the cluster domain' : undefined;
 }
 
-/** A Service that is called like the pod, a search domain or a host alias makes a shorter name resolve. */
+/** Whether a shorter name may still resolve, through a Service named after the pod, a search domain or a host alias. */
 function mayHaveOwnServices(set: SetView): boolean {
   return (
     set.all.findAnywhere('Service', set.podName(set.start)).length > 0 ||

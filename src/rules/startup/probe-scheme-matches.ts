@@ -10,7 +10,7 @@ interface PlainRequest {
   readonly port: unknown;
   readonly path: FieldPath;
   readonly fix: string;
-  /** Whether it comes from inside the container, and so reaches loopback too. */
+  /** Whether the request comes from inside the container, and so can also reach loopback addresses. */
   readonly local: boolean;
 }
 
@@ -55,7 +55,7 @@ function plainRequest(container: Json, { probe, path }: ProbeView): PlainRequest
   }
   const command = list(map(probe.exec).command).join(' ');
   const port = /(?:http:\/\/|\s)(?:localhost|127\.0\.0\.1):(\d+)/.exec(command)?.[1];
-  // Without --fail, curl takes the server's complaint for an answer.
+  // Without --fail, curl succeeds even if the server responds with an HTTP error.
   const failsOnError =
     /\bwget\b/.test(command) || (/\bcurl\b/.test(command) && / -[a-zA-Z]{0,5}f|--fail|\bgrep\b/.test(command));
   if (port === undefined || !failsOnError || command.includes('https')) return undefined;

@@ -36,7 +36,7 @@ export const requiredSettingPresent: Rule = {
   },
 };
 
-/** The cheap questions come first: most servers have what they need. */
+/** Whether a required setting is missing. The cheap checks come first, because most servers have their settings. */
 function isMissing(config: ServerConfig, requirement: Requirement): boolean {
   return (
     isDemandedByImage(config, requirement) &&
@@ -46,7 +46,7 @@ function isMissing(config: ServerConfig, requirement: Requirement): boolean {
   );
 }
 
-/** Other images of a server may bring any setting along. */
+/** Whether the requirement applies to this image. A third-party image may have any setting built in. */
 function isDemandedByImage(config: ServerConfig, { by, tag }: Requirement): boolean {
   const { startedBy, build } = config;
   if (startedBy === 'unknown' || (by !== undefined && startedBy !== 'entry point') || !config.hasTag(tag)) return false;
@@ -67,7 +67,7 @@ function isPresent(config: ServerConfig, setting: Present): boolean {
 
 function isAbsent(config: ServerConfig, setting: Present): boolean {
   const mayCount = (value: Value) => counts(value, setting) || value.value.includes('$');
-  // A variable that is empty hides no other way to set it.
+  // Check each way to set the value separately, so that an empty variable does not hide the others.
   const ways = [{ keys: setting.keys }, ...(setting.settings ?? []).map((name) => ({ settings: [name] }))];
   return ways.every((way) => config.valuesOf(way)?.some(mayCount) === false);
 }
@@ -82,7 +82,7 @@ function appliesToSet(config: ServerConfig, requirement: Requirement): boolean {
   if (!meets(set, requirement)) return false;
   if (commandLine && !commandLine.test(words.map(({ word }) => word).join(' '))) return false;
   if (mentioned && (mentioned.test(JSON.stringify(set.pod)) || meets(set, { matches: mentioned }))) return false;
-  // A server beside the main container often serves only its own pod.
+  // Cluster settings apply only to the first container, because a server in a sidecar often serves only its own pod.
   if (several && (most(set) < 2 || holder !== set.containers[0])) return false;
   if (exposed && bindingsOf(config).some(({ port, loopback }) => port === exposed && loopback)) return false;
   return (!atFirstStart || startsEmpty(config)) && (!alone || isWholeCluster(config));

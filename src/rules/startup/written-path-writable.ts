@@ -14,12 +14,12 @@ import type { Rule } from '../rule';
 
 interface Write {
   readonly file: string;
-  /** Who does what, to be followed by the path. */
+  /** The words that precede the path in the message, such as `Redis writes its data to`. */
   readonly action: string;
-  /** Where a volume would help; absent if it is not known whether the path is a directory. */
+  /** The directory at which to mount a writable volume; undefined if it is unknown whether the path is a directory. */
   readonly directory?: string;
   readonly populated?: boolean;
-  /** Replaces the advice for a file of a ConfigMap or Secret. */
+  /** Overrides the default fix if the path is on a ConfigMap or Secret volume. */
   readonly fix?: string;
 }
 
@@ -104,7 +104,7 @@ function writeOf(config: ServerConfig, fact: WrittenPath): Write | undefined {
   };
 }
 
-/** With a file mounted below such a directory, the entry point may have nothing to write. */
+/** The directories that a Bitnami entry point writes to. Skips any with a mount below, which may need no writes. */
 function bitnamiWrites({ set, holder, software, startup, build, startedBy }: ServerConfig): Write[] {
   const directories = build === 'bitnami' && startedBy === 'entry point' ? (startup.bitnami?.writes ?? []) : [];
   return directories
@@ -115,7 +115,7 @@ function bitnamiWrites({ set, holder, software, startup, build, startedBy }: Ser
     .map((directory) => ({ file: directory, directory, action: `Bitnami's image of ${software.title} writes to` }));
 }
 
-/** Data on the root file system is left to `data-off-claim`. */
+/** Writes to the server's data directories. `data-off-claim` reports data on the root file system. */
 function dataWrites({ set, holder, software }: ServerConfig): Write[] {
   return dataPlaces(set, holder)
     .filter(

@@ -16,7 +16,7 @@ export const claimsTrackedByLabel: Rule = {
   all: ({ sets }, report) => {
     const tracked = sets.filter((set) => set.claims.length > 0 && APP_INSTANCE in cleaned(set.selector).matchLabels);
     const open = tracked.filter(({ object }) => acknowledged(object, ID) === undefined);
-    // One cluster has one Argo CD: the answer is the same for every set.
+    // Report only the first StatefulSet, because the fix is a single Argo CD setting for the whole cluster.
     const [set] = open;
     if (set) {
       report({

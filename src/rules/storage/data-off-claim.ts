@@ -17,7 +17,7 @@ import type { Rule, Severity } from '../rule';
 const COPY =
   '; if the StatefulSet is already running, copy the data out first, because this change replaces the pods and deletes what they wrote';
 
-/** A directory of a server that no claim holds, though one is mounted for it. */
+/** A data directory that is not on a PVC, although the container mounts one. */
 interface Lost {
   readonly mount: MountView;
   readonly severity: Severity;
@@ -90,7 +90,7 @@ function lostOf(set: SetView, holder: ContainerView, place: DataPlace): Lost | u
   return { mount, severity: 'warning', why, fix: `${settingFix(place, normalPath(mount.at!)) ?? mountAt}${COPY}` };
 }
 
-/** The fix where moving the mount is not the best one. */
+/** A fix that changes the server's directory setting; undefined if moving the mount is the better fix. */
 function settingFix(
   { directory, second, variable, settings = [], set, refuses }: DataPlace,
   at: string,
@@ -98,7 +98,7 @@ function settingFix(
   if (second) {
     return `${variable ? `set the environment variable ${variable} to ${at}, or ` : ''}mount a PVC at ${directory} as well`;
   }
-  // Nobody wants a claim among the temporary files.
+  // If the default directory is under /tmp, move the directory instead of mounting a PVC there.
   if (set || settings.length === 0 || !isWithin(directory, '/tmp')) return undefined;
   const target = refuses ? `${at}/${refuses.below}` : at;
   return variable ? `set the environment variable ${variable} to ${target}` : `pass ${settings[0]} ${target}`;

@@ -22,7 +22,8 @@ export const dataPathEphemeral: Rule = {
       report({
         object: set.object,
         path: [...mount.path, 'mountPath'],
-        // Beside claim templates somebody has thought about where the data goes; another program may use the path for itself.
+        // Only a warning if there are volume claim templates, which suggests a deliberate layout, or if the path may
+        // belong to another program.
         severity: set.claims.length > 0 || !certain ? 'warning' : 'error',
         message: causing(
           `${directory}, where ${certain ? 'the server keeps its data' : 'a server usually keeps its data'}, is on ${source} volume ${shown(mount.name)}`,

@@ -11,9 +11,9 @@ import { explained } from '../../text/message';
 import { CONTAINER, SECURITY_CONTEXT, SETTINGS } from '../constraints/rows';
 import type { Rule } from '../rule';
 
-/** What the kubelet adds to every file of a writable volume. */
+/** The permission bits that the kubelet adds to every file of a writable volume if `fsGroup` is set. */
 const FS_GROUP_BITS = 0o060;
-/** A command that may restore the mode, or write the file anew. */
+/** Matches commands that may restore a file's permissions or cause the file to be recreated. */
 const RESTORES_MODE = /\bchmod\b|\binstall\b.* -m|\brm\b.*(cookie|key)/;
 /** Stolon starts Postgres without the entry point of its image. */
 const STOLON = /(^|\/)stolon[:@]/;
@@ -21,7 +21,7 @@ const STOLON = /(^|\/)stolon[:@]/;
 const ACME_OPTION = /--certificatesresolvers\.[\w-]+\.acme\.storage[= ]([^\s"']+)/gi;
 const ACME_VARIABLE = /^TRAEFIK_CERTIFICATESRESOLVERS_\w+_ACME_STORAGE$/i;
 
-/** A path on a volume that a server only accepts while it is private. */
+/** A path on a volume that the server rejects unless its permissions are restrictive. */
 interface PrivatePath {
   readonly server: string;
   readonly what: string;

@@ -23,7 +23,7 @@ export const fsGroupSet: Rule = {
             claims.has(name) && map(claims.get(name)?.spec).volumeMode !== 'Block' && mount.readOnly !== true,
         )
         .map(({ name }) => name);
-    // A root init container that mounts the claim can hand it over.
+    // An init container that runs as root and mounts the PVC can change the owner of the volume.
     const handedOver = new Set(
       set.containers.filter((holder) => holder.init && !holder.sidecar && !nonRoot(set, holder)).flatMap(written),
     );
@@ -55,7 +55,7 @@ function imageUserOf({ container }: ContainerView): number | string | undefined 
   return nonRootUserOf(text(container.image) ?? '');
 }
 
-/** The manifest does not show the user of an image, so the message names it. */
+/** Describes the container's user for the message. The image's user is named, because the manifest does not show it. */
 function userOf(set: SetView, holder: ContainerView): string {
   const isDeclared =
     securityField(set, holder, 'runAsUser') !== undefined || securityField(set, holder, 'runAsNonRoot');

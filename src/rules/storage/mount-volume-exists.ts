@@ -36,7 +36,7 @@ export const mountVolumeExists: Rule = {
 function remedy(name: string, known: ReadonlySet<unknown>): Pick<Problem, 'fix' | 'correction'> {
   if (name === '') return { fix: 'write the name of a volume or a volume claim template' };
   const add = `add a volume claim template or a volume named ${name}`;
-  // From three letters on, or half the name, a difference is no typo.
+  // A name counts as a typo only if fewer than three characters, and less than half of the name, differ.
   const tooFar = Math.min(3, name.length / 2);
   const apart = (other: string) => distance(name, other, tooFar);
   const [near] = [...known]

@@ -5,7 +5,7 @@ import { CERTIFICATES } from '../fields/projected';
 import { type Json, type Rule, since } from '../rule';
 
 const KINDS = ['secret', 'configMap', 'downwardAPI', 'serviceAccountToken'];
-/** Before, the server drops them. */
+/** The source kinds from minor version `CERTIFICATES` on. Older API servers drop the last two. */
 const KINDS_LATER = [...KINDS, 'clusterTrustBundle', 'podCertificate'];
 
 export const projectedSourcesValid: Rule = {
@@ -66,7 +66,10 @@ interface ProjectedFile {
   readonly source: number;
 }
 
-/** The server does not look at the paths of tokens: the kubelet writes source after source, and the last one stays. */
+/**
+ * The files that a source writes. Tokens are flagged because the API server does not check their paths for conflicts:
+ * the kubelet writes the sources in order, and the last one wins.
+ */
 function writtenBy(source: Json, minor: number): Array<{ readonly path: string; readonly isToken: boolean }> {
   const { secret, configMap, downwardAPI, serviceAccountToken } = source;
   const files = [secret, configMap, downwardAPI]

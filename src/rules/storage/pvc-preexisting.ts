@@ -13,12 +13,12 @@ const SIZE: FieldPath = ['spec', 'resources', 'requests', 'storage'];
 
 const sizeOf = (spec: Json) => parseQuantity(map(map(spec.resources).requests).storage);
 
-/** Whether the claim is larger than its template on purpose, as `growTo` renders it. */
+/** Whether the PVC is larger than its template on purpose, because `growTo` rendered it. */
 function isGrown(claim: Json, template: Json): boolean {
   return GROWN_LABEL in map(claim.metadata?.labels) && Number(sizeOf(map(claim.spec))) > Number(sizeOf(template));
 }
 
-/** What a claim and its template may differ in, each read so that equal meanings are equal. */
+/** The fields to compare between a PVC and its template. `read` normalizes equivalent values. */
 const FIELDS: ReadonlyArray<{ readonly path: FieldPath; readonly read: (spec: Json) => unknown }> = [
   { path: SIZE, read: sizeOf },
   { path: ['spec', 'storageClassName'], read: (spec) => text(spec.storageClassName) },

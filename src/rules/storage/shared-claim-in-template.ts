@@ -51,12 +51,12 @@ function onlyRead(set: SetView, volume: Json): boolean {
   return mounts.length > 0 && mounts.every(({ mount }) => mount.readOnly === true);
 }
 
-/** The access modes of the claim; none where it is not in the rendering. */
+/** The access modes of the PVC; empty if the PVC is not in the manifests. */
 function modesOf(set: SetView, claim: Json): unknown[] {
   return list(set.all.find('PersistentVolumeClaim', set.namespace, text(claim.claimName) ?? '')?.spec?.accessModes);
 }
 
-/** Whether the scheduler has to put all members where the first of them is. */
+/** Whether the scheduling constraints force all pods onto the same node. */
 function staysOnOneNode(set: SetView): boolean {
   const { affinity, nodeName, nodeSelector } = set.pod;
   if (text(nodeName) || text(map(nodeSelector)[HOSTNAME])) return true;

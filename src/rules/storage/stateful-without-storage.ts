@@ -6,7 +6,7 @@ import { SOFTWARE } from '../../software';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** Volume sources that keep nothing a member writes. */
+/** The keys of a volume that do not indicate persistent storage. */
 const PASSING: ReadonlySet<string> = new Set([
   'name',
   'emptyDir',
@@ -20,12 +20,12 @@ const PASSING: ReadonlySet<string> = new Set([
   'gitRepo',
 ]);
 
-/** A directive by which a server copies another one, in a configuration, a script or an option. */
+/** Matches a replication directive, such as `replicaof`, in a configuration file, a script or an option. */
 const COPIES = new RegExp(
   `(?<![\\w-])(?:--)?(?:${SOFTWARE.flatMap(({ copies }) => copies?.source ?? []).join('|')})(?![\\w-])`,
 );
 
-/** The member that the others copy everything from, by its full name; undefined where there is none. */
+/** The DNS name of the member that the others replicate from; undefined if there is none. */
 function masterOf(set: SetView): string | undefined {
   if (!literalsOf(set).some(({ literal }) => COPIES.test(literal))) return undefined;
   return [...peerNames(set), ...peerServiceNames(set)][0]?.name;
@@ -33,7 +33,7 @@ function masterOf(set: SetView): string | undefined {
 
 export const statefulWithoutStorage: Rule = {
   id: 'stateful-without-storage',
-  // No warning: members that need a stable name and keep nothing are a common and sound use.
+  // Only info: pods that need stable names but no storage are a common and valid use of a StatefulSet.
   severity: 'info',
   scope: 'set',
   title: 'a StatefulSet has storage that outlives its pods',

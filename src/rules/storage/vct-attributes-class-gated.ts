@@ -2,7 +2,7 @@ import { map, shown } from '../../model/values/json';
 import { causing } from '../../text/message';
 import type { Rule } from '../rule';
 
-/** The versions whose API server knows the field and drops it: before them it is no field, after them it stays. */
+/** The minor versions that added `volumeAttributesClassName`, and that stopped dropping it by default. */
 const KNOWN = 29;
 const KEPT = 34;
 

@@ -5,7 +5,7 @@ import type { Rule } from '../rule';
 
 export const vctLabelsStable: Rule = {
   id: 'vct-labels-stable',
-  // The set runs as it is: whether the value ever changes is for its author to say.
+  // Only a warning: the StatefulSet works as it is, and the value may never change.
   severity: 'warning',
   scope: 'set',
   title: 'the labels and annotations of a volume claim template do not change from release to release',

@@ -3,7 +3,7 @@ import { explained } from '../../text/message';
 import { CLAIM } from '../constraints/rows';
 import type { Rule, Severity } from '../rule';
 
-// Every claim gets this one anyway.
+// Kubernetes adds this finalizer to every PVC anyway.
 const PROTECTION = 'kubernetes.io/pvc-protection';
 
 export const vctMetadataOwner: Rule = {
@@ -38,7 +38,7 @@ export const vctMetadataOwner: Rule = {
       if (list(finalizers).some((name) => name !== PROTECTION)) {
         at('finalizers', finalizers, 'they are copied to every PVC, which then cannot be deleted');
       }
-      // Without a namespace in the manifest, the one of the apply may be the same.
+      // If the StatefulSet omits its namespace, the one chosen at apply time may match the template's.
       if (text(namespace) && set.namespace !== '' && namespace !== set.namespace) {
         at('namespace', namespace, 'PVCs are always created in the namespace of the StatefulSet', 'info');
       }

@@ -16,7 +16,7 @@ export const vctShadowsVolume: Rule = {
       report({
         object: set.object,
         path: set.podPath('volumes', i, 'name'),
-        // A claim was meant, and a claim it is; a volume of which only the name is written stands for it as well.
+        // Only info if the volume is a PVC or has only a name, because the author expects a PVC and gets one.
         severity: volume.persistentVolumeClaim || Object.keys(volume).length === 1 ? 'info' : 'warning',
         message: explained(
           `volume ${shown(volume.name)} has the same name as a volume claim template`,

@@ -18,7 +18,7 @@ export const vctTypeWritten: Rule = {
       object: set.object,
       path: ['spec', 'volumeClaimTemplates', i, missing[0]],
       severity: isOfArgo(set) ? 'warning' : 'info',
-      // The same for every set of a project that leaves them out.
+      // A project usually omits these fields in all its StatefulSets, so merge the findings into one.
       oneOf: `StatefulSet ${shown(set.name)}`,
       message: explained(
         `volume claim template ${shown(set.claimNameAt(i))} has no ${missing.join(' and no ')}`,
@@ -29,7 +29,7 @@ export const vctTypeWritten: Rule = {
   },
 };
 
-/** Whether the manifest says something to Argo CD. */
+/** Whether the StatefulSet has a label or annotation of Argo CD. */
 function isOfArgo({ object }: SetView): boolean {
   const { labels, annotations } = map(object.metadata);
   return [labels, annotations].some((keys) =>

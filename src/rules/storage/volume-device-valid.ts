@@ -42,7 +42,7 @@ export const volumeDeviceValid: Rule = {
         } else if (path.split('/').includes('..')) {
           at('devicePath', `devicePath ${shown(path)} contains ".."`, 'write the path without ".."');
         }
-        // The API server takes it, the kubelet does not.
+        // The API server accepts a relative path, but the kubelet rejects it.
         else if (!path.startsWith('/')) {
           at('devicePath', `devicePath ${shown(path)} is not absolute`, `write the full path, /${path}`, false);
         }
@@ -75,7 +75,7 @@ export const volumeDeviceValid: Rule = {
   },
 };
 
-/** Names of the volumes that are neither claims nor replaced by a claim template. */
+/** The names of the pod volumes that are neither backed by a PVC nor replaced by a volume claim template. */
 function withoutClaim(set: SetView): Set<unknown> {
   const claims = claimNames(set);
   const others = set.volumes.filter(({ persistentVolumeClaim, ephemeral }) => !persistentVolumeClaim && !ephemeral);

@@ -12,7 +12,7 @@ import { causing } from '../../text/message';
 import { CLAIM } from '../constraints/rows';
 import type { FieldPath, Json, Rule } from '../rule';
 
-/** A claim that a volume may be for, and what it is called in a message. */
+/** A PVC or volume claim template that a PersistentVolume may be meant for, with its name for messages. */
 interface Claimant {
   readonly claim: Json;
   readonly name: string;
@@ -42,10 +42,10 @@ export const volumeFitsClaim: Rule = {
           : ownerOf(all, text(reserved.namespace) ?? '', String(reserved.name));
       if (text(reserved.name) !== undefined && !named) continue;
       const wanted = named ? [named] : (byClass.get(storageClassOf(volume) ?? '') ?? []);
-      // Among so many different claims of one class nobody can tell which one a volume was made for.
+      // With this many different PVCs in one StorageClass, it is impossible to tell which one the volume is for.
       if (wanted.length > MANY) continue;
       const faults = wanted.map((claimant) => ({ claimant, fault: faultOf(volume, claimant.claim) }));
-      // A volume that some claim can take is there for that one.
+      // If the volume fits any PVC, assume that it is meant for that one.
       const [first] = faults;
       if (!first?.fault || faults.some(({ fault }) => fault === undefined)) continue;
       if (!named && wanted.every((each) => spare.isServed(each))) continue;
@@ -67,7 +67,7 @@ export const volumeFitsClaim: Rule = {
   },
 };
 
-/** Where the volumes that fit are enough for every member, another one is for something else. */
+/** Determines whether every pod already has a matching PersistentVolume, so that a mismatched one is just a spare. */
 class Spare {
   private readonly byClass = new Map<string, Json[]>();
   private readonly served = new Map<Claimant, boolean>();
@@ -90,7 +90,7 @@ class Spare {
   }
 }
 
-/** Claims by the class that they ask for, of sets and beside them; of those that ask for the same the first, as hundreds may. */
+/** Groups PVCs and volume claim templates by StorageClass. Identical specs are kept once, as there may be hundreds. */
 function claimants(all: ObjectSet): ReadonlyMap<string, readonly Claimant[]> {
   const found = new Map<string, Claimant[]>();
   const known = new Set<string>();
@@ -109,13 +109,13 @@ function ofTemplate(set: SetView, claim: Json, name: string): Claimant {
   return { set, claim, name: `volume claim template ${shown(name)} of StatefulSet ${shown(set.name)}` };
 }
 
-/** The set whose member has a claim of this name. */
+/** The volume claim template from which the PVC with this name is created. */
 function ownerOf(all: ObjectSet, namespace: string, claim: string): Claimant | undefined {
   const [owner] = claimOwners(all).get(claimKey(namespace, CLAIM_NAME.exec(claim)?.[1] ?? '')) ?? [];
   return owner && ofTemplate(owner.set, owner.set.claims[owner.index], owner.claim);
 }
 
-/** Whether a class is there that makes a volume for each claim; then those made by hand are not waited for. */
+/** Whether an unreserved volume's StorageClass provisions dynamically, so that no PVC depends on this volume. */
 function isProvisioned(volume: Json, all: ObjectSet): boolean {
   const provisioner = text(all.find('StorageClass', '', storageClassOf(volume) ?? '')?.provisioner);
   return provisioner !== undefined && provisioner !== 'kubernetes.io/no-provisioner' && !map(volume.spec).claimRef;
@@ -129,10 +129,10 @@ interface VolumeMismatch {
   readonly correction?: Correction;
 }
 
-/** What keeps a volume from a claim; undefined where it fits, or is not meant for it. */
+/** Why a PersistentVolume cannot bind to a PVC; undefined if it can, or if it is not meant for that PVC. */
 function faultOf(volume: Json, claim: Json): VolumeMismatch | undefined {
   const [has, asks] = [map(volume.spec), map(claim.spec)];
-  // A claim that picks its volumes by labels, or one by name, was not written for the others.
+  // A PVC that selects volumes by label or by name is not meant for any other volume.
   if (asks.selector && !selects(map(asks.selector), map(map(volume.metadata).labels))) return undefined;
   if (asks.volumeName && asks.volumeName !== map(volume.metadata).name) return undefined;
   const [size, wanted] = [map(has.capacity).storage, map(map(asks.resources).requests).storage];

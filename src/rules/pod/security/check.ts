@@ -4,36 +4,36 @@ import type { FieldPath, Json } from '../../rule';
 
 export type SecurityLevel = 'baseline' | 'restricted';
 
-/** What a Namespace enforces. */
+/** The Pod Security Standard that a Namespace enforces. */
 export interface Policy {
   readonly level: SecurityLevel;
-  /** Minor version of Kubernetes whose checks are held against the pods: never above the server's own. */
+  /** The minor version of the standard that is enforced. It is never above the API server's version. */
   readonly version: number;
-  /** Minor version of the API server, which drops what it does not know before it checks. */
+  /** The minor version of the API server, which drops unsupported fields before admission. */
   readonly server: number;
 }
 
-/** A field that a check forbids, or misses. */
+/** A field that violates a Pod Security check, by having a forbidden value or by being missing. */
 export interface Breach {
   readonly path: FieldPath;
-  /** Who holds it, and what is wrong where the check alone does not say it. */
+  /** Names the offender for the message, with details if needed: `container "db" does not drop ALL`. */
   readonly text: string;
 }
 
 /** A check of the Pod Security admission. */
 export interface PodSecurityCheck {
-  /** As the API server calls it. */
+  /** The name of the check in the API server's error messages. */
   readonly reason: string;
-  /** The level that alone has it: of both where it is missing. */
+  /** The only level that has this check. @default - both levels */
   readonly level?: SecurityLevel;
-  /** The first version that has it: all where it is missing. */
+  /** The first minor version that has this check. @default - all versions */
   readonly since?: number;
   readonly breaches: (set: SetView, policy: Policy) => readonly Breach[];
   /** What to write instead. */
   readonly fix: string;
 }
 
-/** A security context that is there, of the pod or of a container. */
+/** The pod or one of its containers, with its security context. */
 export interface SecurityContextHolder {
   readonly who: string;
   /** The securityContext; empty where there is none. */
@@ -57,7 +57,7 @@ export const containerHolders = (set: SetView): SecurityContextHolder[] =>
 
 export const holders = (set: SetView): SecurityContextHolder[] => [podHolder(set), ...containerHolders(set)];
 
-/** Breaches of the holders whose value of a field is forbidden. */
+/** Returns a breach for each security context in which `field` is set to a value that `wrong` matches. */
 export function forbidden(
   among: readonly SecurityContextHolder[],
   field: string,
@@ -72,15 +72,15 @@ export function forbidden(
     }));
 }
 
-/** A list of allowed values that grew with the versions: what was added, and in which. */
+/** The values that `version` allows, given groups of values that each start with the version that added them. */
 export const grown = (
   version: number,
   ...added: ReadonlyArray<readonly [since: number, ...values: string[]]>
 ): string[] => added.flatMap(([since, ...values]) => (since <= version ? values : []));
 
-/** Whether the users of the pod are others than those of the node, which the version takes into account. */
+/** Whether the pod runs in a user namespace, and this version of the standard relaxes checks for such pods. */
 export const ownUsers = ({ pod }: SetView, { version }: Policy): boolean => version >= 35 && pod.hostUsers === false;
 
-/** Whether the pod says that it is of Windows, which the version takes into account; a node selector does not count. */
+/** Whether this version of the standard treats the pod as a Windows pod. Only `os.name` counts, not a node selector. */
 export const ofWindows = ({ pod }: SetView, { version }: Policy): boolean =>
   version >= 25 && map(pod.os).name === 'windows';

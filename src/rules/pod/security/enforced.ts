@@ -8,7 +8,7 @@ import type { Rule } from '../../rule';
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
 const VERSION = `${ENFORCE}-version`;
 
-/** What the Namespace of a set enforces, where it is rendered and enforces a level; a version above the server's is its own. */
+/** The policy that the StatefulSet's Namespace enforces; undefined if it has none or is not in the manifests. */
 export function policyOf(set: SetView, server: number): Policy | undefined {
   const labels = map(set.namespace === '' ? undefined : set.all.find('Namespace', '', set.namespace)?.metadata?.labels);
   const level = labels[ENFORCE];
@@ -17,7 +17,7 @@ export function policyOf(set: SetView, server: number): Policy | undefined {
   return { level, server, version: Math.min(server, pinned ? Number(pinned[1]) : server) };
 }
 
-/** Tells what makes the pods of a set impossible where its Namespace enforces this level. */
+/** Builds the check that reports violations of `level` for StatefulSets whose Namespace enforces that level. */
 export const enforced =
   (level: SecurityLevel): NonNullable<Rule['set']> =>
   (set, report, { minor }) => {

@@ -3,7 +3,7 @@ import type { SetView } from '../../../model/objects/set-view';
 import { list, map, shown } from '../../../model/values/json';
 import type { FieldPath, Json } from '../../rule';
 
-/** Volumes that level restricted allows. */
+/** Volume types that the restricted level allows. */
 const ALLOWED_VOLUMES = [
   'configMap',
   'csi',
@@ -15,7 +15,7 @@ const ALLOWED_VOLUMES = [
   'projected',
   'secret',
 ];
-/** Those that it does not; of a volume without a source the server makes an emptyDir. */
+/** Volume types that the restricted level forbids. A volume without a source is allowed, as it defaults to emptyDir. */
 const RESTRICTED_VOLUMES = [
   'hostPath',
   'gcePersistentDisk',
@@ -43,7 +43,7 @@ const PROBES = ['livenessProbe', 'readinessProbe', 'startupProbe'];
 const HOOKS = ['postStart', 'preStop'];
 const NAMESPACES = ['hostNetwork', 'hostPID', 'hostIPC'];
 
-/** Checks of what a pod shares with its node, and of volumes. */
+/** Pod Security checks of host access and volume types. */
 export const HOST_CHECKS: readonly PodSecurityCheck[] = [
   {
     reason: 'host namespaces',
@@ -72,7 +72,7 @@ export const HOST_CHECKS: readonly PodSecurityCheck[] = [
       set.containers.flatMap(({ container, path }) =>
         list(container.ports).flatMap((port, i) => {
           const { hostPort, containerPort } = map(port);
-          // The server writes the port of the container where the pod has the network of its node.
+          // With hostNetwork, the API server defaults hostPort to containerPort.
           const taken = hostPort || (set.pod.hostNetwork === true && containerPort);
           return taken
             ? [{ path: [...path, 'ports', i, 'hostPort'], text: `container ${shown(container.name)}: ${shown(taken)}` }]
@@ -94,7 +94,7 @@ export const HOST_CHECKS: readonly PodSecurityCheck[] = [
   },
 ];
 
-/** Claim templates take the place of volumes of their name. */
+/** The breaches by volumes of a forbidden type, ignoring volumes that a volume claim template replaces. */
 function volumesOf(set: SetView, wrong: (volume: Json) => string | undefined): Breach[] {
   const claims = new Set(set.claims.map((_, i) => set.claimNameAt(i)));
   return set.volumes.flatMap((volume, i) => {

@@ -27,11 +27,13 @@ const DEFAULT_CAPABILITIES = [
   'SETUID',
   'SYS_CHROOT',
 ];
-/** The version in which level restricted has a check of its own for capabilities. */
+/**
+ * The first minor version in which the restricted level has its own capabilities check, which requires `drop: [ALL]`.
+ */
 const DROP_ALL = 22;
 const RESTRICTED_CAPABILITIES = ['NET_BIND_SERVICE'];
 
-/** Checks of what a process may do, and of who it is. */
+/** Pod Security checks of privileges, capabilities and the user ID. */
 export const PRIVILEGE_CHECKS: readonly PodSecurityCheck[] = [
   {
     reason: 'privileged',
@@ -96,7 +98,7 @@ function escalating(set: SetView): Breach[] {
     .map(({ who, path }) => ({ path: [...path, 'allowPrivilegeEscalation'], text: who }));
 }
 
-/** False is wrong anywhere; a container without the field inherits it from the pod. */
+/** Finds every `runAsNonRoot: false`, and containers that neither set the field nor inherit `true` from the pod. */
 function maybeRoot(set: SetView): Breach[] {
   const pod = podHolder(set);
   const unsaid = containerHolders(set).filter(

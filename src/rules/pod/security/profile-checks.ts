@@ -17,13 +17,13 @@ const PROFILES = ['RuntimeDefault', 'Localhost'];
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
-/** API servers that keep these fields: AppArmorFields; ProcMountType. */
+/** The first minor versions that support `appArmorProfile` and `procMount` (gates AppArmorFields and ProcMountType). */
 const APP_ARMOR_FIELD = 30;
 const PROC_MOUNT_FIELD = 33;
-/** The version in which profiles of seccomp are read from fields and not from annotations. */
+/** The first minor version that reads seccomp profiles from fields instead of annotations. */
 const SECCOMP_FIELD = 19;
 
-/** Checks of what the kernel of the node enforces or lets be changed. */
+/** Pod Security checks of kernel settings: AppArmor, SELinux, procMount, seccomp and sysctls. */
 export const PROFILE_CHECKS: readonly PodSecurityCheck[] = [
   {
     reason: 'forbidden AppArmor profile',
@@ -71,7 +71,7 @@ function procMount(set: SetView, policy: Policy): Breach[] {
   return forbidden(containerHolders(set), 'procMount', (value) => value !== 'Default');
 }
 
-/** What is wrong in both levels, and in level restricted what neither a container nor its pod says. */
+/** Finds forbidden seccomp profiles and, at the restricted level, containers that neither set nor inherit a profile. */
 function seccomp(set: SetView, policy: Policy): Breach[] {
   if (policy.level === 'restricted' && ofWindows(set, policy)) return [];
   const wrong = forbidden(holders(set), 'seccompProfile', badProfile);

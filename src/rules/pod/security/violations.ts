@@ -4,18 +4,17 @@ import { PRIVILEGE_CHECKS } from './privilege-checks';
 import { PROFILE_CHECKS } from './profile-checks';
 import type { SetView } from '../../../model/objects/set-view';
 
-/** A check that the pods of a set do not pass. */
+/** A Pod Security check that the pod template fails. */
 export interface Violation {
   readonly check: PodSecurityCheck;
-  /** At least one. */
+  /** The offending fields. Never empty. */
   readonly breaches: readonly Breach[];
 }
 
-/** Every check. */
 const CHECKS: readonly PodSecurityCheck[] = [...HOST_CHECKS, ...PRIVILEGE_CHECKS, ...PROFILE_CHECKS];
 
 /**
- * What the Pod Security admission has against the pods of a set.
+ * The Pod Security Admission checks that a StatefulSet's pods fail under a policy.
  *
  * @see kubernetes v1.28.15 and v1.36.3 staging/src/k8s.io/pod-security-admission/policy
  */
