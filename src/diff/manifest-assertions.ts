@@ -95,7 +95,7 @@ function fail(changes: readonly ManifestChange[], what: string): void {
 
 function expectNone(manifests: any, props: ManifestCheckerProps | undefined, severities: readonly string[]): void {
   const results = judged(manifests, new ManifestChecker(props));
-  // What cannot be read has a finding, and holds no object that was read.
+  // Unreadable input has no objects either, but its own finding is reported below.
   if (results.every(({ summary, unusable }) => summary.objects === 0 && !unusable)) {
     throw new Error(
       'the manifests contain no objects, so there was nothing to check; pass what the app renders, for example the chart after you have added its constructs',
@@ -116,7 +116,7 @@ type Result = ReturnType<ManifestChecker['_judge']>;
 
 function judged(manifests: any, checker: ManifestChecker): Result[] {
   if (typeof manifests === 'string') return [checker._judge([['-', manifests]])];
-  // Charts of one app may go to different clusters, and are judged each for itself.
+  // Each chart is checked separately, because the charts of one app may go to different clusters.
   if (manifests instanceof App) return manifests.charts.map((chart) => checker._judge([], chart.toJson()));
   if (Array.isArray(manifests)) return judgedList(manifests, checker);
   const objects = objectsOf(manifests);
@@ -124,7 +124,7 @@ function judged(manifests: any, checker: ManifestChecker): Result[] {
   throw new Error(`${describeArgument(manifests)} contains no manifests, so nothing would be checked; ${WHAT_TO_GIVE}`);
 }
 
-/** A list is one set of objects, whatever its items are; an App in it is judged for itself. */
+/** Checks all items of a list together, except that each App in the list is checked separately. */
 function judgedList(items: any[], checker: ManifestChecker): Result[] {
   const { objects, texts, apps, problems } = manifestParts(items);
   const result = checker._judge(texts, objects);

@@ -93,7 +93,7 @@ export class ManifestDiff {
     return this._compare(before, after);
   }
 
-  /** What changes between anything that holds manifests. @internal */
+  /** Compares manifests that are given as a Chart, an App, a YAML string or objects. @internal */
   public _compare(before: any, after: any): ManifestComparison {
     const {
       changes: found,

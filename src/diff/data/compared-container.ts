@@ -7,7 +7,7 @@ import type { ContainerView } from '../../model/objects/set-view';
 import type { Release } from '../../software/upgrades';
 import type { Configured, SettingPatterns, Sign } from '../../software/upgrades/upgrades';
 
-/** A container of one pod in one of the two renderings, with the release in its image and the containers beside it. */
+/** A container of one pod in the old or the new manifests, with the server release that its image contains. */
 export class ComparedContainer extends ContainerConfig {
   readonly name: string;
   readonly image: string;
@@ -26,7 +26,7 @@ export class ComparedContainer extends ContainerConfig {
     this.release = releaseIn(pod, holder);
   }
 
-  /** The same container in another pod of the set. */
+  /** This container in the StatefulSet's pod with another ordinal. */
   inPod(ordinal: number): ComparedContainer {
     const pod = new PodView(this.pod, this.pod.other, ordinal);
     return new ComparedContainer(pod, pod.containers[this.pod.containers.indexOf(this.holder)]);
@@ -39,17 +39,17 @@ export class ComparedContainer extends ContainerConfig {
       .map((holder) => new ComparedContainer(this.pod, holder)));
   }
 
-  /** They often write the server's configuration. */
+  /** The pod's init containers, without sidecars. Init containers often write the server's configuration. */
   get initContainers(): readonly ComparedContainer[] {
     return this.neighbours.filter(({ holder }) => holder.init && !holder.sidecar);
   }
 
-  /** The ConfigMaps and Secrets that may hold any of its settings, and are not rendered. */
+  /** The ConfigMaps and Secrets that may hold settings of this container but are not in the manifests. */
   get unread(): readonly string[] {
     return (this.missing ??= unreadSources(this.pod, this.holder).map(({ kind, name }) => `${kind} ${name}`));
   }
 
-  /** Its image, variables, command line and files as one text, for the conditions of facts. */
+  /** The container's image, variables, command line and files as one string, for matching patterns against. */
   get text(): string {
     return (this.wholeText ??= [
       this.image,
@@ -63,18 +63,21 @@ export class ComparedContainer extends ContainerConfig {
     return (matches === undefined || this.shows(matches)) && (unless === undefined || !this.shows(unless));
   }
 
-  /** The different values of a setting. */
+  /** The distinct values that this container has for a setting. */
   ownValuesOf(names: SettingPatterns): Value[] {
     return distinct(this.writtenValuesOf(names));
   }
 
-  /** The same, or else what an init container has to write the configuration from. */
+  /** A setting's values in this container, or else in the init containers, which may write its configuration. */
   preparedValuesOf(names: SettingPatterns): Value[] {
     const own = this.ownValuesOf(names);
     return own.length > 0 ? own : distinct(this.initContainers.flatMap((init) => init.writtenValuesOf(names)));
   }
 
-  /** A ConfigMap or Secret that is not rendered, and may hold what the other container has in plain sight. */
+  /**
+   * A ConfigMap or Secret that is missing from the manifests, and that this container uses but `other` does not. It may
+   * hold a setting that is visible in `other`.
+   */
   unreadSource(other: ComparedContainer): string | undefined {
     const unread = (one: ComparedContainer) => [one, ...one.initContainers].flatMap((each) => each.unread);
     const shared = new Set(unread(other));

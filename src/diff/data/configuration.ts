@@ -11,7 +11,7 @@ export function referencesOf(set: SetView): ConfigReference[] {
   return [...set.volumes, ...ofContainers].flatMap(referencesIn);
 }
 
-/** A ConfigMap or Secret that the old and the new pods refer to, as each rendering has it. */
+/** The old and the new version of a ConfigMap or Secret that both the old and the new pods refer to. */
 interface SharedConfiguration {
   readonly title: string;
   readonly from?: Json;
@@ -28,7 +28,7 @@ export function sharedConfiguration(old: SetView, next: SetView): SharedConfigur
     });
 }
 
-/** Whether the content of a ConfigMap or Secret changes that the pods keep using. */
+/** Whether the content changes in any ConfigMap or Secret that both the old and the new pods use. */
 export function hasOtherConfiguration(old: SetView, next: SetView): boolean {
   return sharedConfiguration(old, next).some(
     ({ from, to }) =>
@@ -36,7 +36,7 @@ export function hasOtherConfiguration(old: SetView, next: SetView): boolean {
   );
 }
 
-/** A scalar as text; empty for anything else. */
+/** Converts a scalar to a string. Anything else becomes the empty string. */
 export function scalar(value: unknown): string {
   return value === undefined || typeof value === 'object' ? '' : String(value);
 }

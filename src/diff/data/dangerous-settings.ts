@@ -45,12 +45,15 @@ function removedSettingsIn(container: ComparedContainer, fact: RemovedSettings):
   return fact.names.flatMap((names) => container.writtenValuesOf(names));
 }
 
-/** A pattern captures the name of the setting as its value. */
+/** The name of a setting. If a pattern found the setting, the captured name is in `value`. */
 function nameOf({ name, value }: Value): string {
   return name || value;
 }
 
-/** A setting in a branch of a script does not count: such scripts use it for a recovery, and their change is listed for review. */
+/**
+ * Whether a destructive setting is on. A setting in a conditional branch of a script does not count: scripts use those
+ * for recovery, and a changed script is listed for review anyway.
+ */
 function isOn({ names, value, matches }: DestructiveSetting, container: ComparedContainer): boolean {
   if (names === undefined) return container.meets({ matches });
   return container.writtenValuesOf(names).some((each) => !each.conditional && value?.test(each.value) !== false);

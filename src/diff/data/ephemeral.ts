@@ -13,7 +13,7 @@ const DISPOSABLE_BY_INTENT = 'data-path-ephemeral';
 /** Names and paths of volumes that hold the data of unknown software. */
 const DATA_VOLUME = /(^|[-_/.])(data|datadir|storage|db)$/i;
 
-/** What is lost when the pods of a StatefulSet restart, because it lies in an emptyDir. */
+/** Reports the data that is lost when a StatefulSet's pods restart, such as data in an emptyDir. */
 export function judgeRestart(old: SetView, next: SetView): DataOutcome {
   const outcome = new DataOutcome();
   const hasEphemeralVolume = old.volumes.some((volume) => volume.emptyDir || volume.ephemeral);

@@ -8,11 +8,11 @@ export type ImageStep = 'patch' | 'minor' | 'floating' | 'major' | 'older' | 'va
 
 /** Parts of a tag that count builds or name a commit, and patch levels of a base image. */
 const BUILD_NUMBERS = /[-_.+](?:(?:r|ls|rev|build|b|v)?[\d.]+|g?[0-9a-f]{7,})(?=$|[-_.+])|(?<=alpine)[\d.]+/g;
-/** The version of a second program in the image, such as PostGIS in `15-3.4`. Only its patch level counts builds. */
+/** Matches the version of a second program in a tag, such as PostGIS 3.4 in `15-3.4`, without its patch level. */
 const SECOND_VERSION = /(?<!alpine)[-_]v?(\d{1,3})\.(\d{1,3})(?!\d)/g;
 const LEADING_NUMBERS = /^v?[\d.]*\d/;
 
-/** What could go wrong in each step, for software about which nothing else is known. */
+/** The risk of each kind of image change, for software about which nothing else is known. */
 export const STEP_RISKS: Readonly<Record<Exclude<ImageStep, 'patch'>, string>> = {
   major:
     'this is a new major version, which may convert the data irreversibly or reject the old settings; ' +
@@ -47,7 +47,7 @@ export function imageStep(old: ComparedContainer, next: ComparedContainer): Imag
   return hasMoved && hidesMinor ? 'floating' : 'patch';
 }
 
-/** The tag comes first, because an image that is built on a server has versions of its own. */
+/** Prefers the tag unless the version is declared: an image built on top of a server has its own version numbers. */
 function versionIn({ image, release }: ComparedContainer, isDeclared: boolean): Version | undefined {
   return isDeclared ? release?.version : (versionOf(parseImage(image).tag) ?? release?.version);
 }
@@ -56,7 +56,7 @@ function secondNumberIsPatch({ release }: ComparedContainer, version: Version): 
   return release?.upgrades.noMinors === true && release.version?.[0] === version[0];
 }
 
-/** What a tag says besides its version, such as `-alpine` or `-pg16`. */
+/** The part of a tag that is not its version, such as `-alpine` or `-pg16`. */
 function variantOf(tag: string): string {
   if (versionOf(tag) === undefined) return tag.replace(/\d+/g, '');
   return tag

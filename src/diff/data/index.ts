@@ -21,7 +21,7 @@ export interface DataOptions {
   readonly appliedBy?: AppliedBy;
 }
 
-/** What the new pods of a set make of the data that the old ones leave: its place, its format, its owner, and what the server has stored. */
+/** Checks that the new pods can use the old pods' data: its location, format, owner and stored settings. */
 export function compareData(old: SetView, next: SetView, { live, appliedBy }: DataOptions): DataOutcome {
   const outcome = new DataOutcome();
   noteOneSidedConfiguration(old, next, live, outcome);
@@ -76,7 +76,10 @@ function reportRemovedServer(container: ComparedContainer, next: SetView, outcom
   outcome.hazard('diff-data-moved', next.podPath('containers'), message, { what: mount.volume, values: [] });
 }
 
-/** An object that leaves the manifests is reported as removed, so here only a cluster can have one that the new manifests lack. */
+/**
+ * Lists for review each ConfigMap or Secret that the pods keep using but only one side has. One that is only on the old
+ * side counts only if it was read from a cluster, because otherwise it is already reported as removed.
+ */
 function noteOneSidedConfiguration(old: SetView, next: SetView, live: boolean, outcome: DataOutcome): void {
   for (const { title, from, to } of sharedConfiguration(old, next)) {
     if (from === undefined ? to === undefined : to !== undefined || !live) continue;

@@ -8,13 +8,13 @@ import { upToThree } from '../../model/values/up-to-three';
 import { NO_SERVER_PROGRAM } from '../../software/helpers';
 import type { Membership } from '../../software/upgrades/upgrades';
 
-/** The server of a set that keeps a list of its members. */
+/** A container whose server keeps a list of its cluster's members. */
 export interface ServerWithMembers {
   readonly container: ComparedContainer;
   readonly membership: Membership;
 }
 
-/** @param other the same set in the other rendering */
+/** @param other the same StatefulSet on the other side of the comparison */
 export function membersOf(set: SetView, other: SetView): ServerWithMembers | undefined {
   const pod = new PodView(set, other);
   for (const holder of pod.containers.filter(({ init }) => !init)) {
@@ -27,7 +27,7 @@ export function membersOf(set: SetView, other: SetView): ServerWithMembers | und
   return undefined;
 }
 
-/** Whether the settings show that a server which can vote does not, as NATS without JetStream. */
+/** Whether the settings show that the servers do not form a quorum, such as NATS without JetStream. */
 export function isOutsideQuorum(set: SetView, other: SetView): boolean {
   const pod = new PodView(set, other);
   return (
@@ -45,23 +45,23 @@ export function isOutsideQuorum(set: SetView, other: SetView): boolean {
   );
 }
 
-/** What happens to new pods; undefined if they join by themselves. */
+/** Explains why added pods do not join the server's cluster; undefined if they join by themselves. */
 export function whyNotJoining({ container, membership: { grows, joins } }: ServerWithMembers): string | undefined {
   return [container, ...container.neighbours].some(({ text }) => joins?.test(text)) ? undefined : grows;
 }
 
 /**
- * Each set waits only for its own pods, so sets that form one quorum can lose its majority between them.
+ * Finds StatefulSets that share a quorum and lose it by restarting together: each waits only for its own pods.
  *
- * @param downAtOnce how many pods of each set restart together
- * @returns a message for the first restarting set of each such quorum
+ * @param downAtOnce how many pods of each StatefulSet restart together
+ * @returns a message for the first restarting StatefulSet of each such quorum
  */
 export function restartingTogether(
   sets: readonly SetView[],
   downAtOnce: ReadonlyMap<SetView, number>,
 ): Map<SetView, string> {
   const found = new Map<SetView, string>();
-  // If each set keeps a majority of its own pods, so do any of them together.
+  // If every StatefulSet keeps a majority of its own pods, a quorum that they share keeps its majority too.
   if (downAtOnce.size < 2 || [...downAtOnce].every(([set, down]) => down <= tolerated(set.replicas))) return found;
   for (const quorum of quorumsOf(sets)) {
     const restarting = quorum.filter((set) => downAtOnce.has(set));
@@ -82,7 +82,7 @@ export function restartingTogether(
   return found;
 }
 
-/** Groups the sets that share a Service or name each other in their lists of members. */
+/** Groups the StatefulSets that share a Service or name each other in their member lists. */
 function quorumsOf(sets: readonly SetView[]): SetView[][] {
   const linksOfSet = new Map(sets.map((set) => [set, linksOf(set)]));
   const setsOfLink = new Map<string, SetView[]>();
@@ -112,7 +112,7 @@ function linksOf(set: SetView): string[] {
     .flatMap((host) => [host, host.replace(/-\d+$/, '')])
     .filter((name) => set.all.find('StatefulSet', set.namespace, name) ?? set.all.find('Service', set.namespace, name));
   const cluster = members?.membership.name && members.container.preparedValuesOf(members.membership.name)[0]?.value;
-  // The name of the cluster is a link too, except between single servers that have it from a tutorial.
+  // A shared cluster name also links StatefulSets, except single servers named `rs0`, the name that tutorials use.
   const isNamed = cluster !== undefined && (cluster !== 'rs0' || set.replicas > 1 || set.name.includes('arbiter'));
   return [set.name, set.serviceName ?? set.name, ...rendered, ...(isNamed ? [''] : [])].map((name) =>
     [set.namespace, members?.container.release?.software.id, cluster, name].join('/'),

@@ -2,7 +2,7 @@ import type { FieldPath } from '../../rules/rule';
 import { type FieldChange, hazard } from '../engine/change';
 import type { Concern } from '../review/concern';
 
-/** Collects what a change does to the data of one set. */
+/** Collects the hazards and concerns about the data of one StatefulSet. */
 export class DataOutcome {
   readonly hazards: FieldChange[] = [];
   readonly concerns: Concern[] = [];

@@ -7,7 +7,7 @@ import { shortName } from '../../software/upgrades';
 
 const ROOT = 0;
 
-/** Whether the new container may write the files of the old one. */
+/** Reports a new container whose user may not be able to write the old container's files. */
 export function compareOwners(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   const [owner, user] = [ownerOfFiles(old), startsAs(next)];
   if (user === ROOT || owner === user) return;
@@ -71,14 +71,14 @@ function ownerOfFiles(container: ComparedContainer): number | undefined {
 function isChowned(next: ComparedContainer, { volume }: Mount, user: number | undefined): boolean {
   return next.initContainers.some((init) => {
     if ((runAsUser(init) ?? ROOT) !== ROOT || !mounts(init).some((each) => each.volume === volume)) return false;
-    // A name or a variable may stand for any user.
+    // If chown is given a user name or a variable instead of a number, assume that it is the right user.
     return [...init.text.matchAll(/\bchown(?: +-\S+)* +["']?(\d*)/g)].some(
       ([, id]) => id === '' || user === undefined || Number(id) === user,
     );
   });
 }
 
-/** The kubelet makes all files on a claim writable for `fsGroup`, but with OnRootMismatch only if the group is a new one. */
+/** The kubelet makes a PVC's files writable for `fsGroup`. With OnRootMismatch, it does so only for a new group. */
 function isSharedByGroup(old: ComparedContainer, next: ComparedContainer, { keptBy }: Mount): boolean {
   const { fsGroup, fsGroupChangePolicy } = map(next.set.pod.securityContext);
   if (!Number.isInteger(fsGroup) || keptBy === 'node' || keptBy === 'server' || next.release?.upgrades.mustOwn) {

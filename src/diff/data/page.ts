@@ -2,7 +2,7 @@ import type { ComparedContainer } from './compared-container';
 import type { ManualSection } from '../../software/upgrades/upgrades';
 import { manualPage } from '../../text/manual';
 
-/** Where the steps for a change are, if both containers are of the server class that they were written for. */
+/** A link to the manual's steps for a change, if both containers run the server class that the steps are for. */
 export function pageFor(
   page: ManualSection | undefined,
   old: ComparedContainer,

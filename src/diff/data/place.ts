@@ -23,12 +23,12 @@ const DATA_SETTING = /data|stor(e|age)|db|wal\b|journal/i;
 const DISPOSABLE = /(^|[^a-z])(logs?|te?mp|cache|backups?|conf(ig)?|certs?|plugins)([^a-z]|$)/i;
 const NAMED_PATH = /(?<![\w.-])([\w.-]+)["']?[ \t:=]+["']?(\/[\w./@-]+)/g;
 
-/** A directory of a container. Its name is that of the setting, and empty for a default. */
+/** A data directory. `name` is the setting that configures it, or empty for the default directory. */
 interface Directory extends Value {
   readonly imageVolume?: string;
 }
 
-/** Whether the new container looks for its data where the old one has left it. */
+/** Reports a new container that does not look for its data where the old container stored it. */
 export function comparePlaces(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   new DataDirectories(old, next, outcome).compare();
 }
@@ -40,7 +40,7 @@ export function dataDirectoriesOf(container: ComparedContainer): string[] {
 }
 
 class DataDirectories {
-  /** Old mounts that hold a directory of a known server. */
+  /** The old mounts that have already been checked as the data directory of a known server. */
   private readonly judged = new Set<Mount | undefined>();
 
   constructor(
@@ -52,7 +52,7 @@ class DataDirectories {
   compare(): void {
     const { old, next } = this;
     if (old.release && next.release) {
-      // A mirror, or a tag without a version, does not say that the layout is another one.
+      // A mirrored image or a tag without a version does not reveal the directory layout, so assume the old one.
       const isVague =
         old.release.software.id === next.release.software.id &&
         (!next.release.maker || (!next.release.version && old.release.maker === next.release.maker));
@@ -66,7 +66,7 @@ class DataDirectories {
     this.noteCoveredFolders();
   }
 
-  /** A new volume inside a claim hides that folder of it. */
+  /** Lists for review each new mount that hides a directory of an existing persistent volume. */
   private noteCoveredFolders(): void {
     const { old, next } = this;
     for (const mount of mounts(next).filter(({ keptBy, volume }) => keptBy || volume === EMPTY_DIR)) {
@@ -129,7 +129,7 @@ class DataDirectories {
     }
   }
 
-  /** Without knowing the software: by the settings that name a path on the mount, or else by the mount path. */
+  /** Checks a mount of unknown software, using the settings that point into the mount, or else the mount path. */
   private compareMount(mount: Mount): void {
     const { old, next } = this;
     const paths = namedPaths(next);
@@ -179,7 +179,7 @@ class DataDirectories {
   private moved(previous: VolumeFolder, proposed: VolumeFolder, directory: Directory): void {
     const { old, next, outcome } = this;
     const source = mounts(old).find(({ volume }) => volume === previous.volume)!;
-    // The API server refuses a set that loses a claim template, and that is reported.
+    // Removing a volume claim template is already reported as a change that the API server rejects.
     if (previous.keptBy === 'template' && old.set.name === next.set.name && !claimNames(next.set).has(source.name)) {
       return;
     }
@@ -213,12 +213,12 @@ class DataDirectories {
   }
 }
 
-/** A value that no single setting gives, so that a hazard points to the container. */
+/** Wraps a value that comes from no single setting, so that a hazard about it points to the container. */
 function ofContainer({ set, holder: { path } }: ComparedContainer, value: string): Value {
   return { name: '', value, object: set.object, path, origin: path };
 }
 
-/** The location of a directory, at the same depth as one that another setting names. */
+/** The location of a directory, adjusted if `other` comes from a setting that names another level of the tree. */
 function comparable(
   container: ComparedContainer,
   { name, value, imageVolume }: Directory,
@@ -228,7 +228,7 @@ function comparable(
   return locationOf(container, normalPath(`${value}/${offset}`), imageVolume);
 }
 
-/** The data directories of a server, then those of each part that it can keep elsewhere. */
+/** The server's main data directories, followed by the directories of each part that can be stored separately. */
 function directoriesOf(
   container: ComparedContainer,
   { software, upgrades: { layout = {} }, fact, maker }: Release,

@@ -8,16 +8,16 @@ import { type Release, shortName } from '../../software/upgrades';
 import { releaseLineOf } from '../../software/upgrades/release-line';
 import { olderMinor, olderPatch, otherMajor, otherMinor, versionOf } from '../../software/upgrades/version';
 
-/** Why a program cannot open the data, or, if `uncertain`, why that is not known. */
+/** The reason why the new image cannot open the data or, if `uncertain`, might not be able to. */
 interface Objection {
   readonly message: string;
-  /** The same without the names of the images. */
+  /** The message without the image names. */
   readonly risk?: string;
   readonly uncertain?: boolean;
   readonly page?: string;
 }
 
-/** Whether the new image can open what the old one has written. */
+/** Reports a new image that may not be able to open the data that the old image wrote. */
 export function comparePrograms(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   if (next.release?.overruled !== undefined) {
     outcome.review(
@@ -33,7 +33,7 @@ export function comparePrograms(old: ComparedContainer, next: ComparedContainer,
   report(isCertain ? objection : (ofUntestedLine(old, next) ?? objection), old, next, outcome);
 }
 
-/** For a server without data, whose scripts and settings must still work with the new release. */
+/** Reports an untested release of a server without data, whose scripts and settings must still work. */
 export function compareReleaseLines(old: ComparedContainer, next: ComparedContainer, outcome: DataOutcome): void {
   report(ofUntestedLine(old, next), old, next, outcome);
 }
@@ -60,12 +60,12 @@ function report(
   }
 }
 
-/** One tag may stand for several versions, and accepting one step between them must not accept the next. */
+/** Adds the declared version: one tag may cover several versions, and each upgrade must be accepted separately. */
 function imageWithVersion({ image, release }: ComparedContainer): string {
   return release?.declared === undefined ? image : `${image} ${release.declared}`;
 }
 
-/** A mirror, or a digest beside the same tag. */
+/** Whether both images are the same build, for example from a mirror or with a digest added to the same tag. */
 function isSameBuild(old: ComparedContainer, next: ComparedContainer): boolean {
   const [previous, proposed] = [parseImage(old.image), parseImage(next.image)];
   if (previous.digest !== '' && previous.digest === proposed.digest) return true;
@@ -87,7 +87,10 @@ function objectionTo(old: ComparedContainer, next: ComparedContainer): Objection
   return ofBuilds(old, next, previous, proposed) ?? ofVersion ?? ofUnchangedVersion(old, next);
 }
 
-/** The synth only warns about such a version, so that users need not wait for a release of this library. */
+/**
+ * Objects to an upgrade to a release line that this library was not tested with. Synthesis only warns about such a
+ * version, so that users need not wait for a release of this library.
+ */
 function ofUntestedLine(
   { release: previous }: ComparedContainer,
   { release }: ComparedContainer,
@@ -108,7 +111,7 @@ function ofUntestedLine(
   };
 }
 
-/** A tool such as Renovate changes the image of a server class and leaves its `version` as it is. */
+/** Detects a server class whose image changes while its `version` does not, as after an update by Renovate. */
 function ofUnchangedVersion(old: ComparedContainer, next: ComparedContainer): Objection | undefined {
   const declared = next.release?.declared;
   const isUnchanged = declared !== undefined && declared === old.set.annotations[VERSION_ANNOTATION];
@@ -163,7 +166,7 @@ function ofBuilds(
 ): Objection | undefined {
   const isSameName = shortName(old.image) === shortName(next.image);
   const isComparable = previous.maker !== undefined && proposed.maker !== undefined;
-  // A mirror's name does not show its maker, and a digest alone not its variant.
+  // The name of a mirrored image does not show who built it, and a digest alone does not show the variant.
   const [before, after] = [old, next].map(({ image, release }) => {
     const maker = isComparable ? release!.maker : '';
     return `${maker} ${shortName(image)}:${parseImage(image).tag} ${release!.declared ?? ''}`;

@@ -12,13 +12,13 @@ interface ReadSet {
   readonly containers: readonly ComparedContainer[];
 }
 
-/** Several steps in a row read the same StatefulSet. Only the latest of each rendering is kept, so that memory does not grow. */
+/** Caches the last StatefulSet read on each side. Consecutive steps read the same one, so more would waste memory. */
 const latest = new WeakMap<ObjectSet, ReadSet>();
 
 /**
  * All containers of a pod, with their variables and files.
  *
- * @param other the same StatefulSet in the other rendering
+ * @param other the same StatefulSet on the other side of the comparison
  */
 export function comparedContainers(set: SetView, other: SetView): readonly ComparedContainer[] {
   const known = latest.get(set.all);
@@ -34,7 +34,7 @@ export function runningContainers(set: SetView, other: SetView): ComparedContain
   return comparedContainers(set, other).filter(({ holder }) => !holder.init || holder.sidecar);
 }
 
-/** The first container of each server and of each data volume. Exporters and backups only look at the data of another one. */
+/** Picks one container per server and data volume. Exporters and backups come last, as they only read the data. */
 export function serversAmong(containers: readonly ComparedContainer[]): ComparedContainer[] {
   const rank = (container: ComparedContainer): number =>
     (container.release?.upgrades.stored || container.release?.software.data ? 0 : 1) + (isHelper(container) ? 2 : 0);
@@ -55,7 +55,7 @@ export function isHelper({ image, name }: ComparedContainer): boolean {
   return NO_SERVER.test(shortName(image)) || /backup|metrics|reload|sidecar|sentinel/.test(name);
 }
 
-/** A container may be renamed: it is then known by its image or its volume, or is the only new one. */
+/** Finds the new version of a container: by name, then by image or volume, or else as the pod's only container. */
 export function successorOf(
   old: ComparedContainer,
   before: readonly ComparedContainer[],

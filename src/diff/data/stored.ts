@@ -12,7 +12,7 @@ const RULE = 'diff-stored-setting';
 /** Variables that software of any kind tends to store at its first start. */
 const OFTEN_STORED = /PASSWORD|COOKIE|(ENCRYPTION|SECRET|MASTER)_?KEY|(CLUSTER|NODE)_?(ID|NAME)/i;
 
-/** Whether a setting changes that the server has stored, or that its members must agree on. */
+/** Reports changes to settings that the server has stored with its data, or that its members must agree on. */
 export function compareStored(
   old: ComparedContainer,
   next: ComparedContainer,
@@ -24,7 +24,7 @@ export function compareStored(
   for (const fact of facts) {
     if (fact.betweenMembers ? hasPeers(old) : hasData) compareSetting(fact, old, next, outcome, appliedBy);
   }
-  // A variable that only carries a value into a known setting has been judged there.
+  // If a stored setting was reported, skip the variables: they may only pass the same value to that setting.
   if (!hasData || outcome.hazards.some(({ ruleId }) => ruleId === RULE)) return;
   const known = new Set(facts.filter(({ presence }) => !presence).flatMap(({ settings = [] }) => settings));
   const changed = [...next.variables.values()].filter(
@@ -43,7 +43,7 @@ export function compareStored(
   }
 }
 
-/** A single pod may have its peers in other sets. */
+/** Whether the server has peers. The peers of a single pod may be in other StatefulSets. */
 function hasPeers(container: ComparedContainer): boolean {
   if (container.set.replicas > 1 || container.meets({ matches: /REPLICATION_MODE=(slave|replica)/ })) return true;
   const voters = container.release?.upgrades.membership?.[0].voters;
@@ -104,7 +104,7 @@ function valueOf(fact: StoredSetting, container: ComparedContainer, other: Compa
   const values = container.preparedValuesOf(fact);
   if (values.length === 0) return defaultOf(fact, container, other);
   if (fact.presence) return { ...values[0], value: 'on', secret: false, unknown: false };
-  // Of a switch that is given several times the last one counts.
+  // If an on/off setting is given several times, the last value wins.
   const parts = fact.otherwise === 'off' ? [asSwitch(values.at(-1)!.value)] : values.map(({ value }) => value).sort();
   return {
     ...values[0],

@@ -8,10 +8,10 @@ import type { FieldPath } from '../../rules/rule';
 export interface VolumeFolder {
   /** Identifies the volume, whatever its name in the pod. Hazard ids are made from it, so its wording must not change. */
   readonly volume: string;
-  /** The volume as a message calls it. */
+  /** The volume's name in messages. */
   readonly title: string;
   readonly folder: string;
-  /** What keeps it when the pod is replaced; undefined if nothing does. */
+  /** The kind of storage that keeps the data when the pod is replaced; undefined if the data is lost. */
   readonly keptBy?: 'template' | 'claim' | 'node' | 'server';
 }
 
@@ -24,7 +24,7 @@ export interface Mount extends VolumeFolder {
 
 export const EMPTY_DIR = 'an emptyDir';
 const NO_VOLUME: VolumeFolder = { volume: 'no volume', title: "the container's own file system", folder: '/' };
-/** What pods mount of a node for other reasons than to keep data. */
+/** Host paths that pods mount for purposes other than storing data. */
 const SYSTEM_PATH = /^\/(sys|proc|dev|etc|run|lib|usr|var\/(run|log))(\/|$)/;
 
 function volumeOf(set: SetView, name: string): VolumeFolder {
@@ -48,7 +48,7 @@ function volumeOf(set: SetView, name: string): VolumeFolder {
     : { volume: `volume ${name}`, title: `the pod's volume "${name}"`, folder: '/' };
 }
 
-/** Whether the pods of a set have a volume that outlives them. */
+/** Whether the pods of a StatefulSet have a volume that outlives them. */
 export function keepsData(set: SetView): boolean {
   return set.claims.length > 0 || set.volumes.some(({ name }) => volumeOf(set, scalar(name)).keptBy);
 }
@@ -83,7 +83,7 @@ export function mounts(container: ComparedContainer): readonly Mount[] {
   return read.get(container)!;
 }
 
-/** The mounts on which a container can leave something for the next one. */
+/** The container's writable mounts of volumes that outlive the pod. */
 export function dataMounts(container: ComparedContainer): Mount[] {
   return mounts(container).filter(({ keptBy, readOnly }) => keptBy && !readOnly);
 }
@@ -92,7 +92,7 @@ export function mountOf(container: ComparedContainer, directory: string): Mount 
   return mounts(container).find(({ at }) => isWithin(directory, at));
 }
 
-/** @param imageVolume a VOLUME of the image, which hides what is mounted above it */
+/** @param imageVolume a VOLUME that the image declares, which hides that part of a volume mounted higher up */
 export function locationOf(container: ComparedContainer, directory: string, imageVolume?: string): VolumeFolder {
   const mount = mountOf(container, directory);
   if (mount === undefined) return NO_VOLUME;

@@ -8,7 +8,7 @@ import { isSame } from '../engine/differences';
 /** Node labels that volumes are tied to. Drivers and older clusters have their own names for a zone. */
 const TOPOLOGY = { zone: /(^|\/)zone$/, region: /(^|\/)region$/, node: /(^|\/)hostname$/ };
 
-/** Whether the new pods may still run where the volumes of the old ones are. */
+/** Reports scheduling changes that may keep the pods out of the zone, region or node where their volumes are. */
 export function compareZones(old: SetView, next: SetView, outcome: DataOutcome): void {
   const field = ['nodeSelector', 'affinity', 'nodeName'].find((each) => !isSame(old.pod[each], next.pod[each]));
   if (field === undefined) return;
@@ -40,7 +40,7 @@ interface NodeRequirement {
   readonly values: readonly string[];
 }
 
-/** What a pod requires of a label: all requirements of any one term. */
+/** The pod's requirements for a node label, grouped by term. A node must meet all requirements of any one term. */
 function termsOf({ pod }: SetView, label: RegExp): NodeRequirement[][] {
   const selector = { ...map(pod.nodeSelector), ...(pod.nodeName && { hostname: pod.nodeName }) };
   const always = Object.entries(selector).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
@@ -56,7 +56,7 @@ function allows(terms: readonly NodeRequirement[][], value: string): boolean {
   return terms.some((term) => term.every(({ operator, values }) => values.includes(value) === (operator === 'In')));
 }
 
-/** All values that are allowed; undefined if a term leaves them open. */
+/** The label values that the terms allow; undefined if some term does not restrict them to a list. */
 function namedIn(terms: readonly NodeRequirement[][]): string[] | undefined {
   if (!terms.every((term) => term.some(({ operator }) => operator === 'In'))) return undefined;
   return [...new Set(terms.flat().flatMap(({ values }) => values))].filter((value) => allows(terms, value));

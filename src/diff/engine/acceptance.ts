@@ -8,10 +8,10 @@ import type { Json } from '../../rules/rule';
 const PREFIX = 'accept.cdk8s-stateful.dev/';
 const PLACEHOLDER = '<reason>';
 
-/** The hazards that somebody has accepted, by an annotation in the new rendering or in the settings. */
+/** The hazards that the user has accepted, with an annotation in the new manifests or in the settings. */
 export class Acceptances {
   private readonly annotated: ReadonlyMap<string, string>;
-  /** What the old rendering has too was written for an earlier change. */
+  /** The annotations of the old manifests, which were written to accept earlier changes. */
   private readonly earlier: ReadonlyMap<string, string>;
   private readonly used = new Set<string>();
   private readonly remarks = new Set<string>();
@@ -25,10 +25,10 @@ export class Acceptances {
     this.annotated = annotationsOf(after);
   }
 
-  /** The reason for a hazard, or else the lines that would accept it. */
+  /** Returns the reason for which a hazard was accepted, or else the lines that would accept it. */
   of(object: Json, fieldChange: FieldChange, isRendered: boolean): Pick<Change, 'accept' | 'accepted'> {
     const { what, values } = fieldChange.identity ?? identityOf(fieldChange);
-    // Users keep these ids, so what goes into them must not change.
+    // Users store these ids in annotations and settings, so the inputs of the hash must not change.
     const id = `${fieldChange.ruleId}-${stableUuid(JSON.stringify([object.kind, namespaceOf(object), nameOf(object), what, values])).slice(0, 8)}`;
     this.used.add(id);
     const isForEarlierChange = this.annotated.has(id) && this.annotated.get(id) === this.earlier.get(id);
@@ -50,7 +50,7 @@ export class Acceptances {
     return { accept: { ...(isRendered && { annotation: PREFIX + line }), ...(values && { setting: line }) } };
   }
 
-  /** Acceptances that have no effect. Call it after all hazards. */
+  /** Notices about acceptances that have no effect. Call this after `of` has been called for every hazard. */
   notices(): string[] {
     const added = [...this.annotated.keys()].filter((id) => !this.earlier.has(id));
     const unused = [...added, ...this.settings.keys()].filter((id) => !this.used.has(id));
@@ -65,7 +65,7 @@ export class Acceptances {
   }
 }
 
-/** Values in a pod template may be secret, and the labels of a selector are one hazard together. */
+/** Omits the values for a pod template (they may be secret) and for a selector (its labels count as one hazard). */
 function identityOf({ path, from, to }: FieldChange): NonNullable<FieldChange['identity']> {
   return path[1] === 'template' || path[1] === 'selector'
     ? { what: path[1] }

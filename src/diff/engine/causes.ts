@@ -15,16 +15,17 @@ import type { FieldPath, Json } from '../../rules/rule';
 import { referencesOf } from '../data/configuration';
 import { fileKindOf } from '../review/files';
 
-/** Whether some objects, in place of the new ones, still have a hazard. */
+/** Tests whether a hazard still occurs when these objects replace the new manifests. */
 type Test = (objects: readonly Json[]) => boolean;
 
-/** These limits keep the cost of a comparison linear. A hazard beyond them points at the field that its message is about. */
+/** These limits keep the cost of a comparison linear. Once they are reached, hazards are reported without causes. */
 const MOST_SEARCHES = 50;
 const MOST_TESTS = 1000;
 
 /**
- * Finds the changes that cause a hazard. A hazard is often found at a field that has not changed: at a heap size if the memory limit is
- * lowered, or at a variable if its Secret changes. So each change is taken back in turn, and those without which the hazard is gone are its causes.
+ * Finds the changes that cause a hazard. A hazard is often found at a field that has not changed: at a heap size if the
+ * memory limit is lowered, or at a variable if its Secret changes. So each change is reverted in turn, and counts as a
+ * cause if the hazard then disappears.
  */
 export class Causes {
   private searchesLeft = MOST_SEARCHES;
@@ -32,7 +33,7 @@ export class Causes {
 
   constructor(private readonly renderings: Renderings) {}
 
-  /** @param object the object of the new rendering that has the hazard */
+  /** @param object the object in the new manifests that has the hazard */
   of(object: Json, hazard: FieldChange): Edit[] {
     const test = this.testFor(object, hazard);
     if (test === undefined || this.searchesLeft-- <= 0) return [];
@@ -65,7 +66,9 @@ export class Causes {
     };
   }
 
-  /** The object, its StatefulSet, and the objects that belong to that or that its pods read. */
+  /**
+   * The pairs for the object, its StatefulSet, and the objects that belong to the StatefulSet or that its pods read.
+   */
   private pairsAround(object: Json): Pair[] {
     const { before, after, allPairs } = this.renderings;
     const set = after.of(object);
@@ -100,13 +103,13 @@ function causesIn({ old, next }: Pair, cures: (variant: Json) => boolean): Edit[
   return causesAmong(differences(old, next));
 }
 
-/** The keys or named items of an added field. */
+/** Splits the addition of a mapping or list into one difference for each key or named item. */
 function partsOf({ from, to, path, before }: Difference): Difference[] {
   if (from !== undefined || typeof to !== 'object' || typeof path.at(-1) !== 'string') return [];
   return differences(isMap(to) ? {} : [], to, before, path).filter((part) => part.path.length > path.length);
 }
 
-/** An edit that has only the lines that matter, if a single run of lines does. */
+/** Narrows the edit of a file to a single hunk, if reverting that hunk removes the hazard. */
 function smallestPartOfFile(edit: Edit, cures: (text: string) => boolean): Edit {
   if (edit.file === 'secret' || typeof edit.from !== 'string' || typeof edit.to !== 'string') return edit;
   const [old, next] = [linesOf(edit.from), linesOf(edit.to)];
@@ -116,7 +119,7 @@ function smallestPartOfFile(edit: Edit, cures: (text: string) => boolean): Edit 
   return hunk === undefined ? edit : { ...edit, from: withoutHunk(old, next, hunk) };
 }
 
-/** The new object without one of its differences. */
+/** The new object with one difference reverted. */
 function takenBack({ path, before, from, to }: Difference, old: Json, next: Json): Json {
   const oldValue = from === undefined ? undefined : valueAt({ object: old, path: before });
   const isRemovedItem = to === undefined && typeof before.at(-1) === 'number';
@@ -126,7 +129,7 @@ function takenBack({ path, before, from, to }: Difference, old: Json, next: Json
   return withValue(next, path, items);
 }
 
-/** A copy with another value at a path. Undefined removes the key or the item. */
+/** Copies `parent` and sets the value at a path. An undefined value removes the key or the item. */
 function withValue(parent: Json, [step, ...rest]: FieldPath, value: Json): Json {
   const child = rest.length === 0 ? value : withValue(parent[step], rest, value);
   if (Array.isArray(parent)) {

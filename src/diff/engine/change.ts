@@ -1,12 +1,12 @@
 import type { FieldPath, Json, Severity } from '../../rules/rule';
 
 /**
- * What a change does to what runs: nothing; something, without a restart; pods are replaced; the API server refuses the object; data, the identity of
- * members or their majority is at risk.
+ * The effect of a change on a running workload. `in-place` needs no restart, `rejected` means that the API server
+ * rejects the object, and `hazard` puts the data, the members' identity or the quorum at risk.
  */
 export type Effect = 'none' | 'in-place' | 'rolling-restart' | 'rejected' | 'hazard';
 
-/** A field that changes between two renderings, and what that does. */
+/** A field that differs between the old and the new manifests, and the effect of that change. */
 export interface Change {
   readonly ruleId: string;
   readonly severity: Severity;
@@ -14,31 +14,31 @@ export interface Change {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
-  /** The field in the new rendering; in the old one where the object is gone. Empty for the whole object. */
+  /** The field's path in the new object, or in the old one if the object is removed. Empty for the whole object. */
   readonly path: string;
-  /** Null where nothing was written and the server has no default. */
+  /** The old value; null if the field was not set and the API server has no default for it. */
   readonly from: Json;
   readonly to: Json;
   readonly message: string;
-  /** Commands, in order; empty where none was tried. */
+  /** The commands that carry out the change, in order; empty if there is no tested procedure. */
   readonly procedure: readonly string[];
-  /** The section of our pages that has the steps instead. The message names it too. */
+  /** A link to the section of the manual that has the steps for this change. The message includes it too. */
   readonly page?: string;
   /** How to accept a hazard that nobody has accepted yet. */
   readonly accept?: Accept;
-  /** The reason with which somebody has accepted this hazard. */
+  /** The reason that the user gave for accepting this hazard. */
   readonly accepted?: string;
 }
 
 /** The lines that accept one hazard. Either is enough, and at least one is given. */
 export interface Accept {
-  /** A line for `metadata.annotations` of the object; undefined if the object is no longer rendered. */
+  /** A line for the object's `metadata.annotations`; undefined if the object is not in the new manifests. */
   readonly annotation?: string;
   /** A line for `acceptedHazards` in the settings; undefined if it would accept the next change too. */
   readonly setting?: string;
 }
 
-/** What a change that is to be reviewed is about. `data` means that the comparison of the data has found a question that it cannot answer. */
+/** The topic of a change that needs review. `data` means that the effect on the data could not be determined. */
 export type Topic =
   | 'data'
   | 'version'
@@ -56,7 +56,7 @@ export type Topic =
   | 'metadata'
   | 'other';
 
-/** A change that reaches a StatefulSet, and is neither a known hazard nor known to be harmless. It is to be reviewed. */
+/** A change that affects a StatefulSet and needs review: it is neither a known hazard nor known to be harmless. */
 export interface NotJudged {
   readonly namespace: string;
   readonly name: string;
@@ -75,7 +75,7 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
   readonly from: Json;
   readonly to: Json;
   /**
-   * What tells a hazard from others when it is accepted: what changes, and its values unless they may be secret.
+   * Identifies a hazard so that it can be accepted: the thing that changes, and its values unless they may be secret.
    *
    * @default - the field and its values
    */
@@ -84,7 +84,6 @@ export interface FieldChange extends Pick<Change, 'ruleId' | 'severity' | 'effec
   readonly finding?: { readonly ruleId: string; readonly message: string };
 }
 
-/** The classification of a difference. */
 export type Classification = Pick<FieldChange, 'ruleId' | 'severity' | 'effect' | 'message' | 'page'>;
 
 export const none = (ruleId: string, message: string, severity: Severity = 'info'): Classification => ({

@@ -13,15 +13,18 @@ import { Rows } from '../reports/rows';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
 import { reviewKustomizations } from '../review/kustomize';
 
-/** The number of pods that Kubernetes is made for. */
+/** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;
 
-/** A change with its position: in the new rendering, or in the old one for a removal. That of a hazard is the line that causes it. */
+/**
+ * A change with its position in the new manifests, or in the old ones for a removal. A hazard has the position of the
+ * line that causes it.
+ */
 export interface PlacedChange extends Change, Pick<Finding, 'file' | 'line' | 'column'> {}
 
 export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | 'notices' | 'notJudged' | 'procedures'> {
   readonly changes: readonly PlacedChange[];
-  /** The same changes as the text and Markdown reports show them. */
+  /** The changes in the form in which the text and Markdown reports show them. */
   readonly entries: () => ReportEntry[];
 }
 
@@ -30,7 +33,7 @@ export interface Rendering extends Pick<Texts, 'loaded'>, Partial<Pick<Texts, 's
   readonly bare?: readonly Json[];
 }
 
-/** What each change between the objects of two renderings does, with its place and without secrets. */
+/** Compares the old and the new manifests. Each change gets its effect and position, and secrets are redacted. */
 export function compareTexts(
   before: Rendering,
   after: Rendering,
@@ -42,7 +45,7 @@ export function compareTexts(
   refuseHugeSets('old', objects(before));
   refuseHugeSets('new', objects(after));
   const locations = new Locations([...before.loaded, ...after.loaded]);
-  // What came through stdin, or was given by a program, is in no file that could be applied.
+  // Objects from stdin or from the API have no file that `kubectl apply` could be given.
   const fileOf = (object: Json) =>
     after.bare === undefined ? locations.fileOf(object)?.replace(/^-$/, '') || undefined : undefined;
   const comparison = compare(objects(before), objects(after), { minor, fileOf, settings, shippedScripts });
@@ -72,7 +75,7 @@ function asReview({ namespace, name, ...concern }: NotJudged): Review {
   return { kind: 'StatefulSet', namespace, name, concern, places: [], isListed: true };
 }
 
-/** A comparison lists every pod, and the API admits more replicas than fit into memory. */
+/** A comparison lists every pod, and the API server allows more replicas than would fit into memory. */
 function refuseHugeSets(which: string, objects: readonly Json[]): void {
   const huge = objects.find(
     ({ kind, spec }) =>

@@ -17,8 +17,8 @@ import { reviewUsedObjects } from '../review';
 import { reportOwnParts } from '../review/own-parts';
 
 /**
- * Finds out what each change between two renderings does to the running workloads, for the API server and the controllers of one minor
- * version. The old rendering may also be the output of `kubectl get -o yaml`.
+ * Determines the effect of each change in the manifests on the running workloads, for one Kubernetes minor version. The
+ * old manifests may also be the output of `kubectl get -o yaml`.
  */
 export function compare(before: readonly Json[], after: readonly Json[], options: CompareOptions): Comparison {
   const renderings = new Renderings(before, after, options);
@@ -55,7 +55,7 @@ function reportDuplicates({ paired }: Renderings, results: Results): void {
   for (const object of paired.repeated) results.add(object, ofWholeObject(verdict));
 }
 
-/** This step comes after the objects, because a change of an object may already explain its error. */
+/** Must run after the objects have been compared, because a reported change may already explain a new error. */
 function reportNewErrors(results: Results): void {
   for (const [object, errors] of results.newErrors.remaining()) results.addAll(object, errors);
 }

@@ -5,64 +5,64 @@ import type { Json } from '../../rules/rule';
 import type { Procedure } from '../procedures';
 import type { Concern } from '../review/concern';
 
-/** What happens to the pods of a StatefulSet that is in both renderings. */
+/** The expected pod restarts of a StatefulSet that is in both the old and the new manifests. */
 export interface Forecast {
   readonly namespace: string;
   readonly name: string;
   /** Ordinals in the order in which their pods restart: `2, 1, 0`, `4+3, 2+1, 0` if some restart together, or `none`. */
   readonly restarts: string;
-  /** The ordinals that a partition or OnDelete no longer holds. Their pods restart if they still run an earlier template. */
+  /** Ordinals that a partition or OnDelete no longer holds back. Those pods restart if their template is outdated. */
   readonly mayRestart?: string;
 }
 
-/** A concern about a StatefulSet or a removed custom resource. Its places are in the objects of the renderings. */
+/** A concern about a StatefulSet or a removed custom resource, with its locations in the original objects. */
 export interface Review extends Pick<Change, 'kind' | 'namespace' | 'name'> {
   readonly concern: Concern;
   readonly edit?: Edit;
-  /** All fields whose changes it is about. */
+  /** All changed fields that the concern covers. */
   readonly places: readonly ChangePlace[];
-  /** The only container of the pods, which a report need not name. */
+  /** The container's name if the pods have only one, so that a report can omit it. */
   readonly onlyContainer?: string;
-  /** False if a hazard or another concern already says it. */
+  /** False if a hazard or another concern already reports this change. */
   readonly isListed: boolean;
 }
 
-/** A change of something that a server class brings itself. It needs no review. */
+/** A change to a built-in part of a server class, such as one of its scripts. It needs no review. */
 export interface OwnPart {
   /** The new StatefulSet. */
   readonly set: Json;
   readonly kind: 'script' | 'setting' | 'container' | 'helper pod';
   readonly name: string;
   readonly change: 'added' | 'updated' | 'removed';
-  /** The part, and what belongs to it. */
+  /** The locations of the part and of the fields and objects that belong to it. */
   readonly places: readonly ChangePlace[];
 }
 
-/** What a report for people needs to know about a change. It may hold secrets. */
+/** The details of a change that the human-readable reports need. They may contain secrets. */
 export interface ChangeDetails extends Pick<FieldChange, 'finding'> {
   readonly edit: Edit;
-  /** Whether its whole object is removed. */
+  /** Whether the whole object is removed. */
   readonly isRemoval: boolean;
-  /** For a hazard that names no values: the changes without which it would not occur. */
+  /** The edits that cause a hazard, if the hazard has no old and new value of its own. */
   readonly causes: readonly Edit[];
 }
 
-/** The result of comparing two renderings. */
+/** The result of comparing the old and the new manifests. */
 export interface Comparison {
   readonly changes: readonly Change[];
   /** One for each StatefulSet that changes. */
   readonly forecasts: readonly Forecast[];
   readonly placeOf: (change: Change) => ChangePlace | undefined;
   readonly detailsOf: (change: Change) => ChangeDetails;
-  /** Whether diff has reviewed the object of a change. Then a change that no concern is about is known to be harmless. */
+  /** Whether diff has reviewed the changed object. If so, a change without a concern is known to be harmless. */
   readonly isReviewed: (change: Change) => boolean;
-  /** The object of the new rendering that an old one becomes. */
+  /** The new version of an old object. */
   readonly successorOf: (old: Json) => Json | undefined;
-  /** The StatefulSet that the object of a change is, or belongs to. */
+  /** The StatefulSet that the changed object belongs to, or the object itself if it is a StatefulSet. */
   readonly setOf: (change: Change) => Pick<Forecast, 'namespace' | 'name'> | undefined;
-  /** The number of StatefulSets that are in either rendering. */
+  /** The number of StatefulSets in the old or the new manifests. */
   readonly sets: number;
-  /** Notes about the comparison itself, for example that a rendering seems incomplete. */
+  /** Notes about the comparison itself, for example that the manifests seem incomplete. */
   readonly notices: readonly string[];
   readonly notJudged: readonly NotJudged[];
   readonly reviews: readonly Review[];
@@ -71,15 +71,15 @@ export interface Comparison {
   readonly procedures: readonly Procedure[];
 }
 
-/** The texts of the scripts with this file name that this release ships, by their folders in assets/. */
+/** Returns the contents of this release's scripts with a given file name, keyed by their folder in assets/. */
 export type ShippedScripts = (name: string) => ReadonlyMap<string, string>;
 
 export interface CompareOptions {
   /** @default - every changed script is to be reviewed */
   readonly shippedScripts?: ShippedScripts;
   readonly minor: number;
-  /** Accepted hazards, and what counts as an error of `check`. */
+  /** The accepted hazards, and the settings that decide which findings of `check` are errors. */
   readonly settings?: Settings;
-  /** The file of an object of the new rendering. */
+  /** Returns the file that an object of the new manifests was read from. */
   readonly fileOf?: (object: Json) => string | undefined;
 }

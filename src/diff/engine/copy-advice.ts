@@ -3,21 +3,21 @@ import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { type Json, list, map, text } from '../../model/values/json';
 import { classThatCopies } from '../../software/copying';
 
-/** The class that could copy the data of a StatefulSet which no server class has rendered. */
+/** The server class that could copy the data of a StatefulSet; undefined if a server class created the StatefulSet. */
 export function classThatCopiesSet(set: Json): string | undefined {
   const containers = list(set.spec?.template?.spec?.containers).map(map);
-  // Earlier releases of the classes have no annotation.
+  // Earlier releases of the server classes set no annotation, so they are recognized by their start script.
   if (classOf(set) !== undefined || containers.some(({ command }) => list(command)[0] === '/scripts/start.sh')) {
     return undefined;
   }
   return containers.map(({ image }) => classThatCopies(text(image) ?? '')).find((name) => name !== undefined);
 }
 
-/** The old StatefulSets whose place a server class takes, under the same name or under another one. */
+/** The old StatefulSets that a server class replaces, under the same or a different name. */
 export function replacedByClass(pairs: readonly Pair[], live: boolean): Json[] {
   const added = new Set(pairs.flatMap(({ old, next }) => (old === undefined ? (classOf(next) ?? []) : [])));
   return pairs.flatMap(({ old, next }) => {
-    // What runs in a cluster and is not rendered may be anybody's.
+    // A StatefulSet that is in the cluster but not in the new manifests may belong to another application.
     const successors = next === undefined ? (live ? [] : [...added]) : [classOf(next)];
     if (old?.kind !== 'StatefulSet' || !successors.some((name) => name !== undefined)) return [];
     const name = classThatCopiesSet(old);

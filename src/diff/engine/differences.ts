@@ -3,20 +3,20 @@ import type { FieldPath, Json } from '../../rules/rule';
 
 /** A field that is not the same in two objects. */
 export interface Difference {
-  /** Where it is in the new object; where it was, when it is gone. */
+  /** The field's path in the new object. For a removed list item, this is the path of the list. */
   readonly path: FieldPath;
-  /** Where it was in the old object. */
+  /** The field's path in the old object. */
   readonly before: FieldPath;
-  /** Undefined where there was nothing. */
+  /** The old value; undefined if the field is added. */
   readonly from: Json;
-  /** Undefined where nothing is left. */
+  /** The new value; undefined if the field is removed. */
   readonly to: Json;
 }
 
 /** List items are paired by the first of these keys that every item has with a unique value; `metadata` means its name. */
 const KEYS = ['name', 'metadata', 'mountPath', 'devicePath', 'containerPort', 'port', 'key', 'ip'];
 
-/** The smallest fields that differ. Items of lists are found by their names, so that one more at the top is one difference. */
+/** The innermost fields that differ. List items are paired by name, so an insertion is a single difference. */
 export function differences(old: Json, next: Json, before: FieldPath = [], path: FieldPath = []): Difference[] {
   if (Object.is(old, next)) return [];
   if (Array.isArray(old) && Array.isArray(next)) return ofLists(old, next, before, path);

@@ -1,20 +1,20 @@
 import type { FieldPath, Json } from '../../rules/rule';
 
-/** Where a change is written: in an object of the new rendering, or of the old one if the object is removed. */
+/** The location of a change: a field of the new object, or of the old one if the object is removed. */
 export interface ChangePlace {
   readonly object: Json;
   readonly path: FieldPath;
 }
 
-/** A value that differs between the renderings, with its place. It may hold secrets, so only `reports/rows.ts` turns it into text. */
+/** A changed value and its location. It may contain secrets, so only `reports/rows.ts` formats it. */
 export interface Edit {
-  /** Undefined where there was nothing. */
+  /** The old value; undefined if the field is added. */
   readonly from: Json;
-  /** Undefined where nothing is left. */
+  /** The new value; undefined if the field is removed. */
   readonly to: Json;
-  /** Where the new value is written; where the old one was, if it is gone. */
+  /** The location of the new value, or of the old value if the field is removed. */
   readonly place: ChangePlace;
-  /** The name of the variable that has these values, which may say that they are secret. */
+  /** The name of the variable that holds these values. The name can indicate that they are secret. */
   readonly variable?: string;
   /** Set if the values are the contents of a file. */
   readonly file?: FileKind;

@@ -6,20 +6,20 @@ import { parseImage } from '../../software/image';
 
 type FieldsToFill = Record<string, any>;
 
-/** What kubectl writes for itself and nobody declares. */
+/** The annotation in which `kubectl apply` records the manifest that it last applied. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * An object as the API server stores what was declared: with its defaults, without what is empty, and without status and what the
- * server writes into the metadata. The same for a rendering and for what `kubectl get -o yaml` prints. The object itself is left as it is.
+ * Returns a copy of an object as the API server would store it: with defaults, and without empty fields, status and
+ * server-generated metadata. A manifest and its `kubectl get -o yaml` output give the same result.
  *
- * @param minor without the fields that the API server of this minor version drops
- * @param drops called whenever one of these fields is there
+ * @param minor omits the fields that the API server of this minor version drops
+ * @param drops called for each dropped field
  * @see kubernetes v1.37.3 pkg/apis/apps/v1/zz_generated.defaults.go (SetObjectDefaults_StatefulSet)
  */
 export function filledIn(object: Json, minor?: number, drops?: () => void): Json {
   const { apiVersion, kind, status: _, ...declared } = map(object);
-  // What an older version of the API was applied as is stored as the newest one.
+  // An object that is applied with an older API version, such as v1beta1, is stored as v1.
   const type = `${String(apiVersion).replace(/v[0-9]\w*$/, 'v1')}/${String(kind)}`;
   const filled = fieldsOf(type)
     ? struct({ ...declared, spec: map(declared.spec) }, type, { minor, drops, template: false })
@@ -31,7 +31,7 @@ export function filledIn(object: Json, minor?: number, drops?: () => void): Json
 }
 
 /**
- * The server copies each of these two fields of a PVC into the other. It does not do so in a volume claim template.
+ * The API server copies `dataSource` and `dataSourceRef` into each other in a PVC, but not in a volume claim template.
  *
  * @see kubernetes v1.37.3 pkg/api/persistentvolumeclaim/util.go (NormalizeDataSources)
  */
@@ -43,11 +43,14 @@ function fillDataSources(spec: FieldsToFill): void {
 interface Where {
   readonly minor?: number;
   readonly drops?: () => void;
-  /** Whether it is in a pod template, whose content determines the revision. */
+  /** Whether the value is inside a pod template, whose content determines the revision. */
   readonly template: boolean;
 }
 
-/** Known, and dropped without warning before this minor version: their gates are off. Runs of 1.28.15 and 1.37.3 showed the first of both groups. */
+/**
+ * Fields that the API server silently drops before the given minor version, because their feature gates are off. The
+ * first entry of each of the two groups was confirmed by runs of 1.28.15 and 1.37.3.
+ */
 const GATED: ReadonlyMap<string, number> = new Map([
   ...[
     'PodSpec evictionResponders',
@@ -104,10 +107,10 @@ function struct(value: FieldsToFill, type: string, where: Where): FieldsToFill {
   return found;
 }
 
-/** Structs that are written whether they hold something or not: `{}` says nothing there. */
+/** Structs that are serialized even when they are empty, so `{}` is the same as omitting them. */
 const ALWAYS_THERE = new Set(['ObjectMeta', 'StatefulSetUpdateStrategy', 'VolumeResourceRequirements']);
 
-/** Numbers and booleans for which 0 and false say the same as nothing: no pointers in the types of Go. */
+/** Fields for which 0 or false is the same as omitting them, because their Go types are not pointers. */
 const ZERO_IS_NOTHING = new Set([
   'minReadySeconds',
   'hostNetwork',
@@ -132,7 +135,7 @@ const ZERO_IS_NOTHING = new Set([
 ]);
 const POINTERS = new Set(['AzureDiskVolumeSource', 'CSIVolumeSource', 'ClientIPConfig']);
 
-/** Strings that are pointers or IntOrString in Go, so that '' is stored; with the type where the name alone is ambiguous. */
+/** Fields that store '', because they are pointers or IntOrString in Go. Ambiguous names start with their type. */
 const KEEPS_EMPTY = new Set([
   'storageClassName',
   'volumeAttributesClassName',
@@ -168,7 +171,11 @@ const KEEPS_EMPTY = new Set([
   'TCPSocketAction port',
 ]);
 
-/** @see k8s.io/api v0.37.3 core/v1/types.go, apps/v1/types.go: `omitempty` leaves it out of what is stored and hashed */
+/**
+ * Whether `omitempty` removes a value from the object that is stored and hashed.
+ *
+ * @see k8s.io/api v0.37.3 core/v1/types.go, apps/v1/types.go
+ */
 function isLeftOut(value: unknown, type: string, key: string, of: string | undefined): boolean {
   if (value === '') return !KEEPS_EMPTY.has(key) && !KEEPS_EMPTY.has(`${type} ${key}`);
   if (value === 0 || value === false) return ZERO_IS_NOTHING.has(key) && !POINTERS.has(type);
@@ -178,9 +185,9 @@ function isLeftOut(value: unknown, type: string, key: string, of: string | undef
 }
 
 /**
- * Keys that are the user's: their values stay, whatever they are.
+ * Copies a value with user-defined keys, such as labels. Empty values are kept, and only nulls are normalized.
  *
- * @param empty what the server reads for null, where it knows that texts are wanted
+ * @param empty the replacement for null, where the API server expects strings
  */
 function plain(value: unknown, empty?: ''): unknown {
   if (Array.isArray(value)) {
@@ -207,7 +214,7 @@ const TYPES_WITH_QUANTITIES = new Set([
 function quantities(found: FieldsToFill, type: string, template: boolean): void {
   if (!TYPES_WITH_QUANTITIES.has(type)) return;
   const read = template ? written : amountOf;
-  // A null has become '' by now, and the server stores it as 0.
+  // `plain` has turned a null quantity into '', and the API server stores it as 0.
   const each = (held: unknown) =>
     Object.fromEntries(Object.entries(map(held)).map(([name, value]) => [name, read(value === '' ? '0' : value)]));
   for (const key of ['limits', 'requests']) {
@@ -220,7 +227,7 @@ function quantities(found: FieldsToFill, type: string, template: boolean): void 
   if (type === 'ResourceFieldSelector') found.divisor = read(found.divisor ?? '0');
 }
 
-/** Fields of a struct that get a value where none is written. */
+/** Returns a function that gives these defaults to the unset fields of a struct. */
 const fill = (values: FieldsToFill) => (found: FieldsToFill) => {
   for (const key of Object.keys(values)) found[key] ??= values[key];
 };
@@ -239,7 +246,11 @@ const REFERENCE =
 const IMAGE_ID = /^[a-f0-9]{64}$/;
 const LONGEST_PATH = 255;
 
-/** @see kubernetes v1.37.3 pkg/util/parsers/parsers.go (ParseImageName): without tag and digest it is `latest`; what is no reference has no tag */
+/**
+ * The default imagePullPolicy. An image without tag or digest means `latest`, and an invalid reference has no tag.
+ *
+ * @see kubernetes v1.37.3 pkg/util/parsers/parsers.go (ParseImageName)
+ */
 function pullPolicy(value: unknown): string {
   const image = String(value ?? '');
   const { repository, tag, digest } = parseImage(image);
@@ -262,7 +273,7 @@ function statefulSet(found: FieldsToFill): void {
   fill({ podManagementPolicy: 'OrderedReady', replicas: 1, revisionHistoryLimit: 10 })(found);
   found.ordinals = { start: 0, ...map(found.ordinals) };
   const { type = 'RollingUpdate', rollingUpdate } = map(found.updateStrategy);
-  // Whether the struct is there makes no difference to the controller.
+  // The controller treats a missing `rollingUpdate` like one with the default values.
   found.updateStrategy =
     type === 'RollingUpdate'
       ? { type, rollingUpdate: { partition: 0, maxUnavailable: 1, ...map(rollingUpdate) } }
@@ -278,7 +289,7 @@ function statefulSet(found: FieldsToFill): void {
 
 function podSpec(found: FieldsToFill): void {
   const account = found.serviceAccountName ?? found.serviceAccount;
-  // The server keeps both the same.
+  // The API server keeps `serviceAccount` equal to `serviceAccountName`, so only one is compared.
   delete found.serviceAccount;
   if (account !== undefined) found.serviceAccountName = account;
   fill({
@@ -306,7 +317,7 @@ function service(found: FieldsToFill): void {
   if (outside || list(found.externalIPs).length > 0) fill({ externalTrafficPolicy: 'Cluster' })(found);
   if (outside || found.type === 'ClusterIP') fill({ internalTrafficPolicy: 'Cluster' })(found);
   if (found.type === 'LoadBalancer') fill({ allocateLoadBalancerNodePorts: true })(found);
-  // The one says what the first of the others says.
+  // `clusterIP` is always the first item of `clusterIPs`.
   const [first] = list(found.clusterIPs);
   if (first !== undefined) found.clusterIP ??= first;
   if (list(found.clusterIPs).length === 1 && first === found.clusterIP) delete found.clusterIPs;
@@ -349,7 +360,7 @@ export const DEFAULTS: Readonly<Record<string, (found: FieldsToFill) => void>> =
   PersistentVolumeClaimSpec: fill({ volumeMode: 'Filesystem' }),
   ServiceSpec: service,
   ServicePort: servicePort,
-  // Wanted, but not by a server that leaves pod templates to the pods: without a value they are stored as nothing is written in Go.
+  // These fields are required, but an API server that does not validate pod templates stores Go's zero values.
   TopologySpreadConstraint: fill({ maxSkew: 0, topologyKey: '', whenUnsatisfiable: '' }),
   PreferredSchedulingTerm: fill({ weight: 0, preference: {} }),
   WeightedPodAffinityTerm: fill({ weight: 0, podAffinityTerm: { topologyKey: '' } }),

@@ -4,19 +4,20 @@ import type { Json } from '../../rules/rule';
 
 type FieldsToKeep = Record<string, any>;
 
-/** Set by `kubectl rollout restart`; nobody declares it, and an apply leaves it there. */
+/** The annotation that `kubectl rollout restart` sets. It is not in the manifests, and an apply leaves it in place. */
 const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
 
-/** Whether the object was read from a server, and not rendered. */
+/** Whether the object was read from a cluster. */
 export function isLive(object: Json): boolean {
   const { uid, resourceVersion, managedFields } = map(object?.metadata);
   return Boolean(uid ?? resourceVersion ?? managedFields);
 }
 
 /**
- * What is declared now, with what an apply leaves of a live object though it is not declared: what others have written into it since.
+ * Adds to a new manifest the fields of the live object that an apply leaves in place, because other clients set them.
  *
- * @see k8s.io/apimachinery v0.37.3 pkg/util/strategicpatch/patch.go (CreateThreeWayMergePatch): what the last apply did not hold is not deleted
+ * @see k8s.io/apimachinery v0.37.3 pkg/util/strategicpatch/patch.go (CreateThreeWayMergePatch): only fields of the last
+ * applied manifest are deleted
  */
 export function withKept(live: Json, declared: Json): Json {
   if (!isLive(live)) return declared;
@@ -45,7 +46,7 @@ export function lastApplied(live: Json): FieldsToKeep | undefined {
   }
 }
 
-/** Members of a union, of which the API takes one: the other is not kept beside a new one. */
+/** Fields with mutually exclusive members, such as a probe's `exec` and `httpGet`. They are replaced, not merged. */
 const UNIONS = new Set([
   'volumes',
   'updateStrategy',
@@ -70,7 +71,8 @@ function merged(live: FieldsToKeep, applied: FieldsToKeep, declared: FieldsToKee
 }
 
 /**
- * A Service as it is stored: what the server has allocated stays where nothing else is declared. Both have their defaults.
+ * Adds to a new Service the allocated IPs and node ports that the API server keeps from the old one. Both Services must
+ * have their defaults filled in.
  *
  * @see kubernetes v1.37.3 pkg/registry/core/service/storage/storage.go (patchAllocatedValues); `clusterIP: None` is put back too
  */

@@ -8,7 +8,7 @@ export interface Hunk {
   readonly end: number;
 }
 
-/** The search takes quadratic time if the texts have little in common. After so many steps for each line, the rest is one hunk. */
+/** Limits the search, which is quadratic if the files have little in common. The remaining lines become one hunk. */
 const STEPS_PER_LINE = 500;
 
 export function linesOf(text: string | undefined): string[] {
@@ -37,7 +37,7 @@ export function hunksOf(old: readonly string[], next: readonly string[]): Hunk[]
   return hunks.map((hunk, i) => movedDown(hunk, next, hunks[i + 1]?.start ?? next.length));
 }
 
-/** An added block may begin with the same line that follows it. It is then read as beginning one line later, where a new list item does. */
+/** Shifts an insertion down while its first line equals the line after it, so that it starts at the new list item. */
 function movedDown(hunk: Hunk, next: readonly string[], limit: number): Hunk {
   if (hunk.oldStart < hunk.oldEnd) return hunk;
   let by = 0;
@@ -47,7 +47,7 @@ function movedDown(hunk: Hunk, next: readonly string[], limit: number): Hunk {
 
 class TooManySteps extends Error {}
 
-/** The new text with the old lines in place of one hunk. */
+/** The new text with one hunk reverted. */
 export function withoutHunk(old: readonly string[], next: readonly string[], hunk: Hunk): string {
   const lines = [...next.slice(0, hunk.start), ...old.slice(hunk.oldStart, hunk.oldEnd), ...next.slice(hunk.end)];
   return `${lines.join('\n')}\n`;

@@ -22,13 +22,13 @@ export class Locations {
     return this.origins.get(object)?.source.file;
   }
 
-  /** Empty if the object was not read from a text. */
+  /** The location of the edited field; empty if the object was not parsed from source text. */
   of({ place }: Pick<Edit, 'place'>): FileLocation {
     const loaded = this.origins.get(place.object);
     return loaded === undefined ? {} : { file: loaded.source.file, ...this.places.ofField(loaded, place.path) };
   }
 
-  /** The same, but the first changed line of a text that is written as a block. */
+  /** Like `of`, but points at the first changed line if the value is a YAML block scalar. */
   ofChangedLine(edit: Edit): FileLocation {
     const ofField = this.of(edit);
     const source = this.origins.get(edit.place.object)?.source;

@@ -28,7 +28,7 @@ const PREVENTS_START = new Set(
   ].map(({ id }) => id),
 );
 
-/** The errors of `check` that only the new rendering has, and its new warnings that a pod does not start. */
+/** The errors of `check` that only the new manifests have, and new warnings that a pod will not start. */
 export class NewErrors {
   private readonly byObject: Map<Json, FieldChange[]>;
 
@@ -57,7 +57,7 @@ function findNewErrors(renderings: Renderings): Map<Json, FieldChange[]> {
   const errors = errorsIn(after, RULES, renderings);
   if (errors.length === 0) return new Map();
 
-  // The old rendering only needs the rules that the new one breaks.
+  // The old manifests only need to be checked against the rules that the new ones violate.
   const brokenIds = new Set(errors.map(({ finding }) => finding.ruleId));
   const brokenRules = RULES.filter(({ id }) => brokenIds.has(id));
   const old = live ? manifestsOfLiveObjects(renderings, errors) : before;
@@ -99,8 +99,9 @@ function byPairAndRule(errors: readonly Judged[], rendering: Sets, { allPairs }:
 }
 
 /**
- * The manifests behind the objects of a cluster. Kinds that were not fetched count as unchanged. The API server stores some mistakes in
- * another form, such as null as an empty string, so a new manifest stands for the live object that it would become.
+ * Approximates the manifests from which the live objects were created. Kinds that were not fetched count as unchanged.
+ * The API server normalizes some mistakes, such as null to an empty string, so a live object is replaced by its new
+ * manifest if both would be stored alike.
  */
 function manifestsOfLiveObjects({ allPairs, after, minor }: Renderings, errors: readonly Judged[]): Sets {
   const fetchedKinds = new Set(allPairs.map(({ old }) => old?.kind));
@@ -120,7 +121,7 @@ function manifestsOfLiveObjects({ allPairs, after, minor }: Renderings, errors: 
   );
 }
 
-/** Errors are counted first, because a renamed container or a moved value has its old error in a new field. */
+/** Compares the number of errors first, because renaming a container or moving a value moves an old error too. */
 function additionalErrors(errors: readonly Judged[], oldErrors: readonly Judged[]): readonly Judged[] {
   if (errors.length <= oldErrors.length) return [];
   const oldFields = new Set(oldErrors.map(({ object, path }) => stableField(object, path)));

@@ -11,9 +11,9 @@ import { COPYING_PAGE } from '../../software/copying';
 import { changedPaths, listed } from '../review/concern';
 import { reviewMetadata } from '../review/metadata';
 
-/** Fewer missing objects than this may well have been removed. */
+/** The number of objects that one side must lack before it is suspected of being incomplete. */
 const MANY = 3;
-/** How many changed fields of an object a note names. */
+/** The maximum number of changed fields that a notice lists for one object. */
 const MOST_FIELDS = 3;
 
 /**
@@ -32,7 +32,7 @@ export function notices(renderings: Renderings, isReported: (object: Json) => bo
   ];
 }
 
-/** Kinds that were not fetched from the cluster, so that their objects in the new rendering cannot be compared. */
+/** Kinds that were not fetched from the cluster, so that their objects in the new manifests cannot be compared. */
 export function unfetchedKindsOf({ live, paired: { pairs } }: Renderings): Set<string> {
   if (!live) return new Set();
   const fetched = new Set(pairs.map(({ old }) => old?.kind));
@@ -41,7 +41,7 @@ export function unfetchedKindsOf({ live, paired: { pairs } }: Renderings): Set<s
 }
 
 function aboutIncompleteRenderings({ live, paired: { pairs }, before, after }: Renderings): string[] {
-  // A side without any object is a path that was added or removed as a whole.
+  // If one side has no objects at all, a whole file or directory was added or removed.
   if (live || before.all.objects.length === 0 || after.all.objects.length === 0) return [];
   const inOld = pairs.filter(({ old }) => old !== undefined).length;
   const inNew = pairs.filter(({ next }) => next !== undefined).length;
@@ -127,7 +127,10 @@ function withoutMetadata(stored: Json): Json {
   return { ...stored, metadata: undefined, spec };
 }
 
-/** The Job of a server class that is made from one of its CronJobs. Another one takes its place with each change, which the CronJob shows too. */
+/**
+ * Whether this is a Job that a server class derives from one of its CronJobs. Each change replaces such a Job, and is
+ * already visible in the CronJob.
+ */
 export function isHashedJob({ kind, spec }: Json): boolean {
   const component = spec?.template?.metadata?.labels?.[APP_COMPONENT];
   return kind === 'Job' && [BIND_BACKUP_COMPONENT, DATABASES_COMPONENT].includes(component);

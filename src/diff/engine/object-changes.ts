@@ -18,8 +18,8 @@ export interface ObjectChange extends Pair {
 /**
  * The pairs whose objects differ.
  *
- * @param live whether the old objects were read from a cluster. An object that only one side has then says nothing: it may not have been
- * fetched, or may belong to somebody else.
+ * @param live whether the old objects were read from a cluster. If so, an object that only one side has is ignored: it
+ * may not have been fetched, or may belong to another application.
  */
 export function objectChanges(pairs: readonly Pair[], live: boolean, before: Sets, after: Sets): ObjectChange[] {
   return pairs.flatMap(({ old, next }): ObjectChange[] => {

@@ -6,7 +6,6 @@ export function nameOf(object: Json): string {
   return text(map(object?.metadata).name) ?? '';
 }
 
-/** Kind, namespace and name as one text. */
 export function keyOf(object: Json): string {
   return `${object.kind}/${namespaceOf(object)}/${nameOf(object)}`;
 }

@@ -4,7 +4,7 @@ import { itemsOf } from '../../check/engine/list-items';
 import { identityOf, namespaceOf } from '../../model/objects/object-set';
 import type { Json } from '../../rules/rule';
 
-/** An object in the old and in the new rendering. One of the two is missing if the object is added or removed. */
+/** The old and the new version of an object. One of the two is missing if the object is added or removed. */
 export interface Pair {
   readonly old?: Json;
   readonly next?: Json;
@@ -13,11 +13,11 @@ export interface Pair {
 export interface Pairs {
   /** StatefulSets, Deployments, Services, PVCs and PodDisruptionBudgets. */
   readonly pairs: readonly Pair[];
-  /** Objects of all other kinds. */
+  /** Objects of the kinds that are not compared field by field, such as ConfigMaps. */
   readonly others: readonly Pair[];
-  /** Objects that the new rendering holds twice. The last one is applied last, so it is the one that is compared. */
+  /** Objects that occur twice in the new manifests. The last one is compared, because it is applied last. */
   readonly repeated: readonly Json[];
-  /** Objects that the old rendering holds twice. */
+  /** Objects that occur twice in the old manifests. */
   readonly repeatedBefore: readonly Json[];
 }
 
@@ -33,7 +33,7 @@ const GROUPS: Readonly<Record<string, string>> = {
 /** Finds partners among unpaired objects, and records the old object of each new one. */
 type PairingStep = (unpaired: Unpaired, predecessors: Map<Json, Json>) => void;
 
-/** Pairs the objects of two renderings by kind, namespace and name. Lists are flattened. */
+/** Pairs the old and the new objects by kind, namespace and name. Lists are flattened. */
 export function paired(before: readonly Json[], after: readonly Json[]): Pairs {
   const [old, next] = [indexed(before), indexed(after)];
   return {
@@ -102,8 +102,8 @@ function pairAll(
 }
 
 /**
- * A manifest may leave its namespace to the command that applies it. It then stands for the only object with that kind and name, or for the
- * one in `default`.
+ * Pairs an object that omits its namespace with the only object of that kind and name, or with the one in `default`.
+ * The command that applies such a manifest supplies the namespace.
  */
 function pairWithoutNamespace({ removed, added }: Unpaired, predecessors: Map<Json, Json>): void {
   const kindAndName = (object: Json): string => `${object.kind}/${nameOf(object)}`;

@@ -7,14 +7,14 @@ import type { Json } from '../../rules/rule';
 export interface Product {
   readonly kind: 'Secret' | 'ConfigMap';
   readonly name: string;
-  /** Undefined if it may be created in any namespace. */
+  /** Undefined if the Secret or ConfigMap may be created in any namespace. */
   readonly namespace?: string;
 }
 
 const PRODUCES_SECRETS = /Secret|Password|^Certificate$/;
 const NO_PRODUCER = /^Secret$|Store$|^PushSecret$/;
 
-/** What is created from an object such as an ExternalSecret, a SealedSecret or a Certificate. */
+/** The Secrets and ConfigMaps that are created from an object such as an ExternalSecret or a Certificate. */
 export function productsOf(object: Json): Product[] {
   const kind = String(object.kind);
   if (kind === 'Kustomization' || kind === 'Component') {
@@ -30,7 +30,7 @@ export function productsOf(object: Json): Product[] {
   return (names.length > 0 ? names : [nameOf(object)]).map((name) => ({ kind: 'Secret', name, namespace }));
 }
 
-/** The fields in which the usual controllers take the name of the Secret. */
+/** Reads the name of the resulting Secret from the fields that common controllers use for it. */
 function secretNamesIn(spec: Json): string[] {
   return [
     spec.secretName,

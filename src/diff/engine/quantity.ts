@@ -6,14 +6,14 @@ const THOUSAND = 1000n;
 const KIBI = 1024n;
 
 interface Amount {
-  /** Rounded up, as defaults are filled in: nothing is stored that is finer. */
+  /** The amount in thousandths, rounded up as the API server does when it fills in defaults. */
   readonly thousandths: bigint;
   readonly form: 'decimal' | 'binary' | 'exponent';
 }
 
 /**
- * A quantity as the API server writes it back: `1024Mi` is `1Gi`, `0.5` is `500m`. `1073741824` stays what it is, and is another
- * text than `1Gi`: a pod template with the one is another revision than with the other.
+ * The canonical form of a quantity: `1024Mi` becomes `1Gi`, and `0.5` becomes `500m`. `1073741824` does not become
+ * `1Gi`, so switching between those two in a pod template creates a new revision.
  *
  * @see k8s.io/apimachinery v0.37.3 pkg/api/resource/quantity.go (CanonicalizeBytes); kubernetes v1.37.3 pkg/apis/core/v1/defaults.go (SetDefaults_ResourceList)
  */
@@ -27,20 +27,20 @@ export function written(value: unknown): unknown {
   return scaled(thousandths, THOUSAND, DECIMAL.slice(DECIMAL.indexOf('m')));
 }
 
-/** A quantity as what it amounts to, however it is written: so the API server compares claims. */
+/** The numeric value of a quantity, whatever its unit. This is how the API server compares the sizes of PVCs. */
 export function amountOf(value: unknown): unknown {
   const amount = parse(value);
   return amount === undefined ? value : scaled(amount.thousandths, THOUSAND, ['m', '']);
 }
 
-/** False if either is not a quantity. */
+/** Compares two quantities. Returns false if either value is not a quantity. */
 export function isLarger(value: unknown, than: unknown): boolean {
   return Number(amountOf(value)) > Number(amountOf(than));
 }
 
 function parse(value: unknown): Amount | undefined {
   const { number, suffix = '', exponent } = readQuantity(value) ?? {};
-  // Nobody has so many bytes, and the digits would fill the memory.
+  // An exponent with more than two digits is unrealistic, and expanding it could exhaust the memory.
   if (number === undefined || (exponent !== undefined && !/^[+-]?\d{1,2}$/.test(exponent))) return undefined;
   const [whole, fraction = ''] = number.replace(/^[+-]/, '').split('.');
   const digits = BigInt(whole + fraction) * (number.startsWith('-') ? -1n : 1n);
@@ -55,13 +55,13 @@ function parse(value: unknown): Amount | undefined {
   };
 }
 
-/** Away from zero. */
+/** Divides, and rounds away from zero. */
 function roundedUp(value: bigint, by: bigint): bigint {
   const rest = value % by;
   return value / by + (rest === 0n ? 0n : rest > 0n ? 1n : -1n);
 }
 
-/** With the largest unit that leaves a whole number. */
+/** Formats a value with the largest unit that leaves a whole number. */
 function scaled(value: bigint, step: bigint, units: readonly string[]): string {
   let unit = 0;
   let left = value;

@@ -2,17 +2,17 @@ import { isSame } from './differences';
 import { selects } from '../../model/values/selector';
 import type { Json } from '../../rules/rule';
 
-/** Changes of these the API server refuses, whatever the version. */
+/** The fields of a StatefulSet's spec that are immutable in every Kubernetes version. */
 const IMMUTABLE = ['serviceName', 'podManagementPolicy', 'selector', 'volumeClaimTemplates'];
 
-/** From this minor version on the limit of old revisions can be changed. */
+/** The first minor version in which `revisionHistoryLimit` can be changed. */
 const LIMIT_MUTABLE = 33;
-/** From this minor version on each field has a message of its own. */
+/** The first minor version in which the API server has a separate message for each immutable field. */
 const BY_FIELD = 37;
 
 /**
- * What the API server of a minor version says of fields of a StatefulSet's spec that cannot be changed, by their names; a long value is `…`.
- * Both specs have their defaults.
+ * The API server's error message for each changed immutable field of a StatefulSet's spec, by field name. Long values
+ * are shown as `…`. Both specs must have their defaults filled in.
  *
  * @see kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L192; v1.37.3 (ValidateStatefulSetUpdate); 1.33 to 1.36: seen on 1.36.3
  */
@@ -32,7 +32,7 @@ function ofField(field: string, value: Json = ''): string {
 }
 
 /**
- * What it says where the pods would no longer be those of the set.
+ * The API server's error message if the selector does not match the labels of the pod template.
  *
  * @see kubernetes v1.37.3 pkg/apis/apps/validation/validation.go L443 (ValidateStatefulSetSpec); v1.28.15 L354
  */

@@ -7,16 +7,16 @@ import { isMap, list, map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 import { parseImage } from '../../software/image';
 
-/** Objects that have no partner in the other rendering yet. */
+/** Old and new objects that have not been paired yet. */
 export interface Unpaired {
   readonly removed: readonly Json[];
   readonly added: readonly Json[];
 }
 
-/** A text that is the same for a StatefulSet before and after a rename; undefined if it cannot be recognised in this way. */
+/** Computes a string that stays the same when a StatefulSet is renamed; undefined if this method does not apply. */
 type Fingerprint = (set: Json) => string | undefined;
 
-/** The most reliable comes first. */
+/** The ways to recognize a renamed StatefulSet, the most reliable first. */
 const FINGERPRINTS: readonly Fingerprint[] = [nameOf, selectorOf, shapeOf, shapeWithoutName];
 
 /** Kinds that are usually named after their StatefulSet. */
@@ -45,7 +45,8 @@ function pairSets({ removed, added }: Unpaired, predecessors: Map<Json, Json>): 
   const addedSets = added.filter(isSet);
   const renamedSets = new Map<string, Json>();
   if (removedSets.size === 0) return renamedSets;
-  // If a cluster has more StatefulSets than the manifests could have renamed, some belong to others, and those may well look the same.
+  // If the cluster has more unpaired StatefulSets than the manifests, some belong to other applications. Those may look
+  // alike, so only the selector is trusted.
   const hasForeignSets = removedSets.size > addedSets.length && [...removedSets].some(isLive);
   for (const fingerprintOf of hasForeignSets ? [selectorOf] : FINGERPRINTS) {
     const candidates = grouped([...removedSets], fingerprintOf);
@@ -106,7 +107,7 @@ function shapeOf(set: Json): string | undefined {
   return sortedJson({ claims, containers });
 }
 
-/** A container may be named after its StatefulSet. */
+/** Like `shapeOf`, but masks the StatefulSet's name, because a container may be named after it. */
 function shapeWithoutName(set: Json): string | undefined {
   return shapeOf(set)
     ?.split(JSON.stringify(nameOf(set)))

@@ -12,7 +12,7 @@ import { isMap } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 import { SelectedLabels } from '../review/selected-labels';
 
-/** The old and the new rendering, with their objects paired. Every step of a comparison reads this, and none changes it. */
+/** The old and the new manifests, with their objects paired. This is the read-only input of every comparison step. */
 export class Renderings {
   readonly minor: number;
   readonly settings: Settings;
@@ -30,7 +30,7 @@ export class Renderings {
   readonly selectedLabels: SelectedLabels;
   /** The keys of Secrets that differ, and are taken as unchanged because Helm keeps generated values. */
   readonly keptKeys: readonly string[] = [];
-  /** Kustomizations have no name, so they are in no pair. */
+  /** The new Kustomizations. They are kept separately because objects without a name are not paired. */
   private readonly kustomizations: Producers;
   private readonly predecessors = new Map<Json, Json>();
   private readonly successors = new Map<Json, Json>();
@@ -72,12 +72,12 @@ export class Renderings {
     }
   }
 
-  /** The object of the new rendering that an old object becomes; undefined if it is removed. */
+  /** The new version of an old object; undefined if it is removed. */
   successorOf(old: Json): Json | undefined {
     return this.successors.get(old);
   }
 
-  /** The object of the old rendering that a new object comes from; undefined if it is added. */
+  /** The old version of a new object; undefined if it is added. */
   predecessorOf(next: Json): Json | undefined {
     return this.predecessors.get(next);
   }
@@ -92,7 +92,7 @@ export class Renderings {
     return this.addedObjects.get(keyOf({ kind, metadata: old.metadata }));
   }
 
-  /** Those of some old StatefulSets that are not removed, with their defaults filled in. */
+  /** Filters old StatefulSets to those that are not removed, and fills in their defaults. */
   remaining(oldSets: readonly Json[]): Json[] {
     return oldSets
       .filter((set) => this.successors.has(set))

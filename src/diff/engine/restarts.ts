@@ -2,18 +2,19 @@ import { podName } from '../../model/identity/names';
 import { map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 
-/** From this minor version on `maxUnavailable` counts, and a Parallel set replaces first what is not available. */
+/** The first minor version that honors `maxUnavailable`, and replaces unavailable pods first under `Parallel`. */
 export const UNAVAILABLE_COUNTS = 37;
 
-/** The ordinals of a set that runs with this spec. */
+/** The range of a StatefulSet's ordinals. The end is exclusive. */
 function rangeOf({ replicas, ordinals }: Json): readonly [first: number, end: number] {
   const start = Number.isInteger(map(ordinals).start) ? ordinals.start : 0;
   return [start, start + (Number.isInteger(replicas) ? replicas : 1)];
 }
 
 /**
- * The pods that a new template replaces, by their ordinals and in order; those of one list go together. Both specs have their defaults, and all
- * pods are available. Pods that the change removes or adds are none of them, and with OnDelete none is replaced.
+ * The ordinals of the pods that a new template restarts, in order. Each inner list is a batch that restarts together.
+ * Added and removed pods are not included, and with OnDelete no pod restarts. Assumes that both specs have their
+ * defaults filled in and that all pods are available.
  *
  * @see kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679: the partition counts from the first pod on;
  * v1.37.3 L819-934 (updateStatefulSetAfterInvariantEstablished); a run of 1.37.3 with `maxUnavailable: 2`: 4+3, 2+1, 0
@@ -40,22 +41,22 @@ export function atOnce(maxUnavailable: unknown, replicas: number): number {
   return Number.isInteger(count) ? Math.max(1, count) : 1;
 }
 
-/** `2, 1, 0`, or `4+3, 2+1, 0` where pods go together. */
+/** Formats a restart order as `2, 1, 0`, or as `4+3, 2+1, 0` if pods restart in batches. */
 export function orderOf(pods: ReadonlyArray<readonly number[]>): string {
   return pods.map((together) => together.join('+')).join(', ') || 'none';
 }
 
-/** Of a longer order only the first steps and the last one are named. */
+/** A restart order with more steps than this is shortened to its first steps and its last one. */
 const NAMED_STEPS = 9;
 
-/** An order of `orderOf` for a reader, to whom `0` would mean none: `db-2+db-1, db-0`. */
+/** Rewrites the result of `orderOf` with pod names (`db-2+db-1, db-0`), because `0` could be read as "no pods". */
 export function byPodName(set: string, order: string): string {
   const steps = order.split(', ');
   const named = steps.length > NAMED_STEPS ? [...steps.slice(0, 3), '…', steps.at(-1)] : steps;
   return named.join(', ').replace(/\d+/g, (ordinal) => podName(set, Number(ordinal)));
 }
 
-/** The ordinals that a set has with the one spec and not with the other, ascending. */
+/** The ordinals that a StatefulSet has with spec `one` but not with spec `other`, in ascending order. */
 export function ordinalsOnlyIn(one: Json, other: Json): number[] {
   const [first, end] = rangeOf(one);
   const [from, until] = rangeOf(other);

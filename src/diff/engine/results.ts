@@ -26,9 +26,9 @@ export class Results {
   private readonly notJudged: NotJudged[] = [];
   private readonly reviews: Review[] = [];
   private readonly ownParts: OwnPart[] = [];
-  /** The paths of those parts in each object. */
+  /** The field paths of `ownParts`, by object. */
   private readonly ownPaths = new Map<Json, Set<string>>();
-  /** What has been said about each StatefulSet: the paths of its hazards and of the concerns about its data, and its concerns as texts. */
+  /** The field paths and concerns that have been reported for each StatefulSet, to avoid reporting them twice. */
   private readonly covered = new Map<Json, Set<string>>();
   /** Objects that need no further mention, because they have a hazard or have been reviewed. */
   private readonly reported = new Set<Json>();
@@ -45,7 +45,7 @@ export class Results {
     this.causes = new Causes(renderings);
   }
 
-  /** @param procedure the manual steps for the object, which only the changes that need them get */
+  /** @param procedure the object's manual steps, which are attached to the change only if it needs them */
   add(object: Json, fieldChange: FieldChange, procedure?: Procedure): void {
     const { ruleId, severity, effect, page, path, from = null, to = null } = fieldChange;
     const needsSteps = procedure !== undefined && needsManualSteps(fieldChange) && procedure.ruleIds.includes(ruleId);
@@ -70,7 +70,7 @@ export class Results {
     if (ruleId === 'diff-kind-changed') this.reported.add(object);
     if (effect === 'hazard' || effect === 'rejected') {
       this.reported.add(object);
-      // That hazard is about the restart, and says nothing about the field.
+      // A diff-template hazard is only about the restart, so the changed field still needs its review.
       if (ruleId !== 'diff-template') this.coveredIn(object).add(change.path);
     }
   }
@@ -79,7 +79,7 @@ export class Results {
     for (const fieldChange of fieldChanges) this.add(object, fieldChange);
   }
 
-  /** Lists changes of a StatefulSet for review, unless something more exact has been said about their fields. */
+  /** Lists changes of a StatefulSet for review, unless their fields already have a more specific report. */
   addConcerns(set: Json, concerns: readonly Concern[]): void {
     for (const concern of concerns) {
       const { topic, field, message, path } = concern;
@@ -96,7 +96,7 @@ export class Results {
     }
   }
 
-  /** Later concerns about the part are left out. */
+  /** Records a change to a built-in part of a server class. Later concerns about that part are ignored. */
   addOwnPart(part: OwnPart): void {
     this.ownParts.push(part);
     for (const { object, path } of part.places) {
@@ -139,7 +139,7 @@ export class Results {
   private reviewOf(set: Json, concern: Concern): Omit<Review, 'isListed'> {
     const { before, after } = this.renderings;
     const { path, values, covers = [] } = concern;
-    // Concerns are found in views, which have copies of the objects.
+    // A concern points into a SetView's copy of an object, so map it back to the original.
     const inOriginal = (place: ChangePlace): ChangePlace => ({
       object: after.original(place.object) ?? before.original(place.object) ?? place.object,
       path: place.path,

@@ -7,7 +7,10 @@ import { SetView } from '../../model/objects/set-view';
 import { list, map, text } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 
-/** The StatefulSets of one rendering as other objects find them; what names no namespace is where the rest is. */
+/**
+ * Looks up the StatefulSets and their related objects on one side of a comparison. An object without a namespace is
+ * assumed to be in the namespace of the others.
+ */
 export class Sets {
   /** Copies of the objects, with their namespaces filled in. */
   readonly all: ObjectSet;
@@ -43,12 +46,12 @@ export class Sets {
     return this.original(this.all.find(kind, namespace, name) ?? this.producers.of(kind, namespace, name));
   }
 
-  /** The object that one of `all` is a copy of. */
+  /** Maps a copy in `all` back to the original object. */
   original(copy: Json): Json {
     return this.objects.get(copy);
   }
 
-  /** A StatefulSet or Deployment, with the objects beside it. */
+  /** A view of a StatefulSet or Deployment that gives access to the other objects in its manifests. */
   viewOf(object: Json): SetView {
     return (
       this.views.get(object) ??
@@ -56,7 +59,7 @@ export class Sets {
     );
   }
 
-  /** The sets that have the names of their pods from a Service. */
+  /** The StatefulSets whose `serviceName` is this Service. */
   namedBy(service: Json): readonly Json[] {
     if (this.named === undefined) {
       this.named = new Map();
@@ -67,7 +70,7 @@ export class Sets {
     return this.named.get(`${this.namespaces.get(service)}/${text(map(service.metadata).name)}`) ?? [];
   }
 
-  /** The sets whose pods a Service or a budget selects. */
+  /** The StatefulSets whose pods a Service or a PodDisruptionBudget selects. */
   selectedBy(object: Json): readonly Json[] {
     const namespace = this.namespaces.get(object) ?? '';
     const selector = map(object.spec).selector;
@@ -78,14 +81,14 @@ export class Sets {
     );
   }
 
-  /** The disruption budgets that select the pods of a set. */
+  /** The PodDisruptionBudgets that select the pods of a StatefulSet. */
   budgetsOf(set: Json): readonly Json[] {
     return this.all
       .budgetsSelecting(this.namespaces.get(set) ?? '', map(map(map(set.spec).template).metadata?.labels))
       .map((budget) => this.objects.get(budget));
   }
 
-  /** The set that an object belongs to; of several the first. */
+  /** The StatefulSet that an object belongs to, or the first one if there are several. */
   of(object: Json): Json | undefined {
     switch (object.kind) {
       case 'StatefulSet':
@@ -101,7 +104,7 @@ export class Sets {
     }
   }
 
-  /** The claim template from which a pod of these sets has a claim of that name; undefined if no pod has one. */
+  /** The volume claim template behind the PVC with this name; undefined if no StatefulSet's pod has such a PVC. */
   templateOf(namespace: string, name: string): Json | undefined {
     const [, prefix = '', ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
     const owners = claimOwners(this.all).get(claimKey(namespace, prefix)) ?? [];
@@ -109,14 +112,14 @@ export class Sets {
     return owner?.set.claims[owner.index];
   }
 
-  /** The size of a claim of a set: that of the PVC if it is among the objects, and otherwise that of its template. */
+  /** The requested size of a StatefulSet's PVC. If the PVC is not in the manifests, its template gives the size. */
   claimSize(set: Json, name: string): unknown {
     const { namespace } = this.viewOf(set);
     const claim = this.all.find('PersistentVolumeClaim', namespace, name) ?? this.templateOf(namespace, name);
     return claim?.spec?.resources?.requests?.storage;
   }
 
-  /** The set whose controller would make a claim of this name: `<template>-<set>-<ordinal>`. */
+  /** The StatefulSet that would create a PVC with this name: `<template>-<StatefulSet>-<ordinal>`. */
   private ofClaim(claim: Json): Json | undefined {
     const parts = String(map(claim.metadata).name).split('-');
     for (let i = 1; i < parts.length - 1; i++) {

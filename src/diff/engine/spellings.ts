@@ -7,11 +7,11 @@ import { workloadsOf } from '../../model/objects/workloads';
 import { isMap, list, map } from '../../model/values/json';
 import type { Json } from '../../rules/rule';
 
-/** The container ports that the names of ports refer to. */
+/** The container ports against which port names are resolved. */
 type Ports = readonly Json[];
 
 /**
- * What a field means if it is left out, where the API server fills in nothing.
+ * The implied values of omitted fields for which the API server fills in no default.
  *
  * @see k8s.io/api v0.37.3 core/v1/types.go, policy/v1/types.go
  */
@@ -47,12 +47,12 @@ const UNORDERED = new Set(
   ).split(' '),
 );
 const LABEL_SELECTORS = new Set(['labelSelector', 'namespaceSelector', 'podSelector', 'selector']);
-/** Mappings whose keys are the user's, and mean nothing to us. */
+/** Mappings with user-defined keys, which are compared exactly as written. */
 const OF_USER = new Set(['labels', 'annotations', 'nodeSelector', 'volumeAttributes', 'options']);
 /** The keys by which the items of two lists are paired. */
 const ITEM_KEYS = ['mountPath', 'name', 'port'];
 
-/** A value in one spelling for all that mean the same. It is only good for comparing. */
+/** Normalizes a value so that equivalent spellings are equal. The result is only suitable for comparing. */
 export function meaningOf(key: string, value: Json, ports: Ports = []): Json {
   if (value === undefined || value === IF_LEFT_OUT[key]) return undefined;
   if (OF_USER.has(key)) return value;
@@ -89,13 +89,13 @@ function requirementsOf(selector: Json): Json {
   return meaningOf('matchExpressions', [...ofLabels, ...list(matchExpressions)]);
 }
 
-/** A name stays a name unless all the ports that have it have one number. */
+/** Resolves a port name to its number. An unknown or ambiguous name is returned unchanged. */
 function numberOf(port: Json, ports: Ports): Json {
   const numbers = new Set(ports.filter((each) => each?.name === port).map(({ containerPort }) => containerPort));
   return numbers.size === 1 ? [...numbers][0] : port;
 }
 
-/** A new value, with the old spelling wherever both mean the same. */
+/** Returns `next`, with each part that is equivalent to the part in `old` written as it is in `old`. */
 function spelledLike(key: string, old: Json, next: Json, [oldPorts, newPorts]: readonly Ports[]): Json {
   if (isSame(old, next)) return next;
   const isContainer = key === 'containers' || key === 'initContainers';
@@ -120,21 +120,21 @@ function counterpartOf(item: Json, others: readonly Json[], index: number): Json
   return others.find((other) => other?.[key] === item[key]) ?? others[index];
 }
 
-/** A new StatefulSet whose pods have the old spelling wherever both mean the same. Both have their defaults. */
+/** Returns the new StatefulSet with equivalent pod fields written as in the old one. Both must have their defaults. */
 export function withOldPodSpelling(old: Json, next: Json): Json {
   const [from, to] = [old, next].map(({ spec }) => spec.template.spec);
   const spec = spelledLike('spec', from, to, [[], []]);
   return spec === to ? next : { ...next, spec: { ...next.spec, template: { ...next.spec.template, spec } } };
 }
 
-/** One version of an object: as it is written, as it is stored, and the rendering that has it. */
+/** One version of an object: as written, as the API server stores it, and the manifests that contain it. */
 export interface ObjectVersion {
   readonly written: Json;
   readonly stored: Json;
   readonly rendering: Sets;
 }
 
-/** A new Service or PodDisruptionBudget as it is stored, with the old spelling wherever both mean the same. Other kinds stay as they are. */
+/** Returns the new stored object. In a Service or PodDisruptionBudget, equivalent fields keep their old spelling. */
 export function withOldSpelling(old: ObjectVersion, next: ObjectVersion): Json {
   const { kind } = next.written;
   if ((kind !== 'Service' && kind !== 'PodDisruptionBudget') || isSame(old.stored.spec, next.stored.spec)) {

@@ -10,24 +10,24 @@ import type { Finding } from '../../rules/finding';
 import { partsOf } from '../../text/message';
 
 export interface Problems {
-  /** Why it cannot be compared: unread objects would be reported as removed. */
+  /** The reasons why the manifests cannot be compared: unread objects would be reported as removed. */
   readonly unusable: readonly string[];
-  /** What of it is compared differently from how it looks. */
+  /** Notes about input that is compared, but may differ from what is applied. */
   readonly notes: readonly string[];
-  /** Those of the notes that say that the texts are sources of Kustomize. */
+  /** The subset of `notes` which says that the input is Kustomize sources. */
   readonly aboutKustomize: readonly string[];
 }
 
 const HOLDS_DATA = new Set(['StatefulSet', 'PersistentVolumeClaim']);
 
-/** Texts that hold other objects than it seems; everything else is for `check` to say. */
+/** The input rules that mean that the applied objects differ from the files. Other findings are left to `check`. */
 const NOTED = new Set([KUSTOMIZED, 'yaml-document-end']);
 
 /**
- * What is wrong with the texts of a rendering.
+ * Finds the problems in the input files of one side of a comparison.
  *
- * @param which the old or the new one
- * @param command how it is given through a pipe
+ * @param which `old` or `new`
+ * @param command the subcommand and arguments that read this side from stdin, for use in suggested fixes
  */
 export function problemsOf(which: string, all: Texts, command: string, mayBeEmpty = false): Problems {
   const isEmpty = all.loaded.length === 0 && !mayBeEmpty;
@@ -81,7 +81,7 @@ function unpairable({ loaded }: Texts, places: PositionFinder): Finding[] {
   });
 }
 
-/** A patch of Kustomize is only a part of an object. */
+/** Drops the findings in Kustomize patches, because a patch is not a complete object. */
 function withoutPatches(findings: readonly Finding[], { sources }: Texts): readonly Finding[] {
   if (findings.length === 0) return findings;
   const patches = new Set<string | undefined>([...kustomized(sources).patches].map(({ file }) => file));

@@ -8,7 +8,7 @@ import { type Difference, differences } from '../engine/differences';
 import { LAST_APPLIED } from '../engine/filled-in';
 import { amountOf } from '../engine/quantity';
 
-/** The refusal of a field makes these tools delete the object and create it again. */
+/** With a forced sync, Flux and Argo CD delete and recreate an object whose update is rejected. */
 const REFUSED = 'the API server rejects the PVC, and a forced sync by Flux or Argo CD would delete it with its data';
 
 const ENTERS_MANIFESTS =
@@ -46,7 +46,10 @@ export function changesOfClaim({ old, next }: Pick<NeighbourChange, 'old' | 'nex
   return found.map((difference): FieldChange => ({ ...difference, ...judge(difference) }));
 }
 
-/** When `restoreClaims()` is removed, the API server copies the source back from `dataSourceRef`, which no apply has written. */
+/**
+ * Keeps a grown PVC's data source when `restoreClaims()` is removed. The API server copies it back from
+ * `dataSourceRef`, which no apply has written and so none removes.
+ */
 function withKeptSource(old: Json, next: Json): Json {
   const { dataSource, dataSourceRef } = map(old.spec);
   const losesSource = GROWN_LABEL in next.metadata.labels && dataSource && !map(next.spec).dataSourceRef;

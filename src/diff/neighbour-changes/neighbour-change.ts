@@ -6,9 +6,9 @@ export interface NeighbourChange {
   readonly old: Json;
   readonly next: Json;
   readonly minor: number;
-  /** The running StatefulSets whose pods it selects, with their defaults. */
+  /** The running StatefulSets whose pods this object selects, with their defaults. */
   readonly sets: readonly Json[];
-  /** Whether a StatefulSet names it in `serviceName`. */
+  /** Whether this is a Service that a StatefulSet names in `serviceName`. */
   readonly isGoverning: boolean;
   /** Whether the old manifest has `clusterIP: None` and the new one has no `clusterIP`. */
   readonly dropsClusterIpNone: boolean;

@@ -8,7 +8,7 @@ import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
 /**
- * Reports an object that only the new rendering has.
+ * Reports an object that is only in the new manifests.
  *
  * @param unfetchedKinds kinds that were not read from the cluster, so that their objects only seem to be new
  */

@@ -12,12 +12,12 @@ export interface ChartRelease {
   /** The last part of the chart's name, path or address. */
   readonly chart: string;
   readonly repository: string;
-  /** The name and the namespace of the release, from which the names of its objects are made. */
+  /** The release name, from which the chart derives the names of its objects. */
   readonly name: string;
   readonly namespace: string;
   /** The values that the manifests show. A later source overrides an earlier one. */
   readonly values: readonly ValueSource[];
-  /** Set if `chart` is only the name of an object that the manifests lack. */
+  /** True if the chart's source object is not in the manifests, so that `chart` is only that object's name. */
   readonly isGuess?: boolean;
 }
 
@@ -65,14 +65,17 @@ function valuesOfSource({ valuesObject, values, parameters }: Json, path: FieldP
   ];
 }
 
-/** A chart is named in a Helm repository, is an OCI artifact, or is a directory of a Git repository. */
+/** The chart of an Argo CD source: a name in a Helm repository, an OCI URL, or a directory in a Git repository. */
 function chartOfSource({ chart, repoURL, path, helm }: Json): string | undefined {
   if (text(chart)) return chart;
   if (text(repoURL)?.startsWith('oci://')) return repoURL;
   return helm !== undefined || /(^|\/)(charts?|helm|bitnami)\//.test(text(path) ?? '') ? text(path) : undefined;
 }
 
-/** One Application for each element of the list generators. What other generators give is not in the manifests, so it stays a template. */
+/**
+ * Expands an ApplicationSet into one Application per element of its list generators. The parameters of other generators
+ * are not in the manifests, so their placeholders remain.
+ */
 function applicationsOf({ generators, template }: Json): Json[] {
   const elements = elementsOf(generators);
   if (elements.length === 0) return [map(template)];
@@ -123,7 +126,7 @@ function chartOfTemplate({ chart, sourceRef }: Json): Chart {
   return { chart: lastPart(text(chart) ?? ''), repository: text(map(sourceRef).name) ?? '' };
 }
 
-/** A `chartRef` names an OCIRepository or a HelmChart of Flux, which is usually called like its chart. */
+/** Resolves a `chartRef` to a Flux OCIRepository or HelmChart. If that is missing, its name is taken as the chart's. */
 function referredChart({ kind, name, namespace }: Json, ownNamespace: string, { all }: Sets): Chart {
   const source = all.find(String(kind), text(namespace) ?? ownNamespace, String(name));
   if (source === undefined) return { chart: String(name), repository: '', isGuess: true };
@@ -142,7 +145,7 @@ function ofHelmChart(object: Json): ChartRelease {
   };
 }
 
-/** `redis` of `oci://example.org/charts/redis:1.0.0` and of `https://example.org/redis-1.0.0.tgz`. */
+/** Extracts `redis` from `oci://example.org/charts/redis:1.0.0` or `https://example.org/redis-1.0.0.tgz`. */
 function lastPart(chart: string): string {
   const last = chart.split('/').filter(Boolean).at(-1) ?? '';
   return last.replace(/(?:-v?\d[\w.+-]*)?\.tgz$|[:@].*/, '');

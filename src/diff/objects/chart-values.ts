@@ -6,7 +6,7 @@ import type { FieldPath } from '../../rules/rule';
 
 /** One of the places from which a release gets its values. */
 export interface ValueSource {
-  /** A mapping, or a text of YAML. A key may contain dots, as in `helm --set`. */
+  /** A mapping or a YAML string. A key may contain dots, as in `helm --set`. */
   readonly content: unknown;
   /** The field of the object that has this content. */
   readonly path?: FieldPath;
@@ -14,17 +14,17 @@ export interface ValueSource {
 
 export interface Switch {
   readonly isOn: boolean;
-  /** The field of the object that has just this value, if there is one. */
+  /** The path of this `enabled` value in the object, if the value is a field of its own. */
   readonly path?: FieldPath;
 }
 
-/** The switches by what they turn on: `primary.persistence` for `primary.persistence.enabled`. */
+/** A release's `enabled` values, keyed without the suffix: `primary.persistence` for `primary.persistence.enabled`. */
 export type Switches = ReadonlyMap<string, Switch>;
 
 const SUFFIX = '.enabled';
 const DEEPEST = 8;
 
-/** @param sources a later one overrides an earlier one */
+/** Collects the `enabled` values of a release. A later source overrides an earlier one. */
 export function switchesOf(sources: readonly ValueSource[]): Switches {
   const switches = new Map<string, Switch>();
   const visit = (value: unknown, keys: readonly string[], path: FieldPath | undefined): void => {
@@ -42,14 +42,14 @@ export function switchesOf(sources: readonly ValueSource[]): Switches {
   return switches;
 }
 
-/** Whether the values turn persistence off, and nowhere on. */
+/** Whether the values disable the main persistence and do not enable persistence for any component. */
 export function isWithoutPersistence(switches: Switches): boolean {
   const isOff = ['', 'master.', 'primary.'].some((part) => switches.get(`${part}persistence`)?.isOn === false);
-  // An application may keep its own files nowhere, and still bring a database.
+  // An application without persistence may still include a database that has it.
   return isOff && ![...switches].some(([name, { isOn }]) => isOn && name.endsWith('.persistence'));
 }
 
-/** The parameters of Argo CD are strings. */
+/** Also accepts 'true' and 'false', because Argo CD's Helm parameters are strings. */
 function booleanOf(value: unknown): boolean | undefined {
   if (value === true || value === 'true') return true;
   return value === false || value === 'false' ? false : undefined;

@@ -1,4 +1,5 @@
-// Removed custom resources. The manifests do not show what an operator or a chart has made for them, and it is deleted with them.
+// Reports removed custom resources. Whatever an operator or a chart created for one is deleted with it, although the
+// manifests do not show that.
 import { type ChartRelease, releasesOf } from './chart-releases';
 import { isWithoutPersistence, switchesOf } from './chart-values';
 import { isKept } from './needed-objects';
@@ -20,7 +21,10 @@ const WAY_OUT = `keep it until its data has been copied, as described in ${COPYI
 /** The groups below k8s.io that are not part of the API server. */
 const CUSTOM_K8S_GROUP = /^(gateway\.networking|(group)?snapshot\.storage|autoscaling)\.k8s\.io$/;
 
-/** Reports the databases that go with a custom resource, and lists all other removed ones for review. Call it after the objects that pods use. */
+/**
+ * Reports the databases that are deleted with a custom resource, and lists other removed custom resources for review.
+ * Call this after `reviewUsedObjects`.
+ */
 export function reportRemovedCustomResources(renderings: Renderings, results: Results): void {
   const successors = new Successors(renderings);
   for (const { old, next } of renderings.objectChanges) {
@@ -56,7 +60,7 @@ function isCustom(object: Json): boolean {
   return group.includes('.') && (!group.endsWith('.k8s.io') || CUSTOM_K8S_GROUP.test(group));
 }
 
-/** Whether the object tells its controller to leave behind what it has made. */
+/** Whether the object is configured so that deleting it keeps the resources that its controller created. */
 function orphansData({ kind, spec, metadata }: Json): boolean {
   const annotations = map(metadata?.annotations);
   return (
@@ -120,7 +124,7 @@ function review(old: Json, message: string, results: Results): void {
   results.markReported(old);
 }
 
-/** Finds what takes the place of a removed object. The new manifests are searched at the first question. */
+/** Finds the Helm releases that replace those of a removed object. The new manifests are indexed on first use. */
 class Successors {
   private releases?: Map<string, ChartRelease[]>;
 
@@ -139,7 +143,7 @@ class Successors {
     return releases.length > 0 && releases.every((release) => this.releasesLike(release).length > 0);
   }
 
-  /** A manifest without a namespace may be applied to any. */
+  /** The new releases with the same name and namespace. An omitted namespace matches any namespace. */
   private releasesLike({ name, namespace }: ChartRelease): ChartRelease[] {
     if (this.releases === undefined) {
       const { after, paired } = this.renderings;

@@ -5,7 +5,7 @@ import type { FieldChange } from '../engine/change';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
-/** Returns the hazards for the data of a StatefulSet, and records the changes that cannot be judged. */
+/** Returns the hazards for a StatefulSet's data, and lists the changes with an unknown effect for review. */
 export function judgeData(old: Json, next: Json, renderings: Renderings, results: Results): FieldChange[] {
   if (old.kind !== 'StatefulSet' && next.kind !== 'StatefulSet') return [];
   const { before, after, live, settings } = renderings;

@@ -9,7 +9,8 @@ import type { Renderings } from '../engine/renderings';
 import { changesOfClaim, isGrown } from '../neighbour-changes';
 
 /**
- * A PVC that `growTo` adds to the manifests is not new if its member runs already. It is compared with the PVC that the controller has created.
+ * Compares a PVC that `growTo` adds to the manifests with the PVC that the StatefulSet controller has already created
+ * for the running pod.
  *
  * @returns undefined for any other object
  */

@@ -72,12 +72,15 @@ export function reportRemovedVolumes({ objectChanges, after }: Renderings, resul
   }
 }
 
-/** A custom resource that stays may still stop creating a Secret, by naming another one. */
+/** Whether the object is not a custom resource. Merely editing a custom resource can stop it from creating a Secret. */
 function isBuiltIn({ apiVersion }: Json): boolean {
   return !/\.[a-z]+\//.test(String(apiVersion)) || String(apiVersion).includes('.k8s.io/');
 }
 
-/** The old object that was, or created, what a pod needs; undefined if the new manifests provide it too, or the old ones did not. */
+/**
+ * The old object that provided a pod's dependency, directly or through a controller. Undefined if the new manifests
+ * still provide the dependency, or if the old ones did not.
+ */
 function lostSourceOf({ kind, name }: RequiredObject, set: SetView, renderings: Renderings): Json | undefined {
   const { before, after } = renderings;
   if (kind === 'ServiceAccount' && name === 'default') return undefined;
@@ -89,7 +92,7 @@ function lostSourceOf({ kind, name }: RequiredObject, set: SetView, renderings: 
   return successor?.kind === kind && nameOf(successor) === name ? undefined : source;
 }
 
-/** If it is not known which tool applies the manifests, the annotation of any tool counts. */
+/** Whether an annotation protects the object from pruning. If `appliedBy` is unknown, any tool's annotation counts. */
 export function isKept(object: Json, appliedBy: AppliedBy | undefined): boolean {
   const annotations = map(object.metadata?.annotations);
   const markers = appliedBy === undefined ? Object.values(KEEPS) : [KEEPS[appliedBy]];

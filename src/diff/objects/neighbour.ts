@@ -27,7 +27,8 @@ export function judgeNeighbour(update: Update, renderings: Renderings): FieldCha
     case 'PodDisruptionBudget':
       return changesOfBudget(change);
     case 'PersistentVolumeClaim': {
-      // A cluster adds the volume and the default class to a PVC, and an apply keeps them. It tries to remove only what an earlier manifest had.
+      // The cluster adds `volumeName` and the default StorageClass to a PVC. An apply keeps them, because it only
+      // removes fields that an earlier manifest had.
       if (!isLive(old)) return changesOfClaim(change);
       const spec = { ...map(oldStored.spec), ...map(newStored.spec) };
       return changesOfClaim({ ...change, next: { ...newStored, spec } });

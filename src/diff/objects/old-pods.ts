@@ -21,7 +21,7 @@ const RULE_ID = 'diff-old-pods-cut-off';
 /** The pods of a StatefulSet before, during and after its update. */
 interface Rollout {
   readonly before: SetView;
-  /** The old pods among the new objects. */
+  /** The old pods combined with the new Services and NetworkPolicies. */
   readonly waiting: SetView;
   readonly after: SetView;
 }
@@ -36,13 +36,16 @@ export function reportOldPodsCutOff(old: Json, next: Json, renderings: Rendering
   reportTargetPorts(rollout, renderings, results);
 }
 
-/** A single pod that restarts at once is down in any case, and an update with another selector is rejected. */
+/**
+ * Whether old pods keep running during the rollout. They do not if all pods restart at once, and there is no rollout if
+ * the selector changes, because that update is rejected.
+ */
 function keepsOldPods(old: SetView, next: SetView, results: Results): boolean {
   const remaining = Math.min(old.replicas, next.replicas);
   return remaining > (results.podsDownAtOnce.get(next) ?? 0) && isSame(old.selector, next.selector);
 }
 
-/** Policies and Services see the labels and the ports of a pod. */
+/** Whether the pods' labels or ports change, which are all that NetworkPolicies and Services match on. */
 function looksDifferent(old: SetView, next: SetView): boolean {
   return !isSame(old.templateLabels, next.templateLabels) || !isSame(declaredPorts(old), declaredPorts(next));
 }
@@ -117,7 +120,7 @@ function onPorts(ports: ReadonlyArray<Listening | undefined>): string {
   return numbers.length === 0 ? '' : ` on ${numbers.length === 1 ? 'port' : 'ports'} ${numbers.join(', ')}`;
 }
 
-/** The first changed field of a policy of the new pods; or else an added policy, or the StatefulSet. */
+/** Chooses where to report the hazard: a changed NetworkPolicy field, else an added policy, else the StatefulSet. */
 function changedPolicy(set: SetView, renderings: Renderings): { object: Json; difference: Difference } {
   const { after } = renderings;
   const policies = [...closing(set, 'ingress'), ...closing(set, 'egress')].map((policy) => after.original(policy));
@@ -131,7 +134,10 @@ function changedPolicy(set: SetView, renderings: Renderings): { object: Json; di
   return { object: added ?? after.original(set.object), difference };
 }
 
-/** A Service sends nothing to a pod that lacks the name of its target port. The DNS records of a headless Service do not depend on it. */
+/**
+ * Reports a `targetPort` name that the old pods lack, so that they get no traffic. Headless Services are skipped,
+ * because their DNS records do not depend on the name.
+ */
 function reportTargetPorts({ before, after }: Rollout, renderings: Renderings, results: Results): void {
   for (const service of after.services.map((copy) => renderings.after.original(copy))) {
     const oldSpec = map(renderings.predecessorOf(service)?.spec);

@@ -12,7 +12,7 @@ import { setRemoved } from '../set-changes';
 
 const OTHER_KIND: Readonly<Record<string, string>> = { StatefulSet: 'Deployment', Deployment: 'StatefulSet' };
 
-/** Reports an object that only the old rendering has. */
+/** Reports an object that is only in the old manifests. */
 export function reportRemoved(old: Json, renderings: Renderings, results: Results): void {
   const replacement = renderings.addedAs(OTHER_KIND[old.kind], old);
   const verdict =
@@ -34,12 +34,12 @@ export function reportRemovedNamespaces({ live, before, paired }: Renderings, re
   );
   for (const { old, next } of paired.others) {
     if (next !== undefined || old.kind !== 'Namespace') continue;
-    // A StatefulSet without a namespace may be applied to this one.
+    // A StatefulSet without a namespace may be applied to the removed Namespace.
     if (inUse.has(nameOf(old)) || inUse.has('')) results.add(old, ofWholeObject(verdict));
   }
 }
 
-/** A StatefulSet becomes a Deployment with the same name, or the other way round. */
+/** Classifies a StatefulSet that becomes a Deployment with the same name, or the reverse. */
 function judgeOtherKind(old: Json, next: Json, renderings: Renderings, results: Results): Classification {
   const what = `this ${old.kind} becomes a ${next.kind}`;
   if (!keepsClaims(renderings.before.viewOf(old), renderings.after.viewOf(next))) {

@@ -12,7 +12,7 @@ import type { Results } from '../engine/results';
 import { type Procedure, procedureOfRenamed } from '../procedures';
 import { setRenamed } from '../set-changes';
 
-/** Whether an object has another name or another namespace in the new rendering. */
+/** Whether an object's name or namespace changes. */
 export function isRenamed(old: Json, next: Json): boolean {
   return nameOf(old) !== nameOf(next) || changesNamespace(old, next);
 }
@@ -41,7 +41,7 @@ export function reportRenamed(
   results.add(next, { path, before: path, from, to, ...verdict }, procedure);
 }
 
-/** A manifest without a namespace may be applied to any, so it does not count as moved. */
+/** A manifest without a namespace may be applied to any namespace, so it does not count as moved. */
 function changesNamespace(old: Json, next: Json): boolean {
   return namespaceOf(old) !== '' && namespaceOf(next) !== '' && namespaceOf(old) !== namespaceOf(next);
 }

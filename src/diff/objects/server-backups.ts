@@ -72,7 +72,7 @@ function rollbackHazards(before: SetView, after: SetView): FieldChange[] {
   ];
 }
 
-/** The rollback that the server's container is told to do. */
+/** Reads the `rollBackTo` request from the environment variables of the server's container. */
 function rollbackOf({ object }: SetView): { file: string; hash?: string; path: FieldPath } | undefined {
   const variables = list(list(object.spec?.template?.spec?.containers)[0]?.env);
   const index = variables.findIndex((variable) => variable?.name === ROLLBACK_FILE_ENV);
@@ -94,7 +94,7 @@ function isSuspended(set: SetView): boolean {
   return backupCronJobOf(set)?.spec?.suspend === true;
 }
 
-/** The bucket with its prefix. */
+/** The bucket and prefix that a backup pod writes to. */
 function bucketFolderOf(pod: Json): string | undefined {
   const variables = [...list(pod.initContainers), ...list(pod.containers)].flatMap((container) => list(container?.env));
   return text(variables.find((variable) => variable?.name === 'BUCKET')?.value);

@@ -46,7 +46,7 @@ function* grantVerdicts(before: SetView, after: SetView, live: boolean): Iterabl
   }
 }
 
-/** A user that is no longer declared keeps its rights, because the Job does not look at it. */
+/** Describes the changes of users' rights. A user that is no longer declared keeps its rights: the Job ignores it. */
 function rightsChanges(before: readonly Grant[], after: readonly Grant[]): string[] {
   const stillDeclared = new Set(after.map(({ user }) => user));
   const old = before.filter(({ user }) => stillDeclared.has(user)).flatMap(rightsOf);
@@ -78,7 +78,7 @@ function rightsOf({ user, options }: Grant): string[] {
   });
 }
 
-/** What the calls of `addDatabase()` declare. */
+/** The databases and users declared with `addDatabase()`, read from the arguments of their CronJob. */
 function grantsOf({ all, namespace, name }: SetView): Grant[] {
   const cronJob = all.find('CronJob', namespace, databasesName(name));
   const [container] = list(cronJob?.spec?.jobTemplate?.spec?.template?.spec?.containers);
@@ -106,7 +106,7 @@ function* initScriptVerdicts(before: SetView, after: SetView): Iterable<Classifi
   yield none('diff-init-scripts', message, 'warning');
 }
 
-/** The texts by file name; undefined if the set has scripts that are not in the manifests. */
+/** The contents of the init scripts by file name; undefined if their ConfigMap is not in the manifests. */
 function initScriptsOf({ all, namespace, volumes }: SetView): Record<string, unknown> | undefined {
   const name = text(volumes.find((volume) => volume.name === 'init-scripts')?.configMap?.name);
   if (name === undefined) return {};

@@ -74,7 +74,7 @@ function scalingOf(old: Json, next: Json, { before, after }: Renderings): Scalin
   };
 }
 
-/** The API server refuses an object as a whole, so its other changes do not take effect either. */
+/** The API server rejects an object as a whole, so its other changes do not take effect either. */
 function asBlockedByRefusal(fieldChange: FieldChange): FieldChange {
   if (fieldChange.effect === 'rejected') return fieldChange;
   return { ...fieldChange, message: `${fieldChange.message} (only once the API server accepts the StatefulSet)` };

@@ -1,4 +1,4 @@
-// Values of a Helm release that turn off a database of its chart, or the persistence of one.
+// Reports Helm values that disable a chart's database or its persistence.
 import { type ChartRelease, releasesOf } from './chart-releases';
 import { type Switches, switchesOf } from './chart-values';
 import type { Json } from '../../rules/rule';
@@ -9,22 +9,22 @@ import { isSame } from '../engine/differences';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
-/** What is lost if a switch goes from on to off. */
+/** The consequence of changing an `enabled` value from true to false. */
 interface Loss {
-  /** Completes "the chart …". */
+  /** The end of a sentence that begins with "the chart". */
   readonly outcome: string;
-  /** Whether the switch is known to mean that in this chart. */
+  /** Whether the value is known to have this outcome in this chart, rather than guessed from its name. */
   readonly isCertain: boolean;
 }
 
 const PERSISTENCE = /^persisten(ce|tVolume(Claim)?)$/;
 /** The persistence of the server itself, and not that of its replicas or backups. */
 const MAIN_PERSISTENCE = /^((primary|master)\.)?persistence$/;
-/** Keys that do not say which server they stand for. */
+/** Generic keys for a chart's database, which do not name the database software. */
 const ANY_DATABASE = /^(db|database|internalDatabase)$/;
 const WAY_OUT = `keep it on until its data has been copied, as described in ${COPYING_PAGE}`;
 
-/** Unchanged objects are read too, since their values may be in a ConfigMap or a Secret. */
+/** Also checks unchanged release objects, because their Helm values may come from a changed ConfigMap or Secret. */
 export function reportTurnedOff({ paired, before, after }: Renderings, results: Results): void {
   for (const { old, next } of paired.others) {
     if (old === undefined || next === undefined) continue;
@@ -62,7 +62,7 @@ function reportRelease(object: Json, release: ChartRelease, old: Switches, resul
   }
 }
 
-/** The defaults of a chart are not in the manifests. */
+/** Words the change as a condition, because the manifests do not show the chart's default values. */
 function conditionOf(from: boolean | undefined, to: boolean | undefined): string {
   if (from === undefined) return 'is now false; if it was true by default';
   return to === undefined
@@ -83,7 +83,7 @@ function lossOf(name: string, release: ChartRelease, old: Switches): Loss | unde
 
   const server = serverOfChart(keys.at(-1)!);
   if (server === undefined && !ANY_DATABASE.test(keys.at(-1)!)) return undefined;
-  // Further down, or in an unknown chart, a key such as `kafka` may only say what the application connects to.
+  // If it is nested or the chart is unknown, a key such as `kafka` may only configure a connection to that server.
   const isSubchart =
     server !== undefined && keys.length === 1 && (ofChart !== undefined || isBundledByAnyChart(server));
   const hadNoVolume = ['', 'master.', 'primary.'].some((part) => old.get(`${name}.${part}persistence`)?.isOn === false);

@@ -20,16 +20,16 @@ const EXPLAINED_BY_MOVED_DATA = new Set([
   'mount-root-not-empty',
 ]);
 
-/** Reports an object that is the same in both renderings. The ConfigMaps and Secrets of a StatefulSet may still have changed. */
+/** Reports on an object whose manifest is unchanged. A StatefulSet's ConfigMaps and Secrets may still have changed. */
 export function reportUnchanged(old: Json, next: Json, renderings: Renderings, results: Results): void {
   results.addAll(next, judgeData(old, next, renderings, results));
   if (next.kind === 'StatefulSet') reviewStatefulSet(old, next, undefined, renderings, results);
 }
 
-/** Reports an object that differs between the renderings. */
+/** Reports an object that differs between the old and the new manifests. */
 export function reportUpdated(old: Json, next: Json, renderings: Renderings, results: Results): void {
   const dataHazards = judgeData(old, next, renderings, results);
-  // Every procedure ends with the new pods on the old data, so none is offered if that does not work.
+  // Every procedure ends with the new pods using the old data, so none is offered if there is a data hazard.
   const allowsProcedure = next.kind === 'StatefulSet' && dataHazards.length === 0;
   const update = isRenamed(old, next) ? undefined : updateOf(old, next, renderings.minor);
   if (update === undefined) reportRenamed(old, next, allowsProcedure, renderings, results);

@@ -2,19 +2,19 @@ import { ApiObject, App, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { describeArgument } from '../../workload/validation/describe-argument';
 
-/** The items of a list, and of the lists in it. */
+/** The items of a possibly nested list of manifests, sorted by type. */
 export interface Parts {
   readonly objects: any[];
-  /** Each with the name that findings call it by. */
+  /** The YAML strings, each with the name that findings use for it, such as `element 0`. */
   readonly texts: Array<[name: string, text: string]>;
   readonly apps: App[];
-  /** Items that contain nothing to check. */
+  /** A message for each item that contains nothing to check. */
   readonly problems: string[];
-  /** Lists that are being read. */
+  /** The lists that are currently being traversed, to detect a list that contains itself. */
   readonly open: Set<unknown>;
 }
 
-/** All that a list holds, however deep. */
+/** Flattens a nested list and sorts its items by type. */
 export function manifestParts(items: any[]): Parts {
   const parts: Parts = { objects: [], texts: [], apps: [], problems: [], open: new Set() };
   gather(items, '', parts);
@@ -23,7 +23,7 @@ export function manifestParts(items: any[]): Parts {
 
 function gather(items: any[], list: string, parts: Parts): void {
   parts.open.add(items);
-  // Holes of a list count too.
+  // Array.from makes forEach visit the holes of a sparse array too.
   Array.from(items).forEach((item, i) => {
     const name = list === '' ? `element ${i}` : `${list}[${i}]`;
     if (parts.open.has(item)) return void parts.problems.push(`${name} is a list that contains itself`);
@@ -45,7 +45,7 @@ function gather(items: any[], list: string, parts: Parts): void {
   parts.open.delete(items);
 }
 
-/** What a Chart or an ApiObject renders, or the object itself; undefined for what is neither, as other constructs are. */
+/** The manifests of a Chart or an ApiObject, or a plain object itself. Undefined for other constructs and scalars. */
 export function objectsOf(item: any): any[] | undefined {
   if (item === null || typeof item !== 'object') return undefined;
   if (Chart.isChart(item)) return item.toJson();

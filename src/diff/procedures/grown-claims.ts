@@ -7,9 +7,9 @@ import type { Json } from '../../rules/rule';
 import { manualPage } from '../../text/manual';
 import { isLarger, written } from '../engine/quantity';
 
-/** What the larger claims of a new set need: the API server lets a claim grow by itself, and no claim template. */
+/** The steps to expand a StatefulSet's PVCs. The API server lets a PVC grow, but not a volume claim template. */
 export interface Growth {
-  /** Names the way without a procedure, so it comes first. */
+  /** The advice to use `growTo` instead. It is printed first, because it makes the procedure unnecessary. */
   readonly alternative: readonly Precondition[];
   readonly before: readonly Precondition[];
   readonly steps: readonly Step[];

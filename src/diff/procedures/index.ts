@@ -12,7 +12,7 @@ import { isQuorum } from '../set-changes';
 export type { Procedure, Step } from './procedure';
 export type { Transition } from './transition';
 
-/** Names that need no quotes in a shell, and that the API server takes. */
+/** Names that the API server accepts and that need no quotes in a shell. */
 const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 
 /**
@@ -28,12 +28,12 @@ function manualStepsFor(transition: Transition, fieldChanges: readonly FieldChan
   const { old, next, members } = transition;
   if (fieldChanges.some(({ effect }) => effect === 'rejected')) return recreated(transition);
   if (old.spec.replicas === next.spec.replicas) return staged(transition, fieldChanges);
-  // Without the server's own steps, removing the pods of a quorum is the outage itself.
+  // Scaling a quorum needs the server's own membership commands. Simply removing pods would cause an outage.
   if (members || isQuorum(next)) return next.spec.replicas > 0 ? changedMembers(transition, fieldChanges) : undefined;
   return scaledDown(transition, fieldChanges);
 }
 
-/** The same for a set that had another name or namespace. */
+/** The manual steps for a StatefulSet whose name or namespace changes; undefined if no tested ones exist. */
 export function procedureOfRenamed(
   transition: Transition,
   previous: Pick<Transition, 'name' | 'namespace'>,
@@ -43,7 +43,7 @@ export function procedureOfRenamed(
     : undefined;
 }
 
-/** Whether pods run, and all names can be used in a command. */
+/** Whether the old StatefulSet has pods, and all its names are safe to use in a shell command. */
 function isUsable({ name, namespace, old, next }: Transition): boolean {
   const claims = [...old.spec.volumeClaimTemplates, ...next.spec.volumeClaimTemplates].map(
     (claim) => claim?.metadata?.name,

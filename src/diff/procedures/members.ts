@@ -9,13 +9,14 @@ import type { ComparedContainer } from '../data/compared-container';
 import type { FieldChange } from '../engine/change';
 import { isSame } from '../engine/differences';
 
-/** The pod template often lists the members, so it may change with their number. */
+/** Changes that may accompany the scaling. The pod template often lists the members, so it may change too. */
 const MAY_ACCOMPANY = new Set(['diff-metadata', 'diff-template']);
-/** No quorum has more voters, and each one adds several steps. */
+/** No procedure is written for more members: quorums are not larger than this, and each member adds several steps. */
 const MOST_MEMBERS = 15;
 
 /**
- * Members join or leave one at a time, with the server's own commands. The way back is the procedure for the opposite change.
+ * Steps that add or remove members one at a time, with the server's own commands. To roll back, the user follows the
+ * procedure for the opposite change.
  *
  * @returns undefined where no steps are known for the server as it is configured, or something else changes too
  */
@@ -104,7 +105,9 @@ class MemberWriter {
     return { before: [PAUSED, commands.ready, ...(claims.length > 0 ? [unused] : [])], steps: [...steps, apply] };
   }
 
-  /** A partition keeps the settings of the new pod from the running ones. */
+  /**
+   * The step that starts a new pod. If the pod needs special settings, a partition keeps them from the running pods.
+   */
   private start(member: Joiner): Step {
     const step = {
       what: `start ${member.pod}; no other pod restarts`,
@@ -123,7 +126,7 @@ class MemberWriter {
     };
   }
 
-  /** A JSON patch for a setting that is an argument or a variable of its own. */
+  /** A JSON Patch operation that replaces a setting, which must be a separate argument or environment variable. */
   private replacement(names: SettingPatterns, value: string): object {
     const setting = this.old.writtenValuesOf(names).at(0);
     const path = `/${setting?.origin.join('/')}`;

@@ -1,29 +1,29 @@
-/** What must hold before the first step. */
+/** A condition that must be true before the first step of a procedure. */
 export interface Precondition {
   readonly what: string;
-  /** How it is seen; undefined where no command can tell. */
+  /** A shell command that checks the condition; undefined if no command can check it. */
   readonly command?: string;
-  /** The last line that the command prints where it holds; undefined where somebody has to judge it. */
+  /** The command's last line of output if the condition is true; undefined if the user must assess the output. */
   readonly prints?: string;
 }
 
-/** A command for a shell, and how its success is seen. */
+/** A shell command, and a check that it has succeeded. */
 export interface Step {
   readonly what: string;
   readonly command: string;
-  /** A command to look with, which may wait. */
+  /** A read-only command that verifies the step. It may wait for the step to take effect. */
   readonly check: string;
   /** The last line that the check prints when all went well. */
   readonly prints: string;
 }
 
-/** A way from the old set to the new one that keeps its data. The oracle runs each kind of it, there and back. */
+/** Steps that update a StatefulSet and keep its data. e2e/oracle runs each kind of procedure and its rollback. */
 export interface ManualSteps {
-  /** The changes that need it. */
+  /** The rule ids of the changes that need these steps. */
   readonly ruleIds: readonly string[];
   readonly before: readonly Precondition[];
   readonly steps: readonly Step[];
-  /** From whichever step. Empty where the way back is the procedure for the opposite change. */
+  /** The rollback, which works after any step. Empty if the rollback is the procedure for the opposite change. */
   readonly back: readonly Step[];
 }
 

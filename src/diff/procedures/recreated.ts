@@ -7,7 +7,7 @@ import { isSame } from '../engine/differences';
 import { filledIn } from '../engine/filled-in';
 import { changesOfSet } from '../set-changes';
 
-/** Refusals that a new object of the same name does without. */
+/** The rejected changes that can be made by deleting and recreating the StatefulSet. */
 const REFUSED = new Set([
   'diff-pod-management-policy',
   'diff-revision-history-limit',
@@ -17,7 +17,7 @@ const REFUSED = new Set([
   'diff-vct-class-or-mode',
 ]);
 
-/** Fields that may change in the same step. */
+/** The rule ids of other changes that may be applied in the same procedure. */
 const MAY_ACCOMPANY = new Set([
   'diff-metadata',
   'diff-template',
@@ -33,13 +33,13 @@ const MOVES_NO_DATA: Precondition = {
 };
 
 /**
- * The set is deleted without its pods and made again, for fields that the API server lets nobody change.
+ * Steps that change immutable fields by deleting the StatefulSet without its pods and creating it again.
  *
  * @returns undefined if something else changes with which these steps were not tested
  */
 export function recreated(transition: Transition): ManualSteps | undefined {
   const { name, old, minor, declared } = transition;
-  // Nothing is left of the old object then: neither what an autoscaler has written, nor a restart by hand.
+  // Recreating drops the fields that others set on the live object, such as an autoscaler or `rollout restart`.
   const next = filledIn(declared, minor);
   const fieldChanges = changesOfSet({ name, old, next, minor, dropsReplicas: false });
   const isTested = fieldChanges.every(({ ruleId, effect }) =>
@@ -47,7 +47,7 @@ export function recreated(transition: Transition): ManualSteps | undefined {
   );
   const restarts = !isSame(old.spec.template, next.spec.template);
   const isMoved = old.spec.serviceName !== next.spec.serviceName;
-  // Members that restart with new names find no others before those have restarted too.
+  // If serviceName changes and the pods restart, a restarted member cannot find its peers until they restart too.
   if (!isTested || declared.spec.replicas === undefined || (isMoved && restarts)) return undefined;
   if (
     next.spec.updateStrategy.type !== 'RollingUpdate' ||

@@ -8,10 +8,10 @@ const POLICY = '.spec.persistentVolumeReclaimPolicy';
 const RETAIN = '-p \'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}\'';
 
 /**
- * The old set stops, and its volumes are bound to the claims of a set with another name or namespace.
+ * Steps that delete a StatefulSet and bind its volumes to the PVCs of one with a different name or namespace.
  *
- * @param previous name and namespace of the old set
- * @returns undefined where the new set asks for other volumes than the old one has, or where there are none
+ * @param previous the name and namespace of the old StatefulSet
+ * @returns undefined if there are no volumes, or if the new StatefulSet requests different ones
  */
 export function renamed(
   transition: Transition,
@@ -84,12 +84,12 @@ export function renamed(
   };
 }
 
-/** Prints `none` if the API server answers, and has none of these objects. */
+/** A command that prints `none` if the API server is reachable and none of these objects exists. */
 function none(kind: string, names: readonly string[], { at }: SetCommands): string {
   return `found=$(kubectl get ${kind} ${names.join(' ')}${at} --ignore-not-found -o name) && echo "\${found:-none}"`;
 }
 
-/** Steps for the volumes of a set. Their names are known only in the cluster, so a file has a line for each. */
+/** Steps for a StatefulSet's PersistentVolumes. Only the cluster has their names, so a step saves them to a file. */
 class Volumes {
   private readonly names: string;
   private readonly policies: string;
@@ -129,7 +129,10 @@ class Volumes {
     };
   }
 
-  /** The command asks the claims themselves once more: it would destroy data if the step before had failed unnoticed. */
+  /**
+   * The step that deletes a StatefulSet and its PVCs. It checks the reclaim policy again, because it would destroy data
+   * if the previous step had failed unnoticed.
+   */
   released(target: SetCommands, which: string): Step {
     const { set, claims, at } = target;
     const volumes = `kubectl get pvc ${claims.join(' ')}${at} --ignore-not-found -o jsonpath='{..volumeName}'`;
@@ -143,10 +146,11 @@ class Volumes {
   }
 
   /**
-   * A claim that exists keeps its volume as it is: without the uid it would count as lost.
+   * The step that reserves the volumes for the given PVCs. A PVC that already exists is skipped, because clearing the
+   * uid in its volume's `claimRef` would make the PVC Lost.
    *
-   * @param namespace of the claims; empty for the one that was noted
-   * @param name of each claim, as a shell makes it of the noted one
+   * @param namespace the namespace of the PVCs; empty to use the recorded one
+   * @param name a shell expression that derives each PVC's name from the recorded `$claim`
    */
   reserved({ claims }: SetCommands, namespace: string, name: string): Step {
     const where = namespace || '$namespace';
@@ -174,7 +178,7 @@ class Volumes {
   }
 }
 
-/** @param names a command that prints names of volumes: zsh splits what a command prints, and no variable */
+/** @param names a command that prints volume names. A variable would not work, because zsh does not split it. */
 function column(names: string, path: string): string {
   return `kubectl get pv $(${names}) --no-headers -o custom-columns=:${path}`;
 }

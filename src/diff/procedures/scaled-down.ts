@@ -3,9 +3,9 @@ import { PAUSED, Transition, SetCommands } from './transition';
 import type { FieldChange } from '../engine/change';
 
 /**
- * Pods that the others do not count on go from the top, and their claims stay.
+ * Steps that scale down a StatefulSet whose pods do not depend on each other, and keep the PVCs.
  *
- * @returns undefined if something else changes with which these steps were not tested, or claims are to go
+ * @returns undefined if the PVCs would be deleted, or if these steps were not tested with the other changes
  */
 export function scaledDown(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
   const { old, next } = transition;

@@ -3,7 +3,7 @@ import { PAUSED, Transition, SetCommands } from './transition';
 import { map } from '../../model/values/json';
 import type { FieldChange } from '../engine/change';
 
-/** Fields that may change in the same step. */
+/** The rule ids of the changes that may be applied together in a staged rollout. */
 const MAY_ACCOMPANY = new Set([
   'diff-metadata',
   'diff-template',
@@ -13,9 +13,11 @@ const MAY_ACCOMPANY = new Set([
 ]);
 
 /**
- * The new template reaches one member after the other, from the top, each when somebody has seen that the others are well.
+ * Steps that roll out a new pod template one pod at a time by lowering the partition. The user checks the members'
+ * health between pods.
  *
- * @returns undefined if something else changes with which these steps were not tested, or where the manifest itself names a partition, which an apply would set
+ * @returns undefined if these steps were not tested with the other changes, or if the manifest has a partition of its
+ * own, which an apply would set
  */
 export function staged(transition: Transition, fieldChanges: readonly FieldChange[]): ManualSteps | undefined {
   const { old, next, declared } = transition;
@@ -88,7 +90,7 @@ export function staged(transition: Transition, fieldChanges: readonly FieldChang
       hold,
       {
         what: 'roll back to the old pod template',
-        // By its name: the one before is another one where nothing was applied yet.
+        // Use the recorded revision. The default, the previous revision, is wrong if nothing has been applied yet.
         command: `kubectl rollout undo statefulset/${target.set} --to-revision="$(kubectl get controllerrevision "$(cat ${target.notes})"${target.at} -o jsonpath='{.revision}')"`,
         check: partition,
         prints: String(count),
@@ -98,7 +100,10 @@ export function staged(transition: Transition, fieldChanges: readonly FieldChang
   };
 }
 
-/** Otherwise the next sync removes it, which is a second update that nobody stages. */
+/**
+ * A command that replaces the whole pod template, to remove the fields that `kubectl apply` leaves behind. Otherwise
+ * the next sync would remove them and start a second, unstaged rollout.
+ */
 function replaceTemplate({ name, namespace }: Transition, { set, file }: SetCommands): string {
   const templates = `kubectl create --dry-run=client${file} -o jsonpath='{.kind}/{.metadata.namespace}/{.metadata.name} {.spec.template}{"\\n"}'`;
   const template = `${templates} | sed -n 's|^StatefulSet/${namespace || '[^/]*'}/${name} ||p' | tail -n 1`;

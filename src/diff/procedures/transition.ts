@@ -12,16 +12,16 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
   readonly namespace: string;
   readonly name: string;
   /**
-   * The file that holds the new set.
+   * The file that contains the new StatefulSet.
    *
-   * @default - none is known: the commands say NEW
+   * @default - the commands use the placeholder NEW
    */
   readonly file?: string;
-  /** With its defaults. */
+  /** The old StatefulSet, with its defaults. */
   readonly old: Json;
-  /** As an apply makes it of the old one, with its defaults. */
+  /** The StatefulSet as it is stored after an apply, with its defaults. */
   readonly next: Json;
-  /** As it is declared, without what an apply leaves of the old one. */
+  /** The new StatefulSet as written in the manifest, without the fields that an apply keeps from the old one. */
   readonly declared: Json;
   /** The size of a member's PVC, by its name. With `growTo`, it differs from that of the template. */
   readonly oldClaimSize: (claim: string) => unknown;
@@ -29,17 +29,20 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers'> {
   readonly minor: number;
 }
 
-/** A controller that heals would undo the steps, or make the whole change at once. */
+/** A self-healing controller such as Argo CD would undo the steps, or apply the whole change at once. */
 export const PAUSED: Precondition = {
   what:
     'nothing else applies the StatefulSet during these steps: pause Argo CD, ' +
     'Flux and operators before the merge, and resume them after the last step',
 };
 
-/** The label by which Argo CD may take pods and claims for its own. */
+/** The label with which Argo CD may track resources, and so treat pods and PVCs as its own. */
 const INSTANCE = 'app.kubernetes.io/instance';
 
-/** For a set that is deleted or made by hand. A pause is not enough: Argo CD 2.14 was seen to prune the claims of the new set when it was resumed. */
+/**
+ * The precondition for deleting or creating a StatefulSet by hand. Pausing Argo CD is not enough: version 2.14 was seen
+ * to prune the new StatefulSet's PVCs when it was resumed.
+ */
 export function notTrackedByLabel(...sets: readonly Json[]): Precondition[] {
   const labels = sets.flatMap(({ spec }) => [spec.selector?.matchLabels, spec.template?.metadata?.labels]);
   return labels.some((each) => INSTANCE in map(each))
@@ -56,34 +59,34 @@ export function notTrackedByLabel(...sets: readonly Json[]): Precondition[] {
     : [];
 }
 
-/** Whom a command looks at. */
+/** Selects the pods that a verification command lists. */
 interface AddressedMembers {
   /**
-   * Pods that stay the same ones.
+   * The pods that must not be replaced, and whose UIDs are therefore compared.
    *
    * @default - all
    */
   readonly pods?: readonly string[];
   /**
-   * Pods that are there before and after, as the same ones or anew.
+   * The pods that exist before and after the procedure, whether or not they are replaced.
    *
    * @default - all
    */
   readonly names?: readonly string[];
 }
 
-/** The names of a set's objects, and the commands that several procedures need. */
+/** The names of a StatefulSet's pods and PVCs, and the commands that several procedures share. */
 export class SetCommands {
-  /** `db -n prod`. */
+  /** The kubectl arguments that identify the StatefulSet, such as `db -n prod`. */
   readonly set: string;
-  /** `-n prod`, behind a space; empty where the manifests leave the namespace to whoever applies them. */
+  /** The namespace option with a leading space, such as ` -n prod`; empty if the manifests have no namespace. */
   readonly at: string;
   readonly ordinals: readonly number[];
   readonly pods: readonly string[];
   readonly claims: readonly string[];
-  /** Where the old set is kept for the way back. */
+  /** The file in which the old StatefulSet is saved for a rollback. */
   readonly manifest: string;
-  /** Where it is written down who was there. */
+  /** The file in which a procedure records the initial state, such as the UIDs of pods and PVCs. */
   readonly notes: string;
 
   constructor(private readonly transition: Transition) {
@@ -99,19 +102,18 @@ export class SetCommands {
     [this.manifest, this.notes] = [`${saved}.yaml`, `${saved}.txt`];
   }
 
-  /** Applies the file of the new set. */
+  /** The command that applies the file with the new StatefulSet. */
   get apply(): string {
     return `kubectl apply${this.file}`;
   }
 
-  /** The options that name the file of the new set, behind a space. */
+  /** The kubectl options that name the file with the new StatefulSet, with a leading space. */
   get file(): string {
     const { file = 'NEW', declared } = this.transition;
     const at = namespaceOf(declared) === '' ? this.at : '';
     return `${at} -f ${quoted(file.startsWith('-') ? `./${file}` : file)}`;
   }
 
-  /** Whether everybody is there before it begins. */
   get ready(): Precondition {
     return {
       what: 'all pods are ready',
@@ -120,7 +122,9 @@ export class SetCommands {
     };
   }
 
-  /** For the way back. Whoever begins once more finds the file still there, and must not have the new set in it. */
+  /**
+   * Saves the old StatefulSet for a rollback. A second attempt must not overwrite the file with the new StatefulSet.
+   */
   get kept(): Step {
     const { set, manifest } = this;
     return {
@@ -142,7 +146,7 @@ export class SetCommands {
     };
   }
 
-  /** A command that prints names and uids of pods and of all claims; names alone where there is nothing that stays the same. */
+  /** A command that prints the names and UIDs of `pods` and all PVCs. If there are neither, it prints only names. */
   members({ names = this.pods, pods = names }: AddressedMembers = {}): string {
     const all = [...pods.map((pod) => `pod/${pod}`), ...this.claims.map((claim) => `pvc/${claim}`)];
     if (all.length === 0) {
@@ -151,7 +155,7 @@ export class SetCommands {
     return `kubectl get ${all.join(' ')}${this.at} --no-headers -o custom-columns=:.metadata.name,:.metadata.uid`;
   }
 
-  /** Writes down what `members` prints. */
+  /** The step that saves the output of the `members` command to a file. */
   noted(members: string): Step {
     return {
       what: 'record the names and UIDs of the existing objects in a file',
@@ -160,7 +164,7 @@ export class SetCommands {
     };
   }
 
-  /** Whether the controller has nothing left to do, and the noted ones are still there. */
+  /** A check that the rollout has finished and that the recorded pods and PVCs still exist. */
   settled(members: string): Pick<Step, 'check' | 'prints'> {
     const { check, prints } = this.same(members);
     return { check: `kubectl rollout status statefulset/${this.set} && ${check}`, prints };

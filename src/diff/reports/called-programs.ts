@@ -2,22 +2,22 @@ import { commandsOf } from '../../model/values/shell-script';
 import { linesOf } from '../engine/line-differences';
 import { listed } from '../review/concern';
 
-/** Words of the shell itself, and programs that every image with a shell has. */
+/** Shell builtins, and programs that every image with a shell has. */
 const ALWAYS_THERE = new Set(
   (
     'alias basename break cat cd chgrp chmod chown continue cp cut date declare dirname echo eval exit export false grep head id ln local ls ' +
     'mkdir mv printf pwd read readonly return rm sed set sh shift sleep sort source stat tail tee test touch tr trap true umask unset wait wc'
   ).split(' '),
 );
-/** Words after which the name of the program follows. */
+/** Words that may precede the program's name in a command: wrappers, options, durations and assignments. */
 const BEFORE_PROGRAM = /^(exec|command|env|nohup|timeout|!|-.*|\d+s?|\w+\+?=[^]*)$/;
 const SUBSTITUTION = /\$\(([^()][^]*)\)/;
 const DEEPEST = 3;
 const INTERPRETER = /^#! *(?:\S*\/env +(?:-\S+ +)*)?(?:\S*\/)?(\S+)/;
 
-/** What is likely to make the new version of a script fail. */
+/** Hints at changes that are likely to make the new version of a script fail. */
 export function hintsOnScript(from: string, to: string): string[] {
-  // What a broken command leaves behind is not the name of a program.
+  // Check this first: after a broken line continuation, arguments would be mistaken for program names.
   if (cutsCommand(from, to)) {
     return ['a command now ends early: the next line only belongs to it if it directly follows a backslash'];
   }

@@ -4,7 +4,7 @@ import { type Hunk, hunksOf, linesOf } from '../engine/line-differences';
 export interface ChangedLine {
   readonly sign: '-' | '+' | '~';
   readonly text: string;
-  /** Whether it is the first of some removed lines that stand together. */
+  /** Whether this is the first of a run of consecutive removed lines. */
   readonly startsRun?: boolean;
 }
 
@@ -16,13 +16,13 @@ interface Line {
   readonly section: string;
 }
 
-/** A longer line loses some of the text that its old and its new version have in common. */
+/** A line longer than this is shortened by omitting text that its old and new versions share. */
 const LONGEST = 100;
 /** How many equal characters stay on each side of a difference. */
 const CONTEXT = 30;
 /** Stands for text that both versions of a line have. */
 const UNCHANGED = '[…unchanged]';
-/** A longer block of YAML is easier to read in separate lines. */
+/** An added YAML block is folded into one line only up to this length. A longer one is easier to read unfolded. */
 const LONGEST_FOLDED = 300;
 const DEEPEST_SECTION = 6;
 const COMMENT_OR_BLANK = /^\s*(#(?!!)|$)/;
@@ -49,7 +49,7 @@ export function changedSettingLines(from: string, to: string, isYaml: boolean): 
   const isAddition = ({ oldStart, oldEnd, start, end }: Hunk): boolean =>
     oldStart === oldEnd && !newTexts.slice(start, end).some((text) => moved.has(text));
   const added = hunks.filter(isAddition).map(({ start, end }) => next.slice(start, end));
-  // What replaces or removes a setting is more often the cause of trouble than what adds one.
+  // List additions last, because a changed or removed setting causes trouble more often.
   return [
     ...hunks.filter((hunk) => !isAddition(hunk)).flatMap((hunk) => linesIn(hunk, oldTexts, newTexts, moved)),
     ...(isYaml ? folded(added) : added.flat()).map((line): ChangedLine => ({ sign: '+', text: inSection(line) })),
@@ -60,13 +60,13 @@ function significantLines(text: string): string[] {
   return linesOf(text).filter((line) => !COMMENT_OR_BLANK.test(line));
 }
 
-/** In quotes, so that spaces can be seen. */
+/** The changed lines, including comments and blank lines. They are quoted so that whitespace is visible. */
 function exactChanges(from: string, to: string): ChangedLine[] {
   const [old, next] = [from, to].map((text) => linesOf(text).map((line) => JSON.stringify(line)));
   return hunksOf(old, next).flatMap((hunk) => linesIn(hunk, old, next));
 }
 
-/** The lines that each text has once, and that one hunk removes and another adds. */
+/** The lines that occur once in each version, and that one hunk removes and another adds. */
 function movedLines(hunks: readonly Hunk[], old: readonly string[], next: readonly string[]): Set<string> {
   const [onceInOld, onceInNext] = [old, next].map(uniqueLines);
   const removedBy = new Map(hunks.flatMap((hunk) => old.slice(hunk.oldStart, hunk.oldEnd).map((line) => [line, hunk])));
@@ -122,7 +122,7 @@ function shortened(line: string, other: string): string {
   return equalStart <= LONGEST ? head : head.slice(0, CONTEXT) + UNCHANGED + head.slice(equalStart - CONTEXT);
 }
 
-/** What differs in the ends of the lines, which the changed lines do not show; empty if nothing does. */
+/** Describes a change of line endings, which the changed lines do not show; empty if there is none. */
 export function changedLineEndings(from: string, to: string): string {
   const [old, next] = [from, to].map(lineEndingsOf);
   if (old !== next && old !== '' && next !== '') return `the line endings change from ${old} to ${next}`;
@@ -134,7 +134,7 @@ function lineEndingsOf(text: string): string {
   return [/(?<!\r)\n/.test(text) && 'LF', text.includes('\r\n') && 'CRLF'].filter(Boolean).join(' and ');
 }
 
-/** How many characters two texts have in common at their start, and how many of the others at their end. */
+/** The lengths of the common prefix and the common suffix of two strings. The two never overlap. */
 export function equalEnds(old: string, next: string): [start: number, end: number] {
   const shorter = Math.min(old.length, next.length);
   let start = 0;

@@ -15,7 +15,7 @@ import { listed } from '../review/concern';
 
 /** Rules that are about the restart of the pods, whichever fields cause it. */
 const ABOUT_RESTART = new Set(['diff-template', 'diff-partition-left']);
-/** How many of those fields are named. */
+/** The maximum number of changed fields that are named as the cause of a restart. */
 const MOST_CAUSES = 2;
 
 /** Sorts the changes and the concerns of a comparison into entries, so that each change is in one of them. */
@@ -25,7 +25,7 @@ export function entriesOf(comparison: Comparison, rows: Rows, secrets: Secrets):
 
 class Sorting {
   private readonly shown: ShownFields;
-  /** The StatefulSets and messages of the entries about restarts. */
+  /** The restart entries created so far, as StatefulSet and message, to avoid duplicates. */
   private readonly restarts = new Set<string>();
   /** For each object, the fields that hazards show, with the remarks of those entries. */
   private readonly remarks = new Map<Json, Array<{ readonly path: FieldPath; readonly texts: string[] }>>();
@@ -136,7 +136,7 @@ class Sorting {
     return this.secrets.hideInMessage(`changes in ${listed([...new Set(fields)], MOST_CAUSES)}`);
   }
 
-  /** A change that no hazard and no concern is about. It is harmless only if diff has reviewed its object. */
+  /** The entry for a change without a hazard or concern. It counts as harmless only if diff has reviewed its object. */
   private ofUnshownEdit(change: Change, edit: Edit): ReportEntry {
     const owner = this.ownerOf(change);
     const isWhole = edit.from === undefined && edit.to === undefined;
@@ -152,7 +152,7 @@ class Sorting {
     return { owner, level: 'change', rows, message };
   }
 
-  /** What a hazard or a warning is about. */
+  /** The edits to show for a hazard or warning: its own change, or its causes if it has no values. */
   private editsOf(change: Change): readonly Edit[] {
     const { edit, causes }: ChangeDetails = this.comparison.detailsOf(change);
     return edit.from === undefined && edit.to === undefined ? causes : [edit];

@@ -2,8 +2,8 @@ import type { ReportRow } from './rows';
 import type { Accept, Change } from '../engine/change';
 
 /**
- * How much attention an entry needs, the most first. `change` is for what diff does not judge, such as a new StatefulSet or the Service of
- * another workload. `built-in` is for the scripts and helper pods of a server class.
+ * The levels of report entries, the most urgent first. `change` is for changes that diff does not evaluate, such as a
+ * new StatefulSet or another workload's Service. `built-in` is for a server class's scripts and helper pods.
  */
 export const LEVELS = [
   'rejected',
@@ -17,7 +17,7 @@ export const LEVELS = [
 ] as const;
 export type EntryLevel = (typeof LEVELS)[number];
 
-/** The StatefulSet under which an entry is listed, or an object that belongs to none. */
+/** The StatefulSet under which an entry is listed, or the object itself if it belongs to no StatefulSet. */
 export type EntryOwner = Pick<Change, 'kind' | 'namespace' | 'name'>;
 
 /** Some changed fields, and what a report says about them. It holds no secrets. */
@@ -27,9 +27,9 @@ export interface ReportEntry {
   readonly rows: readonly ReportRow[];
   /** What happens, or what could go wrong. */
   readonly message: string;
-  /** Whether the message is repeated for each entry that has it. Any other risk is told once for a StatefulSet. */
+  /** Whether to print the message with every entry. Otherwise a risk is printed only once per StatefulSet. */
   readonly isSpecific?: boolean;
-  /** Only for what a rule has found. */
+  /** The rule that produced the entry; undefined for entries such as reviews and harmless changes. */
   readonly ruleId?: string;
   /** Further remarks on the same fields. */
   readonly remarks?: readonly string[];
@@ -37,13 +37,13 @@ export interface ReportEntry {
   readonly accept?: Accept & { readonly object: EntryOwner };
   /** Entries of one level are listed by this number, the lowest first. */
   readonly order?: number;
-  /** For a harmless change: what the line that counts them says about it. */
+  /** A short description of a harmless change, for the line that summarizes such changes. */
   readonly gist?: Gist;
 }
 
 export interface Gist {
   readonly text: string;
-  /** An image or a size is always named, because other entries cannot be judged without it. */
+  /** Whether the text includes values, such as an image or a size. These are always shown, as context for the rest. */
   readonly hasValues: boolean;
 }
 

@@ -10,7 +10,7 @@ const METADATA = new Map<unknown, string>([
   ['annotations', 'annotation'],
 ]);
 
-/** A field in the words of a reviewer, with names in place of indices: `container db, variable PGDATA`, `spec.ports[sql].port`. */
+/** A readable field name, with names in place of indices: `container db, variable PGDATA`, `spec.ports[sql].port`. */
 export function fieldName({ object, path }: ChangePlace): string {
   const isInTemplate = path[0] === 'spec' && path[1] === 'template' && path.length > 3;
   const [holder, steps] = isInTemplate ? [object.spec?.template, path.slice(2)] : [object, path];
@@ -36,7 +36,7 @@ function withinContainer(container: Json, steps: FieldPath): string[] {
   return isWhole ? [`variable ${variable}`] : [`variable ${variable}`, formatPath(steps.slice(2))];
 }
 
-/** A path into a value, in which list items have their names. */
+/** Formats a path with the names of list items in place of their indices. */
 export function withItemNames(root: Json, steps: FieldPath): string {
   let value = root;
   return steps

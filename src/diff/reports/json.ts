@@ -1,7 +1,7 @@
 import type { ChangesReport } from './report';
 import { json } from '../../text/printable';
 
-/** One JSON object: the changes with their places, the forecast and the procedure for each set that changes, and what was not looked at. */
+/** The JSON report: the changes with their positions, restart forecasts, procedures and changes to review. */
 export function jsonChanges({ changes, forecasts, notices, notJudged, procedures, minor }: ChangesReport): string {
   const rows = changes.map(
     ({

@@ -17,10 +17,10 @@ import { counted, subject } from '../../check/reports/report';
 import { oneLine } from '../../text/printable';
 import type { Procedure } from '../procedures';
 
-/** Nobody sees it, and a workflow finds the comment by it that is to be renewed. */
+/** An invisible marker by which a CI workflow finds the pull request comment to update. */
 export const MARKER = '<!-- cdk8s-stateful diff -->';
 
-/** Letters that a comment of GitHub may have: "Body is too long (maximum is 65536 characters)". */
+/** The maximum length of a GitHub comment: "Body is too long (maximum is 65536 characters)". */
 const LIMIT = 65536;
 /** Room for the note about what was cut, and for the end of a section. */
 const REST = 300;
@@ -37,7 +37,7 @@ const SECTIONS: ReadonlyArray<readonly [title: string, levels: readonly EntryLev
   ['Other changes', ['change', 'built-in', 'harmless']],
 ];
 
-/** One comment of a pull request, in the order of the text report. */
+/** The report as one pull request comment, in the same order as the text report. */
 export function markdownChanges(report: ChangesReport): string {
   const parts = partsOf(report.entries(), report);
   const { counts, seen } = totalsOf(report, parts);
@@ -56,7 +56,7 @@ export function markdownChanges(report: ChangesReport): string {
     page.section(title, items);
   }
   for (const notice of report.notices) page.add(`\n> ${plain(cut(notice))}`, 'more note');
-  // Behind all that is shown unfolded: a procedure is as long as ten changes.
+  // Procedures follow the changes, so that they are cut first: one procedure is as long as ten changes.
   for (const procedure of report.procedures) page.add(script(procedure), 'more script');
   for (const paragraph of acceptance(parts)) page.add(paragraph, 'more paragraph');
   return page.text();
@@ -68,10 +68,10 @@ function sectionLevelOf({ level }: ReportEntry, { entries }: ReportPart, { shows
   return entries.filter((other) => other.level !== 'harmless').at(-1)?.level ?? level;
 }
 
-/** Takes what fits. */
+/** Collects Markdown up to GitHub's size limit, and counts the items that do not fit. */
 class MarkdownPage {
   private written = '';
-  /** How many did not fit, by what they are called. */
+  /** The number of items that did not fit, by their description, such as `more note`. */
   private readonly left = new Map<string, number>();
 
   add(text: string, what = 'more change'): void {
@@ -128,7 +128,7 @@ function row({ location, field, values }: ReportRow): string {
   return file === undefined ? change : `${change} (${code(`${file}:${line}`)})`;
 }
 
-/** Each line begins with its sign, so none can end the block. */
+/** Formats changed lines as a code block. Each line starts with a sign, so none can close the code fence. */
 function block(lines: readonly ChangedLine[], report: ChangesReport): string {
   if (lines.length === 0) return '';
   const { shown, rest } = fewLines(lines, report.showsAll ? Infinity : MOST_LINES);
@@ -150,7 +150,7 @@ function acceptance(parts: readonly ReportPart[]): string[] {
   ];
 }
 
-/** The kind as text, and the name as code. */
+/** Formats a title such as `Service db` with the kind as text and the name as code. */
 function named(title: string): string {
   const [kind, ...name] = title.split(' ');
   return `${plain(kind)} ${code(name.join(' '))}`;
@@ -175,19 +175,19 @@ function few(lines: readonly string[], most: number, { showsAll }: ChangesReport
   return [...lines.slice(0, most), `… and ${lines.length - most} more (see --all)`];
 }
 
-/** A notice may name thousands of objects. */
+/** Truncates long text. A notice, for example, may name thousands of objects. */
 function cut(text: string): string {
   return text.length > 1000 ? `${text.slice(0, 1000)}…` : text;
 }
 
-/** A text in which nothing is markup, nobody is called, and no issue is linked. */
+/** Escapes text so that GitHub finds no Markdown, mentions or issue links in it. */
 function plain(text: string): string {
   return oneLine(text)
     .replace(/[\\`*_[\]<>~|]/g, '\\$&')
     .replace(/([@#])(?=\w)/g, '$1<!-- -->');
 }
 
-/** A text as code, whatever backticks it has. */
+/** Formats a string as inline code, even if it contains backticks. */
 function code(text: string): string {
   const one = oneLine(text);
   const longest = Math.max(0, ...(one.match(/`+/g) ?? []).map(({ length }) => length));

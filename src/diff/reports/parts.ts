@@ -4,18 +4,18 @@ import { subject } from '../../check/reports/report';
 import { push } from '../../model/objects/selector-index';
 import type { Forecast } from '../engine/comparison';
 
-/** The entries of a StatefulSet with what belongs to it, or of an object that belongs to none. */
+/** The report entries of one StatefulSet and its related objects, or of an object that belongs to no StatefulSet. */
 export interface ReportPart {
   readonly owner: EntryOwner;
-  /** Undefined where the StatefulSet itself stays as it is. */
+  /** The expected restarts; undefined if the StatefulSet itself does not change. */
   readonly forecast?: Forecast;
-  /** The worst first. Those with the same message are joined, apart from the harmless ones. */
+  /** The entries, the most severe first. Entries with the same message are merged, unless they are harmless. */
   readonly entries: readonly ReportEntry[];
-  /** Others that change in the same way. */
+  /** Other objects that have exactly the same changes as `owner`. */
   readonly sameChanges: readonly EntryOwner[];
 }
 
-/** Groups what is printed together, the worst first. */
+/** Groups the entries by their owner, with the most severe group first. */
 export function partsOf(
   entries: readonly ReportEntry[],
   report: { readonly forecasts: readonly Forecast[]; readonly showsAll?: boolean },
@@ -23,7 +23,7 @@ export function partsOf(
   const forecasts = new Map(report.forecasts.map((forecast) => [titleOfSet(forecast), forecast]));
   const byOwner = new Map<string, ReportEntry[]>();
   for (const entry of entries) {
-    // The message of the built-in parts only sums up their rows.
+    // With --all, omit the message of a built-in entry, because it only summarizes the rows that are now listed.
     const isSummary = report.showsAll && entry.level === 'built-in';
     push(byOwner, subject(entry.owner), isSummary ? { ...entry, message: '' } : entry);
   }
@@ -61,7 +61,7 @@ export function titleOfSet({ namespace, name }: Pick<EntryOwner, 'namespace' | '
   return subject({ kind: 'StatefulSet', namespace, name });
 }
 
-/** A new version of a chart changes a label of every object. If something reads such a label, it is listed for review. */
+/** Whether only harmless labels change and no pod restarts. A chart upgrade changes such a label on every object. */
 function isOnlyRelabelled(entries: readonly ReportEntry[], forecast?: Forecast): boolean {
   return entries.every(({ gist }) => gist?.text === 'labels') && (forecast?.restarts ?? 'none') === 'none';
 }
@@ -70,7 +70,7 @@ function worstFirst(a: ReportEntry, b: ReportEntry): number {
   return LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) || (a.order ?? 0) - (b.order ?? 0);
 }
 
-/** Joins the entries of which the same is said. A risk that an earlier entry has is not repeated. */
+/** Merges the entries that have the same message, and omits a risk that an earlier entry has already stated. */
 function joined(entries: readonly ReportEntry[]): ReportEntry[] {
   const result: ReportEntry[] = [];
   const rowsByKey = new Map<string, ReportRow[]>();
@@ -88,7 +88,7 @@ function joined(entries: readonly ReportEntry[]): ReportEntry[] {
     }
     const rows = [...entry.rows];
     if (!standsAlone) rowsByKey.set(key, rows);
-    // Without values, the message is what says how the field changes.
+    // A row without values must keep its message, because only the message says how the field changes.
     const isRisk =
       level === 'review' && !entry.isSpecific && rows.every(({ values, lines }) => values !== '' || lines.length > 0);
     const sentences = [
@@ -112,7 +112,10 @@ function withoutOwnName(entry: ReportEntry): ReportEntry {
   return { ...entry, rows: entry.rows.map((row) => ({ ...row, field: shortened(row.field) })) };
 }
 
-/** The same for objects that differ by their name alone. Hazards are not compared like that, because each has its own line to accept it. */
+/**
+ * A key that is equal for objects whose changes differ only in the object's name. Objects with hazards get different
+ * keys, because each hazard has its own acceptance line.
+ */
 function signature({ owner, forecast, entries }: ReportPart): string {
   const shown = entries.map(({ level, message, remarks, rows }) => [
     level,
@@ -125,7 +128,7 @@ function signature({ owner, forecast, entries }: ReportPart): string {
   return withoutName(text, owner.name) + JSON.stringify(accepts);
 }
 
-/** Replaces a name only as a whole word: `es` is part of many. */
+/** Replaces a name with `*`, but only as a whole word, because a name such as `es` occurs inside many words. */
 function withoutName(text: string, name: string): string {
   if (name === '') return text;
   const pieces = text.split(name);

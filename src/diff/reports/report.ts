@@ -6,10 +6,10 @@ import { push } from '../../model/objects/selector-index';
 import type { ComparedTexts } from '../engine/compare-texts';
 import { byPodName } from '../engine/restarts';
 
-/** What is written, and where to. */
+/** The result of a comparison, with the options for printing it. */
 export interface ChangesReport extends ComparedTexts {
   readonly minor: number;
-  /** Whether the user stated the version. */
+  /** Whether the user specified the Kubernetes version. */
   readonly isChosen: boolean;
   readonly colours: boolean;
   /**
@@ -24,7 +24,7 @@ export interface ChangesReport extends ComparedTexts {
 
 /** The first line of a report. */
 export interface Totals {
-  /** It never says "safe": manifests do not show everything. */
+  /** A summary such as "1 hazard, no restart". It never says "safe", because manifests do not show everything. */
   readonly counts: string;
   readonly seen: string;
 }
@@ -48,7 +48,7 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
     ...unlessZero(accepted, 'hazard', ' accepted'),
     ...(rejected + hazards > 0 ? [] : [accepted > 0 ? 'no others found' : 'no hazard found']),
     ...unlessZero(warnings, 'warning'),
-    // An entry may have several changes, of which the same is said.
+    // This counts entries rather than changes, because changes with the same message share an entry.
     ...(toReview === 0 ? [] : [`${toReview} ${toReview === 1 ? 'entry' : 'entries'} to review`]),
     ...(restarting + possible === 0 ? ['no restart'] : unlessZero(restarting, 'rolling restart')),
     ...unlessZero(possible, 'possible restart'),
@@ -58,7 +58,7 @@ export function totalsOf(report: ChangesReport, parts: readonly ReportPart[]): T
   return { counts: counts.join(', '), seen: `${changing} of ${counted(sets, 'StatefulSet')} changed, ${version}` };
 }
 
-/** The end of a heading. */
+/** The end of a StatefulSet's heading, such as `, restarts db-1, db-0`. */
 export function restartsOf({ owner: { name }, forecast }: ReportPart): string {
   if (forecast === undefined) return '';
   if (forecast.mayRestart !== undefined) return `, may restart ${byPodName(name, forecast.mayRestart)}`;
@@ -66,9 +66,9 @@ export function restartsOf({ owner: { name }, forecast }: ReportPart): string {
 }
 
 /**
- * The line that stands for the harmless changes.
+ * The line that summarizes the harmless changes.
  *
- * @param room fields without values are only named as far as the line stays within so many characters
+ * @param room the line length up to which fields without values are named
  */
 export function harmlessLine(entries: readonly ReportEntry[], room: number): string {
   const count = counted(entries.flatMap(({ rows }) => rows).length, 'harmless change');
@@ -86,14 +86,14 @@ export function harmlessLine(entries: readonly ReportEntry[], room: number): str
   return lineWith(most);
 }
 
-/** The line that stands for the changes of a server's own scripts and helper pods. */
+/** The line that summarizes the changes to a server's built-in scripts and helper pods. */
 export function builtInLine(summary: string): string {
   return `built-in parts (see --all): ${summary}`;
 }
 
-/** Lines to copy, and where they go. */
+/** The lines that the user copies to accept hazards, and where to put them. */
 export interface AcceptLines {
-  /** The object that gets them as annotations; undefined for the settings. */
+  /** The object to annotate with the lines; undefined if they belong in the settings file. */
   readonly object?: string;
   readonly lines: readonly string[];
 }
@@ -111,11 +111,11 @@ export function acceptLinesOf(parts: readonly ReportPart[]): {
   const byObject = new Map<string, string[]>();
   for (const { accept, ruleId } of hazards) {
     const line = accept!.annotation ?? accept!.setting!;
-    // The id of a finding of `check` does not have the name of its rule.
+    // The hazard id of a new `check` finding does not contain the rule's name, so add the name as a YAML comment.
     const labelled = line.includes(`${ruleId}-`) ? line : `${line} # ${ruleId}`;
     push(byObject, accept!.annotation === undefined ? '' : subject(accept!.object), labelled);
   }
-  // The settings come first, so that the sentence about the slash follows the annotations.
+  // List the annotations last, because the `alternative` sentence that follows them refers to them.
   const sorted = [...byObject].sort(([a], [b]) => Number(a !== '') - Number(b !== ''));
   const groups = sorted.map(([object, lines]) => ({ object: object || undefined, lines: [...new Set(lines)] }));
   const annotations = hazards.filter(({ accept }) => accept!.annotation !== undefined);
@@ -125,7 +125,7 @@ export function acceptLinesOf(parts: readonly ReportPart[]): {
   return { groups, alternative: `You can also put the part after the slash under ${SETTINGS}${exception}.` };
 }
 
-/** Rows that only add a value share a line. */
+/** Groups rows into output lines. Rows that only add a value share one line. */
 export function sharedLines(rows: readonly ReportRow[]): ReportRow[][] {
   const isShort = (row: ReportRow): boolean => row.added !== undefined && row.lines.length === 0;
   const additions = rows.filter(isShort);
@@ -133,8 +133,8 @@ export function sharedLines(rows: readonly ReportRow[]): ReportRow[][] {
 }
 
 /**
- * The name of a field after that of another, without what they have in common: `container db, variable B (from ConfigMap c)` becomes `B`
- * after `container db, variable A (from ConfigMap c)`.
+ * Shortens a field name by the parts that it shares with the previous one: `container db, variable B (from ConfigMap
+ * c)` becomes `B` after `container db, variable A (from ConfigMap c)`.
  */
 export function fieldAfter(previous: string | undefined, field: string): string {
   const owner = /^(.*, )?variable |^.*, /.exec(field)?.[0] ?? '';

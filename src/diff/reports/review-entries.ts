@@ -12,17 +12,17 @@ import type { ChangePlace, Edit } from '../engine/edit';
 import { type FileUse, listed } from '../review/concern';
 
 interface ReviewEntryContext {
-  /** What the entries of hazards show. */
+  /** The edits that the hazard entries already show. */
   readonly hazardEdits: readonly Edit[];
-  /** It has the fields of those edits, and gets the fields of the reviews. */
+  /** The fields shown so far. It starts with the hazards' fields, and `reviewEntries` adds the reviewed ones. */
   readonly shown: ShownFields;
-  /** Adds a sentence to the hazard at a place, and says whether there is one. */
+  /** Adds a sentence to the hazard at a field. Returns false if the field has no hazard. */
   readonly addRemark: (place: ChangePlace, text: string) => boolean;
   readonly rows: Rows;
   readonly secrets: Secrets;
 }
 
-/** What most often costs data or keeps a server from starting comes first. */
+/** The order of topics in a report. Those that most often lose data or keep a server from starting come first. */
 const TOPICS: readonly Topic[] = [
   'data',
   'version',
@@ -40,9 +40,9 @@ const TOPICS: readonly Topic[] = [
   'other',
   'metadata',
 ];
-/** Nearly every update of a chart adds something of these topics, so such additions come last. */
+/** Additions in these topics are listed last, because nearly every chart update has some. */
 const ROUTINE_IF_ADDED: readonly Topic[] = ['settings', 'privileges', 'metadata'];
-/** What is said about these topics adds to a hazard at the same field. */
+/** Concerns with these topics are shown even if the same field has a hazard, because they add information. */
 const KEPT_BESIDE_HAZARD: readonly Topic[] = ['data', 'version'];
 
 /** The entries for the concerns, without the changes that a hazard already shows. */
@@ -61,12 +61,15 @@ export function reviewEntries(reviews: readonly Review[], context: ReviewEntryCo
   return entries;
 }
 
-/** A review with what other reviews of the same field know. */
+/** A review combined with the other reviews of the same field. */
 interface MergedReview extends Review {
   readonly uses: FileUse[];
 }
 
-/** Several containers may read one file, and a concern about the data leaves its values to the concern that it replaces. */
+/**
+ * Merges the reviews of a file that several containers read. Also gives a data concern, which has no values, the values
+ * of the concern that it replaces.
+ */
 function merged(reviews: readonly Review[]): MergedReview[] {
   const editsByPath = new Map<string, Edit>();
   for (const { concern, edit } of reviews) if (edit && concern.path) editsByPath.set(formatPath(concern.path), edit);
@@ -129,11 +132,14 @@ function entryOf(
   ];
 }
 
-/** The edit of a hazard leads from the file without its lines to the new file, so the rest leads from the old file to that. */
+/**
+ * Removes from a file's edit the lines that a hazard already shows. The hazard's `from` is the new file with those
+ * lines reverted, so it serves as the `to` of the remaining edit.
+ */
 function withoutLinesOfHazards(edit: Edit, hazardsInFiles: ReadonlyMap<unknown, Edit[]>): Edit {
   const ofHazard = hazardsInFiles.get(edit.place.object)?.find(({ place }) => isSame(place.path, edit.place.path));
   if (ofHazard === undefined) return edit;
-  // A key may also be read as a variable, which has no lines.
+  // A ConfigMap key that is read as a variable is not split into lines, so nothing remains of its edit.
   return { ...edit, to: edit.file === undefined ? edit.from : ofHazard.from, file: edit.file ?? ofHazard.file };
 }
 

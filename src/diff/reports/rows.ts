@@ -12,22 +12,22 @@ import type { FileLocation, Locations } from '../engine/locations';
 
 /** A changed field as a report shows it, without secrets. */
 export interface ReportRow {
-  /** Finding it means parsing the object's text again, so that is only done for the rows that show it. */
+  /** Computed on demand, because finding a location means parsing the object's YAML again. */
   readonly location: () => FileLocation;
   readonly field: string;
-  /** The old and the new value. Empty if there are none, or if the lines show them. */
+  /** The old and the new value. Empty if there are none, or if `lines` shows them. */
   readonly values: string;
   readonly lines: readonly ChangedLine[];
   /** What is likely to make a changed script or command fail. */
   readonly hints?: readonly string[];
-  /** The new value alone, if there was nothing before. */
+  /** The new value, set only if the field is added. */
   readonly added?: string;
 }
 
-/** A longer text of several words is shown in lines, so that nothing of a difference is cut. */
+/** A value with several words that is longer than this is shown as changed lines, so that no difference is cut off. */
 const LONGEST_VALUE = 80;
 
-/** Turns edits into rows. Every value of a report for people passes through here, and so through the redaction. */
+/** Turns edits into rows. Every value in a human-readable report passes through this class, which redacts secrets. */
 export class Rows {
   /** Many StatefulSets may share one ConfigMap, so the lines of each file are compared once. */
   private readonly ofFiles = new Map<Json, Array<{ readonly edit: Edit; readonly shown: Shown }>>();
@@ -60,7 +60,7 @@ export class Rows {
       const name = joinedNames(field, withItemNames(value, path));
       const place = { ...edit.place, path: [...edit.place.path, ...path] };
       if (part.to !== undefined && isShown?.(place)) return [];
-      // Defaults are not written anywhere, and neither is what a review has put together from several fields.
+      // Use the location of the whole edit if this part is not in the manifest, such as a default or a derived value.
       const written = part.to !== undefined && valueAt(place) !== undefined ? { ...part, place } : edit;
       const shown = shownValues(part.from, part.to, secretChanges && i === 0);
       const added = part.from === undefined ? summary(part.to) : undefined;
@@ -68,7 +68,7 @@ export class Rows {
     });
   }
 
-  /** A row that only names a place. */
+  /** A row that names a field without showing values. */
   at(place: ChangePlace, field = nameOfPlace(place)): ReportRow {
     const location = () => this.locations.of({ place });
     return { location, field: this.secrets.hideInMessage(field), values: '', lines: [] };
@@ -90,7 +90,7 @@ export class Rows {
     const { place, file } = edit;
     if (edit.to === undefined) return { values: 'removed', lines: [] };
     if (file === 'secret') return { values: `${HIDDEN} (${edit.from === undefined ? 'added' : 'changed'})`, lines: [] };
-    // Secrets are found in the whole file, because a line alone does not always show that it is one.
+    // Redact the whole file before splitting it, because a single line does not always reveal that it holds a secret.
     const [from, to] = [edit.from ?? '', edit.to].map((text) => String(this.secrets.hideInValue(text, place)));
     const isSingleWord = file === 'settings' && [from, to].every((text) => !/\s/.test(text));
     if (isSingleWord) return shownValues(edit.from === undefined ? undefined : from, to, changesSecret(edit, place));
@@ -113,7 +113,7 @@ function contextOf({ variable, place, from, to }: Edit): ManifestField {
     const isReference = [from, to].every((value) => value === undefined || isReferenceToValue(value));
     return { object: { name: variable }, path: [isReference ? 'valueFrom' : 'value'] };
   }
-  // A whole command line has both fields, and needs no context.
+  // A value of the form `{ command, args }` is a complete command line, so redacting it needs no context.
   const isCommandLine = ['command', 'args'].includes(String(place.path.at(-1))) && isMap(from);
   return isCommandLine ? { object: {}, path: [] } : place;
 }
@@ -156,7 +156,7 @@ function commandIn(value: Json): string {
   return isContainer || lines.some((line) => isLong(line) || line.length > LONGEST_VALUE / 2) ? lines.join('\n') : '';
 }
 
-/** @param isCommand whether the lists begin with a program, which arguments do not */
+/** @param isCommand true for `command`, whose first item is a program, and false for `args` */
 function hintsOnCommand({ from, to }: Pick<Edit, 'from' | 'to'>, isCommand: boolean): string[] {
   if (!Array.isArray(from) || !Array.isArray(to)) return [];
   const [old, next] = [from, to].map((words) => scriptIn(words.map(String), isCommand));
@@ -167,7 +167,7 @@ function hintsOnCommand({ from, to }: Pick<Edit, 'from' | 'to'>, isCommand: bool
 function scriptIn(words: readonly string[], isCommand: boolean): string {
   const option = words.findIndex((word) => /^-[a-z]*c$/.test(word));
   const isShell = option === 0 || words.slice(0, option).some((word) => /(^|\/)(ba|da|a|k|z)?sh$/.test(word));
-  // A program in another directory may come from a volume.
+  // Only a bare name or a standard bin directory implies the image. Other programs may come from a volume.
   const isOfImage = isCommand && /^((\/usr(\/local)?)?\/s?bin\/)?[\w.-]+$/.test(words[0] ?? '');
   return [isOfImage ? words[0] : '', option >= 0 && isShell ? (words[option + 1] ?? '') : ''].join('\n');
 }
@@ -177,7 +177,7 @@ function noteOnHidden(lines: readonly ChangedLine[], secretChanges: boolean): st
   return lines.length === 0 ? 'a hidden part changed' : 'a hidden part changed too';
 }
 
-/** A field may already name what differs in it, as `container db, args` does. */
+/** Appends an inner path to a field name, without repeating a part such as `args` in `container db, args`. */
 function joinedNames(field: string, inner: string): string {
   if (inner === '') return field;
   const [, owner] = /^(.*, |)(?:command|args|command and args)$/.exec(field) ?? [];
@@ -186,7 +186,7 @@ function joinedNames(field: string, inner: string): string {
   return inner.startsWith('[') ? field + inner : `${field}.${inner}`;
 }
 
-/** A StatefulSet is named in the heading, and any other object before its field. */
+/** A field's name in a report. It starts with the object's name, except for a StatefulSet, which the heading names. */
 export function nameOfPlace(place: ChangePlace): string {
   const { object, path } = place;
   const title = `${object.kind} ${nameOfItem(object) ?? ''}`.trim();

@@ -1,7 +1,7 @@
 import { oneLine } from '../../text/printable';
 import type { Procedure, Step } from '../procedures';
 
-/** Above a procedure. */
+/** The heading of a procedure in a report. */
 export const MANUAL_STEPS = 'manual steps';
 
 /** A procedure as lines for a shell: each command with a comment that says what it is for, and what it must print. */

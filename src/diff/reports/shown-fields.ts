@@ -6,11 +6,14 @@ import type { ChangePlace, Edit } from '../engine/edit';
 
 interface ShownPaths {
   readonly shown: Set<string>;
-  /** The fields that contain a shown one. */
+  /** The ancestors of the fields that have been shown. */
   readonly parents: Set<string>;
 }
 
-/** Remembers which fields a report has shown, so that it shows no change twice. A field is the same in both renderings if it has the same names. */
+/**
+ * Tracks the fields that a report has shown, so that no change appears twice. Old and new list items are matched by
+ * name.
+ */
 export class ShownFields {
   private readonly byObject = new Map<Json, ShownPaths>();
 
@@ -51,7 +54,7 @@ export class ShownFields {
   }
 }
 
-/** A key for the object, for each field on the way, and for the field itself. */
+/** The lookup keys for the object, for each ancestor of the field, and for the field itself. */
 function keysOf({ object, path }: ChangePlace): string[] {
   const keys = [''];
   let value = object;

@@ -39,7 +39,7 @@ const COLOURS: Readonly<Record<EntryLevel | ChangedLine['sign'] | 'bold' | 'dim'
 /** Without `--all`, entries of these levels take one line. */
 const COUNTED: readonly EntryLevel[] = ['built-in', 'harmless'];
 const COLUMNS_OF_PIPE = 120;
-/** Narrower terminals would show a word a line. */
+/** The minimum width for wrapping. With less, each line would hold about one word. */
 const NARROWEST = 40;
 const INDENT = '  ';
 /** How many names or fields, and how many lines of a file, are shown without `--all`. */
@@ -64,7 +64,10 @@ export function textChanges(report: ChangesReport): string {
     .join('\n');
 }
 
-/** If several StatefulSets have hazards, each gets a second block for its other entries. The last one needs none. */
+/**
+ * Orders the blocks so that all hazards come first. A StatefulSet with hazards gets a second block for its other
+ * entries, unless it is the last one with hazards.
+ */
 function blocksOf(parts: readonly ReportPart[]): Array<[ReportPart, readonly ReportEntry[]]> {
   const stopped = parts.filter(({ entries }) => entries.some(isStopping));
   const split = stopped.slice(0, -1);
@@ -79,7 +82,7 @@ function blocksOf(parts: readonly ReportPart[]): Array<[ReportPart, readonly Rep
 
 class ChangesPage {
   private readonly columns: number;
-  /** What stands before the second line of an entry. */
+  /** The indentation of an entry's continuation lines. */
   private readonly margin: string;
 
   constructor(
@@ -121,7 +124,7 @@ class ChangesPage {
     return [...heading, ...scriptOf(procedure).flatMap((line) => this.command(line))];
   }
 
-  /** The lines to copy are as long as they are. */
+  /** Explains how to accept the hazards. The lines to copy are never wrapped. */
   acceptance(parts: readonly ReportPart[]): string[] {
     const { groups, alternative } = acceptLinesOf(parts);
     if (groups.length === 0) return [];
@@ -135,7 +138,7 @@ class ChangesPage {
     ].map((line) => this.paint('dim', line));
   }
 
-  /** @param first what stands before the first line, and `rest` before the others */
+  /** Wraps text. `first` is the prefix of the first line, and `rest` is the prefix of the other lines. */
   prose(text: string, first: string, rest = first): string[] {
     const whole = oneLine(text);
     const [head] = wrapped(whole, this.columns - first.length);
@@ -143,7 +146,7 @@ class ChangesPage {
     return [first + head, ...tail.map((line) => rest + line)].map(logged);
   }
 
-  /** A line of a script: commands are as long as they are, so that they can be copied. */
+  /** Formats a line of a script. Comments are wrapped, but commands are not, so that they can be copied. */
   private command(line: string): string[] {
     const margin = INDENT + INDENT;
     return line.startsWith('# ') ? this.prose(line.slice(2), `${margin}# `) : [logged(margin + line)];
@@ -156,10 +159,10 @@ class ChangesPage {
     return [label + lines[0].slice(this.margin.length), ...lines.slice(1)];
   }
 
-  /** The changes come first, and then what is said about them: on the same line if there is room. */
+  /** Formats an entry's changes followed by its message, on the same line if there is room. */
   private changesAndMessage({ level, ruleId, rows: allRows, message }: ReportEntry): string[] {
     const { margin } = this;
-    // Nothing that is to be reviewed is left out.
+    // The rows of an entry to review are never truncated.
     const rows = level === 'review' ? allRows : this.firstOf(allRows, MOST_ITEMS);
     const hasLocations = this.report.showsAll === true || ruleId !== undefined;
     const groups = hasLocations ? rows.map((row) => [row]) : sharedLines(rows);

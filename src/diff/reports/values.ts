@@ -4,7 +4,7 @@ import { HIDDEN } from '../../model/secrets';
 import { FieldPath, Json, formatPath, shown } from '../../model/values/json';
 import type { Change } from '../engine/change';
 
-/** A longer value is cut. */
+/** Values with more characters than this are truncated. */
 const LONGEST = 80;
 /** How many fields of a long mapping are shown. */
 const MOST_FIELDS = 8;
@@ -28,7 +28,7 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
       : `${around(old, marker, marker + HIDDEN.length)} (a hidden part changed)`;
   }
   const [before, after] = aroundDifference(old, next);
-  // An empty list would say that there was nothing before, or that nothing is left.
+  // Common items were removed from both lists, so printing `[]` would wrongly suggest that a list is empty.
   const both =
     old === '[]' && from.length > 0
       ? `gains ${after}`
@@ -38,7 +38,7 @@ export function valuesOf({ from, to }: Pick<Change, 'from' | 'to'>, secretChange
   return secretChanges ? `${both} (a hidden part changed too)` : both;
 }
 
-/** Of a variable its value, of a container its image, and of a list of these their names. */
+/** Summarizes a value: a variable by its value, a container by its image, and a list of either by the names. */
 export function summary(value: Json): string {
   const isSummarized = Array.isArray(value) && (value.length > 1 || value[0]?.image !== undefined);
   if (isSummarized && value.every(nameOfItem)) return value.map(nameOfItem).join(', ');
@@ -73,14 +73,14 @@ function withShortDigests([old, next]: string[]): string[] {
   return short[0] === short[1] && old !== next ? [old, next] : short;
 }
 
-/** Of two lists what only one of them has: a command has more arguments than a line can show. */
+/** Removes the items that two lists share, because a command often has more arguments than fit on a line. */
 export function withoutCommonItems(from: Json, to: Json): Json[] {
   if (!Array.isArray(from) || !Array.isArray(to)) return [from, to];
   const [gone, added] = [onlyIn(from, to), onlyIn(to, from)];
   return gone.length + added.length === 0 ? [from, to] : [gone, added];
 }
 
-/** A value keeps the flag before it, which says what it is. */
+/** The items that `others` lacks. The flag before such an item is kept too, because it explains the value. */
 function onlyIn(items: readonly Json[], others: readonly Json[]): Json[] {
   const known = new Set(others.map((item) => JSON.stringify(item)));
   const isOwn = items.map((item) => !known.has(JSON.stringify(item)));
@@ -95,10 +95,10 @@ function aroundDifference(old: string, next: string): string[] {
   return [old, next].map((text) => around(text, equalStart, text.length - equalEnd));
 }
 
-/** A long text cut to a part of it with some context. Of a long part both ends are shown. */
+/** Shortens a long string to the range from `start` to `end` with some context. A long range loses its middle. */
 function around(text: string, start: number, end: number): string {
   if (text.length <= LONGEST) return text;
-  // The beginning says what the value is, for example which flag.
+  // Keep the start of the string, because it identifies the value, for example by the name of a flag.
   const head =
     start > 2 * CONTEXT ? `${text.slice(0, CONTEXT)}…${text.slice(start - CONTEXT, start)}` : text.slice(0, start);
   const tail = text.length - end > CONTEXT ? `${text.slice(end, end + CONTEXT)}…` : text.slice(end);

@@ -6,7 +6,7 @@ import type { Procedure } from '../procedures';
 
 type Remarks = Pick<Comparison, 'notJudged' | 'procedures'>;
 
-/** A change as it may be shown. Where only a secret changes, `from` and `to` are equal. */
+/** Redacts the secrets in a change. If only a secret changes, `from` and `to` become equal. */
 export function changeWithoutSecrets(change: Change, field: ManifestField, secrets: Secrets): Change {
   return {
     ...secrets.hideInFinding(change, field),

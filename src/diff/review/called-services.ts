@@ -19,7 +19,7 @@ const HOSTS = [
 /** Finds the StatefulSets whose variables, command lines or ConfigMaps name a Service as a host. */
 export class Callers {
   private byService?: Map<string, SetView[]>;
-  /** Many StatefulSets may share one ConfigMap. */
+  /** Caches the host names in each ConfigMap, because many StatefulSets may share one. */
   private readonly ofConfigMaps = new Map<Json, readonly string[]>();
 
   constructor(private readonly sets: readonly SetView[]) {}
@@ -69,7 +69,7 @@ function servicesMeantBy(host: string, namespace: string): string[] {
   return third === undefined ? [qualified, `${namespace}/${second}`] : [qualified];
 }
 
-/** Reviews a Service for the pods that connect to it. It may gain ports. */
+/** Reviews a changed Service for the pods that connect to it. Added ports are harmless. */
 export function reviewCalledService({ old, next, oldStored, newStored }: ObjectChange): Concern[] {
   const concern = (what: string): Concern[] => [
     {

@@ -9,7 +9,7 @@ import { nameOf } from '../engine/object-names';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 
-/** The folders in which the pods find scripts. Each is a ConfigMap whose name ends with that of the folder. */
+/** The folders where the pods mount scripts. Each comes from a ConfigMap named `<server>-<folder>`. */
 export const SCRIPT_FOLDERS = ['scripts', 'databases'] as const;
 type Folder = (typeof SCRIPT_FOLDERS)[number];
 const MEMBERS = 'members';
@@ -20,7 +20,7 @@ export interface MountedScript {
   readonly key: string;
 }
 
-/** A server of one of our classes that is in both renderings. */
+/** A server that one of our server classes created, and that is in both the old and the new manifests. */
 export class ClassServer {
   readonly old: SetView;
   readonly next: SetView;
@@ -45,7 +45,7 @@ export class ClassServer {
     return this.configMap(`${this.next.name}-${folder}`);
   }
 
-  /** Whether a script of the new rendering has exactly the text that this release ships for the server's class. */
+  /** Whether a script in the new manifests is identical to the one that this release ships for the server's class. */
   isShipped({ folder, key }: MountedScript): boolean {
     const byFolder = this.shipped(key);
     const ofClass = byFolder.get(String(this.next.annotations[CLASS_ANNOTATION]).toLowerCase());
@@ -67,7 +67,7 @@ export class ClassServer {
     return isOwn ? { folder, key: program.slice(`/${folder}/`.length) } : undefined;
   }
 
-  /** Whether a volume has every script of the new rendering under its own name. */
+  /** Whether a volume mounts every script of the new manifests under the script's own name. */
   hasAllScripts(volume: Json): boolean {
     const { name, items } = map(volume?.configMap);
     if (name !== `${this.next.name}-scripts` || !list(items).every(keepsItsName)) return false;
@@ -76,13 +76,16 @@ export class ClassServer {
     return items === undefined || (keys.every((key) => mounted.delete(key)) && mounted.size === 0);
   }
 
-  /** The pod specs of its members and of its helper pods in one rendering. */
+  /** The pod specs of the StatefulSet and its helper pods, in the old or the new manifests. */
   podsIn(side: keyof Pair): Json[] {
     return [this[side].pod, ...this.helpers.flatMap((pair) => (pair[side] === undefined ? [] : podSpecIn(pair[side])))];
   }
 }
 
-/** The pod that tests a backup gets a list of members of its own. */
+/**
+ * Whether a volume item mounts its key under the same name. Mounting it as `members` counts too, because the pod that
+ * tests a backup has its own member list.
+ */
 function keepsItsName(item: Json): boolean {
   return typeof item?.key === 'string' && item.mode === undefined && [item.key, MEMBERS].includes(item.path);
 }

@@ -8,7 +8,7 @@ import type { Json } from '../../rules/rule';
 import { dataMounts } from '../data/volumes';
 import { isSame } from '../engine/differences';
 
-/** The name of an option. A word such as `-pSecret` is none, because a part of it is a value. */
+/** Matches the name of an option. It does not match a word such as `-pSecret`, which includes a value. */
 const OPTION = /^(?:--[A-Za-z][\w.-]*(?==|$)|-[A-Za-z][\w.-]*(?==)|-[A-Za-z]$|-[a-z]+(?:[.-][a-z]+)+$)/;
 /** Options whose value is a setting of its own, as in `postgres -c work_mem=8MB`. */
 const CARRIES_SETTING = /^-[cE]$/;
@@ -82,7 +82,7 @@ function wordsOf(container: Json): string[] {
 }
 
 function scriptWords(script: string): string[] {
-  // The comment makes the parser normalise every script, also one that has no comment of its own.
+  // Appending a `#` line makes `normalScript` normalize even a script that has no comments.
   return normalScript(`${script}\n#`).split(/\s+/).filter(Boolean);
 }
 
@@ -104,7 +104,7 @@ function optionsIn(words: readonly string[]): Map<string, string[]> {
   return options;
 }
 
-/** Replaces the values of log options. A program may not know an option that is new, so their names stay. */
+/** Blanks the values of log options. Their names are kept, because a program may not support a newly added option. */
 function withoutLogValues(parts: readonly CommandPart[]): CommandPart[] {
   return parts.map((part, i) => {
     if (typeof part !== 'string') return withoutLogValues(part);

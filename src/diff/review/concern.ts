@@ -8,25 +8,27 @@ import type { ChangePlace, Edit } from '../engine/edit';
 /** A change that is neither a known hazard nor known to be harmless. */
 export interface Concern {
   readonly topic: Topic;
-  /** The field or key, in the words of a reviewer: `container db, resources.limits.memory`. */
+  /** A readable name of the field or key, such as `container db, resources.limits.memory`. */
   readonly field: string;
-  /** How it changes, and what could go wrong. It never holds a value that may be secret. */
+  /** Says how the field changes and what could go wrong. It never contains a value that may be secret. */
   readonly message: string;
-  /** The field in the new StatefulSet. If a hazard or a more exact concern has the same one, this concern is left out. */
+  /**
+   * The field's path in the new StatefulSet. A hazard or a more specific concern at this path replaces this concern.
+   */
   readonly path?: FieldPath;
   /** The part of the message that says what could go wrong. A report that shows the values prints this in place of the message. */
   readonly risk?: string;
-  /** The old and the new value. Their place is `path` unless they have their own. */
+  /** The old and the new value. If `place` is not set, they are located at `path`. */
   readonly values?: Omit<Edit, 'place'> & { readonly place?: ChangePlace };
   /** Further fields whose changes this concern is about, so that a report does not count them as harmless. */
   readonly covers?: readonly ChangePlace[];
-  /** For a file: what uses it. */
+  /** If the concern is about a file, returns the containers, probes and hooks that use the file. */
   readonly uses?: () => readonly FileUse[];
 }
 
 /** What a container does with a file. */
 export interface FileUse {
-  /** For example `the readiness probe of container db`. */
+  /** The user of the file, for example `the readiness probe of container db`. */
   readonly user: string;
   /** What happens if the file is a script that fails; undefined if the manifests do not show that it runs. */
   readonly failure?: string;
@@ -43,20 +45,20 @@ export interface ChangedValue {
 /** Classifies the change of one field. It returns no concern if the change is harmless. */
 export type Classifier = (change: ChangedValue) => Concern[];
 
-/** The class of each field of a type of the API. */
+/** The classifier for each field of a Kubernetes API type. */
 export type Classes = Readonly<Record<string, Classifier>>;
 
-/** How many keys a message names. */
+/** The maximum number of names that a message lists. */
 const MOST_NAMES = 8;
 
-/** The class of a field whose every change is to be reviewed. */
+/** Creates a classifier that lists every change of a field for review. */
 export function review(topic: Topic, risk: string): Classifier {
   return ({ field, path, from, to }) => [
     { topic, field, path, message: `${describeChange(from, to)}; ${risk}`, risk, values: { from, to } },
   ];
 }
 
-/** Concerns whose paths lead into another object than the StatefulSet. */
+/** Makes the paths of concerns refer to `object` instead of the StatefulSet. */
 export function inObject(object: Json, concerns: readonly Concern[]): Concern[] {
   return concerns.map(({ path, values, ...concern }) =>
     path === undefined || values === undefined
@@ -65,15 +67,15 @@ export function inObject(object: Json, concerns: readonly Concern[]): Concern[] 
   );
 }
 
-/** The class of a field that another step compares as part of something larger, such as `env` with `envFrom`. */
+/** The classifier for a field that another step compares, such as `env`, which is compared together with `envFrom`. */
 export const comparedElsewhere: Classifier = () => [];
 
 const unknownField = review('other', 'diff does not know what this field does');
 
 /**
- * Classifies each field in which two mappings differ. A field without a class is to be reviewed.
+ * Classifies each field in which two mappings differ. A field without a classifier is listed for review.
  *
- * @param prefix what stands before the name of a field, such as `container db, `
+ * @param prefix the text before each field name, such as `container db, `
  */
 export function classifyFields(classes: Classes, old: Json, next: Json, prefix: string, path?: FieldPath): Concern[] {
   return changedKeys(old, next).flatMap((key) => {
@@ -96,10 +98,10 @@ export function changedPaths(old: Json, next: Json, most = Infinity): string[] {
   return cutTo(depth);
 }
 
-/** What to do about a changed setting of which diff knows nothing. */
+/** The advice for a changed setting that diff does not know. */
 export const CHECK_SETTING = 'check that the program accepts this, and still works with its existing data and clients';
 
-/** Shows single values. Of a mapping or a list it names only the fields, because these may hold commands with passwords. */
+/** Describes a change. Scalars are shown, but mappings and lists only by field name, as they may hold passwords. */
 export function describeChange(from: Json, to: Json): string {
   if (typeof from === 'object' || typeof to === 'object') {
     if (from === undefined) return 'is added';
@@ -116,7 +118,7 @@ export function listed(names: readonly string[], most = MOST_NAMES): string {
   return `${names.slice(0, most).join(', ')} and ${names.length - most} more`;
 }
 
-/** The class of a list of ports. Ports may be added. */
+/** Creates a classifier for a list of ports. Added ports are harmless, and changed or removed ones need review. */
 export function ports(risk: string): Classifier {
   return ({ field, path, from, to }) => {
     const lost = list(from).filter((port) => !keepsAll([port], to));

@@ -28,7 +28,7 @@ import type { ChangePlace } from '../engine/edit';
 const declaredPorts = ports('Services, probes and peers may still use its old number or name');
 const restart = review('rollout', 'the container is started or restarted at different times, and may block the pod');
 
-/** The class of each field of a container. A test fails if our description of the API has a field that is missing here. */
+/** The classifier for each container field. A test fails if our API schema has a field that is missing here. */
 export const CONTAINER_FIELDS: Classes = {
   args: comparedElsewhere,
   command: comparedElsewhere,

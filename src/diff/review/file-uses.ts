@@ -16,7 +16,7 @@ interface Runner {
   readonly words: Json;
 }
 
-/** What runs a script, itself or through other scripts, and last the container that mounts the file. */
+/** The commands, probes and hooks that run a file, directly or indirectly, followed by the container that mounts it. */
 export function usesOf(file: MountedFile, { title, container, config, isInit }: ContainerSide): FileUse[] {
   if (!isScript(file)) return [{ user: title }];
   const callers = callersOf(file, config.mountedFiles);
@@ -26,7 +26,7 @@ export function usesOf(file: MountedFile, { title, container, config, isInit }: 
   return [...uses, ...usesByHelpers(callers, config.set), { user: title }];
 }
 
-/** The members of a server class also mount the scripts that only its helper pods run. */
+/** The CronJobs that run one of these scripts. A server's own pods also mount scripts that only its helpers run. */
 function usesByHelpers(callers: readonly MountedFile[], { all, namespace, name }: SetView): FileUse[] {
   return [backupsName(name), trialRestoreName(name)].flatMap((cronJob) => {
     const pod = podSpecIn(all.find('CronJob', namespace, cronJob) ?? {});
@@ -61,7 +61,7 @@ function runnersIn(container: Json, isInit: boolean): Runner[] {
   ];
 }
 
-/** A script, and all scripts that lead to it. */
+/** A script, and all scripts that call it directly or indirectly. */
 function callersOf(file: MountedFile, files: readonly MountedFile[]): MountedFile[] {
   const scripts = files.filter(isScript);
   const callers = new Set([file]);
@@ -71,7 +71,7 @@ function callersOf(file: MountedFile, files: readonly MountedFile[]): MountedFil
   return [...callers];
 }
 
-/** Whether a text has the name of a file as a word, with or without a folder. */
+/** Whether a string contains a file's name as a whole word, with or without a folder. */
 export function isNamedIn({ name }: Pick<MountedFile, 'name'>, text: string): boolean {
   const baseName = name.slice(name.lastIndexOf('/') + 1);
   return text.includes(baseName) && text.split(/[\s/"'`;|&()<>=,]+/).includes(baseName);

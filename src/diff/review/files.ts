@@ -14,12 +14,17 @@ import { isSame } from '../engine/differences';
 import type { ChangePlace, FileKind } from '../engine/edit';
 
 const SHELL_SHEBANG = /^#!.*\b(ba|da|a|k|z)?sh\b/;
-/** A word of a file's name, as in `userlist.txt`, `users.acl` and `.pgpass`, but not in `valkey.conf`. */
+/**
+ * Words in a file name that suggest credentials, as in `userlist.txt`, `users.acl` or `.pgpass` (not `valkey.conf`).
+ */
 const NAMES_CREDENTIALS =
   /^(user|acl|account|login|netrc)|auth|token|cred|secret|passw|pass$|^(api|access|private|ssh)?key(s|file|tab|ring)?$/i;
-/** ClickHouse's `users.xml` mostly holds limits and profiles, and each password in it stands in an element that says so. */
+/** Detects ClickHouse XML. Its `users.xml` mostly holds limits and profiles, and its passwords are clearly tagged. */
 const NAMES_ITS_PASSWORDS = /<(clickhouse|yandex)[\s>]/;
-/** A key that is written like a variable is hidden like one, by its name. A server class lists its pods in `members`. */
+/**
+ * Keys whose single-word content is not assumed to be a password: keys written like variables, which are redacted by
+ * name, and `members`, where a server class lists its pods.
+ */
 const NAMES_ITS_VALUE = /^([A-Z][A-Z\d_]*|members)$/;
 
 /** Reviews the files that a container gets from ConfigMaps and Secrets, by their paths. Its messages name keys, and never their values. */
@@ -34,7 +39,7 @@ export function reviewFiles(old: ContainerSide, next: ContainerSide, update: Set
     .flatMap((path) => reviewFile(before.get(path), after.get(path), next, update));
 }
 
-/** A password may stand anywhere in a list of users, and a file with a single word may be one. */
+/** Decides how a file may be shown. User lists and single-word files count as secret, as any word may be a password. */
 export function fileKindOf({ object, path }: ChangePlace, content: string): FileKind {
   const key = String(path.at(-1));
   if (object.kind === 'Secret' || path[0] === 'binaryData' || isSecretName(key)) return 'secret';
@@ -68,7 +73,7 @@ function reviewFile(
     return [{ topic, field, message: `${change}; ${risk}`, risk, values, uses: () => usesOf(file, container) }];
   };
 
-  // In a password, nothing is a comment, and no part of it may be printed as the name of a setting.
+  // Do not parse a secret file: a `#` may be part of a password, and no part may be printed as a setting's name.
   if (from?.secret || to?.secret || isSecretName(key)) {
     const risk =
       from === undefined ? 'the program may begin to use it as a password, a key or a setting' : CREDENTIAL_RISK;
@@ -88,22 +93,22 @@ function reviewFile(
   return concern('settings', what + where, CHECK_SETTING);
 }
 
-/** What is left of a file without its comments and blank lines. The first line of a script looks like a comment, but chooses the interpreter. */
+/** A file's content without comments and blank lines. The shebang is kept, because it selects the interpreter. */
 function significantParts(file: MountedFile): string[] {
   if (!isScript(file)) return significantLines(file.value);
   const shebang = /^#![^\n]*/.exec(file.content)?.[0] ?? '';
   if (shebang === '' || SHELL_SHEBANG.test(shebang)) return [shebang, ...significantTokens(file.content)];
-  // In other languages, `;` and `//` may begin a line of code.
+  // In a non-shell script, strip only `#` comments, because `;` and `//` may begin a line of code.
   return [shebang, ...significantLines(file.content.replace(/^[ \t]*#.*$/gm, ''))];
 }
 
-/** A backslash continues a line only if nothing follows it, and a blank line or a comment after it ends the continuation. */
+/** Drops blank lines and trailing spaces, except after a backslash, where they break a line continuation. */
 function significantLines(text: string): string[] {
   const lines = text.split('\n').map((line) => (line.trimEnd().endsWith('\\') ? line : line.trimEnd()));
   return lines.filter((line, i) => line !== '' || lines[i - 1]?.endsWith('\\'));
 }
 
-/** This reads lines, because the reader of settings skips what it does not understand. */
+/** Whether only log settings change. Compares lines, because the settings parser skips syntax that it does not know. */
 function hasOnlyLogChanges(from: MountedFile, to: MountedFile): boolean {
   const isLogLine = (line: string): boolean => {
     const [, name = '', value] = /^\s*"?([\w.-]+)"?[\s:=]+"?(\w+)"?,?$/.exec(line) ?? [];

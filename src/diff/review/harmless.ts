@@ -55,7 +55,7 @@ export const HARMLESS = {
   },
 } as const;
 
-/** No concern. The argument is there so that each silent case in the code names its entry of the list. */
+/** Returns no concerns. The unused argument makes each caller name the entry of `HARMLESS` that justifies this. */
 export function harmless(_entry: keyof typeof HARMLESS): never[] {
   return [];
 }

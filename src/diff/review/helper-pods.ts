@@ -16,7 +16,7 @@ const RISKS = {
   bucket: 'the pod uses a different bucket or different access to it; check that it reaches the right backups',
   other: 'if this helper pod then fails, its work is not done',
 };
-/** Variables with which a script would run other programs than its text says. */
+/** Environment variables that can change which programs a script runs. */
 const CHANGES_PROGRAMS = /^(PATH|ENV|BASH_\w+|SHELLOPTS|LD_\w+)$/;
 const OF_BUCKET = /^(BUCKET$|RCLONE_)/;
 /** The fields of a container that only runs a script. */
@@ -33,7 +33,7 @@ const PLAIN_FIELDS = [
 
 export interface HelperReview {
   readonly concerns: readonly Concern[];
-  /** Whether something changes that is as this release renders it. */
+  /** Whether the pod has built-in changes, which match what this release generates and need no review. */
   readonly hasOwnChanges: boolean;
 }
 
@@ -52,7 +52,7 @@ class HelperComparison implements HelperReview {
   hasOwnChanges = false;
   private readonly oldPod: Json;
   private readonly pod: Json;
-  /** The containers that have been reviewed with the StatefulSet, or with an earlier change. */
+  /** The containers that need no review here: all old containers, and those of the new StatefulSet. */
   private readonly known: readonly Json[];
 
   constructor(
@@ -80,7 +80,8 @@ class HelperComparison implements HelperReview {
   }
 
   private compareAdded(container: Json, path: FieldPath): void {
-    // A new pod has its own arguments. A new step could be a second `prune` with a lower number.
+    // Only a new pod may add arguments. In an existing pod, a new container could be a `prune` that keeps fewer
+    // backups.
     const fields = this.oldPod === undefined ? [...PLAIN_FIELDS, 'args'] : PLAIN_FIELDS;
     const isPlain = Object.keys(container).every((field) => fields.includes(field));
     const oldWords = new Set(containersIn(this.oldPod ?? {}).flatMap(({ command }) => list(command)));
@@ -138,7 +139,7 @@ class HelperComparison implements HelperReview {
       .filter((variable) => variable?.name === name)
       .map((variable) => variable.valueFrom ?? variable.value);
     if (value.fieldRef !== undefined || knownValues.some((known) => isSame(known, value))) return true;
-    // A new pod brings its own values, but not another bucket than the one that the server has.
+    // A newly added pod may have new values, unless they differ from the bucket settings that the server already has.
     return this.oldPod === undefined && !(OF_BUCKET.test(name) && knownValues.length > 0);
   }
 
@@ -154,7 +155,7 @@ class HelperComparison implements HelperReview {
     }
   }
 
-  /** The old and the new volumes. A list of all scripts follows their ConfigMap, whose changes are judged by themselves. */
+  /** The old and the new volumes. `items` that list all scripts are ignored: the ConfigMap is reviewed separately. */
   private comparedVolumes(): Json[] {
     const complete = list(this.pod.volumes).filter((volume) => this.server.hasAllScripts(volume));
     const withoutItems = (volume: Json): Json =>
@@ -178,7 +179,7 @@ class HelperComparison implements HelperReview {
     return script !== undefined && this.server.isShipped(script);
   }
 
-  /** Its arguments are the databases and users of the server, whose changes have a rule of their own. */
+  /** Whether the container sets up the databases and users. A separate rule reports changes to its arguments. */
   private setsUpDatabases(container: Json): boolean {
     return this.runsShippedScript(container) && this.server.scriptRunBy(container, this.pod)!.folder === 'databases';
   }
@@ -192,7 +193,7 @@ class HelperComparison implements HelperReview {
   }
 
   private review(field: string, path: FieldPath, from: Json, to: Json, risk: string, variable?: string): void {
-    // A cluster adds defaults to the old object.
+    // A field that only the live object has may be a default that the cluster added, so it does not count as removed.
     if (this.live && to === undefined && variable === undefined && risk !== RISKS.removed) return;
     const { next } = this.helper;
     const podPath = next.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec'] : ['spec'];
@@ -214,7 +215,7 @@ function changeOfKeep(from: Json, to: Json): number {
   return Number(next.at(-1)) - Number(old.at(-1)) || 0;
 }
 
-/** An empty directory there would hide the programs or the settings of the image. */
+/** Whether an emptyDir mounted at this path would hide the image's programs or settings. */
 function isInImage(mountPath: unknown): boolean {
   return /^\/(bin|sbin|usr|lib|etc|opt)?(\/|$)/.test(String(mountPath));
 }

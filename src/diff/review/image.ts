@@ -6,7 +6,7 @@ import { versionOf } from '../../software/upgrades/version';
 import { STEP_RISKS, imageStep } from '../data/image-step';
 import { dataMounts } from '../data/volumes';
 
-/** Reviews another image. Where the comparison of the data has something to say about it, that takes the place of this concern. */
+/** Reviews a changed image. If the data comparison reports the same image, its result replaces this concern. */
 export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] {
   const [from, to] = [old.config.image, next.config.image];
   const concern = (risk: string): Concern[] => [
@@ -33,12 +33,12 @@ export function reviewImage(old: ContainerSide, next: ContainerSide): Concern[] 
 const ONE_WAY =
   'this is a new minor version, which may change defaults and cannot be rolled back on the same data; make a backup first';
 
-/** Before 1.0, a minor version may break anything. */
+/** Whether this is a helper container without data at version 1.0 or later. Before 1.0, minor versions may break. */
 function isStableHelper({ isMain, config }: ContainerSide): boolean {
   return !isMain && dataMounts(config).length === 0 && (versionOf(parseImage(config.image).tag)?.[0] ?? 0) > 0;
 }
 
-/** Whether the opposite change would be a hazard. */
+/** Whether downgrading to the old version again would be a hazard. */
 function isOneWay(old: ContainerSide, next: ContainerSide): boolean {
   const [from, to] = [old.config.release?.version, next.config.release?.version];
   if (from === undefined || to === undefined || dataMounts(next.config).length === 0) return false;

@@ -20,7 +20,7 @@ import type { Update } from '../objects/update';
 const RBAC_KINDS = new Set(['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']);
 
 /**
- * Lists what is to be reviewed in a StatefulSet that is in both renderings. Call it after its hazards are reported.
+ * Lists a StatefulSet's changes for review. Call this after its hazards have been reported.
  *
  * @param update undefined if the object itself is unchanged
  */
@@ -86,14 +86,14 @@ function reviewCalledServices(users: Users, renderings: Renderings, results: Res
   }
 }
 
-/** For example, a Secret that an ExternalSecret now creates. The object that takes its place is reviewed instead. */
+/** Whether another object replaces a removed one, as an ExternalSecret can a Secret. That one is reviewed instead. */
 function isProvidedInAnotherWay(removed: Json, namespace: string, renderings: Renderings): boolean {
   return [{ kind: removed.kind, name: nameOf(removed) }, ...productsOf(removed)].some(
     ({ kind, name }) => renderings.after.provider(kind, namespace, name) !== undefined,
   );
 }
 
-/** NetworkPolicies add up, and so do roles. They are therefore compared for each StatefulSet, and not one by one. */
+/** NetworkPolicies and RBAC roles are additive, so their combined effect on each StatefulSet is compared. */
 function reviewAccess(renderings: Renderings, results: Results): void {
   const { before, after, live, objectChanges } = renderings;
   const changedKinds = new Set(objectChanges.map(({ old, next }): string => (next ?? old).kind));

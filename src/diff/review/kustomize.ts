@@ -17,7 +17,7 @@ import { nameOf } from '../engine/object-names';
 
 const RISK =
   'diff does not run Kustomize, so it cannot tell what this does to the pods; compare the output of kustomize build';
-/** These fields do not change what is built, or are compared as paths. */
+/** Kustomization fields that do not affect the output, or that are compared separately as lists of paths. */
 const COMPARED_ELSEWHERE = ['apiVersion', 'kind', 'metadata', 'resources', 'bases', 'components'];
 
 /** Lists the changed kustomizations and patches for the StatefulSets that they may affect. */
@@ -45,7 +45,7 @@ export function reviewKustomizations(
 
 function reviewFields(folder: string, old: Tree, next: Tree): Concern[] {
   const [from, to] = [old, next].map((tree) => tree.kustomizations.get(folder));
-  // A file that is added or removed together with its entry is compared like any other.
+  // Ignore a resource whose file is added or removed too, because its objects are already reported.
   const [oldResources, newResources] = [old, next].map((tree) =>
     tree
       .resourcesOf(folder)
@@ -84,10 +84,10 @@ function withParents(path: string): string[] {
   return ['.', ...parts.map((_, i) => parts.slice(0, i + 1).join('/'))];
 }
 
-/** The files of one rendering by their paths below the folder that holds them all, so that both renderings have the same paths. */
+/** The files of one side, keyed by their path below the common root folder so that old and new paths match. */
 class Tree {
   readonly files = new Map<string, Source>();
-  /** By their folders. */
+  /** The kustomizations, keyed by folder. */
   readonly kustomizations = new Map<string, Kustomization>();
   private readonly root: string;
   private readonly paths = new Set<string>();
@@ -120,7 +120,7 @@ class Tree {
     return this.kustomizations.has(folder) ? patchFilesOf(this.kustomizations.get(folder)!) : [];
   }
 
-  /** The folder of a kustomization and all that it builds on. A component changes the objects of whoever uses it. */
+  /** The paths that a kustomization affects: its folder and its resources, recursively. A Component may affect any. */
   reachedFrom(folder: string): string[] {
     if (this.kustomizations.get(folder)?.value.kind === 'Component') return ['.'];
     const reached = new Set([folder]);
@@ -129,7 +129,7 @@ class Tree {
   }
 }
 
-/** The name of a file in git begins with the revision and a colon. */
+/** The folder that contains all files. A colon also ends a folder, because files from Git are named `revision:path`. */
 function commonFolderOf(files: readonly string[]): string {
   let folder = (files[0] ?? '').replace(/[^/\\:]*$/, '');
   for (const file of files) {

@@ -20,7 +20,7 @@ const CONTROLLING_LABEL = new RegExp(
 const DESCRIBING_ANNOTATION = new RegExp(
   [
     'checksum|(^|[-/._])(hash|sha\\d*|description|owner|commit|revision|documentation)$',
-    // With the prefix of a controller, a name such as `proxy-version` chooses what runs.
+    // Match only descriptive version keys. A controller's key, such as `…/proxy-version`, selects what runs.
     '^([^/]*[-._])?version$|/((app|chart|config|build|release)[-._])?version$',
     '(^|\\.)cdk8s-stateful\\.dev/',
     '^(prometheus\\.io|meta\\.helm\\.sh|kubectl\\.kubernetes\\.io|app\\.kubernetes\\.io|(config|internal\\.config)\\.kubernetes\\.io)/',
@@ -34,11 +34,15 @@ const APPLYING_ANNOTATION = /^(helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\
 
 /** The metadata of an object or a pod template before and after a change. */
 export interface MetadataChange {
-  /** `Pod` for a pod template. */
+  /** The kind of the object, or `Pod` for a pod template. */
   readonly kind: string;
-  /** What stands before the name of a label, such as `Service db, `. */
+  /** The text before the name of a label or annotation in a report, such as `Service db, `. */
   readonly prefix: string;
-  /** @default ['metadata'] */
+  /**
+   * The path of the metadata in its object.
+   *
+   * @default ['metadata']
+   */
   readonly path?: FieldPath;
   readonly from: Json;
   readonly to: Json;

@@ -58,7 +58,7 @@ export function reviewMounts(old: ContainerSide, next: ContainerSide): Concern[]
     });
 }
 
-/** For each new path to which a mount has moved without any other change, its old path. */
+/** Maps the new path to the old path for each mount that has moved without any other change. */
 function movesBetween(
   before: ReadonlyMap<string, MountedVolume>,
   after: ReadonlyMap<string, MountedVolume>,
@@ -79,7 +79,7 @@ function placesOf(mount: MountedVolume | undefined, side: ContainerSide): Change
   return mount === undefined ? [] : [{ ...side.placeOf(), path: mount.path }, ...placeOfVolume(mount.name, side)];
 }
 
-/** Empty for the volume of a claim template. */
+/** The location of a volume in the pod spec; empty if the volume comes from a volume claim template. */
 export function placeOfVolume(name: string, { pod, config: { set } }: ContainerSide): ChangePlace[] {
   const index = list(pod.volumes).findIndex((volume) => volume?.name === name);
   return index < 0 ? [] : [{ object: set.object, path: set.podPath('volumes', index) }];
@@ -88,7 +88,7 @@ export function placeOfVolume(name: string, { pod, config: { set } }: ContainerS
 function reviewOptions(from: MountedVolume, to: MountedVolume, field: string): Concern[] {
   return changedKeys(from.options, to.options).flatMap((key): Concern[] => {
     if (key === 'readOnly' && to.options.readOnly !== true) return harmless('moreAccess');
-    // The kubelet always mounts these read-only.
+    // The kubelet always mounts ConfigMaps and Secrets read-only.
     if (key === 'readOnly' && referencesIn(to.source).length > 0) return harmless('sameResult');
     const risk =
       key === 'readOnly' ? 'the container can no longer write there' : 'the container may see different files';

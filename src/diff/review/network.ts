@@ -69,7 +69,7 @@ export function policiesOf(set: SetView): Json[] {
 
 function rulesOf(policies: readonly Json[], direction: Direction, set: SetView): NetworkRule[] {
   if (policies.length === 0) return [ALLOWS_EVERYTHING];
-  // In a rule for egress, a name is that of a port of the other pod.
+  // Named ports can only be resolved for ingress. In an egress rule, they refer to the destination pod.
   const ownPorts = direction === 'ingress' ? set.containers.flatMap(({ container }) => list(container.ports)) : [];
   return policies.flatMap((policy) =>
     list(map(policy.spec)[direction]).map((rule) => ({

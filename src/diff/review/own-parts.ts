@@ -21,7 +21,7 @@ import type { Results } from '../engine/results';
 
 type UnassignedPart = Omit<OwnPart, 'set'>;
 
-/** Scripts that the shipped ones name, but only run if a variable or a key of the recovery settings is set. */
+/** Optional scripts, each with the variable or recovery setting that makes the shipped scripts run it. */
 const RUN_ONLY_WITH = new Map([
   ['restore-once.sh', 'RESTORE_ADDRESS'],
   ['copy.sh', 'RESTORE_ADDRESS'],
@@ -31,8 +31,9 @@ const RUN_ONLY_WITH = new Map([
 const OF_RESTORE = /^(RESTORE_(ADDRESS|SOURCE)|ATTEMPT|SOURCE_(FILE|SERVER|NAMESPACE))$/;
 
 /**
- * Records the changes of what the server classes bring themselves, which need no review: scripts that equal those in this package, helper
- * pods that only run them, and such parts that are removed. The rest of a changed helper pod is listed for review. Call it before all other steps.
+ * Records the changes to the built-in parts of server classes, which need no review: scripts that equal those in this
+ * package, helper pods that only run them, and the removal of either. Other changes to a helper pod are listed for
+ * review. Call this before all other steps.
  */
 export function reportOwnParts(renderings: Renderings, results: Results): void {
   for (const server of classServersIn(renderings)) {
@@ -81,7 +82,7 @@ function changedScripts(server: ClassServer): UnassignedPart[] {
   });
 }
 
-/** The members do not mount these scripts, so no other step reviews them. */
+/** Reviews the database setup scripts. The StatefulSet's pods do not mount them, so no other step does. */
 function reviewDatabaseScripts(server: ClassServer, parts: readonly UnassignedPart[]): Concern[] {
   const { old, next } = server.scriptsIn('databases');
   if (old === undefined || next === undefined) return [];
@@ -97,7 +98,7 @@ function reviewDatabaseScripts(server: ClassServer, parts: readonly UnassignedPa
     });
 }
 
-/** What told the members where to find the data of a removed `restoreFrom`. */
+/** The keys that disappear from the recovery ConfigMap when `restoreFrom` is removed. */
 function removedRestoreSettings(server: ClassServer): UnassignedPart[] {
   const { old, next } = server.configMap(recoveryName(server.next.name));
   const keysIn = (configMap: Json): string[] => Object.keys(map(configMap?.data)).filter((key) => OF_RESTORE.test(key));
@@ -110,14 +111,14 @@ function removedRestoreSettings(server: ClassServer): UnassignedPart[] {
   }));
 }
 
-/** The classes write such lists beside their scripts. A list that already existed must have every pod. */
+/** Whether a value is a server class's list of pod names. Unless the list is new, it must name every pod. */
 function isListOfPods(text: unknown, isNew: boolean, { next }: ClassServer): boolean {
   const names = linesOf(String(text));
   const isInOrder = names.length > 0 && names.every((name, ordinal) => name === `${next.name}-${ordinal}`);
   return isInOrder && (isNew || names.length === next.replicas);
 }
 
-/** Whether no pod of the server names a script, itself or through the scripts that it runs. */
+/** Whether no pod of the server refers to a script, either directly or through other scripts. */
 function isUnused(key: string, server: ClassServer): boolean {
   const containers = JSON.stringify(server.podsIn('next').flatMap(containersIn)).replaceAll('\\', ' ');
   // A pod does not start if the items of a volume name a missing key.
@@ -149,7 +150,7 @@ function isOptionalAndOff(key: string, server: ClassServer): boolean {
   return setting !== undefined && ![...variables, ...settings].includes(setting);
 }
 
-/** The container that loads the data of `restoreFrom`. */
+/** The container that loaded the data for `restoreFrom`, if the update removes it. */
 function removedFetchContainer(server: ClassServer): UnassignedPart[] {
   const { old, next, set } = server;
   const isFetch = ({ container }: { container: Json }): boolean => container.name === FETCH_CONTAINER;
@@ -169,7 +170,7 @@ function helperPart(workload: Json, change: UnassignedPart['change'], others: re
   return { kind: 'helper pod', name: `${workload.kind} ${nameOf(workload)}`, change, places };
 }
 
-/** The removed Services, NetworkPolicy and receipt that only a helper pod has used. */
+/** The Services, NetworkPolicy and restore receipt PVC that are removed together with a helper pod. */
 function objectsOfRemovedHelper(workload: Json, server: ClassServer, renderings: Renderings): Json[] {
   const { all, namespace, name } = server.old;
   const claims = list(podSpecIn(workload).volumes).flatMap(
@@ -196,7 +197,7 @@ function differsOnlyInPod({ old, next }: Pair): boolean {
   return withoutPod(old) === withoutPod(next);
 }
 
-/** All steps that use a bucket have the same variables. */
+/** Reports each changed variable only once, because all containers that use a bucket have the same variables. */
 function withoutRepetitions(concerns: readonly Concern[]): Concern[] {
   const firsts = new Map<unknown, Concern>();
   for (const concern of concerns) {

@@ -14,7 +14,7 @@ interface Permission {
   /** The namespace, the API group, the resource, its name and the verb. Each may be `*`. */
   readonly parts: readonly string[];
   readonly title: string;
-  /** The role and the binding that grant it. */
+  /** The role and the binding that grant this permission. */
   readonly grantedBy: string;
 }
 

@@ -50,7 +50,7 @@ function harmlessIfAdded(otherwise: Classifier): Classifier {
   return (change) => (keepsAll(change.from, change.to) ? harmless('moreAccess') : otherwise(change));
 }
 
-/** The class of each field of a pod spec. A test fails if our description of the API has a field that is missing here. */
+/** The classifier for each pod spec field. A test fails if our API schema has a field that is missing here. */
 export const POD_FIELDS: Classes = {
   activeDeadlineSeconds: review('rollout', 'the pods are stopped after this time'),
   affinity: classifyAffinity,

@@ -11,7 +11,7 @@ const LIMIT_RISKS: Readonly<Record<string, string>> = {
   'ephemeral-storage': 'the pod is evicted if it writes more',
 };
 
-/** A limit below this is pointed out for a server that depends on memory. It is a rule of thumb, and stops nothing. */
+/** A memory limit below this gets a remark if the server is memory-intensive. It is a rule of thumb, not a hazard. */
 const LITTLE_MEMORY = '512Mi';
 
 /**
@@ -20,7 +20,7 @@ const LITTLE_MEMORY = '512Mi';
  * @param server what the container runs, if that is known
  */
 export function classifyResources({ field, path, from, to }: ChangedValue, server?: SoftwareFacts): Concern[] {
-  // A limit that only changes is reported once, and not again as the request that follows it.
+  // An omitted request defaults to the limit. Report a changed limit once, and not again as a changed request.
   const followsLimit = (resource: string): boolean =>
     to?.limits?.[resource] !== undefined && [from, to].every((side) => side?.requests?.[resource] === undefined);
   return classifyFields(

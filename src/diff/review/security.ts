@@ -45,7 +45,7 @@ export const CONTAINER_SECURITY_FIELDS: Classes = {
 
 const groups = review('ownership', 'the containers may lose access to files that belong to a group');
 
-/** @param server the image of the main container, because the reviewer has to know whether it is such a server */
+/** @param server the main container's image, which the message names because some servers reject group access */
 function classifyFsGroup(server: string): Classifier {
   const opens = review(
     'ownership',
@@ -93,7 +93,7 @@ export interface ContainerInPod {
 
 const POD_CONTEXT: FieldPath = ['spec', 'template', 'spec', 'securityContext'];
 
-/** Reviews the fields that only the pod has. The others are reviewed for each container that they apply to. */
+/** Reviews the pod-only fields of `securityContext`. Inherited fields are reviewed for each container. */
 export function reviewPodSecurity(from: Json, to: Json, image?: string): Concern[] {
   const [old, next] = [from, to].map((context) => withoutDefaults(pick(context, (key) => !(key in INHERITED_FIELDS))));
   const fields = { ...POD_SECURITY_FIELDS, ...(image !== undefined && { fsGroup: classifyFsGroup(image) }) };

@@ -14,7 +14,7 @@ const TARGET_BY_FIELD: Readonly<Record<string, string>> = {
   workloadSelector: 'Pod',
 };
 
-/** The same for a field that is just called `selector`, by the kind that has it. It selects pods in all other kinds. */
+/** The kind that a field named `selector` selects, by the kind of its owner. All other owners select pods. */
 const TARGET_BY_OWNER: Readonly<Record<string, string>> = {
   PersistentVolumeClaim: 'PersistentVolume',
   ServiceMonitor: 'Service',
@@ -28,24 +28,24 @@ const WITHOUT_SELECTORS = new Set(['ConfigMap', 'Secret', 'CustomResourceDefinit
 interface SelectedLabel {
   /** `kind key=value`, or `kind key` for an expression. */
   readonly label: string;
-  /** All the values that the selector asks for. */
+  /** All labels that the selector requires, with their values. */
   readonly wanted: Labels;
   readonly owner: Json;
 }
 
-/** The labels that the selectors in some manifests read. The manifests are searched at the first question. */
+/** An index of the labels that the manifests' selectors use. It is built on first use. */
 export class SelectedLabels {
-  /** By the label, and then by the keys that the selectors ask for. */
+  /** The selectors, grouped by label and then by the set of keys that they require. */
   private readings?: Map<string, Map<string, SimilarSelectors>>;
 
-  /** @param successorOf what an object of the old rendering becomes */
+  /** @param successorOf returns the new version of an old object */
   constructor(
     private readonly objects: () => readonly Json[],
     private readonly successorOf: (object: Json) => Json | undefined,
   ) {}
 
   /**
-   * An object with a selector that reads a label of an object of some kind, and that may match that object.
+   * Finds an object whose selector uses the label `key` and may match an object with this kind and these labels.
    *
    * @param versions the old and the new labels of the object
    */
@@ -64,7 +64,7 @@ export class SelectedLabels {
     for (const object of this.objects()) {
       const readings = selectedBy(object);
       const successor = readings.length > 0 ? this.successorOf(object) : undefined;
-      // Once a selector no longer has a label, the label's value does not matter to it.
+      // Ignore a label that the new version of the selector no longer uses.
       const stillRead = new Set((successor === undefined ? readings : selectedBy(successor)).map(withoutValue));
       for (const reading of readings.filter((each) => stillRead.has(withoutValue(each)))) {
         const keys = Object.keys(reading.wanted).sort();
@@ -78,14 +78,14 @@ export class SelectedLabels {
   }
 }
 
-/** Selectors that ask for the same keys. They are looked up by their values, because thousands may share one label. */
+/** Selectors that require the same keys. They are indexed by their values, because thousands may share one label. */
 class SimilarSelectors {
   readonly readings: SelectedLabel[] = [];
   private readonly byKnownKeys = new Map<string, Map<string, Json>>();
 
   constructor(private readonly keys: readonly string[]) {}
 
-  /** A label that is missing rules out no selector, because a controller may add it. Only another value does. */
+  /** The owner of a selector that may match the labels. A missing label may match, because a controller may add it. */
   ownerFor(labels: Labels): Json | undefined {
     const known = this.keys.filter((key) => labels[key] !== undefined);
     const valuesIn = (each: Labels): string => known.map((key) => String(each[key])).join();

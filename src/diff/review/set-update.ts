@@ -6,26 +6,26 @@ import { ComparedContainer } from '../data/compared-container';
 import { comparedContainers } from '../data/servers';
 import type { ChangePlace } from '../engine/edit';
 
-/** A StatefulSet in one of the two renderings. */
+/** A StatefulSet in the old or the new manifests. */
 export interface SetSide {
   readonly view: SetView;
   /** The object with its defaults, as the API server stores it. */
   readonly stored: Json;
 }
 
-/** A StatefulSet that is in both renderings. */
+/** The old and the new version of a StatefulSet. */
 export interface SetUpdate {
   readonly old: SetSide;
   readonly next: SetSide;
-  /** Whether the content of a ConfigMap or Secret changes that its pods read. */
+  /** Whether the content changes in a ConfigMap or Secret that the pods read. */
   readonly isReconfigured: boolean;
-  /** Whether the update restarts any of its pods. */
+  /** Whether the update restarts any pod of the StatefulSet. */
   readonly restarts: boolean;
 }
 
-/** A container in one of the two renderings. */
+/** A container in the old or the new manifests. */
 export class ContainerSide {
-  /** For example `init container prepare`. */
+  /** The container's name in reports, for example `init container prepare`. */
   readonly title: string;
   readonly isInit: boolean;
   private knownConfig?: ComparedContainer;
@@ -55,7 +55,7 @@ export class ContainerSide {
     return { object: this.set.object, path: [...this.path, ...fields] };
   }
 
-  /** Its variables and files as the container gets them. */
+  /** The container's resolved environment variables and mounted files. */
   get config(): ComparedContainer {
     const { set, otherSet, container, path } = this;
     return (this.knownConfig ??=

@@ -6,7 +6,7 @@ import type { ComparedContainer } from '../data/compared-container';
 import { isSame } from '../engine/differences';
 
 export const CONFIGURATION_FILE = /\.(ya?ml|json|toml|ini|properties|xml|hcl|conf|config|cnf|cfg)$/i;
-/** In a file with such a name, the keys may be the secrets. */
+/** Names of files in which even the keys may be secret, such as a list of tokens. */
 const LIST_OF_CREDENTIALS = /user|token|auth|acl|passw|cred|secret|key|account/i;
 /** Words in lower case, upper case or camel case. Digits may only end a word, as in `s3` and `ipv6`. */
 const PLAIN_WORD = /^(?:[A-Z]?[a-z]{1,24}(?:[A-Z][a-z]{2,24})*[A-Z]{0,4}|[A-Z]{1,24})\d{0,3}$|^\d{1,3}$/;

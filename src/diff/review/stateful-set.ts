@@ -13,17 +13,17 @@ import { membersOf } from '../data/members';
 import { keepsData } from '../data/volumes';
 import { changedKeys, isSame } from '../engine/differences';
 
-/** Every change of such a field is refused by the API server, or is a hazard. */
+/** The classifier for fields that need no review, because every change to them is rejected or is a hazard. */
 const alwaysStopped = comparedElsewhere;
 
-/** The class of each field of a StatefulSet's spec. A test fails if our description of the API has a field that is missing here. */
+/** The classifier for each StatefulSet spec field. A test fails if our API schema has a field that is missing here. */
 export const SET_FIELDS: Classes = {
   minReadySeconds: (change) =>
     (change.to ?? 0) >= (change.from ?? 0)
       ? harmless('moreTime')
       : review('rollout', 'a restarted member has less time to catch up before the next one stops')(change),
   ordinals: alwaysStopped,
-  // A change to Delete is a hazard.
+  // A change to Delete is reported elsewhere as a hazard.
   persistentVolumeClaimRetentionPolicy: () => harmless('housekeeping'),
   podManagementPolicy: alwaysStopped,
   replicas: comparedElsewhere,
@@ -100,7 +100,7 @@ function reviewDownwardLabels({ old, next }: SetUpdate): Concern[] {
     }));
 }
 
-/** A scale-down of a StatefulSet with data is a hazard, and so is a scale-up whose pods are known not to join. */
+/** Reviews added replicas. Scaling down with data, and adding pods that are known not to join, are hazards instead. */
 function reviewScaleUp({ old, next }: SetUpdate): Concern[] {
   const [from, to] = [old.stored.spec.replicas, next.stored.spec.replicas];
   if (!(to > from)) return [];

@@ -25,7 +25,7 @@ import { nameOf } from '../engine/object-names';
 const exposure = review('network', 'clients may no longer reach the pods, or the pods may be exposed to new clients');
 
 const SERVICE_FIELDS: Classes = {
-  // The API server refuses another address.
+  // A changed cluster IP is already reported as rejected by the API server.
   clusterIP: comparedElsewhere,
   clusterIPs: comparedElsewhere,
   ports: ports('clients and peers that use its old number or name no longer reach the pods'),
@@ -59,7 +59,7 @@ const RISKS: Readonly<Record<string, Risk>> = {
   Namespace: { topic: 'other', risk: 'it applies to all pods in the namespace' },
 };
 
-/** Kinds that take nothing from running pods when they are added. The content of a ConfigMap or Secret is compared with the data. */
+/** Kinds that cannot harm running pods by being added. `compareData` covers the content of ConfigMaps and Secrets. */
 const HARMLESS_IF_ADDED = new Set([
   'ConfigMap',
   'Secret',
@@ -120,7 +120,7 @@ function reviewService(from: Json, to: Json, prefix: string): Concern[] {
   return classifyFields({ ...otherFields, ...SERVICE_FIELDS }, from, to, `${prefix}spec.`, ['spec']);
 }
 
-/** Another workload that mounts a PVC of the StatefulSet. */
+/** Reviews another workload that mounts a PVC of the StatefulSet. */
 function reviewOtherWorkload({ old, next }: ObjectChange, title: string): Concern[] {
   const commandsOf = (workload: Json): Json[] => {
     const { containers, initContainers, volumes, securityContext } = podSpecIn(workload);
@@ -140,7 +140,7 @@ function reviewOtherWorkload({ old, next }: ObjectChange, title: string): Concer
 function contentOf(stored: Json, old: Json): Json {
   const { apiVersion: _apiVersion, metadata: _metadata, ...content } = stored;
   if (old.kind === 'PersistentVolumeClaim') {
-    // A PVC may grow, and the API server refuses all other changes but this one.
+    // Growing a PVC is harmless, and the API server rejects every other change except to this field.
     return { spec: { volumeAttributesClassName: content.spec?.volumeAttributesClassName } };
   }
   if (old.kind !== 'ConfigMap' && old.kind !== 'Secret') return content;
@@ -153,7 +153,7 @@ function concernOf(object: Json, field: string, what: string, content: Pick<Edit
   const { topic, risk } = riskOf(object.kind);
   const place = { object, path: [] };
   const concern = { topic, field, message: `${what}; ${risk}`, covers: [place] };
-  // Whatever a Secret is created from may hold its values. The keys of a ConfigMap are shown with the containers that read them.
+  // Hide the values of an object that produces a Secret. ConfigMap keys are shown with the containers that read them.
   const isShown = topic !== 'credentials' && object.kind !== 'ConfigMap' && content.to !== undefined;
   return isShown ? { ...concern, risk, values: { ...content, place } } : concern;
 }

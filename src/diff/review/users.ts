@@ -16,17 +16,17 @@ import type { Sets } from '../engine/sets';
 export const TRAFFIC_POLICY = /.NetworkPolicy$|^(AuthorizationPolicy|PeerAuthentication)$/;
 export const AUTOSCALER = /PodAutoscaler$|^ScaledObject$/;
 export const RUNS_PODS = new Set(['Job', 'CronJob', 'Pod', 'Deployment', 'DaemonSet']);
-/** Stands for a kind in the index. Its name is the storage class of a PVC that names no volume. */
+/** A pseudo-kind under which PVCs without `volumeName` are indexed, with their StorageClass as the name. */
 const UNBOUND_CLAIM = 'unbound claim';
 
-/** Finds the StatefulSets of the new rendering that an object affects. */
+/** Finds the StatefulSets in the new manifests that an object affects. */
 export class Users {
   private byReference?: Map<string, SetView[]>;
   private boundVolumes?: ReadonlySet<string>;
 
   constructor(private readonly rendering: Sets) {}
 
-  /** @param namespace that of the object, also if its manifest leaves it out */
+  /** @param namespace the object's namespace, even if its manifest omits it */
   of(object: Json, namespace: string): readonly SetView[] {
     const { all } = this.rendering;
     const { kind } = object;
@@ -53,7 +53,10 @@ export class Users {
     );
   }
 
-  /** A Service for one pod selects by a label that the template lacks: the controller adds it, or a script that labels the pod with its name. */
+  /**
+   * The StatefulSets that a Service's selector matches. A per-pod Service selects by a label that is not in the pod
+   * template, because the controller or a script adds it to the pod.
+   */
   private ofSelector(namespace: string, selector: Json): readonly SetView[] {
     const { all } = this.rendering;
     const byTemplate = all.setsServedBy(namespace, selector);
@@ -69,7 +72,7 @@ export class Users {
     if (owners.length > 0) {
       return owners.filter((set) => shared.length === 0 || mapSelects(matchLabels, set.templateLabels));
     }
-    // The pod that it names belongs to a StatefulSet that is not in the manifests.
+    // If the selector names a pod at this point, that pod's StatefulSet is not in the manifests.
     return POD_NAME_LABEL in selector ? [] : all.setsSelectedBy(namespace, { matchLabels });
   }
 
@@ -88,7 +91,7 @@ export class Users {
     this.boundVolumes ??= new Set(
       this.rendering.all.ofKind('PersistentVolumeClaim').map(({ spec }) => spec?.volumeName),
     );
-    // A volume that no PVC asks for by name may be bound to any PVC of its class. Having no class is a class too.
+    // A volume that no PVC names may be bound to any PVC with the same StorageClass, including the empty one.
     return this.boundVolumes.has(nameOf(volume)) ? [] : this.named(UNBOUND_CLAIM, '', storageClassName ?? '');
   }
 

@@ -14,10 +14,10 @@ export const CREDENTIAL_RISK =
 
 const LOG_LEVEL = /(^|[^a-z])log(ging)?[-_.]?level$/i;
 const LOG_FORMAT = /(^|[^a-z])log(ging)?[-_.]?format$/i;
-/** Logs in which a server keeps its data. */
+/** Names of logs that hold a server's data rather than its messages, such as a write-ahead log. */
 const LOG_OF_DATA =
   /(^|[^a-z])(commit|transaction|txn?|wal|ahead|redo|undo|bin|binary|relay|raft|op|change|replication)[-_.]log/i;
-/** The usual formats of messages, and patterns with placeholders. */
+/** Values that are common log message formats, or format strings with placeholders. */
 const FORMAT_OF_MESSAGES =
   /^["']?(json|te?xt|plain|plaintext|logfmt|console|pretty|structured|ecs|default|)["']?$|[%{]/i;
 
@@ -66,7 +66,7 @@ function reviewVariable(
     {
       topic: isCredential ? 'credentials' : 'settings',
       field: `${next.title}, variable ${name}${source ? ` (from ${source})` : ''}`,
-      // All variables of one `envFrom` have the same origin, so it does not tell them apart.
+      // Variables from one `envFrom` all have the same path, so the path cannot identify this concern.
       path: isImported ? undefined : to?.origin,
       message: `${whatHappens(from, to)}; ${risk}`,
       risk,
@@ -82,7 +82,10 @@ function sourceOf({ object, path, reference }: Value, { config }: ContainerSide)
   return entry === undefined ? { object, path } : { object: entry.object, path: entry.path };
 }
 
-/** The values as they are written, since one that is filled in may contain a password. If that is the same, only a reference has changed. */
+/**
+ * The values to show for a variable. They are not expanded, because an expanded value may contain a password. If both
+ * are written the same, only a value that they refer to has changed.
+ */
 function shownValues(from: Value | undefined, to: Value | undefined): Pick<Edit, 'from' | 'to'> {
   const isSecret = from?.secret || to?.secret;
   const written = (variable: Value | undefined): Json => {

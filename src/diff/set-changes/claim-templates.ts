@@ -1,6 +1,6 @@
 import { type Difference, differences, isSame } from '../engine/differences';
 
-/** The rule id for a change of `spec.volumeClaimTemplates`, all of which the API server refuses. */
+/** The rule id for a change to `spec.volumeClaimTemplates`. The API server rejects every such change. */
 export function claimTemplateRule({ path, from, to }: Difference): string {
   const [, , index, part, field] = path;
   if (index === undefined) return to === undefined ? 'diff-vct-remove' : 'diff-sts-immutable';

@@ -7,7 +7,7 @@ import { type Difference, differences, isSame } from '../engine/differences';
 import { refusals, selectorMismatch } from '../engine/refusals';
 import { replacedPods } from '../engine/restarts';
 
-/** The rule ids of the immutable fields. The oracle sends each such change to real API servers. */
+/** The rule ids of the immutable fields. The tests in e2e/oracle send each such change to real API servers. */
 const IMMUTABLE_FIELD_RULES: Readonly<Record<string, string>> = {
   serviceName: 'diff-service-name',
   selector: 'diff-selector',
@@ -24,7 +24,7 @@ export function changesOfSet(change: SetChange): FieldChange[] {
   }));
 }
 
-/** The pods that a change replaces, in order. There are none if the API server refuses the StatefulSet. */
+/** The pods that a change replaces, in order. There are none if the API server rejects the StatefulSet. */
 export function restartsOf({ old, next, minor }: SetChange): number[][] {
   if (isSame(old.spec.template, next.spec.template)) return [];
   const isRefused = refusals(old.spec, next.spec, minor).size > 0 || selectorMismatch(next.spec) !== undefined;

@@ -7,8 +7,9 @@ import type { Json } from '../../rules/rule';
 import { releaseOf } from '../../software/upgrades';
 
 /**
- * Whether a majority of the members decides: an annotation declares it, the settings show it, or the software is known for it. ConfigMaps are
- * not read here, so such software counts unless the pod template shows that others vote, as for Kafka brokers with controllers elsewhere.
+ * Whether the pods form a quorum, according to an annotation, their settings or their software. ConfigMaps are not read
+ * here, so quorum software counts unless the pod template shows that only other pods vote, as for Kafka brokers with
+ * separate controllers.
  */
 export function isQuorum(set: Json): boolean {
   if (map(set.metadata?.annotations)[MEMBERS_ANNOTATION] === QUORUM) return true;
@@ -27,7 +28,7 @@ function votes(container: Json, set: Json): boolean {
   if (voters === undefined || (usuallyVotes && voters.some === undefined)) return usuallyVotes;
 
   const view = viewOf(set);
-  // A StatefulSet with its defaults has no name, so its own pods are recognised among the voters by its Service.
+  // `filledIn` removes the StatefulSet's name, so its own pods are recognized in the voter list by its Service.
   const isOwnPod = (address: string): boolean => address.split(/[.:]/).includes(view.serviceName ?? '');
   const onlyOthersVote =
     voters.some !== undefined && meets(view, voters.some) && !valuesOf(view, voters.some.list).some(isOwnPod);

@@ -13,7 +13,7 @@ export function setRemoved(name: string, old: Json): Classification {
   );
 }
 
-/** The effect of another name or namespace: to the API server, one StatefulSet is removed and another one is added. */
+/** The effect of changing the name or namespace: to the API server, one StatefulSet is removed and another is added. */
 export function setRenamed(
   name: string,
   old: Json,

@@ -10,12 +10,12 @@ import { type Classification, hazard, inPlace } from '../engine/change';
 import type { Difference } from '../engine/differences';
 import { ordinalsOnlyIn } from '../engine/restarts';
 
-/** The effect of another `spec.replicas`. */
+/** The effect of changing `spec.replicas`. */
 export function judgeReplicas(change: SetChange, { from, to }: Difference): Classification {
   return to > from ? judgeScaleUp(change, from) : judgeScaleDown(change, from, to);
 }
 
-/** The effect of another `spec.ordinals.start`. */
+/** The effect of changing `spec.ordinals.start`. */
 export function judgeOrdinals(change: SetChange): Classification {
   const { name, old, next } = change;
   const [added, removed] = [ordinalsOnlyIn(next.spec, old.spec), ordinalsOnlyIn(old.spec, next.spec)];
@@ -28,7 +28,7 @@ export function judgeOrdinals(change: SetChange): Classification {
 
 function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number): Classification {
   const added = `new pods: ${podNames(name, ordinalsOnlyIn(next.spec, old.spec))}`;
-  // From zero, the old members come back.
+  // Scaling up from zero brings the old members back, so they do not have to join.
   const obstacle = from > 0 && newMembers && whyNotJoining(newMembers);
   return obstacle ? hazard('diff-replicas-up', `${added}; ${obstacle}`) : inPlace('diff-replicas-up', added);
 }

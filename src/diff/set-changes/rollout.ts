@@ -31,7 +31,7 @@ export function judgeTemplate(change: SetChange): Classification {
   return rollingRestart('diff-template', `${order}; ${caveat}`);
 }
 
-/** The manifests do not show whether a partition or OnDelete still holds pods on an earlier template. */
+/** The effect of changing `updateStrategy`. The manifests do not show whether any pods still run an older template. */
 export function judgeUpdateStrategy(change: SetChange, { path }: Difference): Classification {
   const { name, minor } = change;
   if (path.length === 4 && path[3] === 'maxUnavailable' && minor < UNAVAILABLE_COUNTS) {
@@ -54,7 +54,7 @@ export function judgeUpdateStrategy(change: SetChange, { path }: Difference): Cl
   );
 }
 
-/** The ordinals that the old update strategy held and the new one does not, if no new template restarts them anyway. */
+/** The ordinals that only the old update strategy held back. Empty if a new template restarts the pods anyway. */
 export function releasedPods({ old, next, minor }: SetChange): number[] {
   if (isSame(old.spec.updateStrategy, next.spec.updateStrategy) || !isSame(old.spec.template, next.spec.template)) {
     return [];

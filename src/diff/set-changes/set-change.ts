@@ -3,13 +3,13 @@ import type { ServerWithMembers } from '../data/members';
 
 /** What is known about the server of a StatefulSet whose number of replicas changes. */
 export interface Scaling {
-  /** Whether its pods have no volume that outlives them. */
+  /** Whether the pods have no volume that outlives them. */
   readonly isStateless?: boolean;
-  /** Whether its settings show that its pods do not vote, whatever its software is known for. */
+  /** Whether the settings show that the pods do not vote, even if their software usually forms a quorum. */
   readonly isOutsideQuorum?: boolean;
-  /** Its server before the change, if that keeps a list of its members. */
+  /** The server before the change, if it keeps a list of its members. */
   readonly members?: ServerWithMembers;
-  /** The same after the change. */
+  /** The server after the change, if it keeps a list of its members. */
   readonly newMembers?: ServerWithMembers;
 }
 
