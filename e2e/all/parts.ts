@@ -165,6 +165,12 @@ export const PARTS: readonly Part[] = [
     commands: [script('e2e/appendfsync/run.ts')],
   },
   {
+    name: 'recovery',
+    about: 'a Postgres with a bucket keeps its data through ordinary mistakes in restores and rollbacks',
+    commands: [script('e2e/recovery/run.ts')],
+    needs: ['root'],
+  },
+  {
     name: 'postgres-copies',
     about: 'a copy, addDatabase(), a backup and a restore of Postgres keep the data, the settings and the rights',
     commands: [script('e2e/postgres-copies/run.ts')],

@@ -62,6 +62,10 @@ export abstract class Server {
     this.process.signal('SIGINT');
     await this.process.ended;
     // A container ends with its first process, and what else runs there still has the lock of the volume.
+    this.kill();
+  }
+
+  public kill(): void {
     this.process.signal('SIGKILL');
   }
 
@@ -135,18 +139,28 @@ export class NewServer extends Server {
     add?.(db);
     this.objects = chart.toJson();
     for (const mount of ['scripts', 'databases']) {
-      const configMap = this.objects.find(
-        ({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === `db-${mount}`,
-      );
-      for (const [name, text] of Object.entries<string>(configMap?.data ?? {})) {
+      for (const [name, text] of Object.entries(this.configMap(mount))) {
         this.container.write(`/${mount}/${name}`, text.replaceAll('listen_addresses=*', 'listen_addresses=127.0.0.1'));
       }
     }
   }
 
-  public async start(): Promise<void> {
+  /** The data of the ConfigMap `db-<suffix>`. */
+  public configMap(suffix: string): Variables {
+    return (
+      this.objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === `db-${suffix}`)?.data ?? {}
+    );
+  }
+
+  /** Starts the server without waiting for it. */
+  public launch(): { process: RunningProcess; variables: Variables } {
     const { command, variables } = this.rendered('/scripts/start.sh');
     this.process = this.container.start(command, variables);
+    return { process: this.process, variables };
+  }
+
+  public async start(): Promise<void> {
+    const { variables } = this.launch();
     await this.until('the new server', ['/scripts/ready.sh'], variables);
   }
 
@@ -184,6 +198,17 @@ export class NewServer extends Server {
     return this.container.file(DUMP);
   }
 
+  /** The container whose command begins with these words. */
+  public rendered(...words: string[]): { command: string[]; variables: Variables } {
+    const pods = this.objects.map(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.spec ?? {});
+    const containers = pods.flatMap((pod) => [...(pod.initContainers ?? []), ...(pod.containers ?? [])]);
+    const container = containers.find(({ command }) => words.every((word, i) => command?.[i] === word));
+    ok(container, `no container runs ${words.join(' ')}`);
+    const values = container.env.map(({ name, value }: any) => [name, value ?? PASSWORD]);
+    const variables = { ...Object.fromEntries(values), POD_NAME: 'db-0', POD_ORDINAL: '0', PRIMARY_HOST: '127.0.0.1' };
+    return { command: [...container.command, ...(container.args ?? [])], variables };
+  }
+
   private receive(dump: string): void {
     const file = this.container.file(this.dumpPlace());
     copyFileSync(dump, file);
@@ -192,17 +217,6 @@ export class NewServer extends Server {
 
   private dumpPlace(): string {
     return `${dirname(this.rendered('/scripts/start.sh').variables.PGDATA)}/restore.sql.gz`;
-  }
-
-  /** The container that runs this script. */
-  private rendered(script: string): { command: string[]; variables: Variables } {
-    const pods = this.objects.map(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.spec ?? {});
-    const containers = pods.flatMap((pod) => [...(pod.initContainers ?? []), ...(pod.containers ?? [])]);
-    const container = containers.find(({ command }) => command?.[0] === script);
-    ok(container, `no container runs ${script}`);
-    const values = container.env.map(({ name, value }: any) => [name, value ?? PASSWORD]);
-    const variables = { ...Object.fromEntries(values), POD_NAME: 'db-0', POD_ORDINAL: '0', PRIMARY_HOST: '127.0.0.1' };
-    return { command: [...container.command, ...(container.args ?? [])], variables };
   }
 }
 

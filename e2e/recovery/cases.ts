@@ -1,0 +1,26 @@
+import { rejects } from 'assert';
+import { Site } from './site';
+import { waitFor } from '../process/wait';
+
+async function writeAndBackUp(site: Site, word: string): Promise<string> {
+  await site.write(word);
+  return site.backUp();
+}
+
+/** Each case begins with a running server that has no tables and no backups. */
+export const CASES: Record<string, (site: Site) => Promise<void>> = {
+  'a server keeps its data if the user kills a rollback and reverts the commit': async (site) => {
+    const file = await writeAndBackUp(site, 'first');
+    await site.write('second');
+    site.apply({ rollBackTo: { file } });
+    await site.stop();
+    const killed = rejects(site.start(), /SIGKILL/);
+    await waitFor('the load', 300, () => site.server.log.includes('Restoring the backup.'), 10);
+    site.server.kill();
+    await killed;
+
+    site.apply();
+    await site.restart();
+    await site.assertWords('first', 'second');
+  },
+};

@@ -1,0 +1,36 @@
+/**
+ * A server with a bucket keeps its data through ordinary mistakes. The shipped scripts run as plain processes on loopback, with Postgres and rclone.
+ *
+ * Arguments choose tests by a part of their names.
+ */
+import { CASES } from './cases';
+import { Site } from './site';
+import { Store } from '../buckets/store';
+import { Run } from '../process/run';
+
+async function passes(name: string): Promise<boolean> {
+  const run = new Run();
+  const store = await Store.start({});
+  try {
+    const site = await Site.create(run, store);
+    await site.start();
+    await CASES[name](site);
+    console.log(`ok      ${name}`);
+    return true;
+  } catch (error) {
+    console.log(`FAILED  ${name}\n${(error as Error).message}`);
+    return false;
+  } finally {
+    await run.stop();
+    store.stop();
+  }
+}
+
+async function main(parts: readonly string[]): Promise<number> {
+  const names = Object.keys(CASES).filter((name) => parts.length === 0 || parts.some((part) => name.includes(part)));
+  const results: boolean[] = [];
+  for (const name of names) results.push(await passes(name));
+  return results.length > 0 && results.every(Boolean) ? 0 : 1;
+}
+
+void main(process.argv.slice(2)).then((code) => (process.exitCode = code));
