@@ -5,7 +5,7 @@ set -euo pipefail
 
 has_data || fail "This member has no data yet."
 # During a rollback, a temporary server answers at the same socket and must not make the pod ready.
-[ -z "${ROLLBACK:-}" ] || [ ! -d "$VOLUME/rollback" ] || fail "This member is being rolled back."
+[ -z "${ROLLBACK:-}" ] || [ ! -d "$VOLUME/cdk8s-rollback" ] || fail "This member is being rolled back."
 if is_primary; then
   check_role
   exit

@@ -5,7 +5,8 @@
 # The old data is not touched until the new folder exists. Whether it succeeds or fails, a rollback is marked as used before the server
 # accepts clients again, because a later attempt would discard the clients' writes.
 
-WORK=$VOLUME/rollback
+# Every start deletes this folder, so it has a name that users are unlikely to give to their own files. MySQL's ready.sh also looks for it.
+WORK=$VOLUME/cdk8s-rollback
 # This file exists while the data folders are being renamed. It contains the path of the new folder, the new name of the old folder, and the
 # values of ROLLBACK and ROLLBACK_FILE.
 SWAP=$WORK/swap
@@ -70,7 +71,7 @@ load_and_swap() {
     echo "$ROLLBACK_FILE cannot be loaded, for the reason above. The server restarts with its previous data." >&2
     exit 1
   }
-  swap_with rollback/data
+  swap_with "${WORK##*/}/data"
 }
 
 # roll_back_from_bucket LOADER...

@@ -1,5 +1,6 @@
 import { rejects } from 'assert';
-import { Site } from './site';
+import { Site, VOLUME } from './site';
+import { succeeded } from '../databases/postgres';
 import { waitFor } from '../process/wait';
 
 async function writeAndBackUp(site: Site, word: string): Promise<string> {
@@ -9,6 +10,16 @@ async function writeAndBackUp(site: Site, word: string): Promise<string> {
 
 /** Each case begins with a running server that has no tables and no backups. */
 export const CASES: Record<string, (site: Site) => Promise<void>> = {
+  'a restart keeps a dump that the user has saved in a folder named rollback': async (site) => {
+    const shell = async (line: string) => succeeded(await site.container.exec(['sh', '-ec', line]));
+    await site.write('first');
+    await shell(`mkdir ${VOLUME}/rollback; pg_dump -U postgres > ${VOLUME}/rollback/dump.sql`);
+    await site.server.sql('postgres', 'DROP TABLE words');
+    await site.restart();
+    await shell(`psql -U postgres -f ${VOLUME}/rollback/dump.sql`);
+    await site.assertWords('first');
+  },
+
   'a server keeps its data if the user kills a rollback and reverts the commit': async (site) => {
     const file = await writeAndBackUp(site, 'first');
     await site.write('second');
