@@ -202,6 +202,11 @@ function keepsDataWithoutRoom(id: string, subject: Subject): Scenario {
   });
 }
 
+async function whenChoiceIsUsed(fixture: BackupFixture): Promise<void> {
+  const hasNote = async () => (await fixture.files()).some((name) => name.endsWith('.used'));
+  await fixture.context.until('the note', 180, hasNote, 2000);
+}
+
 const choices = scenario(
   'recover-choices',
   POSTGRES,
@@ -220,12 +225,7 @@ const choices = scenario(
     await fixture.start({ restoreAttempt: 2 });
     await fixture.assertWords('first');
     await fixture.whenAlertSees(80);
-    await fixture.context.until(
-      'the note',
-      180,
-      async () => (await fixture.files()).some((name) => name.endsWith('.used')),
-      2000,
-    );
+    await whenChoiceIsUsed(fixture);
 
     // Both props are forgotten before the next rebuild.
     await fixture.loseNamespace();
@@ -241,6 +241,27 @@ const choices = scenario(
   },
 );
 
+const afterFailover = scenario(
+  'recover-after-failover',
+  REDIS,
+  'a backup that whenEmpty names while Redis has data is not restored later, even if the Sentinels have promoted the primary',
+  async (fixture) => {
+    await fixture.start({ ...V2, replicas: 3, backup: { ...NEWEST.backup, keep: 7 } });
+    await fixture.write('first');
+    const file = await fixture.backUp();
+    await fixture.write('second');
+    await fixture.backUp();
+    await fixture.loseFirstVolume();
+    match(await fixture.shell('redis-cli -s /run/redis/redis.sock role'), /^slave/);
+
+    await fixture.apply({ backup: { whenEmpty: WhenEmpty.restoreBackup({ file }) } });
+    await whenChoiceIsUsed(fixture);
+    await fixture.loseVolumes();
+    await fixture.start();
+    await fixture.assertWords('first', 'second');
+  },
+);
+
 /** Servers that get their data back from a bucket by themselves. */
 export const RECOVERY: readonly Scenario[] = [
   ...Object.entries(SUBJECTS).flatMap(([id, subject]) => [
@@ -250,4 +271,5 @@ export const RECOVERY: readonly Scenario[] = [
     keepsDataWithoutRoom(id, subject),
   ]),
   choices,
+  afterFailover,
 ];
