@@ -6,6 +6,10 @@
 # and a server that has started empty gets a new ID. CLUSTER tells Kubernetes clusters apart, which can have the same origin after a
 # restore.
 # A file NAME.verified says that the backup NAME has passed a trial restore.
+#
+# Besides backups, the folder has two kinds of empty files:
+#   NAME.loaded-TIME-CLUSTER  a user replaced the server's data with the backup NAME, so backups before TIME contain abandoned data
+#   HASH.used                 the prop with this hash has been applied, and must not be applied again
 
 # backups_in LISTING: prints a line "NAME SIZE ORIGIN CLUSTER" for each backup, the oldest first. Files with other names are ignored.
 backups_in() {
@@ -16,6 +20,26 @@ backups_in() {
 # has_file LISTING NAME
 has_file() {
   printf '%s\n' "$1" | cut -d ' ' -f 2- | grep -qxF -- "$2"
+}
+
+# loads_in LISTING: prints a line "TIME CLUSTER NAME" for each file that was loaded by its name, the oldest first.
+loads_in() {
+  printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort
+}
+
+# current_series LISTING: prints the lines of backups_in for the backups since the last load. The loaded backup comes first, and is listed
+# as if the cluster that loaded it had written it.
+current_series() {
+  read -r load_time load_cluster loaded <<END
+$(loads_in "$1" | tail -n 1)
+END
+  later=$(backups_in "$1" | awk -v since="$SERVER-$load_time" '$1 "" > since')
+  if [ -n "$loaded" ] && has_file "$1" "$loaded"; then
+    # A loaded file whose name contains no origin is given the origin of the backups that follow it.
+    origin=$(printf '%s\n' "$(backups_in "0 $loaded")" "$later" | awk 'NF { print $3; exit }')
+    echo "$loaded 0 ${origin:-unknown} $load_cluster"
+  fi
+  [ -z "$later" ] || echo "$later"
 }
 
 # verdicts LISTING NEW KEEP: prints a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only backups with the verdict

@@ -119,7 +119,8 @@ prune() {
   done
 }
 
-# download [NAME]: downloads the named backup, or else the newest backup, for restoreFrom and for choose-backup.sh.
+# download [NAME]: downloads the named backup, for restoreFrom and for choose-backup.sh. The default is the newest backup whose data no
+# rollback has replaced.
 download() {
   if [ $# -gt 0 ]; then
     read_listing
@@ -129,12 +130,20 @@ $listing"
     return
   fi
   read_backups
-  is_one_series "$backups" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
+  series=$(current_series "$listing")
+  [ -n "$series" ] || fail "The server was rolled back after its last backup, to data that is not in $FOLDER.
+Name a backup in RestoreSource.fromBucket(bucket, { file }). The newest is $(newest "$backups")."
+  is_one_series "$series" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
 started empty, and when two environments use the same prefix. Name one in RestoreSource.fromBucket(bucket, { file }). The newest of each are:
 $(newest_of_each "$backups")"
+  name=$(newest "$series")
   larger=$(much_larger "$backups")
-  [ -z "$larger" ] || echo "Warning: the newest backup has less than half the size of $larger. If data was lost in between, name that file in restoreFrom."
-  fetch "$(newest "$backups")"
+  if [ "$name" != "$(newest "$backups")" ]; then
+    echo "The server went back to $name after its last backup, so that file is restored."
+  elif [ -n "$larger" ]; then
+    echo "Warning: the newest backup has less than half the size of $larger. If data was lost in between, name that file in restoreFrom."
+  fi
+  fetch "$name"
 }
 
 list() {
@@ -142,7 +151,7 @@ list() {
   echo "$listing"
 }
 
-# add_notes NAME...: creates each of these empty files unless the bucket folder has it. bucket-series.sh describes the files.
+# add_notes NAME...: creates each of these empty files unless the bucket folder has it. bucket-files.sh describes the files.
 add_notes() {
   read_listing
   for name in "$@"; do

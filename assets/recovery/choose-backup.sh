@@ -122,7 +122,7 @@ time_of_source() {
     time_of "$SOURCE_FILE"
   elif [ -n "${SOURCE_SERVER:-}" ]; then
     source_listing=$(SERVER=$SOURCE_SERVER NAMESPACE=${SOURCE_NAMESPACE:-$NAMESPACE} bucket list) || return 0
-    time_of "$(newest "$(SERVER=$SOURCE_SERVER backups_in "$source_listing")")"
+    time_of "$(newest "$(SERVER=$SOURCE_SERVER current_series "$source_listing")")"
   fi
 }
 
@@ -174,7 +174,7 @@ To start without data, set whenEmpty: WhenEmpty.startEmpty() in backup."
     restore_chosen
   elif [ -n "${RESTORE_SOURCE:-}" ]; then
     wait_for_choice_of_source
-  elif [ -z "$backups" ] && [ -z "$(last_load "$listing")" ]; then
+  elif [ -z "$backups" ] && [ -z "$(loads_in "$listing")" ]; then
     answer empty "No member has data, and there is no backup in $FOLDER. The server starts empty."
   else
     follow_when_empty

@@ -18,7 +18,7 @@ HAS_DATA=$RECOVERY/has-data
 # Contains the code with which fetch-backup.sh exits once, so that an alert can report the event. alerts.ts uses the same numbers.
 EVENT=$RECOVERY/event
 RESTORED=80 ROLLBACK_FAILED=81
-# For each file in this folder, an empty file is created in the bucket, where it outlasts the volume. bucket-series.sh describes the names.
+# For each file in this folder, an empty file is created in the bucket, where it outlasts the volume. bucket-files.sh describes the names.
 NOTES=$VOLUME/bucket-notes
 
 # put FILE TEXT: the other container sees all of the text or none of it.

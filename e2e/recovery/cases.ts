@@ -1,5 +1,6 @@
 import { rejects } from 'assert';
 import { Site, VOLUME } from './site';
+import { RestoreSource } from '../../src';
 import { succeeded } from '../databases/postgres';
 import { waitFor } from '../process/wait';
 
@@ -10,6 +11,20 @@ async function writeAndBackUp(site: Site, word: string): Promise<string> {
 
 /** Each case begins with a running server that has no tables and no backups. */
 export const CASES: Record<string, (site: Site) => Promise<void>> = {
+  'restoreFrom does not bring back the data that a rollback has replaced': async (site) => {
+    const good = await writeAndBackUp(site, 'first');
+    await site.server.sql('postgres', "UPDATE words SET word = 'damaged'");
+    await site.backUp();
+    site.apply({ rollBackTo: { file: good } });
+    await site.restart();
+    await site.whenBucketHas(/\.loaded-/);
+
+    await site.loseNamespace();
+    site.apply({}, { restoreFrom: RestoreSource.fromBucket(site.bucket) });
+    await site.start();
+    await site.assertWords('first');
+  },
+
   'a restart keeps a dump that the user has saved in a folder named rollback': async (site) => {
     const shell = async (line: string) => succeeded(await site.container.exec(['sh', '-ec', line]));
     await site.write('first');
