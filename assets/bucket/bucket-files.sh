@@ -42,12 +42,23 @@ END
   [ -z "$later" ] || echo "$later"
 }
 
+# skipped_backups LISTING: for each time that a user went back to an older backup, prints the backup that was the newest until then. It may be
+# the only copy of the writes in between, for example if the volume was lost and that backup did not load.
+skipped_backups() {
+  loads_in "$1" | while read -r load_time _ loaded; do
+    [ -n "$(backups_in "0 $loaded")" ] || continue
+    backups_in "$1" | awk -v from="$loaded" -v to="$SERVER-$load_time" '$1 > from && $1 < to { print $1 }' | tail -n 1
+  done
+}
+
 # verdicts LISTING NEW KEEP: prints a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only backups with the verdict
 # "outdated" may be deleted.
 verdicts() {
   verified=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.verified$/\1/p')
-  { printf '%s\n' "$verified" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
+  skipped=$(skipped_backups "$1" | sed 's/$/ skipped/')
+  { printf '%s\n' "$verified" "$skipped" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
     NF == 1 { is_verified[$1] = 1 }
+    NF == 2 { is_skipped[$1] = 1 }
     NF == 4 {
       count++
       name[count] = $1; size[count] = $2 + 0; writer[count] = $3 "-" $4
@@ -58,6 +69,7 @@ verdicts() {
         if (writer[i] != own) { verdict[i] = "foreign"; continue }
         if (++seen <= keep + 0 || name[i] == new) verdict[i] = "recent"
         else if (name[i] in is_verified && !has_verified) verdict[i] = "verified"
+        else if (name[i] in is_skipped) verdict[i] = "skipped"
         else if (size[i] > 2 * largest) verdict[i] = "large"
         else verdict[i] = "outdated"
         if (name[i] in is_verified) has_verified = 1

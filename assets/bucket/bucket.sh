@@ -109,6 +109,7 @@ prune() {
     case $verdict in
       recent) echo "$name" ;;
       verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
+      skipped) echo "$name stays, since the server went back to an older backup. Delete it if you do not need its writes." ;;
       large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
       foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
       outdated)

@@ -1,16 +1,43 @@
-import { rejects } from 'assert';
+import { ok, rejects, strictEqual } from 'assert';
 import { Site, VOLUME } from './site';
-import { RestoreSource } from '../../src';
+import { RestoreSource, WhenEmpty } from '../../src';
 import { succeeded } from '../databases/postgres';
 import { waitFor } from '../process/wait';
+
+/** The dump of this constraint does not load, because one function calls the other without its schema. */
+const UNLOADABLE = `CREATE FUNCTION fold(text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT lower($1)';
+  CREATE FUNCTION is_word(text) RETURNS boolean IMMUTABLE LANGUAGE sql AS 'SELECT fold($1) = $1';
+  ALTER TABLE words ADD CHECK (is_word(word))`;
 
 async function writeAndBackUp(site: Site, word: string): Promise<string> {
   await site.write(word);
   return site.backUp();
 }
 
+async function failToLoad(site: Site): Promise<void> {
+  await rejects(site.start(), /The backup cannot be restored/);
+  await site.server.stop();
+  strictEqual(await site.startContainer(), 'waiting');
+}
+
 /** Each case begins with a running server that has no tables and no backups. */
 export const CASES: Record<string, (site: Site) => Promise<void>> = {
+  'a backup that did not load is not pruned after the user has restored an older one': async (site) => {
+    const older = await writeAndBackUp(site, 'first');
+    await site.server.sql('postgres', UNLOADABLE);
+    const onlyCopy = await writeAndBackUp(site, 'second');
+    await site.loseNamespace();
+    await failToLoad(site);
+
+    site.apply({ keep: 2, whenEmpty: WhenEmpty.restoreBackup({ file: older }) });
+    await site.restart();
+    await site.assertWords('first');
+    await site.whenBucketHas(/\.loaded-/);
+    await writeAndBackUp(site, 'third');
+    await writeAndBackUp(site, 'fourth');
+    ok(site.files.includes(onlyCopy), 'the only backup with the word "second" is deleted');
+  },
+
   'restoreFrom does not bring back the data that a rollback has replaced': async (site) => {
     const good = await writeAndBackUp(site, 'first');
     await site.server.sql('postgres', "UPDATE words SET word = 'damaged'");

@@ -68,6 +68,13 @@ describe('pruning a bucket', () => {
     expect(deleted(files, backup(4), 1)).toEqual([backup(1)]);
   });
 
+  test('the last backup before a return to an older one stays', () => {
+    const files = [1, 2, 3, 4, 5].map((day) => backup(day));
+    const afterLoadOf = (day: number) => [...files, `${backup(day)}.loaded-20260103T120000Z-0e000001`];
+    expect(deleted(afterLoadOf(1), backup(5), 1)).toEqual([backup(1), backup(2), backup(4)]);
+    expect(deleted(afterLoadOf(3), backup(5), 1)).toEqual(files.slice(0, 4));
+  });
+
   test('the new backup stays although a wrong clock has given it an old name', () => {
     expect(deleted([backup(1), backup(2), backup(3)], backup(1), 1)).toEqual([backup(2)]);
   });
