@@ -99,11 +99,21 @@ delete() {
   s3 deletefile ":s3:$FOLDER/$1" < /dev/null || fail "The new backup is in the bucket, but the old $1 cannot be deleted, for the reason above."
 }
 
+# Writes the files HASH.used again, so that a lifecycle rule that expires old files does not delete them before the newest backup. Without
+# its file, a forgotten restoreFrom would be loaded instead of that backup.
+renew_notes() {
+  for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.used)$/\1/p'); do
+    : > /notes/empty
+    put /notes/empty "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
+  done
+}
+
 # prune KEEP: deletes outdated backups, and prints the remaining backups.
 prune() {
   read_listing
   new=$(cat /notes/name)
   has_file "$listing" "$new" || fail "The bucket does not list $new, which was just uploaded. No backup was deleted."
+  renew_notes
   echo "The backups in $FOLDER:"
   verdicts "$listing" "$new" "$1" | while read -r verdict name; do
     case $verdict in

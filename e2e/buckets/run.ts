@@ -1,5 +1,5 @@
 // The shipped bucket.sh with the real rclone and BusyBox's shell, against a store on loopback that has the habits of other providers.
-import { deepStrictEqual, match, ok, strictEqual } from 'assert';
+import { deepStrictEqual, doesNotMatch, match, notStrictEqual, ok, strictEqual } from 'assert';
 import { randomBytes } from 'crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
@@ -89,6 +89,18 @@ async function providerOf(pod: Pod, endpoint: string, provider = 'Other'): Promi
 const CASES: ReadonlyArray<readonly [description: string, StoreOptions, (pod: Pod) => Promise<void>]> = [
   ['a bucket with SSE-KMS gets a backup, and a damaged download is refused', { kms: true }, comesBackChecked],
   ['the same holds for a backup that is sent in parts', { kms: true }, (pod) => comesBackChecked(pod, IN_PARTS)],
+  [
+    'a bucket with SSE-KMS gets a note, and each backup writes that note again',
+    { kms: true },
+    async (pod) => {
+      const note = 's0123456789abcde.used';
+      await pod.succeed(['add_notes', note]);
+      const { etag } = pod.store.objects.get(`prod/db/${note}`)!;
+      await pod.succeed(UPLOAD);
+      doesNotMatch(await pod.succeed(['prune', '1']), /Warning/);
+      notStrictEqual(pod.store.objects.get(`prod/db/${note}`)!.etag, etag);
+    },
+  ],
   ['a damaged upload fails', { kms: true, damagesUploads: true }, uploadFails],
   ['a damaged part fails the upload', { kms: true, damagesUploads: true }, (pod) => uploadFails(pod, IN_PARTS)],
   [

@@ -38,6 +38,29 @@ export const CASES: Record<string, (site: Site) => Promise<void>> = {
     ok(site.files.includes(onlyCopy), 'the only backup with the word "second" is deleted');
   },
 
+  'a forgotten restoreFrom stays used although a lifecycle rule expires old files': async (site) => {
+    await writeAndBackUp(site, 'first');
+    // The source is the backup of another server, to which the rule does not apply.
+    const [backup] = site.store.objects.values();
+    site.store.objects.set('prod/old/dump.sql.gz', { ...backup });
+    await site.loseNamespace();
+    const restoreFrom = RestoreSource.fromBucket(site.bucket, { server: 'old', file: 'dump.sql.gz' });
+    site.apply({}, { restoreFrom, restoreAttempt: 2 });
+    await site.start();
+    await site.whenBucketHas(/\.used$/);
+
+    const oldFiles = [...site.store.objects].filter(([key]) => key.startsWith('prod/db/'));
+    await writeAndBackUp(site, 'second');
+    for (const [key, file] of oldFiles) {
+      if (site.store.objects.get(key) === file) site.store.objects.delete(key);
+    }
+    await site.loseNamespace();
+    await site.start();
+    site.apply();
+    await site.restart();
+    await site.assertWords('first', 'second');
+  },
+
   'restoreFrom does not bring back the data that a rollback has replaced': async (site) => {
     const good = await writeAndBackUp(site, 'first');
     await site.server.sql('postgres', "UPDATE words SET word = 'damaged'");
