@@ -85,7 +85,7 @@ wait_after_failed_load() {
   if [ -n "$verified" ]; then
     advice="The last other backup that has passed a trial restore is $(describe "$verified"). To restore it, set $(how_to_name "$verified") in backup."
   else
-    advice="No other backup has passed a trial restore. To restore another one, set $(how_to_name '<name>') in backup. The newest are:
+    advice="No other backup of this database has passed a trial restore. To restore another one, set $(how_to_name '<name>') in backup. The newest are:
 $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
   fi
   wait_because "$1 did not load, and is tried again later. The previous log of the server's container has the reason.

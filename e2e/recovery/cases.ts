@@ -85,6 +85,27 @@ export const CASES: Record<string, (site: Site) => Promise<void>> = {
     await site.assertWords('first');
   },
 
+  'after a failed load, the log does not recommend the backup of a server that had started empty': async (site) => {
+    const good = await writeAndBackUp(site, 'first');
+    await site.recordTrial();
+    await site.server.sql('postgres', UNLOADABLE);
+    const unloadable = await site.backUp();
+    await site.loseNamespace();
+    site.apply({ whenEmpty: WhenEmpty.startEmpty() });
+    await site.start();
+    await site.backUp();
+    await site.recordTrial();
+
+    await site.loseNamespace();
+    site.apply({ whenEmpty: WhenEmpty.restoreBackup({ file: unloadable }) });
+    await failToLoad(site);
+    const [, file] = /restoreBackup\(\{ file: '(\S+)'/.exec(site.server.log)!;
+    site.apply({ whenEmpty: WhenEmpty.restoreBackup({ file }) });
+    await site.restart();
+    await site.assertWords('first');
+    strictEqual(file, good);
+  },
+
   'a server keeps its data if the user kills a rollback and reverts the commit': async (site) => {
     const file = await writeAndBackUp(site, 'first');
     await site.write('second');
