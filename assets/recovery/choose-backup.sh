@@ -156,6 +156,9 @@ To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. To s
   if [ -n "$larger" ] && [ "$name" = "$(newest "$backups")" ]; then
     warning=" Warning: it has less than half the size of $larger. If data was lost in between, go back to that backup."
   fi
+  if [ "${CHOSEN_FILE:-$name}" != "$name" ]; then
+    warning="${warning:-} whenEmpty names $CHOSEN_FILE, but that choice has been used, or was made while the server had data."
+  fi
   restore "$name"
 }
 

@@ -1,4 +1,4 @@
-import { ok, rejects, strictEqual } from 'assert';
+import { match, ok, rejects, strictEqual } from 'assert';
 import { Site, VOLUME } from './site';
 import { RestoreSource, WhenEmpty } from '../../src';
 import { succeeded } from '../databases/postgres';
@@ -104,6 +104,17 @@ export const CASES: Record<string, (site: Site) => Promise<void>> = {
     await site.restart();
     await site.assertWords('first');
     strictEqual(file, good);
+  },
+
+  'the log says so if it restores another backup than the one that whenEmpty names': async (site) => {
+    const named = await writeAndBackUp(site, 'first');
+    await writeAndBackUp(site, 'second');
+    site.apply({ whenEmpty: WhenEmpty.restoreBackup({ file: named }) });
+    await site.whenBucketHas(/\.used$/);
+    await site.loseNamespace();
+    await site.start();
+    await site.assertWords('first', 'second');
+    match(site.server.log, new RegExp(`whenEmpty names ${named}, but that choice has been used`));
   },
 
   'a server keeps its data if the user kills a rollback and reverts the commit': async (site) => {
