@@ -52,7 +52,9 @@ export class Store {
   private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname, searchParams: query } = new URL(request.url!, this.endpoint);
     const key = decodeURIComponent(pathname).split('/').slice(2).join('/');
-    const body = await buffer(request);
+    // When one part of an upload is refused, rclone aborts the requests of the other parts.
+    const body = await buffer(request).catch(() => undefined);
+    if (!body) return;
     if (request.method === 'PUT') {
       this.put(key, Number(query.get('partNumber')), body, request, response);
     } else if (request.method === 'POST' && query.has('uploads')) {
