@@ -1,5 +1,5 @@
 import { match, ok, rejects, strictEqual } from 'assert';
-import { Site, VOLUME } from './site';
+import { RecoveryFixture, VOLUME } from './fixture';
 import { RestoreSource, WhenEmpty } from '../../src';
 import { succeeded } from '../databases/postgres';
 import { waitFor } from '../process/wait';
@@ -9,126 +9,126 @@ const UNLOADABLE = `CREATE FUNCTION fold(text) RETURNS text IMMUTABLE LANGUAGE s
   CREATE FUNCTION is_word(text) RETURNS boolean IMMUTABLE LANGUAGE sql AS 'SELECT fold($1) = $1';
   ALTER TABLE words ADD CHECK (is_word(word))`;
 
-async function writeAndBackUp(site: Site, word: string): Promise<string> {
-  await site.write(word);
-  return site.backUp();
+async function writeAndBackUp(fixture: RecoveryFixture, word: string): Promise<string> {
+  await fixture.write(word);
+  return fixture.backUp();
 }
 
-async function failToLoad(site: Site): Promise<void> {
-  await rejects(site.start(), /The backup cannot be restored/);
-  await site.server.stop();
-  strictEqual(await site.startContainer(), 'waiting');
+async function failToLoad(fixture: RecoveryFixture): Promise<void> {
+  await rejects(fixture.start(), /The backup cannot be restored/);
+  await fixture.server.stop();
+  strictEqual(await fixture.startContainer(), 'waiting');
 }
 
 /** Each case begins with a running server that has no tables and no backups. */
-export const CASES: Record<string, (site: Site) => Promise<void>> = {
-  'a backup that did not load is not pruned after the user has restored an older one': async (site) => {
-    const older = await writeAndBackUp(site, 'first');
-    await site.server.sql('postgres', UNLOADABLE);
-    const onlyCopy = await writeAndBackUp(site, 'second');
-    await site.loseNamespace();
-    await failToLoad(site);
+export const CASES: Record<string, (fixture: RecoveryFixture) => Promise<void>> = {
+  'a backup that did not load is not pruned after the user has restored an older one': async (fixture) => {
+    const older = await writeAndBackUp(fixture, 'first');
+    await fixture.server.sql('postgres', UNLOADABLE);
+    const onlyCopy = await writeAndBackUp(fixture, 'second');
+    await fixture.loseNamespace();
+    await failToLoad(fixture);
 
-    site.apply({ keep: 2, whenEmpty: WhenEmpty.restoreBackup({ file: older }) });
-    await site.restart();
-    await site.assertWords('first');
-    await site.whenBucketHas(/\.loaded-/);
-    await writeAndBackUp(site, 'third');
-    await writeAndBackUp(site, 'fourth');
-    ok(site.files.includes(onlyCopy), 'the only backup with the word "second" is deleted');
+    fixture.apply({ keep: 2, whenEmpty: WhenEmpty.restoreBackup({ file: older }) });
+    await fixture.restart();
+    await fixture.assertWords('first');
+    await fixture.whenBucketHas(/\.loaded-/);
+    await writeAndBackUp(fixture, 'third');
+    await writeAndBackUp(fixture, 'fourth');
+    ok(fixture.files.includes(onlyCopy), 'the only backup with the word "second" is deleted');
   },
 
-  'a forgotten restoreFrom stays used although a lifecycle rule expires old files': async (site) => {
-    await writeAndBackUp(site, 'first');
+  'a forgotten restoreFrom stays used although a lifecycle rule expires old files': async (fixture) => {
+    await writeAndBackUp(fixture, 'first');
     // The source is the backup of another server, to which the rule does not apply.
-    const [backup] = site.store.objects.values();
-    site.store.objects.set('prod/old/dump.sql.gz', { ...backup });
-    await site.loseNamespace();
-    const restoreFrom = RestoreSource.fromBucket(site.bucket, { server: 'old', file: 'dump.sql.gz' });
-    site.apply({}, { restoreFrom, restoreAttempt: 2 });
-    await site.start();
-    await site.whenBucketHas(/\.used$/);
+    const [backup] = fixture.store.objects.values();
+    fixture.store.objects.set('prod/old/dump.sql.gz', { ...backup });
+    await fixture.loseNamespace();
+    const restoreFrom = RestoreSource.fromBucket(fixture.bucket, { server: 'old', file: 'dump.sql.gz' });
+    fixture.apply({}, { restoreFrom, restoreAttempt: 2 });
+    await fixture.start();
+    await fixture.whenBucketHas(/\.used$/);
 
-    const oldFiles = [...site.store.objects].filter(([key]) => key.startsWith('prod/db/'));
-    await writeAndBackUp(site, 'second');
+    const oldFiles = [...fixture.store.objects].filter(([key]) => key.startsWith('prod/db/'));
+    await writeAndBackUp(fixture, 'second');
     for (const [key, file] of oldFiles) {
-      if (site.store.objects.get(key) === file) site.store.objects.delete(key);
+      if (fixture.store.objects.get(key) === file) fixture.store.objects.delete(key);
     }
-    await site.loseNamespace();
-    await site.start();
-    site.apply();
-    await site.restart();
-    await site.assertWords('first', 'second');
+    await fixture.loseNamespace();
+    await fixture.start();
+    fixture.apply();
+    await fixture.restart();
+    await fixture.assertWords('first', 'second');
   },
 
-  'restoreFrom does not bring back the data that a rollback has replaced': async (site) => {
-    const good = await writeAndBackUp(site, 'first');
-    await site.server.sql('postgres', "UPDATE words SET word = 'damaged'");
-    await site.backUp();
-    site.apply({ rollBackTo: { file: good } });
-    await site.restart();
-    await site.whenBucketHas(/\.loaded-/);
+  'restoreFrom does not bring back the data that a rollback has replaced': async (fixture) => {
+    const good = await writeAndBackUp(fixture, 'first');
+    await fixture.server.sql('postgres', "UPDATE words SET word = 'damaged'");
+    await fixture.backUp();
+    fixture.apply({ rollBackTo: { file: good } });
+    await fixture.restart();
+    await fixture.whenBucketHas(/\.loaded-/);
 
-    await site.loseNamespace();
-    site.apply({}, { restoreFrom: RestoreSource.fromBucket(site.bucket) });
-    await site.start();
-    await site.assertWords('first');
+    await fixture.loseNamespace();
+    fixture.apply({}, { restoreFrom: RestoreSource.fromBucket(fixture.bucket) });
+    await fixture.start();
+    await fixture.assertWords('first');
   },
 
-  'a restart keeps a dump that the user has saved in a folder named rollback': async (site) => {
-    const shell = async (line: string) => succeeded(await site.container.exec(['sh', '-ec', line]));
-    await site.write('first');
+  'a restart keeps a dump that the user has saved in a folder named rollback': async (fixture) => {
+    const shell = async (line: string) => succeeded(await fixture.container.exec(['sh', '-ec', line]));
+    await fixture.write('first');
     await shell(`mkdir ${VOLUME}/rollback; pg_dump -U postgres > ${VOLUME}/rollback/dump.sql`);
-    await site.server.sql('postgres', 'DROP TABLE words');
-    await site.restart();
+    await fixture.server.sql('postgres', 'DROP TABLE words');
+    await fixture.restart();
     await shell(`psql -U postgres -f ${VOLUME}/rollback/dump.sql`);
-    await site.assertWords('first');
+    await fixture.assertWords('first');
   },
 
-  'after a failed load, the log does not recommend the backup of a server that had started empty': async (site) => {
-    const good = await writeAndBackUp(site, 'first');
-    await site.recordTrial();
-    await site.server.sql('postgres', UNLOADABLE);
-    const unloadable = await site.backUp();
-    await site.loseNamespace();
-    site.apply({ whenEmpty: WhenEmpty.startEmpty() });
-    await site.start();
-    await site.backUp();
-    await site.recordTrial();
+  'after a failed load, the log does not recommend the backup of a server that had started empty': async (fixture) => {
+    const good = await writeAndBackUp(fixture, 'first');
+    await fixture.recordTrial();
+    await fixture.server.sql('postgres', UNLOADABLE);
+    const unloadable = await fixture.backUp();
+    await fixture.loseNamespace();
+    fixture.apply({ whenEmpty: WhenEmpty.startEmpty() });
+    await fixture.start();
+    await fixture.backUp();
+    await fixture.recordTrial();
 
-    await site.loseNamespace();
-    site.apply({ whenEmpty: WhenEmpty.restoreBackup({ file: unloadable }) });
-    await failToLoad(site);
-    const [, file] = /restoreBackup\(\{ file: '(\S+)'/.exec(site.server.log)!;
-    site.apply({ whenEmpty: WhenEmpty.restoreBackup({ file }) });
-    await site.restart();
-    await site.assertWords('first');
+    await fixture.loseNamespace();
+    fixture.apply({ whenEmpty: WhenEmpty.restoreBackup({ file: unloadable }) });
+    await failToLoad(fixture);
+    const [, file] = /restoreBackup\(\{ file: '(\S+)'/.exec(fixture.server.log)!;
+    fixture.apply({ whenEmpty: WhenEmpty.restoreBackup({ file }) });
+    await fixture.restart();
+    await fixture.assertWords('first');
     strictEqual(file, good);
   },
 
-  'the log says so if it restores another backup than the one that whenEmpty names': async (site) => {
-    const named = await writeAndBackUp(site, 'first');
-    await writeAndBackUp(site, 'second');
-    site.apply({ whenEmpty: WhenEmpty.restoreBackup({ file: named }) });
-    await site.whenBucketHas(/\.used$/);
-    await site.loseNamespace();
-    await site.start();
-    await site.assertWords('first', 'second');
-    match(site.server.log, new RegExp(`whenEmpty names ${named}, but that choice has been used`));
+  'the log says so if it restores another backup than the one that whenEmpty names': async (fixture) => {
+    const named = await writeAndBackUp(fixture, 'first');
+    await writeAndBackUp(fixture, 'second');
+    fixture.apply({ whenEmpty: WhenEmpty.restoreBackup({ file: named }) });
+    await fixture.whenBucketHas(/\.used$/);
+    await fixture.loseNamespace();
+    await fixture.start();
+    await fixture.assertWords('first', 'second');
+    match(fixture.server.log, new RegExp(`whenEmpty names ${named}, but that choice has been used`));
   },
 
-  'a server keeps its data if the user kills a rollback and reverts the commit': async (site) => {
-    const file = await writeAndBackUp(site, 'first');
-    await site.write('second');
-    site.apply({ rollBackTo: { file } });
-    await site.stop();
-    const killed = rejects(site.start(), /SIGKILL/);
-    await waitFor('the load', 300, () => site.server.log.includes('Restoring the backup.'), 10);
-    site.server.kill();
+  'a server keeps its data if the user kills a rollback and reverts the commit': async (fixture) => {
+    const file = await writeAndBackUp(fixture, 'first');
+    await fixture.write('second');
+    fixture.apply({ rollBackTo: { file } });
+    await fixture.stop();
+    const killed = rejects(fixture.start(), /SIGKILL/);
+    await waitFor('the load', 300, () => fixture.server.log.includes('Restoring the backup.'), 10);
+    fixture.server.kill();
     await killed;
 
-    site.apply();
-    await site.restart();
-    await site.assertWords('first', 'second');
+    fixture.apply();
+    await fixture.restart();
+    await fixture.assertWords('first', 'second');
   },
 };

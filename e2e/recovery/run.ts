@@ -4,7 +4,7 @@
  * Arguments choose tests by a part of their names.
  */
 import { CASES } from './cases';
-import { Site } from './site';
+import { RecoveryFixture } from './fixture';
 import { Store } from '../buckets/store';
 import { Run } from '../process/run';
 
@@ -12,9 +12,9 @@ async function passes(name: string): Promise<boolean> {
   const run = new Run();
   const store = await Store.start({});
   try {
-    const site = await Site.create(run, store);
-    await site.start();
-    await CASES[name](site);
+    const fixture = await RecoveryFixture.create(run, store);
+    await fixture.start();
+    await CASES[name](fixture);
     console.log(`ok      ${name}`);
     return true;
   } catch (error) {

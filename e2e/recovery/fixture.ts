@@ -22,10 +22,10 @@ const FOLDER = 'prod/db/';
 const IN_HELPER = { PATH: '/tools', NAMESPACE: 'prod', HOME: '/tmp' };
 
 /** A Postgres with one member and a bucket. All its containers are processes in one file system. */
-export class Site {
-  public static async create(run: Run, store: Store): Promise<Site> {
+export class RecoveryFixture {
+  public static async create(run: Run, store: Store): Promise<RecoveryFixture> {
     const server = await NewServer.declare({ run, oldMajor: DEBIAN_MAJOR, newMajor: DEBIAN_MAJOR }, {});
-    return new Site(server, store, `127.0.0.1:${await freePort()}`);
+    return new RecoveryFixture(server, store, `127.0.0.1:${await freePort()}`);
   }
 
   public readonly bucket: Bucket;
