@@ -112,12 +112,12 @@ export class ManifestChecker {
     return this._judge([], objects).findings.map(publicFinding);
   }
 
-  /** What the rules say of files, together. @internal */
+  /** Checks several files together. @internal */
   public _checkFiles(texts: ReadonlyArray<readonly [file: string, text: string]>): Finding[] {
     return this._judge(texts).findings.map(publicFinding);
   }
 
-  /** What was seen and said of files and objects, together, and the files in which there was nothing. @internal */
+  /** Checks files and objects together. `empty` lists the files that contained nothing. @internal */
   public _judge(
     texts: ReadonlyArray<readonly [file: string, text: string]>,
     objects: any[] = [],

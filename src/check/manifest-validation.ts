@@ -40,7 +40,7 @@ export class ManifestValidation {
         `the properties of ManifestValidation cannot be used:\n${problems.map((problem) => `  ${problem}`).join('\n')}`,
       );
     }
-    // An empty `properties:` is null.
+    // An empty `properties:` in cdk8s.yaml is passed as null.
     this.checker = new ManifestChecker(props ?? undefined);
   }
 
@@ -51,7 +51,7 @@ export class ManifestValidation {
    */
   public async validate(context: any): Promise<void> {
     const all = this.checker._checkFiles(context.manifests.map((file: string) => [file, readText(file)]));
-    // What is about a property stands in no manifest, and the report of cdk8s-cli wants one.
+    // Findings about a property go to stderr, because cdk8s-cli's report needs a manifest file for each entry.
     for (const { severity, ruleId, message, fix } of all.filter(({ file }) => file === undefined)) {
       process.stderr.write(`${severity} ${ruleId}: ${message}; ${fix}\n`);
     }
@@ -65,7 +65,7 @@ export class ManifestValidation {
   }
 }
 
-/** Findings that say the same of several objects. */
+/** Groups the findings that have the same rule, severity, message and fix. */
 function grouped(findings: readonly Finding[]): Finding[][] {
   const groups = new Map<string, Finding[]>();
   for (const finding of findings) {
@@ -81,7 +81,7 @@ function violation(findings: readonly Finding[]) {
     ruleName: `${ruleId} (${severity})`,
     recommendation: message,
     fix: docsUrl === undefined ? fix : `${fix} (${docsUrl})`,
-    // cdk8s-cli looks the construct up by the name alone, which a Service and its set may share: so the kind is said as well.
+    // Include the kind, because cdk8s-cli finds a construct by name, which a Service and a StatefulSet may share.
     violatingResources: findings.map(({ kind, name, file, line, column, path }) => ({
       resourceName: name,
       manifestPath: file,

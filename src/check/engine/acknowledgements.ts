@@ -13,7 +13,7 @@ import type { FieldPath, Json, Severity } from '../../rules/rule';
 import { causing, type Message, withPrefix } from '../../text/message';
 import { nearest } from '../../text/nearest';
 
-/** What is wrong about the acknowledgements that an object carries. */
+/** A problem with an acknowledgement or another cdk8s-stateful.dev annotation of an object. */
 export interface AcknowledgementProblem {
   readonly severity: Severity;
   readonly path: FieldPath;
@@ -25,7 +25,7 @@ export const NO_REASON = 'an acknowledgement without a reason has no effect';
 export const NO_RULE = 'there is no rule with this id';
 
 const READ = [IGNORE_ANNOTATION, MEMBERS_ANNOTATION, BOOTSTRAP_ANNOTATION, REPLICAS_ANNOTATION];
-/** Read by the API server where a set is protected, and by `diff`. */
+/** Annotations that no rule reads, but the API server (for deletion protection) or `diff` does. */
 const READ_ELSEWHERE = [ALLOW_DELETION_ANNOTATION, CLASS_ANNOTATION, VERSION_ANNOTATION];
 const PREFIX = IGNORE_ANNOTATION.slice(0, IGNORE_ANNOTATION.indexOf('/') + 1);
 
@@ -57,7 +57,7 @@ function problemsOf(
           .flatMap((line) => lineProblems(line, known))
       : [];
   }
-  // Case-sensitive, like the enum values of Kubernetes.
+  // The value is case-sensitive, like the enum values of Kubernetes.
   if (key === MEMBERS_ANNOTATION && value !== QUORUM) {
     return [
       {
@@ -75,7 +75,7 @@ function problemsOf(
     : [{ severity: 'warning', message: `no rule reads the annotation ${key}`, fix: `write one of ${READ.join(', ')}` }];
 }
 
-/** Without a reason, for a rule that does not exist, or with another acknowledgement in its reason. */
+/** Reports an acknowledgement that names an unknown rule, has no reason, or has another one inside its reason. */
 function lineProblems(line: string, known: ReadonlySet<string>): Array<Omit<AcknowledgementProblem, 'path'>> {
   const [, id, reason] = /^([^:]*?)\s*(?::\s*(.*))?$/.exec(line)!;
   const problem = (message: Message, fix: string, severity: Severity = 'error') => [

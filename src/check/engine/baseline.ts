@@ -6,17 +6,17 @@ import { oneLine } from '../../text/printable';
 
 /** How a baseline identifies a finding: independent of line numbers and of the wording of the message. */
 export interface KnownFinding {
-  /** Relative to the folder of the baseline; `-` for stdin, empty for a finding without a file. */
+  /** The path relative to the baseline's folder; `-` for stdin, and empty for a finding without a file. */
   readonly file: string;
   readonly rule: string;
-  /** Kind, namespace and name. */
+  /** The object's kind, namespace and name, such as `StatefulSet prod/db`. */
   readonly object: string;
-  /** See `stableField`. */
+  /** The field path, with the names of list items instead of their indices. See `stableField`. */
   readonly field: string;
 }
 
 export interface BaselineComparison<T> {
-  /** Findings that the baseline has. */
+  /** The findings that are already in the baseline. */
   readonly old: ReadonlySet<T>;
   /** Entries of the baseline that were not found again. */
   readonly gone: Baseline;
@@ -51,9 +51,9 @@ export class Baseline {
   }
 
   /**
-   * Reads what `toString` wrote. Of a line that appears twice, as after a merge, the larger number counts.
+   * Parses the output of `toString`. If a finding appears twice, as after a merge, the larger count wins.
    *
-   * @throws ConfigError where it is something else
+   * @throws ConfigError if the text is not a valid baseline
    */
   static read(file: string, text: string): Baseline {
     const counts = new Map<string, number>();
@@ -107,8 +107,8 @@ export class Baseline {
   }
 
   /**
-   * Matches findings against the baseline. For each rule and object, as many count as old as the baseline has, those of the same field
-   * first. So a renamed container is not a new finding, but an additional one is.
+   * Matches findings against the baseline: first by exact field, then with any unused entry for the same file, rule and
+   * object. So renaming a container does not cause a new finding, but adding one can.
    */
   compare<T extends KnownFinding>(findings: readonly T[]): BaselineComparison<T> {
     const left = new Map(this.counts);
@@ -145,7 +145,7 @@ export class Baseline {
     return new Baseline(new Map(left.filter(([, count]) => count > 0)));
   }
 
-  /** One line of JSON a finding, in an order that depends on nothing else, so that branches can be merged line by line. */
+  /** Writes one line of JSON per finding, in sorted order, so that branches can be merged line by line. */
   toString(): string {
     const lines = [...this.counts]
       .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -163,7 +163,7 @@ function objectOf(line: string): Json {
   }
 }
 
-/** Sorting these keys as strings sorts by their parts. */
+/** Joins the parts with NUL, so that sorting the keys sorts by file, rule, object and field. */
 function keyOf({ file, rule, object, field }: KnownFinding): string {
   return `${file}\0${rule}\0${object}\0${field}`;
 }

@@ -2,16 +2,16 @@ import { INPUT_RULES } from './input-rules';
 import { RULES, docsUrl } from '../../rules/engine';
 import { ACKNOWLEDGEMENT, Rule, Severity, isForeign } from '../../rules/rule';
 
-/** A rule as it is shown to a reader. */
+/** The description of a rule that `rules` and `check --explain` print. */
 export interface RuleDescription {
   readonly id: string;
   readonly severity: Severity;
-  /** The invariant, one sentence. */
+  /** One sentence that is true if the rule passes. */
   readonly title: string;
   readonly source: string;
-  /** Whether an API server of the version refuses a violation at apply; such findings cannot be acknowledged. */
+  /** Whether the target version's API server rejects a violation. Such findings cannot be acknowledged. */
   readonly rejected: boolean;
-  /** A custom rule need not have one. */
+  /** The URL of the rule's documentation. A custom rule may have none. */
   readonly docsUrl?: string;
 }
 
@@ -45,7 +45,7 @@ function pageOf({ id, docsUrl: own }: Pick<Rule, 'id' | 'docsUrl'>): string | un
   return isForeign(id) ? own : docsUrl(id);
 }
 
-/** Describes a rule; an unknown id gets only its name. */
+/** Describes a rule. For an unknown id, the id itself is used as the title. */
 export function describe(
   id: string,
   others: readonly RuleSummary[] = [],

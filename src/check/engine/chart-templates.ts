@@ -2,10 +2,10 @@ import { CHECK_STDIN } from './input-rules';
 import type { Located } from './load';
 import { causing } from '../../text/message';
 
-/** The folder of a Helm chart, of a file below its `templates`. */
+/** Captures the folder of a Helm chart from the path of a file below its `templates` folder. */
 const CHART = /^(?:(.*?)[\\/])?templates[\\/]/;
 
-/** One problem for all templates of a Helm chart: it is rendered as a whole, and one command does it. */
+/** Merges the problems of all templates in a Helm chart into one, because a single command renders them all. */
 export function oncePerChart(problems: readonly Located[]): Located[] {
   const charts = new Map<string, Located[]>();
   const ofNone = problems.filter((located) => {

@@ -7,7 +7,7 @@ import type { Finding } from '../../rules/finding';
 export interface CheckResult {
   readonly findings: readonly Finding[];
   readonly summary: Summary;
-  /** Whether a text could not be read, so that its objects are not checked. */
+  /** Whether some input could not be read, so that its objects were not checked. */
   readonly unusable: boolean;
   /** The custom rules that ran in addition to ours. */
   readonly rules?: readonly ForeignRule[];
@@ -15,16 +15,16 @@ export interface CheckResult {
   readonly assumed?: string;
   /** The source line of a finding, without secrets; empty if it has no source. */
   readonly lineOf: (finding: Finding) => string;
-  /** The column of a finding in that line, which a hidden secret may have moved. */
+  /** The column of a finding in the result of `lineOf`. Redacting a secret may have shifted it. */
   readonly columnOf: (finding: Finding) => number;
-  /** Whether a secret is written within so many characters from the start of a finding's line. */
+  /** Whether there is a secret within the given number of characters from the start of a finding's line. */
   readonly isBeforeSecret: (finding: Finding, characters: number) => boolean;
-  /** The whole text of a file by the name that findings have; empty where there is none. */
+  /** The content of the file that a finding names; empty if there is no such file. */
   readonly textOf: (file: string) => string;
-  /** Files that were read, or could not be. */
+  /** All input files, including those that could not be read. */
   readonly files: readonly string[];
-  /** The names of a file's objects, as findings spell them. */
+  /** The kinds, namespaces and names of a file's objects, in the form that findings use. */
   readonly objectsOf: (file: string) => readonly Name[];
-  /** The field of a finding, as a baseline knows it. */
+  /** The field path of a finding, in the form that a baseline stores. */
   readonly fieldOf: (finding: Finding) => string;
 }

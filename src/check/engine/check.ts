@@ -24,11 +24,11 @@ import { type Judged, RULES, judge, withoutConsequences } from '../../rules/engi
 import type { Finding } from '../../rules/finding';
 import { ACKNOWLEDGEMENT, FieldPath, Json } from '../../rules/rule';
 
-/** Checks all added sources as one rendering: a file may refer to objects of another. */
+/** Checks all added sources together, because one file may refer to the objects of another. */
 export class Check {
   private readonly texts = new Texts();
   private readonly bare: Json[] = [];
-  /** Namespace and name of the set that a finding is about, or of its object. */
+  /** The `namespace/name` of the StatefulSet that each finding is about, or else of the finding's own object. */
   private readonly about = new Map<Finding, string>();
   private readonly fields = new Map<Finding, ManifestField>();
   /** Objects whose namespace is not stated in any source. */
@@ -36,7 +36,7 @@ export class Check {
 
   constructor(private readonly settings: Settings = DEFAULT_SETTINGS) {}
 
-  /** Whether there was anything in it: an object, or a problem. */
+  /** Adds a source. Returns whether it contained an object or had a problem. */
   add(source: Source): boolean {
     return this.texts.add(source);
   }
@@ -46,7 +46,7 @@ export class Check {
     const items = objects
       .flatMap((object) => itemsOf(object))
       .filter(({ object }) => typeof object.kind === 'string' && object.kind !== '');
-    // Copies: a namespace may be added to one, and the same object may come twice.
+    // Copy each object, because its namespace may be filled in later and the same object may be passed twice.
     for (const { object } of items) this.bare.push({ ...object });
   }
 
@@ -55,7 +55,7 @@ export class Check {
     this.texts.refuse(file, problem);
   }
 
-  /** @throws RuleError where a custom rule fails */
+  /** @throws RuleError if a custom rule fails */
   run(): CheckResult {
     const places = new PositionFinder();
     this.texts.settle(this.bare.length > 0);
@@ -108,7 +108,7 @@ export class Check {
     );
   }
 
-  /** Replaces a finding, and keeps what was recorded about it. */
+  /** Returns `other` as the replacement for a finding, and records the same field for it. */
   private changed(finding: Finding, other: Finding | undefined): Finding | undefined {
     const field = this.fields.get(finding);
     if (other !== undefined && field !== undefined) this.fields.set(other, field);
@@ -139,7 +139,7 @@ export class Check {
       acknowledgementProblems(object, known).map((problem) => ({ object, problem })),
     );
     const judged = judge(objects, own.rules.length === 0 ? RULES : [...RULES, ...own.rules], this.settings.target)
-      // One document after the other, so that each is read again at most once.
+      // Sort by document, so that finding the positions parses each document at most once more.
       .map((one, i) => ({ one, i }))
       .sort((a, b) => order.get(a.one.object)! - order.get(b.one.object)! || a.i - b.i);
     own.settle();
@@ -177,7 +177,7 @@ export class Check {
     ];
   }
 
-  /** One finding for each text that has values to be filled in. */
+  /** Creates one finding for each file that contains placeholders such as `${NAME}`. */
   private placeholders(
     found: readonly Judged[],
     place: (object: Json, path: FieldPath) => FilePosition | undefined,

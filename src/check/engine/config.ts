@@ -33,10 +33,10 @@ const NARROWING = ['kind', 'namespace', 'name', 'file'] as const;
 export class ConfigError extends Error {}
 
 /**
- * Reads a file of settings.
+ * Parses a settings file. A suppression that merely has no effect becomes a finding, not an exception.
  *
- * @param load reads the modules of `rules`; without it they are left alone
- * @throws ConfigError where a field is unknown or of the wrong type; what only fails to suppress is a finding of the settings
+ * @param load loads the modules that `rules` lists; if omitted, they are ignored
+ * @throws ConfigError if a field is unknown or has the wrong type
  */
 export function readConfig(file: string, text: string, load?: LoadModule): Settings {
   return new ConfigReader(file, text, load).read();
@@ -123,7 +123,7 @@ class ConfigReader {
       );
     }
     const { target } = DEFAULT_SETTINGS;
-    // First: the other settings name them.
+    // Load the custom rules first, because the other settings may refer to their ids.
     this.rules = this.ownRules(config.rules);
     return {
       rules: this.rules,
@@ -140,7 +140,7 @@ class ConfigReader {
     };
   }
 
-  /** A number with the digits that the file has: YAML reads 1.30 as 1.3. */
+  /** Returns a number as the string that is written in the file, because YAML parses 1.30 as 1.3. */
   private asWritten(path: FieldPath, value: Json): Json {
     if (typeof value !== 'number') return value;
     const digits = /^[\d.]+/.exec(this.text.slice(this.locator!.offset(path)))?.[0];
@@ -262,7 +262,7 @@ class ConfigReader {
     return { rule, reason, ...narrowing, at: this.at(path) };
   }
 
-  /** Naming a rule that does not exist does nothing: a finding, since the run itself can go on. */
+  /** Whether a rule exists. An unknown id is reported as a finding rather than thrown, because the run can continue. */
   private requireRule(id: string, path: FieldPath): boolean {
     const known = ruleIds(this.rules);
     if (known.has(id)) return true;

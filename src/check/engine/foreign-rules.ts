@@ -7,16 +7,16 @@ import { isForeign, Rule, SEVERITIES } from '../../rules/rule';
 export type ForeignRule = Omit<Rule, 'set' | 'all'> &
   Pick<ManifestRule, 'help' | 'set' | 'all'> & { readonly file: string };
 
-/** What a file exports, or why that is not known. */
+/** The exports of a rule file, or the reason why it could not be loaded. */
 export type RuleFileExports =
   { readonly exported: unknown; readonly problem?: undefined } | { readonly problem: string };
 
-/** Reads a module, by the name that the settings have for it. */
+/** Loads a module by its path as written in the settings. */
 export type LoadModule = (file: string) => RuleFileExports;
 
 export interface ForeignRules {
   readonly rules: readonly ForeignRule[];
-  /** What is wrong, each with the index of its file. */
+  /** The problems of the rule files, each with the index of its file in the list. */
   readonly problems: ReadonlyArray<{ readonly index: number; readonly message: string }>;
 }
 
@@ -63,7 +63,7 @@ export function foreignRules(files: readonly string[], load: LoadModule): Foreig
   return { rules, problems };
 }
 
-/** A module is a rule, a list of them, or has some among what it exports by name. */
+/** Finds the rules in a module, which may export one rule, a list of rules, or named exports of either. */
 function rulesAmong(exported: unknown): unknown[] {
   if (isLikeRule(exported)) return [exported];
   if (Array.isArray(exported)) return exported;
@@ -126,7 +126,7 @@ function ruleOf(rule: ManifestRule, file: string): ForeignRule {
   const description = { id, severity, title, help, source, docsUrl, rejected, file };
   return {
     ...description,
-    // Through the rule, which may be an object of a class.
+    // Call these as methods to preserve `this`, because the rule may be an instance of a class.
     ...(rule.set && { set: (...args) => rule.set!(...args) }),
     ...(rule.all && { all: (...args) => rule.all!(...args) }),
   };

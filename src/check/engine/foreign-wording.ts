@@ -1,16 +1,17 @@
-// A user's own rule reports two plain strings. Their punctuation is turned into the data that our rules state, for the layout of reports only.
+// A custom rule reports its message and fix as plain strings. This file derives from their punctuation the structure
+// that built-in rules provide. That structure only affects the layout of reports.
 import { uniqueBy } from '../../model/values/collections';
 import type { Correction } from '../../model/values/correction';
 import { type Message, causing, explained } from '../../text/message';
 
-/** Matches the alternative YAML lines in a fix, if what follows them asks for no further change. */
+/** Matches each `key: value` that a fix suggests, unless the text after it asks for a further change. */
 const LINES =
   /(?<=^|^write |^set | or )([\w./-]+): ("[^"]*"|\[[^\]]*\]|\{.*\}|[^\s,;]+)(?=$|,? or |( instead\b)| with | before | to | on the | \()/g;
 /** The position within a multi-line string, which rules put before the message. */
 const PLACE = /^line \d+, column \d+: /;
 const OPENING = '([{';
 const CLOSING = ')]}';
-/** Fewer words before a colon are a label, not a clause. */
+/** The minimum number of words in a clause. Fewer words before a colon are only a label. */
 const CLAUSE = 2;
 
 /** The line that a fix such as `write replicas: 3` asks for. */
@@ -21,7 +22,9 @@ export function correctionIn(fix: string): Correction | undefined {
   return { set, instead: lines[0].instead !== undefined };
 }
 
-/** A message in two: at its first semicolon, else at the colon behind its first clause. Nothing is cut within quotes or brackets. */
+/**
+ * Splits a message at its first semicolon, or else at the colon after its first clause, outside quotes and brackets.
+ */
 export function splitMessage(message: string): Message {
   const start = PLACE.exec(message)?.[0].length ?? 0;
   let depth = 0;
@@ -30,7 +33,7 @@ export function splitMessage(message: string): Message {
   for (let at = start; at < message.length; at++) {
     const letter = message[at];
     if (letter === '…') {
-      // A value that was too long ends here, without what would have closed it.
+      // An ellipsis ends a truncated value, whose closing quote or bracket is missing.
       depth = 0;
       isQuoted = false;
     } else if (letter === '"') {
@@ -52,7 +55,7 @@ function cut(message: string, at: number): Message {
   return join(message.slice(0, at), message.slice(at + 2));
 }
 
-/** Words that are no quoted value. */
+/** Counts the words outside double quotes. */
 function words(text: string): number {
   return text
     .replace(/"[^"]*"/g, '')

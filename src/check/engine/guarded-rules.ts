@@ -8,13 +8,13 @@ import { type Json, type Problem, type Report, type Rule, SEVERITIES } from '../
 import { oneLine } from '../../text/printable';
 import { counted, subject } from '../reports/report';
 
-/** Custom rules failed, so their findings are unknown. */
+/** Thrown if custom rules have failed, so that their findings are unknown. */
 export class RuleError extends Error {}
 
 interface Failure {
   readonly message: string;
   readonly fix: string;
-  /** How often it came up after the first time. */
+  /** The number of times that this failure recurred. */
   more: number;
 }
 
@@ -46,7 +46,7 @@ export class GuardedRules {
     }));
   }
 
-  /** @throws RuleError with all that went wrong */
+  /** @throws RuleError if any custom rule has failed; the message lists every failure */
   settle(): void {
     if (this.failures.size === 0) return;
     throw new RuleError(

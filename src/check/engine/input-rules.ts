@@ -7,7 +7,7 @@ export interface InputRule {
   readonly severity: Severity;
   readonly title: string;
   readonly source: string;
-  /** Whether it means that the objects of the source cannot be checked. */
+  /** Whether a violation means that the objects of the source cannot be checked. */
   readonly unusable: boolean;
 }
 
@@ -120,5 +120,5 @@ export function isUnusable({ ruleId }: Pick<Finding, 'ruleId'>): boolean {
   return inputRule(ruleId)?.unusable === true;
 }
 
-/** The command that fixes pipe rendered manifests into. `diff` puts its own in its place. */
+/** The command to pipe manifests into, as it appears in suggested fixes. `diff` replaces it with its own command. */
 export const CHECK_STDIN = 'cdk8s-stateful check -';

@@ -7,16 +7,16 @@ import { readDocument } from '../../model/yaml/read-document';
 import type { Json } from '../../rules/rule';
 import { causing } from '../../text/message';
 
-/** Rule of the notice. */
+/** The rule id of the notice that the input consists of Kustomize sources. */
 export const KUSTOMIZED = 'input-kustomization';
 const NAME = /^(?:kustomization\.ya?ml|Kustomization)$/;
 const OF_KUSTOMIZE = 'kustomize.config.k8s.io/';
 
 /** How kustomizations affect the other sources. */
 export interface Kustomized {
-  /** Patches: part of an object that another text holds. */
+  /** The patch files, which contain only a part of an object that another file defines. */
   readonly patches: ReadonlySet<Source>;
-  /** Labels that objects of a text get when it is built, in the order in which they do. */
+  /** The labels that Kustomize adds to the objects of each file, in the order in which it adds them. */
   readonly labels: ReadonlyMap<Source, readonly AddedLabels[]>;
   /** The advice to check the built output, placed at the kustomization to build; undefined without one. */
   readonly notice?: { readonly source: Source; readonly problem: InputProblem };
@@ -39,7 +39,7 @@ export function kustomized(sources: readonly Source[]): Kustomized {
   const applied = new Set(found.flatMap(resourcePathsOf));
   const patching = new Set(found.flatMap(patchFilesOf));
   const patches = new Set(sources.filter(({ file }) => patching.has(normal(file)) && !applied.has(normal(file))));
-  // What another one builds upon is a base.
+  // Prefer a top-level overlay: a kustomization that no other one uses as a base.
   const top = found.find(({ folder }) => !applied.has(folder)) ?? found[0];
   const folders = found.length > 1 ? `this directory and ${found.length - 1} more contain` : 'this directory contains';
   const without =
@@ -95,7 +95,7 @@ function kustomizationOf(source: Source): Kustomization | undefined {
   const at = source.file.replace(/[\\:]/g, '/').lastIndexOf('/') + 1;
   if (!NAME.test(source.file.slice(at))) return undefined;
   const value = valueOf(source.text);
-  // Flux has a kind of that name too; Kustomize itself needs neither field.
+  // Flux also has a Kustomization kind, so check apiVersion. Kustomize's own files may omit both fields.
   const { apiVersion = OF_KUSTOMIZE, kind = 'Kustomization' } = value;
   if (!(text(apiVersion) ?? '').startsWith(OF_KUSTOMIZE) || !['Kustomization', 'Component'].includes(kind)) {
     return undefined;
@@ -127,7 +127,7 @@ function paths(folder: string, named: readonly unknown[]): string[] {
   return named.flatMap((path) => text(path) ?? []).map(joined);
 }
 
-/** A path without `.`, and without `..` where a folder precedes it. */
+/** Normalizes a path by resolving its `.` and `..` segments, without accessing the file system. */
 export function normal(path: string): string {
   const parts: string[] = [];
   for (const part of path.replace(/\\/g, '/').split('/')) {

@@ -1,9 +1,9 @@
 import { type Json, list, map } from '../../model/values/json';
 
-/** Labels that a kustomization gives to what it builds. */
+/** Labels that a kustomization adds to the objects that it builds. */
 export interface AddedLabels {
   readonly pairs: Record<string, unknown>;
-  /** Whether selectors get them as well, and not only the templates of pods. */
+  /** Whether the labels are added to selectors as well as to pod templates. */
   readonly selectors: boolean;
 }
 
@@ -23,7 +23,7 @@ const affinity = (which: string) => [
   ['spec', 'template', 'spec', 'affinity', which, 'requiredDuringSchedulingIgnoredDuringExecution', ...TERM],
 ];
 
-/** Fields that are made where they are missing. */
+/** The selectors that Kustomize creates if they are missing, in order to add labels. */
 const MADE: ReadonlyArray<readonly [kinds: readonly string[], path: readonly string[]]> = [
   [
     ['Service', 'ReplicationController'],
@@ -38,7 +38,7 @@ const TEMPLATES: typeof MADE = [
   ],
   [['CronJob'], ['spec', 'jobTemplate', 'spec', 'template', 'metadata', 'labels']],
 ];
-/** Fields that get them only where they are written. */
+/** The selectors to which Kustomize adds labels only if they already exist. */
 const WRITTEN: typeof MADE = [
   [
     ['PodDisruptionBudget', 'Job'],
@@ -54,7 +54,7 @@ const WRITTEN: typeof MADE = [
   ].map((path) => [['Deployment', 'StatefulSet'], path] as const),
 ];
 
-/** What a kustomization adds to selectors and pods, in the order in which it does. */
+/** The labels that a kustomization adds to selectors and pod templates, in the order in which it adds them. */
 export function labelsOf({ commonLabels, labels }: Json): AddedLabels[] {
   const fields = list(labels)
     .map(map)

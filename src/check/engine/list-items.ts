@@ -8,14 +8,14 @@ export interface DocumentItem {
 }
 
 /**
- * The objects of a document: itself, or the items of a `List` or of any list kind; an item without kind and apiVersion
- * has those of the list.
+ * The objects in a document: the document itself, or its items if it is a `List` or another list kind. An item without
+ * kind and apiVersion inherits them from a typed list such as `PodList`.
  *
  * @see k8s.io/apimachinery v0.36.3 pkg/apis/meta/v1/unstructured/helpers.go (decodeToList)
  */
 export function itemsOf(value: Json, path: FieldPath = []): DocumentItem[] {
   if (value === null || typeof value !== 'object') return [];
-  // kubectl refuses such a document, but its objects are still checked.
+  // kubectl rejects a document that is a bare array, but its objects are still checked.
   if (Array.isArray(value)) {
     return path.length === 0 && isListOfObjects(value) ? value.flatMap((item, i) => itemsOf(item, [i])) : [];
   }

@@ -14,16 +14,16 @@ import { YamlDocument, readDocument } from '../../model/yaml/read-document';
 import type { FieldPath, Json } from '../../rules/rule';
 import { causing, explained } from '../../text/message';
 
-/** An object that was read, and where it is. */
+/** A parsed object and its location in the source. */
 export interface LoadedObject {
   readonly object: Json;
   readonly source: Source;
   readonly chunk: Chunk;
-  /** From the top of the document to the object: `items` and an index in a list. */
+  /** The path from the document's root to the object, such as `items` and an index for an item of a List. */
   readonly path: FieldPath;
 }
 
-/** A problem of a text, and the object that it is in when that is known. */
+/** A problem in a source, with the object that contains it if that is known. */
 export interface Located {
   readonly source: Source;
   readonly problem: InputProblem;
@@ -35,7 +35,7 @@ export interface LoadedSource {
   readonly problems: readonly Located[];
 }
 
-/** Every object of a text. What cannot be read is a problem and leaves the rest readable; a template is not read at all. */
+/** Parses all objects in a source. An invalid document is reported and skipped; a template is skipped entirely. */
 export function load(source: Source): LoadedSource {
   const objects: LoadedObject[] = [];
   const problems: Located[] = [];
@@ -111,7 +111,7 @@ function letters({ text }: Chunk, objects: readonly unknown[]): Iterable<InputPr
   return objects.length > 0 ? oddLetters(text) : [];
 }
 
-/** The items of a list that was cut; undefined where a piece cannot be read alone, as with an alias of another item. */
+/** Parses the items of a split List one by one. Undefined if that fails, as with a YAML alias to another item. */
 function readItems({ around, items }: CutList, source: Source): ReadItem[] | undefined {
   try {
     const list = Object.assign({}, ...around.map(({ text }) => readDocument(text).value ?? {}));
@@ -140,7 +140,7 @@ function objectsOf({ value }: YamlDocument, source: Source, chunk: Chunk): Loade
   return (
     itemsOf(value)
       .filter(isObject)
-      // Two aliases of one anchor are two objects.
+      // Two YAML aliases of one anchor parse to the same value, so copy it to get two distinct objects.
       .map(({ object, path }) => ({ object: !addNew(seen, object) ? { ...object } : object, path, source, chunk }))
   );
 }
@@ -177,7 +177,7 @@ function* documentProblems({ value, duplicates, unread }: YamlDocument, text: st
   }
 }
 
-/** Within a chunk that was cut out of a text. */
+/** Converts the offset of a problem within a chunk to an offset within the whole source. */
 function inText(problem: InputProblem, chunk: Chunk): InputProblem {
   return { ...problem, offset: chunk.start + (problem.offset ?? 0) };
 }

@@ -22,7 +22,7 @@ export function named(object: Json, isOpen = false): Name {
   };
 }
 
-/** A finding about an object, or about a text that holds none. */
+/** Creates a finding about an object, or about the source itself if `object` is undefined. */
 export function made(
   object: Json,
   path: FieldPath,

@@ -2,17 +2,17 @@ import { isMap } from '../../model/values/json';
 import type { FieldPath, Json } from '../../rules/rule';
 import { explained, type Message } from '../../text/message';
 
-/** Something that looks like a Kubernetes object but has no kind that it could be sent as. */
+/** A value that looks like a Kubernetes object but has no valid kind. */
 export interface KindProblem {
   readonly object: Json;
-  /** From the top of the document. */
+  /** The path from the root of the document. */
   readonly path: FieldPath;
   readonly message: Message;
   readonly fix: string;
 }
 
 const VERSION = /^(?:[a-z0-9-]+(?:\.[a-z0-9-]+)*\/)?v[0-9]+(?:(?:alpha|beta)[0-9]+)?$/;
-/** Parts of an object; a chart or the settings of a program have an apiVersion as well, but none of these. */
+/** Fields that indicate a Kubernetes object. Chart.yaml and config files have an apiVersion too, but none of these. */
 const PARTS = ['metadata', 'spec', 'data', 'stringData', 'items'];
 /** Fields that only a StatefulSet has. */
 const OF_SETS = ['serviceName', 'volumeClaimTemplates', 'podManagementPolicy'];
@@ -25,7 +25,7 @@ export function hasTypeKeys(text: string): boolean {
   return /\bapiVersion["']?\s*:/.test(plain) && /\bkind["']?\s*:/.test(plain);
 }
 
-/** Whether a document holds objects under `items`: by its kind, also where that is misspelled or lost. */
+/** Whether a document is a list with objects under `items`, even if its kind is misspelled or missing. */
 export function isList({ apiVersion, kind, items }: Json): boolean {
   if (!Array.isArray(items)) return false;
   return isMissing(kind) ? isVersion(apiVersion) : kind.endsWith('List') || /^lists?$/i.test(kind.trim());
@@ -40,8 +40,8 @@ export function isListOfObjects(value: Json): boolean {
 }
 
 /**
- * Finds documents and list items that kubectl refuses for their kind. Other YAML files have no kind either, so a value only counts
- * if it has further parts of an object.
+ * Finds documents and list items that kubectl rejects because of their kind. Other YAML files have no kind either, so a
+ * value is only reported if it has other fields of a Kubernetes object.
  *
  * @see k8s.io/apimachinery v0.36.3 pkg/apis/meta/v1/unstructured/helpers.go (Decode): "Object 'Kind' is missing"
  */
@@ -82,7 +82,7 @@ export function* kindProblems(value: Json, path: FieldPath = []): Generator<Kind
   }
   if (isMissing(kind) && (path.length > 0 || isObject(value))) yield missing(value, path);
   if (!listed) return;
-  // Items of a typed list have its kind.
+  // The items of a typed list, such as PodList, inherit their kind from the list.
   const typed = typeof kind === 'string' && kind.endsWith('List') && kind !== 'List';
   for (const [i, item] of items.entries()) {
     if (!typed || item?.apiVersion || item?.kind) yield* kindProblems(item, [...path, 'items', i]);
@@ -100,7 +100,7 @@ function isObject(value: Json): boolean {
   return isMap(metadata) && typeof metadata.name === 'string' && isMap(spec) && ('template' in spec || isSet(spec));
 }
 
-/** Keys such as `+apiVersion` and `Kind`, as a copy from a diff, a numbered listing or an editor that corrects text leaves them. */
+/** Detects keys such as `+apiVersion` or `Kind`, which come from pasting a diff or a listing, or from autocorrect. */
 function hasMarkedKeys(value: Json): boolean {
   const keys = new Set(Object.keys(value).map(lettersOf));
   return !('kind' in value) && ['apiversion', 'kind', 'metadata'].every((key) => keys.has(key));

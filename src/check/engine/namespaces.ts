@@ -5,11 +5,11 @@ import type { Json } from '../../rules/rule';
 const DEFAULT = 'default';
 
 /**
- * Fills in omitted namespaces so that all objects can be applied together, as `helm install --namespace` does. It uses the only
- * namespace that other objects name; of several, that of all sets and their Services, or `default`. Otherwise the namespace stays
- * unknown.
+ * Fills in omitted namespaces, as `helm install --namespace` does. If the other objects name only one namespace, it is
+ * used. Otherwise the namespace that all StatefulSets and their Services share is used, or `default` if some object
+ * names it. Failing that, nothing is filled in.
  *
- * @returns the objects that were given one
+ * @returns the objects whose namespace was filled in
  */
 export function joinOmitted(objects: readonly Json[]): ReadonlySet<Json> {
   const defaulted = new Set<Json>();
@@ -28,7 +28,7 @@ export function joinOmitted(objects: readonly Json[]): ReadonlySet<Json> {
   return defaulted;
 }
 
-/** The namespace of the sets and their Services, if they all name the same one. */
+/** The namespace of the StatefulSets and their Services, if they all name the same one. */
 function ofSets(objects: readonly Json[]): string | undefined {
   const sets = objects.filter(({ kind }) => kind === 'StatefulSet');
   const asked = new Set(sets.map(({ spec }) => text(spec?.serviceName)));

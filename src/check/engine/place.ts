@@ -3,12 +3,12 @@ import { Lines, Position, Source } from './source';
 import { Locator } from '../../model/yaml/locate';
 import type { FieldPath } from '../../rules/rule';
 
-/** Finds lines and columns. Best asked in the order of the texts: one document is kept at a time. */
+/** Finds lines and columns. It caches one parsed document, so lookups are fastest in document order. */
 export class PositionFinder {
   private readonly lines = new Map<Source, Lines>();
   private current?: { readonly chunk: LoadedObject['chunk']; readonly locator: Locator };
 
-  /** @param word what is meant of a field that is a text of several lines */
+  /** @param word the word to point at, if the field is a multi-line string */
   ofField({ source, chunk, path }: LoadedObject, field: FieldPath, word?: string): Position {
     if (this.current?.chunk !== chunk) this.current = { chunk, locator: new Locator(chunk.text) };
     return this.ofOffset(source, chunk.start + this.current.locator.offset([...path, ...field], word));

@@ -2,18 +2,18 @@ import type { InputProblem } from '../../model/yaml/input-problem';
 import { FieldPath, Json, isForeign } from '../../rules/rule';
 import { causing } from '../../text/message';
 
-/** Rule of the notice. */
+/** The rule id of the finding about unsubstituted placeholders. */
 export const PLACEHOLDER = 'input-placeholder';
 /** `${NAME}` and `${NAME:-x}`, as envsubst, Flux and OpenShift fill them in. */
 const WITHIN = /\$\{\{?\w+(?::?[-=+?][^}]*)?\}/;
-/** Markers around a whole value. What programs print for a missing value is not a placeholder. */
+/** Placeholders that are a whole value, such as `$NAME` or `<name>`. Output such as `<nil>` is not a placeholder. */
 const WHOLE =
   /^(?:\$\w+|\$\(\w+\)|__\w+__|@\w+@|%\w+%|<(?!(?:nil|null|none|no value|unknown|undefined)>)[a-z][\w .:/-]*>)$/i;
-/** Words that ask whoever reads them to put something else there. */
+/** Values that the user is meant to replace, such as `YOUR_PASSWORD`. */
 const ASKING = /^(?:YOUR|REPLACE|CHANGE|INSERT|ENTER)_[A-Z0-9_]+$/;
-/** Base64 has no `_`. */
+/** A name such as `DB_PASSWORD` in a Secret's `data` must be a placeholder, because base64 has no `_`. */
 const OF_BYTES = /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/;
-/** Fields whose texts a shell, the kubelet or an application reads. */
+/** Fields where `${NAME}` may be intended, because a shell, the kubelet or an application interprets the value. */
 const READ_LATER = new Set(['command', 'args', 'env', 'annotations']);
 
 /** Whether a finding is about a value that is substituted before the apply, and so is not known yet. */

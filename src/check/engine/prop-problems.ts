@@ -32,7 +32,7 @@ function isFiles(value: unknown): value is string[] {
   return Array.isArray(value) && value.every((file) => typeof file === 'string' && file !== '');
 }
 
-/** What is wrong about props that may have been written in YAML or JavaScript, where no compiler reads them. */
+/** Validates props at run time, because no compiler checks those that are written in YAML or JavaScript. */
 export function propProblems(props: unknown, load?: LoadModule): string[] {
   if (props === undefined || props === null) return [];
   if (typeof props !== 'object' || Array.isArray(props)) {
@@ -56,7 +56,7 @@ export function propProblems(props: unknown, load?: LoadModule): string[] {
   );
 }
 
-/** As JSON; what cannot be written so, as text. */
+/** Formats a value for a message: as JSON if possible, and otherwise as a description. */
 function written(value: unknown): string {
   try {
     return JSON.stringify(value) ?? 'nothing';
@@ -67,7 +67,7 @@ function written(value: unknown): string {
 
 function version(value: unknown): PropProblem {
   if (parseMinor(value) !== undefined) return undefined;
-  // cdk8s has read the file, so the digits that it has are not known.
+  // cdk8s has already parsed the YAML, so the original digits of a number cannot be recovered.
   const fix =
     typeof value === 'number' ? 'write it in quotes, because YAML reads 1.30 as 1.3' : "write a version such as '1.31'";
   return `is not a Kubernetes version of 1.27 or later; ${fix}`;

@@ -5,15 +5,15 @@ import { documents } from '../../model/yaml/documents';
 import type { Finding } from '../../rules/finding';
 import type { Json } from '../../rules/rule';
 
-/** A source line without its secrets, and where the column of a finding is in it now. */
+/** A source line with its secrets redacted, and the finding's column in the redacted line. */
 export interface Excerpt {
   readonly text: string;
   readonly column: number;
 }
 
-/** A message about a text quotes no more characters than these on either side of its place. */
+/** A message about the source text quotes at most this many characters on either side of its position. */
 const NEAR = 60;
-/** YAML reads a password that holds these as several tokens, and a message may quote one of them. */
+/** YAML splits a password that contains these characters into several tokens, and a message may quote one of them. */
 const INDICATORS = /[\s,[\]{}*&!"']+/;
 const SHORTEST_TOKEN = 3;
 
@@ -27,9 +27,9 @@ export class Redactor {
     this.texts = new Map(sources.map(({ file, text }) => [file, new SearchedText(text)]));
   }
 
-  /** @param field what the finding is about; undefined if it is about the text itself */
+  /** @param field the field that the finding is about; undefined if it is about the source text */
   finding<T extends Finding>(finding: T, field?: ManifestField): T {
-    // Subjects hold raw values, and no report needs them.
+    // Drop `subjects`, which holds unredacted values and which no report needs.
     return this.secrets.hideInFinding(
       { ...finding, subjects: undefined },
       field,
@@ -40,7 +40,7 @@ export class Redactor {
   excerpt(finding: Finding, field?: ManifestField): Excerpt {
     const { text, spans } = this.lineOf(finding);
     const offset = (finding.column ?? 1) - 1;
-    // Only the parsed object shows what a value with an anchor is used for.
+    // The source line of a YAML anchor does not show that its value is used as a secret, but the parsed field does.
     const own = field === undefined || spans.length > 0 ? [] : wholeWords(text, secretsAt(field));
     const all = merged([...spans, ...own, ...this.secrets.repeatedIn(text)]);
     const caret = all.find(({ start, end }) => start <= offset && offset < end)?.start ?? offset;
@@ -51,7 +51,7 @@ export class Redactor {
     return { text: hideSpans(text, all), column: before.length + 1 };
   }
 
-  /** Whether a secret is written in the line of a finding, or within so many characters from its start; blanks do not count. */
+  /** Whether there is a secret within the given number of non-blank characters from the start of a finding's line. */
   isBeforeSecret({ file, line = 1 }: Finding, characters: number): boolean {
     return this.texts.get(file)?.hasSecretFrom(line, characters) ?? false;
   }
@@ -95,7 +95,7 @@ class SearchedText {
   line(number: number): SearchedLine {
     const text = this.lines.line(number);
     const start = this.lines.startOf(number);
-    // A separator belongs to no document.
+    // A `---` line belongs to no document, so it is searched on its own.
     return {
       text,
       spans: text.startsWith('---') ? secretsOf(text) : this.secretsWithin({ start, end: start + text.length }),

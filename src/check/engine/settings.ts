@@ -4,20 +4,20 @@ import type { Finding } from '../../rules/finding';
 import type { Severity, Target } from '../../rules/rule';
 import { DEFAULT_TARGET } from '../../rules/runner/target';
 
-/** A finding that is known and accepted, by its rule and what narrows it down. */
+/** A setting that hides the findings of a rule, optionally only for certain objects or files. */
 export interface Suppression {
   readonly rule: string;
   readonly reason: string;
   readonly kind?: string;
   readonly namespace?: string;
   readonly name?: string;
-  /** Glob over the path of the file. */
+  /** A glob that the path of the finding's file must match. */
   readonly file?: string;
-  /** Where it is written, for findings about it. */
+  /** The position of this suppression in the settings, for findings about the suppression itself. */
   readonly at: SettingPlace;
 }
 
-/** Where a setting is written; without a file, an argument or a prop of that name. */
+/** The position of a setting. If there is no file, `path` names a command-line option or a prop. */
 export type SettingPlace = Pick<Finding, 'path' | 'file' | 'line' | 'column'>;
 
 /** The settings of a run. */
@@ -25,25 +25,25 @@ export interface Settings {
   readonly target: Target;
   /** Disabled rules, each with the setting that disables it. They still report what the API server rejects. */
   readonly disabled: ReadonlyMap<string, SettingPlace>;
-  /** Severities by rule, in place of its own. */
+  /** Severities that override the default ones, by rule id. */
   readonly severities: ReadonlyMap<string, Severity>;
   readonly suppressions: readonly Suppression[];
   /**
-   * Custom rules, run in addition to ours.
+   * Custom rules, which run in addition to the built-in ones.
    *
-   * @default - ours alone
+   * @default - only the built-in rules
    */
   readonly rules?: readonly ForeignRule[];
   /** The tool that applies the manifests, for `diff`. */
   readonly appliedBy?: AppliedBy;
-  /** Reasons by the id of a hazard of `diff`. */
+  /** The reason for each accepted hazard of `diff`, by hazard id. */
   readonly acceptedHazards?: ReadonlyMap<string, string>;
-  /** What is wrong about the settings themselves. */
+  /** Findings about the settings themselves. */
   readonly findings: readonly Finding[];
   /**
    * The paths of a file that suppression globs are matched against.
    *
-   * @default - the name that findings have
+   * @default - the file name as it appears in findings
    */
   readonly pathsOf?: (file: string) => readonly string[];
 }

@@ -1,17 +1,17 @@
-/** A text to check, with the name that findings use for it. */
+/** The content of an input file, with the name that findings use for it. */
 export interface Source {
-  /** Path of the file as given; `-` for what came through stdin. */
+  /** The path of the file as the user gave it; `-` for stdin. */
   readonly file: string;
   readonly text: string;
 }
 
-/** A place in a source: both count from 1. */
+/** A position in a source. Lines and columns start at 1. */
 export interface Position {
   readonly line: number;
   readonly column: number;
 }
 
-/** Lines of one text: where an offset lies, and what a line says. */
+/** Converts between offsets and line numbers in a string. */
 export class Lines {
   private starts?: number[];
 
@@ -29,12 +29,12 @@ export class Lines {
     return { line: low + 1, column: offset - starts[low] + 1 };
   }
 
-  /** The offset of a line; the end of the text when there is none of that number. */
+  /** The offset at which a line starts; the length of the text if there is no such line. */
   startOf(number: number): number {
     return (this.starts ??= lineStarts(this.text))[number - 1] ?? this.text.length;
   }
 
-  /** A line without its end; empty when there is none of that number. */
+  /** A line without its line break; empty if there is no such line. */
   line(number: number): string {
     const starts = (this.starts ??= lineStarts(this.text));
     const start = starts[number - 1];
@@ -42,7 +42,7 @@ export class Lines {
   }
 }
 
-/** Line ends are LF and CRLF, as editors count them. */
+/** The offset of each line. Only LF and CRLF end a line, which matches the line numbers in editors. */
 function lineStarts(text: string): number[] {
   const starts = [0];
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);

@@ -1,7 +1,7 @@
 import type { Finding } from '../../rules/finding';
 import type { Json } from '../../rules/rule';
 
-/** What a run saw and said, in numbers. */
+/** The numbers of inputs and findings in a run. */
 export interface Summary {
   readonly files: number;
   /** Objects with a kind, whether a rule reads them or not. */
@@ -10,7 +10,7 @@ export interface Summary {
   readonly errors: number;
   readonly warnings: number;
   readonly infos: number;
-  /** Findings that a baseline has, which are in none of the other numbers; absent without a baseline. */
+  /** The number of findings that the baseline hides, which the other counts exclude; undefined without a baseline. */
   readonly baseline?: number;
 }
 
@@ -26,7 +26,7 @@ export function summaryOf(findings: readonly Finding[], files: number, objects: 
   };
 }
 
-/** The same run without the findings that a baseline has. */
+/** Subtracts the findings that are in the baseline from a summary. */
 export function withBaseline(summary: Summary, old: readonly Finding[]): Summary {
   const { errors, warnings, infos } = summaryOf(old, 0, []);
   return {

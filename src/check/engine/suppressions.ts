@@ -10,7 +10,7 @@ import type { Message } from '../../text/message';
 
 /** Applies the settings to findings, and reports settings that have no effect. */
 export class Suppressor {
-  /** The rule that each suppression and each disabled rule could not hide. */
+  /** The settings that tried to hide a finding that cannot be hidden, each with the finding's rule id. */
   private readonly futile = new Map<SettingPlace, string>();
   private readonly used = new Set<Suppression>();
   private readonly byRule = new Map<string, Array<readonly [Suppression, (finding: Finding) => boolean]>>();
@@ -25,7 +25,7 @@ export class Suppressor {
     }
   }
 
-  /** The finding as it is to be reported; undefined where it is accepted or of a rule that is left out. */
+  /** Returns the finding with its configured severity; undefined if it is suppressed or its rule is disabled. */
   apply(finding: Finding): Finding | undefined {
     const { ruleId, acknowledgeable } = finding;
     const suppressions = (this.byRule.get(ruleId) ?? [])
@@ -42,7 +42,7 @@ export class Suppressor {
     return severity === finding.severity ? finding : { ...finding, severity };
   }
 
-  /** Reports settings that hide nothing: the finding cannot be accepted, or there is none. */
+  /** Reports settings that hide nothing, because their finding cannot be suppressed or does not occur. */
   findings(): Finding[] {
     const { minor } = this.settings.target;
     return [
@@ -67,7 +67,6 @@ export class Suppressor {
   }
 }
 
-/** A finding about settings. */
 export function settingsFinding(
   at: SettingPlace,
   message: Message,

@@ -18,7 +18,7 @@ export function templateProblem(text: string): InputProblem | undefined {
       };
 }
 
-/** Whether what names an object is still to be filled in; elsewhere braces may well be text of an application. */
+/** Whether the object's type, name or namespace contains template syntax. In other fields, braces may be real data. */
 export function isTemplated(object: Json): boolean {
   const { apiVersion, kind, metadata } = object;
   return [apiVersion, kind, metadata?.name, metadata?.namespace].some(

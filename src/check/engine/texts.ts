@@ -11,23 +11,23 @@ import { acknowledged } from '../../rules/engine';
 import type { Finding } from '../../rules/finding';
 import { causing } from '../../text/message';
 
-/** Texts that belong together, the objects in them, and what is wrong with the texts themselves. */
+/** The sources that are checked together, with their objects and their input problems such as invalid YAML. */
 export class Texts {
   readonly sources: Source[] = [];
   loaded: LoadedObject[] = [];
   private readonly problems: Located[] = [];
 
-  /** Whether a text could not be read, so that its objects are not known. */
+  /** Whether some source could not be read, so that its objects are unknown. */
   get unusable(): boolean {
     return this.problems.some(({ problem }) => inputRule(problem.id)!.unusable);
   }
 
-  /** Whether there was anything in it: an object, or a problem. */
+  /** Adds a source. Returns whether it contained an object or had a problem. */
   add(source: Source): boolean {
     this.sources.push(source);
     const { objects, problems } = load(source);
     for (const object of objects) this.loaded.push(object);
-    // One by one: as arguments of one call, a hundred thousand are too many.
+    // Push one at a time, because spreading a hundred thousand problems would exceed the argument limit.
     for (const problem of problems) this.problems.push(problem);
     return objects.length + problems.length > 0;
   }
@@ -45,7 +45,7 @@ export class Texts {
     if (!hasOthers) this.requireObjects();
   }
 
-  /** What is wrong with the texts. */
+  /** The findings about the input itself, such as invalid YAML. */
   *findings(places: PositionFinder): Generator<Finding> {
     for (const located of oncePerChart(this.problems)) {
       const rule = inputRule(located.problem.id)!;
@@ -53,24 +53,24 @@ export class Texts {
     }
   }
 
-  /** The findings that say that an object of the texts was not read, also if they are acknowledged. */
+  /** The findings which mean that an object in the input was not read, including acknowledged ones. */
   unreadObjects(places: PositionFinder): Finding[] {
     return this.problems.filter(({ problem }) => problem.hidesObject).map((located) => findingOf(located, places));
   }
 
-  /** A patch is part of an object, and would be checked as a whole one. */
+  /** Drops Kustomize patches, which would otherwise be checked as complete objects, and adds Kustomize's labels. */
   private leavePatches(): void {
     const { patches, labels, notice } = kustomized(this.sources);
     if (notice === undefined) return;
     this.loaded = this.loaded.filter(({ source }) => !patches.has(source));
-    // A base often leaves them out altogether, and no API server would take it as it is written.
+    // A base often omits its labels and selectors, and is only valid once Kustomize has added them.
     for (const { object, source } of this.loaded) {
       for (const added of labels.get(source) ?? []) addLabels(object, added);
     }
     this.problems.push({ ...notice, object: this.loaded.find(({ source }) => source === notice.source)?.object });
   }
 
-  /** Otherwise a wrong path would pass unnoticed. */
+  /** Reports input without any object, so that a wrong path does not pass unnoticed. */
   private requireObjects(): void {
     const [source] = this.sources;
     if (

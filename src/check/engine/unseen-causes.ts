@@ -36,7 +36,10 @@ export function unseenCauses(
   return changed;
 }
 
-/** Whether a quoted text is in the key or the value of the reported field. Of maps only selectors count: they are judged as a whole. */
+/**
+ * Whether `text` is in the finding's field path or value. A map value counts only if it is a selector or labels,
+ * because the rules check those as a whole.
+ */
 function isAbout({ path, subjects }: DetailedFinding, text: string): boolean {
   const value = subjects?.value;
   const isWhole = typeof value === 'string' || /(selector|labels)$/i.test(path);

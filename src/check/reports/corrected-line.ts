@@ -2,7 +2,7 @@ import type { CheckReport } from './report';
 import { scalarLength } from './scalar-length';
 import type { DetailedFinding } from '../../rules/details';
 
-/** A longer line, such as minified JSON, is unreadable. */
+/** No correction is shown for a line longer than this, such as minified JSON, because it would be unreadable. */
 const LONGEST = 200;
 const CHILDREN = /^\s*(?:#.*)?$/;
 
@@ -52,12 +52,12 @@ function renamed({ before, rest }: SplitLine, from: string, to: string): string 
 /** Replaces one word of the line. */
 function otherWord(source: string, wrong: string, word: string): string | undefined {
   const parts = source.split(wrong);
-  // Other members of a list may be wrong in the same way, each under a different name.
+  // Show no correction if the line has other host names with the same domain, because they may be wrong too.
   const isAlone = source.split(wrong.slice(Math.max(wrong.indexOf('.'), 0))).length === 2;
   return parts.length === 2 && isAlone ? parts.join(word) : undefined;
 }
 
-/** A line for what is not written yet, below the key that the finding points at, as its other lines are indented. */
+/** The line that adds a missing field below the key that the finding points at, indented like its siblings. */
 function added(
   finding: DetailedFinding,
   lineOf: CheckReport['lineOf'],

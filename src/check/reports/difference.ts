@@ -1,9 +1,9 @@
-/** A placeholder for a name; no text contains it. */
+/** The placeholder for an object's own name. No message contains this character. */
 const ITSELF = '\0';
 
 /**
- * How a text differs from one that was printed in full: the words from the first difference to the last, and the word before them.
- * Empty if they differ only in the names of their objects.
+ * The part of a message that differs from one already printed, with one word of context before it. Empty if the
+ * messages differ only in the names of their objects.
  */
 export function difference(printed: string, printedOf: string, text: string, of: string): string {
   const before = wordsOf(printed, printedOf);
@@ -14,7 +14,7 @@ export function difference(printed: string, printedOf: string, text: string, of:
   if (start === own.length) return text;
   let end = own.length;
   while (end > start && own[end - 1] === before[before.length - own.length + end - 1]) end--;
-  // A number says nothing without what is counted.
+  // If the difference ends with a number, include the next word, as in "3 replicas".
   if (/^\d+$/.test(own[end - 1]) && own[end] !== 'is') end++;
   return text
     .split(' ')
@@ -28,7 +28,7 @@ export function ofItself(text: string, name: string): string {
   return name === '' ? text : text.split(`"${name}"`).join(ITSELF);
 }
 
-/** As many words as the text has, since no name has a blank. */
+/** Splits a message into words and masks the object's name. A name with spaces is kept, so that no word moves. */
 function wordsOf(text: string, name: string): string[] {
   return (name.includes(' ') ? text : ofItself(text, name)).split(' ');
 }

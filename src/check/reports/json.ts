@@ -1,7 +1,7 @@
 import type { CheckReport } from './report';
 import { json } from '../../text/printable';
 
-/** One JSON object: the findings with their places, and a summary. */
+/** The JSON report: the findings with their positions, and a summary. */
 export function jsonReport({ findings, summary }: CheckReport): string {
   const rows = findings.map(
     ({ ruleId, severity, message, fix, apiVersion, kind, namespace, name, path, file, line, column, docsUrl }) => ({

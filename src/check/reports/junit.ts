@@ -3,8 +3,8 @@ import type { Finding } from '../../rules/finding';
 import { oneLine, xml } from '../../text/printable';
 
 /**
- * A suite a file. Errors are failures; what does not fail the run is skipped, since readers show the text of a skipped test and not
- * that of a passed one.
+ * The JUnit report, with one test suite per file. Errors are failures. Other findings are skipped tests, because
+ * viewers show the text of a skipped test but not that of a passed one.
  */
 export function junitReport({ findings, summary }: CheckReport): string {
   const files = new Map<string, Finding[]>();
@@ -44,7 +44,7 @@ function suite(file: string, findings: readonly Finding[], names: ReadonlyMap<Fi
   );
 }
 
-/** Ever more specific test names; the next is used while names collide. */
+/** Increasingly specific ways to name a test case. The first one that gives unique names is used. */
 const NAMES: ReadonlyArray<(finding: Finding) => string> = [
   (finding) => [subject(finding), oneLine(finding.path)].filter(Boolean).join(' ') || finding.ruleId,
   (finding) => `${NAMES[0](finding)} in ${oneLine(finding.file ?? 'settings')}`,

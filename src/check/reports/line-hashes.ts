@@ -1,7 +1,7 @@
 /** How many characters from the start of a line are hashed. */
 export const LENGTH = 100;
 const FACTOR = 37;
-/** Marks the end of a text. */
+/** The character code that is hashed to mark the end of the file. */
 const END = 0xffff;
 const HALF = 2 ** 32;
 
@@ -16,7 +16,7 @@ export function lineHashes(text: string, lines: ReadonlySet<number>): ReadonlyMa
   const seen = new Map<string, number>();
   const hash = new RollingHash();
   const last = Math.max(0, ...lines);
-  /** Where lines begin whose letters are not complete yet, as counts of letters. */
+  /** The start of each line, as a count of hashed characters. Lines from index `begun` on have no hash yet. */
   const open: number[] = [];
   let line = 0;
   let begun = 0;
@@ -43,14 +43,14 @@ export function lineHashes(text: string, lines: ReadonlySet<number>): ReadonlyMa
   return found;
 }
 
-/** Of the last letters, in 64 bits: two halves, since numbers are exact up to 53. */
+/** A 64-bit hash of the last LENGTH characters. It is kept in two halves, because a number has only 53 exact bits. */
 class RollingHash {
-  /** Letters so far. */
+  /** The number of characters added so far. */
   count = 0;
   private high = 0;
   private low = 0;
   private readonly window = new Uint16Array(LENGTH);
-  /** What a letter counts when it leaves the window. */
+  /** The weight of a character when it leaves the window: FACTOR to the power of LENGTH. */
   private readonly leaving = BigInt.asUintN(64, BigInt(FACTOR) ** BigInt(LENGTH));
   private readonly leavingHigh = Number(this.leaving >> 32n);
   private readonly leavingLow = Number(this.leaving & 0xffffffffn);

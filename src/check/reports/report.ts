@@ -2,32 +2,32 @@ import type { Finding } from '../../rules/finding';
 import { oneLine } from '../../text/printable';
 import type { CheckResult } from '../engine/check-result';
 
-/** What is written: the findings that are to be seen, and what was found in all. */
+/** The input of a report format. `findings` has only the findings to show, while `summary` counts all of them. */
 export interface CheckReport extends CheckResult {
   /** Version of this program, for formats that name it. */
   readonly version: string;
-  /** Whether the reader's screen shows colours. */
+  /** Whether to use ANSI colours. */
   readonly colours: boolean;
   /**
    * Width of the terminal, for human-readable formats.
    *
-   * @default - no terminal: lines are as long as they are
+   * @default - lines are not wrapped
    */
   readonly width?: number;
   /**
-   * The page of a rule in Markdown, without its head, for formats that bring it along.
+   * Returns a rule's documentation as Markdown without its heading, for formats that embed it.
    *
-   * @default - title and address
+   * @default - only the rule's title and URL are included
    */
   readonly pageOf?: (id: string) => string;
 }
 
-/** `Kind namespace/name`, in one line; empty for what is about no object. */
+/** Formats an object as `Kind namespace/name`; empty for a finding that is not about an object. */
 export function subject({ kind, namespace, name }: Pick<Finding, 'kind' | 'namespace' | 'name'>): string {
   return oneLine([kind, namespace && name ? `${namespace}/${name}` : name].filter(Boolean).join(' '));
 }
 
-/** `1 error`, `2 errors`. */
+/** Formats a count with its noun, such as `1 error` or `2 errors`. */
 export function counted(count: number, word: string): string {
   return `${count} ${word}${count === 1 ? '' : 's'}`;
 }

@@ -9,11 +9,11 @@ import { json, oneLine } from '../../text/printable';
 import { describe } from '../engine/catalogue';
 
 const LEVELS = { error: 'error', warning: 'warning', info: 'note' } as const;
-/** Code scanning shows so many results of a run, and refuses a file with five times as many. */
+/** GitHub code scanning shows this many results of a run, and rejects a file with five times as many. */
 const SHOWN = 5000;
-/** So much of a very long value is marked. */
+/** The maximum number of characters of a value that a result highlights. */
 const LONGEST = 1000;
-/** Longest text that code scanning takes for a description. */
+/** The maximum length of a rule description in GitHub code scanning. */
 const DESCRIPTION = 1024;
 
 /**
@@ -61,7 +61,7 @@ export function sarifReport(report: CheckReport): string {
   return `${json(log)}\n`;
 }
 
-/** What is left out of a report that would be too long; undefined for any other. */
+/** A message about the findings that exceed code scanning's limit; undefined if all of them fit. */
 export function leftOut(findings: readonly Finding[]): string | undefined {
   if (findings.length <= SHOWN) return undefined;
   const kept = new Set(shown(findings));
@@ -76,7 +76,7 @@ export function leftOut(findings: readonly Finding[]): string | undefined {
   );
 }
 
-/** The worst ones, where there are too many. */
+/** The findings to include: all of them, or the most severe ones if there are too many. */
 function shown(findings: readonly Finding[]): readonly Finding[] {
   return findings.length <= SHOWN
     ? findings
@@ -161,7 +161,7 @@ function fingerprint({ file, ruleId, apiVersion, kind, namespace, name, path }: 
     .slice(0, 32);
 }
 
-/** Relative to the working directory, as code scanning wants it. */
+/** The URI of a file. Relative paths stay relative to the working directory, as code scanning expects. */
 function uri(file: string | undefined): string {
   // Code scanning requires a location, even for a finding about an argument.
   if (file === undefined) return 'arguments';

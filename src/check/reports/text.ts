@@ -16,13 +16,13 @@ const COLOURS: Readonly<Record<string, string>> = {
   bold: '1',
   fix: '32',
 };
-/** Longer lines of a source are shown around the column, and so are those that a terminal would break. */
+/** A source line that is longer than this, or than the terminal, is cropped around the finding's column. */
 const WIDTH = 140;
-/** Narrower terminals would show a word a line. */
+/** The minimum width for wrapping. With less, each line would hold about one word. */
 const NARROWEST = 40;
 /** The indentation of prose. */
 const INDENT = '  ';
-/** How many further places of one finding a terminal shows. */
+/** How many further occurrences of the same finding are shown in a terminal. */
 const PLACES = 8;
 
 /** Equivalent findings: the first is printed in full, the others with only their place and what differs. */
@@ -34,9 +34,8 @@ interface FindingGroup {
 }
 
 /**
- * One paragraph for findings that say the same. Its first line and those of further places begin with place, severity and rule, which
- * editors read. For a terminal prose is wrapped and long lists of places are cut; a pipe or a file gets each of them, in lines as long
- * as they are.
+ * The text report, with one paragraph per group of equivalent findings. Each occurrence starts with position, severity
+ * and rule, so that editors can parse it. Lines are wrapped and long lists shortened only in a terminal.
  */
 export function textReport(report: CheckReport): string {
   const { findings, summary, unusable, assumed } = report;
@@ -54,7 +53,7 @@ export function textReport(report: CheckReport): string {
 
 function groups(findings: readonly Finding[]): FindingGroup[] {
   const known = new Map<string, FindingGroup>();
-  /** A Service may be wrong for several sets, in the same words. */
+  /** Skip duplicates: a Service that several StatefulSets use may get the same finding for each of them. */
   const printed = new Set<string>();
   for (const finding of findings) {
     const { what, why } = partsOf(messageOf(finding));
@@ -82,7 +81,7 @@ class FindingsPage {
 
   paragraph({ first, what, why, others }: FindingGroup): string[] {
     const source = this.report.lineOf(first);
-    // Whoever copied such a line would make the marker their password.
+    // Suggest no corrected line if it is redacted: copying it would make the redaction marker the password.
     const corrected = source.includes(HIDDEN) ? undefined : correctedLine(first, this.report);
     return [
       ...this.headed(first, this.columns === undefined ? what : ''),
@@ -110,7 +109,7 @@ class FindingsPage {
     ];
   }
 
-  /** Place, severity, rule and object, in this order, and what is wrong there; below them where a terminal would break the line. */
+  /** Formats a finding's position, severity, rule, object and message. A message that does not fit goes below. */
   private headed(finding: Finding, what: string): string[] {
     const { file, line, column, path, severity, ruleId } = finding;
     const place = logged(oneLine(file === undefined ? `${path} `.trimStart() : `${file}:${line}:${column} `));
