@@ -13,7 +13,7 @@ Examples:
   kubectl get sts,svc,pdb -n prod -o yaml | cdk8s-stateful adopt - > main.ts
   cdk8s-stateful adopt rendered/ --out my-app`;
 
-/** The command that writes the declaration of sets that exist. */
+/** Adds the `adopt` command, which generates code for existing StatefulSets. */
 export function addAdopt(program: Command, terminal: Terminal, ended: (exit: number) => void): void {
   const command = program
     .command('adopt')
@@ -28,7 +28,7 @@ export function addAdopt(program: Command, terminal: Terminal, ended: (exit: num
     .addHelpText('after', EXAMPLES);
   command.action(async (paths: string[], options: Omit<running.AdoptArguments, 'paths'>) => {
     try {
-      // Loaded here: no other command waits for it.
+      // Loaded on demand, so that other commands start faster.
       // eslint-disable-next-line @typescript-eslint/no-require-imports
       const { runAdopt }: typeof running = require('./run-adopt');
       ended(await runAdopt({ paths, ...options }, terminal));

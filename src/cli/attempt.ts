@@ -1,11 +1,11 @@
-/** What came of something that may fail: a value or the reason, one of the two. */
+/** The result of an operation that may fail: either a value or the reason for the failure. */
 export type Attempt<T> =
   { readonly value: T; readonly problem?: undefined } | { readonly value?: undefined; readonly problem: string };
 
-/** Of links that lead to each other, so that nothing was ever behind them. */
+/** The message for ELOOP. Unlike a dangling link, a loop of links cannot have pointed to a directory. */
 export const CIRCLE = 'its symbolic links form a loop';
 
-/** What the system means, by the code of its error. */
+/** Readable messages for system error codes. */
 const WORDS: ReadonlyMap<string | undefined, string> = new Map([
   ['ENOENT', 'there is no such file or directory'],
   ['EACCES', 'it cannot be read: permission denied'],
@@ -13,7 +13,7 @@ const WORDS: ReadonlyMap<string | undefined, string> = new Map([
   ['ELOOP', CIRCLE],
 ]);
 
-/** Files come and go, and permissions lie: reading them may always fail. */
+/** Runs a file operation and returns any error as a message. Checking first is not enough, as files can change. */
 export function attempt<T>(produce: () => T): Attempt<T> {
   try {
     return { value: produce() };

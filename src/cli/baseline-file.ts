@@ -18,9 +18,9 @@ import {
 import { writeAll } from '../io/files';
 import type { Finding } from '../rules/finding';
 
-/** What the command line says of the baseline. */
+/** The command-line options that concern the baseline. */
 export interface BaselineArguments {
-  /** False where none is wanted. */
+  /** The path of the baseline file; false for `--no-baseline`. */
   readonly baseline?: string | false;
   readonly recordBaseline?: boolean;
   readonly recordRule?: readonly string[];
@@ -29,9 +29,9 @@ export interface BaselineArguments {
 
 /** What a run covered, beyond what its result records. */
 export interface RunCoverage {
-  /** Rules that are left out. */
+  /** The ids of the disabled rules. */
   readonly disabled: { has(id: string): boolean };
-  /** The file of settings. */
+  /** The path of the settings file. */
   readonly config?: string;
 }
 
@@ -51,7 +51,7 @@ interface Changed {
 
 const NAME = '.cdk8s-stateful-baseline.jsonl';
 
-/** The file of known findings that a run is compared with; undefined where there is none, and none is to be written. */
+/** Opens the baseline file. Undefined if it is turned off, or if none exists and none is being recorded. */
 export function openBaseline(args: BaselineArguments): BaselineFile | undefined {
   const { baseline, recordBaseline, recordRule, pruneBaseline } = args;
   const flags = Object.entries({
@@ -64,7 +64,7 @@ export function openBaseline(args: BaselineArguments): BaselineFile | undefined 
   if (baseline === false) return undefined;
   const file = baseline ?? findAbove(process.cwd(), NAME);
   if (file !== undefined && existsSync(file)) return new BaselineFile(file, read(file), args);
-  // Beside the settings, which are about the same files.
+  // By default, a new baseline goes next to the settings file, because both cover the same manifests.
   if (recordBaseline || recordRule) {
     return new BaselineFile(file ?? join(dirname(findConfig(process.cwd()) ?? NAME), NAME), new Baseline(), args);
   }
@@ -109,7 +109,7 @@ export class BaselineFile {
     this.pathOf = pathFrom(this.folder);
   }
 
-  /** Takes out of a result what the baseline has, once the file is changed as the arguments say. */
+  /** Records or prunes the baseline if the options ask for it, and then removes its findings from the result. */
   settle(result: CheckResult, scope: RunCoverage): Settled {
     const found = result.findings
       .filter((finding) => !isUnusable(finding))
@@ -162,7 +162,10 @@ export class BaselineFile {
     return baseline;
   }
 
-  /** Whether a run would have found something again: it has read the file, or the object where many are piped in, one after the other. */
+  /**
+   * Returns a test of whether this run could have found a baseline entry again: its rule is enabled, and its file was
+   * read or no longer exists. For stdin, the object must have been read, because each run may pipe in other objects.
+   */
   private judged(result: CheckResult, { disabled, config = '' }: RunCoverage): Holds {
     const files = new Set(['', ...[...result.files, config].map(this.pathOf)]);
     const piped = new Set(result.objectsOf('-').map(subject));
@@ -175,7 +178,9 @@ export class BaselineFile {
     };
   }
 
-  /** What is corrected; of a folder whose other files were left out nothing, since a finding may need them. */
+  /**
+   * A notice about fixed findings. It skips partly checked folders, because a finding may depend on the other files.
+   */
   private goneNotice(gone: Baseline, isJudged: Holds): string | undefined {
     if (gone.size === 0) return undefined;
     const parts = new Set(this.before.findings.filter((known) => !isJudged(known)).map(({ file }) => dirname(file)));

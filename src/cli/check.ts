@@ -13,7 +13,7 @@ Examples:
   helm template my-release ./chart | cdk8s-stateful check -
   cdk8s-stateful check --explain pdb-quorum`;
 
-/** An option that may be repeated, and takes lists. */
+/** Parses an option that can be repeated and that accepts comma-separated values. */
 const listed = (id: string, ids: readonly string[] = []) => [
   ...ids,
   ...id
@@ -22,7 +22,6 @@ const listed = (id: string, ids: readonly string[] = []) => [
     .filter((one) => one !== ''),
 ];
 
-/** The command that judges manifests. */
 export function addCheck(program: Command, out: (text: string) => void, ended: (exit: number) => void): void {
   const command = program
     .command('check')
@@ -60,7 +59,7 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
     .addHelpText('after', EXAMPLES);
   command.action(async (paths: string[], options: Omit<running.CheckArguments, 'paths'>) => {
     try {
-      // Loaded here: nobody who asks for help waits for the rules.
+      // Loaded on demand, so that --help does not have to load the rules.
       // eslint-disable-next-line @typescript-eslint/no-require-imports
       const { explain, runCheck }: typeof running = require('./run-check');
       const { explain: id, kubernetesVersion, config } = options;

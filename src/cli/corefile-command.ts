@@ -12,7 +12,7 @@ function collected(value: string, before: readonly string[]): string[] {
   return [...before, value];
 }
 
-/** Options of both commands. */
+/** Adds the options that `corefile explain` and `corefile patch` share. */
 function withCluster(command: Command): Command {
   return command
     .option('--platform <name>', 'where your cluster runs: a name from the list below')
@@ -72,7 +72,7 @@ function platformList(): string {
 const EXITS =
   '\nExit code: 0 on success or if there is nothing to do, 1 if the change is refused (nothing is written), 2 for invalid input.\n';
 
-/** Gives the command its own ones: `corefile explain` and `corefile patch`. */
+/** Adds the subcommands `corefile explain` and `corefile patch`. */
 export function addCorefile(command: Command, terminal: Terminal, ended: (exit: Exit) => void): void {
   const explain = withCluster(command.command('explain'))
     .description('show how long DNS caching makes pods wait for each other, and what would help')

@@ -18,7 +18,7 @@ export interface ExplainOptions extends CorefileOptions {
   readonly json?: boolean;
 }
 
-/** Used where no Service is named: any name of the domain that no narrower server block answers for. */
+/** A stand-in if the user names no Service: any name in the cluster domain that no narrower server block handles. */
 const ANY = { service: 'any', namespace: 'default' };
 const CLIENTS =
   'these times do not include the caches of clients; for example, ' +
@@ -28,9 +28,9 @@ const CUSTOMISED =
   'but an upgrade keeps a customised Corefile, so only your Corefile shows what applies';
 const NOTHING_READ: WaitExplanation = { services: [], sentences: [] };
 
-/** What is to be said of a Corefile. */
+/** The result of analyzing a Corefile. */
 interface Explained {
-  /** Absent where nothing can be said of a text. */
+  /** The short summary; undefined if the Corefile could not be analyzed. */
   readonly answer?: Answer;
   readonly today: WaitExplanation;
   readonly advice?: Advice;
@@ -38,7 +38,7 @@ interface Explained {
   readonly notes: readonly string[];
 }
 
-/** What a version lets one expect; the Corefile alone decides. */
+/** Notes on the CoreDNS that comes with a Kubernetes version. They are only hints: the actual Corefile decides. */
 function versionNotes(platform: Platform | undefined, kubernetesVersion: string | undefined): string[] {
   const minor = kubernetesVersion === undefined ? undefined : kubernetesMinor(kubernetesVersion);
   if (!platform?.bundle || minor === undefined) return [];
@@ -49,7 +49,7 @@ function versionNotes(platform: Platform | undefined, kubernetesVersion: string 
   return platform.bundle === 'kubeadm' && minor >= 32 ? [...comes, CUSTOMISED] : comes;
 }
 
-/** What is missing for more than the text says. */
+/** A message that names the options that are still needed to suggest a change. */
 function further({ platform, services }: CorefileInput): string {
   const missing = [
     ...(platform ? [] : ['--platform <name>']),
@@ -58,7 +58,7 @@ function further({ platform, services }: CorefileInput): string {
   return `unknown; pass ${missing.join(' and ')} to see the possible changes`;
 }
 
-/** Without a platform or a Service, only the Corefile is explained. One that does nothing gets no times. */
+/** Explains only the Corefile, if no platform or Service is given. No wait times are computed for a rejected one. */
 function read(input: CorefileInput, options: ExplainOptions): Explained {
   const { current, nodeLocal, services, domain, domainStated, platform } = input;
   const {
@@ -121,7 +121,7 @@ function tell(input: CorefileInput, options: ExplainOptions): Explained {
   };
 }
 
-/** `corefile explain`: what the caches do to members that look for each other, and what could be done about it. */
+/** Runs `corefile explain`, which shows how DNS caching delays peer discovery and what would help. */
 export async function corefileExplain(
   terminal: Terminal,
   path: string | undefined,

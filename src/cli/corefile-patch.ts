@@ -26,7 +26,7 @@ function chosen({ platform }: Advice, wish: Format | undefined): Format | undefi
   );
 }
 
-/** Files that the standard output can hold one after the other: YAML documents. */
+/** Joins files for stdout. Several files can only be joined if they are all YAML documents. */
 function asOne(files: readonly Rendered[]): string {
   if (files.length > 1 && !files.every(({ object }) => object)) {
     throw new UnusableInput(
@@ -58,7 +58,10 @@ function write(terminal: Terminal, files: readonly Rendered[], out: string | und
   return terminal.err(report('written', paths));
 }
 
-/** Where stdout goes is not known. The usual name of a file must not stand for it, since that is often the name of the unchanged input. */
+/**
+ * The steps that apply the output. For stdout they use a placeholder instead of the usual file name, which is often the
+ * name of the unchanged input.
+ */
 function stepsToApply(files: readonly Rendered[], out: string | undefined): string[] {
   if (out !== undefined) return files.flatMap(({ fileName, how }) => how(quoted(join(out, fileName))));
   const steps = [...new Set(files.flatMap(({ how }) => how(SAVED_OUTPUT)))];
@@ -66,13 +69,13 @@ function stepsToApply(files: readonly Rendered[], out: string | undefined): stri
   return needsPath ? [`replace ${SAVED_OUTPUT} with the file that you saved this output to`, ...steps] : steps;
 }
 
-/** What is read here is written again. */
+/** Rejects input with a character that could not be decoded, because the output would contain it in corrupted form. */
 function needsLetters(current: Current | undefined, path: string | undefined): void {
   const lost = current && lostLetter(current);
   if (lost) throw new UnusableInput(path === STDIN ? 'standard input' : path!, lost.unusable, lost.fix);
 }
 
-/** `corefile patch`: the change in the form that the platform takes. */
+/** Runs `corefile patch`, which writes the change in a format that the platform accepts. */
 export async function corefilePatch(
   terminal: Terminal,
   path: string | undefined,
@@ -104,7 +107,7 @@ export async function corefilePatch(
   }
   const format = chosen(advice, options.format);
   const files = format === undefined ? [] : deliver(advice, format);
-  // The Corefile itself is no patch: it is printed even if it stays as it is, so that `> file` never empties one.
+  // In the `corefile` format, even an unchanged Corefile is printed, so that `> file` never gives an empty file.
   const read = [path, options.nodeLocalDns || undefined, ...options.forFile].filter(
     (each) => each !== undefined && each !== STDIN,
   );
@@ -121,7 +124,7 @@ export async function corefilePatch(
       report('note', advice.notes),
       report('live', advice.live),
       report('apply', stepsToApply(files, options.out)),
-      // Last, where it is seen.
+      // Dangers are printed last, where they are most visible.
       report('danger', advice.dangers),
     ].join(''),
   );

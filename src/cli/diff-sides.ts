@@ -5,7 +5,7 @@ import { gitInputs, gitName, isAddedSince, wasFile } from './git-files';
 import { Input, inputs } from './inputs';
 import { UsageError } from './usage-error';
 
-/** What `diff` reads for the old and for the new rendering. */
+/** The old and the new inputs of `diff`. */
 export interface Sides {
   readonly old: readonly Input[];
   readonly next: readonly Input[];
@@ -13,7 +13,7 @@ export interface Sides {
   readonly found: readonly string[];
   /** Whether one path is compared with itself at a revision. */
   readonly isOnePath?: boolean;
-  /** How the arguments were read, where they could mean something else. */
+  /** Notes on how ambiguous arguments were interpreted. */
   readonly notes?: readonly string[];
 }
 
@@ -29,12 +29,12 @@ export function sides(paths: readonly string[], revision?: string): Sides {
   return { old, next, found: [...foundBelow(paths[0], old), ...foundBelow(paths[1], next)] };
 }
 
-/** @param name what the inputs would be called if the path were a file */
+/** The files that were found in a folder or by a glob. `name` is the input's name if the path is itself a file. */
 function foundBelow(name: string, all: readonly Input[]): string[] {
   return all.map(({ file }) => file).filter((file) => file !== name);
 }
 
-/** The inputs at a path that a revision has. There are none if the path was removed, or has lost all its manifests. */
+/** The current inputs at a path that is compared with a revision. Empty if the path or all its manifests are gone. */
 function inputsUnlessRemoved(path: string): Input[] {
   const all = inputs([path]);
   const isAboutPath = all.length === 1 && all[0].file === path && all[0].problem !== undefined;

@@ -14,7 +14,6 @@ Examples:
   kubectl get sts,svc,pdb,pvc,configmaps,secrets -n prod -o yaml | cdk8s-stateful diff - dist/
   cdk8s-stateful diff --git origin/main dist/ --format markdown > comment.md`;
 
-/** The command that tells what a new rendering does to what runs. */
 export function addDiff(program: Command, out: (text: string) => void, ended: (exit: number) => void): void {
   const command = program
     .command('diff')
@@ -42,7 +41,7 @@ export function addDiff(program: Command, out: (text: string) => void, ended: (e
     .addHelpText('after', EXAMPLES);
   command.action(async (paths: string[], options: Omit<running.DiffArguments, 'paths'>) => {
     try {
-      // Loaded here: nobody who asks for help waits for it.
+      // Loaded on demand, so that --help does not have to load the comparison.
       // eslint-disable-next-line @typescript-eslint/no-require-imports
       const { runDiff }: typeof running = require('./run-diff');
       ended(await runDiff({ paths, ...options }, out));

@@ -1,21 +1,21 @@
-// Tells from the name and the text of a file in a directory whether it is a manifest, an ordinary file, or what is left of a manifest.
+// Decides from its name and content whether a file in a directory is a manifest, a damaged one, or unrelated.
 import { hasTypeKeys } from '../check/engine/missing-kind';
 import { type InputProblem, Unreadable } from '../model/yaml/input-problem';
 import { readDocument } from '../model/yaml/read-document';
 
 /** A manifest has one of these keys at its top, also if it is broken or a template. */
 const MANIFEST_KEYS = /^\uFEFF?["']?(apiVersion|kind|metadata|spec)["']?[ \t]*:/gm;
-/** The same keys as an editor that corrects text leaves them. Parameters and templates of other tools have one of them at most. */
+/** Manifest keys that autocorrect has capitalized. Other tools' parameters and templates have at most one of them. */
 const CAPITALISED_KEYS = [/^ApiVersion:/im, /^Kind:/im];
-/** What Git has in place of a large file. */
+/** The start of a Git LFS pointer, which Git stores in place of a large file. */
 const LFS_POINTER = /^version https:\/\/git-lfs\./;
 const KUSTOMIZATION = /^(kustomization\.ya?ml|Kustomization)$/;
-/** A kustomization may name such a file. */
+/** Matches a JSON Patch file, which a kustomization may refer to. */
 const JSON_PATCH = /\bop["']?\s*:\s*["']?(add|remove|replace|move|copy)\b/;
 const HAS_CONTENT = /^[ \t]*(?!---[ \t]*$)[^\s#]/m;
 const VALUES_FILE = /(^|[._-])values[._-]/i;
 
-/** What Helm, Kustomize and kubectl print when they fail. A second colon is not valid YAML there, so no settings file has such a line. */
+/** An error from Helm, Kustomize or kubectl. A second colon would be invalid YAML, so no settings file matches. */
 const ERROR_LINE =
   /^(?:[Ee]rror: \w[^#\n]*: |Error: (?:Chart\.yaml file is missing|(?:repo|path|chart) \S+ .*not found|failed to download "))/m;
 const KEYS_AT_TOP = /^[\w"'][^:\n]*(?=:)/gm;
@@ -29,7 +29,7 @@ export function mayBeManifest(name: string, text: string): boolean {
   return CAPITALISED_KEYS.every((key) => key.test(text)) || isOfKustomize(name, text) || !HAS_CONTENT.test(text);
 }
 
-/** Why a file that has no object must not be skipped: it stands in for manifests, whose objects would look new or removed. */
+/** Detects a file that should have held manifests. Skipping it would make its objects look added or removed. */
 export function problemOfFile(name: string, text: string): InputProblem | undefined {
   if (manifestKeysOf(text).size > 0 || VALUES_FILE.test(name)) return undefined;
   if (ERROR_LINE.test(text)) {
@@ -68,7 +68,10 @@ function hasKindAsSetting(name: string, text: string, keys: ReadonlySet<string>)
   return VALUES_FILE.test(name) || (!hasTypeKeys(text) && isValidYaml(text));
 }
 
-/** The only key of a List or a Template that has lost its head, if it has objects with data. */
+/**
+ * Returns `items` or `objects` if that is the only top-level key and contains a StatefulSet or PVC: a List or Template
+ * that has lost its apiVersion and kind.
+ */
 function keyOfBareList(text: string): string | undefined {
   if (!NESTED_DATA.test(text) || !NESTED_VERSION.test(text)) return undefined;
   const [key, ...others] = text.match(KEYS_AT_TOP) ?? [];

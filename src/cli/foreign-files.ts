@@ -4,7 +4,9 @@ import type { Texts } from '../check/engine';
 import type { Source } from '../check/engine/source';
 import { listed } from '../diff/review/concern';
 
-/** Passes the texts of a rendering on, without the files of its folders that are no manifests, such as the settings of an application. */
+/**
+ * Forwards sources to `Texts`, but skips the files in a folder that are not manifests, such as application settings.
+ */
 export class ManifestsOnly {
   private skipped: Source[] = [];
   private readonly empty: Source[] = [];
@@ -13,8 +15,9 @@ export class ManifestsOnly {
   private earlierNames?: ReadonlySet<string>;
 
   /**
-   * @param files those that were found in a folder or by a glob. A file that is named on its own is never skipped.
-   * @param earlier the old rendering. A file that had objects there is never skipped: if it is garbage now, its objects would look removed.
+   * @param files the files that were found in a folder or by a glob. An explicitly named file is never skipped.
+   * @param earlier the old manifests. A file that had objects there is never skipped: if it is corrupt now, its objects
+   * would look removed.
    */
   constructor(
     private readonly texts: Texts,
@@ -46,7 +49,7 @@ export class ManifestsOnly {
     this.texts.refuse(...args);
   }
 
-  /** Reads the skipped files that have objects in the new rendering: if they are garbage here, those objects would look new. */
+  /** Reads the skipped old files whose new versions have objects. If one is corrupt, its objects would look new. */
   addPredecessorsOf(later: Texts): void {
     const [names, ownNames] = [later, this.texts].map(namesOfFilesWithObjects);
     const isPredecessor = ({ file }: Source): boolean => names.has(nameOfFile(file)) && !ownNames.has(nameOfFile(file));
@@ -54,11 +57,11 @@ export class ManifestsOnly {
     this.skipped = this.skipped.filter((source) => !isPredecessor(source));
   }
 
-  /** Names the files of both renderings that were not compared. */
+  /** Notes that name the old and new files that were not compared. */
   notes(old: ManifestsOnly): string[] {
     const skipped = filesOfBoth(old.skipped, this.skipped);
     const nested = filesOfBoth(old.nested, this.nested);
-    // A rendering without any object has its own message.
+    // Do not list the empty files of a side that has no objects at all, because that has its own message.
     const [oldEmpty, newEmpty] = [old, this].map(({ texts, empty }) => (texts.loaded.length > 0 ? empty : []));
     return [
       ...note(
@@ -82,7 +85,7 @@ function note(reason: string, files: readonly string[]): string[] {
   return files.length === 0 ? [] : [`${reason}: ${listed(files, 3)}`];
 }
 
-/** A file that both renderings have is named once. */
+/** The paths of the old and the new files. A file that is on both sides is listed once. */
 function filesOfBoth(old: readonly Source[], next: readonly Source[]): string[] {
   const names = new Set(next.map(({ file }) => nameOfFile(file)));
   return [...next, ...old.filter(({ file }) => !names.has(nameOfFile(file)))].map(({ file }) => file);
@@ -92,7 +95,7 @@ function namesOfFilesWithObjects(texts: Texts | undefined): Set<string> {
   return new Set(texts?.loaded.map(({ source }) => nameOfFile(source.file)));
 }
 
-/** The files of a revision have it before their path. */
+/** The base name of a file, without the `revision:` prefix that files from Git have. */
 function nameOfFile(file: string): string {
   return basename(file.replace(/^.*:/, ''));
 }

@@ -4,7 +4,7 @@ import picomatch from 'picomatch';
 import { Input, inputs, isHidden, isManifestName, isManifestText } from './inputs';
 import { UsageError } from './usage-error';
 
-/** The modes of a tree's entries that may stand for a folder: a link and a submodule. */
+/** The Git tree modes of a symbolic link and a submodule, either of which may stand for a folder. */
 const INDIRECT = ['120000', '160000'];
 
 interface GitObject {
@@ -13,7 +13,7 @@ interface GitObject {
   readonly content: Buffer;
 }
 
-/** What a file, a folder or a glob held at a revision, as `inputs` gives what it holds now. */
+/** Like `inputs`, but reads a file, folder or glob from a Git revision. */
 export function gitInputs(revision: string, path: string): Input[] {
   if (path === '-') {
     throw new UsageError(
@@ -42,7 +42,7 @@ export function gitInputs(revision: string, path: string): Input[] {
   return matched.length > 0 ? matched : refuse('matches no file');
 }
 
-/** What reports call a file of a revision. */
+/** The name that reports use for a file in a revision, such as `main:dist/db.yaml`. */
 export function gitName(revision: string, path: string): string {
   return `${revision}:${fromHere(path)}`;
 }
@@ -91,7 +91,7 @@ function readFolder(revision: string, folder: string, isWanted: (name: string) =
     if (object === undefined) return [{ file, problem: 'the symbolic link points to no file in that revision' }];
     return isManifestText(file, object.content) ? [{ file, read: () => object.content }] : [];
   });
-  // If these were skipped, the sets in them would count as new, whatever has changed.
+  // Report unreadable submodules and links. If they were skipped, their StatefulSets would always count as new.
   const holdsManifests = (path: string) =>
     inputs([path]).some(({ file, read }) => read !== undefined && wants(fromHere(file)));
   const unknown = entries.filter(({ path, isOutside }) => isOutside && !wants(path) && holdsManifests(path));
@@ -102,12 +102,12 @@ function readFolder(revision: string, folder: string, isWanted: (name: string) =
 
 interface GitTreeEntry {
   readonly path: string;
-  /** Whether it leads to something that the revision does not hold. */
+  /** Whether the entry is a submodule or link whose target is not in the revision. */
   readonly isOutside: boolean;
 }
 
 /**
- * The files below a folder, also those behind links.
+ * The files below a folder in a revision, following symbolic links.
  *
  * @param trees the id of the folder, then those of the folders whose links led here
  */
@@ -130,7 +130,7 @@ function* walk(revision: string, folder: string, trees: readonly string[]): Gene
 }
 
 /**
- * The file or folder that each path led to; undefined where it led to none.
+ * The Git object at each path in a revision; undefined for a path that does not exist.
  *
  * @see git-cat-file(1): `<id> SP <type> SP <size> LF <contents> LF` for each
  */
@@ -144,7 +144,7 @@ function lookUp(revision: string, paths: readonly string[]): Array<GitObject | u
   let at = 0;
   return paths.map(() => {
     const start = stdout.indexOf('\n', at) + 1;
-    // `dangling 16` has a text behind it too; `… missing` has none.
+    // A header such as `dangling 16` is followed by content too, but `… missing` is not.
     const [, id, type, size] = /^(?:(\w+) )?(\w+) (\d+)\n$/.exec(stdout.toString('latin1', at, start)) ?? [];
     at = size === undefined ? start : start + Number(size) + 1;
     return type === 'blob' || type === 'tree' ? { id, type, content: stdout.subarray(start, at - 1) } : undefined;

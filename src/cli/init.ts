@@ -10,7 +10,7 @@ Examples:
   cdk8s-stateful init zookeeper
   cdk8s-stateful init postgres --out database`;
 
-/** The command that begins an app of cdk8s with a server in it. */
+/** Adds the `init` command, which creates a cdk8s app with one server. */
 export function addInit(program: Command, out: (text: string) => void): void {
   const command = program
     .command('init')
@@ -20,7 +20,7 @@ export function addInit(program: Command, out: (text: string) => void): void {
     .addHelpText('after', EXAMPLES);
   command.action((software: string | undefined, { out: folder }: { readonly out: string }) => {
     try {
-      // Loaded here: no other command waits for the files of an app.
+      // Loaded on demand, so that other commands do not have to load the app templates.
       // eslint-disable-next-line @typescript-eslint/no-require-imports
       const { listServers, runInit }: typeof running = require('./run-init');
       out(software === undefined ? listServers() : runInit(software, folder));

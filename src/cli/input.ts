@@ -12,13 +12,13 @@ import { unreadable } from '../model/corefile/refusal';
 import { DEFAULT_CLUSTER_DOMAIN } from '../model/identity/names';
 import { invisibleAt, nameOf } from '../text/invisible';
 
-/** Options that both commands have. */
+/** The options that `corefile explain` and `corefile patch` share. */
 export interface CorefileOptions {
   readonly platform?: string;
   readonly kubernetesVersion?: string;
   readonly corednsVersion?: string;
   readonly clusterDomain?: string;
-  /** False for `--no-node-local-dns`. */
+  /** The path of NodeLocal DNSCache's Corefile; false for `--no-node-local-dns`. */
   readonly nodeLocalDns?: string | false;
   readonly gardenerVersion?: string;
   readonly nodeLocalCorednsVersion?: string;
@@ -30,7 +30,7 @@ export interface CorefileOptions {
   readonly forFile: readonly string[];
 }
 
-/** What both commands have read. */
+/** The parsed input of the `corefile` commands. */
 export interface CorefileInput {
   readonly current?: Current;
   readonly nodeLocal?: Current;
@@ -40,7 +40,7 @@ export interface CorefileInput {
   readonly services: readonly ServiceName[];
 }
 
-/** The question that the input and the flags ask. */
+/** Combines the input and the options into the argument of `advise`; undefined if no platform is given. */
 export function situation(
   { platform: known, current, nodeLocal, services: stated }: CorefileInput,
   options: CorefileOptions,
@@ -67,7 +67,7 @@ export function situation(
 
 export const STDIN = '-';
 
-/** What no text of this kind holds, and a terminal may obey. */
+/** Control characters, which no valid input contains and which a terminal might interpret. */
 // eslint-disable-next-line no-control-regex
 const BINARY = /[\x00-\x08\x0e-\x1f]/;
 
@@ -96,7 +96,7 @@ async function rawText(terminal: Terminal, path: string): Promise<string> {
   }
 }
 
-/** What may be the cause and is seen by nobody. */
+/** A hint for an error message if the input has an invisible character, which may be the cause; otherwise empty. */
 function hidden(text: string): string {
   const at = invisibleAt(text);
   return at < 0 ? '' : `; line ${text.slice(0, at).split('\n').length} has a ${nameOf(text[at])}, which is invisible`;
@@ -155,7 +155,7 @@ async function services(
   });
 }
 
-/** Reads what the arguments name; a path of undefined is a Corefile that is not known. */
+/** Validates the options and reads the files that they name. `path` is undefined if no Corefile is given. */
 export async function readInput(
   terminal: Terminal,
   path: string | undefined,

@@ -4,20 +4,20 @@ import picomatch from 'picomatch';
 import { Attempt, CIRCLE, attempt } from './attempt';
 import { letters } from '../text/encoding';
 
-/** Something to read, or why it cannot be. */
+/** A file to read, or the reason why it cannot be read. */
 export interface Input {
-  /** As findings name it. */
+  /** The file's name as it appears in findings. */
   readonly file: string;
   readonly problem?: string;
-  /** Absent for stdin. */
+  /** Reads the file's content; undefined for stdin. */
   readonly read?: () => Buffer;
-  /** Where it lies in truth, so that no file is read twice. */
+  /** The path with symbolic links resolved, so that no file is read twice. */
   readonly real?: string;
 }
 
-/** The longest text that a process can hold, with room to work. */
+/** The maximum file size, which leaves a margin below the longest string that Node.js supports. */
 const LARGEST = 400 * 1024 * 1024;
-/** Hidden folders hold the affairs of tools, and so does this one. */
+/** Names to skip in a folder: dotfiles and node_modules belong to other tools. */
 const HIDDEN = /^(?:\..*|node_modules)$/s;
 const MANIFEST = /\.([Yy][Aa]?[Mm][Ll]|[Jj][Ss][Oo][Nn])$|(^|[\\/])Kustomization$/;
 
@@ -27,7 +27,6 @@ export function inputs(paths: readonly string[]): Input[] {
   return paths.flatMap((path) => named(path)).filter(({ file, real = file }) => seen.size !== seen.add(real).size);
 }
 
-/** Everything that comes through stdin. */
 export async function stdinText(): Promise<Buffer> {
   const parts: Buffer[] = [];
   for await (const part of process.stdin) parts.push(part as Buffer);
@@ -59,12 +58,12 @@ function isLink(path: string | Buffer): boolean {
   return attempt(() => lstatSync(path).isSymbolicLink()).value === true;
 }
 
-/** Whether a file of a folder is looked at, by its path below that folder. */
+/** Whether a file in a folder should be read, given its path relative to that folder. */
 export function isManifestName(path: string): boolean {
   return MANIFEST.test(path) && !isHidden(path);
 }
 
-/** Whether folders and globs leave a file out, by its path below their folder. */
+/** Whether a file in a folder or glob is skipped as hidden, given its path relative to the folder. */
 export function isHidden(path: string): boolean {
   return path.split(/[\\/]/).some((part) => HIDDEN.test(part));
 }
@@ -91,7 +90,7 @@ function glob(pattern: string): Input[] {
   return found.length > 0 ? found : [{ file: pattern, problem: 'the pattern matches no file' }];
 }
 
-/** Whether what a pattern matches may lie in a folder: part by part, and anywhere below `**`. */
+/** Whether a folder may contain files that match a glob. Segments are compared up to the first `**`. */
 function leadsInto(pattern: string, name: string): boolean {
   const parts = pattern.replace(/^\.\//, '').split('/');
   const any = parts.findIndex((part) => part.includes('**'));
@@ -101,7 +100,7 @@ function leadsInto(pattern: string, name: string): boolean {
     .every((segment, i) => (any >= 0 && i >= any) || (i < parts.length - 1 && matches(parts[i], segment)));
 }
 
-/** A file or folder: its name as text, and as the system wants it, since a name in another encoding is found by its bytes alone. */
+/** A file or folder. `path` is a Buffer if the name is not valid UTF-8, because only the raw bytes can open it. */
 interface DirectoryEntry {
   readonly name: string;
   readonly path: string | Buffer;
@@ -109,13 +108,13 @@ interface DirectoryEntry {
 
 interface InspectedEntry extends DirectoryEntry {
   readonly stats?: Stats;
-  /** Why it cannot be read. */
+  /** The reason why the entry cannot be read. */
   readonly problem?: string;
-  /** Whether it is a folder that cannot be read, or a link that may have led to one. */
+  /** Whether the entry is an unreadable folder, or a broken link that may have pointed to a folder. */
   readonly isFolder?: boolean;
 }
 
-/** Regular files below a folder, by name, and what cannot be read there; links are followed, and no folder is entered twice. */
+/** Yields the files and unreadable entries below a folder, sorted by name. Follows links, but visits a folder once. */
 function* walk(folderEntry: DirectoryEntry, entered: Set<string>): Generator<InspectedEntry> {
   const real = attempt(() => realpathSync.native(folderEntry.path, 'latin1'));
   if (real.value !== undefined && entered.size === entered.add(real.value).size) return;
@@ -149,14 +148,14 @@ function below({ name, path }: DirectoryEntry, bytes: Buffer): DirectoryEntry {
   return { name: joined, path: known ? joined : Buffer.concat([Buffer.from(path), Buffer.from(sep), bytes]) };
 }
 
-/** Much that ends in .json is no manifest, and some of it is not even JSON. */
+/** Checks the content of .json files, because many are not manifests and some are not even valid JSON. */
 function isManifest({ name, path, problem }: InspectedEntry): boolean {
   return (
     problem !== undefined || !/\.json$/i.test(name) || isManifestText(name, attempt(() => readFileSync(path)).value)
   );
 }
 
-/** @param bytes undefined where the file cannot be read, which is to be reported */
+/** @param bytes undefined if the file cannot be read. It then counts as a manifest, so that the error is reported. */
 export function isManifestText(name: string, bytes: Buffer | undefined): boolean {
   return bytes === undefined || !/\.json$/i.test(name) || letters(bytes).includes('"kind"');
 }

@@ -3,29 +3,29 @@ import { basename, dirname, join, relative, resolve, sep } from 'path';
 import { attempt } from './attempt';
 import type { Library } from './templates';
 
-/** Of a package that no registry has. */
+/** The version of a build that has not been published to a registry. */
 const UNRELEASED = '0.0.0';
 
 const FILE = /^file:|^\.{0,2}[\\/]|^[a-z]:[\\/]/i;
-/** A repository, a tarball somewhere, or another package by our name: all but versions and tags of a registry. */
+/** Matches a dependency on a Git repository, a tarball URL or an alias, as opposed to a registry version or tag. */
 const ELSEWHERE = /^(?!(workspace|link|portal|catalog|patch):).*[:/]/;
 
 const read = (file: string) => attempt(() => JSON.parse(readFileSync(file, 'utf8'))).value;
 
-/** The folder of the package that runs. */
+/** The root folder of this package. */
 export const ROOT = join(__dirname, '..', '..');
 
-/** What the package says of itself. */
+/** Reads this package's package.json. */
 export function library(): Library {
   return read(join(ROOT, 'package.json'));
 }
 
-/** Without links, also for what is not there yet: from behind a link `..` leads elsewhere. */
+/** Resolves symbolic links, even in a path that does not exist yet. After a link, `..` would lead somewhere else. */
 function real(path: string): string {
   return attempt(() => realpathSync(path)).value ?? join(real(dirname(path)), basename(path));
 }
 
-/** What the project says that has it installed, and the folder where it says so; a global install says nothing. */
+/** The dependency spec in the project that installed this package, and its folder. Undefined for a global install. */
 function recordedSpec(name: string, root: string): { readonly spec: string; readonly folder: string } | undefined {
   for (let folder = dirname(root); ; folder = dirname(folder)) {
     const { dependencies, devDependencies, optionalDependencies } = read(join(folder, 'package.json')) ?? {};
@@ -35,7 +35,7 @@ function recordedSpec(name: string, root: string): { readonly spec: string; read
   }
 }
 
-/** What a project in a folder gives npm to have the package that runs: its version, or the place that this one is from. */
+/** The npm dependency spec with which a project in `target` gets this same package: a version, path or URL. */
 export function installedFrom({ name, version }: Library, target: string, root = ROOT): string {
   const from = recordedSpec(name, root);
   if (from && FILE.test(from.spec)) {
@@ -43,6 +43,6 @@ export function installedFrom({ name, version }: Library, target: string, root =
     return `file:${way.split(sep).join('/')}`;
   }
   if (from && ELSEWHERE.test(from.spec)) return from.spec;
-  // No registry has it, so the app keeps a tarball of its own.
+  // An unreleased version is in no registry, so the app keeps its own tarball.
   return version === UNRELEASED ? `file:${name}-${version}.tgz` : `^${version}`;
 }

@@ -2,7 +2,7 @@ import { ownRules } from './settings-file';
 import { UsageError } from './usage-error';
 import { DEFAULT_SETTINGS, PROVED_MINORS, catalogue, parseMinor } from '../check/engine';
 
-/** The catalogue as text or JSON, with the rules that the settings name. */
+/** Lists all rules as text or JSON, including the custom rules from the settings. */
 export function listRules(format: string, version: string | undefined, config?: string): string {
   const minor = version === undefined ? DEFAULT_SETTINGS.target.minor : parseMinor(version);
   if (minor === undefined) {
@@ -21,7 +21,7 @@ export function listRules(format: string, version: string | undefined, config?: 
   return `${rows.join('\n')}\n\n${rules.length} rules; * marks what the API server of Kubernetes 1.${minor} also rejects${reservation(minor)}\n`;
 }
 
-/** Said of a version whose API server nobody has asked. */
+/** A caveat to append if the rules were not tested against this Kubernetes version; otherwise empty. */
 export function reservation(minor: number): string {
   const [first, last] = PROVED_MINORS;
   return minor < first || minor > last ? `, based on tests with 1.${first} to 1.${last}` : '';

@@ -6,22 +6,24 @@ import { cutList } from '../model/yaml/large-list';
 const MIB = 1024 * 1024;
 /** Bytes of heap that a command needs until it has written its report. */
 export interface MemoryCost {
-  /** For each character of the input. A text takes two as soon as one of its characters is not in Latin-1. */
+  /** Bytes per input character. V8 uses two per character once a string has any character outside Latin-1. */
   readonly character: number;
-  /** For each value, with its share of the findings and of what the rules remember. */
+  /** Bytes per YAML value, including its share of the findings and of the rules' caches. */
   readonly value: number;
 }
 
-/** From the live heap after a run on published charts, and on small StatefulSets with three findings each. */
+/** Measured from the live heap after checking published charts, and small StatefulSets with three findings each. */
 export const CHECKING: MemoryCost = { character: 2, value: 240 };
-/** `adopt` also holds the program, its constructs and three renderings. */
+/** `adopt` needs more, because it also holds the generated code, its constructs and three copies of the manifests. */
 export const ADOPTING: MemoryCost = { character: 6, value: 1300 };
 /** Bytes of heap for a value of the document that is being parsed. */
 const PARSING = 400;
-/** The garbage collector needs the rest. */
+/** The fraction of the heap that can be filled. The garbage collector needs the rest. */
 const USABLE = 0.8;
 
-/** Refuses texts that will not fit into the heap: Node would work for minutes and then abort, which no program can catch. */
+/**
+ * Rejects input that will not fit into the heap. Node.js would otherwise run for minutes and then abort uncatchably.
+ */
 export function requireMemory(texts: readonly string[], heap = heapLimit(), cost = CHECKING): void {
   const length = texts.reduce((sum, text) => sum + text.length, 0);
   const alwaysFits = length * (cost.character + cost.value + PARSING) <= heap * USABLE;
@@ -43,14 +45,14 @@ export function requireMemory(texts: readonly string[], heap = heapLimit(), cost
   );
 }
 
-/** The room for objects that last. V8's own figure includes the space for new objects, which is a large part of a small heap. */
+/** The heap size for long-lived objects. V8's own limit includes the young generation, a large part of a small heap. */
 export function heapLimit(): number {
   const options = [process.env.NODE_OPTIONS, ...process.execArgv].join(' ');
   const stated = [...options.matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1);
   return Math.min(getHeapStatistics().heap_size_limit, stated ? Number(stated[1]) * MIB : Infinity);
 }
 
-/** The parts of a text that are parsed one at a time. */
+/** Splits a source into the documents and List items that are parsed one at a time. */
 function parsedPieces(text: string): string[] {
   return [...documents(text)].flatMap((chunk) => cutList(chunk)?.items ?? [chunk]).map((chunk) => chunk.text);
 }

@@ -4,15 +4,15 @@ import { attempt } from './attempt';
 import { makeFolder } from '../io/files';
 
 export interface NewFile {
-  /** Path from a folder, with slashes. */
+  /** The path relative to the target folder, with forward slashes. */
   readonly fileName: string;
   readonly text: string;
 }
 
-/** A link to nothing is there too. */
+/** Uses lstat, so that a dangling symbolic link also counts as existing. */
 const stats = (path: string) => attempt(() => lstatSync(path)).value;
 
-/** The names that are taken in a folder; where a file is in the way of a folder, it is that file. */
+/** The given files that already exist in a folder, and any file that is where one of their folders should be. */
 export function present(folder: string, fileNames: readonly string[]): string[] {
   const taken = fileNames.flatMap((fileName) => {
     const steps = fileName.split('/').map((_, i, all) => all.slice(0, i + 1).join('/'));
@@ -23,14 +23,14 @@ export function present(folder: string, fileNames: readonly string[]): string[] 
   return [...new Set(taken)];
 }
 
-/** Writes files that are not there yet, all or none. */
+/** Creates new files. If one cannot be written, the files written so far are removed. */
 export function writeNew(folder: string, files: readonly NewFile[]): void {
   const written: string[] = [];
   try {
     for (const { fileName, text } of files) {
       const path = join(folder, fileName);
       makeFolder(dirname(path));
-      // Another process may have written it since it was looked for.
+      // `wx` fails if the file exists: another process may have created it since the earlier check.
       const file = openSync(path, 'wx');
       written.push(path);
       try {

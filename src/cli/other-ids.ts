@@ -30,7 +30,7 @@ const DATA_HAZARDS = [
   'diff-new-error',
 ];
 
-/** The end of the id with which one hazard is accepted. */
+/** The hash suffix of a hazard's acceptance id. */
 const HASH = /-[0-9a-f]{8}$/;
 
 /** Says where an id comes from that is not a rule of `check`, and which page to read. Undefined if it is none of ours. */

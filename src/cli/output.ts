@@ -1,14 +1,14 @@
 import type { Advice, AdviceRefusal } from '../dns/advice/advice';
 import { logged, oneLine } from '../text/printable';
 
-/** How a command ends: 0 nothing to do or done, 1 refused, 2 input that cannot be used. */
+/** The exit codes: 0 for success or nothing to do, 1 for a rejected change, and 2 for invalid input. */
 export enum Exit {
   DONE = 0,
   REFUSED = 1,
   UNUSABLE = 2,
 }
 
-/** Where a command reads and writes: text to `out`, so that it can be piped, and everything else to `err`. */
+/** A command's input and output. Results go to `out`, so that they can be piped, and all other messages to `err`. */
 export interface Terminal {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
@@ -22,9 +22,9 @@ export interface Terminal {
 
 export const UNUSABLE_INPUT = 'unusable-input';
 
-/** Ends a command because of what it was given. */
+/** An error that ends a command because its input or arguments are invalid. */
 export class UnusableInput extends Error {
-  /** Compiled files have classes of their own, so an error is known by its code. */
+  /** Identifies this error in place of `instanceof`, because compiled files have their own copies of the class. */
   public readonly code = UNUSABLE_INPUT;
 
   public constructor(where: string, what: string, fix: string) {
@@ -34,7 +34,7 @@ export class UnusableInput extends Error {
 
 export const FILE_FIX = 'pass the path of the Corefile or of its ConfigMap, or - for stdin';
 
-/** Ends a command that was given no Corefile where the platform needs one. */
+/** Throws if the platform needs a Corefile and none was given. */
 export function needsFile({ current }: { readonly current?: unknown }, { refusals, platform }: Advice): void {
   const needed = current === undefined ? refusals.find(({ code }) => code === 'corefile-needed') : undefined;
   if (needed) {
@@ -42,12 +42,11 @@ export function needsFile({ current }: { readonly current?: unknown }, { refusal
   }
 }
 
-/** Lines of a report, each under its word. */
+/** Prefixes each line with a label, as in `note: …`. */
 export function report(word: string, lines: readonly string[]): string {
   return lines.map((line) => `${logged(`${word}: ${oneLine(line)}`)}\n`).join('');
 }
 
-/** `where: what is wrong; what to do`. */
 export function refusalLine({ where, message, fix }: AdviceRefusal): string {
   return `${where}: ${message}; ${fix}`;
 }

@@ -9,7 +9,7 @@ import { addInit } from './init';
 import { Exit, Terminal, UNUSABLE_INPUT, report } from './output';
 import { addRules } from './rules';
 
-/** Gives every command of a tree the terminal, and errors instead of the end of the process. */
+/** Makes a command and its subcommands write to the terminal, and throw instead of exiting the process. */
 function prepare(command: Command, terminal: Terminal): void {
   command
     .exitOverride()
@@ -22,7 +22,7 @@ function version(): string {
   return JSON.parse(readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8')).version;
 }
 
-/** Runs a command line; gives the exit status. */
+/** Runs a command line and returns the exit code. */
 export async function run(args: readonly string[], terminal: Terminal): Promise<number> {
   let exit: number = Exit.DONE;
   const ended = (status: number) => {
@@ -40,7 +40,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
     .command('corefile')
     .description('see how long cluster DNS takes to resolve new and restarted pods, and shorten that time');
   if (args.includes(command.name())) {
-    // Loaded here: its options name every platform, and nobody who asks for something else waits for them.
+    // Loaded on demand, because the corefile options need every platform and would slow down other commands.
     // eslint-disable-next-line @typescript-eslint/no-require-imports
     const { addCorefile }: typeof corefile = require('./corefile-command');
     addCorefile(command, terminal, ended);

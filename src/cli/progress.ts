@@ -1,11 +1,11 @@
 import type { WriteStream } from 'tty';
 import { oneLine } from '../text/printable';
 
-/** Work that is done sooner needs no word. */
+/** The number of milliseconds before progress is first shown, so that short runs print none. */
 const PATIENCE = 700;
 const INTERVAL = 100;
 
-/** One line that says what is going on, on a terminal only, when it takes long. */
+/** A progress line, which is shown only in a terminal and only during long runs. */
 export class Progress {
   private readonly started = Date.now();
   private last = 0;

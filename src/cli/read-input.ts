@@ -5,13 +5,13 @@ import type { Progress } from './progress';
 import { Check, decode } from '../check/engine';
 import type { InputProblem } from '../model/yaml/input-problem';
 
-/** Inputs, and what takes their texts. */
+/** A list of inputs, and the consumer that receives their contents. */
 interface InputBatch {
   readonly inputs: readonly Input[];
   readonly into: Pick<Check, 'add' | 'refuse'>;
 }
 
-/** Hands on the text of each input, and what cannot be read as a problem. Nothing is parsed unless all of it fits into memory. */
+/** Passes each input's content or read error to its consumer. Nothing is parsed unless all inputs fit into memory. */
 export async function read(readings: readonly InputBatch[], progress?: Progress, cost?: MemoryCost): Promise<void> {
   const all = [];
   for (const { inputs, into } of readings) {

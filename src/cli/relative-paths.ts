@@ -2,7 +2,7 @@ import { realpathSync } from 'fs';
 import { basename, dirname, join, relative, resolve, sep } from 'path';
 import { attempt } from './attempt';
 
-/** From a folder to a file, with slashes; undefined where the file lies elsewhere. */
+/** The path of a file relative to a folder, with forward slashes; undefined if the file is outside the folder. */
 function within(folder: string, file: string): string | undefined {
   const way = relative(folder, file);
   return way === '..' || way.startsWith(`..${sep}`) || resolve(way) === way ? undefined : way.split(sep).join('/');
@@ -10,7 +10,10 @@ function within(folder: string, file: string): string | undefined {
 
 const real = (path: string) => attempt(() => realpathSync(path)).value ?? path;
 
-/** The path from a folder to a file, with slashes and however both are named: the same on every machine. What came through stdin has its name. */
+/**
+ * Returns a function that makes a path relative to `folder`, with forward slashes and linked folders resolved, so that
+ * it is the same on every machine. `-` (stdin) is returned unchanged.
+ */
 export function pathFrom(folder: string): (file: string) => string {
   const top = real(resolve(folder));
   const folders = new Map<string, string>();
@@ -26,8 +29,8 @@ export function pathFrom(folder: string): (file: string) => string {
 }
 
 /**
- * Paths of a file from some folders, however the file was named: relative or absolute, and through links. One that lies in none of
- * them has its whole path, and what came through stdin its name.
+ * Returns a function that lists a file's paths relative to each folder that contains it, with and without symbolic
+ * links resolved. A file outside all folders gets its absolute path, and `-` (stdin) is returned unchanged.
  */
 export function relativePaths(folders: readonly string[]): (file: string) => readonly string[] {
   const known = new Map<string, readonly string[]>();

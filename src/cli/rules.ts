@@ -9,7 +9,6 @@ interface RulesOptions {
   readonly config?: string;
 }
 
-/** The command that lists what is checked. */
 export function addRules(program: Command, out: (text: string) => void): void {
   const command = program
     .command('rules')
@@ -25,7 +24,7 @@ export function addRules(program: Command, out: (text: string) => void): void {
     );
   command.action((options: RulesOptions) => {
     try {
-      // Loaded here: nobody who asks for help waits for the rules.
+      // Loaded on demand, so that --help does not have to load the rules.
       // eslint-disable-next-line @typescript-eslint/no-require-imports
       const { listRules }: typeof running = require('./list-rules');
       out(listRules(options.format, options.kubernetesVersion, options.config));

@@ -27,10 +27,10 @@ export interface AdoptArguments {
   readonly config?: string;
 }
 
-/** Texts that hold other objects than those that run: a proof against them would mean nothing. */
+/** Findings which mean that the input differs from the running objects, so verifying against it would prove nothing. */
 const NOT_WHAT_RUNS = ['input-kustomization', 'input-kind', 'input-without-objects'];
 
-/** Writes the program for what the arguments name, or a whole app around it. */
+/** Runs `adopt`, which prints the generated code or, with --out, writes a complete app. */
 export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal, 'out' | 'err'>): Promise<number> {
   const { target, severities } = settingsOf(args);
   const ours = library();
@@ -65,10 +65,10 @@ export async function runAdopt(args: AdoptArguments, { out, err }: Pick<Terminal
   return Exit.DONE;
 }
 
-/** Returns what to type next. */
+/** Writes the app, and returns a message with the commands to run next. */
 function writeApp(folder: string, name: string, ours: Library, adoption: adopting.Adoption): string {
   const source = installedFrom(ours, resolve(folder));
-  // A path that leads out of the app exists only on this machine.
+  // Refer to a tarball inside the app, because a path outside it would exist only on this machine.
   const from = source.startsWith('file:') ? `file:${tarballName(ours)}` : source;
   const files = adoptedAppFiles({ name, library: ours, from }, adoption);
   const fileNames = files.map(({ fileName }) => fileName);
@@ -89,7 +89,7 @@ function settingsOf({ kubernetesVersion, config = findConfig(process.cwd()) }: A
   return minor === undefined ? settings : { ...settings, target: { ...settings.target, minor, older: undefined } };
 }
 
-/** The name of the only set, or the namespace of several. */
+/** The default app name: the name of the only StatefulSet, or the first one's namespace if there are several. */
 function nameAfter(sets: readonly Json[]): string {
   const { name, namespace } = sets[0].metadata ?? {};
   return String((sets.length === 1 ? name : namespace) ?? '');
@@ -130,7 +130,7 @@ function unusableLine({ ruleId, file, line, column, message, fix }: Finding): st
   return oneLine(`${place}: ${message}; ${fix}`);
 }
 
-/** The only part of the command line that needs the peers of the package. */
+/** Loads `adopt` on demand, because it is the only command that needs the package's peer dependencies. */
 function loadAdopt({ peerDependencies }: Library): typeof adopting {
   try {
     // eslint-disable-next-line @typescript-eslint/no-require-imports

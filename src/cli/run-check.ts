@@ -40,7 +40,7 @@ export interface CheckArguments extends BaselineArguments {
   readonly explain?: string;
 }
 
-/** Judges what the arguments name and writes the report. */
+/** Runs `check`, writes the report and returns the exit code. */
 export async function runCheck(args: CheckArguments, out: (text: string) => void): Promise<number> {
   const { paths, format, minSeverity } = args;
   if (REPORTS[format] === undefined) {
@@ -80,7 +80,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   return exitCode(result) || Number(isOver);
 }
 
-/** Prints what a rule is about; the settings are read for the custom rules. */
+/** Prints a rule's documentation. The settings are only read to find custom rules. */
 export function explain(
   id: string,
   kubernetesVersion: string | undefined,
@@ -96,7 +96,7 @@ export function explain(
         `there is no rule ${id}${nearest(id, ruleIds(others))}; cdk8s-stateful rules lists all of them`,
     );
   }
-  // What is about a text, or about an acknowledgement, no API server sees.
+  // Mention the API server only for manifest rules. It plays no part in rules about input or acknowledgements.
   const verdict = rule.docsUrl?.includes('/docs/rules/')
     ? `; the API server of 1.${minor} ${rule.rejected ? 'rejects' : 'accepts'} a manifest that breaks this rule${reservation(minor)}`
     : rule.rejected
@@ -113,7 +113,7 @@ function settings(
   { kubernetesVersion, closedWorld, config, disable = [], recordRule = [] }: CheckArguments,
   file: string | undefined,
 ): Settings {
-  // Settings that are named may lie in a folder of their own, and be about files of this one.
+  // A file passed with --config may be in another folder, so its globs also match from the working directory.
   const folders = file === undefined ? [] : config === undefined ? [dirname(file)] : [dirname(file), '.'];
   const base = file === undefined ? DEFAULT_SETTINGS : { ...fromFile(file), pathsOf: relativePaths(folders) };
   const known = ruleIds(base.rules);
@@ -134,7 +134,7 @@ function settings(
   return { ...base, target, disabled: new Map([...disable.map((id) => [id, byFlag] as const), ...base.disabled]) };
 }
 
-/** How many warnings a run may have; as for ESLint, any number where it is below 0. */
+/** Parses --max-warnings. As in ESLint, a negative number means no limit. */
 function mostWarnings(wanted = '-1'): number {
   if (!/^-?\d+$/.test(wanted)) {
     throw new UsageError(`--max-warnings ${wanted} is not a whole number; write 0 to fail on any warning`);
@@ -146,7 +146,7 @@ function exitCode({ unusable, summary }: CheckResult): number {
   return unusable ? Exit.UNUSABLE : summary.errors > 0 ? 1 : 0;
 }
 
-/** The page of a rule without its head and source; empty if it has no page. */
+/** A rule's documentation without its heading and its Source section; empty if it has none. */
 function page(id: string, others: readonly ForeignRule[] = []): string {
   const own = others.find((rule) => rule.id === id);
   if (own) return own.help?.trim() ? `${own.help.trim()}\n\n` : '';
@@ -154,7 +154,7 @@ function page(id: string, others: readonly ForeignRule[] = []): string {
   const text = attempt(() => readFileSync(join(root(), 'docs', 'rules', `${id}.md`), 'utf8')).value ?? '';
   const body = text.slice(text.indexOf('\n## Why\n') + 1, text.lastIndexOf('\n## Source\n') + 1).trim();
   const docs = docsUrl.slice(0, docsUrl.indexOf('/rules/'));
-  // The guides do not travel along.
+  // Make relative links absolute, because the guides that they point to are not part of the output.
   return body === '' ? '' : `${body.replace(/\]\(\.\.\//g, `](${docs}/`)}\n\n`;
 }
 

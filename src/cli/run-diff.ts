@@ -29,7 +29,7 @@ export interface DiffArguments {
   readonly all?: boolean;
 }
 
-/** Compares what the arguments name and writes the report. */
+/** Runs `diff`, writes the report and returns the exit code. */
 export async function runDiff(args: DiffArguments, out: (text: string) => void): Promise<number> {
   const { format, kubernetesVersion } = args;
   if (CHANGE_REPORTS[format] === undefined) {
@@ -74,7 +74,7 @@ function settingsOf({ config = findConfig(process.cwd()), appliedBy }: DiffArgum
 interface ReadRenderings {
   readonly before: Texts;
   readonly after: Texts;
-  /** Why they cannot be compared. */
+  /** The reasons why the manifests cannot be compared. */
   readonly problems: readonly string[];
   readonly notes: readonly string[];
 }

@@ -12,14 +12,14 @@ const ATTRIBUTES = '.gitattributes';
 
 const width = Math.max(...SERVERS.map(({ id }) => id.length));
 
-/** Every server that there is an app for, a line each. */
+/** Lists the servers that `init` supports, one per line. */
 export function listServers(): string {
   return `${SERVERS.map(({ id, about }) => `${id.padEnd(width)}  ${about}\n`).join('')}
 To create an app for one of them in this directory, add its name: init ${SERVERS[0].id}
 `;
 }
 
-/** Writes the app of a server into a folder, and tells what to type next. */
+/** Creates the app for a server in a folder, and returns a message with the commands to run next. */
 export function runInit(software: string, out: string): string {
   const server = serverNamed(software);
   if (server === undefined) throw new UsageError(unknown(software));
@@ -44,7 +44,7 @@ export function runInit(software: string, out: string): string {
   return `Created a cdk8s app for ${server.title}: ${files.map(({ fileName }) => fileName).join(', ')}\n${sourceNote(ours.name, plan.from, folder)}\n${attributesNote(folder, all)}\nNext steps:\n\n${enter}${nextSteps(plan)}`;
 }
 
-/** A repository may have these files before it has an app. */
+/** Whether to keep an existing .gitattributes or a suitable .npmrc, which a repository may have before the app. */
 function isLeftToUser(folder: string, { fileName, text }: NewFile): boolean {
   if (fileName === ATTRIBUTES) return present(folder, [fileName]).length > 0;
   return fileName === '.npmrc' && says(join(folder, fileName), text);
@@ -63,7 +63,7 @@ function sourceNote(name: string, from: string, folder: string): string {
   if (!existsSync(resolve(folder, file))) {
     return `${source}. Put that file there first: run npm pack in a clone of the library to create it`;
   }
-  // What lies outside the app may not be in its repository.
+  // A file outside the app's folder may not be in the app's repository.
   return file.startsWith('..') || isAbsolute(file)
     ? `npm ci installs the library from ${file}, so CI needs it at that path too.`
     : `Commit ${file}, because npm ci installs the library from it.`;

@@ -8,9 +8,9 @@ import { ConfigError, ForeignRule, Settings, decode, parseMinor, readConfig } fr
 import { loadModule } from '../io/module-file';
 
 /**
- * The settings that a file holds.
+ * Reads a settings file.
  *
- * @param isJudging whether the custom rules are wanted too, whose modules are run then
+ * @param isJudging whether to load the custom rules too, which executes their modules
  */
 export function fromFile(file: string, isJudging = true): Settings {
   const { value: bytes, problem } = attempt(() => readFileSync(file));
@@ -28,7 +28,7 @@ export function fromFile(file: string, isJudging = true): Settings {
   }
 }
 
-/** Custom rules, by the settings that are named or found; none where there are no settings. */
+/** The custom rules of the given or the nearest settings file; empty if there is no such file. */
 export function ownRules(config = findConfig(process.cwd())): readonly ForeignRule[] {
   return config === undefined ? [] : (fromFile(config).rules ?? []);
 }

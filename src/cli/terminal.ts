@@ -9,14 +9,14 @@ async function readStdin(): Promise<string> {
   return letters(Buffer.concat(chunks));
 }
 
-/** What the system means, by the code of its error. */
+/** Readable messages for system error codes. */
 const WORDS: Readonly<Record<string, string>> = {
   ENOSPC: 'no space is left on the device',
   EDQUOT: 'the disk quota is exceeded',
   EFBIG: 'the file would be too large',
 };
 
-/** The terminal of this process. A reader of its output that has seen enough is no error; a full disk is one. */
+/** The terminal of this process. A closed pipe, as with `| head`, is not an error, but a full disk is. */
 export function processTerminal(): Terminal {
   process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
     if (code === 'EPIPE') return;
@@ -25,7 +25,7 @@ export function processTerminal(): Terminal {
     );
     process.exit(Exit.UNUSABLE);
   });
-  // There is nowhere left to report this.
+  // A failure of stderr cannot be printed anywhere, so it only sets the exit code.
   process.stderr.on('error', ({ code }: NodeJS.ErrnoException) => {
     if (code !== 'EPIPE') process.exitCode = Exit.UNUSABLE;
   });

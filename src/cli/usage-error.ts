@@ -1,2 +1,2 @@
-/** Arguments that cannot be used, in words for whoever typed them. */
+/** An error about invalid command-line arguments, with a message that is meant for the user. */
 export class UsageError extends Error {}

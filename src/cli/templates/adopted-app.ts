@@ -1,7 +1,7 @@
 import { AppFile, AppPlan, appFiles } from './app';
 import { SERVERS } from './servers';
 
-/** A program that `adopt` wrote, with what the snapshots of its app hold. */
+/** The code that `adopt` generated, with the data for the app's test snapshots. */
 export interface AdoptedProgram {
   readonly program: string;
   readonly identities: string;
@@ -16,7 +16,7 @@ export const STEPS_AFTER_ADOPTING = `\
   kubectl apply -f dist/   takes over the existing objects
 `;
 
-/** The app of `init`, with the program, snapshots and next steps of an adoption in place of those of a server. */
+/** The files of an adopted app: those of `init`, with a different main.ts, snapshots and help text. */
 export function adoptedAppFiles(
   plan: Omit<AppPlan, 'server'>,
   { program, identities, manifests }: AdoptedProgram,

@@ -3,7 +3,7 @@ import { NAMESPACE, chartModule, createSecretCommand } from './example';
 import type { TemplateServer } from './server';
 import { manualPage } from '../../text/manual';
 
-/** The package that an app uses, as its own manifest tells it. */
+/** The fields of this library's package.json that a generated app needs. */
 export interface Library {
   readonly name: string;
   readonly version: string;
@@ -11,14 +11,14 @@ export interface Library {
 }
 
 export interface AppFile {
-  /** Path from the folder of the app, with slashes. */
+  /** The path relative to the app's folder, with forward slashes. */
   readonly fileName: string;
   readonly text: string;
 }
 
-/** What an app is made of. */
+/** The parameters from which an app is generated. */
 export interface AppPlan {
-  /** Name of its package, its chart and the file that it writes. */
+  /** The name of the app's npm package, its chart and its manifest file. */
   readonly name: string;
   readonly server: TemplateServer;
   readonly library: Library;
@@ -26,7 +26,7 @@ export interface AppPlan {
   readonly from: string;
 }
 
-/** What npm 12 installs only where it is told to. */
+/** Matches Git dependencies, which npm 12 installs only if `allow-git` permits it. */
 const FROM_GIT = /^(git[+:@]|github:|gitlab:|bitbucket:|ssh:|[\w-]+\/[\w.-]+(#|$))|\.git(#|$)/;
 
 const TEST = 'pod names, PVCs, PodDisruptionBudget and start order stay the same';
@@ -37,13 +37,13 @@ const TEST_OUTDIR = `// Importing main.ts synthesizes the app. In a test, that m
 process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
 `;
 
-/** The guides have users save the last two files, which can contain Secrets. */
+/** Extra .gitignore entries. The guides tell users to save the two YAML files, which can contain Secrets. */
 const ALSO_IGNORED = 'tsconfig.tsbuildinfo\nrunning.yaml\nhelm-records.yaml\n';
 
 /** GitHub and GitLab fold these files in a pull request. Most of their lines are our scripts. */
 const FOLDS_MANIFESTS = 'dist/** linguist-generated gitlab-generated\n';
 
-/** The files of an app as `cdk8s init` gives it, with a server in place of an empty chart, and the rules as its validation. */
+/** The files of an app: those of `cdk8s init`, with a server in the chart and our rules as a validation plugin. */
 export function appFiles(plan: AppPlan): AppFile[] {
   const { library, from } = plan;
   const files: Record<string, string> = {
@@ -93,7 +93,7 @@ test('${CLAIMS_TEST}', () => {
 `;
 }
 
-/** As jest writes it, so that the first run compares already, in CI too. */
+/** The snapshot file in Jest's format, so that even the first test run has something to compare with, also in CI. */
 function snapshot({ identities, claims }: TemplateServer): string {
   const escaped = (text: string) => text.replace(/[\\`]|\$\{/g, '\\$&');
   return [
@@ -111,7 +111,7 @@ function manifest({ name, library, from }: AppPlan): string {
   return `${JSON.stringify({ ...rest, name, dependencies, devDependencies }, undefined, 2)}\n`;
 }
 
-/** The one that docs/guides/ci.md shows. */
+/** The GitHub Actions workflow that docs/guides/ci.md shows. */
 const WORKFLOW = `name: ci
 on:
   push: { branches: [main] }
@@ -138,7 +138,7 @@ jobs:
         run: npx cdk8s-stateful diff --git "$BASE" dist/
 `;
 
-/** What is typed next, each with what it does. */
+/** The commands to run after `init`, each with a description. */
 export function nextSteps({ name, server, from }: AppPlan): string {
   const createSecret = createSecretCommand(server);
   const steps: ReadonlyArray<readonly [command: string, does: string]> = [

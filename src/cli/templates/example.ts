@@ -3,7 +3,7 @@ import type { TemplateServer } from './server';
 /** The namespace of every example. */
 export const NAMESPACE = 'prod';
 
-/** The Secret that an example names, where its server needs one. */
+/** The name of an example's password Secret; undefined if the server needs none. */
 export function passwordSecret({
   id,
   needsPassword,
@@ -11,7 +11,7 @@ export function passwordSecret({
   return needsPassword ? `${id}-password` : undefined;
 }
 
-/** The key of that Secret which has the password of the application's user. */
+/** The key in the password Secret that holds the password of the application's user. */
 const APP_PASSWORD_KEY = 'app-password';
 
 /** The one command that creates all passwords of an example. Hexadecimal digits need no escaping in a URL. */
@@ -23,7 +23,7 @@ export function createSecretCommand(server: TemplateServer): string | undefined 
   return `kubectl -n ${NAMESPACE} create secret generic ${secret} ${values.join(' ')}`;
 }
 
-/** The whole declaration of a server, by its class. */
+/** The TypeScript statement that creates the example's server, such as `new Postgres(…)`. */
 export function declaration(server: TemplateServer): string {
   const { id, className, version, replicas, gibibytes, hasDatabase } = server;
   const secret = passwordSecret(server);
@@ -39,7 +39,7 @@ export function declaration(server: TemplateServer): string {
   return `new ${className}(this, '${id}', {\n${props.map((prop) => `  ${prop},\n`).join('')}});`;
 }
 
-/** What the declaration needs of cdk8s, and of this package. */
+/** The names that the example imports from cdk8s and from this package. */
 function imported({ className, gibibytes, needsPassword }: TemplateServer): Record<'cdk8s' | 'ours', string[]> {
   return {
     cdk8s: gibibytes === undefined ? [] : ['Size'],
@@ -47,7 +47,7 @@ function imported({ className, gibibytes, needsPassword }: TemplateServer): Reco
   };
 }
 
-/** The module that declares a server in a chart. */
+/** The source code of a module that defines a chart with the server in it. */
 export function chartModule(
   server: TemplateServer,
   { packageName = 'cdk8s-stateful', cdk8s = 'Chart', comment = '' } = {},

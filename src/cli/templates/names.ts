@@ -1,7 +1,7 @@
 import type { TemplateServer } from './server';
 import { SERVERS } from './servers';
 
-/** Other names that people type. */
+/** Common alternative names of the servers. */
 const ALIASES: Readonly<Record<string, string>> = {
   zk: 'zookeeper',
   postgresql: 'postgres',
@@ -10,13 +10,13 @@ const ALIASES: Readonly<Record<string, string>> = {
   memcache: 'memcached',
 };
 
-/** The server that is meant by a name, however it is spelled; undefined for one that there is no example of. */
+/** Finds a server by its id or an alias, ignoring case; undefined if `init` does not support it. */
 export function serverNamed(name: string): TemplateServer | undefined {
   const word = name.toLowerCase();
   return SERVERS.find(({ id }) => id === (ALIASES[word] ?? word));
 }
 
-/** What an app may be called after its folder: npm and Kubernetes take small letters, digits and hyphens. */
+/** Turns a folder name into an app name that npm and Kubernetes accept: lowercase letters, digits and hyphens. */
 export function appName(folder: string, otherwise: string): string {
   return (
     folder

@@ -1,23 +1,23 @@
-/** A server that `init` knows, as its example needs it. */
+/** The data from which `init` generates the example for one server. */
 export interface TemplateServer {
-  /** The id of its software, and the name of the set in the example. */
+  /** The id of the software, which is also the name of the example's StatefulSet. */
   readonly id: string;
   readonly title: string;
-  /** What it is, in one line. */
+  /** A one-line description of the example. */
   readonly about: string;
-  /** Its class, as the package exports it. */
+  /** The name of the exported server class, such as `Postgres`. */
   readonly className: string;
   readonly version: string;
   /** Number of members; absent if it is the default of the class. */
   readonly replicas?: number;
-  /** Whether it has a database and a user for the application. */
+  /** Whether the example declares a database and a user for the application. */
   readonly hasDatabase?: boolean;
-  /** Size of each member's volume; absent if it keeps nothing. */
+  /** The size of each pod's volume; undefined if the server stores no data. */
   readonly gibibytes?: number;
-  /** Whether it starts with a Secret alone, which the author names. */
+  /** Whether the server needs a Secret with its password in order to start. */
   readonly needsPassword: boolean;
-  /** Names and orders of the example, as `IdentitySnapshot` writes them. */
+  /** The example's pod names, PVCs and start order, as `IdentitySnapshot` prints them. */
   readonly identities: string;
-  /** The specs of its claim templates, as JSON. */
+  /** The specs of the example's volume claim templates, as JSON. */
   readonly claims: string;
 }
