@@ -1,16 +1,18 @@
 /** The name that every object of the template derives its own name from. */
 export const PLACEHOLDER = 'placeholder';
 
-/** Source of the raw variant: the objects of one declared workload, written out as ApiObject literals. */
-export function rawSource(objects: readonly any[]): string {
-  const statements = objects.map((object, i) => `  new ApiObject(group, 'object-${i}', ${literal(object)});`);
+/** The source of the raw variant, in which the objects of each profile are `ApiObject` literals. */
+export function rawSource(profiles: ReadonlyArray<readonly object[]>): string {
   return [
     "const { ApiObject } = require('cdk8s');",
     "const { Construct } = require('constructs');",
     "const { measure } = require('./measure');",
-    'measure((chart, name) => {',
+    'const profiles = [',
+    ...profiles.map((objects) => `  (name) => ${literal(objects)},`),
+    '];',
+    'measure((chart, name, index) => {',
     '  const group = new Construct(chart, name);',
-    ...statements,
+    '  profiles[index % profiles.length](name).forEach((props, i) => new ApiObject(group, `object-${i}`, props));',
     '});',
     '',
   ].join('\n');

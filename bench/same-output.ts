@@ -1,8 +1,8 @@
 import { LAYOUTS } from './cells';
 import { render } from './children';
 
-/** Enough for two charts. */
-const COUNT = 12;
+/** Enough for several charts and for every profile. */
+const COUNT = 32;
 /** How much more or less text `plus` may write: it cannot leave out what cdk8s-plus always renders. */
 const TOLERANCE = 0.1;
 

@@ -1,10 +1,15 @@
 import { Chart, Size } from 'cdk8s';
-import { container } from './container';
+import { addApplication, profileOf, serverContainer } from './profile';
 import { StatefulWorkload } from 'cdk8s-stateful';
 
-/** One workload, declared. */
-export function declare(chart: Chart, name: string): void {
-  const workload = new StatefulWorkload(chart, name, { replicas: 3, containers: [container()] });
-  workload.claim('data', { storage: Size.gibibytes(10) }).mount(workload.containers[0], '/var/lib/db');
+/** Declares one StatefulSet with this library, and the Deployment that uses it. */
+export function declare(chart: Chart, name: string, index: number): void {
+  const profile = profileOf(index);
+  const workload = new StatefulWorkload(chart, name, {
+    replicas: profile.replicas,
+    containers: [serverContainer(name, profile)],
+  });
+  workload.claim('data', { storage: Size.gibibytes(profile.gibibytes) }).mount(workload.containers[0], '/var/lib/db');
   workload.addClientService();
+  addApplication(chart, name, profile);
 }

@@ -3,7 +3,7 @@ import { App, Chart } from 'cdk8s';
 const WORKLOADS_A_CHART = 10;
 
 /** Builds and synthesizes the workloads that the command line asks for, then prints what the whole process took. */
-export function measure(add: (chart: Chart, name: string) => void, type = App): void {
+export function measure(add: (chart: Chart, name: string, index: number) => void, type = App): void {
   const [count, layout, outdir] = process.argv.slice(2);
   const app = new type({ outdir });
   let chart = new Chart(app, 'chart');
@@ -11,7 +11,7 @@ export function measure(add: (chart: Chart, name: string) => void, type = App): 
     if (layout === 'ten' && i > 0 && i % WORKLOADS_A_CHART === 0) {
       chart = new Chart(app, `chart-${i / WORKLOADS_A_CHART}`);
     }
-    add(chart, `db-${i}`);
+    add(chart, `db-${i}`, i);
   }
   app.synth();
   report();

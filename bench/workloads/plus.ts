@@ -1,32 +1,36 @@
 import { ApiObject, Chart, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { CLIENT_PORT, METRICS_PORT, container } from './container';
 import { measure } from './measure';
-
-const PORTS = [
-  { name: 'db', port: CLIENT_PORT, targetPort: CLIENT_PORT, protocol: kplus.Protocol.TCP },
-  { name: 'metrics', port: METRICS_PORT, targetPort: METRICS_PORT, protocol: kplus.Protocol.TCP },
-];
+import { addApplication, portsOf, profileOf, serverContainer } from './profile';
 
 /** The same objects by hand, with the same fields: what cdk8s-plus has no prop for is patched in. */
-measure((chart: Chart, name: string) => {
+measure((chart: Chart, name: string, index: number) => {
+  const profile = profileOf(index);
+  const container = serverContainer(name, profile);
+  const ports = portsOf(profile).map((port) => ({
+    name: port.name,
+    port: port.number,
+    targetPort: port.number,
+    protocol: kplus.Protocol.TCP,
+  }));
   const app = { 'app.kubernetes.io/name': name, 'app.kubernetes.io/instance': name };
   const labels = { ...app, 'app.kubernetes.io/managed-by': 'cdk8s' };
   const service = new kplus.Service(chart, `${name}-headless`, {
     metadata: { name, labels },
     clusterIP: 'None',
-    ports: PORTS,
+    ports,
   });
   const set = new kplus.StatefulSet(chart, name, {
     metadata: { name, labels },
     podMetadata: { labels: { ...app } },
     service,
-    replicas: 3,
+    replicas: profile.replicas,
     containers: [
       {
-        ...container(),
+        ...container,
         securityContext: { capabilities: { drop: [kplus.Capability.ALL] } },
         envVariables: {
+          ...container.envVariables,
           POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
           POD_ORDINAL: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_LABEL, {
             key: 'apps.kubernetes.io/pod-index',
@@ -57,7 +61,7 @@ measure((chart: Chart, name: string) => {
           accessModes: ['ReadWriteOnce'],
           volumeMode: 'Filesystem',
           // A plain string would be rendered as null.
-          resources: { requests: { storage: kplus.k8s.Quantity.fromString('10Gi') } },
+          resources: { requests: { storage: kplus.k8s.Quantity.fromString(`${profile.gibibytes}Gi`) } },
         },
       },
     ]),
@@ -73,6 +77,7 @@ measure((chart: Chart, name: string) => {
   new kplus.Service(chart, `${name}-client`, {
     metadata: { name: `${name}-client`, labels },
     selector: set,
-    ports: PORTS,
+    ports,
   });
+  addApplication(chart, name, profile);
 });
