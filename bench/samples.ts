@@ -1,4 +1,5 @@
 import { Cell } from './cells';
+import { median } from './median';
 
 /** What one process took. */
 export interface Sample {
@@ -46,10 +47,4 @@ export class Samples {
   public toJSON(): { [key: string]: Sample[] } {
     return Object.fromEntries(this.all);
   }
-}
-
-export function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  const middle = Math.floor(sorted.length / 2);
-  return sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
 }

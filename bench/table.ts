@@ -1,6 +1,7 @@
 import { Cell, LOADERS, LOADING, VARIANTS } from './cells';
 import { Verdict } from './goals';
-import { Quantity, Samples, Spread, median } from './samples';
+import { median } from './median';
+import { Quantity, Samples, Spread } from './samples';
 
 const PAIRS = [
   ['ours', 'raw'],

@@ -2,9 +2,9 @@ import { spawnSync } from 'child_process';
 import { readFileSync, writeFileSync } from 'fs';
 import { resolve } from 'path';
 import { parseArgs } from 'util';
-import { median } from './goals';
 import { manifestFile } from './manifests';
 import { requireCompiled } from './programs';
+import { median } from '../median';
 
 const PROGRAM = resolve(__dirname, '..', '..', 'bin', 'cdk8s-stateful');
 

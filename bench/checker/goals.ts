@@ -1,4 +1,5 @@
 import { Sample } from './programs';
+import { median } from '../median';
 
 export type Samples = ReadonlyMap<string, readonly Sample[]>;
 
@@ -52,10 +53,4 @@ export function judge(goal: Goal, samples: Samples): Verdict {
   const rounds = Math.min(...columns.map((column) => column.length));
   const figures = Array.from({ length: rounds }, (_, round) => goal.figure(...columns.map((column) => column[round])));
   return { goal, figures, met: rounds === 0 || median(figures) <= goal.limit };
-}
-
-export function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  const middle = Math.floor(sorted.length / 2);
-  return sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
 }

@@ -9,9 +9,10 @@
  */
 import { parseArgs } from 'util';
 import { defaultOutput } from './default-output';
-import { Samples, Verdict, goals, judge, key, median } from './goals';
+import { Samples, Verdict, goals, judge, key } from './goals';
 import { SHAPES, Shape, manifestFile } from './manifests';
 import { Sample, commands, measure, requireCompiled, starts } from './programs';
+import { median } from '../median';
 
 /** kube-score is quadratic: it takes minutes from this size on, and is left out. */
 const SLOW = 3000;

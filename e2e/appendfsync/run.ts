@@ -2,6 +2,7 @@
 // to measure another disk.
 import { strictEqual } from 'assert';
 import { join } from 'path';
+import { median } from '../../bench/median';
 import { runTool } from '../build/cached-folder';
 import { condaPackages } from '../build/conda-packages';
 import { exitOnSignals } from '../process/on-signal';
@@ -45,10 +46,6 @@ function writesPerSecond(tool: Tool, appendfsync: string, { clients, requests }:
   strictEqual(tool('redis-cli', 'config', 'set', 'appendfsync', appendfsync), 'OK');
   const table = tool('redis-benchmark', ...`-t set -c ${clients} -n ${requests} -d ${VALUE_BYTES} --csv`.split(' '));
   return Number(/^"SET","([\d.]+)"/m.exec(table)![1]);
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
 function compare(tool: Tool, load: Load): string {

@@ -59,7 +59,7 @@ export class GrowingSet {
   }
 
   /** Commits a change, and waits until it is complete. */
-  public async merge(change: Declared): Promise<void> {
+  public async rollOut(change: Declared): Promise<void> {
     await this.commit(change);
     await this.whenDone();
   }

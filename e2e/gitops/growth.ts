@@ -26,8 +26,8 @@ function growth(id: string, what: string, rest: Omit<GrowthCase, keyof Named>): 
 
 async function growsTwice(fixture: GrowingSet): Promise<void> {
   const pods = await fixture.pods();
-  await fixture.merge({ growTo: 2 });
-  await fixture.merge({ growTo: 3 });
+  await fixture.rollOut({ growTo: 2 });
+  await fixture.rollOut({ growTo: 3 });
   await fixture.expectCapacities('3Gi', '3Gi');
   deepStrictEqual(await fixture.pods(), pods, 'a pod was replaced');
 }
@@ -48,11 +48,11 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
     outcome: 'grown',
     act: async (fixture) => {
       await fixture.install({ postgres: true });
-      await fixture.merge({ growTo: 2 });
-      await fixture.merge({ replicas: 4 });
-      await fixture.merge({ replicas: 2 });
+      await fixture.rollOut({ growTo: 2 });
+      await fixture.rollOut({ replicas: 4 });
+      await fixture.rollOut({ replicas: 2 });
       await fixture.expectCapacities('2Gi', '2Gi', '2Gi', '2Gi');
-      await fixture.merge({ replicas: 3, growTo: 3 });
+      await fixture.rollOut({ replicas: 3, growTo: 3 });
       await fixture.expectCapacities('3Gi', '3Gi', '3Gi', '2Gi');
     },
   }),
@@ -71,7 +71,7 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
     outcome: 'grown',
     act: async (fixture) => {
       await fixture.install({ growTo: 2, restored: true });
-      await fixture.merge({ growTo: 3, restored: false });
+      await fixture.rollOut({ growTo: 3, restored: false });
     },
   }),
   growth('removed', '`growTo` is removed', {
@@ -79,7 +79,7 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
     outcome: 'kept',
     act: async (fixture) => {
       await fixture.install({ growTo: 2 });
-      await fixture.merge({ growTo: undefined });
+      await fixture.rollOut({ growTo: undefined });
     },
   }),
   growth('app-deleted', 'the app is deleted', {
@@ -105,7 +105,7 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
       await fixture.install();
       await fixture.app.applyWith({ force: true });
       await growsTwice(fixture);
-      await fixture.merge({ replicas: 3 });
+      await fixture.rollOut({ replicas: 3 });
     },
   }),
   growth('force-fixed', 'with force: the StorageClass does not allow expansion', {
@@ -171,7 +171,7 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
     act: async (fixture) => {
       await fixture.install();
       await growsTwice(fixture);
-      await fixture.merge({ replicas: 3 });
+      await fixture.rollOut({ replicas: 3 });
     },
   }),
   growth('prune-scale-down', 'with `--prune`: a scale-down', {
@@ -196,7 +196,7 @@ export const GROWTH_CASES: readonly GrowthCase[] = [
     act: async (fixture) => {
       await fixture.install({ growTo: 2, replicas: 3 });
       await fixture.runPage('growing-a-volume.md', 'keep-claims');
-      await fixture.merge({ growTo: undefined, replicas: 2 });
+      await fixture.rollOut({ growTo: undefined, replicas: 2 });
     },
   }),
 ];

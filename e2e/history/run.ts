@@ -6,6 +6,7 @@ import { parseArgs } from 'util';
 import { type RealChange, changesOfCharts, changesOfManifests, git } from './changes';
 import { CHART_REPOSITORY, MANIFEST_REPOSITORIES, type Repository } from './repositories';
 import { STOPS } from './stops';
+import { median } from '../../bench/median';
 import { runDiff } from '../../src/cli/run-diff';
 import { type Change, type NotJudged, needsManualSteps } from '../../src/diff/engine/change';
 
@@ -86,7 +87,7 @@ async function compareAll(
 function summaryOf(title: string, results: readonly Result[]): string {
   const counts = OUTCOMES.map((outcome) => `${countOf(outcome, results)} ${outcome}`);
   const lengths = results.map(({ lines }) => lines.length).sort((a, b) => a - b);
-  const length = `lines of a report: median ${lengths[Math.floor(lengths.length / 2)]}, longest ${lengths.at(-1)}`;
+  const length = `lines of a report: median ${median(lengths)}, longest ${lengths.at(-1)}`;
   return `${title}: ${results.length} changes; ${counts.join('; ')}; ${length}`;
 }
 

@@ -4,6 +4,7 @@
 import { strictEqual } from 'assert';
 import { join } from 'path';
 import { Member } from './member';
+import { median } from '../../bench/median';
 import { exitOnSignals } from '../process/on-signal';
 import { Run } from '../process/run';
 
@@ -85,9 +86,9 @@ async function main(): Promise<void> {
       ratios.push(ours / theirs);
       console.log(`round ${round}: the member ${ours.toFixed(1)} s, pg_restore -j2 and ANALYZE ${theirs.toFixed(1)} s`);
     }
-    const median = ratios.sort((a, b) => a - b)[Math.floor(ROUNDS / 2)];
+    ratios.sort((a, b) => a - b);
     const range = `${ratios[0].toFixed(2)} to ${ratios[ROUNDS - 1].toFixed(2)}`;
-    console.log(`The median ratio is ${median.toFixed(2)} (${range}). The goal is at most ${GOAL}.`);
+    console.log(`The median ratio is ${median(ratios).toFixed(2)} (${range}). The goal is at most ${GOAL}.`);
   } finally {
     await run.stop();
   }

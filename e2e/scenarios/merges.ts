@@ -9,7 +9,7 @@ const keyOf = ({ kind, metadata }: KubernetesObject) => `${kind}/${metadata.name
 export class Merges {
   private applied: readonly KubernetesObject[] = [];
 
-  public constructor(private readonly context: Context) {}
+  public constructor(public readonly context: Context) {}
 
   /** @param what the subject of the commit */
   public async merge<T>(what: string, declare: (chart: Chart) => T): Promise<T> {

@@ -24,20 +24,10 @@ export function transferImage(): Image {
 }
 
 /** A namespace that is changed as a GitOps tool does it: by applying all manifests, and pruning the rest. */
-export class CopyFixture {
+export class CopyFixture extends Merges {
   public static async open(context: Context): Promise<CopyFixture> {
     await createSecret(context, 'password', { password: PASSWORD });
     return new CopyFixture(context);
-  }
-
-  private readonly merges: Merges;
-
-  public constructor(public readonly context: Context) {
-    this.merges = new Merges(context);
-  }
-
-  public async merge(what: string, declare: (chart: Chart) => unknown): Promise<void> {
-    await this.merges.merge(what, declare);
   }
 
   /** Creates the Secret `old-tls` with a certificate for this server. */

@@ -24,7 +24,7 @@ const COMMON = {
   slow: true,
 };
 
-function mergeServer(fixture: CopyFixture, what: string, props: Partial<PostgresProps>): Promise<void> {
+function mergeServer(fixture: CopyFixture, what: string, props: Partial<PostgresProps>): Promise<Postgres> {
   const database = { name: 'shop', user: 'app', credentials };
   return fixture.merge(
     what,

@@ -6,6 +6,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'fs';
 import { AddressInfo, createServer } from 'net';
 import { join, resolve } from 'path';
 import { promisify } from 'util';
+import { median } from '../../../bench/median';
 import { PrivateFolder } from '../../process/private-folder';
 
 const SCRIPTS = process.argv[2] ?? resolve(__dirname, '..', '..', '..', 'assets', 'kafka');
@@ -78,8 +79,7 @@ async function measure(partitions: number): Promise<void> {
     install(folder.path, (server.address() as AddressInfo).port);
     const seconds = [];
     for (let run = 0; run < RUNS; run++) seconds.push(await cpuSeconds(folder.path));
-    const median = seconds.sort((one, other) => one - other)[Math.floor(RUNS / 2)];
-    console.log(`${partitions} partitions: ${median.toFixed(2)} s`);
+    console.log(`${partitions} partitions: ${median(seconds).toFixed(2)} s`);
   } finally {
     server.close();
     folder.remove();
