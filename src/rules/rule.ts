@@ -11,7 +11,7 @@ export type { FieldPath, Json };
 
 export type Severity = 'error' | 'warning' | 'info';
 
-/** The worst first. */
+/** Ordered from the most to the least severe. */
 export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
 
 /** One problem, before it becomes a finding. */
@@ -48,7 +48,7 @@ export interface Problem {
   readonly set?: SetView;
   /** Whether the value has the wrong type, so that nothing below it can be read either. */
   readonly unreadable?: boolean;
-  /** Another object that is as much to blame, so that both declarations can be named. */
+  /** A second object that causes the problem together with `object`. The finding names both declarations. */
   readonly related?: Json;
 }
 
@@ -74,25 +74,18 @@ export interface Target {
 
 export type Report = (problem: Problem) => void;
 
-/** An invariant of rendered manifests: pure, linear in what it reads, silent when all is well. */
+/** A check of manifests. A rule has no side effects, takes linear time, and reports nothing for valid objects. */
 export interface Rule {
   readonly id: string;
   readonly severity: Severity;
-  /**
-   * `set` if the rule needs only single objects, or one StatefulSet with its family: the objects that select its pods, refer to it or
-   * are referred to by it, and other sets that share these.
-   *
-   * @default - the rule sees every object, and so can compare sets that have nothing in common
-   */
-  readonly scope?: 'set';
-  /** One sentence: the invariant. */
+  /** One sentence that is true of valid manifests. */
   readonly title: string;
   /** Source line, issue or run that backs the claim. */
   readonly source: string;
   /**
-   * Address of its page.
+   * The URL of the rule's page.
    *
-   * @default - the page of that id; none for a rule of somebody else
+   * @default - the page in docs/rules, or none for a custom rule
    */
   readonly docsUrl?: string;
   /** Whether the API server of this minor version rejects a violation at apply: then nothing can acknowledge it. */
@@ -110,17 +103,17 @@ export interface Rule {
   readonly dependsOn?: readonly string[];
   /** Called once for every StatefulSet. */
   readonly set?: (set: SetView, report: Report, target: Target) => void;
-  /** Called once, for rules that start from other objects; with `scope: 'set'` once for every StatefulSet and what belongs to it. */
+  /** Called once, for rules that compare StatefulSets or start from other objects. */
   readonly all?: (all: ObjectSet, report: Report, target: Target) => void;
 }
 
 /** Whether a rule is checked in the walk over the fields, which runs before the relations. */
 export const isConstraint = (rule: Rule) => rule.constraints !== undefined || rule.mismatch !== undefined;
 
-/** The API server rejects it in every version we know. */
+/** A value for `Rule.rejected`: every known version of the API server rejects the mistake. */
 export const ALWAYS = () => true;
 
-/** The API server rejects it from this minor version on. */
+/** A value for `Rule.rejected`: the API server rejects the mistake from this minor version on. */
 export const since = (minor: number) => (actual: number) => actual >= minor;
 
 /** Whether this is the id of a custom rule. Those have an organisation as prefix, so they never collide with ours. */
@@ -134,16 +127,16 @@ export const RANGE_UNSTATED = 'bootstrap-range-unstated';
 export const AUTOSCALER_DERIVED = 'autoscaler-derived';
 export const AUTOSCALER_MISSING = 'autoscaler-missing';
 export const PEER_SERVICES_UNUSED = 'peer-services-unused';
-/** For containers with the defaults of cdk8s-plus; it can be acknowledged if the values are intended. */
+/** Reported for containers with the defaults of cdk8s-plus; it can be acknowledged if the values are intended. */
 export const PLUS_DEFAULTS = 'plus-defaults';
 
 /** The ServiceAccount of the pods has a role, but our default leaves them without a token. */
 export const TOKEN_NOT_MOUNTED = 'token-not-mounted';
 
-/** For labels, annotations and variables without a value. */
+/** Reported for labels, annotations and variables without a value. */
 export const ENTRY_WITHOUT_VALUE = 'entry-without-value';
 
-/** Known faults of what `software` renders. */
+/** Ids for known faults of the pods that the `software` prop renders. */
 export const SOFTWARE_EMPTY_MEMBER = 'software-empty-member';
 export const SOFTWARE_CRASH_LOSS = 'software-crash-loss';
 export const SOFTWARE_FILLS_UP = 'software-fills-up';
@@ -166,7 +159,7 @@ export const CORRECTIONS_MISSING = 'corrections-missing';
 /** The pods have `Corrections.V1`, and faults that a later value would remove. */
 export const CORRECTIONS_AFTER_V1 = 'corrections-after-v1';
 
-/** Declarations of a server class that Kubernetes accepts, and that do not work. */
+/** Ids for declarations of a server class that Kubernetes accepts but that do not work. */
 export const METRICS_BLOCKED = 'server-metrics-blocked';
 export const EGRESS_BLOCKED = 'server-egress-blocked';
 export const IMAGE_MISMATCH = 'server-image-mismatch';

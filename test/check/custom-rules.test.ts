@@ -67,8 +67,8 @@ describe('foreign rules', () => {
   });
 
   test('how a rule is run is not its own choice', () => {
-    expect(Object.keys(read({ ...RULE, scope: 'set', general: true }).rules[0])).not.toEqual(
-      expect.arrayContaining(['scope']),
+    expect(Object.keys(read({ ...RULE, constraints: [], general: true }).rules[0])).not.toEqual(
+      expect.arrayContaining(['constraints']),
     );
   });
 

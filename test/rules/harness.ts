@@ -1,8 +1,7 @@
 import { parseAllDocuments } from 'yaml';
-import { ObjectSet } from '../../src/model/objects/object-set';
 import type { Finding } from '../../src/rules/finding';
 import type { Rule } from '../../src/rules/rule';
-import { judge, judgeTogether } from '../../src/rules/runner/run';
+import { judge } from '../../src/rules/runner/run';
 
 /** A valid set of three members: every rule is silent on it. Tests change one thing. */
 export const VALID = `
@@ -91,13 +90,9 @@ export function parse(yaml: string): any[] {
   return parseAllDocuments(yaml).map((doc) => (doc as any).toJS());
 }
 
-/** What one rule says of these objects; Kubernetes 1.28 and cluster.local unless told. Fails a rule whose `scope` hides something from it. */
+/** The findings of one rule for these objects. */
 export function findings(rule: Rule, objects: any[], minor = 28, clusterDomain = 'cluster.local'): Finding[] {
-  const target = { minor, clusterDomain };
-  const found = judge(objects, [rule], target).map((judged) => judged.finding);
-  const missed = judgeTogether(new ObjectSet(objects), [rule], target).length - found.length;
-  if (missed > 0) throw new Error(`${rule.id} finds ${missed} more when it sees every object: leave out scope: 'set'`);
-  return found;
+  return judge(objects, [rule], { minor, clusterDomain }).map((judged) => judged.finding);
 }
 
 /** What one rule says of the valid set after `change`. */

@@ -1,18 +1,15 @@
 import { page } from './page';
 import { fieldAt, placesOf, shownField, withValue } from '../../e2e/oracle/manifests/fields/field-path';
-import { ObjectSet } from '../../src/model/objects/object-set';
 import { RULES } from '../../src/rules';
 import { type Rule, isConstraint } from '../../src/rules/rule';
-import { judgeTogether } from '../../src/rules/runner/run';
+import { judge } from '../../src/rules/runner/run';
 
 const CONSTRAINTS = RULES.filter(isConstraint);
 /** Without these nobody can tell what an object belongs to, so it may be reported as missing. */
 const LINKS = /^\w+\.(?:apiVersion|kind|spec|metadata(?:\.name|\.namespace)?)$/;
 
 const found = (objects: readonly unknown[], rules: readonly Rule[]) =>
-  judgeTogether(new ObjectSet(objects), rules, { minor: 37, clusterDomain: 'cluster.local' }).map(
-    ({ finding }) => finding,
-  );
+  judge(objects, rules, { minor: 37, clusterDomain: 'cluster.local' }).map(({ finding }) => finding);
 
 /** The fields of the rule's correct example whose refused value makes it report something. */
 function misleadingFields(rule: Rule): string[] {

@@ -14,14 +14,21 @@ import { referencedObjectsExist } from '../../rules/pod/referenced-objects-exist
 import { runAsUserKnown } from '../../rules/pod/run-as-user-known';
 import type { Json, Rule } from '../../rules/rule';
 import { STARTUP_RULES } from '../../rules/startup';
+import { discoveryPermitted } from '../../rules/startup/discovery-permitted';
+import { expectedMembersExist } from '../../rules/startup/expected-members-exist';
+import { networkPolicyAdmitsPeers } from '../../rules/startup/network-policy-admits-peers';
+import { requiredSettingPresent } from '../../rules/startup/required-setting-present';
 import { fsGroupKeepsPrivate } from '../../rules/storage/fs-group-keeps-private';
 
 export const NEW_ERROR = 'diff-new-error';
 
-/** Rules whose warnings say that a pod does not start. Those that depend on what else the cluster has are left out. */
+/** Startup rules whose warnings may be wrong if the cluster has objects that the manifests do not show. */
+const DEPENDS_ON_CLUSTER = [discoveryPermitted, expectedMembersExist, networkPolicyAdmitsPeers, requiredSettingPresent];
+
+/** The ids of the rules whose warnings mean that a pod does not start. */
 const PREVENTS_START = new Set(
   [
-    ...STARTUP_RULES.filter(({ scope }) => scope === 'set'),
+    ...STARTUP_RULES.filter((rule) => !DEPENDS_ON_CLUSTER.includes(rule)),
     runAsUserKnown,
     referencedObjectsExist,
     fsGroupKeepsPrivate,

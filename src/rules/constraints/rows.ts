@@ -36,7 +36,7 @@ interface ConstraintRule extends Pick<Rule, 'id' | 'title' | 'source' | 'rejecte
 
 /** Builds a rule from a table in which each row constrains one field. */
 export function constraintRule({ effect, when, rows, ...rule }: ConstraintRule): Rule {
-  return { severity: 'error', scope: 'set', ...rule, constraints: rows.map((row) => ({ effect, when, ...row })) };
+  return { severity: 'error', ...rule, constraints: rows.map((row) => ({ effect, when, ...row })) };
 }
 
 /** The `accepts` and `fix` of an enum field. Include '' if the API server treats it as the default. */

@@ -6,7 +6,6 @@ export const pdbCountsReady: Rule = {
   id: 'pdb-counts-ready',
   // Only info: minReadySeconds and the PodDisruptionBudget are both correct; the rule explains how they interact.
   severity: 'info',
-  scope: 'set',
   title: 'a StatefulSet does not rely on minReadySeconds to slow down a node drain',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L900',
   all: (all, report) => {

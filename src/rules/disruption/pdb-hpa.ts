@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const pdbHpa: Rule = {
   id: 'pdb-hpa',
   severity: 'warning',
-  scope: 'set',
   title: 'minAvailable is less than minReplicas of the HorizontalPodAutoscaler',
   source: 'inferred from kubernetes v1.28.15 pkg/controller/disruption/disruption.go L975',
   all: (all, report) => {

@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const pdbNamespace: Rule = {
   id: 'pdb-namespace',
   severity: 'error',
-  scope: 'set',
   title: 'a PodDisruptionBudget is in the same namespace as its StatefulSet',
   source: 'kubernetes v1.36.3 pkg/registry/core/pod/storage/eviction.go L487',
   dependsOn: ['StatefulSet.metadata.namespace'],

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const pdbNoProtection: Rule = {
   id: 'pdb-no-protection',
   severity: 'warning',
-  scope: 'set',
   title: 'a PodDisruptionBudget keeps at least one pod running',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go',
   all: (all, report) => {

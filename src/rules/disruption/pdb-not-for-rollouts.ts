@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const pdbNotForRollouts: Rule = {
   id: 'pdb-not-for-rollouts',
   severity: 'warning',
-  scope: 'set',
   title: 'a PodDisruptionBudget selects the pods of only one StatefulSet',
   source: 'kubernetes#89820, kubernetes#91808, kubernetes#58146',
   all: (all, report) => {

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const pdbPercentRounding: Rule = {
   id: 'pdb-percent-rounding',
   severity: 'warning',
-  scope: 'set',
   title: 'the PodDisruptionBudget of a StatefulSet uses a number of pods, not a percentage',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L797, L816',
   all: (all, report) => {

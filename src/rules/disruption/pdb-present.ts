@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const pdbPresent: Rule = {
   id: 'pdb-present',
   severity: 'warning',
-  scope: 'set',
   title: 'a StatefulSet with more than one replica has a PodDisruptionBudget',
   source:
     'kubernetes v1.28.15 pkg/registry/core/pod/storage/eviction.go; kube-score statefulset-has-poddisruptionbudget',

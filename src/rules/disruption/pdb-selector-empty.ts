@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const pdbSelectorEmpty: Rule = {
   id: 'pdb-selector-empty',
   severity: 'error',
-  scope: 'set',
   title: 'the selector of a PodDisruptionBudget is not empty',
   source: 'kubernetes v0.36.3 api/policy/v1 types.go',
   dependsOn: ['PodDisruptionBudget.spec.selector'],

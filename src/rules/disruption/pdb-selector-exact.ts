@@ -9,7 +9,6 @@ import type { Rule, Severity } from '../rule';
 export const pdbSelectorExact: Rule = {
   id: 'pdb-selector-exact',
   severity: 'error',
-  scope: 'set',
   title: 'a PodDisruptionBudget that selects the pods of a StatefulSet selects no other pods',
   source: 'kubernetes v1.36.3 pkg/controller/disruption/disruption.go L855',
   all: (all, report) => {

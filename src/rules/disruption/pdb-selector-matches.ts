@@ -13,7 +13,6 @@ const COMPARED = 20;
 export const pdbSelectorMatches: Rule = {
   id: 'pdb-selector-matches',
   severity: 'error',
-  scope: 'set',
   title: 'a PodDisruptionBudget selects at least one pod in its namespace',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L710',
   dependsOn: ['PodDisruptionBudget.spec.selector', `${SPEC}.template.metadata.labels`],

@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const pdbSelectorNull: Rule = {
   id: 'pdb-selector-null',
   severity: 'error',
-  scope: 'set',
   title: 'a PodDisruptionBudget has a selector',
   source: 'kubernetes v0.36.3 api/policy/v1 types.go',
   all: (all, report) => {

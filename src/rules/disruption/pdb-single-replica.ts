@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const pdbSingleReplica: Rule = {
   id: 'pdb-single-replica',
   severity: 'warning',
-  scope: 'set',
   title: 'a StatefulSet with one replica has no PodDisruptionBudget that allows its only pod to be evicted',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go',
   dependsOn: [`${SPEC}.replicas`],

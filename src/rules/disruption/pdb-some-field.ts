@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const pdbSomeField: Rule = {
   id: 'pdb-some-field',
   severity: 'error',
-  scope: 'set',
   title: 'a PodDisruptionBudget has minAvailable or maxUnavailable',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L784, L975',
   all: (all, report) => {

@@ -7,7 +7,6 @@ export const pdbUnhealthyPolicy: Rule = {
   id: 'pdb-unhealthy-policy',
   // Only info: the default policy is the right one if a pod that is not ready may hold the last copy of some data.
   severity: 'info',
-  scope: 'set',
   title: 'a PodDisruptionBudget sets unhealthyPodEvictionPolicy',
   source: 'kubernetes v1.28.15 pkg/registry/core/pod/storage/eviction.go L234-L241; Azure/azure-service-operator#5677',
   all: (all, report) => {

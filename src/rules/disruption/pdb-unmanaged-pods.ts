@@ -11,7 +11,6 @@ export function dependsOnOwners({ spec }: BudgetView): boolean {
 export const pdbUnmanagedPods: Rule = {
   id: 'pdb-unmanaged-pods',
   severity: 'warning',
-  scope: 'set',
   title: 'a PodDisruptionBudget with maxUnavailable or a percentage selects no pod without a controller',
   source: 'kubernetes v1.28.15 pkg/controller/disruption/disruption.go L721, L876',
   all: (all, report) => {

@@ -9,7 +9,6 @@ const MOST = 7;
 export const quorumSize: Rule = {
   id: 'quorum-size',
   severity: 'warning',
-  scope: 'set',
   title: `a cluster that decides by majority has an odd number of members, and at most ${MOST}`,
   source:
     'etcd documentation, FAQ: "an etcd cluster probably should have no more than seven nodes", "why an odd number"',

@@ -8,7 +8,6 @@ export const requiredAntiAffinityCapacity: Rule = {
   id: 'required-anti-affinity-capacity',
   // Only info: the manifests do not show how many nodes and zones the cluster has.
   severity: 'info',
-  scope: 'set',
   title: 'the cluster has a node or zone for every pod that a required anti-affinity keeps apart',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/interpodaffinity/filtering.go L321 (satisfyPodAntiAffinity)',

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const spreadMatchLabelKeys: Rule = {
   id: 'spread-match-label-keys',
   severity: 'warning',
-  scope: 'set',
   title: 'matchLabelKeys names labels that pods of a StatefulSet have',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/common.go L101-L105; accepted by kube-apiserver 1.28.15 and 1.36.3',

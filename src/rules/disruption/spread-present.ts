@@ -9,7 +9,6 @@ import type { Rule } from '../rule';
 export const spreadPresent: Rule = {
   id: 'spread-present',
   severity: 'warning',
-  scope: 'set',
   title: 'the pods of a StatefulSet are spread over nodes',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/plugin.go L42-L53 (the default only prefers), scoring.go L61-L75 (it ends with the first constraint of the pod), L80-L87 (nodes without a key do not count); kube-score statefulset-has-host-podantiaffinity',

@@ -18,7 +18,6 @@ import type { Json, Problem, Rule } from '../rule';
 export const spreadSelectorSelf: Rule = {
   id: 'spread-selector-self',
   severity: 'error',
-  scope: 'set',
   title: 'the topology spread constraints and anti-affinity of a StatefulSet select its own pods',
   source:
     'kubernetes v1.28.15 pkg/scheduler/framework/plugins/podtopologyspread/common.go L151-L166 (countPodsMatchSelector); v1.36.3 pkg/api/pod/warnings.go',

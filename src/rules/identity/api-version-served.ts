@@ -55,7 +55,6 @@ const isForeign = (group: string) => !OWN.has(group) && group.includes('.');
 export const apiVersionServed: Rule = {
   id: 'api-version-served',
   severity: 'error',
-  scope: 'set',
   title: 'a StatefulSet and the objects that it needs use an apiVersion that is still served',
   source:
     'kubernetes.io/docs/reference/using-api/deprecation-guide: apps/v1beta1 and v1beta2 until 1.15, autoscaling/v2beta1 until 1.24, v2beta2 until 1.25; ' +

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const clientServiceHidesNotReady: Rule = {
   id: 'client-service-hides-not-ready',
   severity: 'warning',
-  scope: 'set',
   title: 'a client Service does not publish pods that are not ready',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go L42; hashicorp/vault#8162',
   all: (all, report) => {

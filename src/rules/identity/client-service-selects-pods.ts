@@ -14,7 +14,6 @@ const ENDING =
 export const clientServiceSelectsPods: Rule = {
   id: 'client-service-selects-pods',
   severity: 'warning',
-  scope: 'set',
   title: 'a client Service selects the pods of its StatefulSet',
   source:
     'stefanprodan/mgob#114; kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',

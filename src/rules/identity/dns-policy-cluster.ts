@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const dnsPolicyCluster: Rule = {
   id: 'dns-policy-cluster',
   severity: 'warning',
-  scope: 'set',
   title: 'pods that have peers can resolve names in the cluster',
   source: 'kubernetes v1.36.3 pkg/kubelet/network/dns/dns.go L305',
   set: (set, report, { clusterDomain }) => {

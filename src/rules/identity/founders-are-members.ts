@@ -13,7 +13,6 @@ import type { Problem, Rule } from '../rule';
 export const foundersAreMembers: Rule = {
   id: 'founders-are-members',
   severity: 'warning',
-  scope: 'set',
   title: 'the list that bootstraps a cluster names more than one pod of the StatefulSet, and a majority of them exist',
   source:
     'elastic/elasticsearch server/src/main/java/org/elasticsearch/cluster/coordination/ClusterBootstrapService.java; ' +

@@ -11,7 +11,6 @@ export const governingServiceExists: Rule = {
   id: 'governing-service-exists',
   // A warning by default, because the Service may be defined outside these manifests.
   severity: 'warning',
-  scope: 'set',
   title: 'the Service named in spec.serviceName exists',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   dependsOn: ['Service.metadata.name'],

@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const governingServiceHeadless: Rule = {
   id: 'governing-service-headless',
   severity: 'error',
-  scope: 'set',
   title: 'the governing Service is headless',
   source: 'coredns v1.11.1 plugin/kubernetes/kubernetes.go L463; kubernetes#60964',
   all: (all, report) => {

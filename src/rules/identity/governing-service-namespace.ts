@@ -9,7 +9,6 @@ import type { Json, Rule } from '../rule';
 export const governingServiceNamespace: Rule = {
   id: 'governing-service-namespace',
   severity: 'error',
-  scope: 'set',
   title: 'the Service named in spec.serviceName is in the same namespace as the StatefulSet',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   dependsOn: ['StatefulSet.metadata.namespace'],

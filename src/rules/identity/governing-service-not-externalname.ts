@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const governingServiceNotExternalname: Rule = {
   id: 'governing-service-not-externalname',
   severity: 'error',
-  scope: 'set',
   title: 'the governing Service is of type ClusterIP, not ExternalName',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5175; pkg/controller/endpointslice',
   all: (all, report) => {

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const headlessPortNamed: Rule = {
   id: 'headless-port-named',
   severity: 'info',
-  scope: 'set',
   title: 'the port of a headless Service has a name',
   source: 'coredns v1.11.1 plugin/kubernetes/kubernetes.go (matchPortAndProtocol)',
   all: (all, report) => {

@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const headlessPortRemap: Rule = {
   id: 'headless-port-remap',
   severity: 'warning',
-  scope: 'set',
   title: 'port and targetPort are equal on a headless Service',
   source: 'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L5363',
   dependsOn: ['Service.spec.ports[].port'],

@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const headlessServiceUnreferenced: Rule = {
   id: 'headless-service-unreferenced',
   severity: 'warning',
-  scope: 'set',
   title: 'a headless Service that selects the pods of a StatefulSet is named in its spec.serviceName',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go L115 (ShouldSetHostname)',
   dependsOn: [`${SPEC}.serviceName`],

@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const headlessTargetPortExists: Rule = {
   id: 'headless-target-port-exists',
   severity: 'warning',
-  scope: 'set',
   title: 'a named targetPort is declared by a container',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go (findPort)',
   dependsOn: [`${CONTAINER}.ports[].{name,containerPort,protocol}`, 'Service.spec.ports[].protocol'],

@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const hostNetworkIdentity: Rule = {
   id: 'host-network-identity',
   severity: 'warning',
-  scope: 'set',
   title: 'pods on the host network resolve cluster names and run on separate nodes',
   source:
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/kuberuntime_sandbox.go L101; v1.36.3 pkg/kubelet/network/dns/dns.go L305',

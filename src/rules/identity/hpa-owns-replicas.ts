@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const hpaOwnsReplicas: Rule = {
   id: 'hpa-owns-replicas',
   severity: 'warning',
-  scope: 'set',
   title:
     'a StatefulSet with a HorizontalPodAutoscaler omits spec.replicas, and the autoscaler stays within the declared range',
   source:

@@ -32,7 +32,6 @@ const SHAPES: ReadonlyMap<string, (name: string) => boolean> = new Map([
 export const objectNameValid: Rule = {
   id: 'object-name-valid',
   severity: 'error',
-  scope: 'set',
   title: 'every object has a name that is valid for its kind, and a namespace that is a DNS label',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (NameIsDNSSubdomain), pkg/apis/networking/validation/validation.go L65; run of v1.28.15',

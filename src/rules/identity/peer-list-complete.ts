@@ -19,7 +19,6 @@ const PART = /seed|join|contact|client/i;
 export const peerListComplete: Rule = {
   id: 'peer-list-complete',
   severity: 'warning',
-  scope: 'set',
   title: 'a list of member names includes every member',
   source:
     'etcd.io/docs/v3.5/op-guide/clustering (static: "--initial-cluster" is the whole cluster); zookeeper.apache.org/doc/r3.9.3/zookeeperStarted.html (server.N)',

@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const peerListDomain: Rule = {
   id: 'peer-list-domain',
   severity: 'warning',
-  scope: 'set',
   title: 'a fully qualified peer name uses the namespace of the StatefulSet and the cluster domain',
   source: 'kubernetes pkg/kubelet/kubelet_pods.go, --cluster-domain',
   set: (set, report, { clusterDomain }) => {

@@ -10,7 +10,6 @@ import type { Rule } from '../rule';
 export const peerListOrdinals: Rule = {
   id: 'peer-list-ordinals',
   severity: 'error',
-  scope: 'set',
   title: 'a peer name in a container, or in a ConfigMap that it reads, names an ordinal that exists',
   source: 'cozystack/etcd-operator#351: a static peer list that expects members which are gone',
   dependsOn: [`${SPEC}.{replicas,ordinals}`],

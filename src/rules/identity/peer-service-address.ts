@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const peerServiceAddress: Rule = {
   id: 'peer-service-address',
   severity: 'warning',
-  scope: 'set',
   title: 'a Service named `<set>-<ordinal>-peer` has a cluster IP',
   source:
     'run of kubernetes v1.28.15 with CoreDNS 1.11.1: a headless name keeps the address of a replaced pod until the cache forgets it',

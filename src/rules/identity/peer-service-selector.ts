@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const peerServiceSelector: Rule = {
   id: 'peer-service-selector',
   severity: 'error',
-  scope: 'set',
   title: 'a Service named `<set>-<ordinal>-peer` selects the pod of that ordinal',
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go (StatefulSetPodNameLabel): the label that one pod alone has',

@@ -12,7 +12,6 @@ import type { Report, Rule } from '../rule';
 export const perPodServiceOrdinal: Rule = {
   id: 'per-pod-service-ordinal',
   severity: 'error',
-  scope: 'set',
   title: 'a per-pod Service selects a pod that exists, and if several pods have such a Service, all of them do',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L452',
   dependsOn: ['StatefulSet.metadata.{name,namespace}', `${SPEC}.{replicas,ordinals}`],

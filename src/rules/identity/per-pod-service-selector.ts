@@ -9,7 +9,6 @@ import type { Rule } from '../rule';
 export const perPodServiceSelector: Rule = {
   id: 'per-pod-service-selector',
   severity: 'error',
-  scope: 'set',
   title: 'a per-pod Service selects only labels that the pod has',
   source:
     'kubernetes v1.28.15 pkg/controller/endpointslice/endpointslice_controller.go (AsSelectorPreValidated: every pair must match)',

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const podFqdn253: Rule = {
   id: 'pod-fqdn-253',
   severity: 'error',
-  scope: 'set',
   title: `the full DNS name of every pod and port has at most ${MAX_NAME} characters`,
   source: 'RFC 1035 section 2.3.4',
   set: (set, report, { clusterDomain }) => {

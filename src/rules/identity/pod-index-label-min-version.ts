@@ -8,7 +8,6 @@ const REF = `metadata.labels['${POD_INDEX_LABEL}']`;
 export const podIndexLabelMinVersion: Rule = {
   id: 'pod-index-label-min-version',
   severity: 'warning',
-  scope: 'set',
   title: `the label ${POD_INDEX_LABEL} is used only with Kubernetes 1.${POD_INDEX_MINOR} or later`,
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L457, gate PodIndexLabel',
   set: (set, report, { minor }) => {

@@ -10,7 +10,6 @@ import type { Json, Rule } from '../rule';
 export const publishNotReadyAddresses: Rule = {
   id: 'publish-not-ready-addresses',
   severity: 'warning',
-  scope: 'set',
   title: 'the headless Service publishes members that are not ready yet, when members have to find each other first',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/utils.go L42; nats-io/k8s#441; kubernetes#92559',
   set: (set, report) => {

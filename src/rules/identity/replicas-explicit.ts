@@ -5,7 +5,6 @@ export const replicasExplicit: Rule = {
   id: 'replicas-explicit',
   // Only info: the default of 1 is valid, and harm only comes from removing the field from a running StatefulSet.
   severity: 'info',
-  scope: 'set',
   title: 'spec.replicas is set, unless an autoscaler manages it',
   source: 'kubernetes v1.28.15 pkg/apis/apps/v1/defaults.go L144',
   set: ({ object, replicasWritten, autoscaler, range }, report) => {

@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const replicasZero: Rule = {
   id: 'replicas-zero',
   severity: 'warning',
-  scope: 'set',
   title: 'a StatefulSet runs at least one pod, unless it is scaled to zero on purpose',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go: replicas may be 0',
   set: (set, report) => {

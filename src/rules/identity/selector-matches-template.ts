@@ -10,7 +10,6 @@ import { ALWAYS, type Rule } from '../rule';
 export const selectorMatchesTemplate: Rule = {
   id: 'selector-matches-template',
   severity: 'error',
-  scope: 'set',
   title: 'spec.selector matches the labels of the pod template',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L56',
   rejected: ALWAYS,

@@ -10,7 +10,6 @@ import { ALWAYS, type Rule } from '../rule';
 export const selectorNotEmpty: Rule = {
   id: 'selector-not-empty',
   severity: 'error',
-  scope: 'set',
   title: 'spec.selector is present and not empty',
   source: 'kubernetes v1.28.15 pkg/apis/apps/validation/validation.go L142',
   rejected: ALWAYS,

@@ -8,7 +8,6 @@ import type { FieldPath, Rule } from '../rule';
 export const selectorReservedLabels: Rule = {
   id: 'selector-reserved-labels',
   severity: 'error',
-  scope: 'set',
   title: 'spec.selector uses no label that the controller writes itself',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L448',
   set: ({ object, selector }, report) => {

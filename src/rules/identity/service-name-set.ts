@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const serviceNameSet: Rule = {
   id: 'service-name-set',
   severity: 'error',
-  scope: 'set',
   title: 'spec.serviceName names the headless Service',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L436',
   set: (set, report) => {

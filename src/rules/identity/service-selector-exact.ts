@@ -16,7 +16,6 @@ const OVERLAPS = [
 export const serviceSelectorExact: Rule = {
   id: 'service-selector-exact',
   severity: 'error',
-  scope: 'set',
   title: 'the governing Service selects the pods of its StatefulSet and of no other workload',
   source:
     'run of kube-controller-manager v1.28.15 and v1.36.3: a foreign pod with the same labels is in the headless record',

@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const serviceSelectorMatchesTemplate: Rule = {
   id: 'service-selector-matches-template',
   severity: 'error',
-  scope: 'set',
   title: "every label in the governing Service's selector is in the pod template",
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go (ValidatedSetSelector)',
   all: (all, report) => {

@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const serviceSelectorPresent: Rule = {
   id: 'service-selector-present',
   severity: 'error',
-  scope: 'set',
   title: 'the governing Service has a selector',
   source: 'kubernetes v1.28.15 staging/src/k8s.io/endpointslice/util/controller_utils.go',
   all: (all, report) => {

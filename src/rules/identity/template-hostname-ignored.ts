@@ -5,7 +5,6 @@ import type { FieldPath, Rule } from '../rule';
 export const templateHostnameIgnored: Rule = {
   id: 'template-hostname-ignored',
   severity: 'warning',
-  scope: 'set',
   title: 'the pod template leaves hostname, subdomain, name and namespace to the controller',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L436',
   set: (set, report) => {

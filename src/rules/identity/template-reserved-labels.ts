@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const templateReservedLabels: Rule = {
   id: 'template-reserved-labels',
   severity: 'warning',
-  scope: 'set',
   title: 'the pod template sets no label that the controller writes itself',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L448',
   set: ({ object, selector, templateLabels }, report) => {

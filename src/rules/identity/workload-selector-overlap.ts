@@ -43,7 +43,6 @@ function hasSameImage(set: SetView, { object, set: other }: Workload): boolean {
 export const workloadSelectorOverlap: Rule = {
   id: 'workload-selector-overlap',
   severity: 'error',
-  scope: 'set',
   title: "no workload's selector matches the pod template of another one in the namespace",
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set.go L308; run of v1.28.15 and v1.36.3 with a ReplicaSet',

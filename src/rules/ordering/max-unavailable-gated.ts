@@ -14,7 +14,6 @@ import type { Rule } from '../rule';
 export const maxUnavailableGated: Rule = {
   id: 'max-unavailable-gated',
   severity: 'warning',
-  scope: 'set',
   title: 'a rolling update does not rely on maxUnavailable before Kubernetes 1.37',
   source:
     'kubernetes v1.28.15 pkg/registry/apps/statefulset/strategy.go dropStatefulSetDisabledFields; kubernetes#137904, kubernetes#139466',

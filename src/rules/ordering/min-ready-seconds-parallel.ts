@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const minReadySecondsParallel: Rule = {
   id: 'min-ready-seconds-parallel',
   severity: 'warning',
-  scope: 'set',
   title: 'a Parallel StatefulSet does not rely on minReadySeconds before Kubernetes 1.34',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L695',
   set: (set, report, { minor }) => {

@@ -6,7 +6,6 @@ export const onDeleteManual: Rule = {
   id: 'on-delete-manual',
   // Only info: OnDelete is a deliberate choice, and operators that use it delete the pods themselves.
   severity: 'info',
-  scope: 'set',
   title: 'with the OnDelete update strategy, you or an operator delete the pods after each change',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L659',
   set: ({ spec, object }, report) => {

@@ -12,7 +12,6 @@ const PARALLEL = 'write podManagementPolicy: Parallel before the first apply, be
 export const orderedReadyBootstrapDeadlock: Rule = {
   id: 'ordered-ready-bootstrap-deadlock',
   severity: 'error',
-  scope: 'set',
   title: 'with OrderedReady, the first pod can become ready without the others',
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L427; kubernetes#38418; servers: src/software, each with its source',

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const parallelUpdateDropsQuorum: Rule = {
   id: 'parallel-update-drops-quorum',
   severity: 'warning',
-  scope: 'set',
   title: 'members that need a quorum are not updated by a rolling update of a Parallel StatefulSet',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679-L700; kubernetes#96218',
   set: (set, report, { minor }) => {

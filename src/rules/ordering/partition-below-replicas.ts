@@ -8,7 +8,6 @@ import type { Rule } from '../rule';
 export const partitionBelowReplicas: Rule = {
   id: 'partition-below-replicas',
   severity: 'warning',
-  scope: 'set',
   title: 'the partition is less than the number of replicas',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L676',
   dependsOn: [`${SPEC}.replicas`],

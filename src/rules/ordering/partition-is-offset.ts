@@ -13,7 +13,6 @@ export function misreadPartition(set: SetView): boolean {
 export const partitionIsOffset: Rule = {
   id: 'partition-is-offset',
   severity: 'error',
-  scope: 'set',
   title: 'the partition is an offset from ordinals.start',
   source:
     'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go L679, stateful_set_utils.go L535; kubernetes#128529',

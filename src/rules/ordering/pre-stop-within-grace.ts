@@ -70,7 +70,6 @@ function problem(
 export const preStopWithinGrace: Rule = {
   id: 'pre-stop-within-grace',
   severity: 'error',
-  scope: 'set',
   title: 'a preStop hook ends within terminationGracePeriodSeconds',
   source:
     'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3369; v1.28.15 pkg/kubelet/kuberuntime/kuberuntime_container.go L737-L743',

@@ -4,7 +4,6 @@ import type { Rule } from '../rule';
 export const revisionHistoryZero: Rule = {
   id: 'revision-history-zero',
   severity: 'warning',
-  scope: 'set',
   title: 'revisionHistoryLimit keeps a revision to roll back to',
   source: 'inferred from kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_control.go truncateHistory',
   set: ({ spec, object }, report) => {

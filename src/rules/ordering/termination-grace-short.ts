@@ -11,7 +11,6 @@ const DEFAULT = 30;
 export const terminationGraceShort: Rule = {
   id: 'termination-grace-short',
   severity: 'warning',
-  scope: 'set',
   title: 'a server that is slow to shut down is not given less than the default grace period',
   source:
     'kubernetes v1.28.15 pkg/kubelet/kuberuntime/kuberuntime_container.go (killContainer); times: src/software, each with its source',

@@ -4,7 +4,6 @@ import type { Rule } from '../rule';
 export const terminationGraceZero: Rule = {
   id: 'termination-grace-zero',
   severity: 'error',
-  scope: 'set',
   title: 'terminationGracePeriodSeconds is above 0',
   source: 'kubernetes v1.28.15 pkg/registry/core/pod/strategy.go L163; kubernetes#55713',
   set: (set, report) => {

@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const envNameUnique: Rule = {
   id: 'env-name-unique',
   severity: 'warning',
-  scope: 'set',
   title: 'a container defines each environment variable only once',
   source: 'kubernetes v1.36.3 pkg/api/pod/warnings.go L269 (duplicate containers[*].env); kubernetes#58477, #86163',
   set: (set, report) => {

@@ -5,7 +5,6 @@ import { ALWAYS, Rule } from '../rule';
 export const fieldTypes: Rule = {
   id: 'field-types',
   severity: 'error',
-  scope: 'set',
   title: 'every field has the type that the API server expects: string, boolean, number, list or object',
   source:
     'kubernetes v1.28.15 staging/src/k8s.io/api (apps/v1, autoscaling/v2, core/v1, policy/v1, networking/v1, storage/v1 types.go); run of v1.28.15 and v1.36.3 with each of these fields',

@@ -15,7 +15,6 @@ const isMetadata = (path: FieldPath) =>
 export const fieldValues: Rule = {
   id: 'field-values',
   severity: 'error',
-  scope: 'set',
   title: 'fields that no other rule covers have values that the API server accepts',
   source:
     'kubernetes v1.28.15 and v1.36.3 pkg/apis/core/validation/validation.go (ValidatePodSpec, ValidateService), pkg/apis/networking, pkg/apis/autoscaling ' +

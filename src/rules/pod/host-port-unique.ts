@@ -11,7 +11,6 @@ interface Claim {
 export const hostPortUnique: Rule = {
   id: 'host-port-unique',
   severity: 'error',
-  scope: 'set',
   title: 'no two ports of a pod use the same host port',
   source:
     'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3417 (AccumulateUniqueHostPorts), L3831; pkg/apis/core/v1/defaults.go (defaultHostNetworkPorts)',

@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const imageBitnamiLegacy: Rule = {
   id: 'image-bitnami-legacy',
   severity: 'warning',
-  scope: 'set',
   title: 'no image is a versioned tag of docker.io/bitnami or comes from docker.io/bitnamilegacy',
   source:
     'bitnami/charts#35164: the free versioned images moved to bitnamilegacy, without updates, in August and September 2025',

@@ -13,7 +13,6 @@ const LATER = /[${}<>%]/;
 export const imageTagFixed: Rule = {
   id: 'image-tag-fixed',
   severity: 'warning',
-  scope: 'set',
   title: 'an image that reads stored data has a version tag or a digest',
   source:
     'kubernetes.io/docs/concepts/containers/images (imagePullPolicy: a node pulls what the tag means then); kube-score container-image-tag',

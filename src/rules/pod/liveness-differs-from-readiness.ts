@@ -23,7 +23,6 @@ const USUAL_RECOVERY = 300;
 export const livenessDiffersFromReadiness: Rule = {
   id: 'liveness-differs-from-readiness',
   severity: 'warning',
-  scope: 'set',
   title: 'the liveness probe differs from the readiness probe',
   source:
     'kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes; kube-score pod-probes-identical',

@@ -20,7 +20,6 @@ const HELPER =
 export const memoryRequestPresent: Rule = {
   id: 'memory-request-present',
   severity: 'info',
-  scope: 'set',
   title: 'a database requests the memory that it needs',
   source:
     'kubernetes v1.28.15 pkg/kubelet/eviction/helpers.go (rankMemoryPressure), pkg/kubelet/qos/policy.go (GetContainerOOMScoreAdjust)',

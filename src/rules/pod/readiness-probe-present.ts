@@ -13,7 +13,6 @@ import type { Rule } from '../rule';
 export const readinessProbePresent: Rule = {
   id: 'readiness-probe-present',
   severity: 'warning',
-  scope: 'set',
   title: 'the server containers of a pod have a readiness or startup probe',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go (isRunningAndReady)',
   set: (set, report) => {

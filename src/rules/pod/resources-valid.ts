@@ -9,7 +9,6 @@ import { type Rule, since } from '../rule';
 export const resourcesValid: Rule = {
   id: 'resources-valid',
   severity: 'error',
-  scope: 'set',
   title:
     'resources have valid names, requests for devices and huge pages equal their limits, and containers fit the pod-level resources',
   source:

@@ -11,7 +11,6 @@ import type { Rule } from '../rule';
 export const startupProbeRecovery: Rule = {
   id: 'startup-probe-recovery',
   severity: 'warning',
-  scope: 'set',
   title: 'a server that is slow to start after a crash has a startup probe, or a liveness probe that waits for it',
   source:
     'kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes; sourcegraph/deploy-sourcegraph#4136; docker-library/mysql#937',

@@ -24,7 +24,6 @@ const TEMPLATES = 34;
 export const templateAnnotationsValid: Rule = {
   id: 'template-annotations-valid',
   severity: 'error',
-  scope: 'set',
   title: 'pod annotations that Kubernetes reads name existing containers, have valid values, and agree with the fields',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (ValidatePodSpecificAnnotations, validateSeccompAnnotationsAndFields); v1.36.3 L194, L5355, L5385',

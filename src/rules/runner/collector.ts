@@ -6,7 +6,6 @@ import { IGNORE_ANNOTATION } from '../../model/identity/labels';
 import { acknowledged } from '../../model/objects/acknowledged';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import type { SetView } from '../../model/objects/set-view';
-import { addNew } from '../../model/values/collections';
 import { formatPath, text, valueAt } from '../../model/values/json';
 import { causing } from '../../text/message';
 import { type DetailedFinding, messageFields } from '../details';
@@ -20,37 +19,25 @@ export interface Judged {
   readonly finding: DetailedFinding;
   readonly object: Json;
   readonly path: ReadonlyArray<string | number>;
-  /** See `Problem`. */
+  /** The word within the field's value that the finding is about. */
   readonly word?: string;
-  /** The StatefulSet that it is about, if any. */
+  /** The StatefulSet that the finding is about, if any. */
   readonly set?: SetView;
-  /** Another object that is as much to blame. */
+  /** A second object that causes the problem together with `object`. */
   readonly related?: Json;
-  /** See `Problem`. */
+  /** A short name of the subject. Findings of one rule that have such names are merged into one. */
   readonly oneOf?: string;
 }
 
-/** Runs every rule over all objects. */
-export function checkTogether(all: ObjectSet, rules: readonly Rule[], target: Target): Judged[] {
-  const collector = new Collector(rules, target);
-  collector.check(all, rules);
-  return collector.found;
-}
-
-/** Collects findings, whether the rules run over all objects at once or over one part after the other. */
+/** Collects the findings of one run of the rules. */
 export class Collector {
-  /** In the order in which they were found. */
-  public readonly found: Judged[] = [];
+  private readonly found: Judged[] = [];
   private readonly refused = new RefusedFields();
 
-  constructor(
-    private readonly rules: readonly Rule[],
-    public readonly target: Target,
-  ) {}
+  constructor(private readonly target: Target) {}
 
-  /** Checks the constraints, then the relations; returns whether nothing was found. */
-  public check(all: ObjectSet, rules: readonly Rule[]): boolean {
-    const before = this.found.length;
+  /** Checks the constraints first and then the relations. The findings are in the order of the rules. */
+  public check(all: ObjectSet, rules: readonly Rule[]): Judged[] {
     const ofConstraints = checkConstraints(rules.filter(isConstraint), all, this.target);
     for (const [rule, problems] of ofConstraints) for (const result of problems) this.refuse(rule, result);
     for (const rule of rules) {
@@ -60,17 +47,10 @@ export class Collector {
         for (const result of runRule(rule, all, this.target)) if (this.isKnown(rule, result)) this.report(rule, result);
       }
     }
-    return this.found.length === before;
+    return this.found;
   }
 
-  /** Everything that was found, in the order of the rules. */
-  public inOrder(): Judged[] {
-    const order = new Map(this.rules.map((rule, i) => [rule.id, i]));
-    const place = ({ finding }: Judged) => order.get(finding.ruleId) ?? this.rules.length;
-    return once(this.found).sort((a, b) => place(a) - place(b));
-  }
-
-  /** A value whose finding is acknowledged is there to stay, so relations go on checking it. */
+  /** Hides an invalid field from the relations, unless the user has acknowledged the finding and so keeps the value. */
   private refuse(rule: Rule, result: RuleResult): void {
     const {
       problem: { object, path, unreadable },
@@ -82,10 +62,10 @@ export class Collector {
     }
   }
 
-  /** A relation has no verdict on a refused field, nor one that depends on it. The user's own rules report whatever they like. */
+  /** Whether a relation's problem involves no field that a constraint found invalid. Always true for custom rules. */
   private isKnown({ id, dependsOn = [] }: Rule, { problem, rejected, set }: RuleResult): boolean {
     if (isForeign(id) || this.refused.isEmpty) return true;
-    // A problem of one Service does not depend on the other Services of its set.
+    // A problem of one Service does not depend on the other Services of its StatefulSet.
     const involved = [
       problem.object,
       problem.related,
@@ -105,19 +85,9 @@ export class Collector {
   }
 }
 
-/** The reason with which the object or its set acknowledges the rule. */
+/** The reason with which the object or its StatefulSet acknowledges the rule. */
 function reasonFor({ id }: Rule, { problem, set }: RuleResult): string | undefined {
   return acknowledged(problem.object, id) ?? (set && acknowledged(set.object, id));
-}
-
-/** Drops repeated findings about an object that several families refer to. */
-function once(found: readonly Judged[]): Judged[] {
-  const seen = new Map<Json, Set<string>>();
-  return found.filter(({ object, finding: { ruleId, path, message } }) => {
-    const keys = seen.get(object) ?? new Set();
-    seen.set(object, keys);
-    return addNew(keys, `${ruleId} ${path} ${message}`);
-  });
 }
 
 function uselessAcknowledgement(rule: Rule, result: RuleResult, target: Target): Judged {

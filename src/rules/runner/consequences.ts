@@ -7,7 +7,7 @@ import type { DetailedFinding as Finding } from '../details';
 interface Chain {
   readonly cause: string;
   readonly effects: readonly string[];
-  /** Whether this effect follows from that cause; always when absent. */
+  /** Whether the finding `effect` follows from `cause`. Without this function, it always does. */
   readonly follows?: (cause: Finding, effect: Finding) => boolean;
 }
 
@@ -19,10 +19,10 @@ const sameValue = (cause: Finding, effect: Finding) =>
   valueOf(cause) !== undefined && shown(valueOf(cause)) === shown(valueOf(effect));
 const sameField = (cause: Finding, effect: Finding) => cause.path === effect.path && cause.name === effect.name;
 const ofReplicas = (cause: Finding) => cause.path === 'spec.replicas';
-/** These fields determine the members of a set. */
+/** Whether the cause is in a field that determines which pods the StatefulSet has. */
 const ofMembers = (cause: Finding, effect: Finding) =>
   cause.name === effect.name && ['spec.replicas', 'spec.ordinals.start'].includes(cause.path);
-/** By default the Service, `serviceName` and the labels are named after the set. */
+/** By default the Service, `serviceName` and the labels are named after the StatefulSet. */
 const ofItsName = (cause: Finding, effect: Finding) =>
   JSON.stringify(valueOf(effect) ?? null).includes(JSON.stringify(cause.name));
 
@@ -41,7 +41,7 @@ function ofOnePort(cause: Finding, effect: Finding): boolean {
   return cause.path.endsWith('.containerPort') && effect.path.endsWith('.port') && sameValue(cause, effect);
 }
 
-/** A misspelt mount leaves the intended claim unmounted. */
+/** A misspelt mount leaves the intended claim template unmounted. */
 function ofMisspeltMount(cause: Finding, effect: Finding): boolean {
   const mounted = text(valueOf(cause));
   const claim = text(valueOf(effect));
@@ -57,7 +57,7 @@ function ofSharedLabels(cause: Finding, effect: Finding): boolean {
   return others.length > 0 && others.every((name) => shared.has(name));
 }
 
-/** Everything selects by the labels that the declaration contradicts. */
+/** Whether the cause is in the pod labels, on which all selectors depend. */
 const ofPodLabels = (cause: Finding) => cause.path.startsWith('podMetadata.');
 
 /** Whether the effect is about an object named after two workloads of the same name; with constructs, one that both declare. */
@@ -80,14 +80,14 @@ const OF_MEMBERS = ['ordinal-unknown', 'bootstrap-range-unstated', 'peer-name-le
 const CHAINS: readonly Chain[] = [
   { cause: 'declaration', effects: ['pdb-single-replica', 'peer-list-empty'], follows: ofField('replicas') },
   { cause: 'declaration', effects: ['peer-list-domain'], follows: ofField('metadata.namespace') },
-  // The Service has no ports because none of those that it names is there.
+  // The Service has no ports because no container has any of the ports that it names.
   {
     cause: 'declaration',
     effects: ['service-type-fields'],
     follows: (cause, effect) => cause.path === `addClientService(${JSON.stringify(effect.name)}).ports`,
   },
   { cause: 'entry-without-value', effects: ['renders'] },
-  // Services have the ports of the containers.
+  // Services copy the ports of the containers, so they repeat any mistake in them.
   {
     cause: 'container-port-valid',
     effects: ['integer-fields', 'field-types', 'service-port-name-format', 'headless-port-remap'],
@@ -95,13 +95,13 @@ const CHAINS: readonly Chain[] = [
   },
   // Two workloads of the same name duplicate every object that is named after them.
   { cause: 'duplicate-object', effects: ['duplicate-object', 'pdb-overlap', 'pvc-name-collision'], follows: ofTwins },
-  // What selects by the labels that two workloads share selects the pods of both.
+  // If two workloads have the same labels, every selector matches the pods of both.
   {
     cause: 'workload-selector-overlap',
     effects: ['service-selector-exact', 'pdb-selector-exact'],
     follows: ofSharedLabels,
   },
-  // All of them select by the labels that are missing.
+  // The Service, the PodDisruptionBudget and the spread constraints all copy the empty selector.
   { cause: 'selector-not-empty', effects: ['service-selector-present', 'pdb-selector-empty', 'spread-selector-self'] },
   {
     cause: 'entry-without-value',
@@ -114,7 +114,7 @@ const CHAINS: readonly Chain[] = [
   { cause: 'peer-list-members', effects: ['peer-name-levels'], follows: sameField },
   { cause: 'peer-list-domain', effects: ['peer-name-levels'], follows: sameField },
   { cause: 'mount-volume-exists', effects: ['vct-unmounted'], follows: ofMisspeltMount },
-  // The set's Service exists, but `serviceName` names another.
+  // The StatefulSet's Service exists, but `serviceName` names another.
   {
     cause: 'governing-service-exists',
     effects: ['headless-service-unreferenced'],
@@ -140,9 +140,9 @@ const CHAINS: readonly Chain[] = [
   { cause: 'integer-fields', effects: ['peer-list-empty'], follows: ofReplicas },
   { cause: 'ordinals-nonnegative', effects: ['peer-list-empty'], follows: ofReplicas },
   { cause: 'replicas-or-autoscale', effects: ['pdb-single-replica', 'peer-list-empty', 'autoscaler-missing'] },
-  // It says what the token is needed for.
+  // The more specific finding is kept, because it says why the pod needs the API token.
   { cause: 'discovery-permitted', effects: ['token-not-mounted'] },
-  // The autoscaler that the set lacks is there and names something else.
+  // The autoscaler seems to be missing only because it names the wrong target.
   { cause: 'autoscaler-missing', effects: ['autoscaler-target-exists'] },
   {
     cause: 'selector-matches-template',
@@ -155,16 +155,16 @@ const CHAINS: readonly Chain[] = [
     ],
     follows: ofPodLabels,
   },
-  // This version drops `sleep`; the cause also gives the alternative.
+  // The Kubernetes version drops a `sleep` hook, and the finding about that already names the alternative.
   {
     cause: 'pre-stop-within-grace',
     effects: ['unknown-field'],
     follows: (cause, effect) => effect.path === `${cause.path}.sleep`,
   },
-  // A kind that the API does not have.
+  // Both rules report a kind that the API does not have.
   { cause: 'api-version-served', effects: ['stateful-set-kind'], follows: sameField },
   { cause: 'partition-below-replicas', effects: ['partition-is-offset'] },
-  // A Service that leads elsewhere leaves its own pod without one.
+  // A per-pod Service that selects the wrong pod leaves the intended pod without a Service.
   {
     cause: 'peer-service-selector',
     effects: ['per-pod-service-ordinal'],
@@ -173,7 +173,7 @@ const CHAINS: readonly Chain[] = [
   { cause: 'ordinal-unknown', effects: ['peer-list-ordinals', 'per-pod-service-ordinal', 'peer-service-exists'] },
 ];
 
-/** Whether two workloads have one name. */
+/** Whether the finding reports two workloads with the same name. */
 export function isTwin({ ruleId, kind }: Finding): boolean {
   return ruleId === 'duplicate-object' && kind === 'StatefulSet';
 }
@@ -191,9 +191,9 @@ const CHAINS_BY_EFFECT = groupBy(
   ({ effect }) => effect,
 );
 
-/** The findings of one declaration without those that go away with another one. */
+/** Drops the findings of a declaration that would disappear once another of its findings is fixed. */
 export function withoutConsequences(findings: readonly Finding[]): Finding[] {
-  // A hundred copies of one object are one cause.
+  // Identical findings, as from many copies of one object, count as a single cause.
   const distinct = uniqueBy(findings, ({ ruleId, kind, name, path, message }) =>
     [ruleId, kind, name, path, message].join('\n'),
   );

@@ -15,10 +15,10 @@ const [FIRST] = PROVED_MINORS;
 
 type ObjectWithShape = readonly [object: Json, shape: Struct];
 
-/** Building the trees costs more than checking a chart, and a program uses one list of rules. */
+/** The last validator is reused, because building one costs more than checking a chart. */
 let latest: Validator | undefined;
 
-/** What each of these constraint rules finds. */
+/** Returns the problems that each of these constraint rules finds. */
 export function checkConstraints(
   rules: readonly Rule[],
   all: ObjectSet,
@@ -57,7 +57,7 @@ class Validator {
     for (const rule of rules) for (const row of rule.constraints ?? []) this.add(rule, row);
   }
 
-  /** Most objects are valid: one walk shows that for all versions, and only the others are walked for each. */
+  /** Finds the invalid objects in one walk for all versions, so that only these few need a walk for each version. */
   public invalidObjects(all: ObjectSet, minors: readonly number[]): ObjectWithShape[] {
     const invalid: ObjectWithShape[] = [];
     let faults = 0;
@@ -72,12 +72,12 @@ class Validator {
     return invalid;
   }
 
-  /** The first constraint that refuses a field is the one that reports it. */
+  /** Returns the problems by rule. Only the first constraint that rejects a field reports that field. */
   public problems(objects: readonly ObjectWithShape[], all: ObjectSet, target: Target): Map<Rule, RuleResult[]> {
     const found = new Map<Rule, RuleResult[]>();
     const refused = new RefusedFields();
     const report = (rule: Rule, problemIn: (minor: number) => Problem) => {
-      // By the oldest version, so that the same rule reports the field in every version.
+      // The oldest version decides, so that the same rule reports the field in every version.
       const {
         rejected,
         problem: { object, path },
@@ -122,7 +122,7 @@ class Validator {
   }
 }
 
-/** A fault with the defaults of its row. No version can decode a value of the wrong type. */
+/** Completes a fault with the defaults of its constraint. Every version rejects a value of the wrong type. */
 function describe(row: Constraint, fault: Fault, unreadable: boolean, minor: number): Omit<Problem, 'object' | 'path'> {
   const { message, fix, correction, effect = row.effect, severity = row.severity, rejected = row.rejected } = fault;
   return {

@@ -7,7 +7,7 @@ export function guideUrl(page: string): string {
   return `${PAGES}/guides/${page}`;
 }
 
-/** Address of the page that every rule has, or of the chapter about what is no rule of manifests. */
+/** The URL of a rule's page. Findings without a page of their own get the URL of their section in the list of rules. */
 export function docsUrl(id: string): string {
   if (id === ACKNOWLEDGEMENT) return `${PAGES}/guides/findings.md#acknowledging`;
   if (/^(yaml|input)-/.test(id)) return `${PAGES}/guides/checking.md#${id}`;

@@ -1,17 +1,17 @@
 import type { FieldPath, Json } from '../../model/values/json';
 import { EACH, pathsOf } from '../fields/constraint';
 
-/** A field that was refused, or that leads to one. */
+/** An invalid field, or a parent of one, in the tree of an object. */
 interface Node {
   readonly below: Map<string | number, Node>;
-  /** Undefined unless this very field was refused. */
+  /** Whether the API server rejects this field. Undefined if only fields below it are invalid. */
   rejected?: boolean;
   /** Whether the API server rejects this field or one below it. */
   holdsRejected?: boolean;
   unreadable?: boolean;
 }
 
-/** The fields that constraints have refused. Their values are unknown to whatever is checked later, so one mistake has one finding. */
+/** The fields that constraints found invalid. Later rules skip them, so that one mistake has only one finding. */
 export class RefusedFields {
   private readonly objects = new Map<Json, Node>();
 
@@ -20,7 +20,7 @@ export class RefusedFields {
   }
 
   /**
-   * @param rejected whether no acknowledgement can accept it
+   * @param rejected whether the API server rejects the value, so that the finding cannot be acknowledged
    * @param unreadable whether the value has the wrong type, which makes everything below it unknown too
    */
   public add(object: Json, path: FieldPath, rejected: boolean, unreadable = false): void {
@@ -45,7 +45,7 @@ export class RefusedFields {
     return this.find(object, path)?.holdsRejected === true;
   }
 
-  /** Like `has()`, for every field that the `field` of a row stands for, and for their parts. */
+  /** Like `has()`, for all fields that match a pattern such as `StatefulSet.spec.replicas`, and the fields below them. */
   public hasWithin(object: Json, field: string, rejected: boolean): boolean {
     const root = this.objects.get(object);
     return (

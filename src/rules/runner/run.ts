@@ -1,37 +1,15 @@
-import { type Judged, checkTogether } from './collector';
-import { type Group, type CleanSets, checkWithShortcuts } from './shortcuts';
+import { Collector, type Judged } from './collector';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { abridged } from '../../model/values/up-to-three';
 import { withReason } from '../../text/message';
 import { messageFields, messageOf } from '../details';
 import type { Json, Rule, Target } from '../rule';
 
-export type { Judged, CleanSets };
+export type { Judged };
 
-/** An empty cache. */
-export function emptyCache(): CleanSets {
-  return { families: [] };
-}
-
-/**
- * The findings of the rules for these objects, without those that their annotations acknowledge.
- *
- * @param known what the same rules were silent on; grows by what this call finds
- * @param groups the same objects by the declaration that made them, where each declares one set and there are no other objects
- */
-export function judge(
-  objects: readonly Json[],
-  rules: readonly Rule[],
-  target: Target,
-  known: CleanSets = emptyCache(),
-  groups: readonly Group[] = [],
-): Judged[] {
-  return firstOfMany(checkWithShortcuts(new ObjectSet(objects), rules, target, known, groups), objects);
-}
-
-/** Every rule over everything at once: the reference that the shortcuts of `judge()` must agree with. */
-export function judgeTogether(all: ObjectSet, rules: readonly Rule[], target: Target): Judged[] {
-  return firstOfMany(checkTogether(all, rules, target), all.objects);
+/** Runs the rules over the objects, and returns the findings that no annotation acknowledges. */
+export function judge(objects: readonly Json[], rules: readonly Rule[], target: Target): Judged[] {
+  return firstOfMany(new Collector(target).check(new ObjectSet(objects), rules), objects);
 }
 
 /** Returns a test of whether a PodDisruptionBudget selects the pods of a StatefulSet among the objects. */

@@ -3,7 +3,7 @@ import { DNS_LABEL } from '../../model/values/dns-names';
 import { unfilledPart } from '../../model/values/unfilled-text';
 import type { Target } from '../rule';
 
-/** ordinals.start and the claims' retention policy are dropped without warning before it. */
+/** Older versions of Kubernetes silently drop `ordinals.start` and the PVC retention policy. */
 const LOWEST_MINOR = 27;
 
 /**
@@ -12,7 +12,7 @@ const LOWEST_MINOR = 27;
  */
 export const PROVED_MINORS = [28, 37] as const;
 
-/** So many minor versions are supported upstream at a time: the newest ones. */
+/** The number of minor versions that the Kubernetes project supports at a time. */
 const SUPPORTED = 3;
 
 /** The versions to check: the stated one, or else all that are supported upstream. */
@@ -25,7 +25,7 @@ export function versionsOf(minor: number | undefined): Pick<Target, 'minor' | 'o
 /** The target if the user states none. */
 export const DEFAULT_TARGET: Target = { ...versionsOf(undefined), clusterDomain: DEFAULT_CLUSTER_DOMAIN };
 
-/** The minor version of `1.31` or `v1.31.4-gke.1`; undefined where it is no version from 1.27 on. */
+/** The minor version of `1.31` or `v1.31.4-gke.1`; undefined for other text, or a version before 1.27. */
 export function parseMinor(version: unknown): number | undefined {
   const match = /^v?1\.([0-9]{1,3})(\.[0-9]+)?([-+].*)?$/.exec(String(version));
   return match && Number(match[1]) >= LOWEST_MINOR ? Number(match[1]) : undefined;

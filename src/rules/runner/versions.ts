@@ -9,9 +9,9 @@ import type { Problem, Rule, Severity, Target } from '../rule';
 export interface RuleResult {
   readonly problem: Problem;
   readonly severity: Severity;
-  /** Whether the API servers of the target refuse it at apply, so that it cannot be acknowledged. */
+  /** Whether the API servers of the target reject the object, so that the problem cannot be acknowledged. */
   readonly rejected: boolean;
-  /** The set that it is about, if any. */
+  /** The StatefulSet that the problem is about, if any. */
   readonly set?: SetView;
 }
 
@@ -29,7 +29,7 @@ export function runRule(rule: Rule, all: ObjectSet, target: Target): readonly Ru
   const probe = probeOf(target);
   const at = (version: number) => ask(rule, all, probe.at(version), version);
   const newest = at(minor);
-  // Most rules never ask for the version, and most sets are sound.
+  // Most rules never read the version, so one run is enough for all versions.
   if (!probe.asked) {
     return newest.map((result) =>
       result.rejected ? { ...result, rejected: isRejected(rule, result.problem, FIRST) } : result,
@@ -42,7 +42,7 @@ export function runRule(rule: Rule, all: ObjectSet, target: Target): readonly Ru
   return mergeVersions([oldest, ...between, newest], versions, at(FIRST));
 }
 
-/** A target that records whether a rule read the version. Shared by all rules, since they run for every set. */
+/** A target that records whether a rule read the version. Shared by all rules, since they run for every StatefulSet. */
 class Probe implements Target {
   public readonly clusterDomain: string;
   public readonly closedWorld?: boolean;
@@ -101,7 +101,7 @@ function severityOf(rule: Rule, problem: Problem, target: Target): Severity {
   return problem.severity ?? rule.severity;
 }
 
-/** A server newer than the tested ones may accept what they refuse. */
+/** An API server that is newer than the tested versions may accept objects that those reject. */
 function isRejected(rule: Rule, { rejected }: Problem, minor: number): boolean {
   return minor <= LAST && (rejected ?? rule.rejected?.(minor) ?? false);
 }

@@ -16,7 +16,6 @@ const FS_GROUP_BITS = 0o440;
 export const keyFileMode: Rule = {
   id: 'key-file-mode',
   severity: 'warning',
-  scope: 'set',
   title: 'a key file from a Secret has a mode that the server accepts and can read',
   source: 'kubernetes#57923, #63570; modes: src/software, each with its source',
   dependsOn: [SETTINGS, SECURITY_CONTEXT, `${POD}.volumes`],

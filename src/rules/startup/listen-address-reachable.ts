@@ -11,7 +11,6 @@ import type { Problem, Rule } from '../rule';
 export const listenAddressReachable: Rule = {
   id: 'listen-address-reachable',
   severity: 'warning',
-  scope: 'set',
   title: 'a port that probes, Services or other members connect to is not bound to loopback only',
   source: 'googlecodelabs/feedback#435; settings: src/software, each with its source',
   dependsOn: [SETTINGS],

@@ -13,7 +13,6 @@ import type { Problem, Rule } from '../rule';
 export const memberAddressStable: Rule = {
   id: 'member-address-stable',
   severity: 'warning',
-  scope: 'set',
   title: 'a server does not store the IP addresses of pods on its volume',
   source: 'valkey-io/valkey-operator#275; servers: src/software, each with its source',
   dependsOn: [SETTINGS, `${CONTAINER}.lifecycle`, `${SPEC}.replicas`],

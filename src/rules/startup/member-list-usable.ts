@@ -13,7 +13,6 @@ const TUNNEL = /tunnel|envoy|proxy/i;
 export const memberListUsable: Rule = {
   id: 'member-list-usable',
   severity: 'warning',
-  scope: 'set',
   title: 'the list of members that a server joins points to the other pods, and still works while one of them is down',
   source: 'bitnami/charts#14100, #3626; settings: src/software, each with its source',
   dependsOn: [SETTINGS, `${SPEC}.replicas`],

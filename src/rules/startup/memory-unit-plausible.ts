@@ -16,7 +16,6 @@ const FIELDS = [
 export const memoryUnitPlausible: Rule = {
   id: 'memory-unit-plausible',
   severity: 'warning',
-  scope: 'set',
   title: 'memory is not given in bytes or thousandths of a byte by mistake',
   source: 'kubernetes apimachinery pkg/api/resource/suffix.go: m is a thousandth',
   set: (set, report) => {

@@ -26,7 +26,6 @@ interface Write {
 export const writtenPathWritable: Rule = {
   id: 'written-path-writable',
   severity: 'warning',
-  scope: 'set',
   title: 'a server or command does not write to a read-only root file system, a ConfigMap or a Secret',
   source:
     'tensorchord/pgvecto.rs#602; redis/docker-library-redis#134; kubernetes#58720; paths: src/software, each with its source',

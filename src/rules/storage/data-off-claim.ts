@@ -30,7 +30,6 @@ interface Lost {
 export const dataOffClaim: Rule = {
   id: 'data-off-claim',
   severity: 'error',
-  scope: 'set',
   title: 'the persistent volume of a server is mounted where the server stores its data',
   source:
     'containerd internal/cri/server/container_create.go@301026e (volumeMounts): each VOLUME of an image that is no mount is a new directory for each container; ' +

@@ -31,7 +31,6 @@ interface PrivatePath {
 export const fsGroupKeepsPrivate: Rule = {
   id: 'fs-group-keeps-private',
   severity: 'warning',
-  scope: 'set',
   title: 'fsGroup does not open a file on a PVC that the server wants to be private',
   source:
     'groundhog2k/helm-charts#718 (RabbitMQ), CrunchyData/postgres-operator#3023 (Postgres), longhorn/longhorn#1991 (Stolon), ' +

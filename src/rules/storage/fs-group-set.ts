@@ -9,7 +9,6 @@ import type { Rule } from '../rule';
 export const fsGroupSet: Rule = {
   id: 'fs-group-set',
   severity: 'warning',
-  scope: 'set',
   title: 'a pod that writes to a PVC as a non-root user sets fsGroup',
   source:
     'kubernetes.io/docs/tasks/configure-pod-container/security-context: a fresh volume belongs to root; users of images: src/software, each with its source',

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const mountPathNested: Rule = {
   id: 'mount-path-nested',
   severity: 'warning',
-  scope: 'set',
   title: 'no PVC is mounted inside another PVC',
   source: 'accepted by 1.28.15 and 1.36.3; the effect follows from the order of mounts',
   set: (set, report) => {

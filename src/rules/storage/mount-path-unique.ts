@@ -6,7 +6,6 @@ import { Rule, since } from '../rule';
 export const mountPathUnique: Rule = {
   id: 'mount-path-unique',
   severity: 'error',
-  scope: 'set',
   title: 'mount paths are unique in a container',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3114',
   rejected: since(34),

@@ -10,7 +10,6 @@ import type { Rule } from '../rule';
 export const mountRootNotEmpty: Rule = {
   id: 'mount-root-not-empty',
   severity: 'warning',
-  scope: 'set',
   title: 'a server that needs an empty data directory uses a subdirectory of its volume, not the root',
   source:
     'initdb: directory "/var/lib/postgresql/data" exists but is not empty; reactive-tech/kubegres#11; servers: src/software, each with its source',

@@ -8,7 +8,6 @@ import { type Problem, Rule, since } from '../rule';
 export const mountVolumeExists: Rule = {
   id: 'mount-volume-exists',
   severity: 'error',
-  scope: 'set',
   title: 'every volume mount and volume device names a pod volume or a volume claim template',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go L3098; kubernetes#131761',
   rejected: since(34),

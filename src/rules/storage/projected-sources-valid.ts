@@ -11,7 +11,6 @@ const KINDS_LATER = [...KINDS, 'clusterTrustBundle', 'podCertificate'];
 export const projectedSourcesValid: Rule = {
   id: 'projected-sources-valid',
   severity: 'error',
-  scope: 'set',
   title: 'each source of a projected volume is of one kind, and no two of them write the same file',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go (validateProjectionSources), v1.36.3 L1152, v1.37.3 L1166; v1.28.15 pkg/volume/projected/projected.go (collectData)',

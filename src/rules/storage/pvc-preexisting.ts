@@ -29,7 +29,6 @@ const FIELDS: ReadonlyArray<{ readonly path: FieldPath; readonly read: (spec: Js
 export const pvcPreexisting: Rule = {
   id: 'pvc-preexisting',
   severity: 'warning',
-  scope: 'set',
   title: 'a PersistentVolumeClaim that a StatefulSet will reuse matches the volume claim template',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_pod_control.go L362',
   dependsOn: [`${CLAIM}.spec`, 'PersistentVolumeClaim.spec'],

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const pvcWhenDeletedDelete: Rule = {
   id: 'pvc-when-deleted-delete',
   severity: 'warning',
-  scope: 'set',
   title: 'PVCs are kept when the StatefulSet is deleted',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L246, L307',
   set: (set, report) => {

@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const pvcWhenScaledDelete: Rule = {
   id: 'pvc-when-scaled-delete',
   severity: 'warning',
-  scope: 'set',
   title: 'PVCs are kept when the StatefulSet is scaled down',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L310',
   set: (set, report) => {

@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const storageClassBindingMode: Rule = {
   id: 'storage-class-binding-mode',
   severity: 'warning',
-  scope: 'set',
   title: 'a StatefulSet that is spread over nodes or zones uses a StorageClass with WaitForFirstConsumer',
   source: 'volume node affinity conflict: kubernetes#91299; aws/karpenter#2971',
   set: (set, report) => {

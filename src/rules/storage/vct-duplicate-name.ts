@@ -5,7 +5,6 @@ import type { Rule } from '../rule';
 export const vctDuplicateName: Rule = {
   id: 'vct-duplicate-name',
   severity: 'error',
-  scope: 'set',
   title: 'the volume claim templates of a StatefulSet have unique names',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L393',
   set: (set, report) => {

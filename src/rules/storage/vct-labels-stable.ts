@@ -7,7 +7,6 @@ export const vctLabelsStable: Rule = {
   id: 'vct-labels-stable',
   // Only a warning: the StatefulSet works as it is, and the value may never change.
   severity: 'warning',
-  scope: 'set',
   title: 'the labels and annotations of a volume claim template do not change from release to release',
   source: 'run on 1.28.15 and 1.36.3: volumeClaimTemplates are immutable; helm/charts#7803',
   set: (set, report) =>

@@ -9,7 +9,6 @@ const PROTECTION = 'kubernetes.io/pvc-protection';
 export const vctMetadataOwner: Rule = {
   id: 'vct-metadata-owner',
   severity: 'error',
-  scope: 'set',
   title:
     'a volume claim template has no ownerReferences, no finalizers and no namespace other than that of the StatefulSet',
   source: 'kubernetes v1.36.3 pkg/controller/statefulset/stateful_set_utils.go L390-408',

@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const vctShadowsVolume: Rule = {
   id: 'vct-shadows-volume',
   severity: 'warning',
-  scope: 'set',
   title: 'no pod volume has the same name as a volume claim template',
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L415',
   set: (set, report) => {

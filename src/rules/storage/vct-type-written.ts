@@ -6,7 +6,6 @@ import type { Rule } from '../rule';
 export const vctTypeWritten: Rule = {
   id: 'vct-type-written',
   severity: 'info',
-  scope: 'set',
   title: 'volume claim templates have apiVersion and kind, which the API server otherwise adds',
   source:
     'kubernetes v1.28.15 pkg/apis/apps/v1/conversion.go (Convert_apps_StatefulSetSpec_To_v1_StatefulSetSpec); argoproj/argo-cd#11143',

@@ -7,7 +7,6 @@ import type { Rule } from '../rule';
 export const vctUnmounted: Rule = {
   id: 'vct-unmounted',
   severity: 'warning',
-  scope: 'set',
   title: 'every volume claim template is mounted by a container',
   source:
     'k8s.io/api apps/v1 types.go, comment on volumeClaimTemplates: "must have at least one matching (by name) volumeMount"',

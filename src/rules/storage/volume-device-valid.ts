@@ -7,7 +7,6 @@ import { type Rule, since } from '../rule';
 export const volumeDeviceValid: Rule = {
   id: 'volume-device-valid',
   severity: 'error',
-  scope: 'set',
   title: 'volume devices refer to PVCs, and have names and absolute paths that are unique in the container',
   source:
     'kubernetes v1.28.15 pkg/apis/core/validation/validation.go L2748 (ValidateVolumeDevices), pkg/kubelet/kubelet_pods.go L116; run of v1.28.15 and v1.36.3',

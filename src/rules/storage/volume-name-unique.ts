@@ -6,7 +6,6 @@ import { Rule, since } from '../rule';
 export const volumeNameUnique: Rule = {
   id: 'volume-name-unique',
   severity: 'error',
-  scope: 'set',
   title: 'pod volume names are unique',
   source: 'kubernetes v1.36.3 pkg/apis/core/validation/validation.go (ValidateVolumes)',
   rejected: since(34),

@@ -10,10 +10,10 @@ import { scaleTargets } from './scale-targets';
 import { isClusterDns } from '../../model/objects/cluster-dns-config';
 import { Secrets } from '../../model/secrets';
 import { type DetailedFinding, messageFields, messageOf } from '../../rules/details';
-import { RULES, budgetsOver, identityOf, judge, emptyCache } from '../../rules/engine';
+import { RULES, budgetsOver, identityOf, judge } from '../../rules/engine';
 import { Finding } from '../../rules/finding';
 import { Target } from '../../rules/rule';
-import type { Judged, CleanSets } from '../../rules/runner/run';
+import type { Judged } from '../../rules/runner/run';
 import { withSuffix } from '../../text/message';
 import type { JudgedObject, CheckedConstruct } from '../synth/checked-construct';
 import { attempt } from '../synth/plain';
@@ -33,7 +33,7 @@ type Findings = Map<CheckedConstruct, Finding[]>;
 interface RenderedChart {
   /** The JSON of every object that could be rendered, with its origin. */
   readonly origins: ReadonlyMap<any, { readonly construct: CheckedConstruct; readonly object: JudgedObject }>;
-  /** The JSON of each construct whose objects were all rendered: half a set would only earn findings about the missing half. */
+  /** The JSON of each construct that rendered completely. Checking the others would only report their missing objects. */
   readonly groups: readonly any[][];
 }
 
@@ -44,7 +44,6 @@ export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
   const sets: RenderedSet[] = [];
   const appObjects = new AppObjects();
   const findings: Findings = new Map(all.map((construct) => [construct, [...construct._problems(appObjects)]]));
-  const cleanSets = new Map<Target, CleanSets>(all.map((construct) => [construct._target, emptyCache()]));
   for (const [chart, constructs] of byChart(all)) {
     const rulesReported = ruleIdsOf(constructs, findings);
     const ours = renderChart(constructs, findings);
@@ -59,7 +58,7 @@ export function judgeCharts(all: readonly CheckedConstruct[]): SynthVerdict {
       findings.get(construct)!.push(...(construct._autoscalerProblems?.(scaled) ?? []));
     }
     addTokenProblems(ours, others, findings);
-    judgeChart({ constructs, ours, others, rulesReported }, cleanSets, findings);
+    judgeChart({ constructs, ours, others, rulesReported }, findings);
   }
   for (const { construct, finding } of acrossCharts(sets)) findings.get(construct)!.push(finding);
   causesOnly(findings);
@@ -113,11 +112,7 @@ interface ChartToJudge {
 }
 
 /** Adds what the rules find to the findings of each construct, and hides secrets in all of them. */
-function judgeChart(
-  { constructs, ours, others, rulesReported }: ChartToJudge,
-  cleanSets: ReadonlyMap<Target, CleanSets>,
-  findings: Findings,
-): void {
+function judgeChart({ constructs, ours, others, rulesReported }: ChartToJudge, findings: Findings): void {
   const ourObjects = ours.groups.flat();
   const objects = [
     ...ourObjects,
@@ -138,7 +133,7 @@ function judgeChart(
     );
   }
   for (const target of targets(constructs)) {
-    for (const judged of judge(objects, RULES, target, cleanSets.get(target), others.length === 0 ? ours.groups : [])) {
+    for (const judged of judge(objects, RULES, target)) {
       const owner = ownerOf(judged.object) ?? ownerOf(judged.set?.object);
       // A ConfigMap of cluster DNS concerns every construct of the chart: the first one reports it.
       const construct = owner ?? (isClusterDns(judged.object) ? constructs[0] : undefined);
@@ -163,7 +158,7 @@ function byChart(constructs: readonly CheckedConstruct[]): Map<Chart, CheckedCon
   return charts;
 }
 
-/** Without budgets for pods that are not seen here, such as those of another chart, unless they take the name of one of ours. */
+/** Drops the PodDisruptionBudgets that neither select our pods nor share a name with ours. Their pods may be in another chart. */
 function withoutUnrelatedBudgets(objects: readonly any[], others: readonly any[]): readonly any[] {
   const isBudget = (object: any) => object.kind === 'PodDisruptionBudget';
   if (!others.some(isBudget)) return others;
@@ -199,7 +194,7 @@ function unrendered(construct: CheckedConstruct, object: JudgedObject, error: Er
   });
 }
 
-/** The container that cannot be rendered, if it is one. */
+/** Names the first container that cannot be rendered, if there is one. */
 function unrenderableContainer(construct: CheckedConstruct): string | undefined {
   const { containers = [], initContainers = [] } = construct as Partial<kplus.AbstractPod>;
   const found = [...containers, ...initContainers].find(

@@ -1,10 +1,8 @@
-import { ObjectSet } from '../../../src/model/objects/object-set';
 import { foundersAreMembers } from '../../../src/rules/identity/founders-are-members';
 import { peerListComplete } from '../../../src/rules/identity/peer-list-complete';
 import { peerListDomain } from '../../../src/rules/identity/peer-list-domain';
 import { peerListMembers } from '../../../src/rules/identity/peer-list-members';
 import { peerListOrdinals } from '../../../src/rules/identity/peer-list-ordinals';
-import { familiesOf } from '../../../src/rules/runner/shortcuts/families';
 import { afterChange, findings, validSet, ValidSet } from '../harness';
 
 describe('founders-are-members', () => {
@@ -442,25 +440,6 @@ describe('peer-list-members', () => {
     expect(arg(value)).toEqual([]);
   });
 
-  test('a name that leads to another set ties the two together', () => {
-    const families = (value: string) => {
-      const s = validSet();
-      withZk(s);
-      s.container.args = [value];
-      s.objects.push({
-        ...s.budget,
-        metadata: { name: 'zk', namespace: 'prod' },
-        spec: { ...s.budget.spec, selector: { matchLabels: { app: 'zk' } } },
-      });
-      return familiesOf(new ObjectSet(s.objects))?.length;
-    };
-    expect([families('web-0.web'), families('zk-0.zk-headless'), families('zk-0.x.prod.svc')]).toEqual([
-      2,
-      undefined,
-      undefined,
-    ]);
-  });
-
   test('fails with a warning a list under a word that is no Service of anybody, and leaves files alone', () => {
     expect(arg('--peers=web-0.web-headless:80,web-1.web-headless:80')).toMatchObject([
       {
@@ -572,20 +551,6 @@ describe('peer-list-members', () => {
         delete set.spec.serviceName;
       }),
     ).toEqual([]);
-  });
-
-  test('of the own address a set that may be judged alone is judged with the Service that it names', () => {
-    const { objects, container } = validSet();
-    const { objects: others } = validSet();
-    for (const object of others) object.metadata.name = 'db';
-    Object.assign(others[1].spec, { serviceName: 'db' });
-    const relabelled = JSON.parse(JSON.stringify(others).replaceAll('"app":"web"', '"app":"db"'));
-    container.env = [POD_NAME];
-    const families = (value: string) => {
-      container.args = [value];
-      return familiesOf(new ObjectSet([...objects, ...relabelled]))?.length;
-    };
-    expect([families('$(POD_NAME).web'), families('$(POD_NAME).db')]).toEqual([2, undefined]);
   });
 
   test('the NO_PROXY of a client passes, as nobody looks its names up', () => {

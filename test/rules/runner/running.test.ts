@@ -1,6 +1,5 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { ObjectSet } from '../../../src/model/objects/object-set';
 import { SetView } from '../../../src/model/objects/set-view';
 import { RULES } from '../../../src/rules';
 import { vctStorageClassName } from '../../../src/rules/constraints/claim-template';
@@ -15,7 +14,6 @@ import { ALWAYS, FieldPath, Problem, Report, Rule, Target } from '../../../src/r
 import { withoutConsequences } from '../../../src/rules/runner/consequences';
 import { docsUrl } from '../../../src/rules/runner/docs-url';
 import { judge } from '../../../src/rules/runner/run';
-import { familiesOf } from '../../../src/rules/runner/shortcuts/families';
 import { DEFAULT_TARGET, parseDomain, parseMinor } from '../../../src/rules/runner/target';
 import { allAfterChange } from '../all-rules';
 import { afterChange, validSet, ValidSet } from '../harness';
@@ -696,7 +694,7 @@ describe('run', () => {
   test.each<[string, ReadonlyMap<string, number>]>([
     ['of one set', new Map([['db-a', TOO_MANY]])],
     [
-      'of the sets that are judged together once the first ones have shown to differ',
+      'of two sets',
       new Map([
         ['db-k', TOO_MANY / 2],
         ['db-l', TOO_MANY / 2],
@@ -704,7 +702,6 @@ describe('run', () => {
     ],
   ])('more findings than fit into one call are all told: %s', (_, counts) => {
     const objects = [...'abcdefghijkl'].flatMap((letter) => family(`db-${letter}`));
-    expect(familiesOf(new ObjectSet(objects))).toHaveLength(12);
     const report = (set: SetView, tell: Report) => {
       for (let i = 0; i < (counts.get(set.name) ?? 1); i++) {
         tell({ object: set.object, path: ['spec', i], message: '', fix: '' });

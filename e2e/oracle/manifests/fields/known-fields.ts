@@ -3,9 +3,8 @@ import { FieldKey, fieldAt, placesOf, shownField } from './field-path';
 import { eachMistake, placesByField } from './mutants';
 import { randomOf, some } from './random';
 import { Reads } from './reads';
-import { ObjectSet } from '../../../../src/model/objects/object-set';
 import { RULES } from '../../../../src/rules';
-import { judgeTogether } from '../../../../src/rules/runner/run';
+import { judge } from '../../../../src/rules/runner/run';
 
 const TARGET = { minor: 28, clusterDomain: 'cluster.local' };
 /** So many damaged sets show what rules read on their rarer ways. */
@@ -27,7 +26,11 @@ export function knownFields(seed: number): KnownFields {
   const sets = [...bases, ...exampleSets(), ...generatedSets(50, seed)];
   const reads = new Reads();
   const watch = (objects: readonly any[]) =>
-    judgeTogether(new ObjectSet(objects.map((object) => reads.watched(object))), RULES, TARGET);
+    judge(
+      objects.map((object) => reads.watched(object)),
+      RULES,
+      TARGET,
+    );
   for (const objects of sets) watch(objects);
   for (const whole of bases) {
     for (const { objects } of some([...eachMistake(whole, reads.fields.values())], DAMAGED, randomOf(seed))) {
