@@ -28,6 +28,9 @@ const SHAPES: ReadonlyMap<string, (name: string) => boolean> = new Map([
   ['PodDisruptionBudget', (name) => PATH_SEGMENT.test(name)],
   ['Namespace', (name) => DNS_LABEL.test(name)],
 ]);
+const LABEL_FIX = 'write at most 63 lower-case letters, digits and inner hyphens';
+const SUBDOMAIN_FIX =
+  'write at most 253 lower-case letters, digits, inner hyphens and dots, with a letter or digit at both ends';
 
 export const objectNameValid: Rule = {
   id: 'object-name-valid',
@@ -51,18 +54,10 @@ export const objectNameValid: Rule = {
       const shape = SHAPES.get(kind)?.(text(name) ?? '') ?? true;
       const generated = (name ?? '') === '' && Boolean(text(generateName));
       if (!shape && !generated) {
-        refused(
-          'name',
-          `${shown(name)} is not a valid ${kind} name`,
-          'write at most 253 lower-case letters, digits, inner hyphens and dots, with a letter or digit at both ends',
-        );
+        refused('name', `${shown(name)} is not a valid ${kind} name`, kind === 'Namespace' ? LABEL_FIX : SUBDOMAIN_FIX);
       }
       if (text(namespace) && !DNS_LABEL.test(namespace)) {
-        refused(
-          'namespace',
-          `namespace ${shown(namespace)} is not a DNS label, so it cannot exist`,
-          'write at most 63 lower-case letters, digits and inner hyphens',
-        );
+        refused('namespace', `namespace ${shown(namespace)} is not a DNS label, so it cannot exist`, LABEL_FIX);
       }
     }
   },

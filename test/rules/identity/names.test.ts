@@ -450,6 +450,13 @@ describe('object-name-valid', () => {
   const withObject = (apiVersion: string, kind: string, name: unknown, namespace: unknown = 'prod') =>
     afterChange(objectNameValid, ({ objects }) => objects.push({ apiVersion, kind, metadata: { name, namespace } }));
 
+  test('the fix for the name of a Namespace does not allow dots', () => {
+    const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop.prod' } };
+    expect(findings(objectNameValid, [namespace])).toMatchObject([
+      { fix: 'write at most 63 lower-case letters, digits and inner hyphens' },
+    ]);
+  });
+
   test('the valid set passes, in every version', () => {
     expect([28, 34, 36].flatMap((minor) => findings(objectNameValid, validSet().objects, minor))).toEqual([]);
   });
