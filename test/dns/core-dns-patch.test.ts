@@ -27,6 +27,14 @@ function declare(props: Partial<CoreDnsPatchProps> = {}, namespace?: string) {
 const disabled = (zones: string) =>
   kubeadm(`cache 30 {\n       disable success ${zones}\n       disable denial ${zones}\n    }`);
 
+test('asks which of two domains the pods use only if clusterDomain is not set', () => {
+  const twoDomains = kubeadm('cache 30').replace('kubernetes cluster.local', 'kubernetes cluster.local corp.local');
+  const costs = (clusterDomain?: string) =>
+    declare({ current: CurrentCorefile.fromText(twoDomains), services: ['db.prod'], clusterDomain }).patch.costs.join();
+  expect(costs()).toContain('is assumed to be the domain of the pods');
+  expect(costs('cluster.local')).not.toContain('is assumed to be the domain of the pods');
+});
+
 test('covers the workloads of all charts, later ones included, with one merged text in a chart of its own', () => {
   const { app, prod, dns } = declare();
   db({}, prod, 'db');

@@ -113,6 +113,7 @@ export function dnsQuestion(scope: IConstruct, props: CoreDnsPatchProps): DnsQue
     });
   }
   const version = kubernetesVersion ?? scope.node.tryGetContext(ClusterContext.KUBERNETES_VERSION);
+  const domain = props.clusterDomain ?? scope.node.tryGetContext(ClusterContext.CLUSTER_DOMAIN);
   if (reader.refusals.length > 0) return { refusals: reader.refusals };
   return {
     refusals: [],
@@ -127,6 +128,7 @@ export function dnsQuestion(scope: IConstruct, props: CoreDnsPatchProps): DnsQue
       withoutNodeLocal: withoutNodeLocalDns,
       gardenerVersion: platform._gardenerVersion,
       services,
+      domainStated: domain !== undefined,
       scope: width ?? 'service',
       denialOnly,
       key,
