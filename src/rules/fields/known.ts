@@ -1,9 +1,9 @@
 // Written from /openapi/v3 of kube-apiserver 1.28 and 1.37. Do not edit: run ts-node -P e2e/tsconfig.json e2e/oracle/known-fields.ts
 
 /**
- * A type a line, kinds first: its name, then its fields. `@30` is the version that brought a field, `<31` the first without it, `:Type` what it
- * holds, and `:*Type` that it holds a list of it. `=text` is a value of that type, `=*text` a list of them; a status is `=Type`, since nobody is
- * asked for what stands in it. What has no type holds anything.
+ * Each line has the name of a type and then its fields. The kinds come first. After a field, `@30` is the version that added it,
+ * and `<31` the first version without it. `:Type` is a nested object, `=text` a value, and `*` before either type a list.
+ * A status is written as `=Type`, because its content is not checked. A field without a type may hold anything.
  */
 export const KNOWN = `
 apps/v1/StatefulSet apiVersion=text kind=text metadata:ObjectMeta spec:StatefulSetSpec status=StatefulSetStatus
