@@ -81,6 +81,8 @@ export class Node {
       `--kubeconfig=${access}`,
       `--hostname-override=${name}`,
       `--node-ip=${address}`,
+      // Each kubelet would collect statistics for the containers of all nodes every ten seconds, and no test reads them.
+      '--housekeeping-interval=2m',
       `--node-labels=topology.kubernetes.io/zone=${zone},${GROUP_LABEL}=${group}`,
       ...(group === SYSTEM ? [`--register-with-taints=${CONTROL_PLANE}`] : []),
     ]);
