@@ -4,9 +4,9 @@ import { blockZones, directives } from './server-block';
 import { atLeast, CoreDnsRelease, versionText } from './version';
 import { covers, hasVariable, zoneOf } from './zone';
 
-/** The TTL of an answer before it comes to the cache. */
+/** The TTL of a DNS answer before it reaches the cache plugin. */
 export interface AnswerTtl {
-  /** Undefined where the text does not tell it. */
+  /** Undefined if the Corefile does not determine the TTL. */
   readonly ttl: number | undefined;
   readonly exact: boolean;
   readonly because: string;
@@ -17,14 +17,17 @@ const KUBERNETES_TTL = 5;
 const SOA_TTL = 300;
 /** The longest TTL that the cache plugin takes from a message. */
 const MESSAGE_TTL = 3600;
-/** Before, negative answers had a TTL of their own, whatever ttl said: plugin/kubernetes/xfr.go MinTTL. */
+/** Before this version, negative answers ignored the `ttl` option: plugin/kubernetes/xfr.go MinTTL. */
 const DENIALS_HAVE_TTL: CoreDnsRelease = [1, 3, 1];
 const OLD_DENIAL_TTL = 30;
-/** Two versions took the 300 s of the SOA record itself: plugin/pkg/dnsutil/ttl.go and plugin/backend_lookup.go of 1.2.5 and 1.2.6. */
+/**
+ * CoreDNS 1.2.5 and 1.2.6 gave negative answers the SOA record's TTL of 300 s. See plugin/pkg/dnsutil/ttl.go and
+ * plugin/backend_lookup.go in those versions.
+ */
 const SOA_COUNTS: CoreDnsRelease = [1, 2, 5];
 const SOA_FOLLOWS: CoreDnsRelease = [1, 3, 0];
 
-/** Whether a name that a kubernetes plugin does not have goes on to the next plugin. */
+/** Whether the kubernetes plugin passes a query for this name to the next plugin when it has no record. */
 export function fallsThrough(kubernetes: Directive, name: string): boolean {
   return (
     kubernetes.block?.options.some(
@@ -43,7 +46,7 @@ export function kubernetesOf(block: ServerBlock, name: string): Directive | unde
   });
 }
 
-/** A kubernetes plugin of the block whose zones or ttl the environment of CoreDNS decides. */
+/** The first zone or `ttl` argument of the kubernetes plugin that contains an environment variable. */
 function unknown(block: ServerBlock, kubernetes: Directive | undefined): string | undefined {
   const zones = kubernetes ? [] : directives(block, 'kubernetes').flatMap(({ args }) => args);
   const ttl = kubernetes?.block?.options.filter(({ name }) => name.text === 'ttl').flatMap(({ args }) => args) ?? [];
@@ -59,7 +62,7 @@ function oldDenial(version: CoreDnsRelease): AnswerTtl {
   };
 }
 
-/** What the kubernetes plugin, or else the server behind, gives as the TTL of an answer of a kind. */
+/** The TTL of a positive or negative answer, as set by the kubernetes plugin or else by the upstream server. */
 export function answerTtl(
   block: ServerBlock,
   name: string,

@@ -3,10 +3,13 @@ import { answering, blockZones, directives } from './server-block';
 import { atLeast, CoreDnsRelease } from './version';
 import { covers, zoneOf } from './zone';
 
-/** From here on autopath precedes the cache, which then sees the names themselves: plugin.cfg of coredns 1.14.6 and 1.14.7. */
+/**
+ * From this version, autopath runs before the cache, so the cache sees the names that autopath tries. Compare
+ * plugin.cfg of CoreDNS 1.14.6 and 1.14.7.
+ */
 const BEFORE_CACHE: CoreDnsRelease = [1, 14, 7];
 
-/** `autopath @kubernetes` does nothing unless kubernetes knows the pods: plugin/kubernetes/autopath.go. */
+/** Whether autopath applies to a name. `@kubernetes` needs `pods verified`: plugin/kubernetes/autopath.go. */
 function works({ args }: Directive, block: ServerBlock, name: string): boolean {
   const zones = args.length > 1 ? args.slice(0, -1).map(({ text }) => zoneOf(text)) : blockZones(block);
   if (!zones.some((zone) => covers(zone, name))) return false;
@@ -17,8 +20,8 @@ function works({ args }: Directive, block: ServerBlock, name: string): boolean {
 }
 
 /**
- * Whether a server block walks the search path of its clients and the cache keeps the result under the name that was asked for first, which is in
- * none of the zones of the answer.
+ * Whether autopath walks the client's search path and the cache stores the result under the name of the original query.
+ * That name is outside the zones of the answer.
  */
 export function keepsSearched(file: Corefile, name: string): boolean {
   const { version } = file.reading;

@@ -15,12 +15,12 @@ export function openedOnNextLine({ tokens, args, block }: Directive): Token | un
   return !block && next?.text === '{' ? next : undefined;
 }
 
-/** Whether a `{` is glued to a word. */
+/** Whether a word ends in `{` with no space before it, as in `cache{`. */
 export function gluedBrace(token: Token | undefined): boolean {
   return token !== undefined && !token.quoted && /[^{]\{$/.test(token.text);
 }
 
-/** The first token of a directive that stands where CoreDNS reads it differently from how it looks. */
+/** The first misplaced token of a directive, such as a nested brace or a `}` on the line of an option. */
 export function misplaced({ tokens, args, block }: Directive): Token | undefined {
   if (!block) return tokens[args.length + 1];
   const inner = tokens.slice(tokens.indexOf(block.open) + 1, tokens.indexOf(block.close));

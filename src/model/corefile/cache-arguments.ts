@@ -6,7 +6,7 @@ import { hasVariable } from './zone';
 
 type CacheArguments = readonly string[];
 
-/** What each option of cache takes, as a sentence for the one who wrote something else. */
+/** For each option of the cache plugin: a check of its arguments, and their description for error messages. */
 export const CACHE_ARGUMENTS: Readonly<
   Record<string, { readonly takes: string; readonly accepts: (args: CacheArguments) => boolean }>
 > = {
@@ -69,7 +69,7 @@ function within(duration: string | undefined, most: number): boolean {
   return seconds !== undefined && seconds >= 0 && seconds <= most;
 }
 
-/** The first word of a cache with which CoreDNS does not start; what a variable stands for is not known here. */
+/** The first token of a `cache` directive that stops CoreDNS from starting. Options with variables are skipped. */
 export function refusedWord(cache: Directive): Token | undefined {
   const [ttl] = cache.args;
   if ((integer(ttl?.text) ?? 1) < 1) return ttl;

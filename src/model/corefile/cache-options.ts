@@ -6,26 +6,26 @@ export type CacheKind = 'success' | 'denial';
 
 /** What a `cache` directive says about how long answers are kept. */
 export interface CacheOptions {
-  /** The zones that it caches, or undefined for those of its server block. */
+  /** The cached zones. Undefined means the zones of the server block. */
   readonly zones?: readonly string[];
   /** The longest time that a negative answer is kept. */
   readonly denialTtl: number;
-  /** The shortest time, unless `denialTtl` is shorter. */
+  /** The shortest time that a negative answer is kept, unless `denialTtl` is shorter. */
   readonly denialMinTtl: number;
-  /** The same two times of positive answers. */
+  /** The longest and the shortest time that a positive answer is kept. */
   readonly successTtl: number;
   readonly successMinTtl: number;
   /** `keepttl`: cached answers are handed out with the TTL they came with. */
   readonly keepTtl: boolean;
   /** The last `denial` line. */
   readonly denial?: Option;
-  /** The `disable` line that counts: the last one of its kind. */
+  /** The last `disable success` and `disable denial` lines, which override earlier ones. */
   readonly disable: Readonly<Partial<Record<CacheKind, Option>>>;
-  /** The zones of these lines. */
+  /** The zones for which each kind of caching is disabled. */
   readonly disabled: Readonly<Record<CacheKind, readonly string[]>>;
-  /** A `prefetch` or `serve_stale` that does something: its refreshes store negative answers of zones for which they are disabled. */
+  /** An active `prefetch` or `serve_stale` option. Its refreshes store negative answers despite `disable denial`. */
   readonly refresh?: Option;
-  /** Whether `serve_stale` answers with what is out of date. */
+  /** Whether `serve_stale` lets the cache return expired answers. */
   readonly servesStale: boolean;
 }
 
@@ -66,7 +66,7 @@ function zones(option: Option | undefined): readonly string[] {
   return option.args.length === 1 ? [ROOT] : option.args.slice(1).map(({ text }) => zoneOf(text));
 }
 
-/** Every `disable` line of a `cache` directive, those that do not count too. */
+/** Every `disable` line of a `cache` directive, including those that a later line overrides. */
 export function disableLines({ block }: Directive): readonly Option[] {
   return block?.options.filter(({ name }) => name.text === 'disable') ?? [];
 }

@@ -6,13 +6,13 @@ import { Token } from './lexer';
 import { Splice } from './print';
 import { coveredBy, zoneOf } from './zone';
 
-/** What the negative cache of some zones shall be. */
+/** The requested cache settings for a list of zones. */
 export interface CacheRequest {
   /** Names without a trailing dot. */
   readonly zones: readonly string[];
   /** The caches to switch off for these zones. */
   readonly disable: readonly CacheKind[];
-  /** Take every `disable` line out of the cache first, whatever its zones. */
+  /** Whether to remove all existing `disable` lines first, regardless of their zones. */
   readonly withoutDisable?: boolean;
   /** The longest time that any negative answer of the server block is kept. */
   readonly denial?: { readonly capacity: number; readonly ttl: number };
@@ -94,7 +94,7 @@ class CacheEditor {
     }
   }
 
-  /** Takes out the words of an option, and with them its line, unless a brace or a comment is on it. */
+  /** Removes an option. Its line is removed too, unless a brace or a comment is on that line. */
   private takeOut(first: Token, last: Token): void {
     const { source } = this.file;
     const [line, end] = [startOfLine(source, first.start), endOfLine(source, last.end)];
@@ -115,7 +115,7 @@ class CacheEditor {
   }
 }
 
-/** The splices that give a cache directive what is requested, none if it has it. */
+/** The edits that make a `cache` directive satisfy the request. There are none if it already does. */
 export function cachePatch(file: Corefile, cache: Directive, request: CacheRequest): CachePatch {
   const patch = new CacheEditor(file, cache);
   if (request.withoutDisable) patch.takeOutDisable();

@@ -3,7 +3,7 @@ import { CacheKind, cacheOptions, CacheOptions } from './cache-options';
 import { Directive } from './cst';
 import { coveredBy, hasVariable } from './zone';
 
-/** A `cache` directive, ready to be asked about many names. */
+/** A parsed `cache` directive, with fast lookups by DNS name. */
 export interface CacheReading {
   readonly options: CacheOptions;
   /** Why the settings cannot be determined from the text; undefined if they can. */
@@ -36,7 +36,7 @@ function read(cache: Directive): CacheReading {
   };
 }
 
-/** Reads a directive once, however many names are asked about. */
+/** Parses a `cache` directive and memoizes the result. */
 export function cacheReading(cache: Directive): CacheReading {
   let reading = readings.get(cache);
   if (!reading) readings.set(cache, (reading = read(cache)));

@@ -8,15 +8,15 @@ import { startProblems } from './start-problem';
 import { CoreDnsRelease } from './version';
 import { hasVariable, zoneOf } from './zone';
 
-/** How long CoreDNS goes on giving an answer of one kind that is no longer true. */
+/** How long CoreDNS keeps returning an outdated positive or negative answer. */
 export interface Caching {
-  /** Seconds for which CoreDNS keeps the answer, or undefined if the text does not tell. */
+  /** Seconds for which CoreDNS keeps the answer, or undefined if the Corefile does not determine this. */
   readonly seconds: number | undefined;
-  /** The TTL that it hands to its clients, which keep the answer for as long themselves. */
+  /** The TTL that CoreDNS returns to clients, which may cache the answer for that long themselves. */
   readonly handedOut: number | undefined;
-  /** Whether an answer from the cache bears the whole TTL again, and not what is left of it (`keepttl`). */
+  /** Whether cached answers carry their original TTL instead of the remaining time (`keepttl`). */
   readonly keepsTtl: boolean;
-  /** False if `seconds` is only what the text lets one expect. */
+  /** False if `seconds` is an estimate. */
   readonly exact: boolean;
   readonly because: string;
 }
@@ -24,9 +24,9 @@ export interface Caching {
 /** How long CoreDNS goes on saying that a name does not exist. */
 export type NegativeCaching = Caching;
 
-/** What is known of the server that a forwarding CoreDNS asks. */
+/** The DNS server that CoreDNS forwards queries to. */
 export interface Upstream {
-  /** The TTL that it hands out. */
+  /** The TTL of the upstream server's answers. */
   readonly ttl: number;
 }
 
@@ -83,12 +83,12 @@ function ofBlock(
   if (options.refresh === undefined || disabled(OTHER[kind], name)) {
     return { ...reading, seconds: 0, exact, because: `cache has disable ${kind} for the name` };
   }
-  // The writers of both refreshes have no list of disabled zones (plugin/cache/cache.go, newPrefetchResponseWriter).
+  // prefetch and serve_stale ignore the disabled zones (plugin/cache/cache.go, newPrefetchResponseWriter).
   const because = `${options.refresh.name.text} stores ${ANSWERS[kind]} answers in spite of disable ${kind}; ${formula}`;
   return { ...reading, seconds: ttl, exact: false, because };
 }
 
-/** How long the CoreDNS of a parsed Corefile keeps an answer of one kind about a name. */
+/** How long CoreDNS with this Corefile caches a positive or negative answer for a name. */
 export function caching(file: Corefile, name: string, kind: CacheKind, upstream?: Upstream): Caching {
   const [error] = file.errors;
   if (error) return unknown(`CoreDNS rejects the Corefile: line ${error.line}: ${error.message}`);

@@ -1,7 +1,7 @@
 import { Token } from './lexer';
 import { CoreDnsRelease } from './version';
 
-/** A place of the source, and what is wrong there. */
+/** A syntax problem in a Corefile, with its position. */
 export interface CorefileProblem {
   readonly code: ProblemCode;
   readonly message: string;
@@ -10,7 +10,7 @@ export interface CorefileProblem {
   readonly offset: number;
 }
 
-/** Why the parser of CoreDNS refuses a text, or reads it differently from how it looks. */
+/** The reasons why CoreDNS rejects a Corefile, or parses it differently than its layout suggests. */
 export type ProblemCode =
   | 'expected-open-brace'
   | 'expected-close-brace'
@@ -24,7 +24,7 @@ export type ProblemCode =
   | 'unterminated-quote'
   | 'unbalanced-braces';
 
-/** An `import` line. Its tokens are read in its place if it names a snippet defined before; files stay unread. */
+/** An `import` line. Imports of previously defined snippets are expanded; imported files are not read. */
 export interface Import {
   readonly token: Token;
   readonly pattern: Token;
@@ -38,9 +38,9 @@ export interface Snippet {
   readonly tokens: readonly Token[];
 }
 
-/** A key of a server block. */
+/** An address in the header of a server block, such as `cluster.local:53`. */
 export interface Key {
-  /** Without the comma that promises another key. */
+  /** The key without its trailing comma. */
   readonly text: string;
   readonly token: Token;
 }
@@ -51,7 +51,7 @@ export interface Option {
   readonly args: readonly Token[];
 }
 
-/** `{ … }` behind a plugin's arguments. */
+/** The `{ … }` after a plugin's arguments. */
 export interface OptionBlock {
   readonly open: Token;
   readonly close: Token;
@@ -66,7 +66,7 @@ export interface Directive {
   /** The tokens between the name and the option block. */
   readonly args: readonly Token[];
   readonly block?: OptionBlock;
-  /** The import that brought the directive itself. */
+  /** The `import` line that this directive came from, if it is part of a snippet. */
   readonly via?: Import;
   /** The imports inside its option block. */
   readonly imports: readonly Import[];
@@ -80,19 +80,19 @@ export interface ServerBlock {
   readonly directives: readonly Directive[];
   /** The imports between its directives. */
   readonly imports: readonly Import[];
-  /** The import that brought the first key. */
+  /** The `import` line that the block's first key came from, if it is part of a snippet. */
   readonly via?: Import;
 }
 
-/** What is known of the CoreDNS that reads a text. */
+/** Facts about the CoreDNS installation that affect how a Corefile is parsed. */
 export interface CoreDnsContext {
-  /** Its version, or one that it has at least. */
+  /** The CoreDNS version, or a lower bound for it. */
   readonly version?: CoreDnsRelease;
-  /** The cluster domain, for which words of published templates stand. */
+  /** The cluster domain, which replaces template placeholders such as `__PILLAR__DNS__DOMAIN__`. */
   readonly domain?: string;
 }
 
-/** A Corefile: the source as it is, and what CoreDNS reads from it. */
+/** The source text of a Corefile and its syntax tree. */
 export interface Corefile {
   readonly source: string;
   readonly tokens: readonly Token[];
@@ -100,10 +100,10 @@ export interface Corefile {
   readonly snippets: readonly Snippet[];
   /** The imports between the server blocks. */
   readonly imports: readonly Import[];
-  /** Why CoreDNS refuses the text; the tree ends at the first. */
+  /** Syntax errors that make CoreDNS reject the file. Parsing stops at the first one. */
   readonly errors: readonly CorefileProblem[];
-  /** Where CoreDNS accepts the text but reads it differently from how it looks. */
+  /** Unpaired braces and quotes, which CoreDNS may accept but parses differently than the layout suggests. */
   readonly warnings: readonly CorefileProblem[];
-  /** Who reads it: older versions know other plugins and times. */
+  /** The CoreDNS that the file was parsed for. Older versions have different plugins and TTLs. */
   readonly reading: CoreDnsContext;
 }

@@ -1,7 +1,7 @@
 import { Import } from './cst';
 import { Token } from './lexer';
 
-/** A token as the parser meets it: its own, or brought by an import. */
+/** A token, with the `import` line that inserted it if it comes from a snippet. */
 export interface ExpandedToken {
   readonly token: Token;
   readonly via?: Import;
@@ -62,7 +62,7 @@ export class Cursor {
     return here !== undefined && lastLine(this.words[this.at - 1].token) < here.line;
   }
 
-  /** Puts what an import brings in place of its two tokens; the cursor, on its argument, moves to the first of them. */
+  /** Replaces `import <name>` with the imported tokens, and moves the cursor from `<name>` to the first of them. */
   public replace(words: readonly ExpandedToken[]): void {
     this.words.splice(this.at - 1, 2, ...words);
     this.at--;

@@ -20,7 +20,7 @@ import { coveredBy, covers, zoneOf } from './zone';
 export type { CacheRequest } from './cache-patch';
 export type { EditRefusal, RefusalCode } from './refusal';
 
-/** What became of one server block. */
+/** The outcome of the edit for one server block. */
 export interface BlockInfo {
   readonly keys: readonly string[];
   /** The line of its first key. */
@@ -39,17 +39,17 @@ export type PatchResult =
     }
   | { readonly refusal: EditRefusal };
 
-/** Patterns of imported files, by where they are. */
+/** The patterns of imported files, grouped by the position of the `import` line. */
 export interface Unread {
-  /** Between the server blocks: a server block of theirs may answer instead. */
+  /** Top-level imports. These files may define a server block that answers for the zone instead. */
   readonly between: readonly string[];
-  /** In the server blocks that were looked at. */
+  /** Imports inside the server blocks that answer for the requested zones. */
   readonly inside: readonly string[];
 }
 
 const ZONE = /^(?=.{1,253}$)[a-z0-9_*-]{1,63}(\.[a-z0-9_*-]{1,63})*$/i;
 
-/** The request with each zone once, and none inside another. */
+/** Validates a request, and drops zones that are duplicates or subdomains of another requested zone. */
 function tidy(request: CacheRequest): CacheRequest {
   const bad = request.zones.find((zone) => !ZONE.test(zone));
   if (bad !== undefined) throw new RangeError(`"${bad}" is not a zone: a DNS name without a trailing dot is needed`);
@@ -91,7 +91,7 @@ function zonesByBlock(file: Corefile, zones: readonly string[]): Map<ServerBlock
   return found;
 }
 
-/** The zones of which a cache holds answers. */
+/** The given zones that a `cache` directive covers, at least in part. */
 function cachedOf(cache: Directive, zones: readonly string[]): readonly string[] {
   const limits = cacheOptions(cache).zones;
   return zones.filter(
@@ -172,7 +172,7 @@ class Editor {
   }
 }
 
-/** Edits the `cache` directives that hold answers of the requested zones, and nothing else. The same request changes nothing a second time. */
+/** Edits only the `cache` directives that cover the requested zones. The edit is idempotent. */
 export function patchCache(text: string, request: CacheRequest, reading: CoreDnsContext = {}): PatchResult {
   const tidied = tidy(request);
   try {

@@ -1,10 +1,10 @@
 const SEVERAL_WILDCARDS = /\*.*\*|\?.*\?|\[.*\]|\].*\[/s;
-/** What is checked whatever files there are: all up to the first wildcard `*`. */
+/** The part of a pattern before the first `*`. CoreDNS checks its syntax regardless of which files exist. */
 const HEAD = /^(?:[^\\*]|\\.)*\\?/s;
-/** Folders are patterns of their own, so that a backslash does not reach over the end of its folder. */
+/** Each path segment is a separate pattern, so a backslash cannot escape a `/`. */
 const WELL_FORMED = /^(?:[^\\[]|\\[^/])*$/s;
 
-/** A relative pattern as it is joined to the folder of the Corefile: `a/../b` is `b`. An absolute one stays as it is. */
+/** Normalizes a relative pattern as a path join does: `a/../b` becomes `b`. Absolute patterns are unchanged. */
 function joined(pattern: string): string {
   if (pattern.startsWith('/')) return pattern;
   const parts: string[] = [];
@@ -15,7 +15,7 @@ function joined(pattern: string): string {
   return parts.join('/');
 }
 
-/** Why CoreDNS does not look for the files of an import pattern, or undefined if it does. */
+/** The error that CoreDNS reports for an invalid import pattern, or undefined if the pattern is valid. */
 export function patternProblem(pattern: string): string | undefined {
   const path = joined(pattern);
   if (SEVERAL_WILDCARDS.test(path)) return `Glob pattern may only contain one wildcard (*), but has others: ${pattern}`;

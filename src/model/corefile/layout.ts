@@ -8,7 +8,7 @@ function lineStart(source: string, offset: number): number {
   return source.lastIndexOf('\n', offset - 1) + 1;
 }
 
-/** The white space with which the line of an offset begins. */
+/** The leading whitespace of the line that contains `offset`. */
 export function indentation(source: string, offset: number): string {
   return /^[^\S\r\n\ufeff]*/.exec(source.slice(lineStart(source, offset)))![0];
 }
@@ -18,21 +18,20 @@ function leads(source: string, token: Token): boolean {
   return /^\ufeff?[^\S\ufeff]*$/.test(source.slice(lineStart(source, token.start), token.start));
 }
 
-/** The line end in use at an offset: that of its line, else that of the last line. */
+/** The line ending (LF or CRLF) of the line that contains `offset`, or else the last one in the file. */
 export function lineEnd(source: string, offset: number): string {
   const next = source.indexOf('\n', offset);
   const at = next < 0 ? source.lastIndexOf('\n') : next;
   return at > 0 && source[at - 1] === '\r' ? '\r\n' : '\n';
 }
 
-/** Where the line of an offset ends, before its line end. */
+/** The end of the line that contains `offset`, before its LF or CRLF. */
 export function endOfLine(source: string, offset: number): number {
   const at = source.indexOf('\n', offset);
   if (at < 0) return source.length;
   return at > offset && source[at - 1] === '\r' ? at - 1 : at;
 }
 
-/** Where the line of an offset begins. */
 export function startOfLine(source: string, offset: number): number {
   return lineStart(source, offset);
 }
@@ -45,7 +44,7 @@ function optionIndentation(source: string, directive: Directive): string | undef
   return own && indentation(source, own.name.start);
 }
 
-/** One step of indentation: as in the nearest plugin with options, else as from server block to plugin. */
+/** One level of indentation, taken from a plugin that has options, or else from the `cache` line itself. */
 function unit(file: Corefile, cache: Directive): string {
   const { source } = file;
   const block = file.blocks.find(({ directives }) => directives.includes(cache))!;

@@ -11,13 +11,13 @@ export interface Token {
   /** Where the token ends in the source, its closing quote included. */
   readonly end: number;
   readonly quoted: boolean;
-  /** A `#` follows without white space: the comment ends at the next white space, and the words after it count again. */
+  /** Whether `#` follows with no space. Such a comment ends at the next whitespace, not at the end of the line. */
   readonly glued: boolean;
 }
 
 export interface Lexed {
   readonly tokens: readonly Token[];
-  /** Where a quote opens that nothing closes: it takes the rest of the text. */
+  /** The token of an unterminated quote, which extends to the end of the file. */
   readonly openQuote?: Token;
 }
 

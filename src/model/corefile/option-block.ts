@@ -2,7 +2,7 @@ import { Directive, Option } from './cst';
 import { lastLine } from './cursor';
 import { Token } from './lexer';
 
-/** A plugin takes as arguments what is on its line, and as option block a `{` there. */
+/** The index after the last argument. Arguments end with the line or at a `{`. */
 function endOfArguments(tokens: readonly Token[], from: number): number {
   let at = from + 1;
   while (at < tokens.length && tokens[at].text !== '{' && lastLine(tokens[at - 1]) === tokens[at].line) at++;

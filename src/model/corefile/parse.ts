@@ -16,12 +16,12 @@ import { optionBlock } from './option-block';
 import { problem, unbalanced } from './problem';
 import { withDomain } from './template-words';
 
-/** CoreDNS gives up here, so a snippet that imports itself in a circle is an error and no endless loop. */
+/** CoreDNS's limit on snippet imports, which turns a circular import into an error instead of an endless loop. */
 const MAX_EXPANSIONS = 10_000;
-/** The same for files and patterns, found or not. */
+/** CoreDNS's limit on imports of files and patterns, whether or not the files exist. */
 const MAX_FILES = 100_000;
 
-/** Ends the reading; the tree keeps what was read before. */
+/** Thrown to stop parsing at an error. The tree keeps everything parsed so far. */
 class Stop extends Error {
   public constructor(public readonly reason: CorefileProblem) {
     super(reason.message);
@@ -37,7 +37,7 @@ interface Open {
   via?: Import;
 }
 
-/** The parser of coredns/caddy (caddyfile/parse.go), step by step, keeping every token's place. */
+/** Follows the parser of coredns/caddy (caddyfile/parse.go) step by step, and keeps each token's position. */
 class Parser {
   private readonly lexed: Lexed;
   private readonly cursor: Cursor;
@@ -99,7 +99,7 @@ class Parser {
     this.keep();
   }
 
-  /** Reads the keys; true if the file ends with them. */
+  /** Reads the keys of a server block. Returns true if the file ends after them. */
   private keys(): boolean {
     const { cursor, block } = this;
     for (let another = false; ;) {
@@ -188,7 +188,7 @@ class Parser {
     this.block.directives.push({ name, tokens, ...optionBlock(tokens), imports, ...(via && { via }) });
   }
 
-  /** Reads an import and puts the tokens of the snippet in its place; those of files are not known here. */
+  /** Replaces an `import` line with the tokens of its snippet, or with nothing if it imports files. */
   private import(into: Import[]): void {
     const { cursor } = this;
     const { token, via } = cursor.word!;
@@ -207,7 +207,7 @@ class Parser {
   }
 
   private countFile(pattern: string): void {
-    // CoreDNS names the other limit.
+    // CoreDNS prints the snippet limit in this message, although the file limit was exceeded.
     if (this.files++ >= MAX_FILES) this.stop('import-depth', `maximum file import depth (${MAX_EXPANSIONS}) exceeded`);
     const message = patternProblem(pattern);
     if (message !== undefined) this.stop('import-glob', message);
@@ -222,7 +222,7 @@ class Parser {
   }
 }
 
-/** Reads a Corefile as CoreDNS does. It reads every text: what CoreDNS refuses is in `errors`. */
+/** Parses a Corefile as CoreDNS does. Syntax errors are returned in `errors`, not thrown. */
 export function parse(source: string, reading: CoreDnsContext = {}): Corefile {
   return new Parser(source, reading).parse();
 }

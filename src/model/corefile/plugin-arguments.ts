@@ -5,17 +5,17 @@ import { CoreDnsRelease } from './version';
 
 type PluginArguments = readonly string[];
 
-/** What a plugin or an option takes, as a sentence for the one who wrote something else. */
+/** A check of the arguments of a plugin or option, and their description for error messages. */
 export interface ArgumentShape {
   readonly takes: string;
   readonly accepts: (args: PluginArguments) => boolean;
 }
 
-/** What a plugin takes on its line and in its option block; what is left out is not checked. */
+/** The arguments and options that a plugin accepts. An omitted field is not checked. */
 export interface PluginShape {
   readonly args?: ArgumentShape;
   readonly options?: Readonly<Record<string, ArgumentShape>>;
-  /** Options that older versions took, each with the first that refuses it. */
+  /** Removed options, each with the first CoreDNS version that rejects it. */
   readonly retired?: Readonly<Record<string, CoreDnsRelease>>;
 }
 
@@ -44,7 +44,7 @@ function within(text: string, least: number, most: number): boolean {
   return number !== undefined && number >= least && number <= most;
 }
 
-/** A number of 32 bits without a sign, as Go's strconv.ParseUint reads it. */
+/** Whether a string is an unsigned 32-bit integer for Go's strconv.ParseUint. */
 function unsigned(text: string): boolean {
   return /^\d+$/.test(text) && Number(text) <= 0xffffffff;
 }
@@ -53,14 +53,14 @@ function lasting(text: string, least: number): boolean {
   return (goDuration(text) ?? -Infinity) >= least;
 }
 
-/** plugin/reload/setup.go: a jitter of 0 is refused up to 1.11 and taken later. */
+/** See plugin/reload/setup.go. CoreDNS rejects a jitter of 0 up to 1.11 and accepts it in later versions. */
 function reload(args: PluginArguments): boolean {
   const [interval, jitter] = args;
   if (args.length > 2 || (interval !== undefined && !lasting(interval, 2))) return false;
   return jitter === undefined || goDuration(jitter) === 0 || lasting(jitter, 1);
 }
 
-/** plugin/loadbalance/setup.go; 1.8.0 has no `weighted` yet. */
+/** See plugin/loadbalance/setup.go. CoreDNS 1.8.0 does not have the `weighted` policy yet. */
 function loadbalance([policy, file, ...more]: PluginArguments): boolean {
   if (policy === 'weighted') return file !== undefined && more.length === 0;
   return policy === undefined || (policy === 'round_robin' && file === undefined);
@@ -68,7 +68,7 @@ function loadbalance([policy, file, ...more]: PluginArguments): boolean {
 
 const COUNT = only('an integer of at least 0', (text) => within(text, 0, Infinity));
 
-/** plugin/kubernetes/setup.go ParseStanza. */
+/** The options of the kubernetes plugin, from ParseStanza in plugin/kubernetes/setup.go. */
 const KUBERNETES: PluginShape = {
   options: {
     endpoint_pod_names: NOTHING,
@@ -96,7 +96,7 @@ const KUBERNETES: PluginShape = {
   retired: { upstream: [1, 7, 0], resyncperiod: [1, 7, 0], transfer: [1, 8, 0] },
 };
 
-/** plugin/forward/setup.go parseBlock; addresses and host names are not checked. */
+/** The syntax of the forward plugin (parseBlock in plugin/forward/setup.go). Addresses and hosts are not checked. */
 const FORWARD: PluginShape = {
   args: { takes: 'a zone, then at least one address', accepts: (args) => args.length > 1 },
   options: {
@@ -124,7 +124,10 @@ const FORWARD: PluginShape = {
   },
 };
 
-/** What the plugins of a cluster's Corefile take: plugin/<name>/setup.go of coredns v1.15.0; an option that an older one lacks is taken for known. */
+/**
+ * The syntax of the plugins used for cluster DNS, from plugin/<name>/setup.go of CoreDNS v1.15.0. Options that older
+ * versions lack are still accepted.
+ */
 export const PLUGIN_SHAPES: ReadonlyMap<string, PluginShape> = new Map<string, PluginShape>([
   [
     'cache',
@@ -172,7 +175,7 @@ export const PLUGIN_SHAPES: ReadonlyMap<string, PluginShape> = new Map<string, P
   ],
 ]);
 
-/** Options that another plugin has too, or that may be the name of one. */
+/** Option names that do not identify one plugin: several plugins have them, or a plugin may have the same name. */
 const COMMON: ReadonlySet<string> = new Set(['ignore', 'labels', 'monitor', 'next', 'policy', 'resolver', 'tls']);
 
 function ownedOptions([plugin, { options = {} }]: readonly [string, PluginShape]): Array<
@@ -183,5 +186,5 @@ function ownedOptions([plugin, { options = {} }]: readonly [string, PluginShape]
     .map((option) => [option, plugin]);
 }
 
-/** Options by the plugin that has them: what is in the place of a plugin where a "{" is missing. */
+/** Maps each option to its plugin, to recognize an option that is parsed as a plugin because a "{" is missing. */
 export const OPTION_OWNERS: ReadonlyMap<string, string> = new Map([...PLUGIN_SHAPES].flatMap(ownedOptions));

@@ -10,7 +10,7 @@ const STOCK: ReadonlySet<string> = new Set(
   ).split(' '),
 );
 
-/** Plugins of custom builds whose names are near to those of stock ones: https://coredns.io/explugins. */
+/** External plugins whose names could be mistaken for misspelt stock plugins: https://coredns.io/explugins. */
 const EXTERNAL: ReadonlySet<string> = new Set([
   'alias',
   'git',
@@ -30,8 +30,8 @@ interface Removed {
 }
 
 /**
- * Plugins that were taken out of CoreDNS before 1.8.0, the first version that does not start with each, and what does their work: plugin.cfg and
- * plugin/deprecated of the tags.
+ * Plugins removed before CoreDNS 1.8.0, each with the first version that rejects it and its replacement. See plugin.cfg
+ * and plugin/deprecated in those releases.
  */
 const REMOVED: ReadonlyMap<string, Removed> = new Map([
   ['proxy', { until: [1, 5, 0], fix: 'write forward, with the same zone and addresses' }],
@@ -41,17 +41,17 @@ const REMOVED: ReadonlyMap<string, Removed> = new Map([
   ['shutdown', { until: [1, 1, 0], fix: 'write on shutdown' }],
 ]);
 
-/** What is the matter with the name of a plugin. */
+/** A problem with the name of a plugin. */
 export interface NameProblem {
-  /** Whether no CoreDNS starts with it, as opposed to one without such a plugin. */
+  /** True if CoreDNS certainly fails to start; false if a custom build might have the plugin. */
   readonly surely: boolean;
   readonly message: string;
   readonly fix: string;
-  /** The first CoreDNS without it, where older ones had it. */
+  /** The CoreDNS version that removed the plugin. */
   readonly until?: CoreDnsRelease;
 }
 
-/** Edits of one character, two neighbours that changed places counted as one, from one word to another; no more than `most` are counted. */
+/** The edit distance, where swapping adjacent characters is one edit. A result above `most` may be inexact. */
 function distance(from: string, to: string, most: number): number {
   if (Math.abs(from.length - to.length) > most) return most + 1;
   let before: number[] = [];
@@ -77,7 +77,7 @@ function meant(name: string): string | undefined {
   return [...STOCK].find((plugin) => plugin.length >= 3 && distance(word, plugin, most) <= most);
 }
 
-/** Why CoreDNS, of a version if that is known, may not know a plugin of this name; undefined for one that stock CoreDNS has. */
+/** Explains why CoreDNS may not recognize a plugin name. Undefined if stock CoreDNS of `version` has the plugin. */
 export function nameProblem(name: string, version?: CoreDnsRelease): NameProblem | undefined {
   if (STOCK.has(name)) return undefined;
   const unknown = 'CoreDNS has no plugin with this name and does not start';

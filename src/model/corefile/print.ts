@@ -7,7 +7,7 @@ export interface Splice {
   readonly text: string;
 }
 
-/** The text of a tree: its source byte for byte, with splices applied. Splices do not overlap; equal places keep their order. */
+/** Applies splices to the source. They must not overlap; those at the same offset keep their order. */
 export function print(file: Corefile, splices: readonly Splice[] = []): string {
   const ordered = [...splices].sort((a, b) => a.start - b.start);
   let text = '';

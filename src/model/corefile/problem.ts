@@ -3,13 +3,13 @@ import { Token } from './lexer';
 
 const START = { line: 1, column: 1, start: 0 };
 
-/** A problem at a token, or at the start of the text if it has none. */
+/** Creates a problem at a token, or at the start of the file if no token is given. */
 export function problem(code: ProblemCode, message: string, at: Token | undefined): CorefileProblem {
   const { line, column, start } = at ?? START;
   return { code, message, line, column, offset: start };
 }
 
-/** The brace that has no partner, if any: counted over all tokens, as the eye counts. */
+/** Finds an unpaired brace by counting the braces of all tokens, regardless of the grammar. */
 export function unbalanced(tokens: readonly Token[]): CorefileProblem | undefined {
   const open: Token[] = [];
   for (const token of tokens) {

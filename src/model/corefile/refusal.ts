@@ -30,7 +30,7 @@ export interface EditRefusal {
   readonly fix: string;
 }
 
-/** Thrown inside the editor, never out of it. */
+/** Aborts an edit. `patchCache()` catches this error and returns the reason instead. */
 export class EditRefusedError extends Error {
   public constructor(public readonly refusal: EditRefusal) {
     super(refusal.message);
@@ -46,7 +46,7 @@ const FIXES: Readonly<Partial<Record<ProblemCode, string>>> = {
   'unterminated-quote': 'close the quote',
 };
 
-/** Why a text is not what it looks like: CoreDNS does not read it, reads it otherwise, or finds no server block in it. */
+/** The first syntax error or warning of a Corefile, or else a problem if the file has no server block. */
 export function unreadable({ errors, warnings, blocks }: Corefile): EditRefusal | undefined {
   const [first] = [...errors, ...warnings];
   if (first) {
@@ -68,7 +68,7 @@ export function unreadable({ errors, warnings, blocks }: Corefile): EditRefusal 
   };
 }
 
-/** Refuses a text that CoreDNS does not read, or reads differently from how it looks. */
+/** Throws if the Corefile has a syntax problem, no server block, or an environment variable in a zone. */
 export function refuseBroken(file: Corefile): void {
   const problem = unreadable(file);
   if (problem) throw new EditRefusedError(problem);
@@ -84,7 +84,7 @@ export function refuseBroken(file: Corefile): void {
   }
 }
 
-/** The cache directive of a block, or undefined if surely none; refused if it cannot be known or edited. */
+/** The `cache` directive of a block, if any. Throws if there are two, or if the cache is or may be imported. */
 export function ownCache(block: ServerBlock): Directive | undefined {
   const [cache, second] = directives(block, 'cache');
   if (second) {
@@ -115,7 +115,7 @@ export function ownCache(block: ServerBlock): Directive | undefined {
   return cache;
 }
 
-/** Refuses a cache with which CoreDNS does not start. */
+/** Throws if a `cache` directive has an argument or option that stops CoreDNS from starting. */
 export function refuseWord(cache: Directive): void {
   const word = refusedWord(cache);
   if (word) {
@@ -128,7 +128,7 @@ export function refuseWord(cache: Directive): void {
   }
 }
 
-/** Refuses a cache whose options the editor does not read as CoreDNS does. */
+/** Throws if a `cache` directive is malformed, or depends on imports or environment variables. */
 export function refuseUnreadable(cache: Directive): void {
   const [line] = cache.imports;
   if (line) {
@@ -160,7 +160,7 @@ export function refuseUnreadable(cache: Directive): void {
   refuseWord(cache);
 }
 
-/** Refuses `disable denial` that refreshes undo. */
+/** Throws if `prefetch` or `serve_stale` would store negative answers despite `disable denial`. */
 export function refuseLeak(
   cache: Directive,
   zones: readonly string[],
@@ -175,9 +175,9 @@ export function refuseLeak(
   );
 }
 
-/** Refuses to touch a line on which a comment is glued to a word: words after it may count or not. */
+/** Throws if an edited line has a `#` directly after a word, since CoreDNS may parse the words that follow. */
 export function refuseGlued(file: Corefile, lines: ReadonlySet<number>): void {
-  // A quote ends its word, so `"30"#` is no such comment yet, but text put in between would make it one.
+  // A closing quote ends the token, so `"30"#` starts a normal comment until an edit inserts a word before the `#`.
   const glued = (word: Token) => word.glued || (word.quoted && file.source[word.end] === '#');
   const token = file.tokens.find((word) => glued(word) && (lines.has(word.line) || lines.has(lastLine(word))));
   if (token) {

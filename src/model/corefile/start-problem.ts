@@ -7,7 +7,7 @@ import { blockZones, directives, sharesZones } from './server-block';
 import { atLeast, CoreDnsRelease, versionText } from './version';
 import { hasVariable, keyAddress, keyProblem, zoneOf } from './zone';
 
-/** Why CoreDNS does not start with a text that it can read to its end. */
+/** A reason why CoreDNS fails to start although the Corefile parses. */
 export interface StartProblem {
   readonly code:
     | 'unknown-plugin'
@@ -22,11 +22,11 @@ export interface StartProblem {
   readonly token: Token;
   readonly message: string;
   readonly fix: string;
-  /** The first CoreDNS that does not start with it, where older ones do. */
+  /** The first CoreDNS version that fails to start, if older versions accept the configuration. */
   readonly until?: CoreDnsRelease;
 }
 
-/** A plugin of a custom build. */
+/** A plugin that only a custom build of CoreDNS can have. */
 export interface ForeignPlugin {
   readonly token: Token;
   readonly message: string;
@@ -46,7 +46,7 @@ export const ONCE: ReadonlySet<string> = new Set([
   'prometheus',
   'ready',
 ]);
-/** Plugins that are known to stop CoreDNS at an option block that opens on the next line. */
+/** Plugins known to stop CoreDNS from starting if their `{` is on the next line. */
 export const REFUSING_NEXT_LINE: ReadonlySet<string> = new Set([
   'cache',
   'kubernetes',
@@ -55,11 +55,11 @@ export const REFUSING_NEXT_LINE: ReadonlySet<string> = new Set([
   'forward',
   'template',
 ]);
-/** Plugins whose setup reads the first of them alone (plugin/reload/setup.go). */
+/** Plugins that read only their first directive in a server block (plugin/reload/setup.go). */
 const READS_FIRST: ReadonlySet<string> = new Set(['bufsize', 'reload']);
-/** Options whose reader leaves a `}` on their line alone, so that it closes the block. */
+/** Plugins for which a `}` on the line of an option closes the block instead of becoming an argument. */
 const READS_BRACES: ReadonlySet<string> = new Set(['forward']);
-/** plugin/pkg/dnsutil/reverse.go: the two apexes are no reverse zones for it. */
+/** Matches reverse zones. `in-addr.arpa` and `ip6.arpa` themselves do not count: plugin/pkg/dnsutil/reverse.go. */
 const REVERSE = /\.(?:in-addr|ip6)\.arpa$|\/\d+$/;
 
 function written(words: readonly Token[]): string {
@@ -107,7 +107,7 @@ class StartProblemFinder {
     }
   }
 
-  /** A snippet that comes into several server blocks is one mistake. */
+  /** Records a problem once per token, even if several server blocks import the snippet that contains it. */
   private say(code: StartProblem['code'], token: Token, message: string, fix: string, until?: CoreDnsRelease): void {
     if (this.said.size !== this.said.add(token).size) {
       this.problems.push({ code, token, message, fix, ...(until && { until }) });
@@ -167,7 +167,7 @@ class StartProblemFinder {
     } = directive;
     const shape = PLUGIN_SHAPES.get(plugin);
     const code = plugin === 'cache' ? 'cache-malformed' : 'plugin-arguments';
-    // What an imported file brings into an option block is read as options too, and is not known here.
+    // An imported file may add options that are not visible here.
     if (!shape || imports.some((line) => !line.snippet)) return;
     if (shape.args && isKnown(args) && !taken(shape.args, args)) {
       this.say(
@@ -215,7 +215,7 @@ class StartProblemFinder {
             : `give ${option.name.text} ${known.takes}`,
         );
       }
-      // What follows a brace belongs to nothing.
+      // Options after a nested brace cannot be attributed to the plugin, so stop at the first problem.
       if (nested && this.problems.length > before) return;
     }
   }
@@ -245,12 +245,12 @@ function reader(file: Corefile): StartProblemFinder {
   return known;
 }
 
-/** Everything with which CoreDNS does not start, in the order of the text. */
+/** All problems that stop CoreDNS from starting, in source order. */
 export function startProblems(file: Corefile): readonly StartProblem[] {
   return reader(file).problems;
 }
 
-/** The plugins that stock CoreDNS lacks, each place once. */
+/** The uses of plugins that stock CoreDNS lacks, one per source position. */
 export function foreignPlugins(file: Corefile): readonly ForeignPlugin[] {
   return reader(file).foreign;
 }

@@ -3,7 +3,7 @@ import { CacheRequest } from './cache-patch';
 import { Corefile, Directive } from './cst';
 import { coveredBy, zoneOf } from './zone';
 
-/** What must not differ: every key, every directive, every token but those of the options of the edited caches. */
+/** Serializes the parts that an edit must preserve: all keys and directives, except options of edited caches. */
 function outline(file: Corefile, edited: (block: number, directive: number) => boolean): string {
   return JSON.stringify(
     file.blocks.map(({ keys, directives }, block) => [
@@ -27,7 +27,7 @@ function fails(what: string): never {
   throw new Error(`internal error of the Corefile editor: ${what}; the Corefile was not changed`);
 }
 
-/** Throws unless the edited text says of the caches what was requested, and of all else what it said before. */
+/** Throws unless the edited Corefile has the requested cache settings and is otherwise unchanged. */
 export function verify(before: Corefile, after: Corefile, caches: ReadonlyMap<Directive, CacheRequest>): void {
   if (after.errors.length + after.warnings.length > 0) fails('the edited text is broken');
   const edited = (block: number, at: number) => caches.has(before.blocks[block]?.directives[at]);

@@ -1,7 +1,7 @@
 /** The root zone, which holds every name. */
 export const ROOT = '';
 
-/** A zone as it is compared: lower case, without the last dot, so the root is the empty text. */
+/** Normalizes a zone to lower case without the trailing dot. The root zone becomes the empty string. */
 export function zoneOf(name: string): string {
   return name.toLowerCase().replace(/\.$/, '');
 }
@@ -20,7 +20,7 @@ export function keyAddress(key: string): string {
   return `${scheme.toLowerCase()}://${zoneOf(zone)}.:${port ?? SCHEMES[scheme.toLowerCase()]}`;
 }
 
-/** Why a server block's key is none for CoreDNS (plugin/normalize.go SplitHostPort), or undefined. */
+/** Why CoreDNS rejects a server block's key (plugin/normalize.go SplitHostPort), or undefined if it is valid. */
 export function keyProblem(key: string): string | undefined {
   const place = key.replace(/^[a-z0-9]+:\/\//i, '');
   if (place.endsWith(':')) return 'nothing follows the last colon';
@@ -35,17 +35,17 @@ export function keyProblem(key: string): string | undefined {
     : 'the zone is not a domain name';
 }
 
-/** Whether a zone is or holds a name; both as `zoneOf` gives them. */
+/** Whether `name` is `zone` or a subdomain of it. Both must be normalized with `zoneOf()`. */
 export function covers(zone: string, name: string): boolean {
   return zone === ROOT || name === zone || name.endsWith(`.${zone}`);
 }
 
-/** Whether a text holds `{$NAME}` or `{%NAME%}`, whose value only the running CoreDNS knows. */
+/** Whether a string refers to an environment variable of CoreDNS, as `{$NAME}` or `{%NAME%}`. */
 export function hasVariable(text: string): boolean {
   return /\{\$[^}]+\}|\{%.+?%\}/s.test(text);
 }
 
-/** Whether one of some zones is or holds a name: its parents are looked up, so many zones cost no more than few. */
+/** Whether `name` or one of its parent domains is in `zones`. The cost does not grow with the number of zones. */
 export function coveredBy(zones: ReadonlySet<string>, name: string): boolean {
   if (zones.has(ROOT)) return true;
   for (let at = 0; at >= 0;) {

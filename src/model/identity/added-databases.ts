@@ -1,12 +1,12 @@
 /** `app.kubernetes.io/component` of the pods that create the databases and users of `addDatabase()`. */
 export const DATABASES_COMPONENT = 'databases';
 
-/** The name of their CronJob and of their ConfigMap. */
+/** The name of the CronJob and the ConfigMap that implement `addDatabase()`. */
 export function databasesName(set: string): string {
   return `${set}-${DATABASES_COMPONENT}`;
 }
 
-/** Stands for a dash, which the name of a variable cannot have in a shell. See grants.sh. */
+/** Replaces a dash, which is not allowed in the name of a shell variable. See grants.sh. */
 export const DASH_IN_VARIABLE = '_DASH_';
 
 /** The variable from which `databases.sh` reads the password of a user. */

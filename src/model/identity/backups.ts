@@ -1,7 +1,7 @@
-/** The container that brings a backup to a member. It is an init container unless the server reads its own bucket. */
+/** The container that fetches a backup for a pod. It is an init container unless the server reads the bucket itself. */
 export const FETCH_CONTAINER = 'fetch-backup';
 
-/** The variables of a server's container with the file that `rollBackTo` names, and with a hash of that prop. */
+/** Environment variables of the server container: the file that `rollBackTo` names, and a hash of that prop. */
 export const ROLLBACK_FILE_ENV = 'ROLLBACK_FILE';
 export const ROLLBACK_ENV = 'ROLLBACK';
 
@@ -10,7 +10,7 @@ export function recoveryName(set: string): string {
   return `${set}-recovery`;
 }
 
-/** The PVC that records that `restoreFrom` has finished is named after its server, with this ending. */
+/** Appended to the server's name to name the PVC that records that `restoreFrom` has finished. */
 export const RECEIPT_SUFFIX = '-restore-receipt';
 
 /** The name of the CronJob that backs up a server, and of the PVC of its backups. */

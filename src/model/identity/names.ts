@@ -1,4 +1,4 @@
-/** What the names of one StatefulSet are made of. */
+/** The parts from which the pod names and DNS names of a StatefulSet are built. */
 export interface Names {
   /** `metadata.name` of the StatefulSet. */
   readonly set: string;
@@ -36,22 +36,22 @@ export function podName(set: string, ordinal: number): string {
   return `${set}-${ordinal}`;
 }
 
-/** Claim name: `<claim>-<set>-<ordinal>`. */
+/** The name of a PVC: `<claim>-<set>-<ordinal>`. */
 export function claimName(claim: string, set: string, ordinal: number): string {
   return `${claim}-${podName(set, ordinal)}`;
 }
 
-/** Name of the claim that is made for an ephemeral volume of a pod: `<pod>-<volume>`. */
+/** The name of the PVC of a pod's ephemeral volume: `<pod>-<volume>`. */
 export function ephemeralClaimName(volume: string, set: string, ordinal: number): string {
   return `${podName(set, ordinal)}-${volume}`;
 }
 
-/** What the claims of one template have in common: `<claim>-<set>`. */
+/** The name prefix of all PVCs of one volume claim template: `<claim>-<set>`. */
 export function claimPrefix(claim: string, set: string): string {
   return `${claim}-${set}`;
 }
 
-/** What holds the names of every Service of a namespace: `<namespace>.svc.<domain>`. */
+/** The DNS suffix of every Service in a namespace: `<namespace>.svc.<domain>`. */
 export function namespaceFqdn(names: Pick<Names, 'namespace' | 'domain'>): string {
   return `${names.namespace}.svc.${names.domain}`;
 }
@@ -77,10 +77,10 @@ export function srvName(names: Names, port: string, protocol: string): string {
   return `_${port}._${protocol.toLowerCase()}.${serviceFqdn(names)}`;
 }
 
-/** What the name of a peer Service ends with. */
+/** The name suffix of a peer Service. */
 const PEER = '-peer';
 
-/** The Service of one pod, with an address that outlives it: `<host>-peer`; `host` is a pod name, or a variable that holds one. */
+/** The name of the Service that gives one pod a stable IP address. `host` is a pod name, or a variable for one. */
 export function peerServiceName(host: string): string {
   return `${host}${PEER}`;
 }
@@ -90,13 +90,13 @@ export function peerFqdn(names: Names, host: string): string {
   return serviceFqdn({ ...names, service: peerServiceName(host) });
 }
 
-/** The names of a host's peer Service that pods resolve through their search list, shortest first; the first one in the same namespace. */
+/** The short DNS names of a pod's peer Service, shortest first. The first resolves only in the same namespace. */
 export function peerShortNames(names: Names, host: string): string[] {
   const short = peerServiceName(host);
   return [short, `${short}.${names.namespace}`, `${short}.${names.namespace}.svc`];
 }
 
-/** Whose peer Service a name could be: the set and the ordinal as `peerServiceName` puts them together. */
+/** Parses the name of a peer Service, `<set>-<ordinal>-peer`. Undefined for any other name. */
 export function peerServiceOf(name: string): { readonly set: string; readonly ordinal: number } | undefined {
   const [, set, ordinal] =
     /^(.+)-(0|[1-9][0-9]{0,9})$/.exec(name.endsWith(PEER) ? name.slice(0, -PEER.length) : '') ?? [];
@@ -108,7 +108,7 @@ export function externalServiceName(pod: string): string {
   return `${pod}-external`;
 }
 
-/** The client Service beside the headless one. */
+/** The name of the Service for clients, which exists in addition to the headless Service. */
 export function clientServiceName(set: string): string {
   return `${set}-client`;
 }

@@ -1,10 +1,13 @@
 /** The highest ordinal that the controller can name: it parses ordinals as int32. */
 export const MAX_ORDINAL = 2147483647;
 
-/** Kubernetes is made for 150,000 pods in a cluster, and names for more of them do not fit into memory. */
+/** Keeps lists of pod names from exhausting memory. Kubernetes itself supports 150,000 pods in a cluster. */
 const MOST_PODS = 1_000_000;
 
-/** `count` ordinals from `start` on, ascending: the order in which OrderedReady creates pods. None where `count` is no number of pods: rules report that. */
+/**
+ * `count` ascending ordinals from `start`, the order in which OrderedReady creates pods. Empty if `count` is invalid,
+ * which the rules report.
+ */
 export function ordinals(start: number, count: number): number[] {
   if (!Number.isFinite(Number(count)) || count < 1) return [];
   if (count > MOST_PODS) {

@@ -3,7 +3,7 @@ export function majority(members: number): number {
   return Math.floor(members / 2) + 1;
 }
 
-/** How many members may be away while a majority stays. */
+/** How many members can be unavailable without losing the majority. */
 export function tolerated(members: number): number {
   return members - majority(members);
 }

@@ -10,14 +10,14 @@ export function stableId(text: string): string {
   return uuidBytes(text).toString('base64url');
 }
 
-/** The same 128 bits as a hyphenated UUID. */
+/** The 128 bits of `stableId()`, formatted as a hyphenated UUID. */
 export function stableUuid(text: string): string {
   const hex = uuidBytes(text).toString('hex');
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
 }
 
 function uuidBytes(text: string): Buffer {
-  // Kafka prints ids on command lines, where a leading '-' reads as an option: take the next hash then.
+  // Kafka ids appear on command lines, where a leading '-' looks like an option, so hash again in that case.
   for (let round = 0; ; round++) {
     const bytes = createHash('sha256')
       .update(round === 0 ? text : `${text}#${round}`)

@@ -4,7 +4,7 @@ import { stableId, stableUuid } from './stable-id';
 /** A placeholder: `{fqdn}`, `{ordinal}`, `{ordinal+1}`; other braces stay as they are. */
 const PLACEHOLDER = /\{([a-zA-Z]+)([+-]\d+)?\}/g;
 
-/** What a template is filled with: at synth time for a known ordinal, or at run time for the pod itself. */
+/** Supplies placeholder values, either for a known ordinal at synth time or for the current pod at run time. */
 export interface Placeholders {
   /** Value of a placeholder, or undefined where it cannot be known. */
   readonly value: (placeholder: string, offset: number) => string | undefined;
@@ -26,7 +26,7 @@ export const PLACEHOLDERS: readonly string[] = [
   'peerFqdn',
 ];
 
-/** Placeholders that name a Service of one pod, which a set has only when it is asked for. */
+/** Placeholders for the per-pod peer Services, which are optional. */
 const OF_PEERS: readonly string[] = ['peer', 'peerFqdn'];
 
 export function hasPlaceholder(text: string): boolean {
@@ -38,7 +38,7 @@ export function peerPlaceholder(template: string): string | undefined {
   return [...template.matchAll(PLACEHOLDER)].find(([, word]) => OF_PEERS.includes(word))?.[0];
 }
 
-/** The placeholders of a template that `placeholders` cannot fill, as sentences; empty when all is well. */
+/** An error message for each placeholder in the template that cannot be filled. */
 export function templateProblems(template: string, placeholders: Placeholders): string[] {
   const problems: string[] = [];
   for (const [text, word, offset] of template.matchAll(PLACEHOLDER)) {
@@ -53,7 +53,7 @@ export function templateProblems(template: string, placeholders: Placeholders): 
   return problems;
 }
 
-/** Fills the placeholders; what the placeholders cannot fill stays as written. */
+/** Fills in a template. Placeholders that have no value are left as written. */
 export function fill(template: string, placeholders: Placeholders): string {
   return template.replace(PLACEHOLDER, (text: string, word: string, offset?: string) => {
     if (!PLACEHOLDERS.includes(word)) return text;
@@ -62,7 +62,7 @@ export function fill(template: string, placeholders: Placeholders): string {
   });
 }
 
-/** A member whose ordinal is known at synth time. */
+/** Placeholder values for a member whose ordinal is known at synth time. */
 export function knownMember(names: Names, ordinal: number): Placeholders {
   const name = podName(names.set, ordinal);
   return {
@@ -79,7 +79,7 @@ export function knownMember(names: Names, ordinal: number): Placeholders {
   };
 }
 
-/** The pod itself, through `$(POD_NAME)`: the kubelet expands it in command, args and env values, no shell needed. */
+/** Placeholder values based on `$(POD_NAME)`, which the kubelet expands in command, args and env without a shell. */
 export function ownByEnv(names: Names, nameEnv: string, ordinalEnv: string | undefined): Placeholders {
   return {
     reason: (word, offset) => {
@@ -94,7 +94,7 @@ export function ownByEnv(names: Names, nameEnv: string, ordinalEnv: string | und
   };
 }
 
-/** The pod itself in a POSIX shell script. */
+/** Placeholder values for the current pod, as POSIX shell expressions. */
 export function ownByShell(names: Names, nameEnv: string): Placeholders {
   return {
     reason: () => AT_SYNTH,
@@ -105,7 +105,7 @@ export function ownByShell(names: Names, nameEnv: string): Placeholders {
 
 const AT_SYNTH = 'it can be computed only during the synth, not inside the pod: use peers() or byOrdinal()';
 
-/** Before the label, the ordinal is in the pod's name alone; `$(…)` of the kubelet puts variables in and cuts nothing off. */
+/** The error for Kubernetes versions without the pod-index label, where only the pod's name has the ordinal. */
 function withoutLabel(nameEnv: string, offset: number): string {
   const asked = offset === 0 ? '{ordinal}' : `{ordinal${signed(offset)}}`;
   return (

@@ -1,7 +1,7 @@
-/** A question about a set that has no answer. */
+/** An invalid request for a name or address of a StatefulSet. */
 export interface IdentityProblem {
   readonly ruleId: string;
-  /** The call. */
+  /** The method call that caused the problem. */
   readonly field: string;
   /** What was given and what breaks. */
   readonly message: string;
@@ -9,20 +9,20 @@ export interface IdentityProblem {
   readonly fix: string;
 }
 
-/** Is notified of the names that a set hands out, which must stay valid. */
+/** Observes which names of a StatefulSet the user's code requests, since those names must stay valid. */
 export interface IdentityWatch {
-  /** Text was derived from the number of members, or from that of the first start. */
+  /** Called when a string is derived from the number of members, or from the initial number if `bootstrap` is true. */
   derived(what: string, bootstrap: boolean): void;
-  /** A pod is to fill in its own name. */
+  /** Called when a string needs the pod's own name at run time. */
   own(): void;
-  /** A shell is to fill in the pod's name or ordinal. */
+  /** Called when a string needs a shell to expand the pod's name or ordinal. */
   ownInShell(): void;
-  /** A name of a peer Service. */
+  /** Called when the name of a peer Service is requested. */
   peer(what: string): void;
-  /** All names that a certificate needs. */
+  /** Called when the DNS names for a certificate are requested. */
   certificate(): void;
-  /** The SRV name of a port. */
+  /** Called when the SRV name of a port is requested. */
   srv(port: string, protocol: string): void;
-  /** Something has no answer; what comes back is only for the author's code to go on with. */
+  /** Called for an invalid request. The user's code then gets a stand-in value, only so that it can continue. */
   refused(refusal: IdentityProblem): void;
 }

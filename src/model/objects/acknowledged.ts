@@ -1,7 +1,7 @@
 import { IGNORE_ANNOTATION } from '../identity/labels';
 import { type Json, text } from '../values/json';
 
-/** The reason an object's own annotation gives for a rule, `rule-id: reason` a line; undefined without one. */
+/** The reason that an object's ignore annotation gives for a rule, or undefined if it gives none. */
 export function acknowledged(object: Json, ruleId: string): string | undefined {
   const annotation = text(object?.metadata?.annotations?.[IGNORE_ANNOTATION]);
   if (annotation === undefined) return undefined;

@@ -6,12 +6,12 @@ import { serverOf } from '../../software';
 import type { SettingNames } from '../../software/software';
 import { list, text } from '../values/json';
 
-/** The one value of a setting in all pods. It is undefined where a script decides it, or where several places disagree. */
+/** The value that a setting has in all pods. `value` is undefined if a script decides it or sources disagree. */
 export interface AgreedValue extends ContainerInput, Pick<WrittenValue, 'form'> {
   readonly indirection: Indirection;
 }
 
-/** What the manifests write for a setting, whatever else the server may read. Undefined where nothing sets it. */
+/** A setting's value in the manifests, ignoring other sources that the server may read. Undefined if it is not set. */
 export function agreedValueOf(config: ContainerConfig, names: SettingNames): AgreedValue | undefined {
   const written = config.writtenValuesOf(names);
   const first = written.at(0);
@@ -25,7 +25,7 @@ export function agreedValueOf(config: ContainerConfig, names: SettingNames): Agr
   const isAgreed = written.every(
     ({ value, conditional, unknown }) => value === first.value && !conditional && !unknown,
   );
-  // A script may take the file as a template.
+  // A script may use the file as a template and change the value.
   const mayBeEdited = first.form === 'key' && !startsPlainly(config);
   const needsScript = hasLookalike(config, first, names) || (first.form === 'key' && needsShellParser(config));
   return {
@@ -47,8 +47,8 @@ export function startsPlainly(config: ContainerConfig): boolean {
 }
 
 /**
- * Whether it takes the shell parser to tell what a container runs. That is so for every script except a shell that is
- * called directly, with one line that has one command, no comment, and the name of its program written out.
+ * Whether the shell parser is needed to find out what a container runs. True for every script except a direct `sh -c`
+ * with a single command, no comment and a literal program name.
  */
 export function needsShellParser({ set, holder }: ContainerConfig): boolean {
   const script = scriptOf(set, holder);
@@ -68,7 +68,7 @@ function programIn(words: readonly string[]): string {
   return words.find((word) => word !== 'exec' && !word.endsWith('docker-entrypoint.sh')) ?? '';
 }
 
-/** Whether the command line has text that only the parser tells from the setting, such as a comment or a message. */
+/** Whether the command line has text that a plain search could mistake for the setting, such as a comment. */
 function hasLookalike({ holder }: ContainerConfig, setting: WrittenValue, { settings = [] }: SettingNames): boolean {
   const line = commandLine(holder)
     .map(({ word }) => word)
@@ -81,7 +81,7 @@ function hasLookalike({ holder }: ContainerConfig, setting: WrittenValue, { sett
   return mentions > 1 || (setting.inScript === true && /\b(if|case)\s|\|\|/.test(line));
 }
 
-/** Whether a variable is empty or unset, or a mounted script that is not followed may assign it. */
+/** Whether a variable is empty, is cleared with `unset`, or may be changed by a mounted script that is not parsed. */
 function mayBeChanged(config: ContainerConfig, name: string): boolean {
   if (name.startsWith('-')) return false;
   const isUnset = config.commands.some(

@@ -8,27 +8,31 @@ import type { Correction } from '../values/correction';
 import { type FieldPath, shown } from '../values/json';
 
 /**
- * The result of a budget's arithmetic; at most one rule reports it. `minimum`: nothing can be evicted at the minimum of an
- * autoscaler; `never`: nothing can ever be evicted; `single`: the only member can; `quorum`: more members than a quorum tolerates
- * can; `nothing`: all members can.
+ * The evictions that a PodDisruptionBudget allows. At most one rule reports each outcome.
+ *
+ * - `minimum`: none while an autoscaler is at its minimum.
+ * - `never`: none at any time.
+ * - `single`: the only member.
+ * - `quorum`: more members than the quorum tolerates.
+ * - `nothing`: all members, so nothing is protected.
  */
 export type BudgetOutcome = 'minimum' | 'never' | 'single' | 'quorum' | 'nothing' | 'fits';
 
 export interface BudgetVerdict {
   readonly outcome: BudgetOutcome;
-  /** The set that it is about. */
+  /** The StatefulSet that the outcome applies to. */
   readonly set: SetView;
-  /** All pods that the budget counts. */
+  /** The number of pods that the PodDisruptionBudget covers. */
   readonly pods: number;
   readonly desired: number;
   readonly allowed: number;
   readonly value: unknown;
   readonly path: FieldPath;
-  /** The field as written. */
+  /** The field and its value for messages, such as `minAvailable is 2`. */
   readonly written: string;
 }
 
-/** The verdict on a budget that counts pods of StatefulSets only and that the API server accepts. */
+/** Evaluates a PodDisruptionBudget. Undefined unless it is valid and selects only pods of StatefulSets. */
 export function verdictOn({ sets, others, spec }: BudgetView): BudgetVerdict | undefined {
   const min = spec.minAvailable ?? undefined;
   const max = spec.maxUnavailable ?? undefined;
@@ -45,7 +49,7 @@ export function verdictOn({ sets, others, spec }: BudgetView): BudgetVerdict | u
     return { ...common, outcome: scaling ? 'minimum' : 'never', set: scaling ?? sets[0] };
   }
   if (pods === 1) return { ...common, outcome: 'single', set: sets[0] };
-  // No budget suits two voters, so this is only reported for a declared quorum.
+  // No PodDisruptionBudget suits two voters, so two are reported only if the StatefulSet declares a quorum.
   const lost = sets.find(
     (set) =>
       fewest(set) > (set.quorum ? 1 : 2) && allowed > tolerated(voterCount(set, fewest(set))) && needsMajority(set),
@@ -59,7 +63,7 @@ const ONE_AT_A_TIME = {
   correction: { set: { maxUnavailable: 1 }, instead: true },
 };
 
-/** What to write instead, for this set. */
+/** Suggests a PodDisruptionBudget that suits the StatefulSet. */
 export function betterBudget({ set, pods }: BudgetVerdict): { readonly fix: string; readonly correction?: Correction } {
   if (pods === 1) return { fix: 'remove the PodDisruptionBudget, or write maxUnavailable: 1 and accept the outage' };
   const members = voterCount(set, fewest(set));

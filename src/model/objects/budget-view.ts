@@ -10,29 +10,28 @@ export interface BudgetView {
   readonly name: string;
   readonly namespace: string;
   readonly spec: Json;
-  /** Undefined when missing, null or no object: such a selector selects nothing. */
+  /** Undefined if the selector is missing, null or not an object. Such a selector selects nothing. */
   readonly selector: Json | undefined;
   /** The selector is empty: it selects every pod of the namespace. `sets` and `others` then stay empty. */
   readonly everything: boolean;
   readonly sets: readonly SetView[];
-  /** Selected workloads that are no StatefulSets. */
+  /** The selected workloads other than StatefulSets. */
   readonly others: readonly Workload[];
-  /** A set of another namespace that it would select, when it selects nothing of its own. */
+  /** A StatefulSet in another namespace that the selector matches, if it matches nothing in its own namespace. */
   readonly elsewhere?: SetView;
-  /** The set that a budget without a set of its own was most likely written for. */
+  /** If no workload is matched, the StatefulSet that the PodDisruptionBudget was most likely written for. */
   readonly meant?: SetView;
 }
 
 const views = new WeakMap<ObjectSet, readonly BudgetView[]>();
 
-/** Every budget of a rendering; computed once, as most disruption rules start here. */
+/** All PodDisruptionBudgets in the manifests. Cached, because most disruption rules need them. */
 export function budgetViews(all: ObjectSet): readonly BudgetView[] {
   const found = views.get(all) ?? build(all);
   views.set(all, found);
   return found;
 }
 
-/** The sets of a namespace. */
 export function setsByNamespace(all: ObjectSet): ReadonlyMap<string, readonly SetView[]> {
   const sets = new Map<string, SetView[]>();
   for (const set of all.sets) {

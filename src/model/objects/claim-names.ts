@@ -1,7 +1,7 @@
 import type { ObjectSet } from './object-set';
 import type { SetView } from './set-view';
 
-/** A claim template of a set, and the ordinals for which it makes claims. */
+/** A volume claim template of a StatefulSet, and the range of ordinals for which it creates PVCs. */
 export interface ClaimOwner {
   readonly set: SetView;
   readonly index: number;
@@ -13,9 +13,10 @@ export interface ClaimOwner {
 const known = new WeakMap<ObjectSet, Map<string, ClaimOwner[]>>();
 
 /**
- * All claim templates by `namespace/<claim>-<set>`.
+ * All volume claim templates, keyed by `namespace/<claim>-<set>`.
  *
- * An ordinal has no hyphen, so two claim names are equal only if this prefix and the ordinal are: no need to expand ordinals.
+ * An ordinal has no hyphen, so two PVC names can only collide if this prefix is equal. There is no need to list the
+ * name for every ordinal.
  */
 export function claimOwners(all: ObjectSet): ReadonlyMap<string, readonly ClaimOwner[]> {
   const owners = known.get(all) ?? ownersIn(all);
@@ -28,7 +29,7 @@ function ownersIn(all: ObjectSet): Map<string, ClaimOwner[]> {
   for (const set of all.sets) {
     if (set.name === '') continue;
     const first = set.start;
-    // One scaled to zero still owns its first ordinal, which the next scale-up takes.
+    // A StatefulSet scaled to zero still owns its first ordinal, which the next scale-up uses.
     const last = Math.max(set.last, first);
     set.claims.forEach((_, index) => {
       const claim = set.claimNameAt(index);
@@ -36,7 +37,7 @@ function ownersIn(all: ObjectSet): Map<string, ClaimOwner[]> {
       const key = claimKey(set.namespace, `${claim}-${set.name}`);
       const found = owners.get(key);
       if (!found) owners.set(key, [{ set, index, claim, first, last }]);
-      // Same prefix and same claim name: the same set given twice, or a claim template given twice.
+      // An equal prefix and template name mean a duplicate StatefulSet or template, not a collision.
       else if (!found.some((other) => other.claim === claim)) found.push({ set, index, claim, first, last });
     });
   }

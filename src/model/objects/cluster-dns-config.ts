@@ -1,13 +1,13 @@
 import { type Json, map, text } from '../values/json';
 
-/** kubeadm, k3s, EKS and AKS; the imported texts; the node cache, and kubespray's; RKE2's chart. */
+/** The DNS ConfigMaps of, in order: kubeadm, k3s, EKS and AKS; custom imports; NodeLocal DNSCache; kubespray; RKE2. */
 const SYSTEM = new Set(['coredns', 'coredns-custom', 'node-local-dns', 'nodelocaldns', 'rke2-coredns-rke2-coredns']);
 const CUSTOM = 'coredns-custom';
 
-/** How CoreDNS reads a text: as the whole file, as further server blocks, or inside a server block. */
+/** How CoreDNS uses a ConfigMap entry: as the whole Corefile, as more server blocks, or inside a server block. */
 export type CorefileRole = 'main' | 'server' | 'override';
 
-/** Whether a ConfigMap of this name in this namespace is cluster DNS's; a missing namespace counts as kube-system. */
+/** Whether a ConfigMap with this name configures cluster DNS. A missing namespace counts as kube-system. */
 export function isClusterDnsName(name: string | undefined, namespace: string | undefined): boolean {
   if (name === 'dns-default') return namespace === 'openshift-dns';
   return (
@@ -27,7 +27,7 @@ export function isClusterDns(object: Json): boolean {
   );
 }
 
-/** The role of a data key of such a ConfigMap; undefined when CoreDNS does not read it as a Corefile. */
+/** The role of a key in a cluster DNS ConfigMap, or undefined if CoreDNS does not read it as a Corefile. */
 export function corefileRole(configMap: Json, key: string): CorefileRole | undefined {
   if (configMap.metadata.name !== CUSTOM) return key === 'Corefile' ? 'main' : undefined;
   if (key.endsWith('.server')) return 'server';

@@ -6,12 +6,12 @@ import { startupOf } from '../../software';
 import type { SoftwareFacts } from '../../software/software';
 import { type Json, list, map, text } from '../values/json';
 
-/** The known servers among the main containers of a pod, in images of any origin. */
+/** The known servers that a pod's main containers run, regardless of who publishes the image. */
 export function serversIn(pod: Json): SoftwareFacts[] {
   return list(map(pod).containers).flatMap((container) => startupOf(text(container?.image) ?? '')?.software ?? []);
 }
 
-/** Whether a server joins hosts that are not pods or Services of its own set. */
+/** Whether a server joins hosts that are not pods or Services of its own StatefulSet. */
 export function joinsOthers(config: ServerConfig): boolean {
   const hosts = (config.valuesOf(config.startup.joins) ?? []).flatMap(({ value }) =>
     value.includes('provider=k8s') ? [] : value.split(','),
@@ -19,7 +19,10 @@ export function joinsOthers(config: ServerConfig): boolean {
   return hosts.some((host) => !isOwnHost(config.set, host));
 }
 
-/** Whether the pods of a set are the whole cluster: they join no other host, and no other workload shares their server or their Services. */
+/**
+ * Whether a StatefulSet's pods are the server's whole cluster: they join no other host, and no other workload in the
+ * namespace runs the same server or shares their Services.
+ */
 export function isWholeCluster(config: ServerConfig): boolean {
   const { set, software } = config;
   const sharesService = set.services.some((service) => isShared(set, service));
@@ -30,7 +33,7 @@ export function isWholeCluster(config: ServerConfig): boolean {
 
 const counted = new WeakMap<ObjectSet, ReadonlyMap<string, number>>();
 
-/** How many workloads of each namespace run each server. A Job with its image may form the cluster. */
+/** Counts workloads by namespace and server. Jobs count too, because a Job may set up the server's cluster. */
 function workloadCounts(all: ObjectSet): ReadonlyMap<string, number> {
   const known = counted.get(all);
   if (known) return known;

@@ -1,7 +1,7 @@
 import type { CommandWord } from './container-commands';
 import { type Value, valueAt } from './container-inputs';
 
-/** Passwords and generated ids may begin with a dash, like the next option. */
+/** Options whose value may begin with a dash and so look like another option: passwords and generated ids. */
 const TAKES_ANY_TEXT = /(pass|password|encrypt|-id)$/;
 
 /** Whether an option has this name. Programs in Go take one dash or two. */
@@ -9,7 +9,10 @@ export function isOption(option: Value, name: string): boolean {
   return option.name === name || (option.name.startsWith('--') && option.name.slice(1) === name);
 }
 
-/** Reads `--name=value`, `--name value` and `-m64`, and as `--name` the `-c name=value` of Postgres and the `--override name=value` of Kafka. */
+/**
+ * Parses `--name=value`, `--name value` and `-m64`. Postgres' `-c name=value` and Kafka's `--override name=value` are
+ * returned as `--name`.
+ */
 export function optionsOf(words: readonly CommandWord[]): Value[] {
   return words.flatMap(({ word }, i) => (word.startsWith('-') ? (optionAt(words, i) ?? []) : []));
 }
@@ -35,7 +38,7 @@ function optionAt(words: readonly CommandWord[], i: number): Value | undefined {
   return valueAt(place, name, value);
 }
 
-/** Redis takes several addresses after one option, and a dash before one that may be missing. */
+/** The addresses after `--bind`. Redis accepts several, and a leading dash marks an address as optional. */
 function addressesAfter(words: readonly CommandWord[], option: number): string {
   const addresses: string[] = [];
   for (let i = option + 1; i < words.length && !words[i].word.startsWith('--'); i++) addresses.push(words[i].word);

@@ -11,11 +11,11 @@ export interface CommandWrite {
 
 const TEST = /^(\[+|test)$/;
 
-/** The absolute paths that the command or script of a container writes, but for writes whose failure it expects. */
+/** The absolute paths that a container's command or script writes to, except where the script handles a failure. */
 export function commandWrites(set: SetView, holder: ContainerView): CommandWrite[] {
   const commands = containerCommands(set, holder);
   const words = commands.map((command) => command.words.map(({ word }) => word));
-  // Such a script knows what it can write, or changes that.
+  // Skip scripts that test for write access or change their view of the file system.
   if (
     words.some(
       ([program, ...rest]) => /^(mount|nsenter|chroot)$/.test(program) || (TEST.test(program) && rest.includes('-w')),
@@ -23,7 +23,7 @@ export function commandWrites(set: SetView, holder: ContainerView): CommandWrite
   ) {
     return [];
   }
-  // A file that is only written where it is missing may be mounted.
+  // A write guarded by a test such as `[ ! -f file ]` does not happen if the file is mounted.
   const tested = new Set(words.filter((each) => each.some((word) => TEST.test(word)) && each.includes('!')).flat());
   return commands
     .filter(({ inScript }) => !inScript || mustSucceed(inScript))
@@ -52,7 +52,7 @@ function targetsOf(set: SetView, holder: ContainerView, program: string, args: r
     case 'mv':
     case 'ln':
     case 'install':
-      // What is copied into a directory may land on a mount below it.
+      // A file copied into a directory may end up on a writable mount below that directory.
       return has(/^-t|^--target/)
         ? []
         : operands
@@ -76,7 +76,7 @@ function targetsOf(set: SetView, holder: ContainerView, program: string, args: r
   }
 }
 
-/** `mkdir -p` succeeds for a directory that exists, and the image may have any but those in /tmp. */
+/** Whether `mkdir -p` has to create the directory. Outside /tmp and volumes, the image may already contain it. */
 function isNewDirectory(set: SetView, holder: ContainerView, directory: string): boolean {
   if (mountsBelow(holder, directory).length > 0) return false;
   return (

@@ -5,21 +5,23 @@ import { type MountView, isWithin, mountHolding, mountsOf, normalPath } from './
 import type { ContainerView, SetView } from './set-view';
 import { text } from '../values/json';
 
-/** What the manifests show of the configuration files at some paths of a container. */
+/** The configuration files of a container, as far as the manifests show them. */
 export interface ConfigFiles {
-  /** Files of ConfigMaps that are mounted or copied there. */
+  /** ConfigMap files that are mounted at or copied to the configuration paths. */
   readonly files: readonly ContainerInput[];
-  /** Whether a script or another container may write further settings there. */
+  /** Whether a script or another container may write more settings to the configuration paths. */
   readonly mayBeWritten: boolean;
-  /** Whether a Secret, or a ConfigMap that is not in the manifests, is mounted there. */
+  /** Whether a Secret, or a ConfigMap that is not in the manifests, is mounted at a configuration path. */
   readonly hasUnreadable: boolean;
-  /** The other containers that copy a file there, and may edit the copy. */
+  /** The other containers that copy a file to a configuration path, and so may edit the copy. */
   readonly copiers: readonly ContainerView[];
 }
 
 /**
- * @param named files and directories that the container names: if no ConfigMap has them, they are the image's or a script's
- * @param usual those that the server reads without being told to
+ * Finds the configuration files of a container.
+ *
+ * @param named paths that the container specifies; if no ConfigMap provides them, the image or a script does
+ * @param usual paths that the server reads by default
  */
 export function configFilesAt(
   set: SetView,
@@ -58,7 +60,7 @@ export function configFilesAt(
   };
 }
 
-/** The files of ConfigMaps that a container copies without a condition, by the paths at which the reader sees the copies. */
+/** The ConfigMap files that `copier` copies unconditionally, each named by the path of the copy in `reader`. */
 function copiesBy(set: SetView, copier: ContainerView, reader: ContainerView): ContainerInput[] {
   return containerCommands(set, copier).flatMap(({ words, inScript }) => {
     const [program = '', from, to, ...rest] = words.map(({ word }) => word).filter((word) => !word.startsWith('-'));
@@ -93,13 +95,13 @@ function pathFor(reader: ContainerView, writer: ContainerView, file: string): st
   return read?.at && normalPath(`${read.at}/${file.slice(normalPath(written!.at!).length)}`);
 }
 
-/** The mounts at, above and below a path, but for those of certificates. */
+/** The mount that contains a path, and the mounts below the path except those for certificates. */
 function mountsAround(holder: ContainerView, path: string): MountView[] {
   const below = mountsOf(holder).filter(({ at = '' }) => isWithin(at, path) && !/cert|tls|ssl/.test(at));
   return [mountHolding(holder, path) ?? [], below].flat();
 }
 
-/** An emptyDir that no other container can fill. */
+/** Whether the mount is an emptyDir that no other container can write to. */
 function isEmpty(set: SetView, holder: ContainerView, { name: volume }: MountView): boolean {
   const isShared = set.containers.some(
     (other) => other !== holder && mountsOf(other).some(({ name }) => name === volume),

@@ -6,7 +6,7 @@ import { type FieldPath, type Json, list, map, text } from '../values/json';
 export interface ConfigReference {
   readonly kind: 'ConfigMap' | 'Secret';
   readonly name: string;
-  /** The fields beside the name, such as `key` and `items`. */
+  /** All fields of the reference, such as `key` and `items`. */
   readonly fields: Json;
 }
 
@@ -39,7 +39,7 @@ export function entriesAt(set: SetView, { kind, name }: ConfigReference): Readon
 
 const decoded = new WeakMap<Json, ReadonlyMap<string, DataEntry>>();
 
-/** Decoded once, since many sets may share the object. */
+/** The decoded entries of a ConfigMap or Secret. Cached, because many StatefulSets may share the object. */
 export function entriesOf(object: Json): ReadonlyMap<string, DataEntry> {
   const known = decoded.get(object);
   if (known) return known;

@@ -9,26 +9,26 @@ export interface CommandWord extends TextOrigin {
   readonly word: string;
 }
 
-/** A command of a container, without quotes and redirections, and with the variables that the manifest shows. */
+/** A container's command, with quotes and redirections removed and known variables expanded. */
 export interface ContainerCommand {
   readonly words: readonly CommandWord[];
   /** The files that its output goes to. */
   readonly outputs: readonly string[];
-  /** Its place in a script. */
+  /** The parsed shell command, if the command is part of a script. */
   readonly inScript?: Command;
 }
 
 export type Environment = ReadonlyMap<string, string | undefined>;
 
-/** Longer values are no paths, sizes or addresses; the limit keeps nested references from multiplying. */
+/** Longer values cannot be paths, sizes or addresses. The limit keeps nested references from growing exponentially. */
 const MAX_VALUE = 4000;
-/** A parsed script is large, so few are kept. */
+/** The size of the cache of parsed scripts, kept small because each entry is large. */
 const MOST_SCRIPTS = 200;
 const SHELL = /^(ba|a|da)?sh$/;
 /** Text in which `>` and `<` redirect nothing. */
 const QUOTED = /\\.|'[^']*'|"(?:\\[^]|[^"\\])*"|`[^`]*`|\$\([^]*\)|\$\{[^}]*\}/g;
 
-/** Sets of one chart, and both renderings of a set, mostly have the same scripts. */
+/** Cached, because the StatefulSets of a chart, and their old and new manifests, mostly have the same scripts. */
 const parsed = memoized((script: string): readonly Command[] => commandsOf(script) ?? [], MOST_SCRIPTS);
 
 export function baseName(path: string): string {
@@ -40,8 +40,8 @@ export function isShell(program: string): boolean {
 }
 
 /**
- * The variables of a container after the kubelet has replaced each `$(NAME)`; undefined for a value that the manifest does not show.
- * Those of Secrets are undefined too, so that they never become part of a word that is not marked as secret.
+ * A container's environment variables after the kubelet has expanded each `$(NAME)`. A value is undefined if the
+ * manifests do not show it. Values from Secrets are undefined too, so they cannot leak into a word not marked secret.
  */
 export const environmentOf = oncePerContainer((set, holder): Environment => {
   const values = new Map<string, string | undefined>();
@@ -89,7 +89,7 @@ export function scriptCommands(script: CommandWord, environment: Environment): C
   });
 }
 
-/** Whether a script has no plan for the failure of a command. */
+/** Whether a script leaves the failure of a command unhandled, for example by using neither `if` nor `||`. */
 export function mustSucceed({ inCondition, before, after, outer }: ScriptItem): boolean {
   if (inCondition || before === '||' || after === '||' || outer?.kind === 'function') return false;
   if (outer?.items.some((item) => item.before === '&&' && item.after === '||') && after === '&&') return false;
@@ -114,19 +114,22 @@ function expanded(value: string, environment: Environment): string {
   });
 }
 
-/** The mounted shell script, if the words do nothing but call it. */
+/** The mounted shell script that `call` runs, if it runs one without arguments. */
 function scriptFile(set: SetView, holder: ContainerView, call: readonly string[]): CommandWord | undefined {
   const [name, ...rest] = call.filter((word) => word !== 'exec' && !/^-[eux]+$/.test(word) && !isShell(word));
   if (!name?.startsWith('/') || rest.length > 0) return undefined;
   const file = mountedFiles(set, holder).find((each) => each.name === name);
   if (!file) return undefined;
-  // The file's value has lost its first line and each `;;` with the comments.
+  // Use `content`, because stripping comments has removed the shebang and each `;;` from `value`.
   const word = file.content;
   const isShellScript = word.startsWith('#!') ? /^#!.*\b(ba|a|da)?sh\b/.test(word) : call.length > 1;
   return isShellScript ? { ...placeOf(file), word } : undefined;
 }
 
-/** The environment as a script sees it. What it assigns is known only if that happens once, without a condition and without a command. */
+/**
+ * The environment plus a script's own variables. A variable that the script assigns is known only if it is assigned
+ * once, unconditionally and without command substitution.
+ */
 function shellVariables(script: string, commands: readonly Command[], environment: Environment): Environment {
   const variables = new Map(environment);
   const assignments = new Map<string, number>();

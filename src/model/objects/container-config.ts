@@ -45,13 +45,13 @@ import { normalScript } from '../values/shell-script';
 /** A value that the manifests write for a setting. */
 export interface WrittenValue extends Value {
   readonly form: 'option' | 'assignment' | 'variable' | 'key' | 'text';
-  /** Whether it may not reach the server of every pod: it is in a branch, or in a script whose role is not known. */
+  /** Whether the value may not apply to every pod, because it is in a branch or in a script with an unknown role. */
   readonly conditional?: boolean;
-  /** Only for an option: whether a script writes it, and not `command` or `args`. */
+  /** For an option: true if it is in a script, false if it is directly in `command` or `args`. */
   readonly inScript?: boolean;
 }
 
-/** Everything that the commands of a container pass on or write. */
+/** The options, variable assignments and generated text found in a container's commands. */
 interface Passed {
   readonly options: readonly WrittenValue[];
   readonly assignments: readonly WrittenValue[];
@@ -63,8 +63,8 @@ interface Passed {
 const MORE_OPTIONS = /(FLAGS|ARGS|OPTS|_EXTRA|LOCAL_CONFIG)$/;
 
 /**
- * The settings of a container, for `check` and for `diff`: its options, variables and files, with scripts read by the shell parser.
- * Each part is read when it is first needed. If the set is a `PodView`, the values are those of that pod.
+ * Reads a container's settings from its options, variables, files and shell scripts, for `check` and `diff`. Each part
+ * is read lazily. If `set` is a `PodView`, the values are those of that pod.
  */
 export class ContainerConfig {
   private readonly read: {
@@ -83,7 +83,7 @@ export class ContainerConfig {
     readonly holder: ContainerView,
   ) {}
 
-  /** The commands of its script, or else its one command line. */
+  /** The commands of the container's script, or its command line if it has no script. */
   get commands(): readonly ContainerCommand[] {
     return containerCommands(this.set, this.holder);
   }
@@ -92,19 +92,19 @@ export class ContainerConfig {
     return mountedFiles(this.set, this.holder);
   }
 
-  /** The last variable of each name. */
+  /** The environment variables by name. If a name is repeated, the last definition wins. */
   get variables(): ReadonlyMap<string, Value> {
     return (this.read.variables ??= this.podValues?.variables ?? this.sharedVariables());
   }
 
-  /** `command` and `args` as one text, without the comments and line continuations of a script. */
+  /** `command` and `args` as one string, without the comments and line continuations of a script. */
   get commandLine(): string {
     return this.normalWords.map(({ word }) => (word === '' ? '""' : word)).join(' ');
   }
 
   /**
-   * The values that are written for a setting: an option wins over a variable, and that over a file. There are several where the
-   * branches of a script or several files have their own.
+   * The values of a setting. Options take precedence over variables, and variables over files. There are several values
+   * if different files or branches of a script each set one.
    */
   writtenValuesOf(names: SettingPatterns): WrittenValue[] {
     for (const find of [this.asArgument, this.asOption, this.asVariable, this.asKey, this.asPattern, this.asFile]) {
@@ -114,7 +114,7 @@ export class ContainerConfig {
     return [];
   }
 
-  /** Replaces the references in a text that is not from the container, such as a default. */
+  /** Expands variable references in a string that does not come from the container, such as a default value. */
   expanded(value: string): Value {
     const { path } = this.holder;
     const input = { name: '', value, object: this.set.object, path, origin: path };
@@ -122,7 +122,7 @@ export class ContainerConfig {
     return this.podValues?.expanded(input) ?? input;
   }
 
-  /** How it starts the server that its image is known for. */
+  /** How the container starts the server of its image. */
   protected get start(): Start {
     const software = startupOf(text(this.holder.container.image) ?? '')?.software;
     const programs = [...(software?.programs ?? []), ...(software?.startup?.programs ?? [])];
@@ -143,7 +143,8 @@ export class ContainerConfig {
       .filter((name) => name.startsWith('-') && this.mayPassOption(name))
       .flatMap((name) => {
         const all = this.passed.options.filter((option) => isOption(option, name));
-        // A script passes its arguments on to the server, and may give the same option to a tool that prepares the data.
+        // Prefer the script's own arguments, which go to the server. Inside the script, the same option may belong to a
+        // tool that prepares the data.
         const given = all.filter(({ inScript }) => !inScript);
         return given.length > 0 ? given : all;
       })
@@ -211,7 +212,7 @@ export class ContainerConfig {
     return this.passed.assignments.filter((assignment) => assignment.name === name);
   }
 
-  /** The items of a YAML list are one value. Hazard ids contain it as it is written, with its dashes. */
+  /** The values of a key in a file. A YAML list is one value and keeps its dashes, because hazard ids contain it. */
   private valuesOfKey(content: string, name: string): string[] {
     if (!content.includes(lastPart(name))) return [];
     const all = this.entries.get(content) ?? configEntries(content);
@@ -236,7 +237,7 @@ export class ContainerConfig {
     return (this.read.podValues ??= new PodValues(set, variablesOf(set, holder), this.mountedFiles));
   }
 
-  /** The variables as far as they are the same in all pods. */
+  /** The environment variables. Values that differ by pod or cannot be read are marked as unknown. */
   private sharedVariables(): Map<string, Value> {
     const environment = environmentOf(this.set, this.holder);
     return new Map(
@@ -247,7 +248,7 @@ export class ContainerConfig {
     );
   }
 
-  /** Its words, its variables as `NAME=value` and its files, without comments. */
+  /** The container's command words, variables (as `NAME=value`) and mounted files, without comments. */
   private get texts(): readonly CommandWord[] {
     return (this.read.texts ??= [
       ...this.normalWords.map((each) => ({ ...each, word: withoutComments(each.word) })),
@@ -267,7 +268,7 @@ export class ContainerConfig {
     ));
   }
 
-  /** Whether a word occurs in any text that commands are made of. Most settings do not, and then no script is parsed for them. */
+  /** A cheap search of the command line, variables and scripts, which avoids parsing scripts for absent settings. */
   private mayPass(word: string): boolean {
     this.read.passable ??= [
       ...expandedLine(this.set, this.holder).map((each) => each.word),
@@ -330,14 +331,14 @@ export class ContainerConfig {
     };
   }
 
-  /** The mounted scripts that the commands name. A ConfigMap often has those of probes and of other containers too. */
+  /** The mounted scripts that the command line mentions. Others may belong to probes or to other containers. */
   private calledScripts(main: CommandWord | undefined): CommandWord[] {
     return this.mountedFiles
       .filter((file) => isScript(file) && file.content !== main?.word && this.commandLine.includes(baseName(file.name)))
       .map(asScript);
   }
 
-  /** In a script, a single letter may be an option of any program, so it counts only on the line of the server. */
+  /** A command's options. In a script, one-letter options count only for the server, as any program may have them. */
   private optionsIn({ words, inScript }: ContainerCommand): Value[] {
     const options = optionsOf(words);
     const isServer = !inScript || this.start.lines.some((line) => line.at(-1) === words.at(-1));

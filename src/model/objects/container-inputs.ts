@@ -6,20 +6,20 @@ import type { ContainerView, SetView } from './set-view';
 import { withoutComments } from '../values/config-entries';
 import { type FieldPath, type Json, list, map, text } from '../values/json';
 
-/** Where a text is written. */
+/** The object and field that a string comes from. */
 export interface TextOrigin {
   readonly object: Json;
   readonly path: FieldPath;
-  /** The field of the set that brings it: a word of the command line, an entry of `env` or `envFrom`, or a mount. */
+  /** The StatefulSet field that gives the container the string: a command word, `env`, `envFrom` or a mount. */
   readonly origin: FieldPath;
-  /** Whether any of it comes from a Secret. */
+  /** Whether any part of the string comes from a Secret. */
   readonly secret?: boolean;
 }
 
-/** A variable, an option, a file or a key in one. */
+/** An environment variable, a command-line option, a file, or a key in a file. */
 export interface ContainerInput extends TextOrigin {
   readonly name: string;
-  /** Undefined where the rendering does not show it. */
+  /** Undefined if the manifests do not show the value. */
   readonly value?: string;
   /** The field of the pod that a variable is taken from. */
   readonly field?: string;
@@ -30,9 +30,9 @@ export interface ContainerInput extends TextOrigin {
 /** An input whose value the manifests show. */
 export interface Value extends ContainerInput {
   readonly value: string;
-  /** Whether the value only says where it comes from: a script computes it, or its Secret cannot be read. */
+  /** True if `value` only describes the source, because a script computes the value or its Secret cannot be read. */
   readonly unknown?: boolean;
-  /** Only for a key in a file: the same number for the keys between one pair of braces. */
+  /** For a key in a file: identifies the enclosing `{ … }` block. */
   readonly block?: number;
 }
 
@@ -49,7 +49,7 @@ export function valueAt({ object, path, origin, secret }: TextOrigin, name: stri
   return { name, value, object, path, origin, secret };
 }
 
-/** The variables of a container in the order in which the kubelet sets them: of two with one name the last counts. */
+/** A container's environment variables in the order that the kubelet sets them, so later ones override earlier ones. */
 export const variablesOf = oncePerContainer((set, { container, path }): readonly ContainerInput[] => {
   const imported = list(container.envFrom).flatMap((source, i) =>
     importedVariables(set, source, [...path, 'envFrom', i]),
@@ -115,7 +115,7 @@ export const mountedFiles = oncePerContainer((set, holder): readonly MountedFile
   return mountsOf(holder).flatMap((mount) => filesOf(set, mount) ?? []);
 });
 
-/** The ConfigMaps and Secrets that a container takes as a whole and that cannot be read. They may hold any setting. */
+/** The unreadable ConfigMaps and Secrets that a container mounts or uses in `envFrom`. They may hold any setting. */
 export function unreadSources(set: SetView, holder: ContainerView): ConfigReference[] {
   const volumes = mountsOf(holder).map((mount) => volumeOf(set, mount));
   return [...list(holder.container.envFrom), ...volumes]
@@ -144,7 +144,7 @@ function filesFrom(
 
 const stripped = new WeakMap<DataEntry, string>();
 
-/** The content without comments; read once, since many sets may share a ConfigMap. */
+/** The content without comments. Cached, because many StatefulSets may share a ConfigMap. */
 function settingsIn(entry: DataEntry): string {
   const settings = stripped.get(entry) ?? withoutComments(entry.content);
   stripped.set(entry, settings);

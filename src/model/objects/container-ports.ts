@@ -1,7 +1,7 @@
 import type { SetView } from './set-view';
 import { type Json, list, map } from '../values/json';
 
-/** The container port that a Service's named target port means; undefined when no container that keeps running declares it. */
+/** Resolves a Service's named `targetPort`. Undefined if no main container or sidecar declares the port. */
 export function namedPort(set: SetView, port: Json): Json | undefined {
   return set.containers
     .filter(({ init, sidecar }) => !init || sidecar)
@@ -12,8 +12,8 @@ export function namedPort(set: SetView, port: Json): Json | undefined {
 }
 
 /**
- * Whether each pod takes a port of its node, which only one pod can have: the scheduler then never puts two on one node.
- * On the network of the node that is every port.
+ * Whether the pods use a host port, so that the scheduler never puts two of them on one node. With `hostNetwork`, every
+ * container port is a host port.
  *
  * @see kubernetes v1.28.15 pkg/scheduler/framework/plugins/nodeports/node_ports.go (getContainerPorts), pkg/apis/core/v1/defaults.go (defaultHostNetworkPorts)
  */

@@ -18,12 +18,15 @@ export function isScript({ name, content }: MountedFile): boolean {
   return name.endsWith('.sh') || content.startsWith('#!');
 }
 
-/** A text that is to be read as a script. */
+/** Wraps a value or a mounted file so that it can be parsed as a script. */
 export function asScript(source: Value | MountedFile): CommandWord {
   return { ...placeOf(source), word: 'content' in source ? source.content : source.value };
 }
 
-/** The commands in the words of a command, such as that of `su -c "mongod --port 1"` or the options in `ARGS="--port 1"`. */
+/**
+ * The commands in the words of a command, such as that of `su -c "mongod --port 1"` or the options in
+ * `ARGS="--port 1"`.
+ */
 export function nestedCommands({ words }: ContainerCommand, environment: Environment): ContainerCommand[] {
   return words
     .filter(({ word }) => (word.startsWith('-') ? hasSeveralOptions(word) : /\s|=-/.test(word)))
@@ -57,7 +60,7 @@ export function hasBranches(commands: readonly ContainerCommand[]): boolean {
   return commands.some(({ inScript }) => inScript && (inScript.before === '||' || isInside(inScript, ['if', 'case'])));
 }
 
-/** Whether the output of a command goes to the log: neither it nor a group around it can be redirected or piped. */
+/** Whether a command prints to the container log: it is not redirected, piped or in a block that could be. */
 export function printsToLog({ inScript, outputs }: ContainerCommand): boolean {
   if (inScript === undefined || inScript.after === '|' || outputs.some((file) => !file.startsWith('&'))) return false;
   return !isInside(inScript, ['braces', 'parentheses', 'function', 'for', 'while']);
@@ -71,7 +74,7 @@ export function hereDocumentsIn(script: CommandWord): CommandWord[] {
   return hereDocumentsOf(script.word).map((word) => ({ ...script, word }));
 }
 
-/** The texts that `sed` puts into a file. */
+/** The replacement strings of a `sed` command. */
 export function editsBy({ words: [program, ...rest] }: ContainerCommand): CommandWord[] {
   return program?.word === 'sed' ? rest.flatMap(replacementIn) : [];
 }

@@ -11,28 +11,28 @@ import { type FieldPath, type Json, map, text } from '../values/json';
 
 export { closedOnOptionLine, gluedBrace, openedOnNextLine };
 
-/** A place in a text, from 1. */
+/** A position in a Corefile. Lines and columns start at 1. */
 export interface CorefilePosition {
   readonly line: number;
   readonly column: number;
 }
 
-/** A text of a ConfigMap that CoreDNS reads at its start. */
+/** A ConfigMap entry that CoreDNS reads as a Corefile, or as part of one. */
 export interface CorefileView {
   readonly object: Json;
   readonly namespace: string;
   readonly key: string;
   readonly path: FieldPath;
   readonly role: CorefileRole;
-  /** What CoreDNS reads; an override is wrapped in a server block here. */
+  /** The parsed entry. An entry with the role `override` is wrapped in a server block first. */
   readonly file: Corefile;
-  /** Braces and quotes of the text itself that have no partner. */
+  /** The unpaired braces and quotes in the entry, ignoring the server block that wraps an override. */
   readonly unpaired: readonly CorefileProblem[];
-  /** `line 3, column 5` of the text in the ConfigMap. */
+  /** Formats a position relative to the ConfigMap entry, such as `line 3, column 5`. */
   readonly place: (at: CorefilePosition) => string;
 }
 
-/** What a rule says of a place in a Corefile. */
+/** A rule's finding about a position in a Corefile. */
 export interface Remark {
   readonly message: Message;
   readonly fix: string;
@@ -43,14 +43,14 @@ export type Say = (at: CorefilePosition, remark: Remark) => void;
 
 const known = new WeakMap<ObjectSet, readonly CorefileView[]>();
 
-/** The Corefiles among the objects: read once, however many rules ask. */
+/** The Corefiles in the manifests, parsed once and shared by all rules. */
 export function corefileViews(all: ObjectSet): readonly CorefileView[] {
   const views = known.get(all) ?? all.ofKind('ConfigMap').filter(isClusterDns).flatMap(viewsOf);
   known.set(all, views);
   return views;
 }
 
-/** Calls the check with every Corefile that CoreDNS can read to its end; one place is reported once. */
+/** Runs `check` on every Corefile without syntax errors. Each position is reported at most once. */
 export function overCorefiles(
   all: ObjectSet,
   report: (problem: ReturnType<typeof problemAt>) => void,
@@ -58,7 +58,7 @@ export function overCorefiles(
 ): void {
   for (const view of corefileViews(all)) {
     if (view.file.errors.length > 0) continue;
-    // What a snippet brings into several server blocks is one mistake.
+    // Report a mistake in a snippet once, even if several server blocks import the snippet.
     const said = new Set<CorefilePosition>();
     check(view, (at, remark) => {
       if (addNew(said, at)) report(problemAt(view, at, remark));
@@ -66,12 +66,12 @@ export function overCorefiles(
   }
 }
 
-/** The remark as a problem of the ConfigMap, its place in front. */
+/** Turns a remark into a problem of the ConfigMap, with the line and column before the message. */
 export function problemAt(view: CorefileView, at: CorefilePosition, { message, ...rest }: Remark) {
   return { object: view.object, path: view.path, message: withPrefix(`${view.place(at)}: `, message), ...rest };
 }
 
-/** The cache directives whose option block CoreDNS reads as it looks, with their server blocks. */
+/** The `cache` directives whose braces are placed correctly, with their server blocks. */
 export function parsedCaches(view: CorefileView): Array<{ readonly block: ServerBlock; readonly cache: Directive }> {
   return view.file.blocks.flatMap((block) =>
     directives(block, 'cache')
@@ -80,7 +80,7 @@ export function parsedCaches(view: CorefileView): Array<{ readonly block: Server
   );
 }
 
-/** Whether a zone, or one that holds it, is in the set. */
+/** Whether `zone` or one of its parent zones is in `zones`. */
 export function isWithin(zones: ReadonlySet<string>, zone: string): boolean {
   for (let rest = zone; rest !== ROOT; rest = rest.includes('.') ? rest.slice(rest.indexOf('.') + 1) : ROOT) {
     if (zones.has(rest)) return true;

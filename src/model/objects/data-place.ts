@@ -12,35 +12,35 @@ import { TOOL_PROGRAM } from '../../software/helpers';
 import type { DataDirectory, SoftwareFacts } from '../../software/software';
 import { text } from '../values/json';
 
-/** Volumes there hold no settings that could move the data. */
+/** Mount paths that do not hold configuration which could change the data directory. */
 const NO_SETTINGS =
   /^(\/docker-entrypoint-initdb\.d|\/tmp|\/dev|\/run|\/var\/run|\/var\/log|\/logs|\/etc\/(localtime|timezone|ssl))(\/|$)|(certs?|tls)(\/|$)|\/backups?(\/|$)/;
-/** Arguments that name a file of settings. */
+/** Arguments that name a configuration file. */
 const SETTINGS = /\.(conf|cnf|cfg|ya?ml|json|xml|properties|toml|ini)\b|^--?(config|defaults)[\w.-]*=/;
 const SETTINGS_OPTION = /^--?(config(?!svr)|defaults)[\w.-]*$/;
 /** A setting in a file that may name a data directory. */
 const DATA_SETTING = /dir|path/i;
 
-/** Where the server of a container keeps its data, with what is known of the place. */
+/** The data directory of a container's server, and how it was determined. */
 export interface DataPlace extends Omit<DataDirectory, 'directory'> {
   readonly software: SoftwareFacts;
   readonly directory: string;
-  /** Whether a setting of the container says so. */
+  /** True if a setting of the container names the directory, false if it is the default. */
   readonly set: boolean;
-  /** Whether it takes a script or another variable to tell. */
+  /** Whether the directory had to be inferred, for example from a script or from another variable. */
   readonly inferred: boolean;
-  /** Whether it is a second directory, which a server needs as much. */
+  /** Whether this is the server's second directory (`SoftwareFacts.changes`), which must persist like the first. */
   readonly second: boolean;
-  /** A variable that moves it. */
+  /** The environment variable that changes the directory, such as `PGDATA`. */
   readonly variable?: string;
 }
 
-/** Every directory that must be kept for a known server, as far as the rendering tells. */
+/** The directories of a known server that must be persistent, as far as the manifests show them. */
 export const dataPlaces = oncePerContainer((set, holder): readonly DataPlace[] =>
   placesOf(serverOf(text(holder.container.image) ?? ''), set, holder),
 );
 
-/** The same for another vendor's image of a known server. Less is known of these, so they are only a reason for a warning. */
+/** Like `dataPlaces()`, for a third-party image. Less is known about such images, so they justify only a warning. */
 export function vendorDataPlaces(set: SetView, holder: ContainerView): readonly DataPlace[] {
   const places = placesOf(vendorServerOf(text(holder.container.image) ?? ''), set, holder);
   return places.map((place) => ({ ...place, inferred: true }));
@@ -57,7 +57,7 @@ function placesOf(server: Server | undefined, set: SetView, holder: ContainerVie
     if (!fact || !meets(set, fact)) return [];
     const setting = agreedValueOf(config, fact);
     const directory = setting ? setting.value : fact.directory;
-    // A reference, or a list of several directories.
+    // Skip values that contain a variable reference or list several directories.
     if (directory === undefined || !/^\/[^$,{`]*$/.test(directory)) return [];
     const volume = fact.volume !== undefined && isWithin(directory, fact.volume) ? fact.volume : undefined;
     return [
@@ -78,7 +78,7 @@ function placesOf(server: Server | undefined, set: SetView, holder: ContainerVie
 /** Whether a script, or a file that cannot be read here, may give the server another directory. */
 export function mayBeMoved(set: SetView, holder: ContainerView, place: DataPlace): boolean {
   const config = containerConfig(set, holder);
-  // A backup beside the server often has its image and its variables.
+  // A backup container often has the image and the variables of the server, but runs a tool instead.
   if (place.set) return commandLine(holder).some(({ word }) => TOOL_PROGRAM.test(word));
   if (!startsPlainly(config) || holder.container.workingDir) return true;
   if (place.keys?.length === 0) return false;
@@ -101,8 +101,8 @@ export function mayBeMoved(set: SetView, holder: ContainerView, place: DataPlace
 }
 
 /**
- * Whether the settings that reach the server leave its data in this place. This trusts the list of files that the server reads, where
- * `mayBeMoved()` suspects every mount, so it is only a reason for a warning.
+ * Whether the server's settings leave its data in this directory. Unlike `mayBeMoved()`, which suspects every mount,
+ * this trusts the list of files that the server reads, so it justifies only a warning.
  */
 export function seemsToStay(set: SetView, holder: ContainerView, place: DataPlace): boolean {
   if (!mayBeMoved(set, holder, place)) return true;
@@ -115,7 +115,7 @@ export function seemsToStay(set: SetView, holder: ContainerView, place: DataPlac
   return !changesPlace && !namesOtherPlace && config.valuesOf(place)?.length === 0;
 }
 
-/** Names of the claim templates, and of the volumes that name a claim. */
+/** The names of the volume claim templates and of the volumes that refer to a PVC. */
 export function lastingVolumes(set: SetView): ReadonlySet<string> {
   return new Set([
     ...claimNames(set),

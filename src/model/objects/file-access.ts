@@ -9,7 +9,7 @@ const PROJECTED: Readonly<Record<string, string>> = {
   projected: 'projected',
   downwardAPI: 'downwardAPI',
 };
-/** The runtime mounts these itself. */
+/** Paths that the container runtime mounts, so `readOnlyRootFilesystem` does not apply to them. */
 const OF_RUNTIME = /^\/(dev|proc|sys)(\/|$)|^\/etc\/(hosts|hostname|resolv\.conf)$/;
 const DEFAULT_MODE = 0o644;
 
@@ -21,9 +21,9 @@ export type ReadOnly =
 
 /** A file of a ConfigMap or Secret. */
 export interface ProjectedFile {
-  /** Before `fsGroup` is applied. */
+  /** The file mode before `fsGroup` is applied. */
   readonly mode: number;
-  /** The field that sets the mode, or would. */
+  /** The path of the `mode` or `defaultMode` field that applies, even if that field is not set. */
   readonly path: FieldPath;
   /** Whether the manifests show that the file exists. */
   readonly listed: boolean;
@@ -45,7 +45,7 @@ export function readOnlyAt(set: SetView, holder: ContainerView, file: string): R
     : undefined;
 }
 
-/** The file at a path, if it is on a ConfigMap or Secret that may have it. */
+/** Looks up a path in the container's ConfigMap and Secret volumes. Undefined if none can contain the file. */
 export function projectedFile(set: SetView, holder: ContainerView, file: string): ProjectedFile | undefined {
   const mount = mountOf(holder, file);
   const projection = mount && projectionOf(set, mount);

@@ -1,11 +1,11 @@
 import type { ObjectSet } from './object-set';
 import type { SetView } from './set-view';
 
-/** The sets of a rendering by the names that pods are found under. */
+/** The StatefulSets in the manifests, indexed by the two names that occur in their pods' DNS names. */
 export interface Governed {
-  /** Sets by `namespace/name`. */
+  /** StatefulSets by `namespace/name`. */
   readonly byName: ReadonlyMap<string, SetView>;
-  /** The first set of each `namespace/serviceName`. */
+  /** The first StatefulSet for each `namespace/serviceName`. */
   readonly governing: ReadonlyMap<string, SetView>;
 }
 

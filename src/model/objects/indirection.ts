@@ -4,13 +4,13 @@ import type { SettingNames } from '../../software/software';
 import { type Json, text } from '../values/json';
 
 /**
- * What it takes to get from the manifest to the value of a setting: nothing, a `$(NAME)` whose variable spells the value out, or more,
- * such as following a script. Rules report at most a warning for a value that they had to work out, so that a better reader fails no
- * synth that has passed.
+ * How a setting's value was found: written literally (`none`), through one `$(NAME)` (`reference`), or in another way
+ * such as parsing a script (`more`). Rules report at most a warning for an inferred value, so that improving the parser
+ * never fails a synth that used to pass.
  */
 export type Indirection = 'none' | 'reference' | 'more';
 
-/** @param variables those of the container, as they are written */
+/** @param variables the container's environment variables, before references are expanded */
 export function indirectionOf(
   setting: WrittenValue,
   names: SettingNames,

@@ -5,11 +5,11 @@ import { SOFTWARE } from '../../software';
 import { type FieldPath, list, map, text } from '../values/json';
 import { type Block, type Command, type ScriptItem, commandsOf, leaves, single } from '../values/shell-script';
 
-/** Something that waits for a pod which OrderedReady creates only when the one that waits is ready. */
+/** A container that waits for a higher ordinal, which OrderedReady does not create until the waiting pod is ready. */
 export interface WaitForPod {
   readonly view: ContainerView;
   readonly pod: string;
-  /** Whether it certainly never ends without that pod; otherwise the script may continue. */
+  /** True if the wait certainly never ends without `pod`; false if the script may continue. */
   readonly certain: boolean;
 }
 
@@ -31,16 +31,16 @@ const WAITS = /(^|[-_/])wait|dockerize/;
 /** Commands that mention a host without contacting it. */
 const QUIET = /^(echo|printf|export|cat|grep|sed|awk|:|true|false|sleep)$/;
 const ENDLESS = /^(true|:|false|\[|\[\[|test|sleep)$/;
-/** No script names so many; a limit keeps the check linear. */
+/** The most pod references to examine in one script. No real script has more, and the limit keeps the check linear. */
 const MANY = 100;
-/** A script that reads its own name may wait only for its predecessor. */
+/** Matches a script that reads its pod's name, and so may wait only for lower ordinals. */
 const ASKS_WHO = /HOSTNAME|hostname|POD_NAME|ORDINAL|POD_INDEX/;
 const OF_POD = /^metadata\.name$|pod-name|pod-index/;
 const RANGE = /(?:\$\(|`)seq\s+(?:\d+\s+)?(\d+)(?:\)|`)|\{\d+\.\.(\d+)\}/g;
 /** A pod is not ready before these pass. */
 const READY_PROBES = ['readinessProbe', 'startupProbe'] as const;
 
-/** The waits of a set's init containers for higher ordinals, at most one a container. */
+/** The init containers that wait for a higher ordinal, with at most one result per container. */
 export function initWaits(set: SetView): WaitForPod[] {
   if (!ordered(set)) return [];
   const judge: Judge = (naming, script) => inLoop(naming) ?? outsideLoop(naming, script);
@@ -49,9 +49,9 @@ export function initWaits(set: SetView): WaitForPod[] {
 }
 
 /**
- * Waits in a container's own command before the server starts, if a probe would notice them.
+ * The main containers with a readiness or startup probe whose command waits for a higher ordinal.
  *
- * @param unprobed also where none does
+ * @param unprobed whether to include containers that have no such probe
  */
 export function entrypointWaits(set: SetView, unprobed = false): WaitForPod[] {
   if (!ordered(set)) return [];
@@ -60,7 +60,7 @@ export function entrypointWaits(set: SetView, unprobed = false): WaitForPod[] {
   return containers.flatMap((view) => waitsIn(set, view, [view.container.command, view.container.args], inLoop));
 }
 
-/** Probes without which a pod is not ready and that ask for a higher ordinal, with the path of their command. */
+/** The readiness and startup probes that contact a higher ordinal, each with the path of its command. */
 export function probeWaits(set: SetView): Array<WaitForPod & { readonly path: FieldPath }> {
   if (!ordered(set)) return [];
   const judge: Judge = (naming, script) => inLoop(naming) ?? outsideLoop(naming, script, true);
@@ -75,12 +75,12 @@ export function probeWaits(set: SetView): Array<WaitForPod & { readonly path: Fi
   return running.flatMap((view) => READY_PROBES.flatMap((probe) => waitsOf(view, probe)));
 }
 
-/** What a command that names the pod means for the script: that it does not end, that it may not, or nothing. */
+/** Whether a missing pod certainly blocks a script, possibly blocks it, or does not block it (undefined). */
 type WaitCertainty = 'certain' | 'possible' | undefined;
 
 interface InitScript {
   readonly commands: readonly Command[];
-  /** Whether the first command that fails ends it, from the start on. */
+  /** Whether the shell is started with `-e`, so that the first failing command ends the script. */
   readonly errexit: boolean;
 }
 
@@ -88,19 +88,19 @@ interface InitScript {
 interface Naming {
   readonly command: Command;
   readonly pod: string;
-  /** The word that does, and where. */
+  /** `at` is the index of the word with the pod's name, and `before` is the text before the name in that word. */
   readonly at: number;
   readonly before: string;
-  /** Whether it is the pod's name under the set's own Service, which nothing else can have. */
+  /** Whether the name includes the StatefulSet's governing Service, so that it can only mean this pod. */
   readonly full: boolean;
 }
 
 type Judge = (naming: Naming, script: InitScript) => WaitCertainty;
 
-/** The wait of a script for a pod above the first one: a certain one rather than a possible one. */
+/** Finds at most one wait for a higher ordinal in a script, preferring a certain wait to a possible one. */
 function waitsIn(set: SetView, view: ContainerView, texts: readonly unknown[], judge: Judge): WaitForPod[] {
   const words = texts.flatMap(list).filter((word): word is string => typeof word === 'string');
-  // Nearly no script names its set; nothing is parsed for the others.
+  // Few scripts mention their StatefulSet's name, so the others are not parsed.
   if (
     set.name === '' ||
     !words.some((word) => word.includes(set.name)) ||
@@ -127,30 +127,30 @@ function asksByVariable({ container }: ContainerView, words: readonly string[]):
   return own.some(({ name }) => text(name) && words.some((word) => word.includes(name)));
 }
 
-/** The script behind `sh -c`, or the command itself. */
+/** Parses the script after `sh -c`, or else treats the words as a single command. */
 function scriptOf(words: readonly string[]): InitScript {
   const shell = words.findIndex((word) => /(^|\/)(ba|da|a|k|z)?sh$/.test(word));
   const option = shell === -1 ? -1 : optionOf(words, shell + 1);
   if (option === -1 || words[option + 1] === undefined) return { commands: single(words), errexit: false };
   const options = words.slice(shell + 1, option + 1);
-  // What follows the script are its arguments.
+  // The words after the script are its arguments, and are ignored.
   return {
     commands: commandsOf(words[option + 1]) ?? [],
     errexit: options.some((word) => /^-[a-z]*e|^errexit$/.test(word)),
   };
 }
 
-/** Where `-c` is among the options of a shell; -1 where a file is its script. */
+/** The index of the shell's `-c` option, or -1 if the shell runs a file. */
 function optionOf(words: readonly string[], from: number): number {
   for (let at = from; /^[-+]/.test(words[at] ?? ''); at++) {
     if (/^-[a-z]*c[a-z]*$/.test(words[at])) return at;
-    // `-o errexit`
+    // Skip the value of `-o`, as in `-o errexit`.
     if (/^[-+]o$/.test(words[at])) at++;
   }
   return -1;
 }
 
-/** Finds in a command the first name of a pod above the first one, written out or counted by a loop around it. */
+/** Returns a function that finds a command's first reference to a higher ordinal: `db-1`, or `db-$i` in a loop. */
 function namingsOf(set: SetView): (command: Command) => Naming[] {
   const name = set.name.replace(/[^A-Za-z0-9]/g, '\\$&');
   const pattern = new RegExp(
@@ -178,7 +178,7 @@ function namingsOf(set: SetView): (command: Command) => Naming[] {
             ? undefined
             : ancestors(command).find(({ kind, header }) => kind === 'for' && header[0] === variable);
         const higher = variable === undefined ? Number(ordinal) : loop && counted(loop);
-        // web-1.web.example.com is no name of the cluster, and web-1.web.other.svc is another set's.
+        // Skip names outside the cluster (web-1.web.example.com) and in other namespaces (web-1.web.other.svc).
         if (higher === undefined || higher <= set.start || (svc !== undefined && (svc !== 'svc' || !own))) continue;
         const before = word.slice(Math.max(0, index - 80), index);
         return [
@@ -203,14 +203,14 @@ function valuesOf({ header }: Block): number[] {
   return [...ends, ...values.filter((word) => /^\d+$/.test(word)).map(Number)];
 }
 
-/** How sure it is that a command fails without the pod. */
+/** How a command behaves while the pod does not exist. Undefined if the command does not contact the pod. */
 function asks({ command: { words }, at, before }: Naming): 'fails' | 'waits' | 'unknown' | undefined {
   const [program, position] = programOf(words);
   if (words.some((word) => WAITS.test(word)) || /\b(until|while)\b/.test(words[at])) return 'waits';
   if (QUIET.test(program)) return undefined;
   if (at <= position) return /[$`]/.test(words[at]) ? 'unknown' : undefined;
   if (!FAILS.has(program)) return 'unknown';
-  // `/conf/db-1.db` is a file, and the second of several hosts is asked when the first is silent.
+  // `/conf/db-1.db` is a file. A host after a comma may be only a fallback for the one before it.
   if (!/(^|["'= @,]|\/\/|^-h)$/.test(before)) return undefined;
   const takesValue =
     /^(curl|wget)$/.test(program) && (/^-/.test(before) || (/^-/.test(words[at - 1]) && !SWITCH.test(words[at - 1])));
@@ -225,7 +225,7 @@ function programOf(words: readonly string[]): [program: string, position: number
   return [(words[at] ?? '').split('/').at(-1)!, at];
 }
 
-/** Of a command in a loop: whether the loop ends only when the pod answers. */
+/** Whether the loop around a command keeps running until the pod responds. */
 function inLoop(naming: Naming): WaitCertainty {
   const { command } = naming;
   const asked = asks(naming);
@@ -235,14 +235,14 @@ function inLoop(naming: Naming): WaitCertainty {
   const sure = asked === 'fails' && naming.full && loop.after !== '|' && isReached(loop);
   if (command.outer === loop && command.inCondition) {
     const negated = command.words[0] === '!';
-    // `while nslookup db-1.db` ends without the pod.
+    // `while nslookup db-1.db` ends when the pod is missing, so it is not a wait.
     if (FAILS.has(programOf(command.words)[0]) && negated === (loop.kind === 'until')) return undefined;
     const only = loop.items.filter(({ inCondition }) => inCondition).length === 1;
     return sure && only && loop.leaves === 0 && command.after !== '|' ? 'certain' : 'possible';
   }
   const [condition] = loop.items.filter(isCommand);
   if (!condition?.inCondition || !ENDLESS.test(programOf(condition.words)[0])) return undefined;
-  // `while true; do nslookup db-1.db && break; done`
+  // Recognize `while true; do nslookup db-1.db && break; done`.
   const next = loop.items[loop.items.indexOf(command) + 1];
   const breaks =
     command.outer === loop &&
@@ -255,26 +255,26 @@ function inLoop(naming: Naming): WaitCertainty {
   return sure && isEndless && breaks && loop.leaves === 1 ? 'certain' : 'possible';
 }
 
-/** Of a command outside a loop: whether the script fails with it, and is started again for ever. */
+/** Whether a command outside a loop fails the whole script while the pod is missing, causing endless retries. */
 function outsideLoop(naming: Naming, { commands, errexit }: InitScript, probe = false): WaitCertainty {
   const { command } = naming;
   const asked = asks(naming);
   if (asked === undefined || loopOf(command) || inBackground(command) || isForgiven(command)) return undefined;
   const negated = command.words[0] === '!';
-  // `if ! nslookup db-1.db; then exit 1; fi`
+  // Recognize `if ! nslookup db-1.db; then exit 1; fi`.
   if (command.inCondition) return negated && asked === 'fails' && command.outer.leaves > 0 ? 'possible' : undefined;
   if (negated || command.after === '|') return undefined;
   if (asked === 'unknown' && !probe) return undefined;
   const strict = isStrict(errexit, commands, command);
   if (!isFatal(command, strict)) return undefined;
-  // Without errexit, only the last round of a `for` decides.
+  // Without errexit, only the last iteration of a `for` loop determines its exit status.
   const mayBeOverwritten = !strict && ancestors(command).some(({ kind }) => kind === 'for');
   const mayBeSkipped = command.before === '||' || (command.before === '&&' && !command.final);
   if (mayBeOverwritten || mayBeSkipped) return 'possible';
   return asked === 'fails' && naming.full && isReached(command, true) ? 'certain' : 'possible';
 }
 
-/** Whether errexit is on at a command: the last `set` counts. */
+/** Whether errexit is enabled when a command runs, according to the last `set -e` or `set +e` before it. */
 function isStrict(errexit: boolean, commands: readonly Command[], { order }: Command): boolean {
   const setCommands = commands
     .slice(0, order)
@@ -288,7 +288,7 @@ function isStrict(errexit: boolean, commands: readonly Command[], { order }: Com
   }, errexit);
 }
 
-/** Whether the failure of a command is that of the script, if it comes to it. */
+/** Whether the script fails if this command runs and fails. */
 function isFatal(command: Command, strict: boolean): boolean {
   const chain: ScriptItem[] = [command, ...ancestors(command).filter(({ kind }) => kind !== 'script')];
   const isTested = chain.some(({ after }) => after === '&&' || after === '||');
@@ -296,14 +296,14 @@ function isFatal(command: Command, strict: boolean): boolean {
   return (strict && !isTested) || isLast || exits(command);
 }
 
-/** Whether `|| exit 1` follows it. */
+/** Whether the command is followed by `|| exit 1` or similar. */
 function exits(command: Command): boolean {
   if (command.after !== '||') return false;
   const next = command.outer.items[command.outer.items.indexOf(command) + 1];
   return next !== undefined && isCommand(next) && next.words[0] === 'exit' && next.words[1] !== '0';
 }
 
-/** Whether something else follows where it fails, as `|| true`. */
+/** Whether the script continues after the command fails, as with `|| true`. */
 function isForgiven(command: Command): boolean {
   return command.after === '||' && !exits(command);
 }
@@ -339,7 +339,7 @@ function inBackground(command: Command): boolean {
   return [command, ...ancestors(command)].some(({ after }) => after === '&');
 }
 
-/** The compound commands around an item, from within. */
+/** The compound commands that enclose an item, innermost first. */
 function ancestors(item: ScriptItem): Block[] {
   const found: Block[] = [];
   for (let block = item.outer; block; block = block.outer) found.push(block);

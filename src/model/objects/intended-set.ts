@@ -5,27 +5,27 @@ import { CONTROLLER_LABELS } from '../identity/labels';
 import { map } from '../values/json';
 import type { Labels } from '../values/selector';
 
-/** Labels that many workloads of one application share: to have one in common tells nothing. */
+/** Label keys that many workloads of an application share, so a match on them does not identify a workload. */
 const SHARED =
   /(^|\/)(part-of|instance|managed-by|version|chart|release|heritage|env|environment|tier|team|owner|project|stack|stage|layer)$/;
-/** What a program writes on the running pods as their state changes, such as Patroni and Vault: no template has it. */
+/** Label values that programs such as Patroni and Vault set on running pods, and that no pod template has. */
 const STATE =
   /^(true|false|master|primary|main|leader|follower|replica|secondary|standby(_leader)?|sync_standby|slave|active|passive|rw|ro|voter)$/;
 /** Keys that are mistaken for each other. */
 const NAME_KEYS = ['app', 'app.kubernetes.io/name', 'k8s-app', 'name'];
-/** How many sets are compared with one selector. */
+/** The most StatefulSets to consider for each label of a selector. */
 const TRIED = 8;
 
-/** A set that a selector was most likely written for, and the labels that keep it from its pods. */
+/** The StatefulSet that a selector was probably written for, and the selector's labels that its pods lack. */
 export interface Meant {
   readonly set: SetView;
   readonly missing: Labels;
 }
 
 /**
- * The set of a namespace whose pods were most likely meant by a selector that selects nothing.
+ * Guesses which StatefulSet was meant by a selector that matches no pods.
  *
- * @param sameName the set with the name of the selector's object: for it, any other value of a label counts as a mistake
+ * @param sameName the StatefulSet named like the selector's object, for which any differing label value is a mistake
  */
 export function intendedSet(
   selector: Labels,
@@ -43,7 +43,7 @@ export function intendedSet(
   return undefined;
 }
 
-/** Undefined if the pods have all the labels, or the selector is not meant for this set. */
+/** The selector's labels that the pods lack. Undefined if none, or if the selector is not for this StatefulSet. */
 function missingIn(
   { selector: own, templateLabels }: SetView,
   selector: Labels,
@@ -59,7 +59,7 @@ function missingIn(
       alike ||= !SHARED.test(key);
       continue;
     }
-    // Another rule reports labels of the set's own selector that the template lacks.
+    // Another rule reports labels of the StatefulSet's own selector that the pod template lacks.
     if (String(map(map(own).matchLabels)[key]) === value || STATE.test(value)) return undefined;
     const renamed =
       carried === undefined &&

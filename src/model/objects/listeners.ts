@@ -9,15 +9,15 @@ import { type Json, list, map } from '../values/json';
 /** An address and port that a server listens on. */
 export interface Binding {
   readonly port: number;
-  /** Set if it is certainly a loopback address: the setting that says so, or the default that applies. */
+  /** If the address is certainly a loopback address, the setting or default that makes it one. */
   readonly loopback?: Value | LoopbackDefault;
-  /** What turns TLS on, if it certainly is. */
+  /** If TLS is certainly enabled, the setting, file or default that enables it. */
   readonly tls?: string;
 }
 
 const LOOPBACK = /^-?(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?|_local_)$/;
 const OFF = /^(|false|off|no|0|http|socket)$/i;
-/** Words after the address in a `listen` of nginx. */
+/** The parameters that may follow the address in nginx's `listen` directive. */
 const PARAMETER = /^(ssl|http2|default_server|default|reuseport|deferred|\w+=.*)$/;
 
 /** The bindings of a server whose ports are known. */
@@ -53,7 +53,10 @@ export function portNumber(container: Json, port: unknown): unknown {
     : port;
 }
 
-/** NaN if it has none. The default is assumed where the setting cannot be read: rules only speak of ports that the manifest uses. */
+/**
+ * A listener's port, or NaN if it has none. If the setting cannot be read, the default is assumed, which is safe
+ * because rules only report ports that the manifest uses.
+ */
 function portOf(config: ServerConfig, { port, portSetting }: Listener): number {
   return Number(config.valuesOf(portSetting)?.at(-1)?.value ?? port);
 }

@@ -5,15 +5,15 @@ import { storageClassOf } from './storage-class';
 import { map, text } from '../values/json';
 
 const known = new WeakMap<ObjectSet, ReadonlySet<string>>();
-/** Where a custom resource says the name of the object that it makes, when that is not its own. */
+/** Fields under `spec` in which a custom resource names the Secret or ConfigMap that it creates. */
 const NAMED = [['secretName'], ['target', 'name'], ['destination', 'name'], ['secret', 'name']] as const;
 const BUILT_IN = /^(v1|(apps|batch|autoscaling|policy|extensions)\/.*|[^/]*\.k8s\.io\/.*)$/;
 const CLAIM = /^(.*)-(0|[1-9]\d*)$/;
 
 /**
- * Whether something makes the object that is not rendered itself: the API server, a set its claims, or a custom resource
- * (an ExternalSecret, a SealedSecret, a Certificate) a ConfigMap or Secret of the name that it has or says. A class need not
- * be there at all where volumes carry its name: claims are bound to them by the name alone.
+ * Whether an object may be absent from the manifests because something else creates it: Kubernetes itself, a
+ * StatefulSet (PVCs), or a custom resource such as an ExternalSecret, SealedSecret or Certificate (ConfigMaps and
+ * Secrets). A StorageClass need not exist if a PersistentVolume names it, because PVCs bind by the class name alone.
  */
 export function isCreatedElsewhere(all: ObjectSet, namespace: string, { kind, name }: RequiredObject): boolean {
   switch (kind) {

@@ -5,9 +5,9 @@ import { most } from './scale';
 import { type ServerConfig, serverConfigs } from './server-config';
 import type { ContainerView, SetView } from './set-view';
 
-/** A host name that begins with a pod of the set, whatever follows. */
+/** A host name whose first label is a pod of the StatefulSet. The rest of the name may be wrong. */
 export interface MemberHost extends Pick<Literal, 'object' | 'path'> {
-  /** As it is written: `db-0`, `$(POD_NAME)`. */
+  /** The pod name as written, such as `db-0` or `$(POD_NAME)`. */
   readonly pod: string;
   readonly labels: readonly string[];
 }
@@ -15,10 +15,10 @@ export interface MemberHost extends Pick<Literal, 'object' | 'path'> {
 const VARIABLE = /\$\(([\w.]+)\)|\$\{(\w+)\}|\$(\w+)/g;
 const HOST =
   /(?<![\w.})-])([a-z0-9-]+-(?:\d+|\{\d+\.{2,3}\d+\}|\$[ijn]|\$\{(?:[ijn]|ordinal|ORDINAL)\})|\$\([\w.]+\)|\$\{\w+\}|\$\w+)((?:\.(?:[a-z0-9-]+|<namespace>))*)(?![\w$-]|\.[\w<{%])(\.\$|:\d\d)?/g;
-/** How much of a line before a name says what the name is for. */
+/** How many characters before a host name are examined to find out what the name is used for. */
 const CONTEXT = 300;
 
-/** The hosts of a set's own members in its containers and ConfigMaps, with the variables that the manifest shows filled in. */
+/** The host names of a StatefulSet's own pods in its containers and ConfigMaps, with known variables expanded. */
 export function memberHosts(set: SetView): MemberHost[] {
   const mayHaveHost = ({ literal }: Literal) => literal.includes(`${set.name}-`) || literal.includes('$');
   const texts = namedTexts(set).filter(mayHaveHost);
@@ -93,9 +93,9 @@ function hostsIn(
       .slice(Math.max(0, index - CONTEXT), index)
       .split('\n')
       .at(-1)}`;
-    // An unknown variable may hold the missing levels.
+    // An unknown variable after the dot may supply the rest of the DNS name.
     if ((after === '.$' && !labels.includes('svc')) || context.search(NO_HOSTS) >= 0) return [];
-    // A bare name is a host only with a port, and resolves in its own pod.
+    // A bare pod name counts as a host only with a port. It resolves in that pod, so it matters only if others use it.
     const isForOthers =
       after !== undefined && most(set) > 1 && (!isVariable || /advertise/i.test(context.split(/\s-/).at(-1)!));
     return labels.length > 0 || isForOthers ? [{ object, path, pod, labels }] : [];

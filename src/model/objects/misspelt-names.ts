@@ -5,7 +5,7 @@ import type { SetView } from './set-view';
 import { distance } from '../values/distance';
 import { map, text } from '../values/json';
 
-/** Names of rendered objects that no set refers to, by what they have in common with nearly equal ones. */
+/** The names of objects that no StatefulSet refers to, indexed by keys that similar names share. */
 type UnusedNameIndex = ReadonlyMap<string, string[]>;
 
 const known = new WeakMap<ObjectSet, UnusedNameIndex>();
@@ -19,12 +19,12 @@ const KINDS: ReadonlyArray<RequiredObject['kind']> = [
   'PriorityClass',
   'RuntimeClass',
 ];
-/** Shorter words, as `a` and `b` or `dev` and `dr`, tell objects apart. */
+/** The shortest word that can count as misspelt. Shorter ones, such as `dev` and `dr`, differ on purpose. */
 const WORD = 4;
-/** A word that so many names differ in tells them apart as well. */
+/** If this many names differ only in the same word, the difference is deliberate and not a typo. */
 const MANY = 4;
 
-/** The name of the rendered object that a reference to a missing one was most likely to hold: nearly the same, and referred to by no set. */
+/** For a reference to a missing object, finds an object with a similar name that no StatefulSet refers to. */
 export function intendedName({ kind, name }: RequiredObject, { all, namespace }: SetView): string | undefined {
   const index = known.get(all) ?? build(all);
   known.set(all, index);
@@ -64,7 +64,7 @@ function keysOf(kind: string, namespace: string, name: string): string[] {
   );
 }
 
-/** Whether two words are one but for a letter or two; a number tells them apart. */
+/** Whether two words differ by only one or two characters. A difference in digits alone is not a typo. */
 export function isTypoOf(word: string, other: string): boolean {
   const letters = (of: string) => of.replace(/[0-9]/g, '');
   return (

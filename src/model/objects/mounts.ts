@@ -4,7 +4,7 @@ import { type FieldPath, type Json, list, map, text } from '../values/json';
 /** An entry of a container's `volumeMounts` or `volumeDevices`. */
 export interface MountView {
   readonly mount: Json;
-  /** The volume or claim template it names; empty when it names none. */
+  /** The name of the volume or volume claim template; empty if it is missing. */
   readonly name: string;
   /** `mountPath` as written; undefined when it is not a string. */
   readonly at: string | undefined;
@@ -12,12 +12,10 @@ export interface MountView {
   readonly holder: ContainerView;
 }
 
-/** The `volumeMounts` of a container. */
 export function mountsOf(holder: ContainerView): MountView[] {
   return entries(holder, 'volumeMounts');
 }
 
-/** The `volumeDevices` of a container. */
 export function devicesOf(holder: ContainerView): MountView[] {
   return entries(holder, 'volumeDevices');
 }
@@ -29,10 +27,10 @@ export function usedVolumes(set: SetView): Set<string> {
   );
 }
 
-/** A dozen rules ask. */
+/** Caches `claimNames()`, which many rules call. */
 const namesOfClaims = new WeakMap<SetView, ReadonlySet<string>>();
 
-/** Names of the claim templates. */
+/** The names of the volume claim templates. */
 export function claimNames(set: SetView): ReadonlySet<string> {
   let names = namesOfClaims.get(set);
   if (!names) {
@@ -44,7 +42,10 @@ export function claimNames(set: SetView): ReadonlySet<string> {
   return names;
 }
 
-/** Whether a path leads into a pod volume with the name of a claim template: the controller replaces it before anything validates it. */
+/**
+ * Whether a field is in a pod volume that has the name of a volume claim template. The controller replaces such a
+ * volume before it is validated.
+ */
 export function isInReplacedVolume(set: SetView, path: FieldPath): boolean {
   return (
     path[1] === 'template' &&
@@ -54,12 +55,12 @@ export function isInReplacedVolume(set: SetView, path: FieldPath): boolean {
   );
 }
 
-/** The claim template that a name stands for: of several with one name the controller keeps the last. */
+/** The volume claim templates by name. If a name is repeated, the last one wins, as in the controller. */
 export function claimsByName(set: SetView): Map<string, Json> {
   return new Map(set.claims.map((claim, i) => [set.claimNameAt(i), claim] as const));
 }
 
-/** An absolute path without doubled or closing slashes, `.` and `..`. */
+/** Normalizes a path to an absolute one without `.`, `..`, or repeated or trailing slashes. */
 export function normalPath(path: string): string {
   const parts: string[] = [];
   for (const part of path.split('/')) {

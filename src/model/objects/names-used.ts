@@ -7,15 +7,15 @@ import type { SetView } from './set-view';
 import { NAMELESS } from '../../software/helpers';
 import { list, map, text } from '../values/json';
 
-/** Names of single pods by `namespace/<set>` and by `namespace/<set>.<service>`, the first of each as written. */
+/** The first pod DNS name found for each `namespace/<set>` and each `namespace/<set>.<service>`. */
 type PodNameIndex = ReadonlyMap<string, string>;
 
 const indices = new WeakMap<ObjectSet, PodNameIndex>();
 
 /**
- * Why the names of single pods matter to whoever wrote the set, for a message; undefined where nothing shows it.
+ * Evidence that a StatefulSet needs per-pod DNS names, worded for a message. Undefined if there is none.
  *
- * @param service the Service that the names would stand under; any while the set names none
+ * @param service the Service in those DNS names; undefined matches any Service
  */
 export function namesNeeded(set: SetView, service: string | undefined): string | undefined {
   const key = `${set.namespace}/${set.name}${service === undefined ? '' : `.${service}`}`;
@@ -28,7 +28,10 @@ export function namesNeeded(set: SetView, service: string | undefined): string |
     : undefined;
 }
 
-/** Whether per-pod names are probably needed even without evidence: several pods each keep data in a server that may form a cluster. */
+/**
+ * Whether per-pod names are probably needed even without evidence: several pods each keep data in a server that may
+ * form a cluster.
+ */
 export function mayNeedNames(set: SetView): boolean {
   if (most(set) < 2 || set.claims.length === 0) return false;
   const main = set.containers.filter(({ init }) => !init);
@@ -36,7 +39,7 @@ export function mayNeedNames(set: SetView): boolean {
   return !(keepers.length > 0 ? keepers : main).every(({ container }) => NAMELESS.test(text(container.image) ?? ''));
 }
 
-/** Every text of a rendering is looked at once, and only where some Service is wrong. */
+/** Built lazily and once, because it scans every string in the manifests and is needed only if a Service is wrong. */
 function indexOf(all: ObjectSet): PodNameIndex {
   const index = indices.get(all) ?? build(all);
   indices.set(all, index);
@@ -53,10 +56,10 @@ function build(all: ObjectSet): PodNameIndex {
         const full = svc === 'svc';
         // web-0.web.example.com is a host of another network.
         if (!full && namespace !== undefined && namespace !== namespaceOf(object)) continue;
-        // A set without a namespace may be applied to any.
+        // A StatefulSet without a namespace may be applied to any namespace.
         for (const at of full ? [namespace, ''] : [namespaceOf(object)]) {
           first(`${at}/${owner}.${service}`, name);
-          // A bare word after a dot may be the ending of a file.
+          // Without `.svc`, the word after the dot may be a file extension rather than a Service.
           if (full) first(`${at}/${owner}`, name);
         }
       }
@@ -65,7 +68,7 @@ function build(all: ObjectSet): PodNameIndex {
   return index;
 }
 
-/** Every text in a value that can hold the name of a pod. */
+/** Every string nested in a value that contains a dot, and so could contain a pod's DNS name. */
 function* texts(value: unknown): Generator<string> {
   if (typeof value === 'string') {
     if (value.includes('.')) yield value;
@@ -74,13 +77,13 @@ function* texts(value: unknown): Generator<string> {
   }
 }
 
-/** How a shell or the kubelet spells a variable. */
+/** A variable reference: `$(NAME)`, `${NAME}` or `$NAME`. */
 const VARIABLE = /\$(?:\(([A-Za-z_]\w*)\)|\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;
 /** The placeholder for the pod's name after variables are expanded. */
 const OWN = '\u0001';
 const HOSTNAME = /\$\(hostname(?: -s)?\)|`hostname(?: -s)?`/g;
 
-/** A name that a container makes of its own one, as `$(POD_NAME).db`; spelt as it is written. */
+/** The text in which a container builds a DNS name from its pod's name, such as `$(POD_NAME).db`. */
 function ownName(set: SetView, service: string | undefined): string | undefined {
   for (const { container } of set.containers) {
     const variables = new Map<string, string>([['HOSTNAME', OWN]]);
@@ -107,13 +110,13 @@ function put(literal: string, variables: ReadonlyMap<string, string>): string {
   return literal.replace(HOSTNAME, OWN).replace(VARIABLE, (whole, a, b, c) => variables.get(a ?? b ?? c) ?? whole);
 }
 
-/** Whether what follows a pod's name makes it one under the Service. */
+/** Whether `rest`, the text after a pod's name, continues it as a DNS name under the Service. */
 function follows(rest: string, service: string | undefined): boolean {
   if (service === undefined) return /^\.[a-z0-9-]+\.[^\s]*\bsvc\b/.test(rest);
   return rest.startsWith(`.${service}`) && !/^[\w-]/.test(rest.slice(service.length + 1));
 }
 
-/** The word of a script that holds a variable, or the text itself where it is short. */
+/** Shortens a string to 80 characters for a message, preferring the word that has a variable and a dot. */
 function shortened(literal: string): string {
   return literal.length <= 80
     ? literal

@@ -8,11 +8,11 @@ import { parseImage } from '../../software/image';
 import type { ProbeTarget, SoftwareFacts } from '../../software/software';
 import { type Json, list, map, text } from '../values/json';
 
-/** Members of a known server that serve only when others are there. */
+/** A known server whose members cannot serve until other members are running. */
 export interface PeerDependency {
   readonly software: SoftwareFacts;
   readonly view: ContainerView;
-  /** The probe that fails until then: without the others the pod never becomes ready. */
+  /** The probe that fails until other members run, so that a single pod never becomes ready. */
   readonly probe?: ProbeKind;
   /** Whether the first start may succeed, and only a restart of all pods needs the others. */
   readonly restartOnly: boolean;
@@ -20,18 +20,18 @@ export interface PeerDependency {
 
 const known = new WeakMap<SetView, { readonly found?: PeerDependency }>();
 
-/** Whether the members of a set need each other, by what is known of their server; of several members that know each other only. */
+/** Finds a known server whose members need each other. Applies only to several replicas configured as a cluster. */
 export function peerDependency(set: SetView): PeerDependency | undefined {
   const before = known.get(set) ?? { found: find(set) };
   known.set(set, before);
   return before.found;
 }
 
-/** A loop that asks for pods by a number that the script counts, as `ping db-$i.db`. */
+/** Matches a shell loop that contacts pods by a computed ordinal, such as `ping db-$i.db`. */
 const ASKS_OTHERS =
   /\b(until|while)\b[^]{0,500}?\b(ping|nslookup|getent|host|dig|nc|curl|wget)\b[^\n]{0,200}-\$\{?\w+\}?\./;
 
-/** Whether no member may serve before others are there: by what it is declared or known to be, or since its start script waits for them. */
+/** Whether a member needs others in order to start, according to an annotation, its server, or its start script. */
 export function startsTogether(set: SetView): boolean {
   if (set.bootstrapTogether || peerDependency(set)?.restartOnly === false) return true;
   if (entrypointWaits(set, true).length > 0) return true;
@@ -56,12 +56,12 @@ function find(set: SetView): PeerDependency | undefined {
   return undefined;
 }
 
-/** Whether some list names two members. */
+/** Whether the StatefulSet's configuration has the DNS names of at least two of its pods. */
 export function isListed(set: SetView): boolean {
   return new Set(peerNames(set).map(({ ordinal }) => ordinal)).size > 1;
 }
 
-/** Whether a container may serve only with a majority, by the server that it is known or looks to be, or since the members name each other. */
+/** Whether a container may need a quorum, based on its image, its ports, or a list of its peers. */
 export function mayNeedMajority(set: SetView, { container }: ContainerView): boolean {
   const image = text(container.image) ?? '';
   const decided = serverOf(image)?.software.decides;
@@ -73,7 +73,7 @@ export function mayNeedMajority(set: SetView, { container }: ContainerView): boo
   );
 }
 
-/** Whether a probe of a container makes a check. */
+/** Whether a container's probe uses the given HTTP path, command or TCP port. */
 export function asks(container: Json, kind: ProbeKind, { http, command, port }: ProbeTarget): boolean {
   const { httpGet, exec, tcpSocket } = map(container[kind]);
   if (http?.test(text(map(httpGet).path) ?? '')) return true;

@@ -9,7 +9,7 @@ export type Direction = 'ingress' | 'egress';
 
 const known = new WeakMap<ObjectSet, SelectorIndex<Json>>();
 
-/** The NetworkPolicies that isolate a set's pods in a direction. */
+/** The NetworkPolicies that isolate a StatefulSet's pods for ingress or egress. */
 export function closing(set: SetView, direction: Direction): readonly Json[] {
   const index =
     known.get(set.all) ??
@@ -23,7 +23,7 @@ export function closing(set: SetView, direction: Direction): readonly Json[] {
 function restricts({ policyTypes, egress }: Json, direction: Direction): boolean {
   const types = list(policyTypes);
   if (types.length > 0) return types.includes(direction === 'ingress' ? 'Ingress' : 'Egress');
-  // Without types every policy is one for ingress, and one for egress too if it has rules for it.
+  // Without `policyTypes`, a policy always applies to ingress, and to egress only if it has egress rules.
   return direction === 'ingress' || list(egress).length > 0;
 }
 
@@ -33,7 +33,7 @@ export interface Listening {
   readonly protocol?: string;
 }
 
-/** Whether some rule of the policies lets the members of a set through to each other, on a port or on any. */
+/** Whether the policies allow traffic between a StatefulSet's pods, on `port` or, if it is omitted, on any port. */
 export function letsMembersThrough(
   set: SetView,
   policies: readonly Json[],
@@ -43,7 +43,7 @@ export function letsMembersThrough(
   return letsThrough(set, set, policies, direction, port);
 }
 
-/** Whether some rule of a set's policies lets the pods of another set in, or its own pods out to them. */
+/** Whether the policies of `set` allow ingress from, or egress to, the pods of `other`. */
 export function letsThrough(
   set: SetView,
   other: SetView,
@@ -63,7 +63,7 @@ export function letsThrough(
   });
 }
 
-/** Whether the policies name the members of a set as those who may come in, and so were written for it. */
+/** Whether an ingress rule allows only the StatefulSet's own pods, which shows that it was written for them. */
 export function nameMembers(set: SetView, policies: readonly Json[]): boolean {
   return rulesOf(policies, 'ingress').some(
     ({ from }) =>
@@ -74,7 +74,7 @@ export function nameMembers(set: SetView, policies: readonly Json[]): boolean {
   );
 }
 
-/** Whether some rule lets anybody in on a port who is no member of the set. */
+/** Whether an ingress rule opens a port to clients other than the StatefulSet's own pods. */
 export function letsOthersIn(set: SetView, policies: readonly Json[], port: Listening): boolean {
   return rulesOf(policies, 'ingress').some((rule) => {
     const peers = list(rule.from).map(map);
@@ -82,7 +82,7 @@ export function letsOthersIn(set: SetView, policies: readonly Json[], port: List
   });
 }
 
-/** Whether some rule lets the pods of a set ask for names: on port 53, or where a platform has moved its DNS servers. */
+/** Whether an egress rule allows DNS queries, on port 53 or on another port that some platforms use. */
 export function letsNamesResolve(set: SetView, policies: readonly Json[]): boolean {
   return rulesOf(policies, 'egress').some((rule) => {
     const peers = list(rule.to).map(map);
@@ -91,7 +91,7 @@ export function letsNamesResolve(set: SetView, policies: readonly Json[]): boole
   });
 }
 
-/** 5353 is where the DNS pods of OpenShift listen, 8053 those of some others. */
+/** The DNS pods of OpenShift listen on 5353, and those of some other platforms on 8053. */
 const DNS_PORTS = [53, 5353, 8053];
 
 function rulesOf(policies: readonly Json[], direction: Direction): Json[] {
@@ -111,20 +111,20 @@ function opens({ ports }: Json, set: SetView, wanted: Listening | undefined): bo
   });
 }
 
-/** The number of a port by its name; a name that no container has opens nothing. */
+/** Resolves a named port. Undefined if no container declares it, in which case the rule allows nothing. */
 function numberOf(set: SetView, name: string): number | undefined {
   return set.containers.flatMap(({ container }) => list(container.ports).map(map)).find((port) => port.name === name)
     ?.containerPort;
 }
 
-/** Whether a peer includes the set's pods. Assumed for IP blocks, and for namespaces whose labels are unknown. */
+/** Whether a NetworkPolicy peer includes the pods. Assumed for IP blocks and namespaces with unknown labels. */
 function isMember({ podSelector, namespaceSelector, ipBlock }: Json, set: SetView): boolean {
   if (ipBlock) return true;
   if (namespaceSelector && !mayBeOf(namespaceSelector, set)) return false;
   return !podSelector || selects(map(podSelector), set.templateLabels);
 }
 
-/** Whether a peer selects only the set's pods: it requires every label of the set's selector. */
+/** Whether a NetworkPolicy peer has every label of the StatefulSet's selector and selects no other workload. */
 function isOnlyMembers({ podSelector, namespaceSelector, ipBlock }: Json, set: SetView): boolean {
   if (ipBlock || namespaceSelector || !podSelector) return false;
   const { matchLabels } = map(podSelector);

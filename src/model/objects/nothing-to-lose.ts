@@ -3,10 +3,10 @@ import { storageClassOf } from './storage-class';
 import { serverOf } from '../../software';
 import { text } from '../values/json';
 
-/** What makes the volumes of minikube, on its own node. */
+/** The provisioner of minikube, which creates volumes on the minikube node. */
 const OWN_NODE = 'k8s.io/minikube-hostpath';
 
-/** Whether a set is for one machine: its image is never pulled, so somebody has put it on the node, or its class makes volumes of minikube. */
+/** Whether a StatefulSet seems meant for a local cluster: it has `imagePullPolicy: Never` or uses minikube storage. */
 export function isForLocalCluster(set: SetView): boolean {
   return (
     set.containers.some(({ container, init }) => !init && container.imagePullPolicy === 'Never') ||
@@ -14,7 +14,7 @@ export function isForLocalCluster(set: SetView): boolean {
   );
 }
 
-/** Whether the pods are caches that begin empty: one that is moved away has lost what it knew, however many others stay. */
+/** Whether the pods are caches without PVCs, so an evicted pod loses its content however many others remain. */
 export function beginsEmpty(set: SetView): boolean {
   return (
     set.claims.length === 0 &&

@@ -3,10 +3,10 @@ import { SetView } from './set-view';
 import { type Json, map, text } from '../values/json';
 import { mapSelects, selects } from '../values/selector';
 
-/** As many as a message names, and one to know that there are more. */
+/** The number of objects that a message lists, plus one to detect that there are more. */
 const A_FEW = 4;
 
-/** All objects that are checked together, indexed so that every rule stays linear; each index is made when a rule first asks for it. */
+/** All objects that are checked together. Lazily built indexes keep every rule linear in the number of objects. */
 export class ObjectSet {
   private ofKinds?: ReadonlyMap<string, readonly Json[]>;
   private ofNames?: ReadonlyMap<string, Json>;
@@ -41,8 +41,8 @@ export class ObjectSet {
   }
 
   /**
-   * Objects of a kind and name in whatever namespace: the one without a namespace and a few others, which is enough to
-   * name them. Platforms have the same name in every namespace.
+   * Objects with this kind and name in any namespace. Returns those without a namespace and only a few others, enough
+   * for a message, because a platform may repeat a name in every namespace.
    */
   findAnywhere(kind: string, name: string): readonly Json[] {
     if (!this.named) {
@@ -73,12 +73,12 @@ export class ObjectSet {
     return this.budgetsBy.candidates(namespace, labels).filter((budget) => selects(budget.spec?.selector, labels));
   }
 
-  /** The sets of a namespace whose template labels a label selector (`matchLabels`, `matchExpressions`) matches. */
+  /** The StatefulSets in a namespace whose pods match a label selector (`matchLabels`, `matchExpressions`). */
   setsSelectedBy(namespace: string, selector: Json): readonly SetView[] {
     return this.labelled.selectedBy(namespace, selector);
   }
 
-  /** The sets of a namespace that a Service's selector matches. */
+  /** The StatefulSets in a namespace whose pods match a Service's selector. */
   setsServedBy(namespace: string, selector: unknown): readonly SetView[] {
     return this.labelled
       .candidates(namespace, { matchLabels: selector })
@@ -126,8 +126,8 @@ export class ObjectSet {
 }
 
 /**
- * API group of the kinds that rules ask for: another group may use the same word (Knative has a Service too).
- * A PodDisruptionBudget is missing: `pdb-api-version` must see it whatever its group.
+ * The API group of each kind that rules look up, since other groups reuse kind names (Knative also has a Service).
+ * PodDisruptionBudget is omitted because `pdb-api-version` must see it in any group.
  */
 const GROUPS: Readonly<Record<string, string>> = {
   Service: '',
@@ -150,7 +150,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   RuntimeClass: 'node.k8s.io',
 };
 
-/** The kind; with its group where that is not the kind's own. An apiVersion that is missing counts as right. */
+/** The object's kind, or `Kind.group` if it is in an unexpected API group. A missing apiVersion counts as expected. */
 function kindOf(object: Json): string {
   const kind = text(object?.kind) ?? '';
   const version = text(object?.apiVersion);
@@ -162,7 +162,7 @@ export function namespaceOf(object: Json): string {
   return text(object?.metadata?.namespace) ?? '';
 }
 
-/** Kinds without a namespace; a rendering may carry one all the same, and the API server drops it. */
+/** Cluster-scoped kinds. If a manifest gives such an object a namespace, the API server ignores it. */
 export const CLUSTER_SCOPED: ReadonlySet<string> = new Set([
   'Namespace',
   'Node',
@@ -184,7 +184,7 @@ export const CLUSTER_SCOPED: ReadonlySet<string> = new Set([
   'ValidatingAdmissionPolicyBinding',
 ]);
 
-/** What tells two objects apart: API group, kind, namespace and name; undefined for an object without a name. */
+/** An object's unique key, made of API group, kind, namespace and name. Undefined if the object has no name. */
 export function identityOf(object: Json): string | undefined {
   const name = text(object?.metadata?.name);
   const kind = text(object?.kind);

@@ -1,12 +1,12 @@
 import type { SetView } from './set-view';
 
-/** The ordinals that can have a pod, as a message shows them; an autoscaler can raise the last one. */
+/** The ordinals that can have a pod, up to the maximum of an autoscaler. */
 export interface OrdinalRange {
   readonly first: number;
   readonly last: number;
 }
 
-/** Undefined when nobody can tell from the rendering: the count is written nowhere, or the set is scaled to zero for now. */
+/** Undefined if the manifests do not specify the number of replicas, or the StatefulSet is scaled to zero. */
 export function ordinalRange(set: SetView): OrdinalRange | undefined {
   const { autoscaler, start } = set;
   if (!set.replicasWritten && !autoscaler && !set.range) return undefined;

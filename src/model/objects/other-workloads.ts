@@ -6,15 +6,15 @@ export function isIndependent({ object }: Workload): boolean {
   return list(map(object.metadata).ownerReferences).length === 0 && !isTestOnlyHook({ object });
 }
 
-/** Events of a release at which its own objects are not there: `helm test` starts pods for a question and ends them. */
+/** Helm hooks that run while the release's objects do not exist, or only briefly during `helm test`. */
 const APART = /^(test|test-success|test-failure|crd-install|pre-install|post-delete)$/;
 
-/** Whether a workload is there only while Helm runs it for an event; `helm template` prints it like any other. */
+/** Whether a workload is a Helm hook. Hooks are temporary, but `helm template` prints them like other objects. */
 export function isHook({ object }: Pick<Workload, 'object'>): boolean {
   return events(object).length > 0;
 }
 
-/** Whether it is a hook that never runs beside the set but for `helm test`. */
+/** Whether a workload is a Helm hook that never runs alongside the StatefulSet, except during `helm test`. */
 export function isTestOnlyHook({ object }: Pick<Workload, 'object'>): boolean {
   return isHook({ object }) && events(object).every((event) => APART.test(event));
 }
@@ -27,7 +27,7 @@ function events(object: Json): string[] {
     .filter(Boolean);
 }
 
-/** Whether a workload is scaled to zero, mostly as one of two alternatives: it has no pods that anything could be mixed up with. */
+/** Whether a workload is scaled to zero, often as a disabled alternative, so that no selector can match its pods. */
 export function isParked({ object }: Workload): boolean {
   return map(object.spec).replicas === 0;
 }

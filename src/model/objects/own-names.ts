@@ -2,14 +2,14 @@ import { type Literal, type PeerName, isIncomplete, literalsOf } from './peer-na
 import type { SetView } from './set-view';
 import { type Json, list, map, text } from '../values/json';
 
-/** The address that a member spells for itself out of its pod name: `$(POD_NAME).<service>`, also as a shell writes it. */
+/** A DNS name that a pod builds from its own name: `$(POD_NAME).<service>`, or the shell equivalent. */
 export interface OwnName extends Omit<PeerName, 'ordinal'> {
   readonly service: string;
-  /** True where it can be nothing but a host: a scheme or an `@` precedes it, or a port behind it. */
+  /** True if the name is certainly a host, because it follows a scheme or `@`, or precedes a port. */
   readonly host: boolean;
 }
 
-/** Stand-ins for the pod's own name and namespace, which no manifest holds. */
+/** Control characters that stand for the pod's name and namespace, chosen because no manifest contains them. */
 const POD = '\u0001';
 const NAMESPACE = '\u0002';
 
@@ -18,12 +18,12 @@ const OWN = /(?<![\w.-])\u0001\.([a-z0-9-]+)((?:\.(?:[a-z0-9-]+|\u0002))*)(?![\w
 const VARIABLE = /(?<!\$)\$(?:\(([\w-]+(?: -s)?)\)|\{(\w+)\}|(\w+))|`(hostname(?: -s)?)`/g;
 /** Ways to get the pod's host name that need no declaration in the manifest. */
 const HOSTNAMES = new Set(['hostname', 'hostname -s', 'HOSTNAME']);
-/** Values may hold variables in their turn. */
+/** How many levels of nested variable references are expanded. */
 const DEPTH = 3;
 
 const known = new WeakMap<SetView, readonly OwnName[]>();
 
-/** Every such address in variables, commands, arguments, probes and hooks of a set; read once, since several rules ask. */
+/** The DNS names that pods build for themselves in variables, commands, probes and hooks. The result is cached. */
 export function ownNames(set: SetView): readonly OwnName[] {
   const found =
     known.get(set) ??
@@ -59,7 +59,7 @@ function namesIn({ object, namespace }: SetView, containing: SetView['containers
   });
 }
 
-/** What variables of a container hold, as far as a manifest tells. */
+/** The values of a container's `env` entries, with markers for the pod's name and namespace. */
 function valuesOf(container: Json): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const env of list(container.env).map(map)) {
@@ -72,7 +72,7 @@ function valuesOf(container: Json): ReadonlyMap<string, string> {
   return values;
 }
 
-/** The text with the values of its variables, and how the pod's name was spelled; a variable that a script sets stays. */
+/** Expands variables, except those that the script assigns. `spelling` is the reference used for the pod's name. */
 function expand(
   literal: string,
   values: ReadonlyMap<string, string>,

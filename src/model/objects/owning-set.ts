@@ -9,12 +9,12 @@ type Owned = readonly [object: Json, set: SetView | undefined];
 
 const indexes = new WeakMap<ObjectSet, Map<string, ReadonlyMap<Json, SetView | undefined>>>();
 
-/** The StatefulSet that an object is, or the first one that it serves, protects, scales or configures. */
+/** The first StatefulSet that an object serves, protects, scales or configures, or the object itself if it is one. */
 export function owningSet(all: ObjectSet, object: Json): SetView | undefined {
   let byKind = indexes.get(all);
   if (!byKind) indexes.set(all, (byKind = new Map()));
   let index = byKind.get(object.kind);
-  // Reversed, since a Map keeps the last value of a key.
+  // Reversed so that the first StatefulSet wins, since a Map keeps the last value of a key.
   if (!index) byKind.set(object.kind, (index = new Map(owned(all, object.kind).reverse())));
   return index.get(object);
 }

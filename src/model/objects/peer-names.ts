@@ -6,55 +6,55 @@ import { peerServiceName } from '../identity/names';
 import { withoutComments } from '../values/config-entries';
 import { type FieldPath, type Json, list, map, text } from '../values/json';
 
-/** `<set>-<n>.<service>` as a set spells it: in variables, commands, probes and hooks, and in the ConfigMaps that it reads. */
+/** A pod's DNS name, `<set>-<n>.<service>`, in a StatefulSet's variables, commands, probes, hooks or ConfigMaps. */
 export interface PeerName {
   /** The whole name as written. */
   readonly name: string;
-  /** The set, or the object that it reads. */
+  /** The workload, ConfigMap or Secret that contains the name. */
   readonly object: Json;
-  /** Its part that resolves in the pod's own namespace. */
+  /** The name without namespace and domain, which resolves in the pod's own namespace. */
   readonly short: string;
   readonly path: FieldPath;
   readonly ordinal: number;
-  /** What follows the Service, part by part: the namespace, `svc` and the cluster domain, as far as written. */
+  /** The DNS labels after the Service, if any: the namespace, `svc` and the cluster domain. */
   readonly rest: readonly string[];
 }
 
-/** `<set>-<n>-peer` or `$(POD_NAME)-peer`, with what follows. */
+/** A DNS name of a peer Service, starting with `<set>-<n>-peer` or `$(POD_NAME)-peer`. */
 export interface PeerServiceName extends Omit<PeerName, 'ordinal'> {
-  /** Undefined for the pod's own. */
+  /** Undefined for `$(POD_NAME)-peer`. */
   readonly ordinal?: number;
-  /** True when a port or a namespace follows, so that it can be nothing but a host. */
+  /** True if the name is certainly a host, because a port or a namespace follows. */
   readonly host: boolean;
 }
 
-/** A name at the start of a word: set, ordinal, Service, what follows. */
+/** Matches a pod's DNS name, and captures the StatefulSet, the ordinal, the Service and the remaining labels. */
 export const NAME = /(?<![\w.-])([a-z0-9-]+)-(0|[1-9]\d*)\.([a-z0-9-]+)((?:\.[a-z0-9-]+)*)(?![\w-])/g;
 
-/** Whether a match is only the start of a name, which a variable or a template completes: `web-0.web-` in `web-0.web-${ROLE}`. */
+/** Whether a variable or a template completes the matched name, as in `web-0.web-${ROLE}`. */
 export function isIncomplete({ 0: name, index = 0, input = '' }: RegExpMatchArray): boolean {
   return name.endsWith('-') || /^(\$[({\w]|\{\{)/.test(input.slice(index + name.length, index + name.length + 2));
 }
 
-/** A name of the shape `<set>-<n>.<service>`, of whichever set. */
+/** A DNS name of the form `<set>-<n>.<service>`, which may belong to any StatefulSet. */
 export interface PodName extends PeerName {
   readonly owner: string;
   readonly service: string;
-  /** What the list that it is in is called: the variable or the option, and the line. */
+  /** The name of the variable or option that contains the DNS name, plus the preceding text on its line. */
   readonly context: string;
 }
 
 const known = new WeakMap<SetView, readonly PodName[]>();
 const read = new WeakMap<Json, readonly PodName[]>();
 
-/** Every name of the shape `<set>-<n>.<service>` that a set or what it reads spells out; read once, since several rules ask. */
+/** Every `<set>-<n>.<service>` in a StatefulSet's containers, ConfigMaps and Secrets. The result is cached. */
 export function podNames(set: SetView): readonly PodName[] {
   const found = known.get(set) ?? [...literalsOf(set).flatMap(namesIn), ...objectsRead(set).flatMap(namesOf)];
   known.set(set, found);
   return found;
 }
 
-/** The names that the pods of another workload spell out. */
+/** Every `<set>-<n>.<service>` in the containers of another workload, such as a Deployment or CronJob. */
 export function namesOfClient(workload: Json): PodName[] {
   const jobs: FieldPath = workload.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec'] : ['spec'];
   const pod: FieldPath = workload.kind === 'Pod' ? ['spec'] : [...jobs, 'template', 'spec'];
@@ -65,7 +65,7 @@ export function namesOfClient(workload: Json): PodName[] {
   return literalsOf({ object: workload, containers }).flatMap(namesIn);
 }
 
-/** Names for a certificate, and hosts that are reached past a proxy: nobody looks them up. */
+/** Matches settings whose host names are never resolved, such as certificate SANs and `NO_PROXY`. */
 export const NO_HOSTS =
   /alt[-_ ]?names?|(?<![a-z0-9])sans?(?![a-z0-9])|subject[-_]?alt|\bdns(\.\d+|:)|dns[-_]?names|(cert(ificate)?|tls|ssl)[-_]?(hosts?|dns|domains?|names?)|(^|[^-\w])-hostname=|openssl|cfssl|\bcsr\b|no[-_]?proxy|nonproxyhosts/gi;
 
@@ -80,9 +80,9 @@ export const MEMBERSHIP = new RegExp(
   'gi',
 );
 
-/** Several names in one, as MinIO and shells read them: `web-{0...3}.web`, `web-{0..3}.web`. */
+/** A range of pod names in the syntax of MinIO (`web-{0...3}.web`) or of a shell (`web-{0..3}.web`). */
 const RANGE = new RegExp(NAME.source.replace('(0|[1-9]\\d*)', '\\{(\\d{1,4})\\.{2,3}(\\d{1,4})\\}'), 'g');
-/** No list has so many; a limit keeps the check linear. */
+/** The most entries to read from one list of hosts. No real list has more, and the limit keeps the check linear. */
 const MANY = 100;
 
 function namesIn({ literal, object, path, called = '' }: Literal): PodName[] {
@@ -130,13 +130,16 @@ function rangesIn(literal: string, place: Pick<PeerName, 'object' | 'path'>, cal
     });
 }
 
-/** Where a pattern last fits; -1 for nowhere. */
+/** The index of the last match of a pattern, or -1. */
 export function lastOf(pattern: RegExp, haystack: string): number {
   // matchAll() copies the pattern, which costs more than a search that finds nothing.
   return haystack.search(pattern) < 0 ? -1 : [...haystack.matchAll(pattern)].at(-1)!.index;
 }
 
-/** Gives the line up to a place, of a long one its head and what is near; places are asked for in their order. */
+/**
+ * Returns a function that gives the part of a line before an index, omitting the middle of a long line. The function
+ * must be called with ascending indexes.
+ */
 function lines(literal: string): (index: number) => string {
   let start = 0;
   let end = literal.indexOf('\n');
@@ -151,19 +154,19 @@ function lines(literal: string): (index: number) => string {
   };
 }
 
-/** Tells two places of one set apart. */
+/** A key that identifies a field among the objects of one StatefulSet. */
 export function placeOf({ object, path }: Pick<PeerName, 'object' | 'path'>): string {
   return [object.kind, map(object.metadata).name, ...path].join('/');
 }
 
-/** The names of a set's own members that it or what it reads spells out. */
+/** The DNS names of a StatefulSet's own pods in its containers, ConfigMaps and Secrets. */
 export function peerNames(set: SetView): PodName[] {
   return podNames(set).filter(({ owner, service }) => owner === set.name && service === set.serviceName);
 }
 
 const listed = new WeakMap<SetView, readonly PodName[]>();
 
-/** The names of a set's members, including bare ones (`web-0`) in a membership list of its containers. */
+/** Like `peerNames()`, plus bare pod names (`web-0`) in the containers' lists of members. */
 export function memberNames(set: SetView): readonly PodName[] {
   const found = listed.get(set) ?? [
     ...peerNames(set),
@@ -182,7 +185,7 @@ function bareNames(
   const own = [...literal.matchAll(/(?<![\w.-])([a-z0-9-]+)-(0|[1-9]\d*)(?![\w.-])/g)].filter(
     ([, set]) => set === owner,
   );
-  // A single one may be the name of anything.
+  // A single bare name could mean anything, so require at least two different ones.
   return new Set(own.map(([name]) => name)).size < 2
     ? []
     : own
@@ -200,7 +203,7 @@ function bareNames(
         .filter(({ context }) => lastOf(MEMBERSHIP, context) > lastOf(NO_HOSTS, context));
 }
 
-/** The namespace that a name is looked up in: undefined where it may be no name of the cluster, as `web-0.example.com`. */
+/** The namespace in which a DNS name resolves. Undefined if the name may be external, like `web-0.example.com`. */
 export function namespaceOfName(
   from: { readonly namespace: string },
   { rest: [namespace, svc] }: PeerName,
@@ -210,13 +213,13 @@ export function namespaceOfName(
   return isClusterName ? namespace : undefined;
 }
 
-/** As above, for a peer Service: no file in a directory, what follows, a port. */
+/** Matches a peer Service's DNS name outside file paths. Captures StatefulSet, ordinal, domain and a port's colon. */
 const PEER_NAME = new RegExp(
   `(?<![\\w.-]|(?<!/)/)${peerServiceName(`(?:([a-z0-9-]+)-(0|[1-9]\\d*)|\\$[({]?${POD_NAME_ENV}[)}]?)`)}((?:\\.[a-z0-9-]+)*)(?:(:)(?=[\\d$])|(?![\\w-]))`,
   'g',
 );
 
-/** The names of peer Services of a set that its own containers spell out. */
+/** The names of a StatefulSet's peer Services that occur in its own containers. */
 export function peerServiceNames(set: SetView): PeerServiceName[] {
   return literalsOf(set).flatMap(({ literal, path, object }) =>
     [...literal.matchAll(PEER_NAME)].flatMap(([whole, owner, ordinal, after, port]) => {
@@ -244,16 +247,16 @@ function parts(rest: string): string[] {
   return rest.split('.').filter(Boolean);
 }
 
-/** A text that a set gives to its containers, and where it is written. */
+/** A string that a workload passes to its containers, and the field that contains it. */
 export interface Literal {
   readonly literal: string;
   readonly object: Json;
   readonly path: FieldPath;
-  /** The variable or the option that it is the value of. */
+  /** The name of the variable, option or ConfigMap key that has this value. */
   readonly called?: string;
 }
 
-/** What a shell does not read. */
+/** A shell comment. */
 const REMARK_OF_SHELL = /(^|[\s;])#.*$/gm;
 
 function withoutRemarks(word: string): string {
@@ -274,7 +277,7 @@ interface Spelling {
 
 const spelt = new WeakMap<Spelling, readonly Literal[]>();
 
-/** What the containers of a set spell out: values of variables, words of commands and arguments; read once, since several rules ask. */
+/** The variable values and the command, probe and hook words of a workload's containers. The result is cached. */
 export function literalsOf(of: Spelling): readonly Literal[] {
   const found = spelt.get(of) ?? readLiterals(of);
   spelt.set(of, found);
@@ -308,7 +311,7 @@ function readLiterals({ object, containers }: Spelling): Literal[] {
   return found;
 }
 
-/** The word before an argument; for URLs in a row, which are one list, the word before the first. */
+/** The word before an argument. Consecutive URLs form one list, so they all get the word before the first URL. */
 function calledOf(words: readonly Json[], index: number): string | undefined {
   const isUrl = (i: number) => /^https?:\/\//.test(text(words[i]) ?? '');
   let first = index;
@@ -316,18 +319,18 @@ function calledOf(words: readonly Json[], index: number): string | undefined {
   return text(words[first - 1]);
 }
 
-/** Every text that a set gives to its containers, also in the ConfigMaps and Secrets that they read. */
+/** Every string that a StatefulSet passes to its containers, including the values of its ConfigMaps and Secrets. */
 export function textsOf(set: SetView): string[] {
   const values = objectsRead(set).flatMap((object) => Object.values(map(object.data ?? object.stringData)));
   return [...literalsOf(set).map(({ literal }) => literal), ...values.flatMap((value) => text(value) ?? [])];
 }
 
-/** The same texts with their paths and names, without comments. */
+/** The strings in a StatefulSet's containers, ConfigMaps and Secrets, with paths and names and without comments. */
 export function namedTexts(set: SetView): Literal[] {
   return [...literalsOf(set), ...objectsRead(set).flatMap(entriesOf)];
 }
 
-/** The ConfigMaps that a set reads, and the Secrets, as far as they are rendered. */
+/** The ConfigMaps and Secrets that a StatefulSet requires and that are in the manifests. */
 function objectsRead(set: SetView): Json[] {
   return [
     ...new Set(
@@ -338,7 +341,7 @@ function objectsRead(set: SetView): Json[] {
   ];
 }
 
-/** The names in the texts of a ConfigMap, or of a Secret that is written as text; read once, since many sets may share it. */
+/** The pod DNS names in a ConfigMap or in a Secret's `stringData`. Cached, as StatefulSets may share the object. */
 function namesOf(object: Json): readonly PodName[] {
   const found = read.get(object) ?? entriesOf(object).flatMap(namesIn);
   read.set(object, found);
@@ -347,7 +350,7 @@ function namesOf(object: Json): readonly PodName[] {
 
 const entries = new WeakMap<Json, readonly Literal[]>();
 
-/** The texts of a ConfigMap or a Secret without comments; read once, since many sets may share it. */
+/** A ConfigMap's `data` or a Secret's `stringData` without comments. Cached, as StatefulSets may share the object. */
 export function entriesOf(object: Json): readonly Literal[] {
   const field = object.kind === 'Secret' ? 'stringData' : 'data';
   const found =

@@ -1,6 +1,6 @@
 import type { ContainerView, SetView } from './set-view';
 
-/** Makes a reader run once for each container, however many rules ask. */
+/** Memoizes a function per container, so that all rules share one result. */
 export function oncePerContainer<T>(read: (set: SetView, holder: ContainerView) => T): typeof read {
   const known = new WeakMap<ContainerView, T>();
   return (set, holder) => {

@@ -4,16 +4,16 @@ import type { SetView } from './set-view';
 import { type Json, list, map, text } from '../values/json';
 
 const known = new WeakMap<ObjectSet, ReadonlyMap<string, readonly Json[]>>();
-/** Stands for every namespace, and for one that is filled in at apply. */
+/** `ANY` matches every namespace or name. `UNSET` is a namespace that is chosen when the manifests are applied. */
 const ANY = '*';
 const UNSET = '';
 
-/** The name of the ServiceAccount that the pods of a set run as. */
+/** The name of the ServiceAccount that a StatefulSet's pods run as. */
 export function accountOf({ pod }: SetView): string {
   return text(pod.serviceAccountName) || text(pod.serviceAccount) || 'default';
 }
 
-/** An object in the namespace of a set, where either may leave its namespace to the apply. */
+/** Finds an object in a StatefulSet's namespace. A missing namespace on either side matches any namespace. */
 export function findBeside({ all, namespace }: SetView, kind: string, name: string): Json | undefined {
   return (
     all.find(kind, namespace, name) ??
@@ -21,7 +21,7 @@ export function findBeside({ all, namespace }: SetView, kind: string, name: stri
   );
 }
 
-/** The RoleBindings and ClusterRoleBindings that may apply to the pods of a set. */
+/** The RoleBindings and ClusterRoleBindings that may apply to a StatefulSet's pods. */
 export function roleBindingsOf(set: SetView): Json[] {
   const index = known.get(set.all) ?? bindingsBySubject(set.all);
   known.set(set.all, index);
@@ -31,7 +31,10 @@ export function roleBindingsOf(set: SetView): Json[] {
   );
 }
 
-/** Whether a binding allows a request to the core API group. A role that is not in the manifests, or is aggregated, may allow anything. */
+/**
+ * Whether a binding allows a request to the core API group. A role that is not in the manifests, or is aggregated, may
+ * allow anything.
+ */
 export function mayAllow(set: SetView, binding: Json, verb: string, resource: string): boolean {
   const { kind, name } = map(binding.roleRef);
   const role = set.all.find(text(kind) ?? '', namespaceOf(binding), text(name) ?? '');
@@ -55,7 +58,7 @@ function bindingsBySubject(all: ObjectSet): Map<string, Json[]> {
   return index;
 }
 
-/** Accounts are also named as users, and through their groups. */
+/** The ServiceAccounts that an RBAC subject means, also as a user or group such as `system:serviceaccounts`. */
 function accountIn(subject: Json, ofBinding: string): { namespace: string; name: string } | undefined {
   const name = text(subject.name) ?? '';
   if (subject.kind === 'ServiceAccount') return { namespace: text(subject.namespace) || ofBinding, name };

@@ -3,7 +3,7 @@ import { type Json, list, map, shown } from '../values/json';
 import { isHugepages, isResourceOfPod } from '../values/resource-names';
 import { amountOf, type ReportResourceFault, holder } from '../values/resource-pairs';
 
-/** The minor version whose API server takes `resources` of a pod (gate PodLevelResources); older ones drop them. */
+/** The first minor version that accepts pod-level `resources` (gate PodLevelResources). Older versions drop them. */
 export const POD_RESOURCES = 34;
 
 type Amounts = Map<string, number>;
@@ -93,13 +93,16 @@ function amounts(quantities: unknown): Amounts {
   return new Map(Object.entries(map(quantities)).map(([name, value]) => [name, amountOf(value) ?? 0] as const));
 }
 
-/** A pod gets requests from the limits that have none; its template does not. */
+/** A container's requests. In a pod (`withLimits`), but not in its template, missing requests default to the limits. */
 function requested({ resources }: Json, withLimits: boolean): Amounts {
   const { requests, limits } = map(resources);
   return withLimits ? new Map([...amounts(limits), ...amounts(requests)]) : amounts(requests);
 }
 
-/** Of containers and sidecars the sum; of other init containers the largest, beside the sidecars before it. */
+/**
+ * The pod's effective amounts: the sum over containers and sidecars or, if that is higher, the peak of any init
+ * container together with the sidecars that start before it.
+ */
 function together(set: SetView, of: (container: Json) => Amounts): Amounts {
   const sum = (into: Amounts, more: Amounts) =>
     more.forEach((amount, name) => into.set(name, (into.get(name) ?? 0) + amount));

@@ -7,7 +7,7 @@ const REFERENCE =
   /\$\(hostname(?: -[fs])?\)|\$\{HOSTNAME##\*-\}|\$\(([\w.-]+)\)|\$\{(\w+)\}|\$(\w+)|\$\(echo \$(\w+)\)/g;
 const SUM = /\$\(\( *(\d+) *\+ *(\d+) *\)\)/g;
 const FILE_CONTENT = /^\$\((?:cat |< ?)(\S+)\)$/;
-/** What is left of a command, an unknown variable or a format of printf. */
+/** Matches a value that still contains a command substitution, an unknown variable or a printf format. */
 const COMPUTED = /[$`]|%s/;
 /** Variables that refer to each other can double in length at each step. */
 const LONGEST_VARIABLE = 10_000;
@@ -27,9 +27,9 @@ export class PodValues {
   }
 
   /**
-   * Replaces the references that the kubelet, a shell or the server would.
+   * Expands variable references as the kubelet, a shell or the server would.
    *
-   * @param otherwise finds the variables that the container does not declare
+   * @param otherwise looks up variables that the container does not declare
    */
   expanded<T extends Value>(input: T, otherwise?: Lookup): T {
     if (!input.value.includes('$')) return input;

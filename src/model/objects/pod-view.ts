@@ -3,11 +3,14 @@ import { podName } from '../identity/names';
 import { text } from '../values/json';
 
 /**
- * A set as one of its pods sees it. Rules read what holds for all pods and never open a Secret. `diff` compares the values that one
- * pod gets, so through this view the readers also open Secrets and fill in the name of the pod.
+ * A StatefulSet as one of its pods sees it. Rules only read values that are the same in all pods and never read
+ * Secrets. `diff` compares the values of one pod, so this view also reads Secrets and fills in the pod's name.
  */
 export class PodView extends SetView {
-  /** @param other the same set in the other rendering. A ConfigMap or Secret that only one of them has counts as unchanged. */
+  /**
+   * @param other the same StatefulSet on the other side of the diff. A ConfigMap or Secret that exists on only one side
+   * counts as unchanged.
+   */
   constructor(
     set: SetView,
     readonly other: SetView,
@@ -16,7 +19,7 @@ export class PodView extends SetView {
     super(set.object, set.all);
   }
 
-  /** What a `fieldRef` gives. Hazard ids contain these texts, also those in angle brackets. */
+  /** The value of a `fieldRef`. Hazard ids contain these strings, including the placeholders in angle brackets. */
   fieldValue(field: string): { readonly value: string; readonly unknown?: boolean } {
     const label = /^metadata\.labels\['(.+)'\]$/.exec(field)?.[1] ?? '';
     if (field === 'metadata.name' || label.endsWith('/pod-name')) return { value: this.ownName };
@@ -25,7 +28,7 @@ export class PodView extends SetView {
     return this.ownNamespace === '' ? { value: '<namespace>', unknown: true } : { value: this.ownNamespace };
   }
 
-  /** What a shell makes of `$HOSTNAME`, `$(hostname -f)` and the like; undefined for any other reference. */
+  /** The value of `$HOSTNAME`, `$(hostname -f)` and similar shell expressions; undefined for any other reference. */
   hostValue(reference: string): string | undefined {
     if (reference === '$(hostname -f)') {
       return `${this.ownName}.${this.serviceName}.${this.ownNamespace}.svc.cluster.local`;

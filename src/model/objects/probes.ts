@@ -14,7 +14,7 @@ export interface ProbeView {
   readonly path: FieldPath;
 }
 
-/** The probes that are written; `readinessProbe: null` is none. */
+/** The probes of a container. `readinessProbe: null` counts as absent. */
 export function probesOf(holder: ContainerView): ProbeView[] {
   return KINDS.filter((kind) => hasProbe(holder, kind)).map((kind) => ({
     kind,
@@ -27,7 +27,7 @@ export function hasProbe({ container }: ContainerView, kind: ProbeKind): boolean
   return typeof container[kind] === 'object' && container[kind] !== null;
 }
 
-/** Seconds from the start of a container until a liveness probe that never succeeds has it killed; undefined where it is unknown. */
+/** Seconds from a container's start until an always failing liveness probe kills it; undefined if unknown. */
 export function secondsUntilKilled({
   initialDelaySeconds = 0,
   periodSeconds = 10,

@@ -1,7 +1,7 @@
 import type { SetView } from './set-view';
 import { type FieldPath, type Json, list, map, text } from '../values/json';
 
-/** An object that the pods of a set cannot start without: of the set's namespace, or a class of the cluster. */
+/** An object that a StatefulSet's pods need in order to start. It is in their namespace or cluster-scoped. */
 export interface RequiredObject {
   readonly kind:
     | 'ConfigMap'
@@ -12,14 +12,14 @@ export interface RequiredObject {
     | 'PriorityClass'
     | 'RuntimeClass';
   readonly name: string;
-  /** Keys of its data that must be there. */
+  /** The keys that the ConfigMap or Secret must have. */
   readonly keys: readonly string[];
   readonly path: FieldPath;
 }
 
 const known = new WeakMap<SetView, readonly RequiredObject[]>();
 
-/** What the pods of a set refer to by name and need to start; what is marked optional is left out. */
+/** The objects that a StatefulSet's pods refer to by name, except references marked `optional`. */
 export function referencesOf(set: SetView): readonly RequiredObject[] {
   const found = known.get(set) ?? [...ofNames(set), ...ofVolumes(set), ...ofEnv(set), ...ofClaims(set)];
   known.set(set, found);
@@ -28,7 +28,7 @@ export function referencesOf(set: SetView): readonly RequiredObject[] {
 
 /** Fields of the pod spec that are names of objects. */
 const NAMES: ReadonlyArray<readonly [kind: RequiredObject['kind'], field: string]> = [
-  // The second is the old name of the first.
+  // `serviceAccount` is the deprecated alias of `serviceAccountName`.
   ['ServiceAccount', 'serviceAccountName'],
   ['ServiceAccount', 'serviceAccount'],
   ['PriorityClass', 'priorityClassName'],
@@ -61,7 +61,7 @@ function ofClaims(set: SetView): RequiredObject[] {
 function ofVolumes(set: SetView): RequiredObject[] {
   const templates = new Set(set.claims.map((_, i) => set.claimNameAt(i)));
   return set.volumes.flatMap((volume, i) => {
-    // The controller puts the member's own claim in its place.
+    // The controller replaces a volume that is named like a volume claim template with the pod's PVC.
     if (templates.has(volume.name)) return [];
     const at = (...rest: Array<string | number>) => set.podPath('volumes', i, ...rest);
     const items = (source: Json) => list(source.items).flatMap((item) => text(item?.key) ?? []);

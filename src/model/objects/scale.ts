@@ -1,20 +1,19 @@
 import type { SetView } from './set-view';
 import { map } from '../values/json';
 
-/** The fewest members that a set runs on purpose: the minimum of its autoscaler, else its replicas. */
+/** The minimum size of a StatefulSet: its autoscaler's `minReplicas`, or else its `replicas`. */
 export function fewest(set: SetView): number {
   const autoscaler = set.autoscaler;
   return autoscaler === undefined ? set.replicas : (integer(map(autoscaler.spec).minReplicas) ?? 1);
 }
 
-/** The most members that a set runs on purpose: the maximum of its autoscaler, else its replicas. */
+/** The maximum size of a StatefulSet: its autoscaler's `maxReplicas`, or else its `replicas`. */
 export function most(set: SetView): number {
   const autoscaler = set.autoscaler;
   if (autoscaler !== undefined) return integer(map(autoscaler.spec).maxReplicas) ?? set.replicas;
   return set.replicasWritten ? set.replicas : (set.range?.[1] ?? set.replicas);
 }
 
-/** The value when it is an integer. */
 export function integer(value: unknown): number | undefined {
   return Number.isInteger(value) ? (value as number) : undefined;
 }

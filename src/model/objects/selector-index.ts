@@ -2,8 +2,8 @@ import { list, map } from '../values/json';
 import { type Labels, pairs, selects, type Selector } from '../values/selector';
 
 /**
- * What pods must have for a selector to match: of each of these lists, one entry. An entry is a label as `key=value`, or the key
- * alone. `NotIn` and `DoesNotExist` ask for nothing that could be looked up.
+ * A selector's requirements as index keys (`key=value` or `key`). A matching pod has one entry from each list. `NotIn`
+ * and `DoesNotExist` are skipped because they cannot be looked up in an index.
  */
 function needsOf(selector: unknown): string[][] {
   const { matchLabels, matchExpressions } = map(selector);
@@ -15,16 +15,16 @@ function needsOf(selector: unknown): string[][] {
   return needs;
 }
 
-/** What a selector may be looked up by that matches these labels; the empty entry stands for one that needs nothing. */
+/** The index keys for these labels. The empty key is for selectors that require no label. */
 function entriesOf(labels: Labels): string[] {
   return ['', ...pairs(labels), ...Object.keys(labels)];
 }
 
-/** Things with labels, found by a selector without a walk over all of them. */
+/** An index of labelled items, to find the matches of a selector without scanning all items. */
 export class LabelIndex<T> {
   private readonly found = new Map<string, T[]>();
 
-  /** @param scopesOf - where a thing is looked for, such as its namespace. */
+  /** @param scopesOf - the scopes in which an item can be found, such as its namespace. */
   constructor(
     items: Iterable<T>,
     private readonly labelsOf: (item: T) => Labels,
@@ -40,7 +40,7 @@ export class LabelIndex<T> {
     return this.candidates(scope, selector).filter((item) => selects(selector, this.labelsOf(item)));
   }
 
-  /** The shortest list that holds every match: many share one label, few share them all. */
+  /** A superset of the selector's matches: the items that meet its most selective requirement. */
   public candidates(scope: string, selector: unknown): readonly T[] {
     let best: ReadonlyArray<readonly T[]> = [this.found.get(`${scope}/`) ?? []];
     for (const need of needsOf(selector)) {
@@ -51,7 +51,7 @@ export class LabelIndex<T> {
   }
 }
 
-/** Things with a selector, found by the labels that it matches. */
+/** An index of items that have a selector, to find those that may select given labels. */
 export class SelectorIndex<T> {
   private readonly found = new Map<string, T[]>();
 
@@ -65,7 +65,7 @@ export class SelectorIndex<T> {
     }
     const popularity = (need: readonly string[]) => need.reduce((sum, key) => sum + asked.get(key)!, 0);
     items.forEach((item, i) => {
-      // All may ask for `app: x`, few for every label.
+      // Index each selector by its rarest requirement, since all selectors may share one such as `app: x`.
       const rarest = needs[i].reduce<string[] | undefined>(
         (best, need) => (best !== undefined && popularity(best) <= popularity(need) ? best : need),
         undefined,
@@ -74,7 +74,7 @@ export class SelectorIndex<T> {
     });
   }
 
-  /** Those whose selector may match; the caller asks the selector itself. */
+  /** The items whose selector may match the labels. The caller must still evaluate each selector. */
   public candidates(scope: string, labels: Labels): T[] {
     const items: T[] = [];
     for (const entry of entriesOf(labels)) this.found.get(`${scope}/${entry}`)?.forEach((item) => items.push(item));

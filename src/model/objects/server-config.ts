@@ -26,7 +26,7 @@ const CONFIG_OPTION =
 
 const known = new WeakMap<SetView, readonly ServerConfig[]>();
 
-/** The known servers among the containers of a set that keep running; read once, since several rules ask. */
+/** The configurations of the known servers in a StatefulSet's main containers and sidecars. The result is cached. */
 export function serverConfigs(set: SetView): readonly ServerConfig[] {
   const configs =
     known.get(set) ??
@@ -40,15 +40,15 @@ export function serverConfigs(set: SetView): readonly ServerConfig[] {
   return configs;
 }
 
-/** Adds what is known of a server to the settings of its container: which of them reach it, and which are certainly not set. */
+/** The settings of a container with a known server: which ones reach the server, and which are certainly not set. */
 export class ServerConfig extends ContainerConfig {
   readonly startup: Startup;
-  /** Whether the image has the paths, defaults and entry point of the project's own. */
+  /** Whether the image has the same paths, defaults and entry point as the server's official image. */
   readonly official: boolean;
   readonly startedBy: Start['by'];
   /** The command line of the server. */
   readonly words: readonly CommandWord[];
-  /** The configuration files that it reads. */
+  /** The configuration files that the server reads. */
   readonly files: readonly ContainerInput[];
   private readonly options: readonly Value[];
   private readonly serverVariables: readonly ContainerInput[];
@@ -60,7 +60,7 @@ export class ServerConfig extends ContainerConfig {
   private readonly hasUnreadableFile: boolean;
   /** Whether a file may have more keys than are known. */
   private readonly mayHaveOtherKeys: boolean;
-  /** What runs before the server, and may change its settings. */
+  /** The text of the scripts that run before the server and may change its settings. */
   private readonly scripts: string;
 
   constructor(
@@ -119,9 +119,9 @@ export class ServerConfig extends ContainerConfig {
   }
 
   /**
-   * The values of a setting: its options, or else its variables, or else its keys in files.
+   * The values of a setting, from options, or else from variables, or else from keys in files.
    *
-   * @returns none if it is certainly not set, and undefined if it may be set in a place that cannot be read
+   * @returns an empty list if the setting is certainly not set, and undefined if an unreadable source may set it
    */
   valuesOf({ settings = [], keys = [] }: Setting = {}): readonly Value[] | undefined {
     if (settings.length + keys.length === 0) return [];
@@ -139,7 +139,10 @@ export class ServerConfig extends ContainerConfig {
     return this.hasUnreadableFile || (entries.length === 0 && this.mayHaveOtherKeys) ? undefined : entries;
   }
 
-  /** Whether one of the variables of a setting comes from a Secret that must exist. Its value is not known, but it is set. */
+  /**
+   * Whether one of the variables of a setting comes from a Secret that must exist. Its value is not known, but it is
+   * set.
+   */
   takesFromSecret({ settings = [] }: Setting): boolean {
     return this.serverVariables.some(
       ({ name, reference }) => settings.includes(name) && reference?.kind === 'Secret' && !reference.fields.optional,
@@ -151,7 +154,7 @@ export class ServerConfig extends ContainerConfig {
     return !this.hasUnknownOptions && !this.hasUnreadableFile && !this.mayHaveOtherKeys;
   }
 
-  /** The values of a setting among the arguments of a mounted start script that reads them all, such as that of a server class. */
+  /** A setting's values among the arguments of a mounted start script that uses `"$@"`, as the server classes' do. */
   givenToScript({ settings = [] }: Setting): readonly Value[] {
     const [program, ...words] = commandLine(this.holder);
     const script = this.mountedFiles.find(({ name }) => name === program?.word);
@@ -169,7 +172,7 @@ export class ServerConfig extends ContainerConfig {
     return setting.file ? `${path.replace(/\/$/, '')}/${setting.file}` : path;
   }
 
-  /** The last variable of each name, without those that only a skipped entry point would read. */
+  /** The effective environment variables, without those that only the entry point reads if `command` bypasses it. */
   private readVariables(): ContainerInput[] {
     const environment = environmentOf(this.set, this.holder);
     const lastOfEachName = new Map(variablesOf(this.set, this.holder).map((variable) => [variable.name, variable]));
@@ -188,13 +191,13 @@ export class ServerConfig extends ContainerConfig {
     return [...words.filter((word) => CONFIG_FILE.test(word)), ...values];
   }
 
-  /** All that the container may run besides the one command line of the server. */
+  /** The text of everything that the container may run, apart from the server's own command line. */
   private ownScripts(commands: readonly ContainerCommand[], lines: Start['lines']): Array<string | undefined> {
     const script = scriptOf(this.set, this.holder);
     const files = this.mountedFiles
       .filter(({ name, path }) => name.endsWith('.sh') && `${path}` !== `${script?.path}`)
       .map(({ value }) => value);
-    // The text of a here-document is in no command.
+    // Use the whole script, because the parsed commands do not include the bodies of here-documents.
     if (lines.length > 1 || script?.word.includes('<<')) {
       return [
         script?.word ??
@@ -246,12 +249,12 @@ function wordsOf(variable: ContainerInput): CommandWord[] {
     .map((word) => ({ ...placeOf(variable), word }));
 }
 
-/** The libraries in Bitnami's images keep the variables that are set. */
+/** Whether a command may set variables with `source` or `eval`. Bitnami's libraries never override set variables. */
 function sourcesVariables({ words: [program, file] }: ContainerCommand): boolean {
   return /^(\.|source|eval)$/.test(program?.word ?? '') && !file?.word.startsWith('/opt/bitnami/scripts/');
 }
 
-/** A variable that is not the value of the option before it may hold any option. */
+/** Whether a word is an unexpanded variable that may hold options, rather than the value of the preceding option. */
 function isUnknownOption({ word }: CommandWord, i: number, words: readonly CommandWord[]): boolean {
   return (
     word.startsWith('$') && (/@|ARGS|FLAGS|OPTS|OPTIONS/i.test(word) || !/^-[^=]*$/.test(words[i - 1]?.word ?? ''))

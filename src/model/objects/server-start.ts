@@ -6,20 +6,20 @@ import { list } from '../values/json';
 
 /** How a container starts its server. */
 export interface Start {
-  /** `unknown` for a script that cannot be read, and for other programs of the image. */
+  /** `unknown` if the container runs an unreadable script, or a program other than the server. */
   readonly by: 'entry point' | 'command' | 'unknown';
   /** The command line of the server, in each branch of a script that starts it. */
   readonly lines: ReadonlyArray<readonly CommandWord[]>;
 }
 
 const ENTRY_POINT = /entrypoint(\.sh)?$|\/docker\/run$|\/cockroach\.sh$/;
-/** Words that may stand before the program that a command runs. */
+/** Wrappers and variable assignments that may precede the program in a command. */
 const WRAPPER = /^(exec|env|numactl|gosu|su-exec|tini|dumb-init|(ba)?sh|\w+=.*)$/;
 const SUBCOMMAND =
   /^(-.*|server?|agent|start(-single-node)?|eswrapper|\/.*\.conf|(\/opt\/bitnami\/scripts\/[\w-]+)?\/run\.sh)$/;
 const UNKNOWN: Start = { by: 'unknown', lines: [] };
 
-/** @param programs those that run the server */
+/** @param programs the names of the server's executables */
 export function startOf(
   holder: ContainerView,
   commands: readonly ContainerCommand[],
@@ -44,7 +44,10 @@ export function startOf(
   return isByEntryPoint ? { by: 'entry point', lines: lines.map((words) => words.slice(1)) } : UNKNOWN;
 }
 
-/** The commands that may be a container's main process. Before them, a script may run the server to repair or prepare its data. */
+/**
+ * The commands that may be a container's main process. Before them, a script may run the server to repair or prepare
+ * its data.
+ */
 function lastingCommands(commands: readonly ContainerCommand[]): ContainerCommand[] {
   const isExec = ({ words }: ContainerCommand) => words.length > 1 && words[0].word === 'exec';
   const endsInExec = commands.length > 0 && isExec(commands.at(-1)!);

@@ -5,7 +5,7 @@ import { peerServiceOf } from '../identity/names';
 import { append } from '../values/collections';
 import { type Json, list, map, text } from '../values/json';
 
-/** A Service that concerns at least one StatefulSet of the rendering. */
+/** A Service that is related to at least one StatefulSet in the manifests. */
 export interface ServiceView {
   readonly service: Json;
   readonly spec: Json;
@@ -15,21 +15,21 @@ export interface ServiceView {
   readonly ports: readonly Json[];
   readonly headless: boolean;
   readonly externalName: boolean;
-  /** The sets that name it as their `serviceName`. */
+  /** The StatefulSets whose `serviceName` is this Service. */
   readonly governs: readonly SetView[];
-  /** The sets whose template labels its selector matches. */
+  /** The StatefulSets whose pods this Service selects. */
   readonly selects: readonly SetView[];
-  /** The one pod that it selects by the label with the pod's name. */
+  /** The pod that this Service selects by the label `statefulset.kubernetes.io/pod-name`. */
   readonly member?: { readonly set: SetView; readonly ordinal: number };
-  /** The pod whose peer Service it is by its name, whatever it selects. */
+  /** The pod that this Service is named after as `<pod>-peer`, regardless of the selector. */
   readonly peerOf?: { readonly set: SetView; readonly ordinal: number };
-  /** The first set that it concerns. */
+  /** The first StatefulSet that this Service is related to. */
   readonly set: SetView;
 }
 
 const known = new WeakMap<ObjectSet, readonly ServiceView[]>();
 
-/** The Services that concern a StatefulSet: joined once, however many rules ask. */
+/** The Services that are related to a StatefulSet, computed once and shared by all rules. */
 export function serviceViews(all: ObjectSet): readonly ServiceView[] {
   const views = known.get(all) ?? join(all);
   known.set(all, views);
@@ -38,14 +38,14 @@ export function serviceViews(all: ObjectSet): readonly ServiceView[] {
 
 const byService = new WeakMap<ObjectSet, ReadonlyMap<Json, ServiceView>>();
 
-/** The view of one Service; undefined where it concerns no StatefulSet. */
+/** The view of one Service; undefined if it is not related to any StatefulSet. */
 export function serviceView(all: ObjectSet, service: Json): ServiceView | undefined {
   const views = byService.get(all) ?? new Map(serviceViews(all).map((view) => [view.service, view]));
   byService.set(all, views);
   return views.get(service);
 }
 
-/** Whether some rendered set of its own namespace names the Service as its own. */
+/** Whether a StatefulSet in the manifests already uses the Service as its `serviceName`. */
 export function isTaken(all: ObjectSet, service: Json): boolean {
   return (serviceView(all, service)?.governs.length ?? 0) > 0;
 }

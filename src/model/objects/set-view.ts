@@ -22,7 +22,7 @@ interface Related {
 
 const TEMPLATE: FieldPath = ['spec', 'template'];
 
-/** A StatefulSet as rules read it: never throws, whatever the manifest holds. */
+/** A read-only view of a StatefulSet for rules. It never throws, even if the manifest is malformed. */
 export class SetView {
   readonly spec: Json;
   readonly pod: Json;
@@ -42,7 +42,7 @@ export class SetView {
   readonly start: number;
   private found?: Related;
 
-  /** @param templatePath for a rule that reads only the pod template, and so also applies to other kinds */
+  /** @param templatePath the location of the pod template, so that rules about pods can also read other kinds */
   constructor(
     readonly object: Json,
     readonly all: ObjectSet,
@@ -75,14 +75,16 @@ export class SetView {
     this.start = Number.isInteger(this.spec.ordinals?.start) ? this.spec.ordinals.start : 0;
   }
 
-  /** Replicas of the manifest; the API's default is 1. An HPA in the rendering raises it to its minimum. */
+  /**
+   * `spec.replicas`, or else the minimum of the autoscaler or of the annotated range, or else the API's default of 1.
+   */
   get replicas(): number {
     if (Number.isInteger(this.spec.replicas)) return this.spec.replicas;
     const min = this.autoscaler ? (this.autoscaler.spec?.minReplicas ?? 1) : (this.range?.[0] ?? 1);
     return Number.isInteger(min) ? min : 1;
   }
 
-  /** Declared: the fewest and the most replicas of a set that is autoscaled, also by something outside the rendering. */
+  /** The annotated minimum and maximum replicas. The autoscaler itself need not be in the manifests. */
   get range(): readonly [number, number] | undefined {
     const match = /^([0-9]{1,9})-([0-9]{1,9})$/.exec(String(this.annotations[REPLICAS_ANNOTATION]));
     return match ? [Number(match[1]), Number(match[2])] : undefined;
@@ -101,7 +103,7 @@ export class SetView {
     return (claim, ordinal) => claimName(claim, this.name, ordinal);
   }
 
-  /** The Service that `serviceName` names, in the same namespace; undefined when it is not in the rendering. */
+  /** The Service that `serviceName` names, in the same namespace; undefined if it is not in the manifests. */
   get service(): Json | undefined {
     return this.related.service;
   }
@@ -116,17 +118,17 @@ export class SetView {
     return this.related.budgets;
   }
 
-  /** The HorizontalPodAutoscaler that targets this set. */
+  /** The HorizontalPodAutoscaler that targets this StatefulSet. */
   get autoscaler(): Json | undefined {
     return this.related.autoscaler;
   }
 
-  /** Declared: a majority of the members must stay. */
+  /** Whether an annotation declares that a majority of the members must stay available. */
   get quorum(): boolean {
     return this.annotations[MEMBERS_ANNOTATION] === QUORUM;
   }
 
-  /** Declared: members look each other up before they are ready. */
+  /** Whether an annotation declares that the members look each other up before they are ready. */
   get bootstrapTogether(): boolean {
     return this.annotations[BOOTSTRAP_ANNOTATION] !== undefined;
   }
@@ -143,7 +145,7 @@ export class SetView {
     return map(this.object.metadata?.annotations);
   }
 
-  /** The objects around the set, looked up once: many rules ask. */
+  /** The StatefulSet's Services, PodDisruptionBudgets and autoscaler, cached because many rules need them. */
   private get related(): Related {
     return (this.found ??= {
       service: this.serviceName === undefined ? undefined : this.all.find('Service', this.namespace, this.serviceName),

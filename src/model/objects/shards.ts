@@ -3,7 +3,7 @@ import type { SetView } from './set-view';
 import { SHARDED } from '../../software/sharded';
 import { list, text } from '../values/json';
 
-/** A rule of relabelling that keeps the targets of one pod, whose number is put in when it starts. */
+/** Together, these match a Prometheus relabelling rule that shards targets by a number filled in at pod start. */
 const HASHED = /\bhashmod\b/;
 const OWN_NUMBER = /regex:\s*["']?\^?\(?\$[({]?[A-Z]/;
 

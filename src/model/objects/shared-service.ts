@@ -3,7 +3,7 @@ import type { SetView } from './set-view';
 import { workloadsOf } from './workloads';
 import { type Json, map } from '../values/json';
 
-/** Whether a Service of a set selects the pods of another workload too. */
+/** Whether a StatefulSet's Service also selects the pods of another workload. */
 export function isShared(set: SetView, service: Json): boolean {
   return workloadsOf(set.all)
     .selectedBy(set.namespace, { matchLabels: map(service.spec).selector })

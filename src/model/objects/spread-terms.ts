@@ -8,7 +8,7 @@ import { selects } from '../values/selector';
 export interface SpreadTerm {
   readonly term: Json;
   readonly path: FieldPath;
-  /** An anti-affinity that the scheduler must obey. */
+  /** True for a required anti-affinity term. */
   readonly required: boolean;
 }
 
@@ -37,7 +37,7 @@ export function antiAffinityTerms(set: SetView): SpreadTerm[] {
   ];
 }
 
-/** Whether a term is about the set's own pods. */
+/** Whether a term's selector matches the StatefulSet's own pods. */
 export function spreadsItself(set: SetView, { term }: SpreadTerm): boolean {
   if (!isSelector(term.labelSelector)) return false;
   const { matchLabels, matchExpressions } = cleaned(term.labelSelector);
@@ -51,7 +51,7 @@ export function spreadsItself(set: SetView, { term }: SpreadTerm): boolean {
   );
 }
 
-/** Anything but an object selects no pod. */
+/** Whether a `labelSelector` is an object. Any other value selects no pod. */
 export function isSelector(value: unknown): boolean {
   return value !== null && typeof value === 'object' && !Array.isArray(value);
 }

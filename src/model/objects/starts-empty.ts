@@ -9,7 +9,10 @@ import { type Json, map, text } from '../values/json';
 const WRITES_NO_DATA = /^(chown|chmod|chgrp|mkdir|rm|rmdir|sysctl|ulimit|echo|set|export|sleep|true|\w+=.*)$/;
 const SETTINGS_SOURCES = ['configMap', 'secret', 'projected', 'downwardAPI'];
 
-/** Whether a server finds its volumes empty at its first start: nothing in the manifests restores, copies or brings along any data. */
+/**
+ * Whether a server finds its volumes empty at its first start: nothing in the manifests restores, copies or brings
+ * along any data.
+ */
 export function startsEmpty({ set, holder, commands }: ServerConfig): boolean {
   const storage = mountsOf(holder).filter((mount) => isStorage(set, mount) && mayHoldData(set, mount));
   const names = new Set(storage.map(({ name }) => name));
@@ -33,7 +36,10 @@ function isStorage(set: SetView, { name, at = '' }: MountView): boolean {
   return !SETTINGS_SOURCES.some((source) => volume[source]) && !(volume.hostPath && isWithin(at, '/etc'));
 }
 
-/** Any volume may, unless the data directory is known. Entry points also restore from the files in their `initdb` directory. */
+/**
+ * Whether a mount may hold the server's data. Any mount may if the data directory is unknown. An `initdb` directory
+ * counts too, because entry points restore from its files.
+ */
 function mayHoldData(set: SetView, { holder, at = '' }: MountView): boolean {
   const places = dataPlaces(set, holder);
   const overlaps = ({ directory }: DataPlace) => isWithin(directory, at) || isWithin(at, directory);

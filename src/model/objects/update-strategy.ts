@@ -4,15 +4,15 @@ import type { SetView } from './set-view';
 import { tolerated } from '../identity/quorum';
 import { map } from '../values/json';
 
-/** The minor version from which `maxUnavailable` is kept by itself (gate MaxUnavailableStatefulSet). */
+/** The first minor version that enables `maxUnavailable` by default (gate MaxUnavailableStatefulSet). */
 export const MAX_UNAVAILABLE = 37;
 
-/** Whether the controller rolls updates out by itself: RollingUpdate is also the default. */
+/** Whether the update strategy is RollingUpdate, which is the default. */
 export function rolls(set: SetView): boolean {
   return (map(set.spec.updateStrategy).type || 'RollingUpdate') === 'RollingUpdate';
 }
 
-/** `updateStrategy.rollingUpdate`; empty when it is missing or no object. */
+/** `updateStrategy.rollingUpdate`; empty if it is missing or not an object. */
 export function rollingUpdate(set: SetView): Record<string, any> {
   return map(map(set.spec.updateStrategy).rollingUpdate);
 }
@@ -27,19 +27,19 @@ export function ordered(set: SetView): boolean {
   return (set.spec.podManagementPolicy || 'OrderedReady') === 'OrderedReady';
 }
 
-/** How many members a rolling update takes down at once: percentages round down here, to one at least. */
+/** How many pods a rolling update takes down at once. Percentages round down, to a minimum of one. */
 export function takenDown(set: SetView, replicas = set.replicas): number {
   const value = rolls(set) ? rollingUpdate(set).maxUnavailable : undefined;
   const percent = typeof value === 'string' ? /^([0-9]+)%$/.exec(value) : null;
   return Math.max(1, percent ? Math.floor((Number(percent[1]) * replicas) / 100) : (integer(value) ?? 1));
 }
 
-/** Whether `maxUnavailable`, where it is in force, takes more members than a quorum tolerates. */
+/** Whether `maxUnavailable`, if it takes effect, lets an update take down more pods than the quorum tolerates. */
 export function takesQuorum(set: SetView, minor: number): boolean {
   return minor >= 35 && takenDown(set) > 1 && takenDown(set) > tolerated(voterCount(set)) && needsMajority(set);
 }
 
-/** Whether an API server that knows `maxUnavailable` takes the value: a positive whole number, or 1% to 100%. */
+/** Whether a value is valid for a StatefulSet's `maxUnavailable`: a positive integer, or 1% to 100%. */
 export function isMaxUnavailable(value: unknown): boolean {
   const percent = typeof value === 'string' ? /^([0-9]+)%$/.exec(value) : null;
   return percent

@@ -6,7 +6,7 @@ import { NO_SERVER, NO_SERVER_PROGRAM, OTHER_DATABASES, TOOL, TOOL_PROGRAM } fro
 import { parseImage } from '../../software/image';
 import { type Json, list, map, text } from '../values/json';
 
-/** Where servers that keep data keep it, in the images most people run, and what tells that a container is such a server. */
+/** Maps the data directories of popular images to a pattern that recognizes the server they belong to. */
 const DATA_DIRECTORIES: ReadonlyMap<string, RegExp> = new Map(
   SOFTWARE.flatMap(({ directories = [], words }) => directories.map((directory) => [directory, words])),
 );
@@ -20,16 +20,16 @@ const ROLES = [...new Set(SOFTWARE.flatMap(({ roles }) => roles ?? []))];
 
 const VOLATILE = ['emptyDir', 'hostPath', 'ephemeral'] as const;
 
-/** A data directory on a volume that does not follow the member. */
+/** A data directory on a volume whose content is lost when the pod is recreated or moves to another node. */
 export interface VolatileData {
   readonly mount: MountView;
   readonly directory: string;
   readonly source: (typeof VOLATILE)[number];
-  /** Whether the container is known to be the server whose directory it is; otherwise the path alone tells. */
+  /** True if the container is known to run the directory's server; false if only the path suggests it. */
   readonly certain: boolean;
 }
 
-/** Data directories on volatile volumes, but those with a claim below them: there the data is on the claim. */
+/** Data directories on emptyDir, hostPath or ephemeral volumes, unless a PVC mounted below them holds the data. */
 export function volatileData(set: SetView): VolatileData[] {
   const claims = claimNames(set);
   const sources = new Map(
@@ -53,7 +53,7 @@ function volatileMounts(
   const found: VolatileData[] = [];
   for (const mount of mounts) {
     const source = sources.get(mount.name);
-    // What a container may only read is the data of another one.
+    // A read-only mount holds another container's data.
     if (!source || mount.mount.readOnly === true) continue;
     const directory = (mount.at ?? '').replace(/\/+$/, '');
     const claimsBelow = claimed.filter((path) => path.startsWith(`${directory}/`));
@@ -68,7 +68,7 @@ function volatileMounts(
   return found;
 }
 
-/** Whether a setting, such as PGDATA, takes the data out of its usual directory, and all of it is on claims. */
+/** Whether a setting such as PGDATA moves all the data from its usual directory to PVCs. */
 function isMovedToClaim(set: SetView, holder: ContainerView, usual: string): boolean {
   const places = dataPlaces(set, holder);
   const isOnClaim = ({ directory }: DataPlace): boolean =>
@@ -92,11 +92,11 @@ function serverOf(directory: string): RegExp | undefined {
   return BITNAMI.find((words) => words.test(bitnami)) ?? /(?!)/;
 }
 
-/** Whether image, program or a port is that of the server. */
+/** Whether the container's image, program or one of its ports identifies it as this server. */
 function isServer(container: Json, server: RegExp, directory: string): boolean {
   const image = parseImage(text(container.image) ?? '').repository;
   const ports = list(container.ports).map((port) => String(map(port).containerPort));
-  // Clients may have the server's address as an argument, and log readers its files.
+  // Ignore addresses and data paths, which clients and log readers may have as arguments.
   const programs = wordsOf(container).filter((word) => !/[=:@]/.test(word) && !word.includes(directory));
   return (
     !TOOL.test(last(image)) &&
@@ -114,13 +114,13 @@ function keepsNothing(set: SetView, container: Json): boolean {
   );
 }
 
-/** Whether the set or the container is named after a role without data, such as the arbiter of MongoDB. */
+/** Whether the StatefulSet or the container is named after a role without data, such as MongoDB's arbiter. */
 function isNamedWithoutData(set: SetView, container: Json): boolean {
   const named = startupOf(text(container.image) ?? '')?.software.roles?.named;
   return [set.name, text(container.name) ?? ''].some((name) => named?.test(name));
 }
 
-/** Whether a member is given roles without data: one that only passes requests on. */
+/** Whether the container's variables give it only roles that store no data, such as forwarding requests. */
 function coordinates(container: Json): boolean {
   const env = new Map(
     list(container.env)
@@ -132,7 +132,10 @@ function coordinates(container: Json): boolean {
   );
 }
 
-/** Whether a recognised server keeps its data on a mount. Caches, monitoring and agents beside another program often do without a claim on purpose. */
+/**
+ * Whether a known server keeps data on a mount. Caches, monitoring servers and sidecar agents are excluded, because
+ * they often run without a PVC on purpose.
+ */
 function holdsData(set: SetView, { holder, at }: MountView, claimsBelow: readonly string[]): boolean {
   const isOnMount = (place: DataPlace) =>
     mountHolding(holder, place.directory)?.at === at && !claimsBelow.some((claim) => isWithin(claim, place.directory));
@@ -151,7 +154,7 @@ function last(repository: string): string {
   return repository.slice(repository.lastIndexOf('/') + 1);
 }
 
-/** Whether the only member is kept on one node, so that a directory of the node stays with it. */
+/** Whether the StatefulSet has a single pod that is pinned to one node, so that a hostPath volume keeps its data. */
 function isPinned(set: SetView): boolean {
   if (set.autoscaler || set.replicas > 1) return false;
   const HOSTNAME = 'kubernetes.io/hostname';

@@ -4,19 +4,19 @@ import { SetView } from './set-view';
 import { type FieldPath, type Json, list, map } from '../values/json';
 import { selects } from '../values/selector';
 
-/** Something with pods that a selector can match. */
+/** A Pod, or an object with a pod template. */
 export interface Workload {
   readonly object: Json;
   readonly namespace: string;
   readonly labels: Record<string, unknown>;
-  /** The StatefulSet, if it is one. */
+  /** Present if the workload is a StatefulSet. */
   readonly set?: SetView;
   /** A pod that no controller owns. */
   readonly bare: boolean;
 }
 
 const TEMPLATE = ['spec', 'template'];
-/** Where the other kinds with pods have their pod template. A Pod is its own. */
+/** The path of the pod template in each kind other than StatefulSet. For a Pod, it is the object itself. */
 const TEMPLATES: Readonly<Record<string, FieldPath>> = {
   Deployment: TEMPLATE,
   DaemonSet: TEMPLATE,
@@ -29,7 +29,7 @@ const TEMPLATES: Readonly<Record<string, FieldPath>> = {
 const ANYWHERE = '*';
 const indices = new WeakMap<ObjectSet, Workloads>();
 
-/** The workloads of a rendering, indexed by their labels. */
+/** The workloads in the manifests, indexed by their pods' labels. */
 export function workloadsOf(all: ObjectSet): Workloads {
   const index = indices.get(all) ?? new Workloads(all);
   indices.set(all, index);
@@ -53,7 +53,7 @@ export class Workloads {
     return this.index.selectedBy(namespace, cleaned(selector));
   }
 
-  /** The first set of any namespace whose pods a selector matches. */
+  /** The first StatefulSet in any namespace whose pods a selector matches. */
   firstSetAnywhere(selector: Json): SetView | undefined {
     const clean = cleaned(selector);
     return this.index.candidates(ANYWHERE, clean).find(({ set, labels }) => set !== undefined && selects(clean, labels))
@@ -71,7 +71,7 @@ function* everyWorkload(all: ObjectSet): Iterable<Workload> {
   }
 }
 
-/** The workloads that are no StatefulSets. Only what their views say of the pod template is meaningful. */
+/** Views of the workloads other than StatefulSets. Only their pod template fields are meaningful. */
 export function otherPodTemplates(all: ObjectSet): SetView[] {
   return Object.entries(TEMPLATES).flatMap(([kind, path]) =>
     all.ofKind(kind).map((object) => new SetView(object, all, path)),
@@ -87,7 +87,7 @@ interface CleanSelector {
   }>;
 }
 
-/** A selector with lists and objects where they belong. */
+/** Normalizes a selector, replacing missing or malformed lists and maps with empty ones. */
 export function cleaned(selector: Json): CleanSelector {
   const { matchLabels, matchExpressions } = map(selector);
   return {

@@ -1,12 +1,12 @@
 import { spellings } from './known-values';
 import { Span, endOf } from './spans';
 
-/** A value as a message quotes it; one that is cut ends with an ellipsis in place of its quote. */
+/** A quoted value in a message. A truncated value ends with an ellipsis instead of the closing quote. */
 export const QUOTATION = /"…?((?:[^"\\…]|\\[^…])*)\\?(?:…"?|"|$)/g;
-/** So few characters at the edge of a quotation are those of a secret by chance, unless the quotation was cut there. */
+/** Up to this many characters at the edge of a quoted value may match a secret by chance, unless it was truncated. */
 const BY_CHANCE = 3;
 
-/** Where these secrets stand in a text as whole words, however short they are. */
+/** Finds the secrets that occur in `text` as whole words, however short they are. */
 export function wholeWords(text: string, secrets: readonly string[]): Span[] {
   const spans: Span[] = [];
   for (const secret of secrets.flatMap(spellings)) {
@@ -18,7 +18,7 @@ export function wholeWords(text: string, secrets: readonly string[]): Span[] {
   return spans;
 }
 
-/** Where the quotations of a message hold a piece of one of these secrets: messages cut long values, at either end. */
+/** Finds parts of secrets in the quoted values of a message, since messages truncate long values at either end. */
 export function quotedPieces(message: string, secrets: readonly string[]): Span[] {
   const spans: Span[] = [];
   const spelt = secrets.flatMap(spellings);
@@ -43,7 +43,7 @@ export function quotedPieces(message: string, secrets: readonly string[]): Span[
   return spans;
 }
 
-/** How many characters end the first text and start the second; 0 if they are fewer than `least`. */
+/** The length of the longest suffix of `first` that is a prefix of `second`, or 0 if it is below `least`. */
 function overlap(first: string, second: string, least: number): number {
   for (let length = Math.min(first.length, second.length); length >= least; length--) {
     if (first.endsWith(second.slice(0, length))) return length;

@@ -1,4 +1,4 @@
-// Secrets that a command gets as arguments. Repetitions are bounded, so that the cost is linear in any text.
+// Finds secrets in command arguments. The patterns use bounded repetition, so that matching takes linear time.
 import { isLiteral, isSecretName } from './names';
 import { type Span, endOf } from './spans';
 import { namesUsers, pairAt } from './user-pairs';
@@ -6,7 +6,7 @@ import { valuesAfter, wordAt } from './value-extent';
 
 const pattern = (...parts: readonly RegExp[]) => new RegExp(parts.map(({ source }) => source).join(''), 'gim');
 
-/** Between two words of a command, also where it is written as a list of YAML or JSON. */
+/** The separator between two words of a command, in a shell or in a YAML or JSON list. */
 const GAP = /(?:["']?,\s{0,80}|["']?\r?\n[ \t]*- +| +\\\r?\n\s*|[ \t]+)/;
 /** Further words of the same command. */
 const WORDS = /(?:[^\n;|&]|(?<=[\\,])\n|\n(?= *- )){0,400}?[\s"']/;
@@ -24,7 +24,7 @@ const REDIS_AUTH = new RegExp(
 /** AUTH takes a user before the password if two words follow it. */
 const USER_OF_AUTH = /(?:"[^\n"]{1,80}"|'[^\n']{1,80}'|[^\s"',;|&)\\]{1,80}) +(?![\s|&;<>#)\\]|\d>|keys\b|$)/;
 
-/** The programs that take a password after each short flag. Upper and lower case are different flags. */
+/** For each short flag, the programs that take a password after it. Flags are case-sensitive. */
 const PROGRAMS_BY_FLAG: Readonly<Record<string, RegExp>> = {
   p: /mongo(?:stat|top|files)|couchbase-cli|cbq|cbbackupmgr|beeline|useradd|usermod|mysqlsh|iredis/,
   P: /sqlcmd|bcp|[iot]sql|mosquitto_(?:pub|sub|rr)|(?:un)?zip|ipmitool|asadm|asinfo|aql/,
@@ -38,7 +38,7 @@ const PROGRAMS_BY_FLAG: Readonly<Record<string, RegExp>> = {
   X: /snmp[a-z]{3,8}/,
 };
 
-/** Each ends where a secret word begins. */
+/** Patterns for the text directly before a secret argument, such as `redis-cli -a `. */
 const BEFORE_A_WORD = [
   pattern(REDIS_CLIENT, WORDS, /-a/, GAP, /(?!-[a-z] )/),
   pattern(REDIS_AUTH, GAP, new RegExp(`(?:${USER_OF_AUTH.source})?`)),
@@ -80,7 +80,7 @@ const BEFORE_A_WORD = [
 /** A flag with its value in the next word. */
 const FLAG = pattern(/(?<![\w*-])[-\u2013\u2014]{1,2}([a-z][\w.-]{0,80})/, GAP, NO_FLAG);
 
-/** Commands that take names and values in turn: `aws configure set`, `rclone config create`, `git config`, `CONFIG SET`. */
+/** Commands that take `name value` pairs: `aws configure set`, `rclone config create`, `git config`, `CONFIG SET`. */
 const SETS_VALUES = new RegExp(
   `\\b(?:(?:config|configure|sentinel|settings?)${GAP.source}["']?(?:set|create|update|password|add)` +
     `|git config|set-config|config:set|setenv|set_parameter)(?=[\\s"',])`,
@@ -88,13 +88,15 @@ const SETS_VALUES = new RegExp(
 );
 const NAME_BEFORE_VALUE = pattern(/(?<=[\s"'])([a-z_/][\w./:-]{1,120})/, GAP, NO_FLAG);
 
-/** A user of Redis' access lists, in a file, as an option or in `ACL SETUSER`. */
+/** The start of a Redis ACL user definition: in a file, as an option or in `ACL SETUSER`. */
 const REDIS_USER = pattern(/\b(?:set)?user/, GAP);
 const REDIS_RULE = /[\s"'](?:on|off|allkeys|allcommands|resetpass|[~&]\S*\*|\+@\w+)(?![^\s"',])/;
-/** `>` adds a password, and `<` removes one. Any path that follows is a redirection of the shell. */
+/**
+ * In a Redis ACL rule, `>` adds a password and `<` removes one. Shell redirections such as `>/dev/null` are skipped.
+ */
 const REDIS_PASSWORD = /(?<=[\s"'])\\?[><](?![\s>&<]|\/dev\/)/g;
 
-/** The secrets that a command gets as arguments of their own. */
+/** Finds the secrets that are passed to a command as separate arguments. */
 export function spansInCommand(text: string): Span[] {
   if (!/[\s,:=]/.test(text.trim())) return [];
   return [

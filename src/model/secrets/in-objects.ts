@@ -25,13 +25,19 @@ export interface ManifestField {
   readonly path: FieldPath;
 }
 
-/** What the place of a value says about it. */
+/** Information from the surrounding manifest that decides whether a value is secret. */
 interface ValueContext {
-  /** `name`: its texts are secret. `value`: so is anything that YAML made of a text, such as `{abc}`. `data`, `entry`: of a Secret, whatever they say. */
+  /**
+   * Why the value is secret.
+   *
+   * - `name`: its key is a secret name, so its literal strings are secret.
+   * - `value`: it belongs to a variable with a secret name, even if YAML parsed it as a structure, such as `{abc}`.
+   * - `data`, `entry`: it is the data of a Secret or an entry in that data, regardless of content.
+   */
   readonly secretBy?: 'name' | 'value' | 'data' | 'entry';
-  /** For an argument: what of it is secret because of the whole command. */
+  /** For an argument: the parts that are secret in the context of the whole command. */
   readonly spans?: readonly Span[];
-  /** For arguments: the words that precede them. */
+  /** For `args`: the container's `command`, which precedes them. */
   readonly program?: string;
   /** The name of the variable that has this value, or else its key. */
   readonly name?: string;
@@ -41,15 +47,15 @@ interface ValueContext {
 type Visitor = (text: string, spans: readonly Span[], path: FieldPath, context: ValueContext) => void;
 
 const PLAIN: ValueContext = {};
-/** How many arguments before one can make it a secret. */
+/** How many preceding arguments are examined to decide whether an argument is a secret. */
 const LONGEST_COMMAND = 50;
 /** `--password=` or `PASSWORD=`, at the start of an item. */
 const NAMED_ITEM = /^(-*)([\w.-]+)=/;
 const OPEN_FIELDS_OF_SECRET = new Set(['apiVersion', 'kind', 'metadata', 'type', 'immutable']);
-/** A text that may hold a manifest, as the annotation last-applied-configuration does. */
+/** Matches a string that may contain a manifest, as the last-applied-configuration annotation does. */
 const MANIFEST = /\b(?:value|kind)"?:/;
 
-/** The secrets of a manifest; or of a value, as if it stood in a field of one. Paths start at the value. */
+/** The secrets in a manifest, or in a value treated as the content of `field`. Paths are relative to `value`. */
 export function secretsIn(value: Json, field?: ManifestField): FoundSecret[] {
   const found: FoundSecret[] = [];
   visit(value, contextAt(field), [], (text, spans, path, context) => {
@@ -60,7 +66,7 @@ export function secretsIn(value: Json, field?: ManifestField): FoundSecret[] {
   return found;
 }
 
-/** The same without words that only look random, each with the whole text of its field and its place in that text. */
+/** Like `secretsIn()`, but skips words that merely look random, and adds each secret's field text and offset. */
 export function locatedSecretsIn(value: Json, field?: ManifestField): LocatedSecret[] {
   const found: LocatedSecret[] = [];
   visit(value, contextAt(field), [], (text, spans, path) => {
@@ -70,12 +76,12 @@ export function locatedSecretsIn(value: Json, field?: ManifestField): LocatedSec
 }
 
 /**
- * A copy of a manifest, or of a value of one of its fields, with the marker in place of each secret.
+ * Copies a manifest, or the value of one of its fields, with each secret replaced by `[hidden]`.
  *
- * @param more finds further secrets in each text
+ * @param more finds further secrets in each string
  */
 export function masked(value: Json, field?: ManifestField, more: (text: string) => Span[] = () => []): Json {
-  // Through JSON, so that two aliases of one anchor become two values.
+  // Copy through JSON, so that two YAML aliases of one anchor become separate values.
   const copy = { value: value !== null && typeof value === 'object' ? JSON.parse(JSON.stringify(value)) : value };
   visit(copy.value, contextAt(field), ['value'], (text, spans, path, context) => {
     const all = [...spansToHide(text, spans, context), ...more(text)];
@@ -86,7 +92,7 @@ export function masked(value: Json, field?: ManifestField, more: (text: string) 
   return copy.value;
 }
 
-/** An operation of a JSON patch. Its path does not say which variable or argument it sets, so any may be a secret. */
+/** Hides secrets in a JSON patch operation. Its path does not name the variable or argument, so any may be secret. */
 export function maskedPatch(operation: Json): Json {
   const path = String(operation.path);
   const mayBeSecret =
@@ -114,7 +120,7 @@ function contextAt(field: ManifestField | undefined): ValueContext {
 
 function contextOf(parent: Json, key: string, outer: ValueContext): ValueContext {
   if (outer.secretBy === 'data' || outer.secretBy === 'entry') return { secretBy: 'entry' };
-  // A reference to a Secret has its kind too, and a name beside it.
+  // A reference to a Secret also has `kind: Secret`, but with a `name` at the same level.
   const isSecret = (parent.kind === 'Secret' || parent.kind === 'secret') && parent.name === undefined;
   if (key === 'stringData' || (isSecret && !OPEN_FIELDS_OF_SECRET.has(key))) return { secretBy: 'data' };
   if (key === 'command') return { program: '' };
@@ -152,7 +158,7 @@ function visit(value: Json, context: ValueContext, path: Array<string | number>,
 
 function spansToHide(text: string, spans: readonly Span[], { name = '' }: ValueContext): readonly Span[] {
   const all = withRandomTokens(text, spans);
-  // The name of a file says nothing about its lines.
+  // A key that names an identifier exempts only a single word. A file under such a key may still contain tokens.
   return all !== spans && namesIdentifier(name) && !/\s/.test(text.trim()) ? spans : all;
 }
 
@@ -166,7 +172,10 @@ function spansOf(text: string, { secretBy, spans = [], name = '', isVariable }: 
   return spans.length + pairs.length === 0 ? own : merged([...own, ...spans, ...pairs]);
 }
 
-/** An item may be a secret by the items before it: `--requirepass`, `x`. Such a secret ends with its item, whatever blanks it has. */
+/**
+ * The context of each list item. Earlier items can make an item secret, as in `["--requirepass", "x"]`. Such a secret
+ * extends to the end of its item, even if it contains spaces.
+ */
 function contextsOfItems(items: readonly Json[], outer: ValueContext): ValueContext[] {
   if (!items.some(isScalar)) return items.map(() => outer);
   const { program = '' } = outer;

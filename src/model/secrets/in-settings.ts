@@ -1,11 +1,12 @@
-// Secrets in configuration files whose name is not directly before them. Repetitions are bounded, so that the cost is linear in any text.
+// Finds secrets in configuration files where the setting's name is not directly before the value. The patterns use
+// bounded repetition, so that matching takes linear time.
 import { isLiteral, isSecretName } from './names';
 import { type Span, endOf } from './spans';
 import { blockScalarAt, flowScalarAt, valuesAfter } from './value-extent';
 
-/** In each, the first group is a name, and its value follows the match. */
+/** In each pattern, the first group is the property's name, and its value follows the match. */
 const XML_PROPERTIES = [
-  // Hadoop's form.
+  // Hadoop's form: `<name>…</name><value>…</value>`.
   /<(?:name|key)>\s{0,80}([\w.-]{2,200})\s{0,80}<\/\w+>(?:\s{0,200}<(?!value)\w+>[^<]{0,1000}<\/\w+>){0,3}\s{0,200}<(?:value|string)>/g,
   /\b(?:name|key)=["']([\w.-]{2,200})["']\s{0,80}>/g,
   /<([\w.-]{2,200})\s[^<>]{0,200}(?<!\/)>/g,
@@ -20,15 +21,18 @@ const FLOW_KEY = /\s*,?\s*["']?([\w.@-]{1,80})["']?:\s*/y;
 /** Keys that describe a user or the map, and are not the name of a user. */
 const FIELD =
   /^(?:(?:user)?name|user|roles?|groups?|[ug]?id|e?mail|databases?|db|host|file|path|type|tags|home|shell)$|[a-z]Name$|Secret$/;
-/** A structure, a comment, or a number as small as a limit. */
+/** Values that are not passwords: a YAML structure, a comment, or a number of up to three digits. */
 const NO_PASSWORD = /^(?:[{[#&*]|\d{1,3}$)/;
 
-/** Where XML holds the value of a property with a secret name, and where YAML or JSON maps users to passwords. */
+/** Finds the values of XML properties with secret names, and the passwords in YAML or JSON maps of users. */
 export function spansInSettings(text: string): Span[] {
   return [...(text.includes('<') ? inXml(text) : []), ...spansOfLogins(text)];
 }
 
-/** Whether `key: value` in the mapping of this name is a user with a password, as `bob: x` is under `users`. Keys such as `password` are found by their name. */
+/**
+ * Whether `key: value` in the mapping of this name is a user with a password, as `bob: x` is under `users`. Keys such
+ * as `password` are found by their name.
+ */
 export function isLogin(mapName: string, key: string, value: string): boolean {
   const isUser = MAP_OF_USERS.test(mapName) && !FIELD.test(key) && !isSecretName(key);
   return isUser && isLiteral(value) && !NO_PASSWORD.test(value.trim());
@@ -51,7 +55,7 @@ interface MapEntry extends Span {
   readonly key: string;
 }
 
-/** Where a text holds the values for which {@link isLogin} is true. */
+/** Finds the values in `text` for which {@link isLogin} is true. */
 export function spansOfLogins(text: string): Span[] {
   if (!/users|accounts|logins|passwords/i.test(text)) return [];
   const spans: Span[] = [];

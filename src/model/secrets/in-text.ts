@@ -1,4 +1,4 @@
-// Secrets in scripts, configuration files and URLs. Repetitions are bounded, so that the cost is linear in any text.
+// Finds secrets in scripts, configuration files and URLs. Repetition is bounded, so that matching takes linear time.
 import { spansInCommand } from './in-commands';
 import { spansInSettings } from './in-settings';
 import { isSecretName } from './names';
@@ -8,16 +8,16 @@ import { namesUsers, pairAt } from './user-pairs';
 import { columnOfKey, lineAt, scalarAt, valuesAfter, wordAt } from './value-extent';
 
 const TOKEN_PREFIX = /gh[pousr]_|github_pat_|glpat-|xox[abprs]-|sk_live_|hvs\.|AKIA|eyJ/;
-/** A name, a path or an image, as most values are. */
+/** Matches a plain name, path or image reference. Most values are one of these and need no further search. */
 const ONE_NAME = /^[\w./-]*(?::v?\d+\.[\w.-]*)?$/;
 
 const LONGEST_HEADER = 1000;
 
-/** In each, the secret is the group at the end. */
+/** Secrets that are recognized by their format. Each pattern ends with a group that captures the secret. */
 const BY_FORM = [
   /:\/\/[^\s:/"']{0,200}:(?!(?:80|443|\d{4}|27017)[/,]|\d{1,5},)((?:(?!:\/\/)\S){1,500})(?=@)/g,
   /\b(?:https?|nats|rediss?):\/\/([^\s:/@]{8,500})(?=@)/g,
-  // Addresses without a scheme, Oracle's, and a line of .pgpass.
+  // Connection strings without a scheme, Oracle connection strings, and lines of .pgpass.
   /\w:(?!\/\/)([^\s:,]{1,200})(?=@(?:(?:tcp|unix)?\(|(?!sha\d)[\w.-]+[:/]))/g,
   /:oracle:\w+:\w+\/(\S{1,200})(?=@)/g,
   /\b(?:sqlplus|sqlldr|rman|expdp|impdp)(?:[ "',]{1,9}(?:-\w+|target)){0,5}[ "',]{1,9}(?:userid=)?[\w$#{}]{1,80}\/(\S{1,200}(?=@)|\S{0,200}[^\s"',\]])/g,
@@ -31,15 +31,15 @@ const BY_FORM = [
   /(?:^|\\n)[ \t]*key ?= ?([^\s\\"']+)/gm,
 ];
 
-/** A name with what parts it from its value: `a=`, `a = `, `a: `, `"a":`, `${a:-`, `${a:=`, `<a>`. */
+/** A name and the separator before its value: `a=`, `a = `, `a: `, `"a":`, `${a:-`, `${a:=`, `<a>`. */
 const ASSIGNMENT =
   /(?<![\w./-])([\w./-]{2,200})(?:(?:\\?["'])?[ \t]{0,40}(=>?(?!=)|:[-=](?!\}))[ \t]*|(\\?["'] ?:[ \t]*|:[ \t\u00a0]+|:(?=\\?["'][^\s,]|\r?\n))|(>))/g;
 /** A line of a configuration file that has a name and one value. */
 const DIRECTIVE = /^[ \t]*([a-z][\w.-]{1,80})[ \t]+(?![{[]$)(?=(?:\S+|"[^"\n]*");?[ \t]*$)/gim;
-/** What follows a key is a structure, whose own keys say what is secret. */
+/** Matches a nested structure after a key. The structure's own keys determine which values are secret. */
 const STRUCTURE = /^(?:\[? ?\{\s*(?:\\?["'])?\w+(?:\\?["'])?:|\s*\n[\s-]*["']?[\w./-]+["']?:\s|\{?\s*$|\{\}|\[\])/;
 
-/** Where a text holds secrets that a name, a command or their form gives away. */
+/** Finds the secrets in `text` that can be recognized by a name, a command or their format. */
 export function spansInText(text: string): Span[] {
   if (ONE_NAME.test(text) && !TOKEN_PREFIX.test(text)) return [];
   return merged([
@@ -74,12 +74,12 @@ function assigned(text: string, match: RegExpExecArray): Span | undefined {
   const isDefaultOfVariable = text.startsWith('${', match.index - 2) && !/["'\\]/.test(text[start]);
   if (isDefaultOfVariable) return upTo(/\}(?=$|[\s"';@/)])|$/gm, text, start);
   if (before === '?' || before === '&') return upTo(/&[\w.-]+=|["']?(?:\s|$)/g, text, start);
-  // An argument or a line of a file may have blanks in its value. A variable in capitals may be followed by a command.
+  // A value in an argument or a file may contain spaces, but after an upper-case variable a space may start a command.
   const isWholeLine = columnOfKey(text, match.index) !== undefined && /[a-z]/.test(name) && !/["'$]/.test(text[start]);
   return isWholeLine ? upTo(/ --?[a-z]|(?: \\|["'],?)?$/gim, text, start) : assignedWord(text, start, before);
 }
 
-/** In `-H "Authorization: Bearer x" -X GET`, the value ends with the quotes, and its scheme is no secret. */
+/** In `-H "Authorization: Bearer x" -X GET`, the secret starts after `Bearer` and ends at the closing quote. */
 function valueOfQuotedHeader(text: string, match: RegExpExecArray): Span | undefined {
   const quote = /\\?["']$/.exec(text.slice(Math.max(0, match.index - 2), match.index))?.[0];
   if (quote === undefined || !match[3].startsWith(':')) return undefined;

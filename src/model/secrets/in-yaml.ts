@@ -1,22 +1,23 @@
-// Secrets in the text of a manifest. No parser is asked: reports also quote documents that it refuses, and values that it drops.
+// Finds secrets in the source text of a manifest. No YAML parser is used, because reports also quote documents that a
+// parser rejects and values that it drops.
 import { spansInText } from './in-text';
 import { isSecretName } from './names';
 import { Span, endOf, merged } from './spans';
 import { pairAt } from './user-pairs';
 import { blockScalarAt, flowScalarAt, scalarAt, valuesAfter } from './value-extent';
 
-/** The keys of a variable or a header, also misspelt or without their colon, and what parts two items of a list. */
+/** The `name` or `value` key of a variable or header, even if misspelt or without a colon, or a list item's start. */
 const PART_OF_ITEM =
   /\bname["']?:?\s*["']?([\w.-]+)|\b(v[alue]{2,5}s?)\b["']?(?: ?[:=][ \t]*| )|^[ \t]*- |\{(?=\s*["']?\w+["']?:\s|")/gim;
 /** An item of a list that begins with `name=`; its value ends where the item does. */
 const NAMED_ITEM = /(?:^([ \t]*)- +(?:[|>][-+]?\s+)?|[[,] ?)(["']?([\w.-]{2,200})=)/gm;
 const SECRET_KIND = /\bkind\W{1,9}Secret\b|\bstringData\b/i;
 const DATA_KEY = /(?:^([ \t-]*)|[{,] ?)["']?(?:string_?|binary)?data["']?(?::[ \t]*|$)/gim;
-/** A key that stands beside the data of a Secret. */
+/** A top-level key of a Secret, which marks the end of its data. */
 const OTHER_KEY = /^([ \t-]*)(?:apiVersion|kind|metadata|type|immutable|data|stringData):/;
 const ENTRY = /^[ \t]*["']?[\w.-]+["']?:(?:[ \t]+|$)/;
 
-/** Where one document of YAML or JSON holds secrets, whether it is valid or not. */
+/** Finds the secrets in one YAML or JSON document, which need not be valid. */
 export function spansInYaml(text: string): Span[] {
   return merged([
     ...spansInText(text),
@@ -82,7 +83,7 @@ function* flowValues(text: string, start: number): Generator<Span> {
   }
 }
 
-/** Everything but the keys, up to the next field of the Secret: a line with a wrong indentation is still part of the data. */
+/** The values in a Secret's data, up to the Secret's next field. Wrongly indented lines still count as data. */
 function* blockValues(text: string, start: number, column: number): Generator<Span> {
   const lines = /([ \t]*)(.+)/g;
   lines.lastIndex = start;

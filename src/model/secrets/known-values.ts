@@ -5,19 +5,19 @@ import type { Span } from './spans';
 import { revealed } from '../../text/invisible';
 import { Json, list, map, text as textOf } from '../values/json';
 
-/** A shorter value occurs by chance. */
+/** Shorter secrets are not searched for, because they would match by chance. */
 const SHORTEST = 6;
-/** Messages cut a value before it has so many characters. */
+/** Messages truncate quoted values to fewer characters than this. */
 const CUT_WITHIN = 80;
 const REFERENCE = /\$(?:\(\w+\)|\{\w+\}|\w+)/g;
-/** Example passwords and values that are words of every manifest. */
+/** Example passwords and other words that are too common in manifests to hide. */
 const COMMON = ['password', 'secret', 'default', 'localhost', 'cluster', 'cluster.local'];
-/** Words of the well-known labels, which fixes name even if the manifests do not. */
+/** Words from well-known label keys, which suggested fixes mention even if the manifests do not. */
 const OF_LABELS = ['kubernetes', 'instance', 'component', 'version', 'hostname', 'topology'];
 /** A value that may be an ordinary word. */
 const WORD = /^[A-Za-z][a-z]{0,15}$/;
 
-/** How a message or a line of YAML may spell a value. */
+/** The forms, escaped and unescaped, in which a value may appear in a message or a line of YAML. */
 export function spellings(value: string): string[] {
   if (/^[\w.+/=-]+$/.test(value)) return [value];
   const escaped = JSON.stringify(value).slice(1, -1);
@@ -27,12 +27,12 @@ export function spellings(value: string): string[] {
 }
 
 /**
- * The secrets of some manifests, to find them where they are repeated. Left out are values that also name an object, a container or an image:
- * `image: [hidden]:17` would tell everybody that the password is "postgres". The same goes for a plain word that is part of a key, a selector, or the
- * name of a port or volume.
+ * Collects the secret values in manifests, to find repetitions of them elsewhere. Values that also name an object, a
+ * container or an image are excluded: `image: [hidden]:17` would reveal that the password is "postgres". So are plain
+ * words that are part of a key, a selector, or the name of a port or volume.
  */
 export class KnownValues {
-  /** By their first characters, so that a search costs the same for any number of them. */
+  /** The secrets, indexed by their first characters so that a search does not get slower with their number. */
   private readonly byStart = new Map<string, { readonly lengths: Set<number>; readonly values: Set<string> }>();
 
   constructor(objects: readonly Json[]) {
@@ -49,7 +49,7 @@ export class KnownValues {
     }
   }
 
-  /** Where a text repeats one of the values, or its start up to an ellipsis. */
+  /** Finds the known secrets in `text`, including those that are truncated with an ellipsis. */
   spansIn(text: string): Span[] {
     const spans: Span[] = [];
     if (this.byStart.size === 0) return spans;
@@ -85,14 +85,14 @@ export class KnownValues {
   }
 }
 
-/** `replica` in `replicas` is not the value of a Secret. `-p` is how clients of MySQL take a password. */
+/** Whether a match is only part of a longer word, like `replica` in `replicas`. MySQL's `-pSECRET` is an exception. */
 function isPartOfWord(text: string, { start, end }: Span): boolean {
   if (!WORD.test(text.slice(start, end)) || text[end] === '…') return false;
   const before = text.slice(Math.max(0, start - 3), start);
   return /[A-Za-z]/.test(text.charAt(end)) || (/[A-Za-z]$/.test(before) && !/(-p|\\[nrt]|%\w\w)$/.test(before));
 }
 
-/** The words that give the manifests their structure. The keys of a Secret are left out: a misplaced colon makes a password one. */
+/** The words in keys, selectors and similar fields. Secrets are skipped: a stray colon can make a password a key. */
 function structuralWords(objects: readonly Json[]): Set<string> {
   const texts = new Set<string>(OF_LABELS);
   const collect = (value: Json, parent: string): void => {
@@ -102,7 +102,7 @@ function structuralWords(objects: readonly Json[]): Set<string> {
       texts.add(key);
       const isStructural =
         /^(selector|matchLabels)$/.test(parent) || (key === 'name' && /^(ports|volumeMounts)$/.test(parent));
-      // A key such as `postgres-password` that the pods ask for. A single word there may be a misplaced password.
+      // A referenced key such as `postgres-password`. A single word is skipped, as it may be a misplaced password.
       const isWantedKey =
         key === 'key' && /^(secretKeyRef|configMapKeyRef|items)$/.test(parent) && /[.-]/.test(String(item));
       if ((isStructural || isWantedKey) && typeof item === 'string') texts.add(item);

@@ -6,27 +6,27 @@ import { isChecksum } from './names';
 import type { Span } from './spans';
 import type { FieldPath, Json } from '../values/json';
 
-/** Text that something replaces before the server reads it. */
+/** Placeholders, such as `__PASSWORD__`, that are replaced before the server reads the value. */
 const PLACEHOLDER =
   /^(?:[a-z-]*placeholder[a-z\d-]*|replace-[a-z-]+|<[a-z -]+>|__[A-Z_]+__|%[A-Z_]+%|@[A-Z_]+@)(?:\n|$)/;
-/** A user without a password, and the name of a key file. */
+/** Values that are not passwords: `user:` with nothing after it, and the name of a key file. */
 const NO_PASSWORD = /^(?:[a-z]+:|[\w./-]+\.(?:pem|key|crt|jks|p12|keytab)(?:,[\w-]+=\S*)?)$/;
 /** The passwords in the comments of the redis.conf that Redis ships. */
 const EXAMPLES = ['foobared', 'somepassword', 'ffa9203c493aa99'];
 /** `$NAME`, `${NAME}`, and a default that is empty or another variable. */
 const VARIABLE = /\$(\w+)|\$\{\w+(?::?[-=](?:\$\w+|\$\{\w+(?::?-)?\})?|:?\?[^}]*)?\}/g;
 const PRINTS_LITERAL = /\b(?:echo|printf) +(?:-n +)?["']?[^\s"'$%-]/;
-/** A setting that is commented out has no more words than these before its value. Prose has more. */
+/** The most words before the value in a commented-out setting. A comment with more words is prose. */
 const WORDS_OF_SETTING = 4;
 
 /**
- * The passwords that are written out in a manifest.
+ * The passwords that are written literally in a manifest.
  *
- * @param secretNames the names of the Secrets around it, which variables such as `WEBHOOK_SECRET` refer to
+ * @param secretNames the names of the Secrets in the manifests, which variables such as `WEBHOOK_SECRET` may refer to
  */
 export function literalPasswordsIn(object: Json, secretNames: ReadonlySet<string> = new Set()): FoundSecret[] {
   return locatedSecretsIn(object).filter(({ path, value, text, start }) => {
-    // A value below `users` may as well be a role.
+    // A value under `users` could be a role rather than a password.
     if (isLogin(String(path.at(-2)), String(path.at(-1)), text)) return false;
     if (spansOfLogins(text).some((login) => login.start === start)) return false;
     if (value !== text) return isPasswordInText(text, { start, end: start + value.length });
@@ -48,7 +48,7 @@ function standsForPassword(value: string): boolean {
 function isPasswordInText(text: string, { start, end }: Span): boolean {
   const value = text.slice(start, end);
   if (!standsForPassword(value) && !isComputed(value, text) && !isProse(text, { start, end })) return true;
-  // In doubt, a value reaches to the end of its line or further, and may take in the next password.
+  // A span may extend to the end of its line or beyond, so search inside it for another password.
   const from = start + 1;
   return spansInText(text.slice(from, end)).some((inner) =>
     isPasswordInText(text, { start: from + inner.start, end: from + inner.end }),
@@ -62,7 +62,9 @@ function isComputed(value: string, script: string): boolean {
   return isVariable(word, script);
 }
 
-/** A password may begin with a dollar sign, so a name in lower case counts only if the script assigns it. */
+/**
+ * Whether a word is only variables. Passwords may start with `$`, so a lower-case name must be assigned in `script`.
+ */
 function isVariable(word: string, script: string): boolean {
   const isKnown = (name?: string) =>
     name === undefined || /^[A-Z_]{2}[A-Z_\d]*$/.test(name) || script.includes(`${name}=`);
@@ -70,7 +72,10 @@ function isVariable(word: string, script: string): boolean {
   return rest !== word && /^["'\\:}]*$/.test(rest);
 }
 
-/** Whether a value is part of a sentence in a comment, or a published example. A setting that is commented out still holds its password. */
+/**
+ * Whether a value is part of a sentence in a comment, or a published example. A setting that is commented out still
+ * holds its password.
+ */
 function isProse(text: string, { start, end }: Span): boolean {
   const before = text.slice(text.lastIndexOf('\n', start - 1) + 1, start);
   if (!/^\s*#/.test(before)) return false;

@@ -1,4 +1,4 @@
-/** Words that name a secret wherever they stand in a name. Some are glued to another word, as in PGPASSWORD and requirepass. */
+/** Words that indicate a secret anywhere in a name. Some may be joined to another word, as in PGPASSWORD. */
 const SECRET_WORD = new RegExp(
   [
     'password|passwd|passphrase|passcode|credential',
@@ -9,7 +9,7 @@ const SECRET_WORD = new RegExp(
 );
 /** Words that name a secret only at the end of a name: NEO4J_AUTH is one, AUTH_BACKEND is not. */
 const SECRET_ENDING = /^(?:auth|pin|keys?|encrypt|jwt|license)$/;
-/** Last words of names that say something about a secret, such as where it is. */
+/** A name that ends in one of these words describes a secret but does not hold it, as in PASSWORD_FILE. */
 const ABOUT_A_SECRET = new Set([
   'file',
   'filename',
@@ -53,13 +53,16 @@ const ABOUT_A_SECRET = new Set([
   'ms',
   'version',
 ]);
-/** Keys of maps and tables, public keys, nginx's proxy_pass, etcd's cluster token, which only tells clusters apart, and its choice of a token type. */
+/**
+ * Names that look secret but are not: keys of maps and tables, public keys, nginx's proxy_pass, etcd's cluster token
+ * (which only identifies the cluster) and etcd's token type.
+ */
 const LOOKS_SECRET =
   /^keys?$|(?:topology|label|tag|group|index|field|primary|foreign|public|partition|routing|sort|cache|time|level|name|caller|message|stacktrace) keys?$|(?:proxy|fastcgi) pass$|initial cluster token$|etcd auth token$|pull secrets?$|allow empty|random root/;
-/** A quick test that most names fail. */
+/** A cheap pre-check that rules out most names. */
 const MAY_BE_SECRET = /pass|pw|secret|token|cookie|cred|key|auth|psk|salt|pepper|pin|encrypt|jwt|license/i;
 
-/** Values that stand for a secret, or for the lack of one. */
+/** Values that are not secrets themselves: booleans, empty values, variable references, templates and file paths. */
 const NO_SECRET = [
   /^(?:|true|false|yes|no|on|off|none|null|undefined|%s|<nil>|<no value>|\[object Object\])$/i,
   /^\$(?:[A-Z_][A-Z_\d]*|\d|\{\w+\}|\([\w.-]+\)|\((?:cat|echo|<)(?: ?["$/][^()]*\)?)?)$/,
@@ -84,12 +87,12 @@ export function isSecretName(name: string): boolean {
   return SECRET_ENDING.test(last) || words.some((word) => SECRET_WORD.test(word));
 }
 
-/** `value`, also misspelt: that is when a report shows its line. */
+/** Whether a key is `value` or a misspelling of it. Reports print the line of a misspelt key. */
 export function isValueKey(key: string): boolean {
   return /^v[alue]{2,5}s?$/i.test(key);
 }
 
-/** Whether a value is written out: it is no switch, no reference such as `$(PASSWORD)`, and no path of a file. */
+/** Whether a value is a literal, and not a boolean, a reference such as `$(PASSWORD)` or a file path. */
 export function isLiteral(value: string): boolean {
   return !NO_SECRET.some((pattern) => pattern.test(value.trim()));
 }

@@ -1,15 +1,15 @@
-// Words that look as if a generator had made them. Nothing else says that they are secret, so they are hidden, but never reported as passwords.
+// Finds words that look randomly generated. That is weak evidence, so they are hidden but not reported as passwords.
 import { type Span, endOf, hideSpans, merged } from './spans';
 
-/** Charts generate passwords of ten letters and digits. */
+/** The shortest token. Helm charts generate passwords of ten letters and digits. */
 const SHORTEST = 10;
-/** Kubernetes and Kustomize end names with up to ten random characters in lower case. */
+/** Longer than the random lower-case suffixes, up to ten characters, that Kubernetes and Kustomize add to names. */
 const SHORTEST_IN_ONE_CASE = 16;
-/** The ids of cloud volumes have 17 hexadecimal digits. */
+/** Longer than the ids of cloud volumes, which have 17 hexadecimal digits. */
 const SHORTEST_HEX = 20;
-/** A word of fewer different characters is a pattern, such as a row of `x` in place of a value. */
+/** A word with fewer distinct characters is not random, but a placeholder such as `xxxxxxxxxx`. */
 const FEWEST_DIFFERENT = 5;
-/** How many characters on either side of a word may say what it is. */
+/** How many characters of context are examined on each side of a word. */
 const NEAR = 80;
 
 const WORD = /[\w+/.!#$%&*@^~-]{10,}={0,2}/g;
@@ -29,9 +29,9 @@ export function namesIdentifier(name: string): boolean {
 }
 
 /**
- * The secrets that were found in a text, and its other words that look like random tokens, apart from digests, checksums and ids.
+ * Adds the words that look like random tokens to `found`, except digests, checksums and ids.
  *
- * @param found they are not searched, so that what stands next to them stays readable.
+ * @param found the known secrets, which are blanked out before the search so that adjacent text stays visible
  */
 export function withRandomTokens(text: string, found: readonly Span[]): readonly Span[] {
   if (text.length < SHORTEST) return found;
@@ -49,7 +49,7 @@ function randomTokensIn(text: string): Span[] {
   return spans;
 }
 
-/** A word is a token as a whole, as in Base64, or has tokens among its parts, as a URL may. */
+/** The random tokens in a word: either the whole word, as with Base64, or parts of it, as in a URL. */
 function tokensOfWord(word: string, start: number): Span[] {
   const isWhole = UUID.test(word) || (hasBothCases(word) && /[\d+=]/.test(word) && isGibberish(word));
   if (isWhole) return [{ start, end: start + word.length }];
@@ -68,7 +68,7 @@ function hasBothCases(word: string): boolean {
   return /[a-z]/.test(word) && /[A-Z]/.test(word);
 }
 
-/** Whether a word is mostly made of pieces that cannot be read. A token changes between letters and digits, or between cases, without any separator. */
+/** Whether a word is mostly unpronounceable, and switches often between letters and digits or between cases. */
 function isGibberish(word: string): boolean {
   const parts = word.split(/[^A-Za-z\d]+/).filter((part) => part !== '');
   const pieces = parts.flatMap((part) => part.match(PIECE)!);

@@ -6,28 +6,30 @@ import { HIDDEN, Span, hideSpans } from './spans';
 import { mapParts } from '../../text/message';
 import { Json, shown } from '../values/json';
 
-/** The parts of a finding that may quote a manifest. The others identify it, for example in a baseline. */
+/** The fields of a finding that may quote a manifest. Other fields identify the finding, for example in a baseline. */
 const SENTENCES = ['message', 'fix'];
 
-/** Hides the secrets of some manifests in what is said about them. The manifests are not searched before there is something to say. */
+/** Hides the manifests' secrets in findings and other output. The manifests are searched only on first use. */
 export class Secrets {
   private known?: KnownValues;
   private readonly messages = new Map<string, string>();
 
   constructor(private readonly objects: readonly Json[]) {}
 
-  /** Where a text repeats a secret of the manifests. */
+  /** Finds the manifests' secret values in `text`. */
   repeatedIn(text: string): Span[] {
     this.known ??= new KnownValues(this.objects);
     return this.known.spansIn(text);
   }
 
-  /** The old or new value of a field. */
+  /** Hides the secrets in the old or new value of a field. */
   hideInValue(value: Json, field: ManifestField): Json {
     return masked(value, field, (text) => this.repeatedIn(text));
   }
 
-  /** A command of ours. It holds no manifest's text but names and addresses, and must still run. */
+  /**
+   * Hides secrets in a suggested command. It quotes only names and addresses and must still run, so plain words stay.
+   */
   hideInCommand(command: string): string {
     return hideSpans(
       command,
@@ -35,12 +37,12 @@ export class Secrets {
     );
   }
 
-  /** A sentence of ours, which may quote any of the manifests. */
+  /** Hides secrets in a message, which may quote any of the manifests. */
   hideInMessage(message: string): string {
     let hidden = this.messages.get(message);
     if (hidden === undefined) {
       const repeated = this.repeatedIn(message).filter((span) => !isOwnWord(message, span));
-      // Random tokens are among the known values. A quotation alone does not say whether it is a token or a checksum.
+      // Random tokens are hidden as known values, because a quoted string alone could just as well be a checksum.
       hidden = hideSpans(message, repeated).replace(QUOTATION, (whole, quoted) =>
         whole.replace(quoted, () => hideSpans(quoted, spansInText(quoted))),
       );
@@ -50,9 +52,9 @@ export class Secrets {
   }
 
   /**
-   * A finding, which may quote pieces of the secrets that it is about.
+   * Hides secrets in a finding, including fragments of the secrets in the reported field.
    *
-   * @param written the secrets at its place in the source text
+   * @param written the secrets at the finding's position in the source text
    */
   hideInFinding<T extends object>(finding: T, field?: ManifestField, written: readonly string[] = []): T {
     const own = [...written, ...(field === undefined ? [] : secretsAt(field))];
@@ -64,12 +66,12 @@ export class Secrets {
       if (typeof hidden[key] === 'string') hidden[key] = hide(hidden[key]);
     }
     if (explanation !== undefined && hidden.message !== message) hidden.explanation = mapParts(explanation, hide);
-    // A corrected line would show what the fix hides.
+    // The corrected line would reveal the secret that was just hidden in the fix.
     if (hidden.fix !== fix) delete hidden.correction;
     return hidden;
   }
 
-  /** A message that shows a whole list or mapping gets a masked one. */
+  /** If a message quotes the field's whole list or mapping as JSON, replaces it with a masked copy. */
   private hideInJson(message: string, field: ManifestField): string {
     if (!/\{"|\["/.test(message)) return message;
     const value = valueAt(field);
@@ -97,7 +99,7 @@ function hideOwn(message: string, secrets: readonly string[]): string {
   return hideSpans(rest, pieces);
 }
 
-/** A plain word in a sentence is ours, even if somebody's Secret holds "primary" too. */
+/** Whether a match is an unquoted plain word of the message, such as "primary", that equals a secret by chance. */
 function isOwnWord(message: string, { start, end }: Span): boolean {
   const isQuoted = message.slice(0, start).split(/(?<!\\)"/).length % 2 === 0;
   return !isQuoted && /^ ?[a-z]{1,12}$/.test(message.slice(Math.max(0, start - 1), end));

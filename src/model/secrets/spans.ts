@@ -1,13 +1,13 @@
 /** What is printed in place of a secret, whatever its length. */
 export const HIDDEN = '[hidden]';
 
-/** A part of a text, without the character at `end`. */
+/** A range of offsets in a string. `end` is exclusive. */
 export interface Span {
   readonly start: number;
   readonly end: number;
 }
 
-/** The spans in order, with those that touch joined and empty ones left out. */
+/** Sorts spans, joins those that touch or overlap, and drops empty ones. */
 export function merged(spans: readonly Span[]): Span[] {
   const result: Span[] = [];
   for (const span of spans.filter(({ start, end }) => start < end).sort((a, b) => a.start - b.start)) {
@@ -18,7 +18,7 @@ export function merged(spans: readonly Span[]): Span[] {
   return result;
 }
 
-/** What lies within a part of the text, counted from the start of that part. The spans must be merged. */
+/** Clips spans to a range and makes their offsets relative to its start. The spans must already be merged. */
 export function within(spans: readonly Span[], { start, end }: Span): Span[] {
   const result: Span[] = [];
   for (let i = firstEndingAfter(spans, start); i < spans.length && spans[i].start < end; i++) {
@@ -27,7 +27,7 @@ export function within(spans: readonly Span[], { start, end }: Span): Span[] {
   return result;
 }
 
-/** The index of the first of the ordered spans that ends after an offset; their number if none does. */
+/** The index of the first of the sorted spans that ends after `offset`, or `spans.length` if none does. */
 export function firstEndingAfter(spans: readonly Span[], offset: number): number {
   let [low, high] = [0, spans.length];
   while (low < high) {
@@ -38,7 +38,7 @@ export function firstEndingAfter(spans: readonly Span[], offset: number): number
   return low;
 }
 
-/** The text with the marker in place of each span. */
+/** Replaces each span of `text` with a marker, which is `[hidden]` by default. */
 export function hideSpans(text: string, spans: readonly Span[], marker = (_length: number): string => HIDDEN): string {
   let result = '';
   let from = 0;
@@ -49,7 +49,6 @@ export function hideSpans(text: string, spans: readonly Span[], marker = (_lengt
   return result + text.slice(from);
 }
 
-/** Where a match ends. */
 export function endOf(match: RegExpMatchArray): number {
   return match.index! + match[0].length;
 }

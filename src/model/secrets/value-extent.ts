@@ -1,11 +1,11 @@
-// Where a value ends, in texts that need not be valid in any language. In doubt it is longer.
+// Finds the end of a value in text that may have syntax errors. When in doubt, the longer value is chosen.
 import { isLiteral } from './names';
 import type { Span } from './spans';
 
-/** In double quotes, in single quotes, or in the escaped quotes of a text within a text. */
+/** A string in double quotes, in single quotes, or in escaped quotes inside another string. */
 const QUOTED = /(")((?:[^"\\\n]|\\.)*)"(?=$|[\s,;)\]}'\\/>])|(')((?:[^'\n]|'')*)'(?=$|[\s,;)\]}"\\/>])|(\\")(.*?)\\"/y;
 const WORD = /(?:\\ |\S)*/y;
-/** What closes the string, list or statement around a word. */
+/** Trailing punctuation that closes the string, list or statement around a word. */
 const CLOSING = /["'][\]},;]{0,9}$|;$/;
 const FLOW_SCALAR = /.*?(?=,\s|,"|\}[\s,\]}]|\}?$)/my;
 const REST_OF_LINE = /.*/y;
@@ -20,7 +20,7 @@ function spanAt(pattern: RegExp, text: string, start: number): Span {
   return { start, end: start + (matchAt(pattern, text, start)?.[0].length ?? 0) };
 }
 
-/** What stands between the quotes that open here; undefined if none do. */
+/** The content of the quoted string that begins at `start`, or undefined if none begins there. */
 function quotedAt(text: string, start: number): Span | undefined {
   const match = matchAt(QUOTED, text, start);
   if (match === null) return undefined;
@@ -33,7 +33,7 @@ export function lineAt(text: string, start: number): Span {
   return quotedAt(text, start) ?? spanAt(REST_OF_LINE, text, start);
 }
 
-/** A word of a command, or an item of a list of YAML. */
+/** The command word or YAML list item that begins at `start`. */
 export function wordAt(text: string, start: number): Span {
   const itemColumn = text.startsWith('- ', start - 2) ? columnOfKey(text, start - 2) : undefined;
   if (itemColumn !== undefined) return blockScalarAt(text, start, itemColumn);
@@ -42,7 +42,7 @@ export function wordAt(text: string, start: number): Span {
   return { start, end: start + word.replace(CLOSING, '').length };
 }
 
-/** A value between braces. */
+/** The value that begins at `start` in a flow mapping such as `{ a: b }`. */
 export function flowScalarAt(text: string, start: number): Span {
   return quotedAt(text, start) ?? spanAt(FLOW_SCALAR, text, start);
 }
@@ -62,20 +62,20 @@ export function blockScalarAt(text: string, start: number, keyColumn: number): S
   return { start, end };
 }
 
-/** The column of a key that only indentation, a dash and a quote precede in its line; undefined for any other. */
+/** The column of a key, or undefined if anything but indentation, dashes and quotes precedes it on its line. */
 export function columnOfKey(text: string, start: number): number | undefined {
   let at = start;
   while (at > 0 && ' \t\u00a0-"\''.includes(text[at - 1])) at--;
   return at === 0 || text[at - 1] === '\n' ? start - at : undefined;
 }
 
-/** The value of a key of YAML or JSON, in either layout. */
+/** The value of a YAML or JSON key, in block or flow style. */
 export function scalarAt(text: string, start: number, keyStart: number): Span {
   const column = columnOfKey(text, keyStart);
   return column === undefined ? flowScalarAt(text, start) : blockScalarAt(text, start, column);
 }
 
-/** The literal values that belong to the matches of a global pattern. The search goes on behind each, so that nothing is read twice. */
+/** The literal value for each match of a global pattern. The search resumes after each value, to read nothing twice. */
 export function valuesAfter(
   before: RegExp,
   text: string,

@@ -1,7 +1,7 @@
 /** The values of `accessModes`. */
 export const ACCESS_MODES: readonly string[] = ['ReadWriteOnce', 'ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOncePod'];
 
-/** What people write for them, as kubectl prints them. */
+/** The abbreviations of access modes that kubectl prints, and that users copy into manifests. */
 export const SHORT_MODES: Readonly<Record<string, string>> = {
   RWO: 'ReadWriteOnce',
   ROX: 'ReadOnlyMany',

@@ -1,6 +1,6 @@
 import { scaled } from '../identity/quorum';
 
-/** How many pods must stay healthy under a budget with this one field; undefined for a value that the API refuses. */
+/** How many pods a PodDisruptionBudget requires to stay healthy. Undefined if the API server rejects the value. */
 export function desiredHealthy(
   field: 'minAvailable' | 'maxUnavailable',
   value: unknown,
@@ -16,7 +16,7 @@ export function allowedDisruptions(desired: number, pods: number): number {
   return Math.max(0, pods - desired);
 }
 
-/** An integer from 0 on, or a percentage from 0% to 100%. */
+/** Whether a value is a non-negative integer, or a percentage from 0% to 100%. */
 export function isBudgetValue(value: unknown): boolean {
   if (typeof value === 'number') return Number.isInteger(value) && value >= 0 && value <= 2147483647;
   return typeof value === 'string' && /^[0-9]+%$/.test(value) && Number(value.slice(0, -1)) <= 100;

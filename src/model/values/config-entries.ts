@@ -1,14 +1,14 @@
 /** A setting in a configuration file. */
 export interface ConfigEntry {
-  /** Its dotted path through sections and blocks; in XML, the name of its element. */
+  /** The dotted path of the setting through sections and blocks. In XML, the name of the element. */
   readonly key: string;
-  /** The end of that path which stands on its own line: `dbPath` below `storage:`, and all of `node.data: true`. */
+  /** The key as written on the entry's own line: `dbPath` if nested under `storage:`, but all of `node.data`. */
   readonly ownKey: string;
-  /** For an item of a YAML list, its line. */
+  /** If the entry is an item of a YAML list, the item's source line. */
   readonly item?: string;
-  /** Without quotes. */
+  /** The value with quotes removed. */
   readonly value: string;
-  /** The same number for the entries between one pair of braces. */
+  /** Identifies the enclosing `{ … }` block; 0 at the top level. */
   readonly block: number;
 }
 
@@ -19,16 +19,16 @@ interface ConfigSection {
   readonly indent?: number;
 }
 
-/** Quoted texts, `${…}`, one-line lists and lists of quoted texts are single tokens, so that what they contain separates nothing. */
+/** Quoted strings, `${…}`, one-line lists and lists of strings are single tokens, so separators in them are ignored. */
 const TOKEN = /"[^"\n]*"|'[^'\n]*'|\$\{[^{}\n]*\}|\[[^[\]{\n]*\]|\[\s*(?:"[^"\n]*"[\s,]*)+\]|[\w ]+|[^]/g;
 const STATEMENT = /^"?(!?\w[\w.-]*)"?\s*([:=](?!:))?\s*([^]*)$/;
-/** No server nests deeper; the limit keeps keys short. */
+/** Deeper entries are ignored to keep keys short. No server's configuration nests this deeply. */
 const MAX_DEPTH = 20;
-/** No password is longer; the limit keeps the cost of a line linear. */
+/** An upper bound for the length of a password, which keeps the time to parse a line linear. */
 const MAX_WORD = 1000;
 /** Comments, as most configuration files write them. */
 const COMMENT = /^[ \t]*(?:\/\/|;).*$|(?:^|[ \t])#.*$|(?<=")[ \t]+\/\/.*$/;
-/** A quoted value, in which no comment begins. An apostrophe inside a word opens none. */
+/** A quoted value, in which comment characters have no effect. An apostrophe inside a word is not a quote. */
 const QUOTED_VALUE = /(?<![^\s=:,[])(?:"[^"\n]*"|'[^'\n]*')/;
 const QUOTED_OR_COMMENT = new RegExp(`(${QUOTED_VALUE.source})|${COMMENT.source}`, 'gm');
 /** A key and the beginning of its value, such as `requirepass Xk` in `requirepass Xk{9f`. */
@@ -44,8 +44,8 @@ export function isCalled({ key, ownKey }: ConfigEntry, name: string): boolean {
 }
 
 /**
- * The settings of a file without comments, in any of the formats that servers use: YAML, JSON, HCL, INI, XML, and lines of keys and values.
- * Such files are often templates that no strict parser accepts, so what is not understood is skipped.
+ * Parses YAML, JSON, HCL, INI, XML or `key value` lines, from which comments have been removed. Such files are often
+ * templates that no strict parser accepts, so unrecognized text is skipped.
  */
 export function configEntries(file: string): ConfigEntry[] {
   if (file.trimStart().startsWith('<')) return xmlEntries(file);
@@ -62,7 +62,7 @@ export function configEntries(file: string): ConfigEntry[] {
   return reader.entries;
 }
 
-/** An element with attributes, such as `from_env`, gets a value that reads as a variable. */
+/** An XML element with attributes gets a variable as its value: `$NAME` for `from_env="NAME"`, or else `$unknown`. */
 function xmlEntries(file: string): ConfigEntry[] {
   const elements = file.replace(/<!--[^]*?(-->|$)/g, '').matchAll(/<(\w+)(\s[^<>]*)?>([^<]*)/g);
   return [...elements].map(([, key, attributes, value]) => ({
@@ -80,7 +80,7 @@ class ConfigReader {
   private blocks = 0;
 
   endsStatement(token: string, statement: string): boolean {
-    // Generated passwords contain braces.
+    // A brace inside a value does not open or close a block, because generated passwords contain braces.
     const isBrace = token === '{' || token === '}';
     if (isBrace && this.block === 0 && statement.length < MAX_WORD && INSIDE_VALUE.test(statement)) return false;
     return ['\n', ';', '{', '}'].includes(token) || (token === ',' && this.block > 0);

@@ -2,7 +2,7 @@
 export type Correction = SetField | RenameKey | ReplaceValue | ReplaceWord;
 
 export interface SetField {
-  /** Fields with their values as YAML, any one of which is enough. The reported field is preferred, then the first. */
+  /** Alternative fields to set, with their values as YAML. The reported field is preferred, then the first one. */
   readonly set: Readonly<Record<string, string | number | boolean>>;
   /** Whether the field takes the place of the reported one. */
   readonly instead?: boolean;
@@ -13,7 +13,7 @@ interface RenameKey {
 }
 
 interface ReplaceValue {
-  /** As YAML. */
+  /** The new value, formatted as YAML. */
   readonly value: string;
 }
 

@@ -1,4 +1,4 @@
-/** How many letters are to be added, taken out, changed or swapped with the next; `enough` or more where it is not less. */
+/** The edit distance, where swapping adjacent characters is one edit. Results of `enough` or more may be inexact. */
 export function distance(a: string, b: string, enough: number): number {
   if (Math.abs(a.length - b.length) >= enough) return enough;
   let [before, row]: number[][] = [[], Array.from({ length: b.length + 1 }, (_, i) => i)];

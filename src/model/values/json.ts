@@ -1,4 +1,4 @@
-/** Readers that never throw, whatever a manifest holds in the place. */
+/** Accessors that never throw, even if a field of a manifest has the wrong type. */
 
 /** A rendered object, or a part of one, as plain JSON. */
 export type Json = any;
@@ -26,24 +26,24 @@ export function map(value: unknown): Record<string, any> {
   return isMap(value) ? value : {};
 }
 
-/** The value as text; undefined when it is no string. */
+/** The value if it is a string, otherwise undefined. */
 export function text(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
 /** How a value is shown in a message: JSON, cut to a readable length. */
 export function shown(value: unknown): string {
-  // JSON has no word for NaN, and null would be another fault.
+  // JSON.stringify() would print NaN as null, which would suggest a different mistake.
   const json = typeof value === 'number' ? String(value) : (JSON.stringify(value) ?? 'nothing');
   return json.length > 80 ? `${json.slice(0, 77)}…` : json;
 }
 
-/** What follows "<field> is" in a message. */
+/** Formats a value to follow "<field> is" in a message. */
 export function stated(value: unknown): string {
   return value === undefined ? 'not set' : shown(value);
 }
 
-/** `spec.containers[0].name` from its parts; keys that are no plain words stand in brackets. */
+/** Formats a path like `spec.containers[0].name`. Keys that are not identifiers are quoted in brackets. */
 export function formatPath(path: ReadonlyArray<string | number>): string {
   return path
     .map((part, i) => {

@@ -1,19 +1,19 @@
 import { type Json, list, map, shown } from './json';
 import { CONTROLLER_LABELS } from '../identity/labels';
 
-/** What is wrong with keys whose values on the pod are added to a selector. */
+/** A problem with `matchLabelKeys` or `mismatchLabelKeys`. */
 export interface KeysFault {
   readonly field: 'matchLabelKeys' | 'mismatchLabelKeys';
   readonly message: string;
   readonly fix: string;
-  /** Whether a pod is refused, and its template is taken. */
+  /** True if the API server accepts the pod template but rejects the pods. */
   readonly onlyPods?: boolean;
 }
 
 /**
- * The selector must be there, and a key must not be in it as well.
+ * Checks that a term with `matchLabelKeys` or `mismatchLabelKeys` has a `labelSelector` and repeats no key.
  *
- * @param unread whether the version refuses such a key by its name alone, whether or not the pod has the label
+ * @param unread whether this Kubernetes version rejects a repeated key even if the pod does not have that label
  */
 export function labelKeysFault(term: Json, labels: Record<string, unknown>, unread = false): KeysFault | undefined {
   const { matchLabelKeys, mismatchLabelKeys, labelSelector } = term;

@@ -14,7 +14,7 @@ export interface BadEntry {
 
 /** What is wrong with one annotation, or with all of them together. */
 export interface BadAnnotation {
-  /** The key below `annotations`; empty where all are meant. */
+  /** The annotation's key as a path under `annotations`; empty if the problem is their total size. */
   readonly at: readonly string[];
   readonly problem: string;
   readonly fix: string;
@@ -42,7 +42,7 @@ export function isLabelValue(value: string): boolean {
   return value === '' || (value.length <= MAX_LABEL && WORD.test(value));
 }
 
-/** The entries of a `labels` field that the API server refuses. */
+/** The entries of a `labels` field that the API server rejects. */
 export function badLabels(labels: unknown): BadEntry[] {
   const bad: BadEntry[] = [];
   const all = map(labels);
@@ -60,7 +60,7 @@ export function badLabels(labels: unknown): BadEntry[] {
   return bad;
 }
 
-/** What the API server refuses in an `annotations` field: keys may have upper case, values may be any text that is not too long. */
+/** The annotations that the API server rejects. Keys may have upper case; values are any string within the limit. */
 export function badAnnotations(annotations: unknown): BadAnnotation[] {
   const entries = Object.entries(map(annotations));
   const bad = entries.flatMap(([key, value]) => {
@@ -80,21 +80,18 @@ export function badAnnotations(annotations: unknown): BadAnnotation[] {
     : bad;
 }
 
-/** No letter has more than three bytes a unit; bytes are counted where it may matter. */
+/** A UTF-16 code unit takes at most three bytes in UTF-8, so bytes are counted only if the limit is within reach. */
 function isTooLong(entries: ReadonlyArray<readonly [string, unknown]>): boolean {
   const texts = entries.flatMap(([key, value]) => (typeof value === 'string' ? [key, value] : [key]));
   const sum = (size: (each: string) => number) => texts.reduce((total, each) => total + size(each), 0);
   return sum((each) => each.length) * 3 > MOST_ANNOTATIONS && sum((each) => Buffer.byteLength(each)) > MOST_ANNOTATIONS;
 }
 
-/** How to write a label right. */
 export const LABEL_FIX =
   'write the key as name or prefix/name and the value as a quoted string of at most 63 letters, digits, "-", "_" and ".", ' +
   'with a letter or digit at both ends';
 
-/** How to write an annotation right. */
 const ANNOTATION_FIX =
   'write the key as name or prefix/name (name: at most 63 letters, digits, "-", "_" and ".") and the value as a quoted string';
 
-/** What the API server takes of all annotations. */
 const SIZE_FIX = `keep the keys and values of all annotations within ${MOST_ANNOTATIONS} bytes; put long values in a ConfigMap`;

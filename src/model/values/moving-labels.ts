@@ -1,4 +1,4 @@
-/** Words in the name part of a key whose value moves with a release. */
+/** Words in a label key, after any prefix, which suggest that the value changes with each release. */
 const MOVING: ReadonlySet<string> = new Set([
   'chart',
   'version',
@@ -18,7 +18,9 @@ export function isMoving(key: string): boolean {
     .some((word) => MOVING.has(word));
 }
 
-/** Whether this value will: `version: v1` mostly names a line that stays, and a branch has no number. */
+/**
+ * Like `isMoving()`, but also checks the value: `version: v1` and branch names without digits usually stay the same.
+ */
 export function moves([key, value]: readonly [key: string, value: unknown]): boolean {
   return isMoving(key) && (key === 'version' ? /[0-9]\.[0-9]/ : /[0-9]/).test(String(value));
 }

@@ -1,4 +1,4 @@
-/** Whether a path leads nowhere but below the folder that it is relative to. */
+/** Whether a path is relative and has no `..`, so that it cannot leave its base directory. */
 export function isBelow(path: string): boolean {
   return !path.startsWith('/') && !path.split('/').includes('..');
 }

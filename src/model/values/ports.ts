@@ -4,7 +4,10 @@ export const PROTOCOLS: readonly string[] = ['TCP', 'UDP', 'SCTP'];
 
 const NAME = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
-/** Whether a port name is one the API accepts: at most 15 lower-case letters, digits and single inner hyphens, one letter or more. */
+/**
+ * Whether a port name is one the API accepts: at most 15 lower-case letters, digits and single inner hyphens, one
+ * letter or more.
+ */
 export function isPortName(name: string): boolean {
   return name.length <= 15 && NAME.test(name) && /[a-z]/.test(name);
 }

@@ -14,7 +14,7 @@ const SUFFIX: Readonly<Record<string, number>> = {
   Pi: 2 ** 50,
   Ei: 2 ** 60,
 };
-// Divided by, so that 100m is exactly 0.1.
+// Divisors rather than factors, so that 100m is exactly 0.1.
 const FRACTION: Readonly<Record<string, number>> = { n: 1e9, u: 1e6, m: 1e3 };
 
 /** The parts of a quantity as they are written: `1.5`, then `Gi` or the exponent of ten. */
@@ -24,7 +24,7 @@ export interface QuantityParts {
   readonly exponent?: string;
 }
 
-/** What a Kubernetes quantity is made of; undefined when the API server cannot read it. */
+/** Splits a Kubernetes quantity into its parts; undefined if the API server cannot parse it. */
 export function readQuantity(value: unknown): QuantityParts | undefined {
   if (typeof value !== 'string' && typeof value !== 'number') return undefined;
   const [, number, suffix, exponent] = QUANTITY.exec(String(value).trim()) ?? [];

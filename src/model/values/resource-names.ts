@@ -8,29 +8,29 @@ export function isHugepages(name: string): boolean {
   return name.startsWith(HUGEPAGES);
 }
 
-/** Whether it is a resource of a device plugin or an operator, such as `nvidia.com/gpu`. */
+/** Whether the name is an extended resource, such as `nvidia.com/gpu`. */
 export function isExtended(name: string): boolean {
   return name.includes('/') && !name.includes('kubernetes.io/');
 }
 
-/** Whether a container can ask for more than it is granted: of a device or a page it has what its limit says. */
+/** Whether a resource can be overcommitted. For huge pages and extended resources, request and limit must be equal. */
 export function isShareable(name: string): boolean {
   return !isHugepages(name) && !isExtended(name);
 }
 
-/** Whether a container can ask for a resource of the name. */
+/** Whether a name is valid in a container's `resources`. */
 export function isResourceOfContainer(name: string): boolean {
   if (!isQualifiedName(name)) return false;
   if (!name.includes('/')) return STANDARD.includes(name) || isHugepages(name);
   return !isExtended(name) || (!name.startsWith('requests.') && isQualifiedName(`requests.${name}`));
 }
 
-/** Whether resources of a whole pod can have the name. */
+/** Whether a name is valid in pod-level `resources`. */
 export function isResourceOfPod(name: string): boolean {
   return name === 'cpu' || name === 'memory' || (isHugepages(name) && isQualifiedName(name));
 }
 
-/** What is wrong with an amount of a resource; undefined where it is right, or no amount. */
+/** Explains why an amount of huge pages or of an extended resource is invalid; otherwise undefined. */
 export function badAmount(name: string, amount: number | undefined): string | undefined {
   if (amount === undefined || amount < 0) return undefined;
   if (isExtended(name)) return Math.ceil(amount * 1000) % 1000 === 0 ? undefined : 'is not a whole number';

@@ -2,13 +2,17 @@ import { type FieldPath, map, shown } from './json';
 import { parseQuantity } from './quantity';
 import { badAmount, isHugepages, isShareable } from './resource-names';
 
-/** Tells of a fault below the resources. @param onlyPods whether a pod is refused, and its template is taken */
+/**
+ * Reports a problem in a `resources` field.
+ *
+ * @param onlyPods true if the API server accepts the pod template but rejects the pods
+ */
 export type ReportResourceFault = (path: FieldPath, message: string, fix: string, onlyPods?: boolean) => void;
 
-/** An amount of a manifest as the server reads it. */
+/** Parses a resource quantity as the API server does, which treats null as 0. */
 export const amountOf = (value: unknown) => (value === null ? 0 : parseQuantity(value));
 
-/** What requests and limits of a container, or of a pod, say of each other. */
+/** Checks the resource names and amounts in the requests and limits of a container or a pod. */
 export function holder(
   resources: unknown,
   path: FieldPath,

@@ -1,7 +1,7 @@
 import { type FieldPath, list, map, shown, text } from './json';
 import { badLabels, isLabelValue, isQualifiedName } from './label-syntax';
 
-/** What the API server refuses in a selector, and where. */
+/** A part of a selector that the API server rejects. */
 export interface SelectorFault {
   readonly path: FieldPath;
   readonly message: string;
@@ -24,7 +24,7 @@ export function selectorFaults(selector: unknown): SelectorFault[] {
   ];
 }
 
-/** The faults of labels that are asked for. */
+/** The invalid keys and values among the labels that a selector requires. */
 export function labelFaults(labels: unknown): SelectorFault[] {
   return badLabels(labels)
     .filter(({ key }) => typeof map(labels)[key] === 'string' || !isQualifiedName(key))

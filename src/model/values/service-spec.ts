@@ -1,15 +1,15 @@
 import { type FieldPath, type Json, list, map, text } from './json';
 
-/** The minor version from which on external addresses make a Service one that clients outside reach. */
+/** The first minor version in which a ClusterIP Service with `externalIPs` counts as externally accessible. */
 const EXTERNAL_IPS = 29;
 
-/** Whether externalTrafficPolicy has a meaning for the API server of a minor version. */
+/** Whether a Service is externally accessible in this minor version, so that `externalTrafficPolicy` applies. */
 export function isReached({ type, externalIPs }: Json, minor: number): boolean {
   if (type === 'NodePort' || type === 'LoadBalancer') return true;
   return minor >= EXTERNAL_IPS && (text(type) || 'ClusterIP') === 'ClusterIP' && list(externalIPs).length > 0;
 }
 
-/** The ports of nodes that a Service asks for; 0 leaves the choice to the server. */
+/** The node ports that a Service requests explicitly. A value of 0 lets the API server choose, and is skipped. */
 export function nodePortsOf({
   ports,
   type,

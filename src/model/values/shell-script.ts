@@ -1,14 +1,14 @@
-/** Something that a shell runs in its turn: a command, or a compound one. */
+/** A simple or compound command in a shell script. */
 export interface ScriptItem {
-  /** The compound command that it is a part of; none for the script itself. */
+  /** The enclosing compound command; undefined for the script itself. */
   readonly outer?: Block;
-  /** Whether it is part of the condition of a loop or an `if`. */
+  /** Whether the command is part of the condition of a loop or an `if`. */
   readonly inCondition: boolean;
-  /** The operator before it: nothing, `;`, a line's end, `&&`, `||`, `|` or `&`. */
+  /** The operator before the command: empty, `;`, a newline, `&&`, `||`, `|` or `&`. */
   readonly before: string;
-  /** The operator behind it. */
+  /** The operator after the command. */
   after: string;
-  /** Whether the list around it ends with its failure: nothing but `&&` follows. */
+  /** Whether the command's failure fails the enclosing list, because it is last or only `&&` follows it. */
   final: boolean;
 }
 
@@ -16,9 +16,9 @@ export interface ScriptItem {
 export interface Block extends ScriptItem {
   readonly kind: 'script' | 'until' | 'while' | 'for' | 'if' | 'case' | 'braces' | 'parentheses' | 'function';
   readonly items: ScriptItem[];
-  /** How many commands in it may end it, or the script. */
+  /** How many commands in the block, such as `break` or `exit`, may end it or the script. */
   leaves: number;
-  /** Of a `for`: its variable, and the words it takes. */
+  /** For a `for` loop: the words before `do`, such as `['i', 'in', '0', '1']`. */
   header: string[];
 }
 
@@ -26,11 +26,11 @@ export interface Block extends ScriptItem {
 export interface Command extends ScriptItem {
   readonly words: readonly string[];
   readonly outer: Block;
-  /** How many commands stand before it. */
+  /** The index of the command among all commands of the script. */
   readonly order: number;
 }
 
-/** Deeper scripts are nobody's; a limit keeps the walk upwards short. */
+/** The deepest nesting that is parsed. No real script is deeper, and the limit keeps walks up the tree short. */
 const DEPTH = 40;
 const LEAVES: ReadonlySet<string> = new Set([
   'exit',
@@ -43,7 +43,7 @@ const LEAVES: ReadonlySet<string> = new Set([
   'killall',
   'trap',
 ]);
-/** Words before the one that is run. */
+/** Builtins that run the next word as a command. */
 const CALLS: ReadonlySet<string> = new Set(['command', 'builtin', 'eval']);
 const OPENS = new Map<string, Block['kind']>([
   ['until', 'until'],
@@ -61,17 +61,17 @@ const CLOSES = new Map<string, ReadonlyArray<Block['kind']>>([
   ['}', ['braces', 'function']],
 ]);
 const PARTS: ReadonlySet<string> = new Set(['do', 'then', 'else', 'elif']);
-/** After these operators, the end of a line means nothing. */
+/** A newline after one of these operators has no effect. */
 const CONTINUES: ReadonlySet<string> = new Set(['\n', '&&', '||', '|']);
 const CONDITIONAL: ReadonlySet<string> = new Set(['until', 'while', 'if']);
 
-/** Whether a command may end the script, or a loop of it. */
+/** Whether a command may end the script or one of its loops. */
 export function leaves(words: readonly string[]): boolean {
   const called = words.find((word) => !CALLS.has(word)) ?? '';
   return LEAVES.has(called) || (words[0] === 'eval' && /\b(exit|return|break|continue|exec)\b/.test(called));
 }
 
-/** The commands of a script of a POSIX shell, in their order; undefined for what is too deep to be one. Linear. */
+/** Parses a POSIX shell script into its commands, in linear time. Undefined if the script is nested too deeply. */
 export function commandsOf(script: string): Command[] | undefined {
   const reader = new ScriptReader();
   for (const { word, operator } of tokens(script)) {
@@ -82,7 +82,7 @@ export function commandsOf(script: string): Command[] | undefined {
   return reader.finish();
 }
 
-/** The texts of the here-documents of a script. */
+/** The bodies of a script's here-documents. */
 export function hereDocumentsOf(script: string): string[] {
   return script.includes('<<') ? [...tokens(script)].flatMap(({ document }) => document ?? []) : [];
 }
@@ -112,7 +112,7 @@ export function significantTokens(script: string): string[] {
   return significant.at(-1) === '\n' ? significant.slice(0, -1) : significant;
 }
 
-/** A command that is run without a shell. */
+/** Represents a command line that runs without a shell as a script with one command. */
 export function single(words: readonly string[]): Command[] {
   const reader = new ScriptReader();
   reader.words.push(...words);
@@ -135,7 +135,7 @@ class ScriptReader {
   };
   private condition = false;
   private before = '';
-  /** A compound command has ended, and redirections may follow. */
+  /** The compound command that has just ended, which redirections may still follow. */
   private closed?: ScriptItem;
   private header = false;
   private naming = false;
@@ -166,7 +166,7 @@ class ScriptReader {
     }
     if (this.header) this.header = false;
     if (operator === ')' && this.block.kind !== 'parentheses') {
-      // The pattern of a case.
+      // This `)` ends a pattern in a `case` statement.
       this.pattern = false;
       this.words = [];
       this.before = '';
@@ -184,7 +184,7 @@ class ScriptReader {
     return this.commands;
   }
 
-  /** Whether a word at the place of a command is one of the shell's own. */
+  /** Handles a reserved word such as `if` or `done`. Returns false for any other word. */
   private keyword(word: string): boolean {
     const kind = OPENS.get(word);
     if (kind) {
@@ -228,7 +228,7 @@ class ScriptReader {
 
   private parenthesis(): void {
     if (this.closed) this.operator('');
-    // `hosts=()` is an empty list.
+    // `name()` defines a function, but `hosts=()` assigns an empty array.
     const named = this.words.length === 1 && !this.words[0].includes('=');
     this.words = [];
     this.open('parentheses');
@@ -255,7 +255,7 @@ class ScriptReader {
     this.depth--;
   }
 
-  /** Ends what precedes an operator; false where there is nothing. */
+  /** Completes the command before an operator. Returns false if there is no such command. */
   private flush(after: string): boolean {
     const { words, block: outer, closed } = this;
     this.words = [];
@@ -278,7 +278,7 @@ class ScriptReader {
   }
 }
 
-/** Marks the commands that a list ends with. */
+/** Sets `final` on the last command of a block, and on the commands joined to it by `&&`. */
 function finalOf({ items }: Block): void {
   for (
     let i = items.length - 1;
@@ -294,14 +294,14 @@ interface ShellToken {
   readonly operator?: string;
   /** The text of a here-document. */
   readonly document?: string;
-  /** A here-document with its last line, which ends it only if it is indented correctly. */
+  /** A here-document including its delimiter line, whose indentation is significant. */
   readonly written?: string;
 }
 
 const OPERATOR = /;;|&&|\|\||[;\n&|()]/y;
-/** Where no here-document begins: quotes, numbers and what other commands print. */
+/** Text in which `<<` does not start a here-document: quotes, arithmetic and substitutions. */
 const QUOTED = /'[^']*'|"(?:\\[^]|[^"\\])*"|`[^`]*`|\$\([^)]*\)|\$\{[^}]*\}/g;
-/** Longer words name no file that ends a text. */
+/** Longer words are not searched for a here-document delimiter. */
 const LONG = 1000;
 
 function* tokens(script: string): Generator<ShellToken> {
@@ -337,7 +337,7 @@ function* tokens(script: string): Generator<ShellToken> {
   }
 }
 
-/** What ends the text that a word begins; empty where the next word is it, undefined where it begins none. */
+/** The delimiter in a word such as `<<EOF`. Empty if the next word is the delimiter; undefined without `<<`. */
 function hereOf(word: string): string | undefined {
   if (word.length > LONG || !word.includes('<<')) return undefined;
   const bare = word.replace(QUOTED, (part) => '_'.repeat(part.length));
@@ -350,7 +350,7 @@ function endOfLine(script: string, from: number): number {
   return end === -1 ? script.length : end;
 }
 
-/** The place behind the text of a here-document. */
+/** The offset at the end of a here-document's delimiter line. */
 function behind(script: string, from: number, end: string): number {
   for (let at = from; at < script.length;) {
     const stop = endOfLine(script, at);
@@ -360,7 +360,7 @@ function behind(script: string, from: number, end: string): number {
   return script.length;
 }
 
-/** The end of a word: quotes, `$(…)`, `${…}` and backticks hold what else would end it. */
+/** The offset at which a word ends. Separators inside quotes, `$(…)`, `${…}` and backticks do not end it. */
 function wordEnd(script: string, from: number): number {
   const open: string[] = [];
   for (let at = from; at < script.length; at++) {
@@ -385,7 +385,7 @@ function wordEnd(script: string, from: number): number {
   return script.length;
 }
 
-/** An ampersand of `2>&1` and `&>` ends no word. */
+/** The ampersand in `2>&1` or `&>` does not end a word. */
 function endsWord(char: string, last: string | undefined, next: string | undefined): boolean {
   return /[\s;|()]/.test(char) || (char === '&' && last !== '>' && last !== '<' && next !== '>');
 }

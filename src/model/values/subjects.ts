@@ -1,4 +1,4 @@
-/** What a finding is about besides its object and field. Code that relates findings to each other reads these, never the message. */
+/** Structured details of a finding. Code that relates findings to each other reads these, never the message. */
 export interface Subjects {
   /** The value of the reported field. The runner fills it in. */
   readonly value?: unknown;
@@ -6,9 +6,9 @@ export interface Subjects {
   readonly workloads?: readonly string[];
   /** The Service that a wrong `serviceName` probably means. */
   readonly intendedService?: string;
-  /** The user that an image needs, and the variables that it needs beside it. */
+  /** The user ID that an image must run as, and the environment variables that it then needs. */
   readonly imageUser?: { readonly image: string; readonly runAs: number; readonly variables: readonly string[] };
-  /** A claim of another workload, with the path of that construct. */
+  /** A PVC of another workload, with the path of that workload's construct. */
   readonly foreignClaim?: { readonly name: string; readonly owner: string };
   /** The paths of the constructs that made two conflicting objects. */
   readonly declaredBy?: readonly [string, string];

@@ -1,4 +1,5 @@
-// What a Go template, such as one of Helm, leaves in a text when it goes wrong. A script or a comment may mean these words, so they are only suspicious.
+// Finds traces of a failed Go or Helm template, such as `<no value>`. Scripts and comments may contain them on purpose,
+// so a match is only a suspicion.
 
 /** What went wrong: a value was missing, had another type than the format expects, or the text was never rendered. */
 export type TemplateFault = 'missing' | 'format' | 'number' | 'unrendered';
@@ -18,12 +19,13 @@ const LEFTOVERS: ReadonlyArray<readonly [RegExp, TemplateFault]> = [
   ],
   [/<no value>|(?<=[=:/@,] ?["']?|^\s*[\w.-]+ +["']?)<nil>/, 'missing'],
   [/(?<=^|[=:] ?["']?)map\[(?:[\w./-]+:[^\n]{0,80})?\](?=["']?$)/, 'format'],
-  // Helm reads every number as a float, and Go prints large ones with an exponent. YAML and JSON understand that, so a colon does not count.
+  // Helm reads numbers as floats, and Go prints large ones like `1e+06`. That is valid in YAML and JSON, so values
+  // after a colon are not matched.
   [/(?<=^|^\s*[\w.-]+(?: *= *| +)["']?|-Xm[sx])[1-9](?:\.\d+)?e\+(?:0[6-9]|1\d)(?=[A-Za-z]{0,2}["']?\s*$)/, 'number'],
   [/\{\{-? *(?:\.Values\.|\.Release\.|\.Chart\.|include ")[^{}\n]{0,80}\}\}/, 'unrendered'],
 ];
 
-/** A comment, or a line of a script or a template that looks for such a word. */
+/** Lines that may contain a leftover on purpose: comments, and script or template code that searches for one. */
 const MAY_MEAN_IT = /^\s*(?:#|\/\/|;|-- )|[=!]=|=~|\b(?:grep|sed|awk|case|if|eq|ne|replace|helm|tpl)\b|["']\)\s/;
 /** A comparison in a shell, which has a single equals sign. */
 const SHELL_TEST = /(?:^|[\s;(])(?:\[\[?|test) .* = /;

@@ -1,48 +1,48 @@
 import { parseImage } from '../../software/image';
 
-/** What a text is, which decides how a word may occur in it. */
+/** The role of a string, which determines where a word such as `undefined` is suspicious. */
 export type TextKind = 'image' | 'name' | 'argument' | 'text';
 
-/** What languages write in place of a value that is missing: JavaScript, Python, Go. */
+/** The words that JavaScript, Python and Java print for a missing value. */
 const MISSING = 'undefined|null|NaN|None';
-/** Most texts hold none, and are read no further. */
+/** A cheap pre-check that rules out most strings. */
 const SUSPECT = new RegExp(`${MISSING}|<nil>|<no value>|\\[object |0x|\\.[A-Z][\\w$]*@`);
 
 /** Objects as JavaScript, Python and Java print them. */
 const OBJECT =
   '\\[object [A-Z]\\w*\\]|<[\\w.]+ object at 0x[0-9a-f]+>|\\b(?:[a-z]\\w*\\.){2,}[A-Z][\\w$]*@[0-9a-f]{5,8}(?![\\w.-])';
-/** Marks that nobody writes by hand, save for a script that looks for them and has them in quotes. */
+/** Output such as `[object Object]`, which nobody writes by hand except in quotes, in a script that searches for it. */
 const MARK = `${OBJECT}|%!\\w\\(<nil>\\)`;
 const MARKED = new RegExp(`(?<!["'\`])(?:${MARK})|(?:${MARK})(?!["'\`])`);
-/** What a template of Go leaves; scripts look for it too, glued to other letters. */
+/** Output of a Go template for a missing value. Scripts may also search for it, as part of a longer string. */
 const TEMPLATE = /<nil>|<no value>/;
-/** A host that is called so, in a URL or in a name of the cluster, also within a script. */
+/** A missing value in a host name, such as `http://undefined/` or `db.undefined.svc`, even inside a script. */
 const HOST = new RegExp(
   `(?<=\\w://(?:[^\\s/@]*@)?)(?:${MISSING})(?=[:/?#]|$)|(?<=[\\w)}-]\\.)(?:${MISSING})(?=\\.svc\\b)|(?<=\\.svc\\.)(?:${MISSING})(?![\\w-])`,
 );
 
-/** What the kubelet or a shell fills in. */
+/** A variable reference that the kubelet or a shell expands. */
 const VARIABLE = /\$\(\w+\)|\$\{\w+\}/g;
-/** A sentence, a script or JSON: a word in it is the author's own. */
+/** Characters that indicate prose, a script or JSON, where a word such as `undefined` is probably intentional. */
 const PROSE = /[\s'"`()<>{}[\]|*!\\^$]|==|&&/;
-/** One part of a text that was put together, such as `--port=undefined`, and a number after its separator. */
+/** `undefined` or `NaN` between separators, as in `--port=undefined` or `db:NaN`. */
 const PART = /(?<=^|[=:/,.@;&])undefined(?=$|[:/,.@;?&])|(?<=^|[=:,])NaN(?=$|[:/,;&])/;
 
 /** A pointer as Go prints it: up to 48 bits, and a multiple of eight. */
 const POINTER = /(?<=^|[=:/,@[&\s])0x[0-9a-f]{8,11}[08](?=$|[:/,\]\s])/g;
-/** Masks and round numbers have few digits but 0 and f, an address has many. */
+/** A memory address has several distinct digits besides 0 and f, unlike a bit mask or a round number. */
 const isAddress = (hex: string) => new Set(hex.slice(2).replace(/[0f]/g, '')).size > 2;
 
-/** A tag is put together from parts, such as `v${version}` and `${major}${suffix}`. */
+/** A missing value in an image tag that was built from parts, such as `v${version}` or `${major}${suffix}`. */
 const IN_TAG = new RegExp(`(?<=^v?|[-._]v?|[0-9])(?:${MISSING})(?=$|[-._])`);
-/** Marks of an image's name with nothing before, between or after them; other signs belong to a template, as two `@` do. */
+/** An image reference with an empty part next to a separator. Other characters, or two `@`, indicate a template. */
 const EMPTY_PART = /^(?!\w+:\/\/)(?!.*@.*@)(?=[\w./:@+-]+$)(?:[/:@.-]|.*(?:[/:@.-][/:]|[/:@](?:[@.-]|$)))/;
 
 const isMissing = (part: string) => new RegExp(`^(?:${MISSING})$`).test(part);
 
 /**
- * The word in a text that is left of a missing value: `undefined` in `redis:undefined`, `[object Object]` in a list of hosts.
- * Undefined where there is none, and where a word may be meant: in a script, a sentence, `/dev/null`, `--default=null`.
+ * Finds the trace of a missing value, such as `undefined` in `redis:undefined` or `[object Object]` in a host list.
+ * Ignores words that may be intentional: in a script, a sentence, `/dev/null` or `--default=null`.
  */
 export function unfilledPart(value: string, kind: TextKind): string | undefined {
   if (!SUSPECT.test(value)) return undefined;
@@ -57,22 +57,22 @@ export function unfilledPart(value: string, kind: TextKind): string | undefined 
   return PROSE.test(rest) ? undefined : (template ?? PART.exec(rest))?.[0];
 }
 
-/** Whether an image's name lacks a part that its marks lead to, as `/redis:8.2` and `redis:` do: no runtime can read it. */
+/** Whether an image reference has an empty part, as in `/redis:8.2` or `redis:`. No container runtime accepts that. */
 export function hasEmptyPart(image: string): boolean {
   return EMPTY_PART.test(image);
 }
 
-/** Whether a word that is left stands for an object that was put into the text in place of its value. */
+/** Whether a result of `unfilledPart()` is a printed object or pointer, such as `[object Object]`. */
 export function isObject(word: string): boolean {
   return isPointer(word) || new RegExp(`^(?:${OBJECT})$`).test(word);
 }
 
-/** Whether a word that is left is an address of memory, which a number may look like. */
+/** Whether a result of `unfilledPart()` looks like a memory address. It could also be a hexadecimal number. */
 export function isPointer(word: string): boolean {
   return word.startsWith('0x');
 }
 
-/** The last part of a repository may be called anything but `undefined`. */
+/** Finds a missing value in an image reference. In the last part of the repository, only `undefined` counts. */
 function inImage(image: string): string | undefined {
   const { registry, repository, tag } = parseImage(image);
   const owners = repository.split('/').slice(0, -1);

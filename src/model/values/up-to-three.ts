@@ -1,4 +1,7 @@
-/** The first four of the wanted items: three for a message, and one that shows that there are more. Stopping there keeps rules linear. */
+/**
+ * The first four of the wanted items: three for a message, and one that shows that there are more. Stopping there keeps
+ * rules linear.
+ */
 export function firstFew<T>(items: Iterable<T>, wanted: (item: T) => boolean): T[] {
   const found: T[] = [];
   for (const item of items) {
@@ -8,7 +11,7 @@ export function firstFew<T>(items: Iterable<T>, wanted: (item: T) => boolean): T
   return found;
 }
 
-/** `a, b, c, …` */
+/** Lists at most three names, as in `a, b, c, …`. */
 export function abridged(names: readonly string[]): string {
   return (names.length > 3 ? [...names.slice(0, 3), '…'] : names).join(', ');
 }

@@ -3,7 +3,7 @@ interface Spent {
   readonly aliased: number;
 }
 
-/** Below this many nodes nearly all may come from aliases; from ten times as many on, a tenth. */
+/** Aliases may produce 99% of the nodes of a document with up to `FEW` nodes, falling to 10% at `MANY` nodes. */
 const FEW = 400_000;
 const MANY = 4_000_000;
 
@@ -21,7 +21,7 @@ export class AliasBudget {
     this.nodes++;
   }
 
-  /** The node of an anchor begins. */
+  /** Starts measuring the node that an anchor labels. */
   open(anchor: string): void {
     this.sizes.set(anchor, { nodes: this.nodes, aliased: this.aliased });
   }
@@ -31,7 +31,7 @@ export class AliasBudget {
     this.sizes.set(anchor, { nodes: this.nodes - before.nodes, aliased: this.aliased - before.aliased });
   }
 
-  /** Takes the nodes of an alias; false when the document has too many of them. */
+  /** Counts the nodes that an alias expands to. Returns false if the document then exceeds the limit. */
   spend(anchor: string): boolean {
     const { nodes } = this.sizes.get(anchor)!;
     this.nodes += nodes + 1;

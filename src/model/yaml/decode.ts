@@ -14,7 +14,7 @@ export function decode(bytes: Uint8Array): string | InputProblem {
   }
   const nul = encodingOf(bytes) === 'utf-8' ? bytes.indexOf(0) : -1;
   if (nul < 0) return letters(bytes);
-  // Every other byte of a short piece: letters of Latin script in UTF-16.
+  // In UTF-16, every second byte of Latin text is zero.
   const unmarked = bytes[nul ^ 1] !== 0 && bytes[nul ^ 2] === 0 && bytes[nul ^ 3] !== 0;
   return unmarked
     ? notText('the file is UTF-16 without a byte order mark, which kubectl rejects', SAVE_AS_UTF8)

@@ -1,17 +1,17 @@
 import { InputProblem } from './input-problem';
 import { causing, explained } from '../../text/message';
 
-/** One YAML document of a text. */
+/** One document of a YAML file. */
 export interface Chunk {
   readonly text: string;
-  /** Where it begins in the whole text. */
+  /** The offset of the document in the file. */
   readonly start: number;
   /** Set if the separator line before it is invalid. */
   readonly problem?: InputProblem;
 }
 
 /**
- * The documents of a text, cut as kubectl cuts them: at every line that begins with `---`, before any YAML is read.
+ * Splits a file into documents as kubectl does: at every line that begins with `---`, before parsing any YAML.
  *
  * @see k8s.io/apimachinery v0.36.3 pkg/util/yaml/decoder.go (YAMLReader.Read)
  */
@@ -38,7 +38,7 @@ function* values({ text, start }: Chunk): Generator<Chunk> {
   yield { text: text.slice(from), start: start + from };
 }
 
-/** More than a comment, behind a line end that kubectl does not know. */
+/** Content other than a comment after a line break that kubectl does not recognize, such as a lone CR. */
 const LINE_AFTER_RETURN = /[\r\u0085\u2028\u2029][ \t]*[^\s#]/;
 
 function behindCarriageReturn(offset: number): InputProblem {

@@ -2,7 +2,7 @@ import type { InputProblem } from './input-problem';
 import type { DuplicateKey } from './read-document';
 import { explained } from '../../text/message';
 
-/** One problem for each repeated key of a document, but only one for each object that lacks the `---` before it, as after `cat *.yaml`. */
+/** Reports each repeated key. If the cause is a missing `---`, as after `cat *.yaml`, reports once per object. */
 export function duplicateKeyProblems(duplicates: readonly DuplicateKey[], text: string): InputProblem[] {
   const isTopLevel = ({ offset }: DuplicateKey) => text[offset - 1] === '\n';
   const top = duplicates.filter(isTopLevel);

@@ -1,18 +1,18 @@
 import type { Message } from '../../text/message';
 import type { Subjects } from '../values/subjects';
 
-/** What is wrong with a text before any rule can read it. */
+/** A problem found while reading an input file, before any rule runs. */
 export interface InputProblem {
-  /** Id of the finding that it becomes: see `input-rules.ts`. */
+  /** The rule id of the resulting finding: see `input-rules.ts`. */
   readonly id: string;
   /** What was read and what happens when it is applied. */
   readonly message: Message;
   /** What to write instead. */
   readonly fix: string;
-  /** Where, from the start of the text; the whole text when absent. */
+  /** The offset of the problem in the input; absent if it concerns the whole input. */
   readonly offset?: number;
   readonly subjects?: Subjects;
-  /** Set if the text has an object that is not read because of it, although the rest can be checked. */
+  /** Set if the problem prevents an object from being read, although the other objects can be checked. */
   readonly hidesObject?: boolean;
 }
 

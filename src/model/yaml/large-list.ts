@@ -1,6 +1,6 @@
 import type { Chunk } from './documents';
 
-/** A list cut at its items: each piece is a document by itself. */
+/** A `List` manifest split into pieces that can each be parsed as a YAML document. */
 export interface CutList {
   /** The text before and after the items. */
   readonly around: readonly Chunk[];
@@ -8,13 +8,13 @@ export interface CutList {
   readonly items: readonly Chunk[];
 }
 
-/** Shorter documents are read at once. */
+/** Documents shorter than this are parsed whole. */
 const LARGE = 1 << 20;
 
 /**
- * Cuts a large list (`kubectl get -o yaml`) at the dashes of its items, so that the whole of it is never in memory as
- * anything but text; undefined where the text is not plainly such a list. In block style every line of an item is
- * indented further than its dash.
+ * Splits a large list (`kubectl get -o yaml`) at the dashes of its items, so that it need not be parsed all at once.
+ * This works because in block style every line of an item is indented further than its dash. Undefined if the document
+ * is not clearly such a list.
  */
 export function cutList({ text, start }: Chunk): CutList | undefined {
   if (text.length < LARGE) return undefined;
@@ -33,7 +33,7 @@ export function cutList({ text, start }: Chunk): CutList | undefined {
   return { around: [piece(0, key.index), piece(end, text.length)], items };
 }
 
-/** Where the next key of the list begins: a line that starts with neither space, dash nor comment. */
+/** The offset of the next top-level key after `items`: a line that starts with no space, dash or comment. */
 function endOfItems(text: string, from: number): number {
   const next = /\n(?=[^\s#-])/g;
   next.lastIndex = from;

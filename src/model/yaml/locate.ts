@@ -14,17 +14,17 @@ import {
 } from './yaml-events';
 import type { FieldPath } from '../values/json';
 
-/** The end of the line that a block scalar begins on. */
+/** The `|` or `>` header of a block scalar, up to the end of its line. */
 const BLOCK_HEADER = /[|>][-+1-9]*[ \t]*(?:[ \t]#.*)?\r?\n$/;
 /** Characters that continue a name on either side. */
 const WORD_BEFORE = /[\w.-]$/;
 const WORD_AFTER = /^(?:[\w-]|\.\w)/;
 
-/** Finds the place of any field of one document. */
+/** Maps field paths to offsets in the source of one YAML document. */
 export class Locator {
   private readonly text: string;
   private readonly events: readonly YamlEvent[];
-  /** Index behind the node that begins at an index. */
+  /** For each event that starts a node, the index of the first event after that node. */
   private readonly behind: Int32Array;
 
   constructor(text: string) {
@@ -33,10 +33,10 @@ export class Locator {
   }
 
   /**
-   * Offset of a field: of its value where that is a scalar beside its key, else of its key or of the first of an item. Where the
-   * field is not written, the nearest one around it that is.
+   * The offset of a field's value if that is an inline scalar, or else of its key or list item. For a missing field,
+   * the offset of its nearest existing ancestor.
    *
-   * @param word what is meant of a text of several lines: its place there, where it is written as it is read
+   * @param word for a multi-line string, the word to point at, if it occurs literally in the source
    */
   offset(path: FieldPath, word?: string): number {
     let node = 1;
@@ -79,7 +79,7 @@ export class Locator {
     return isEnd(this.events[at]) ? undefined : { node: at, place: this.itemPlace(this.events[at]) ?? offsetOf(event) };
   }
 
-  /** Where an item of a list begins, a block at its `|` or `>`; undefined for one that is empty. */
+  /** The offset of a list item, or of its `|` or `>` if it is a block scalar. Undefined for an empty item. */
   private itemPlace(event: YamlEvent): number | undefined {
     if (!isScalar(event) || isInline(event)) return offsetOf(event);
     if (event.valueStart < 0) return undefined;
@@ -88,7 +88,7 @@ export class Locator {
     return header ? line + header.index : event.valueStart;
   }
 
-  /** The last pair of that key, since it is the one that counts; one that a merge brings when it is not written. */
+  /** Finds a key in a mapping. The last duplicate wins, and merges (`<<`) are searched only if the key is absent. */
   private pair(node: number, key: string, merges: number): { node: number; place: number } | undefined {
     let found: { node: number; place: number } | undefined;
     const sources: number[] = [];

@@ -6,18 +6,18 @@ import { explained } from '../../text/message';
 /** The replacement for a character that could not be decoded. */
 const LOST = '\ufffd';
 const ODD = /[\ufffd\u00ab\u00bb\u2013\u2014\u2018-\u201f]/;
-/** Keys whose values are texts for people, or files of programs. */
+/** Keys whose values are prose or file contents. */
 const TEXTS = new Set(['annotations', 'data', 'stringData', 'description']);
-/** Keys whose values a shell or a program takes apart at its spaces. */
+/** Keys whose values a shell or a program splits at spaces. */
 const COMMANDS = new Set(['command', 'args', 'env']);
 const SHOWN = 40;
-/** What word processors make of quotes, and of the hyphens before an option. */
+/** Typographic quotes, and the dash that word processors substitute for the hyphens before an option. */
 const TYPESET = /^["']?[\u2018-\u201f\u00ab\u00bb][!-~]*[\u2018-\u201f\u00ab\u00bb]$|^[\u2013\u2014]+-?[a-z]/i;
 
 interface WrittenScalar {
   readonly event: ScalarEvent;
   readonly isKey: boolean;
-  /** Keys that lead to it. */
+  /** The keys on the path from the document's root to the scalar. */
   readonly keys: readonly string[];
 }
 
@@ -77,7 +77,7 @@ function typesetLetter(raw: string, start: number): InputProblem {
   };
 }
 
-/** The line of a text around a letter. */
+/** A quoted excerpt of the line around an offset, with invisible characters escaped. */
 function quoted(raw: string, at: number): string {
   const line = raw.slice(raw.lastIndexOf('\n', at) + 1).split('\n', 1)[0];
   const from = Math.max(0, at - raw.lastIndexOf('\n', at) - 1 - SHOWN / 2);

@@ -24,7 +24,7 @@ const SMALLEST = -(2n ** 63n);
 /** The value of an unquoted, untagged scalar. */
 export function plainScalar(text: string): Scalar {
   const first = text.charCodeAt(0);
-  // Most scalars are words, and those that mean something else are short and begin with one of few letters.
+  // Fast path for ordinary words: booleans and null are short and start with one of a few characters.
   if (first >= 0x41 && (text.length > 'false'.length || !'yYnNtTfFoO~'.includes(text[0]))) return text;
   const word = WORDS.get(text);
   if (word !== undefined) return word;
@@ -35,13 +35,13 @@ export function plainScalar(text: string): Scalar {
   return integer(plain) ?? (FLOAT.test(plain) ? float(plain) : undefined) ?? text;
 }
 
-/** Undefined for what is too large to be one: it stays a text. */
+/** Undefined if the number overflows a float, in which case the scalar stays a string. */
 function float(digits: string): number | undefined {
   const value = Number(digits);
   return Number.isFinite(value) ? value : undefined;
 }
 
-/** Digits without a sign or a zero before them, as nearly all numbers are written. */
+/** Whether the scalar is at most 15 digits with no sign or leading zero, as nearly all numbers are. */
 function isShortDecimal(text: string): boolean {
   if (text.length > 15 || (text.charCodeAt(0) === 0x30 && text.length > 1)) return false;
   for (let i = 0; i < text.length; i++) {

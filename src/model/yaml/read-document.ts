@@ -23,7 +23,7 @@ import type { Json } from '../values/json';
 /** A key that appears twice in one mapping. */
 export interface DuplicateKey {
   readonly key: string;
-  /** Where the later one stands, which is the one that counts. */
+  /** The offset of the later occurrence, which is the one that takes effect. */
   readonly offset: number;
 }
 
@@ -32,15 +32,14 @@ export interface YamlDocument {
   /** Undefined for a document without content. */
   readonly value: Json;
   readonly duplicates: readonly DuplicateKey[];
-  /** Where another document begins that kubectl never reads, since `...` precedes it. */
+  /** The offset of content after a `...` line, which kubectl never reads. */
   readonly unread?: number;
 }
 
 /**
- * Reads one document the way kubectl does: of two equal keys the last one counts, and so it is with a key that a
- * merge (`<<`) brings after it.
+ * Parses one document as kubectl does. The last of two equal keys wins, even if it comes from a merge (`<<`).
  *
- * @throws Unreadable for what kubectl refuses
+ * @throws Unreadable if kubectl would reject the document
  * @see go.yaml.in/yaml/v2 v2.4.3 decode.go; sigs.k8s.io/yaml v1.6.0 yaml.go (convertToJSONableObject)
  */
 export function readDocument(text: string): YamlDocument {
@@ -55,9 +54,9 @@ const JSON_ESCAPE = /(?<!\\)(?:\\\\)*(\\(?:\/|u[dD][89a-fA-F][0-9a-fA-F]{2}))/;
 
 class DocumentReader {
   readonly duplicates: DuplicateKey[] = [];
-  /** Behind the event that opens the first document. */
+  /** The index of the next event. It starts after the event that opens the document. */
   private at = 1;
-  /** Undefined while the node is being read: it would contain itself. */
+  /** The value of each anchor. It is undefined while the node is being read, so that a circular alias is detected. */
   private readonly anchors = new Map<string, Json>();
   private readonly budget = new AliasBudget();
 
@@ -95,7 +94,7 @@ class DocumentReader {
     return isMapping(event) ? this.mapping() : this.sequence();
   }
 
-  /** A plain scalar in the place of a key, where infinity is one by its name. */
+  /** Reads a plain scalar that is used as a key. Unlike a value, a key may be `.inf` or `.nan`. */
   private plain(event: ScalarEvent): Scalar {
     this.budget.count();
     this.at++;
@@ -110,7 +109,7 @@ class DocumentReader {
     return tag === '' ? value : finite(taggedScalar(tag, value, event.tagStart), event.valueStart);
   }
 
-  /** Escapes that JSON and YAML 1.2 know and the YAML of kubectl does not; it reads a text that begins with a brace as JSON. */
+  /** Rejects JSON escapes that kubectl's YAML parser lacks, unless the input starts with `{` and so is read as JSON. */
   private requireEscapes(event: ScalarEvent): void {
     const found = JSON_ESCAPE.exec(this.text.slice(event.valueStart, event.valueEnd));
     if (found === null || /^\s*\{/.test(this.text)) return;
@@ -159,7 +158,7 @@ class DocumentReader {
     return scalarText(this.text, event) === '<<' && (isPlain(event) || tagOf(this.text, event) === '!!merge');
   }
 
-  /** The mappings that `<<` names, the one that wins last. */
+  /** The mappings that `<<` merges, ordered so that the one with the highest precedence comes last. */
   private sources(): Json[] {
     const event = this.events[this.at];
     const value = this.value();
@@ -216,7 +215,7 @@ class DocumentReader {
   }
 }
 
-/** Where a node begins in the text; a quoted scalar at its quote. */
+/** The offset at which a node starts, including the opening quote of a quoted scalar. */
 export function offsetOf(event: YamlEvent): number {
   if (isScalar(event)) return Math.max(isQuoted(event) ? event.valueStart - 1 : event.valueStart, 0);
   if ('start' in event) return event.start;
@@ -236,7 +235,7 @@ function put(object: Json, key: string, value: Json): void {
   }
 }
 
-/** Go writes a float key with the digits that a float of 32 bits needs. */
+/** Converts a numeric key to a string as kubectl does, which prints floats with 32-bit precision. */
 function keyOfNumber(value: number): string {
   if (Number.isInteger(value)) return String(value);
   if (Number.isFinite(value)) return String(Number(Math.fround(value).toPrecision(7)));

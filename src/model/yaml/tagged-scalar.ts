@@ -11,7 +11,7 @@ const TYPES: Readonly<Record<string, (value: Scalar) => boolean>> = {
 };
 
 /**
- * The value of a scalar with a tag: quoted ones too are read as what the tag says, and an unknown tag means nothing.
+ * Converts a scalar to the type that its tag names, even if it is quoted. With an unknown tag it stays a string.
  *
  * @see go.yaml.in/yaml/v2 v2.4.3 resolve.go, decode.go (scalar)
  */

@@ -15,12 +15,12 @@ import { Unreadable } from './input-problem';
 import { invisibleAt, nameOf, typed } from '../../text/invisible';
 import { explained } from '../../text/message';
 
-/** Far more than any object of Kubernetes has, and few enough that no reader runs out of stack. */
+/** Far deeper than any Kubernetes object, but shallow enough that recursive code does not overflow the stack. */
 const MAX_DEPTH = 500;
-/** Each costs a reading of the document. */
+/** Limits indentation repairs, because each one parses the whole document again. */
 const MAX_REPAIRS = 200;
 
-/** Ends of lines in YAML 1.1, of the same length as the one that the parser knows; pasted from the web, nobody sees them. */
+/** Invisible line breaks of YAML 1.1, often pasted from web pages. Replacing them with LF keeps all offsets. */
 const LINE_BREAKS = /[\u0085\u2028\u2029]/g;
 
 export type YamlEvent = ReturnType<typeof parseEvents>[number];
@@ -32,7 +32,7 @@ export interface YamlEvents {
   readonly text: string;
 }
 
-/** What a document is made of, in the order of its text. */
+/** Parses YAML into events in source order. Throws `Unreadable` for a syntax error. */
 export function yamlEvents(text: string): YamlEvents {
   try {
     return parsed(text);
@@ -56,8 +56,8 @@ function parsed(text: string): YamlEvents {
 }
 
 /**
- * The text with a line of a flow collection or quoted scalar joined to the line before, where YAML 1.2 wants it indented
- * further and the YAML of kubectl does not: `]` below the key. Every offset stays what it is.
+ * Repairs indentation that kubectl accepts but YAML 1.2 does not, such as a `]` directly below its key. The line of the
+ * flow collection or quoted scalar is joined to the previous line, which keeps all offsets.
  */
 function indented(text: string, error: unknown): string | undefined {
   if (!(error instanceof YAMLException) || error.reason !== 'deficient indentation' || !error.mark) return undefined;
@@ -68,7 +68,7 @@ function indented(text: string, error: unknown): string | undefined {
   return `${text.slice(0, start)}${before} ${text.slice(end + 1)}`;
 }
 
-/** To kubectl a byte order mark after the first character is text, while the parser skips it at the start of a line. */
+/** Replaces byte order marks after the first character: kubectl reads them as text, but js-yaml may skip them. */
 function withLetters(text: string): string {
   return text.includes('\ufeff', 1) ? text[0] + text.slice(1).replaceAll('\ufeff', '\u2060') : text;
 }
@@ -76,7 +76,7 @@ function withLetters(text: string): string {
 // eslint-disable-next-line no-control-regex
 const CONTROL = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\ufffe\uffff]/;
 
-/** So many lines before the one that cannot be read may hold the cause. */
+/** How many lines before a syntax error are searched for its cause. */
 const LINES_BEFORE = 5;
 
 /** Blames an invisible character, if the text parses further without it. */
@@ -96,7 +96,7 @@ function invisibleCause(error: unknown, text: string): Unreadable['problem'] | u
     if (at >= 0) first = start + at;
     end = start - 1;
   }
-  // Each line of a list may have one, and none of them is the only cause.
+  // Several lines may each have an invisible character, so also try removing all of them at once.
   return first !== undefined && isReadFurther(typed(text), place) ? invisible(text, first) : undefined;
 }
 
@@ -156,7 +156,7 @@ function placeOf(error: unknown, text: string): number {
 function problemOf(error: unknown, text: string): Unreadable['problem'] {
   const reason = error instanceof YAMLException ? error.reason : String(error);
   const offset = placeOf(error, text);
-  // The errors of js-yaml have no code; this one names the option, in the version that is bundled.
+  // js-yaml's errors have no codes. In the bundled version, the message for this error names the option.
   if (reason.includes('maxDepth')) {
     return {
       id: 'yaml-syntax',
@@ -207,11 +207,10 @@ export const isEnd = (event: YamlEvent) => event.type === EVENT_POP;
 /** Whether a scalar is unquoted and untagged, so that its meaning depends on how it looks. */
 export const isPlain = (event: ScalarEvent) => event.style === SCALAR_STYLE_PLAIN && event.tagStart < 0;
 
-/** Whether a scalar is in quotes. */
 export const isQuoted = (event: ScalarEvent) =>
   event.style === SCALAR_STYLE_SINGLE_QUOTED || event.style === SCALAR_STYLE_DOUBLE_QUOTED;
 
-/** Whether a scalar is written beside its key, as a block below it is not. */
+/** Whether a scalar is plain or quoted, rather than empty or a block scalar (`|`, `>`). */
 export const isInline = (event: ScalarEvent) => event.valueStart >= 0 && event.style <= SCALAR_STYLE_DOUBLE_QUOTED;
 
 /** The text of a scalar without its quotes, folds and escapes. */
@@ -220,12 +219,12 @@ export function scalarText(text: string, event: ScalarEvent): string {
   return event.fast ? text.slice(event.valueStart, event.valueEnd) : getScalarValue(text, event);
 }
 
-/** Name of the anchor that a node carries or an alias means; undefined without one. */
+/** The name of the anchor that a node defines or an alias refers to, if any. */
 export function anchorName(text: string, event: YamlEvent): string | undefined {
   return 'anchorStart' in event && event.anchorStart >= 0 ? text.slice(event.anchorStart, event.anchorEnd) : undefined;
 }
 
-/** `!!str` for whatever spelling of a standard tag; empty without a tag. */
+/** A node's tag, with standard tags in their short form such as `!!str`. Empty if the node has no tag. */
 export function tagOf(text: string, event: YamlEvent): string {
   if (!('tagStart' in event) || event.tagStart < 0) return '';
   const tag = text.slice(event.tagStart, event.tagEnd);
