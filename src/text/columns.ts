@@ -1,16 +1,16 @@
-/** Letters that take two columns of a terminal: East Asian ones but for their narrow forms, and emoji. */
+/** Characters that take two terminal columns: emoji, and East Asian characters except their half-width forms. */
 const WIDE =
   /(?![\uff61-\uffdc])[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Emoji_Presentation}\u3000-\u303e\uff01-\uff60\uffe0-\uffe6]/gu;
-/** Marks that take none, since they are over the letter before. */
+/** Combining marks and other characters that take no terminal column. */
 const MARKS = /[\p{Mn}\p{Me}\u200b-\u200d\ufe0f]/gu;
 const ASCII = /^[ -~]*$/;
 
-/** White space as wide as a text is on a terminal; tabs stay, since their width depends on where they are. */
+/** Whitespace as wide as `text` on a terminal. Tabs are kept, since their width depends on their position. */
 export function blank(text: string): string {
   return text.replace(MARKS, '').replace(WIDE, '  ').replace(/[^\t]/gu, ' ');
 }
 
-/** A text in lines of at most so many columns, broken at blanks: a longer word stays whole, so that it can be copied. */
+/** Wraps text at spaces. A word longer than `columns` is not split, so that it can be copied. */
 export function wrapped(text: string, columns: number): string[] {
   const lines: string[] = [];
   let line = '';

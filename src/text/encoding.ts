@@ -5,8 +5,8 @@ const SIXTEEN = [
 ] as const;
 
 /**
- * Bytes of a file or of standard input as letters, the way kubectl reads both: a byte order mark tells the encoding and is taken off,
- * and what is no letter of the encoding becomes U+FFFD.
+ * Decodes a file or standard input as kubectl does: a byte order mark selects the encoding and is removed, and invalid
+ * bytes become U+FFFD.
  *
  * @see k8s.io/cli-runtime v0.36.3 pkg/resource/visitor.go (FileVisitor.Visit)
  */

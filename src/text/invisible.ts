@@ -1,11 +1,11 @@
-/** Letters that look like a space or like nothing: no keyboard has them, and texts of web pages and word processors do. */
+/** Characters that look like a space or are invisible. They are usually pasted from web pages or word processors. */
 const SPACES = '\\u00a0\\u1680\\u2000-\\u200a\\u202f\\u205f\\u3000';
 const NOTHING = '\\u00ad\\u061c\\u180e\\u200b-\\u200f\\u202a-\\u202e\\u2060-\\u206f\\ufeff';
 const SPACE = new RegExp(`[${SPACES}]`, 'g');
 const EMPTY = new RegExp(`[${NOTHING}]`, 'g');
 const INVISIBLE = new RegExp(`[${SPACES}${NOTHING}]`, 'g');
 
-/** What a program reads is ASCII; in the languages of people, and in emoji, such letters have a meaning. */
+/** Text that is ASCII apart from invisible characters. In other scripts and in emoji, those can be intentional. */
 const TECHNICAL = new RegExp(`^[\\t-\\r -~${SPACES}${NOTHING}]*$`);
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -26,17 +26,17 @@ export function isTechnical(text: string): boolean {
   return TECHNICAL.test(text);
 }
 
-/** `no-break space (U+00A0)`. */
+/** Describes an invisible character, for example as `no-break space (U+00A0)`. */
 export function nameOf(letter: string): string {
   return `${NAMES[letter] ?? (letter.search(SPACE) < 0 ? 'zero-width character' : 'non-standard space')} (U+${letter.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')})`;
 }
 
-/** The text as it should have been typed. */
+/** Replaces unusual spaces with ASCII spaces, and removes zero-width characters. */
 export function typed(text: string): string {
   return text.replace(SPACE, ' ').replace(EMPTY, '');
 }
 
-/** With what nobody sees written as in JSON: `\u00a0`. */
+/** Replaces invisible characters with JSON escapes such as `\u00a0`. */
 export function revealed(text: string): string {
   return text.replace(INVISIBLE, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

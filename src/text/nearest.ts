@@ -1,7 +1,7 @@
-/** This many ids are named where a word is in several. */
+/** The most ids to suggest when several contain the given word. */
 const NAMED = 4;
 
-/** `, for example x`, where one id is nearly the same, or several have the given word in them. */
+/** The message suffix `, for example x`, with the most similar known id or else the ids that contain the word. */
 export function nearest(id: string, known: Iterable<string>): string {
   const all = [...known];
   const best = closest(id, all, id.length / 2);
@@ -9,7 +9,7 @@ export function nearest(id: string, known: Iterable<string>): string {
   return named.length === 0 ? '' : `, for example ${named.join(', ')}`;
 }
 
-/** The known word that needs the fewest changes of letters, if it needs fewer than `limit`. */
+/** The known word with the smallest edit distance from `word`, if that distance is below `limit`. */
 export function closest(word: string, known: Iterable<string>, limit: number): string | undefined {
   let best: string | undefined;
   for (const other of known) {
@@ -19,14 +19,14 @@ export function closest(word: string, known: Iterable<string>, limit: number): s
   return best;
 }
 
-/** Whether two words differ by one letter, or by two neighbours that have changed places. */
+/** Whether two words differ by one character, or by a swap of adjacent characters. */
 export function differsBySlip(a: string, b: string): boolean {
   const at = [...a].findIndex((letter, i) => letter !== b[i]);
   const swapped = at >= 0 && at + 1 < a.length && `${a.slice(0, at)}${a[at + 1]}${a[at]}${a.slice(at + 2)}` === b;
   return swapped || distance(a, b, 2) === 1;
 }
 
-/** How many letters are to be added, taken out or changed; `enough` or more where it is not less. */
+/** The Levenshtein distance. Results of `enough` or more may be inexact. */
 function distance(a: string, b: string, enough: number): number {
   if (Math.abs(a.length - b.length) >= enough) return enough;
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);

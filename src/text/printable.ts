@@ -1,23 +1,23 @@
 import { invisibleAt } from './invisible';
 
-/** What a terminal obeys or XML refuses; some of it turns the direction in which a line is read. */
+/** Characters that control a terminal, change the text direction, or are invalid in XML. */
 // eslint-disable-next-line no-control-regex
 const OBEYED = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069\ufffe\uffff]/g;
 const CONTROLS: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
-/** Beside letters of ASCII; between others, as in emoji, it has a meaning. */
+/** A non-ASCII character next to an ASCII one. Elsewhere, as within emoji, invisible characters are intentional. */
 const BESIDE_ASCII = /(?<=[ -~]|^)[^ -~]|[^ -~](?=[ -~]|$)/g;
-/** What the log of a pipeline obeys: GitHub at the beginning of a line, Azure and TeamCity anywhere in it. */
+/** CI log commands: GitHub's `::` at the start of a line, and Azure's and TeamCity's `##…[` anywhere in it. */
 const COMMAND = /^(\s*):(?=:)|#(?=#\w*\[)/g;
 const INNER_COMMAND = /#(?=#\w*\[)/g;
 
 const escaped = (letter: string) => CONTROLS[letter] ?? `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** Without characters that a terminal would obey or XML refuses; line ends and tabs stay. */
+/** Replaces characters that control a terminal or are invalid in XML. Line feeds and tabs are kept. */
 export function printable(text: string): string {
   return text.replace(OBEYED, '\ufffd');
 }
 
-/** A text that was given, as part of one line: what would end the line, colour it or hide in it is written as in JSON. */
+/** Makes user input safe to print within one line, by escaping line breaks, control and invisible characters. */
 export function oneLine(text: string): string {
   return text
     .replace(/[\n\t]/g, escaped)
@@ -25,17 +25,17 @@ export function oneLine(text: string): string {
     .replace(BESIDE_ASCII, (letter) => (invisibleAt(letter) < 0 ? letter : escaped(letter)));
 }
 
-/** A whole line of a log: nothing that was given makes a command of it. */
+/** Neutralizes CI log commands in a line of output, so that user input cannot trigger them. */
 export function logged(line: string): string {
   return line.replace(COMMAND, '$1\ufffd');
 }
 
-/** JSON that a terminal and a log can show, with the same value. */
+/** Serializes JSON, escaping terminal control characters and CI log commands without changing the value. */
 export function json(value: unknown): string {
   return JSON.stringify(value, undefined, 2).replace(OBEYED, escaped).replace(INNER_COMMAND, escaped);
 }
 
-/** XML with the same value, without what a log obeys. */
+/** Escapes a string for XML, including sequences that a CI log would run as commands. */
 export function xml(text: string): string {
   return printable(text)
     .replace(/&/g, '&amp;')
