@@ -9,7 +9,7 @@ export function asset(path: string): string {
   return assets.get(path)!;
 }
 
-/** The texts of all files with this name in assets/, by their folders. */
+/** The content of every file with this name under assets/, keyed by the name of its folder. */
 export function assetsNamed(name: string): Map<string, string> {
   const root = join(packageRoot(__dirname), 'assets');
   const folders = readdirSync(root, { withFileTypes: true })
@@ -18,7 +18,7 @@ export function assetsNamed(name: string): Map<string, string> {
   return new Map(folders.map((folder) => [folder, asset(`${folder}/${name}`)]));
 }
 
-/** This code is at one depth in the sources, and at another in the bundle. */
+/** Searches upwards, because this file is at a different depth in the sources and in the bundle. */
 function packageRoot(folder: string): string {
   if (existsSync(join(folder, 'assets', 'common', 'backup-files.sh'))) return folder;
   if (dirname(folder) === folder) {

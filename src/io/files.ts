@@ -2,12 +2,12 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writ
 import { dirname, join, relative, resolve } from 'path';
 import { letters } from '../text/encoding';
 
-/** The text of a file, in whatever encoding its first bytes name. */
+/** Reads a text file, detecting the encoding from its first bytes. */
 export function readText(path: string): string {
   return letters(readFileSync(path));
 }
 
-/** Whether a path is a folder or lies in it. */
+/** Whether `path` is `folder` itself or is inside it. */
 export function isWithin(folder: string, path: string): boolean {
   const way = relative(resolve(folder), resolve(path));
   return way === '' || !(way === '..' || /^\.\.[\\/]/.test(way) || resolve(way) === way);
@@ -17,12 +17,12 @@ function makeOne(folder: string): void {
   try {
     mkdirSync(folder);
   } catch (e) {
-    // Another process may have been faster.
+    // Another process may have just created the directory.
     if ((e as NodeJS.ErrnoException).code !== 'EEXIST') throw e;
   }
 }
 
-/** Step by step: with `recursive`, Node.js tries for ever where a file system takes no folders, such as /proc. */
+/** Creates one level at a time: with `recursive`, Node.js retries forever on file systems such as /proc. */
 export function makeFolder(folder: string): void {
   const missing: string[] = [];
   for (let at = resolve(folder); !existsSync(at); at = dirname(at)) missing.unshift(at);

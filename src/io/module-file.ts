@@ -6,8 +6,8 @@ type LoadedModule = { readonly exported: unknown; readonly problem?: undefined }
 
 /** TypeScript loaders for a Node without built-in support, in the order in which they are looked up from the file. */
 const COMPILERS: ReadonlyArray<readonly [name: string, start: (module: any) => void]> = [
-  // Whatever modules the project is compiled to, these are required; its own compiler judges the types.
-  // 5107: with TypeScript 6 it refuses defaults of its own as deprecated.
+  // Emit CommonJS, because the file is loaded with require(), and leave type checks to the project's compiler.
+  // Diagnostic 5107 is ignored because TypeScript 6 rejects ts-node's defaults as deprecated.
   [
     'ts-node',
     ({ register }) => {
@@ -30,7 +30,7 @@ export function loadModule(file: string): LoadedModule {
   }
 }
 
-/** Whether it is TypeScript and this Node does not take it as it is. */
+/** Whether the file is TypeScript and this version of Node.js cannot load it without a compiler. */
 function isForCompiler(path: string): boolean {
   return /\.[cm]?ts$/.test(path) && !(process.features as { readonly typescript?: unknown }).typescript;
 }
@@ -57,7 +57,7 @@ function compiled(path: string, load: NodeJS.Require): LoadedModule {
   }
 }
 
-/** Why a module cannot be loaded, with the line where Node names one of it. */
+/** Explains why a module cannot be loaded, with the line number if the stack trace has one for that file. */
 function failed(error: unknown, path: string): string {
   const {
     code,

@@ -1,16 +1,16 @@
 import type { WriteStream } from 'tty';
 
-/** How a report may look where it is written to. */
+/** The colour support and width of the stream that a report is written to. */
 export interface Screen {
   readonly colours: boolean;
   /** Columns of a terminal; undefined for a pipe or a file. */
   readonly width?: number;
 }
 
-/** Of a terminal that does not know. */
+/** The width in columns of a terminal that does not report one. */
 const USUAL = 80;
 
-/** Colours and width are for eyes only; NO_COLOR, FORCE_COLOR and TERM are Node's to judge. */
+/** Only terminals get colours and a width. Node's `hasColors()` handles NO_COLOR, FORCE_COLOR and TERM. */
 export function screenOf(
   stream: Pick<WriteStream, 'isTTY' | 'hasColors' | 'columns'>,
   { COLUMNS }: NodeJS.ProcessEnv,
