@@ -81,7 +81,7 @@ export const cassandra: SoftwareFacts = {
     apiRequests: [
       {
         matches: /KubernetesSeedProvider/,
-        // It falls back to these.
+        // The seed provider falls back to CASSANDRA_SEEDS if the request fails.
         unless: /^CASSANDRA_SEEDS=/,
         verb: 'get',
         resource: 'endpoints',

@@ -50,7 +50,7 @@ export const clickhouse: SoftwareFacts = {
     {
       keys: ['replica'],
       matches: /<macros>/,
-      // Replicas of different shards may have one name.
+      // Replicas of different shards may have the same name.
       unless: /<shard\s+from_env/,
       shared: 'a replicated table accepts each replica name only once',
       cure: 'write <replica from_env="HOSTNAME"/>',
@@ -96,7 +96,7 @@ export const clickhouse: SoftwareFacts = {
 
 const CLICKHOUSE_UPGRADE = 'ClickHouse/ClickHouse docs/en/operations/update.md';
 const REPLICATION = 'ClickHouse/ClickHouse issue 20014: a table whose path is not in ZooKeeper is read-only';
-/** Its versions are a year and a month. */
+/** Converts a ClickHouse version, which has the form `year.month`, to a number of months. */
 const months = ([year, month = 12]: readonly number[]) => year * 12 + month;
 
 function upgrades(): Upgrades {

@@ -1,7 +1,7 @@
 import { serverOf } from '.';
 import { manualPage } from '../text/manual';
 
-/** The steps by which a server class takes over the data of a running server. */
+/** The guide to copying the data of a running server into a server class. */
 export const COPYING_PAGE = manualPage('guides/copying.md');
 
 /** The class that can copy a running server of this image, if there is one. */

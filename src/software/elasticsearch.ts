@@ -6,9 +6,9 @@ import type { StoredSetting, Upgrades } from './upgrades/upgrades';
 import { needs, olderPatch } from './upgrades/version';
 
 const FOUNDERS = /initial_(master|cluster_manager)_nodes|cluster_master_hosts/i;
-/** The masters may be in another set, or there is no cluster. */
+/** Settings which suggest that the master nodes are in another StatefulSet, or that there is no cluster. */
 const ROLES = /node[._](roles|master|type)|\broles:|single-node/i;
-/** A list of roles without one that keeps something on disk. */
+/** Matches a list of node roles in which no role stores data on disk. */
 const DISKLESS = /^(?![^]*(?<![a-z_])(master|cluster_manager|data|voting))/;
 const CONFIG = '/usr/share/elasticsearch/config';
 const NETWORK_HOST = {
@@ -26,7 +26,7 @@ const TRANSPORT_TLS = {
     { ...SECURITY, value: /^false$/i },
     SINGLE_NODE,
   ],
-  // A trial license waives it before version 8.
+  // Before version 8, a trial license does not require transport TLS.
   mentioned: /self_generated\W+type\W+(value\W+)?trial/,
   fix: 'set xpack.security.transport.ssl.enabled to true, with a certificate that all members trust',
 };
@@ -172,7 +172,7 @@ export const elasticsearch: SoftwareFacts = {
     sameEntryPoint: ['elasticsearch/elasticsearch-oss'],
     requires: [
       { ...DISCOVERY, tag: /^7/ },
-      // Otherwise it configures itself as a cluster of one node.
+      // Unless xpack.security.enabled is set, version 8 and later configures itself as a single-node cluster.
       { ...DISCOVERY, tag: FROM_8, given: [SECURITY] },
       { ...firstVoters('cluster.initial_master_nodes'), tag: /^([7-9]|\d\d)/ },
       {

@@ -16,7 +16,7 @@ const option = (name: string) => ({
   settings: [`--${name}`, `ETCD_${name.toUpperCase().replaceAll('-', '_')}`],
   keys: [name],
 });
-/** Other programs of the image, and a file, which replaces all options and variables. */
+/** Matches etcd's proxy modes, and the use of a configuration file, which overrides all options and variables. */
 const NOT_A_MEMBER = /grpc-proxy|gateway|config[-_]file/i;
 
 const IMAGE = 'gcr.io/etcd-development/etcd';
@@ -77,7 +77,7 @@ export const etcd: SoftwareWithClass<keyof typeof PORTS> = {
     {
       settings: ['--name', 'ETCD_NAME'],
       keys: ['name'],
-      // Otherwise: "couldn't find local name".
+      // If the name is not in --initial-cluster, etcd fails with "couldn't find local name".
       keyIn: { list: /initial[-_]cluster/i, separator: '=' },
       listed: true,
       shared: 'the member list has only one address for this name, so all members but one exit',
@@ -174,18 +174,18 @@ const PEER_URL = option('initial-advertise-peer-urls');
 const ADVERTISES_TLS = 'advertise.peer.urls\\W+https';
 const MEMBERS = option('initial-cluster');
 
-/** The line of `member list` for a member, which has no name until it has started. */
+/** Finds a member's line in `etcdctl member list` by peer URL, since a member has no name until it has started. */
 const lineOf = ({ exec, setting }: Joiner) => `${exec} etcdctl member list | grep -F ' ${setting(PEER_URL)},'`;
 const idOf = (member: Joiner) => `"$(${lineOf(member)} | cut -d, -f1)"`;
 const counted = ({ exec, size }: Joiner) => ({
   check: `${exec} etcdctl member list | grep -c .`,
   prints: String(size),
 });
-/** etcd refuses a change for some seconds after the last one, and a promotion until the learner has caught up. */
+/** Retries, since etcd rejects a member change shortly after another, and a promotion until the learner catches up. */
 const retried = (command: string) => `for try in $(seq 60); do ${command} && break; sleep 3; done`;
 
 const STEPS: MemberSteps = {
-  // etcdctl would need certificates, a password or another address.
+  // These steps apply only if etcdctl can connect to localhost without certificates or a password.
   matches: /listen.client.urls\W+\S*(0\.0\.0\.0|127\.0\.0\.1|localhost):2379/i,
   unless: /https:|ROOT_PASSWORD|ETCD_ON_K8S/,
   leave: (member) => [
@@ -204,7 +204,7 @@ const STEPS: MemberSteps = {
       ...counted(member),
     },
   ],
-  // A new member exits unless its list is exactly the membership of that moment.
+  // A new member exits unless its --initial-cluster lists exactly the current members.
   startWith: ({ setting, size }) => [
     [MEMBERS, setting(MEMBERS).split(',').slice(0, size).join(',')],
     [option('initial-cluster-state'), 'existing'],
@@ -220,7 +220,7 @@ const STEPS: MemberSteps = {
   source: 'the scenario etcd-procedures of npm run test:e2e',
 };
 
-/** In the class `Etcd`, a new member waits until it is announced, and then asks the others for the list. */
+/** In the `Etcd` class, a new pod waits until it is added as a member, and gets the member list from the others. */
 const CLASS_STEPS: MemberSteps = {
   ...STEPS,
   matches: OUR_CLASS,
@@ -306,7 +306,7 @@ function upgrades(): Upgrades {
       peerTls(
         {
           pattern: /listen.peer.urls\W+(https?):/i,
-          // Otherwise the peer address changes with it, and that is reported.
+          // If the advertised peer URL uses TLS, that URL changes too, which is reported separately.
           matches: new RegExp(`^(?![^]*${ADVERTISES_TLS})`, 'i'),
           unless: new RegExp(ADVERTISES_TLS, 'i'),
           otherwise: undefined,

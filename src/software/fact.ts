@@ -1,30 +1,30 @@
-/** A fact with the files and runs that prove it. */
+/** A fact with the source files or test runs that support it. */
 export interface Sourced {
   readonly source: string;
 }
 
-/** A fact for the image tags that match the pattern, or without one for all others. The first match applies. */
+/** A fact that applies to the image tags matching `tag`, or to any tag if it is absent. The first match applies. */
 export interface Tagged extends Sourced {
   readonly tag?: RegExp;
 }
 
-/** The ways to give a server one setting. */
+/** The names under which a server accepts one setting. */
 export interface SettingNames {
-  /** Variables and options; an option begins with a dash. */
+  /** Environment variables and command-line options. Options begin with a dash. */
   readonly settings?: readonly string[];
-  /** Keys in its configuration files. Empty where no file can set it, absent where that is not known. */
+  /** Keys in the server's configuration files. Empty if no file can hold the setting; absent if that is unknown. */
   readonly keys?: readonly string[];
-  /** Captures it from the command line, where it has no name. */
+  /** Captures the value from the command line, if it is a positional argument. */
   readonly argument?: RegExp;
 }
 
-/** A setting. Its `keys` are whole dotted paths, such as `net.bindIp`; in XML, the name of the element. A last part `*` is any name. */
+/** A setting whose `keys` are full dotted paths (`net.bindIp`) or XML element names. A final `*` matches any name. */
 export type Setting = Omit<SettingNames, 'argument'>;
 
-/** When a fact applies: patterns over the variables, commands and ConfigMaps of a set. Variables are matched as `NAME=value`. */
+/** When a fact applies. The patterns match a StatefulSet's variables (as `NAME=value`), commands and ConfigMaps. */
 export interface Condition {
   readonly matches?: RegExp;
   readonly unless?: RegExp;
-  /** Several pods of the set are named: anywhere, or in the value of this setting. */
+  /** Requires that several of the StatefulSet's pods are named: anywhere (`true`), or in the matching setting. */
   readonly listed?: true | RegExp;
 }

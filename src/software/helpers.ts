@@ -1,31 +1,31 @@
-/** Proxies, monitors and log shippers of servers: they keep no data and do not vote. */
+/** Images of proxies, exporters and log shippers, which store no data and are not part of a quorum. */
 export const NO_SERVER =
   /exporter|pmm-client|haproxy|proxysql|pgbouncer|pgpool|router|mongos|fluent|filebeat|promtail|telegraf|envoy/i;
-/** The same as the programs that a container starts. */
+/** Commands that start a proxy, router or arbiter, which stores no data. */
 export const NO_SERVER_PROGRAM =
   /^(exec\s+)?([\w./-]*\/)?(mongos|garbd|mysqlrouter|haproxy|proxysql|pgbouncer|pgpool)(\s|$)/;
-/** Images that may hold what they need for themselves only. */
+/** Images of tools such as clients and backup agents, whose volumes may hold only their own working files. */
 export const TOOL = /backup|client|cli\b|tool|init|sidecar|agent|operator|proxy|rest\b|connect|express|\bui\b|admin/i;
-/** Programs that the image of a server has beside it. */
+/** Commands that run a tool from a server's image instead of the server itself. */
 export const TOOL_PROGRAM =
   /\b(pg_dump(all)?|pg_receivewal|pg_basebackup|psql|mysqldump|mongodump|xtrabackup|crond?|sleep infinity|tail -[fF]|grpc-proxy)\b/;
-/** Databases of which no more is known than what their images are called. */
+/** Databases that are recognized by their image name only, and have no `SoftwareFacts`. */
 export const OTHER_DATABASES = /scylla|solr|couchdb|couchbase|tikv|yugabyte|weaviate|milvus|victoria-?metrics/i;
 /** Web servers: they listen within milliseconds, or exit. */
 export const WEB_SERVER = /(^|\/)(nginx|httpd|caddy|lighttpd)(-slim|-unprivileged|-\d+)?(?=[:@]|$)/i;
 /**
- * Servers whose pods nobody calls by their names, unless something shows it: web servers, each of which answers alike and knows no other,
- * and those that write their own addresses into a store, where the others look them up.
+ * Servers that normally need no per-pod DNS names: web servers, whose pods are independent and interchangeable, and
+ * servers whose members find each other's addresses in a shared store.
  *
  * @see sorintlab/stolon cmd/keeper/cmd/keeper.go@011f7ef (GetPGState: ListenAddress)
  * @see patroni/patroni kubernetes/patroni_k8s.yaml (PATRONI_KUBERNETES_POD_IP)
  */
 export const NAMELESS = /(^|\/)(nginx|httpd|caddy|lighttpd|stolon|patroni|spilo)(-slim|-unprivileged|-\d+)?(?=[:@]|$)/i;
-/** How a member gets an address of its own that outlives its pod. */
+/** The suggested fix for giving each member its own stable DNS name. */
 export const OWN_HOST =
   'put $(POD_NAME). in front of the name of the headless Service, and set POD_NAME from the field metadata.name';
 
-/** Settings of Elasticsearch and OpenSearch, which their images also read from variables. */
+/** The names of an Elasticsearch or OpenSearch setting as a key, an `-E` option and an environment variable. */
 export function dotted(...keys: string[]): { readonly keys: string[]; readonly settings: string[] } {
   const inCapitals = (key: string) => `ES_SETTING_${key.replaceAll('_', '__').replaceAll('.', '_').toUpperCase()}`;
   return { keys, settings: keys.flatMap((key) => [`-E${key}`, key, inCapitals(key)]) };

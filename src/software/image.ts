@@ -11,7 +11,9 @@ export interface ImageName {
   readonly digest: string;
 }
 
-/** Reads `[registry/]repository[:tag][@digest]`; a first part is a registry if it has a dot or colon or is `localhost`. */
+/**
+ * Reads `[registry/]repository[:tag][@digest]`; a first part is a registry if it has a dot or colon or is `localhost`.
+ */
 export const parseImage = memoized((image: string): ImageName => {
   const [name, digest = ''] = image.trim().split('@');
   const parts = name.split('/');

@@ -92,20 +92,20 @@ const OF_BITNAMI: ReadonlyMap<string, SoftwareFacts> = new Map(
   }),
 );
 export const BITNAMI_NAME = /(?:^|\/)bitnami(?:legacy|secure)?\/([^/]+)$/;
-/** Tags of builds that may have another user, wherever the table has none for them. */
+/** Tags of image variants that may run as a different user. Their user is unknown unless an entry names the tag. */
 const OTHER_BUILD = /distroless|non-?root|rootless|unprivileged|ubi|windows|nanoserver/;
 
-/** What an image is known to be. */
+/** The software in an image, and the user that it runs as. */
 export interface Recognised {
   readonly id: string;
   readonly user?: ImageUser;
-  /** Whether every user ID will do. */
+  /** Whether the image works with any user ID. */
   readonly anyUser?: boolean;
-  /** Whether it is the image of the project itself, and not one of the same name in another registry. */
+  /** True for the official image, false for an image of the same name in another registry. */
   readonly original: boolean;
 }
 
-/** The software of an image by its name; undefined where nothing is known of it. */
+/** Identifies the software in an image by the image's name; undefined for an unknown image. */
 export function softwareOf(image: string): Recognised | undefined {
   const name = parseImage(image);
   const found = find(name);
@@ -134,14 +134,14 @@ function baseImage({ registry, repository }: ImageName): Recognised | undefined 
     : { id, user: { start: 'root' }, anyUser: true, original: DOCKER_HUB.includes(registry) };
 }
 
-/** A server in a container, with what holds for its image. */
+/** A known server, with the facts that apply to one of its images. */
 export interface Server {
   readonly software: SoftwareFacts;
-  /** Of facts that differ by tag the one that holds; undefined where none does, or the image does not say which. */
+  /** Picks the fact for the image's tag. Undefined if none matches, or if a digest without a tag leaves it open. */
   readonly fact: <T extends Tagged>(facts: readonly T[] | undefined) => T | undefined;
 }
 
-/** The server of an image, also of Bitnami's and of one that others build on it and that keeps its ways; undefined where nothing is known of it. */
+/** The server in an official image, a Bitnami image or a compatible derived image; undefined for other images. */
 export const serverOf = memoized((image: string): Server | undefined => {
   const name = parseImage(image);
   const software =
@@ -155,11 +155,11 @@ const OTHER_BUILDS: ReadonlyMap<string, SoftwareFacts> = new Map(
   SOFTWARE.flatMap((software) => (software.otherBuilds ?? []).map((name) => [name, software] as const)),
 );
 
-/** Whose image of a server it is. */
+/** The publisher of a server's image. */
 export type Build = 'official' | 'bitnami' | 'other';
 
 /**
- * The server of any image that is called like it. Its settings mean the same in every build, while paths, defaults and the entry point
+ * The server that an image is named after. Settings mean the same in all builds; paths, defaults and entry points may
  * differ.
  */
 export const startupOf = memoized(
@@ -170,7 +170,7 @@ export const startupOf = memoized(
     const software = SOFTWARE.find(({ id }) => id === (known?.id ?? name)) ?? OTHER_BUILDS.get(name);
     if (!software) return undefined;
     if (known) return { software, build: BITNAMI_NAME.test(repository) ? 'bitnami' : 'official' };
-    // Such as `consul` and `vault`, before they moved.
+    // Bare names such as `consul` and `vault` are the former names of official images.
     return { software, build: repository === software.id ? 'official' : 'other' };
   },
 );
@@ -195,7 +195,7 @@ function find({
   return software && { software, original: own !== undefined };
 }
 
-/** A copy in another registry has the repository at the end of its path, and nothing but the name of a proxy before it. */
+/** Recognizes a mirror of an official image by the end of its path, as in `proxy/library/postgres`. */
 function copied(repository: string): SoftwareFacts | undefined {
   const parts = repository.split('/');
   const [name, owner] = [parts.at(-1)!, parts.at(-2)];

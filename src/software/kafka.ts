@@ -11,7 +11,7 @@ const OWN: readonly OwnSetting[] = [
   {
     settings: ['KAFKA_ADVERTISED_LISTENERS'],
     addresses: true,
-    // Without a host it is the name of the pod.
+    // A listener without a host, such as `PLAINTEXT://:9092`, advertises the pod's own name.
     free: /:\/\/:/,
     shared:
       'with ZooKeeper, the second broker is rejected and exits, and without it, clients that need a specific broker reach an arbitrary one',
@@ -21,7 +21,7 @@ const OWN: readonly OwnSetting[] = [
   {
     settings: ['KAFKA_NODE_ID', 'KAFKA_BROKER_ID'],
     free: /^-1$/,
-    // KafkaConfig.scala: "must be included in the set of voters".
+    // A controller's ID "must be included in the set of voters" (KafkaConfig.scala).
     keyIn: { list: /quorum[._]voters/i, separator: '@' },
     shared: 'only one broker can have this ID, so the others are rejected',
     cure: "take it from the pod's index label: valueFrom: { fieldRef: { fieldPath: metadata.labels['apps.kubernetes.io/pod-index'] } }",
@@ -30,7 +30,7 @@ const OWN: readonly OwnSetting[] = [
 ];
 const CONFIGURE = 'apache/kafka docker/resources/common-scripts/configure@0703056';
 
-/** A property of the broker, with the variables that the images read it from, and as `--override` gives it. */
+/** The names of a broker property: as a key, as the images' environment variables and as an `--override` option. */
 function property(name: string) {
   const variable = name.toUpperCase().replaceAll('.', '_');
   return { settings: [`KAFKA_${variable}`, `KAFKA_CFG_${variable}`, `--${name}`], keys: [name] };
@@ -43,7 +43,7 @@ const IN_KRAFT = {
   outcome: EXITS,
   source: 'apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala@1eb7644 (validateValues)',
 };
-/** What the server itself demands, in the images of Apache and of Confluent. */
+/** The settings that Kafka itself requires in KRaft mode, in both Apache's and Confluent's images. */
 export const KRAFT_REQUIRES: readonly Requirement[] = [
   {
     ...IN_KRAFT,
@@ -204,7 +204,7 @@ export const kafka: SoftwareWithClass<keyof typeof PORTS> = {
   upgrades,
 };
 
-/** Properties as a file has them, and as the images take them. */
+/** The names of Kafka properties, as keys in a file and as the images' environment variables. */
 function anyOfProperties(...keys: string[]): SettingPatterns {
   const variables = keys.map((key) => key.toUpperCase().replaceAll('.', '_'));
   return { keys, settings: [...keys, ...variables.flatMap((name) => [`KAFKA_CFG_${name}`, `KAFKA_${name}`])] };
@@ -241,7 +241,7 @@ const CLASS_STEPS: MemberSteps = {
   source: 'the fault scale of the class Kafka',
 };
 
-/** Confluent numbers the same releases differently. */
+/** The versions are parameters because Confluent numbers the same Kafka releases differently. */
 export function kafkaVersions(kraftOnly: string, least: string): VersionLimit[] {
   return [
     {
@@ -407,7 +407,7 @@ function upgrades(): Upgrades {
         shrinks:
           'the cluster loses the partitions and votes of the removed pods; reassign the partitions first, and keep the voters',
         grows: 'new controllers do not become voters automatically',
-        // Only some pods are controllers, or the quorum takes new ones.
+        // Scaling up works if only some pods are controllers, or if new controllers are added to the quorum.
         joins: /process[._]roles\W+broker(?!\s*,)|auto[._]join[._]enable\W+true|add-controller/i,
         voters: anyOfProperties('controller.quorum.voters', 'controller.quorum.bootstrap.servers'),
         source: 'KIP-853; bitnami/charts issue 17459',

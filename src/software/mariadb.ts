@@ -103,7 +103,7 @@ export const mariadb: SoftwareWithClass = {
           ['MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD'],
           'bitnami/bitnami-docker-mariadb libmariadb.sh@dd63007',
         ),
-        // Only the member that founds a Galera cluster needs it.
+        // In a Galera cluster, only the member that bootstraps the cluster needs the root password.
         unless: /REPLICATION_MODE=(?!master)|GALERA_CLUSTER_ADDRESS=gcomm:\/\/./,
       },
     ],

@@ -1,7 +1,7 @@
-/** Keeps a process that checks manifests for days from growing. */
+/** The default cache size, which bounds memory use in a long-running process. */
 const MOST = 50_000;
 
-/** A pure function of a text that computes each result once: dozens of rules ask about each image, and most objects share their label keys. */
+/** Memoizes a pure function of a string. Many rules look up the same images, and most objects share label keys. */
 export function memoized<T>(compute: (text: string) => T, most = MOST): (text: string) => T {
   const results = new Map<string, T>();
   return (text) => {

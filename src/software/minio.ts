@@ -36,7 +36,7 @@ export const minio: SoftwareFacts = {
     source:
       'minio/minio cmd/healthcheck-handler.go, cmd/server-main.go (waitForQuorum), helm/minio/templates/statefulset.yaml@7aac2a2',
   },
-  // `minio server http://minio-{0...3}.minio/data`, also with `--console-address :9001` before the list
+  // Matches `minio server http://minio-{0...3}.minio/data`, also with `--console-address :9001` before the URL.
   lists: /(^|\s)(server|(--(console-)?address=)?["']?:\d+["']?) https?:\/\/|minio_(volumes|distributed_nodes)/,
   startup: {
     programs: ['minio'],

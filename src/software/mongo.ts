@@ -64,13 +64,14 @@ export const mongo: SoftwareFacts = {
   directories: ['/data/db', '/var/lib/mongodb'],
   peerPorts: [27017],
   decides: 'majority',
-  // No `together`: in a run of mongod 8.3.7 one of three came back alone as a secondary, which the usual probe accepts.
+  // `together` is omitted: with mongod 8.3.7, one of three members restarted alone and became a secondary, which the
+  // usual probe accepts.
   voters: { when: [{ matches: /replSet|REPLICA_SET_NAME/ }], optional: true },
   roles: {
     diskless: [{ MONGODB_REPLICA_SET_MODE: /^arbiter$/ }, { MONGODB_SHARDING_MODE: /^mongos$/ }],
     named: /arbiter/,
   },
-  // `rs.initiate({ members: [{ _id: 0, host: "db-0.db" }] })`, with a line for each member
+  // Matches a member's line in `rs.initiate({ members: [{ _id: 0, host: "db-0.db" }] })`.
   lists: /\b_id\W+\d+\W+host\b/,
   memoryIntensive: true,
   startup: {
@@ -140,7 +141,7 @@ export const mongo: SoftwareFacts = {
         ...KEY_FILE,
         given: [REPLICA_SET_OPTION, { settings: ['--auth'], keys: ['security.authorization'], value: /^(?!disabled)/ }],
       },
-      // The entry point adds --auth.
+      // With a root user, the entry point adds --auth, so a replica set needs a key file.
       { ...KEY_FILE, by: 'entry point', given: [REPLICA_SET_OPTION, variableOrFile('MONGO_INITDB_ROOT_USERNAME')] },
       { ...bitnamiPassword(['MONGODB_ROOT_PASSWORD'], BITNAMI), given: [replicaSetMode(/^primary$/)] },
       {

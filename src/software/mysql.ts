@@ -22,7 +22,7 @@ import {
 import type { Membership, StoredSetting, Upgrades } from './upgrades/upgrades';
 import { isBefore, needs, olderMinor, olderPatch, skips } from './upgrades/version';
 
-/** An option in both of its spellings, on the command line and in the server's sections of a file. */
+/** The names of a mysqld option, with dashes or underscores, on the command line and in configuration files. */
 function option(name: string) {
   const spellings = [name, name.replaceAll('-', '_')];
   const sections = ['mysqld', 'server', 'mariadb', 'mariadbd', 'client-server', 'galera'];
@@ -95,7 +95,7 @@ export const mysql: SoftwareWithClass<keyof typeof PORTS> = {
     {
       settings: ['--server-id', '--server_id'],
       keys: ['server-id', 'server_id'],
-      // Members of a Galera cluster may share one.
+      // Members of a Galera cluster may share a server ID.
       unless: /wsrep|galera/i,
       shared: 'a replica does not replicate from a source that has the same ID',
       cure: 'pass it from a shell instead: --server-id=$((100 + ${HOSTNAME##*-}))',
@@ -222,7 +222,7 @@ export const GALERA: Membership = {
 
 const CLASS_SCRIPTS = 'assets/mysql';
 
-/** The classes `MySql` and `MariaDb` set their passwords at every start, so only the name of the database is stored. */
+/** `MySql` and `MariaDb` set their passwords at every start, so only changing the database name is a hazard. */
 export const CLASS_DATABASE: StoredSetting = {
   matches: OUR_CLASS,
   what: 'the database',

@@ -143,7 +143,7 @@ export const nats: SoftwareWithClass<keyof typeof PORTS> = {
 };
 
 const JETSTREAM_CLUSTER = /^(?=[^]*(jetstream|\s--?js\b))[^]*(routes|--cluster_name)/i;
-/** A cluster of the class `Nats`. */
+/** Matches the `Nats` class when it runs as a cluster. */
 const CLASS_CLUSTER = { matches: OUR_CLASS, unless: /^NATS_CLUSTERED=false/m };
 const NATS_NAME = {
   matches: JETSTREAM_CLUSTER,
@@ -164,7 +164,7 @@ function upgrades(): Upgrades {
         id: 'jetstream',
         what: 'JetStream is disabled',
         matches: new RegExp(`^(?![^]*(?:${JETSTREAM.source}))`, 'i'),
-        // The file that switches it on may be one that is included.
+        // If store_dir is set, JetStream may be enabled in an included file.
         unless: /store_dir *[:=]/,
         outcome: 'the streams on its volume are no longer served, and new messages are not stored; keep it enabled',
         source: 'nats-server --help (JetStream Options)',

@@ -69,7 +69,7 @@ export const neo4j: SoftwareFacts = {
   decides: 'majority',
   misreads: [
     {
-      // 4 says that it does not know them, and goes on.
+      // Neo4j 4 only warns about unknown settings, and still starts.
       tag: /^(?![34]\b)/,
       variables: /^NEO4J_/,
       outcome: 'it writes the variable to its configuration as an unknown setting, and does not start',

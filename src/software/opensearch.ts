@@ -131,7 +131,7 @@ export const opensearch: SoftwareFacts = {
           NO_DEMO,
           NO_SECURITY,
         ],
-        // The demo configuration is not installed over one of your own.
+        // The image does not install its demo security configuration if the user supplies one.
         unless: /^[\w.-]+\.ya?ml=[^]*\bplugins\W+security/,
         outcome: EXITS,
         fix: `${fromSecret('OPENSEARCH_INITIAL_ADMIN_PASSWORD')}, to a strong password`,

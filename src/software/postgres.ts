@@ -54,7 +54,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
   ],
   data: [
     {
-      // A directory for each major version, below the volume.
+      // From version 18, the image keeps the data of each major version in its own directory inside the volume.
       tag: /(^|pg)(1[89]|[2-9]\d)\b/,
       directory: '/var/lib/postgresql/18/docker',
       volume: '/var/lib/postgresql',
@@ -71,7 +71,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
       refuses: REFUSES,
       source: 'docker-library/postgres 17/trixie/Dockerfile@6edb0a8; run of initdb 15 at the root of an ext4 volume',
     },
-    // Of either: the older refuse the root of a volume there, and 18 refuses any volume there.
+    // For tags without a version. Before 18 this path must not be a volume's root, and 18 rejects any volume here.
     {
       directory: '/var/lib/postgresql/data',
       settings: ['PGDATA'],
@@ -155,7 +155,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
     requires: [
       {
         what: 'superuser password',
-        // Images from before 2020 start without one.
+        // Images from before 2020 start without a password.
         tag: /^(?!9\b|1[01]\.|12\.[0-2]\b)/,
         by: 'entry point',
         atFirstStart: true,
@@ -195,7 +195,7 @@ export const postgres: SoftwareWithClass<keyof typeof PORTS> = {
 };
 
 const POSTGRES_IMAGE = `${imageDocs('postgres')}; ${bitnamiReadme('postgresql')}`;
-/** Our class `Postgres`, whose primary sets up its accounts at every start. */
+/** Matches the `Postgres` class, whose primary sets up its accounts at every start. */
 const IN_POSTGRES_CLASS = { matches: OUR_CLASS, source: 'assets/postgres' };
 const UPGRADES_ITSELF = /pg_upgrade|pgautoupgrade|POSTGRESQL_UPGRADE=/;
 

@@ -108,7 +108,7 @@ function upgrades(): Upgrades {
           settings: ['--storage.tsdb.retention.time', '--storage.tsdb.retention'],
           keys: ['storage.tsdb.retention.time'],
           otherwise: '15d',
-          // With a size and no time, the time has no limit.
+          // If only a retention size is set, the retention time is unlimited.
           unless: /^(?![^]*retention(\.time|=|\W+time))[^]*retention\W+size/,
         },
         RETENTION,

@@ -76,7 +76,7 @@ export const rabbitmq: SoftwareFacts = {
     configPaths: ['/etc/rabbitmq'],
     memory: [
       { keys: ['vm_memory_high_watermark.absolute'], source: SCHEMA },
-      // The default watermark; later versions take more.
+      // 0.4 is the default memory watermark. Later versions of RabbitMQ have a higher default.
       {
         keys: ['total_memory_available_override_value'],
         part: 0.4,

@@ -52,7 +52,7 @@ export const redis: SoftwareWithClass<keyof typeof PORTS> = {
     {
       settings: ['--replica-announce-ip', '--cluster-announce-ip'],
       keys: ['replica-announce-ip', 'cluster-announce-ip'],
-      // Behind one address members can differ by port.
+      // Members may announce the same address if they announce different ports.
       unless: /announce-port/,
       shared:
         'they all announce the same address, so a client that is redirected to a specific member reaches an arbitrary one',
@@ -145,7 +145,7 @@ function redisOption(name: string, variable?: string): Pick<StoredSetting, 'what
 }
 
 const OTHER_FILE = { outcome: 'it looks for its data under the new name, and starts empty', source: UPGRADE_TEST };
-/** Our class `Redis`, whose start script writes the configuration from variables. */
+/** Matches the `Redis` class, whose start script writes the configuration from variables. */
 const IN_REDIS_CLASS = { matches: OUR_CLASS, source: 'assets/redis' };
 const REDIS_PASSWORD = { matches: OUR_CLASS, section: 'software/redis.md#change-the-password' };
 const LOG_ON = /appendonly\W+yes/;
@@ -190,7 +190,7 @@ function upgrades(): Upgrades {
       { matches: NO_SNAPSHOTS, unless: SAVES },
       { matches: /maxmemory-policy\W+allkeys|--sentinel|redis-sentinel/ },
     ],
-    // Without a setting for persistence, it is usually a cache.
+    // Without a persistence setting, Redis is usually a cache.
     copiedElsewhere: [{ matches: /(replicaof|slaveof) |REPLICATION_MODE=(slave|replica)/ }, { unless: SAVES }],
     layout: { keys: ['dir'], workingDir: true },
     dropsRoot: true,
@@ -199,7 +199,7 @@ function upgrades(): Upgrades {
         ...redisOption('appendonly', 'AOF_ENABLED'),
         otherwise: 'off',
         inBitnami: 'on',
-        // A start script may turn the snapshot into the first log.
+        // A start script may turn dump.rdb into the initial append-only file.
         unless: /\b(cp|ln|mv) .*dump\.rdb.*appendonly/,
         hurts: (_, to) => to === 'on',
         outcome:

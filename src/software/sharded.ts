@@ -1,11 +1,11 @@
 import type { Sourced } from './software';
 
-/** A program whose pods divide the work, each by the name or number that it is given. */
+/** A program whose pods each handle one shard of the work, chosen by the pod's name or number. */
 export interface Sharded extends Sourced {
   readonly images: RegExp;
-  /** The option that passes it, with a value that differs by pod. */
+  /** Matches the option that selects the shard, if its value differs by pod. */
   readonly part: RegExp;
-  /** What makes more than one pod do each part. */
+  /** Matches the option that makes several pods handle each shard. */
   readonly copies?: RegExp;
 }
 

@@ -6,7 +6,7 @@ export type { Condition, SettingNames, Sourced, Tagged };
 
 /** The user that an image starts as, which the kubelet checks under `runAsNonRoot`. */
 export interface ImageUser {
-  /** Its id or name. Under `runAsNonRoot` the kubelet refuses root and any name. */
+  /** The user's ID or name. Under `runAsNonRoot` the kubelet rejects root and any non-numeric user. */
   readonly start: number | string;
   /** A `runAsUser` that the server works with; absent if none is known. */
   readonly runAs?: number;
@@ -16,105 +16,111 @@ export interface ImageUser {
 
 export interface TaggedUser extends ImageUser, Tagged {}
 
-/** Where an image keeps what must outlive its container. */
+/** The directory in which an image stores its persistent data. */
 export interface DataDirectory extends Tagged, SettingNames, Condition {
-  /** Names the special case that its condition describes; it then replaces the general directory. */
+  /** The name of a special case. If the condition holds, this entry replaces the general directory. */
   readonly special?: string;
-  /** The default; absent if a setting decides it. */
+  /** The default directory; absent if only a setting determines it. */
   readonly directory?: string;
-  /** The VOLUME of the image that holds it: a claim mounted above is hidden by it. */
+  /** The image's VOLUME that contains the directory. It hides a PVC that is mounted at a parent directory. */
   readonly volume?: string;
-  /** Whether the data is in subdirectories, so that a claim mounted below it may be enough. */
+  /** Whether the data is in subdirectories, so that a PVC mounted below the directory may be enough. */
   readonly nested?: boolean;
-  /** Where older versions had it: the image does not start with a volume there. */
+  /** The data directory of older versions. The image does not start if a volume is mounted there. */
   readonly former?: string;
-  /** Set if the server refuses a non-empty directory, such as the root of a fresh ext4 volume with its `lost+found`. */
+  /** Set if the server rejects a non-empty directory, such as the root of a new ext4 volume with `lost+found`. */
   readonly refuses?: {
-    /** Who refuses it and how. */
+    /** The failure, for messages, such as "initdb rejects a directory that is not empty". */
     readonly says: string;
-    /** What a directory below it is usually called. */
+    /** The usual name of the subdirectory to use instead, such as `pgdata`. */
     readonly below: string;
   };
 }
 
-/** What a probe asks: a path with its query, a command, or a port that has to be open. */
+/** The target of a probe: an HTTP path with its query, a command, or a TCP port. */
 export interface ProbeTarget {
   readonly http?: RegExp;
   readonly command?: RegExp;
   readonly port?: number;
 }
 
-/** Who decides what is written: a majority of the members, the primary that the others copy, those that hold the key, or each for itself. */
+/** Which members decide on a write: a majority, the primary, the shards that own the key, or each on its own. */
 export type Decides = 'majority' | 'primary' | 'shards' | 'nobody';
 
-/** Members that need each other before any of them serves. */
+/** Describes a server whose members cannot serve until other members are running. */
 export interface Together extends Sourced {
-  /** Checks that fail until the others are there. */
+  /** Probe targets that fail until the other members are running. */
   readonly checks: readonly ProbeTarget[];
-  /** Paths that a member answers without the others. */
+  /** HTTP paths that a member answers even without the other members. */
   readonly alone?: RegExp;
-  /** One of them must hold, and the first counts. With `restartOnly` the first start may succeed one by one, and a restart of all does not. */
+  /**
+   * The configurations in which the members need each other; the first match applies. With `restartOnly`, the pods can
+   * be created one by one, but cannot come back one by one after all have stopped.
+   */
   readonly when: ReadonlyArray<Condition & { readonly restartOnly?: boolean }>;
-  /** Whether the project itself starts all members at once, regardless of the probe. */
+  /** Whether the upstream project starts all members at once, regardless of the probe. */
   readonly parallel?: boolean;
 }
 
-/** When all pods of a set vote, so that it stops serving without a majority of them. */
+/** Describes when the pods of a StatefulSet vote, so that the server stops serving without a majority of them. */
 export interface Voters {
-  /** One of them must hold. */
+  /** The pods vote if any of these conditions holds. */
   readonly when: readonly Condition[];
-  /** Whether sets of it that do not vote are common. */
+  /** Whether the server is also commonly run without a quorum. */
   readonly optional?: boolean;
-  /** Whether every write goes to all of them, so that they should be few, and odd in number. */
+  /** Whether every write goes to all voters, so that their number should be small and odd. */
   readonly few?: boolean;
-  /** For sets in which only some pods vote: what shows that, and the setting that lists those pods. */
+  /** The condition under which only some pods vote, and the setting that lists those pods. */
   readonly some?: Condition & { readonly list: RegExp };
 }
 
-/** Roles, of which some keep nothing on disk. */
+/** How to recognize members whose role stores nothing on disk. */
 export interface Roles {
-  /** Mount paths of the file that may set them. */
+  /** Mount paths of a configuration file that may set the roles. */
   readonly file?: RegExp;
-  /** The names of sets and containers without data, where no setting shows the role. */
+  /** Names of StatefulSets and containers that imply a role without data, if no setting shows the role. */
   readonly named?: RegExp;
-  /** Alternatives: variables and their values that together leave a member without data. */
+  /** Each entry is a combination of variable values with which a member stores no data. */
   readonly diskless: ReadonlyArray<Readonly<Record<string, RegExp>>>;
 }
 
-/** Bitnami's image of a server. It has its own user, directories and entry point; other facts are the server's unless they are replaced here. */
+/**
+ * Bitnami's image of a server. It has its own user, directories and entry point; other facts are the server's unless
+ * they are replaced here.
+ */
 export interface Bitnami extends Pick<SoftwareFacts, 'data' | 'own'> {
-  /** Its names, where they are not just the id of the server. */
+  /** The names of Bitnami's images. The default is the id of the server. */
   readonly names?: readonly string[];
 }
 
 /** A setting that must differ between members. */
 export interface OwnSetting extends Sourced, SettingNames, Condition {
-  /** What happens to members that share it. */
+  /** What happens if several members have the same value. */
   readonly shared: string;
-  /** How each gets its own. */
+  /** The suggested fix that gives each member its own value. */
   readonly cure: string;
-  /** Whether it is a list of addresses with commas between them, each of which must be the member's own. */
+  /** Whether the value is a comma-separated list of addresses, each of which must be unique to the member. */
   readonly addresses?: boolean;
-  /** Whether the server itself replaces `${NAME}` in it. */
+  /** Whether the server itself expands `${NAME}` in the value. */
   readonly expands?: boolean;
-  /** Its default, if that is the same for all members. */
+  /** The default value, if it is the same for all members. */
   readonly otherwise?: string;
-  /** Values by which the server chooses one itself. */
+  /** Values that let the server choose a unique value itself, such as `-1` for a Kafka broker ID. */
   readonly free?: RegExp;
-  /** What breaks if it is derived from the pod's IP, for servers that keep the old value. */
+  /** What breaks if the value is derived from the pod's IP address, for servers that remember the old value. */
   readonly changes?: string;
-  /** The list of members that must contain it, and the character that follows it in each entry. */
+  /** The member list that must contain the value, and the character that follows the value in each entry. */
   readonly keyIn?: { readonly list: RegExp; readonly separator: string };
-  /** Whether the members still run if they share it. */
+  /** Whether the members still run if they have the same value. */
   readonly bearable?: boolean;
 }
 
 /** Service link variables that the image misreads as its settings. */
 export interface Misread extends Tagged {
   readonly variables: RegExp;
-  /** Only where the container has this variable. */
+  /** The problem occurs only if the container also has this variable. */
   readonly beside?: string;
-  /** What breaks. */
+  /** What breaks when the image misreads the variables. */
   readonly outcome: string;
   /** Whether the server still works, and only something secondary fails. */
   readonly bearable?: boolean;
@@ -123,95 +129,97 @@ export interface Misread extends Tagged {
 /** A command that checks only the local process, so it does not fail when other members are down. */
 export interface OwnCheck {
   readonly command: RegExp;
-  /** Whether it succeeds while the server still reads or repairs its data. */
+  /** Whether the command succeeds while the server is still loading or repairing its data. */
   readonly atOnce: boolean;
 }
 
-/** How long a server reads, repairs or makes its data before it answers. */
+/** How long a server may spend loading, repairing or initializing its data before it responds. */
 export interface Recovery extends Sourced {
-  /** Seconds that it has been seen to need, or that its project gives it. */
+  /** The time that the server was observed to need, or that the upstream project allows for. */
   readonly seconds: number;
-  /** Checks that fail meanwhile. */
+  /** Probe targets that fail during recovery. */
   readonly checks: readonly ProbeTarget[];
 }
 
-/** The bootstrap list of a cluster, as bare pod names. The first start waits for a majority of them; later it is ignored. */
+/** A cluster's bootstrap list of bare pod names. Only the first start reads it, and waits for a majority of them. */
 export interface Founders extends Sourced {
   /** The last part of the setting's dotted name. */
   readonly called: RegExp;
-  /** The setting with the name of a member, which is that of its pod by default. */
+  /** The setting that holds a member's name, which defaults to the pod's name. */
   readonly memberName: string;
 }
 
-/** What the class of `src/servers` that runs a server has in common with `diff`, `init` and the documentation. */
+/** Facts about a class in `src/servers` that `diff`, `init` and the documentation also need. */
 export interface ServerClass {
-  /** As the package exports it. */
+  /** The exported name of the class, such as `Postgres`. */
   readonly name: string;
   /** The name of the server's container. */
   readonly container: string;
   /** The official image without its tag. */
   readonly repository: string;
-  /** What stands before the version in a tag, such as `v`. */
+  /** The text before the version in an image tag, such as `v`. */
   readonly tagPrefix?: string;
   /** The variant of the image, such as `alpine`, unless the user's version names one. */
   readonly variant?: string;
-  /** The release lines that the class has been tested with (`7.4`, `8`), oldest first, and a whole version. */
+  /** The release lines that the class is tested with (`7.4`, `8`), oldest first, and an example of a full version. */
   readonly versions: {
     readonly lines: readonly string[];
     readonly example: string;
-    /** Releases of the other lines, for a message to suggest. */
+    /** Full versions from lines other than that of `example`, to suggest in messages. */
     readonly others?: readonly string[];
-    /** How many numbers the tags of the official image have, unless it has tags of every length. */
+    /** How many version numbers the official image's tags have: `[3]` if only `1.2.3` exists. Absent means any. */
     readonly tagLengths?: readonly number[];
     /** The distribution that a version should name, such as `-trixie`, if the data depends on it. */
     readonly suffix?: string;
   };
-  /** Set if it can copy a running server. */
+  /** Set if the class can copy the data of a running server. */
   readonly copies?: boolean;
-  /** Set if its props require no `credentials`. */
+  /** Set if the `credentials` prop of the class is optional. */
   readonly credentialsOptional?: boolean;
   /** For a class that runs several servers: the variable, as `NAME=value`, that selects this one. */
   readonly selectedBy?: string;
   /** For a class in which only some members vote: the setting that lists them. */
   readonly voters?: RegExp;
-  /** How `diff` recognizes the sets of releases that wrote no annotations. The first that fits applies. */
+  /** How `diff` recognizes StatefulSets from releases that wrote no class annotation. The first match applies. */
   readonly unannotated?: readonly UnannotatedSet[];
 }
 
-/** What shows the class in a container that has its name and starts with its script. */
+/** Identifies a server class in a container that already has the class's container name and start script. */
 export interface UnannotatedSet {
-  /** Variables that it has, as `NAME` or `NAME=value`. */
+  /** Variables that the container must have, as `NAME` or `NAME=value`. */
   readonly variables: readonly string[];
-  /** The release line that it runs, if that is exact enough for the rules about versions. */
+  /** The release line that such a container runs, if that is exact enough for the version checks. */
   readonly line?: string;
 }
 
 /** The facts about a server and its official image. Unknown facts are left out. */
 export interface SoftwareFacts {
   readonly id: string;
-  /** What people call it. */
+  /** The server's name in messages. */
   readonly title: string;
-  /** As they are written in a manifest, without tag and without `docker.io/library`. */
+  /** The official images as written in a manifest, without the tag and without `docker.io/library`. */
   readonly images: readonly string[];
-  /** Names of images that others build on it, which keep its data where it does. */
+  /** Names of third-party images that are built on the official one and use the same data directory. */
   readonly builtOn?: readonly string[];
-  /** Names of other images that are not called like the server. Its settings mean the same in them, while paths and defaults differ. */
+  /**
+   * Other images of the server that are not named after it. They have the same settings, but other paths and defaults.
+   */
   readonly otherBuilds?: readonly string[];
   readonly bitnami?: Bitnami;
-  /** Recognizes it in the names of other images, in commands and in ports. */
+  /** Recognizes the server in the names of other images, in commands and in port numbers. */
   readonly words: RegExp;
-  /** Programs that start it with the defaults of its image. */
+  /** Executables that start the server with the defaults of its image. */
   readonly programs?: readonly string[];
-  /** Its clients that exit with an error when the host does not answer. */
+  /** Client programs that exit with an error if the host does not respond. */
   readonly clients?: readonly string[];
   readonly ports?: Readonly<Record<string, number>>;
   readonly users: readonly TaggedUser[];
   readonly data?: readonly DataDirectory[];
   /** A second directory that must also persist, such as that of its transaction log. */
   readonly changes?: readonly DataDirectory[];
-  /** Its usual data directories in any image; absent if the data is often meant to be disposable. */
+  /** The server's usual data directories in any image; absent if its data is often disposable. */
   readonly directories?: readonly string[];
-  /** Where members talk to each other. */
+  /** The ports for traffic between members. */
   readonly peerPorts?: readonly number[];
   readonly decides?: Decides;
   readonly voters?: Voters;
@@ -219,7 +227,7 @@ export interface SoftwareFacts {
   readonly together?: Together;
   /** The name of the setting with the hosts or the Service where a member discovers the others. */
   readonly seeds?: RegExp;
-  /** The name of a list of all members, or the text before it. */
+  /** Matches the name of a setting that lists all members, or the text before such a list. */
   readonly lists?: RegExp;
   readonly founders?: Founders;
   readonly startup?: Startup;
@@ -227,22 +235,23 @@ export interface SoftwareFacts {
   readonly misreads?: readonly Misread[];
   readonly ownChecks?: readonly OwnCheck[];
   readonly recovery?: Recovery;
-  /** Directives by which a member copies everything from another one. */
+  /** Directives that make a member replicate all data from another member. */
   readonly copies?: RegExp;
-  /** Set if it answers as soon as its process runs, with nothing to load or join. It then needs no readiness probe. */
+  /** Set if the server has nothing to load or join, so it responds immediately and needs no readiness probe. */
   readonly atOnce?: Sourced;
-  /** Whether it depends heavily on memory: caches, indices, heaps. */
+  /** Whether the server relies heavily on memory, for caches, indexes or a heap. */
   readonly memoryIntensive?: boolean;
-  /** Seconds that it is given to stop, where its project says so. */
+  /** The termination grace period that the upstream project specifies, if any. */
   readonly stop?: Sourced & { readonly seconds: number };
-  /** What it allows on existing data. It is a function, so that only `diff` spends time on building these rules. */
+  /** The changes that the server tolerates on existing data. A function, so that only `diff` pays for building it. */
   readonly upgrades: () => Upgrades;
   readonly serverClass?: ServerClass;
 }
 
 /**
- * A server that has a class. The class renders its user, ports, data directory and time to stop into pods, and these must stay the same after
- * a release. If a correction here fails a test of test/servers, the class has to keep the old value as a constant of its own.
+ * A server that has a class in `src/servers`. The class renders the user, ports, data directory and grace period into
+ * pods, so these must not change after a release. If correcting one of these facts fails a test in test/servers, the
+ * class has to keep the old value as its own constant.
  */
 export interface SoftwareWithClass<Port extends string = string> extends SoftwareFacts {
   readonly ports: Readonly<Record<Port, number>>;

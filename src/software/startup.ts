@@ -3,86 +3,86 @@ import type { MemberList, Requirement, StoredAddresses } from './requirements';
 
 export type { Setting };
 
-/** A part of the server's memory. All parts together must fit the container's limit. */
+/** A setting that sizes part of the server's memory. All parts together must fit in the container's limit. */
 export interface MemorySetting extends Setting, Condition, Sourced {
   /** The unit of a number that has none; by default bytes. */
   readonly unit?: string;
-  /** Whether `25%` and `.25` are parts of the limit. */
+  /** Whether values such as `25%` and `.25` mean a fraction of the memory limit. */
   readonly relative?: boolean;
-  /** The part of the value that the server lets itself take, if not all. */
+  /** The fraction of the configured amount that the server uses, if not all of it. */
   readonly part?: number;
-  /** Whether it is the heap of a JVM, which `-Xmx` sets too. */
+  /** Whether the setting is the JVM heap size, which `-Xmx` also sets. */
   readonly heap?: boolean;
-  /** What the image takes if nothing is set, whatever the limit is. */
+  /** The image's default value, which does not depend on the container's memory limit. */
   readonly imageDefault?: string;
 }
 
-/** What makes a listener speak TLS, besides an `https://` in its address. */
+/** The ways to enable TLS on a listener, other than `https://` in its address. */
 export interface ListenerTls {
-  /** Any value but `false`, `http` and the like turns it on. */
+  /** A setting that enables TLS, unless its value is `false`, `http` or similar. */
   readonly on?: Setting;
-  /** Turns it off for the address in the same block. */
+  /** A setting that disables TLS for the address in the same configuration block. */
   readonly off?: Setting;
-  /** A mounted file that turns it on. */
+  /** A certificate file that enables TLS when it is mounted. */
   readonly certificate?: FileSetting;
-  /** When it is on without any of these. */
+  /** The condition under which the image enables TLS by default. */
   readonly when?: Condition;
-  /** Text that turns it off whatever else is set. */
+  /** Configuration text that disables TLS regardless of other settings. */
   readonly unless?: RegExp;
 }
 
 /** A port of the server. Its `settings` and `keys` give the addresses that it is bound to. */
 export interface Listener extends Setting, Sourced {
-  /** The default; absent if it is closed by default. */
+  /** The default port; absent if the listener is disabled by default. */
   readonly port?: number;
   readonly portSetting?: Setting;
-  /** An address for this port alone, which replaces the common one. */
+  /** A bind address setting for this port alone, which overrides the server-wide address. */
   readonly ofPort?: Setting;
   /** A file of the image that opens the port whatever other files say, unless a mount hides it. */
   readonly openedBy?: string;
   /** Other settings that take precedence over the address. */
   readonly overriddenBy?: Setting;
-  /** When it is bound to loopback although no address is set. */
+  /** The cases in which the listener binds to loopback by default. */
   readonly loopback?: LoopbackDefault | readonly LoopbackDefault[];
-  /** Only for ports that speak HTTP. */
+  /** How TLS is enabled. Set only for HTTP ports. */
   readonly tls?: ListenerTls | 'always';
 }
 
 export interface LoopbackDefault extends Condition {
   readonly tag?: RegExp;
-  /** Only if `command` skips the entry point, which would have opened the port. */
+  /** The default applies only if `command` bypasses the entry point, which would have opened the port. */
   readonly withoutEntryPoint?: boolean;
-  /** Only if a mount hides this file of the image, which would have opened the port. */
+  /** The default applies only if a mount hides this file of the image, which would have opened the port. */
   readonly withoutFile?: string;
-  /** Only if the server gets this setting. */
+  /** The default applies only if this setting is present. */
   readonly given?: Setting;
   readonly fix: string;
 }
 
-/** A path, and the setting that moves it. */
+/** A default path, and the setting that overrides it. */
 export interface FileSetting extends Setting {
   readonly path?: string;
   /** The name of the file, if `path` and the setting give its directory. */
   readonly file?: string;
 }
 
-/** A file or directory that is written at the start. */
+/** A file or directory that the container writes at startup. */
 export interface WrittenPath extends FileSetting, Condition, Tagged {
-  /** What is written there. */
+  /** A description of the content for messages, such as "temporary files". */
   readonly content: string;
   /** Captures the path from the server's command line. */
   readonly argument?: RegExp;
-  /** Whether the entry point writes it, and not the server. */
+  /** Whether the entry point, rather than the server, writes to the path. */
   readonly byEntryPoint?: boolean;
-  /** Whether it is only written if no such file is mounted. */
+  /** Whether the file is written only if it is not already mounted. */
   readonly ifMissing?: boolean;
-  /** Whether its directory has files that an empty volume would hide. */
+  /** Whether the image has files in this directory that an empty volume would hide. */
   readonly populated?: boolean;
-  /** Where a volume belongs, if its neighbours are written too. */
+  /** The directory to suggest for a volume, if the server also writes to sibling paths. */
   readonly mountAt?: string;
 }
 
-/** Directories that the entry point gives to the server's user when it runs as root. It exits if that fails. */
+/** Directories that the entry point chowns to the server's user when it runs as root. It exits if that fails. */
 export interface Chown extends Condition, Tagged {
   readonly directories: readonly string[];
   readonly recursive: boolean;
@@ -90,72 +90,72 @@ export interface Chown extends Condition, Tagged {
 
 /** A file whose mode the server checks. */
 export interface KeyFile extends FileSetting, Condition, Sourced {
-  /** The bits that it refuses on a file of root, who owns all files of Secrets and ConfigMaps. */
+  /** The mode bits that the server rejects on a file owned by root, as all Secret and ConfigMap files are. */
   readonly refusedBits: number;
   /** Whether the entry point changes from root to the server's user before the file is read. */
   readonly dropsRoot?: boolean;
-  /** A way that needs no file. */
+  /** A suggested fix that avoids the need for the file. */
   readonly fix?: string;
 }
 
-/** A request to the Kubernetes API by which pods are found. */
+/** A request that the server sends to the Kubernetes API to discover pods. */
 export interface ApiRequest extends Condition, Tagged {
   readonly verb: string;
   /** A resource of the core group. */
   readonly resource: string;
-  /** Whether it always asks about the pod's own namespace. */
+  /** Whether the request is always for the pod's own namespace. */
   readonly ownNamespace?: boolean;
-  /** What happens if it is refused. */
+  /** What happens if the request is denied. */
   readonly outcome: string;
 }
 
 /** A setting with a number of members. */
 export interface MemberCount extends Setting, Condition, Sourced {
-  /** Where the number is a part of the value: a pattern that captures it, and what it is called. */
+  /** If the number is only part of the value: a pattern that captures it, and its name in messages. */
   readonly within?: { readonly pattern: RegExp; readonly called: string };
-  /** What the image takes if nothing is set. */
+  /** The image's default for the setting. */
   readonly imageDefault?: number;
-  /** How many members a value needs, if not that number. */
+  /** Computes the required number of members, if that differs from the setting's value. */
   readonly needs?: (value: number) => number;
-  /** What happens with fewer. */
+  /** What happens if there are too few members. */
   readonly outcome: string;
 }
 
-/** What differs in Bitnami's image. */
+/** The startup facts that differ in Bitnami's image. */
 export interface BitnamiStartup extends Sourced {
   readonly reads?: Pick<Startup, 'configPaths' | 'optionVariables'>;
   /** Directories that its entry point or the server write to at each start. */
   readonly writes?: readonly string[];
 }
 
-/** What a server needs in order to start and to be reached. Conditions are matched against the texts of the whole set. */
+/** What a server needs in order to start and be reachable. Conditions are matched against the whole StatefulSet. */
 export interface Startup {
-  /** Programs that run it, besides the `programs` of the software. */
+  /** Executables that run the server, in addition to `SoftwareFacts.programs`. */
   readonly programs?: readonly string[];
-  /** Files and directories that it reads settings from without being told to. */
+  /** The configuration files and directories that the server reads by default. */
   readonly configPaths?: readonly string[];
   /** Variables and options that hold a whole configuration file. */
   readonly configVariables?: readonly string[];
   /** Variables whose words the entry point appends to the command line. */
   readonly optionVariables?: readonly string[];
-  /** Variables that do nothing without the entry point. */
+  /** Variables that only the image's entry point reads. */
   readonly entryPointVariables?: RegExp;
   readonly bitnami?: BitnamiStartup;
   readonly memory?: readonly MemorySetting[];
-  /** The first is the one for clients. */
+  /** The server's listeners, starting with the one for clients. */
   readonly listeners?: readonly Listener[];
   readonly writes?: readonly WrittenPath[];
   readonly chown?: Chown;
   readonly keyFiles?: readonly KeyFile[];
   readonly apiRequests?: readonly ApiRequest[];
   readonly memberCounts?: readonly MemberCount[];
-  /** The hosts that it joins. One that is not in the manifests may bring further members. */
+  /** The setting that lists the hosts to join. A host outside the manifests may add more members. */
   readonly joins?: Setting;
-  /** What it appends to the name of a pod to get its host. */
+  /** The setting with the suffix that the server appends to a pod's name to form its host name. */
   readonly hostSuffix?: Setting;
   readonly requires?: readonly Requirement[];
   readonly memberList?: MemberList;
   readonly storedAddresses?: StoredAddresses;
-  /** Other images of the project, without their registry, that have the entry point and defaults of the usual one. */
+  /** Other official images, without their registry, that have the same entry point and defaults as the main one. */
   readonly sameEntryPoint?: readonly string[];
 }

@@ -4,13 +4,13 @@ import { noDowngrade } from './upgrades/common';
 import type { Upgrades } from './upgrades/upgrades';
 
 const RAFT = /storage\W+raft/;
-/** A key of a listener, in HCL and in JSON. */
 const REGISTRATION = {
   matches: /service_registration\W+kubernetes/,
   resource: 'pods',
   ownNamespace: true,
   outcome: 'no pod is labelled as the active one',
 };
+/** The dotted paths of a listener key, in HCL and in JSON. */
 const listener = (key: string) => [`listener.${key}`, `listener.tcp.${key}`];
 
 export const vault: SoftwareFacts = {

@@ -180,7 +180,7 @@ function reconfigured(what: string, change: string, { exec, pod, size }: Joiner)
   return [{ what, command: `${script} ${change} ${pod}`, check: `${script} list | grep -c .`, prints: String(size) }];
 }
 
-/** In the class `ZooKeeper`, a new pod follows without a vote, and is not ready until it has one. */
+/** In the `ZooKeeper` class, a new pod starts as a non-voting follower, and is not ready until it becomes a voter. */
 const CLASS_STEPS: MemberSteps = {
   leave: (member) => reconfigured(`remove ${member.pod} from the voting members`, 'leave', member),
   join: (member) => reconfigured(`make ${member.pod} a voting member once it has the data`, 'join', member),

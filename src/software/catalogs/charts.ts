@@ -1,7 +1,7 @@
-// Helm charts that hold data. Many makers publish a chart of the same name, so only the name is read.
+// Helm charts that hold data. Many publishers use the same chart names, so charts are recognized by name alone.
 
 /**
- * Servers, by the words that the names of their charts have, as in `postgresql-ha` and `redis-cluster`.
+ * For each server, the words that identify it in a chart name such as `postgresql-ha` or `redis-cluster`.
  *
  * @see bitnami/charts@5165628 and CloudPirates-io/helm-charts@983ec96: the charts with a PVC or a claim template
  * @see operators.ts, whose servers have charts that render these resources
@@ -35,7 +35,7 @@ const SERVERS: Readonly<Record<string, RegExp>> = {
   VictoriaMetrics: /victoria-?metrics/,
 };
 
-/** Applications whose charts in the same sources have a PVC, or bring their own database. */
+/** Applications whose Bitnami or CloudPirates charts have a PVC or bundle a database. */
 const APPLICATIONS = new Set(
   (
     'airflow appsmith concourse discourse dremio drupal ejbca ghost gitea grafana-mimir grafana-tempo harbor jenkins keycloak ' +
@@ -43,7 +43,7 @@ const APPLICATIONS = new Set(
   ).split(' '),
 );
 
-/** Charts of what runs beside a server, such as `prometheus-redis-exporter` and `kafka-ui`. */
+/** Charts for a server's companion tools, such as `prometheus-redis-exporter` and `kafka-ui`. */
 const BESIDE_A_SERVER =
   /(^|-)(operator|crds?|exporter|ui|dashboards?|console|admin|express|commander|insight|proxy|router|backups?|connect|connector|agent|alert|auth|secrets?|webhook|injector|csi|provider|plugin|client|curator|rest|registry|manager|controller|canary|config|sync|lag|gateway|adapter|init|unseal|autounseal)(-|$)/;
 
@@ -52,9 +52,9 @@ const BY_WORD = Object.entries(SERVERS).map(
 );
 
 /**
- * What holds data in a chart, such as `Postgres`; undefined if the chart is not known to hold any.
+ * The software that stores data in a chart, such as `Postgres`; undefined if the chart is not known to store any.
  *
- * @param repository its address or name, which tells what a chart with a name such as `cluster` is
+ * @param repository the URL or name of the chart's repository, which identifies generic names such as `cluster`
  */
 export function dataOfChart(chart: string, repository = ''): string | undefined {
   if (chart === 'cluster' && /cloudnative-pg|cnpg/.test(repository)) return 'Postgres';

@@ -1,4 +1,4 @@
-// Which images start as another user than root, although the manifest names none.
+// Images that run as a non-root user by default.
 import { BITNAMI_NAME, BITNAMI_USER, serverOf, softwareOf } from '..';
 import { dataOfChart } from './charts';
 import type { Sourced } from '../fact';
@@ -9,7 +9,7 @@ import { vendorImageOf } from './vendors';
 interface NonRootImage extends Sourced {
   /** Matches the repository, without the registry. */
   readonly repository: RegExp;
-  /** Matches the tags for which it holds, if other tags may start as root. */
+  /** Limits the entry to matching tags, if other tags may start as root. */
   readonly tag?: RegExp;
   readonly user: number | string;
 }

@@ -1,10 +1,10 @@
-// Custom resources whose operator or controller keeps data, and takes it away when the resource is deleted.
+// Custom resources whose operator or controller stores data, and deletes that data along with the resource.
 import type { Sourced } from '../fact';
 
 export interface Operator extends Sourced {
-  /** What people call it. */
+  /** The operator's name in messages. */
   readonly title: string;
-  /** Its API groups, present and former. */
+  /** The operator's current and former API groups. */
   readonly groups: readonly string[];
   /** The kinds that stand for a server, a database or a topic. */
   readonly kinds: readonly string[];

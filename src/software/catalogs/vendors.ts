@@ -9,14 +9,14 @@ export interface VendorImage extends Sourced {
   readonly server: string;
   /** Matches the repository, without the registry. */
   readonly repository: RegExp;
-  /** The user that it starts as, if that is not root. */
+  /** The user that the image starts as, if that is not root. */
   readonly user?: number | string;
   readonly data?: Omit<DataDirectory, 'source'>;
 }
 
-/** Red Hat publishes these as `rhel9/postgresql-15`, and others as `sclorg/postgresql-15-c9s` or `fedora/postgresql-15`. */
+/** An sclorg image, such as `rhel9/postgresql-15`, `sclorg/postgresql-15-c9s` or `fedora/postgresql-15`. */
 function ofRedHat(server: string, name: string, user: number, directory: string, commit: string): VendorImage {
-  // Their scripts set the directory, whatever the variables say. Most builds of the SQL servers declare no volume.
+  // The images' scripts set the data directory regardless of variables. Most SQL server builds declare no VOLUME.
   const volume = ['postgres', 'mysql', 'mariadb'].includes(server) ? undefined : directory;
   return {
     server,
@@ -37,7 +37,7 @@ function ofChainguard(
   return { server, repository: new RegExp(`(^|/)chainguard/${name}$`), user, data, source };
 }
 
-/** For the servers whose own facts do not say where Bitnami's image keeps the data. */
+/** A Bitnami image whose data directory is not listed in the server's `SoftwareFacts`. */
 function ofBitnami(server: string, name: string, settings: readonly string[]): VendorImage {
   return {
     server,

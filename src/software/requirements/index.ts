@@ -2,40 +2,40 @@ import type { Condition, Setting, Sourced, Tagged } from '../fact';
 
 /** A setting that is present: an option, or a variable or key that is not empty. */
 export interface Present extends Setting {
-  /** The values that count, if not all. */
+  /** If set, only matching values count as present. */
   readonly value?: RegExp;
 }
 
 /** A setting without which a server does not start, or its members form no cluster. */
 export interface Requirement extends Tagged, Condition {
-  /** What it is, as in "has no superuser password". */
+  /** The name of the setting in messages, such as "superuser password". */
   readonly what: string;
-  /** Any one of these is enough. */
+  /** Any one of these settings satisfies the requirement. */
   readonly anyOf: readonly Present[];
-  /** Only if all of these are present. */
+  /** The requirement applies only if all of these settings are present. */
   readonly given?: readonly Present[];
-  /** Only if the server's command line matches. */
+  /** The requirement applies only if the server's command line matches. */
   readonly commandLine?: RegExp;
-  /** Not if this occurs anywhere in the pod or its ConfigMaps, such as in the path of a mount. */
+  /** The requirement is waived if this matches anywhere in the pod or its ConfigMaps, such as in a mount path. */
   readonly mentioned?: RegExp;
-  /** Who demands it. By default the server in the project's own image, however it is started. */
+  /** The script that enforces the requirement. If absent, the server in the official image enforces it itself. */
   readonly by?: 'entry point' | 'bitnami';
-  /** Only while the volumes are empty. */
+  /** The requirement applies only while the volumes are empty. */
   readonly atFirstStart?: boolean;
-  /** Only if the set has several pods. */
+  /** The requirement applies only if the StatefulSet has several pods. */
   readonly several?: boolean;
-  /** Only if no other workload can be part of the cluster. */
+  /** The requirement applies only if no other workload can be part of the server's cluster. */
   readonly alone?: boolean;
-  /** Only if this port is not bound to loopback. */
+  /** The requirement applies only if this port is not bound to loopback. */
   readonly exposed?: number;
-  /** What happens without it. */
+  /** What happens if the setting is missing. */
   readonly outcome: string;
   readonly fix: string;
 }
 
 /** A setting with the addresses of the other members. */
 export interface MemberList extends Setting, Sourced {
-  /** For a list of members to join: what happens if it names only one pod. Absent where one pod may be all that the list needs. */
+  /** What happens if the list of members to join names only one pod. Absent if one pod may be enough. */
   readonly onlyOne?: { readonly outcome: string; readonly bearable?: boolean };
 }
 
@@ -43,7 +43,7 @@ export interface MemberList extends Setting, Sourced {
 export interface StoredAddresses extends Condition, Sourced {
   /** The setting whose value is stored. Without one, the server stores IP addresses whatever is set. */
   readonly setting?: Setting;
-  /** Where it keeps them. */
+  /** The file in which the server stores the addresses. */
   readonly file: string;
   readonly fix: string;
 }
@@ -51,12 +51,12 @@ export interface StoredAddresses extends Condition, Sourced {
 export const EXITS = 'it exits at every start';
 export const EXITS_WHILE_EMPTY = 'the image exits instead of creating the database';
 export const SEPARATE_SERVERS = 'each pod runs a separate server with its own data';
-/** The source for a list of members on loopback, which needs no fact about the server. */
+/** The `source` for findings about loopback addresses in a member list, which holds for any server. */
 export const LOOPBACK_IS_THE_POD =
   'kubernetes.io/docs/concepts/workloads/pods, Pod networking: localhost is the pod itself';
-/** For servers that remember the other members once they have joined. */
+/** The `onlyOne` outcome for servers that remember the other members once they have joined. */
 export const NO_JOIN_MEANWHILE = { outcome: 'while that pod is down, no new pod can join', bearable: true };
-/** What Bitnami's scripts take for yes. */
+/** The values that Bitnami's scripts treat as true. */
 export const YES = /^(yes|true|1)$/i;
 
 /** Variables, each of which the entry point also reads from the file that `NAME_FILE` names. */
@@ -64,7 +64,7 @@ export function variableOrFile(...names: string[]): Present {
   return { settings: names.flatMap((name) => [name, `${name}_FILE`]) };
 }
 
-/** How to give a variable a password. */
+/** The suggested fix for a missing password variable. */
 export function fromSecret(name: string): string {
   return `set the environment variable ${name} with valueFrom.secretKeyRef`;
 }

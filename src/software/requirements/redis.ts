@@ -9,7 +9,7 @@ function directive(...names: string[]): Present {
 const REPLICA = { ...directive('replicaof', 'slaveof'), value: /^(?!no\b)/i };
 const TLS_PORT = { ...directive('tls-port'), value: /^[1-9]/ };
 
-/** Valkey has the same directives. */
+/** The settings that Redis requires. Valkey has the same directives. */
 export const REDIS_REQUIRES: readonly Requirement[] = [
   {
     what: 'password for its primary, although it requires a password itself',
@@ -44,7 +44,7 @@ export const BITNAMI_REDIS_PASSWORD = bitnamiPassword(
 
 export const CLUSTER_ADDRESSES: StoredAddresses = {
   matches: /cluster-enabled\W+yes/,
-  // A script that looks the members up can introduce them again, or correct the file.
+  // A script that resolves the members' names can run CLUSTER MEET again, or correct nodes.conf.
   unless: /cluster\W+meet|getent|nslookup|\bdig\b|dns_lookup/i,
   file: 'nodes.conf',
   fix: 'in a postStart hook, look up the addresses of the headless Service and run CLUSTER MEET for each',

@@ -1,4 +1,4 @@
-// What Elasticsearch and OpenSearch both demand in order to form a cluster.
+// Settings that both Elasticsearch and OpenSearch require in order to form a cluster.
 import type { MemberList, Present, Requirement } from '.';
 import { dotted } from '../helpers';
 
@@ -29,7 +29,7 @@ export const DISCOVERY: Requirement = {
   source: `${BOOTSTRAP} (discoveryIsConfigured); OpenSearch documentation, "the default discovery settings are unsuitable for production use"`,
 };
 
-/** @param setting what the server calls the list of its first voters */
+/** @param setting the server's name for its list of initial voters, such as `cluster.initial_master_nodes` */
 export function firstVoters(setting: string): Requirement {
   return {
     what: setting,

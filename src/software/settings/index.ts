@@ -11,7 +11,7 @@ import { type Version, isBefore, versionOf } from '../upgrades/version';
 interface SettingsSource {
   readonly table: SettingsTable;
   readonly readValue: ValueReader;
-  /** How many numbers of a version name its release line. */
+  /** How many leading numbers identify a release line: 1 for Postgres 17, and 2 for Redis 7.4. */
   readonly lineLength: number;
   /** Names that belong to extensions or modules. */
   readonly foreign: RegExp;
@@ -25,22 +25,23 @@ const SOURCES: ReadonlyMap<string, SettingsSource> = new Map([
       table: REDIS_SETTINGS,
       readValue: readRedisValue,
       lineLength: 2,
-      // The modules of the official image need no dot. redis/redis redis-full.conf has settings for the first four.
+      // Settings of the modules in the official image have a prefix instead of a dot. The first four prefixes occur in
+      // redis-full.conf of redis/redis.
       foreign: /\.|^(search|ts|bf|cf|cms|topk|tdigest|json|vset)-/,
     },
   ],
   ['valkey', { table: VALKEY_SETTINGS, readValue: readRedisValue, lineLength: 2, foreign: /\./ }],
 ]);
 
-/** What is known of the settings of one version of a server. */
+/** The settings that one version of a server accepts. */
 export interface KnownSettings extends Pick<SettingsSource, 'readValue' | 'foreign'> {
-  /** Those of the nearest version that was asked, by their names in lower case. */
+  /** The settings of the nearest version in the table, by lower-case name. */
   readonly settings: ReadonlyMap<string, KnownSetting>;
-  /** Whether that version is of the same release line. Another line may take other values. */
+  /** Whether the table's version is in the requested release line. Other lines may accept different values. */
   readonly isSameLine: boolean;
-  /** That version, if it is an earlier patch release. A later one may add a setting, although that is rare. */
+  /** The table's version, if it is an earlier patch than requested. Patch releases occasionally add a setting. */
   readonly earlierPatch?: string;
-  /** The versions that were asked and have a setting of that name. */
+  /** The versions in the table that have a setting with this name. */
   readonly versionsWith: (name: string) => string[];
 }
 

@@ -1,10 +1,10 @@
-// How Postgres reads the value of a setting. `npm run test:all -- settings` compares it with the real program.
+// Parses setting values as Postgres does. `npm run test:all -- settings` compares this with the real server.
 import { quantityOf, withUnit } from './quantity';
 import { type InvalidValue, type KnownSetting, type ValueReader, choiceRefusal, oneOf, synonymsOf } from './setting';
 
 type Units = ReadonlyMap<string, number>;
 
-/** From the smallest to the largest, in bytes and in microseconds. Their case matters. */
+/** The case-sensitive units of Postgres in ascending order, with their values in bytes or microseconds. */
 const SIZES: Units = new Map(Object.entries({ B: 1, kB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30, TB: 2 ** 40 }));
 const TIMES: Units = new Map(Object.entries({ us: 1, ms: 1e3, s: 1e6, min: 60e6, h: 3600e6, d: 86400e6 }));
 /** How other programs write the units of time. */
@@ -15,9 +15,9 @@ const TIME_SPELLINGS: ReadonlyArray<readonly [RegExp, string]> = [
   [/^(h|hrs?|hours?)$/i, 'h'],
   [/^(d|days?)$/i, 'd'],
 ];
-/** Any beginning of a word will do, unless it fits both `on` and `off`. */
+/** Postgres accepts any prefix of a boolean word, except the ambiguous `o`. */
 const SWITCH = /^(t|tr|tru|true|f|fa|fal|fals|false|y|ye|yes|n|no|on|of|off|1|0)$/i;
-/** What C's `strtol` and `strtod` take from the beginning of a text. */
+/** The leading part of a string that C's `strtol` and `strtod` consume. */
 const WHOLE_NUMBER = /^[ \t]*([+-]?)(0x[\da-f]+|0[0-7]*|[1-9]\d*)/i;
 const REAL_NUMBER = /^[ \t]*[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?/i;
 const HEXADECIMAL = /^[ \t]*[+-]?0x/i;
@@ -40,7 +40,7 @@ export const readPostgresValue: ValueReader = (setting, value) => {
 };
 
 function numberRefusal(setting: KnownSetting, value: string): InvalidValue | undefined {
-  // Hexadecimal fractions exist, but nobody writes them.
+  // Hexadecimal fractions are valid, but too rare to be worth checking.
   if (HEXADECIMAL_FRACTION.test(value)) return undefined;
   const { units, base } = unitsOf(setting);
   const { number, rest } = leadingNumber(setting, value) ?? {};
@@ -50,20 +50,23 @@ function numberRefusal(setting: KnownSetting, value: string): InvalidValue | und
   const exact = unit ? inSmallestUnit(number, unit, units) / base : number;
   const read = setting.kind === 'integer' ? roundToEven(exact) : exact;
   const [min, max] = [Number(setting.min), Number(setting.max)];
-  // Postgres prints the limits of a real number with six digits, so its largest one is a little higher.
+  // Postgres prints real limits with six digits, so the largest real number is slightly above the printed maximum.
   if (read >= min && (read <= max || (max > 1e300 && Number.isFinite(read)))) return undefined;
   const shown = (limit: number) => withLargestUnit(limit, base, units);
   return { expected: max > 1e300 ? `at least ${shown(min)}` : `a value from ${shown(min)} to ${shown(max)}` };
 }
 
-/** The units that a setting takes, and how many of the smallest one a number without a unit counts. */
+/** The units that a setting accepts, and `base`, its default unit in bytes or microseconds. */
 function unitsOf({ unit }: KnownSetting): { readonly units: Units; readonly base: number } {
   const [, factor, name] = /^(\d*)(\w+)$/.exec(unit ?? '') ?? [];
   const units = [SIZES, TIMES].find((each) => each.has(name));
   return units ? { units, base: Number(factor || 1) * units.get(name)! } : { units: new Map(), base: 1 };
 }
 
-/** An integer may be octal or hexadecimal. If a fraction or an exponent follows its digits, Postgres reads it again as a real number. */
+/**
+ * An integer may be octal or hexadecimal. If a fraction or an exponent follows its digits, Postgres reads it again as a
+ * real number.
+ */
 function leadingNumber({ kind }: KnownSetting, value: string): { number: number; rest: string } | undefined {
   if (kind === 'integer' || HEXADECIMAL.test(value)) {
     const [whole = '', sign, digits] = WHOLE_NUMBER.exec(value) ?? [];
@@ -77,7 +80,7 @@ function leadingNumber({ kind }: KnownSetting, value: string): { number: number;
   return real === undefined ? undefined : { number: Number(real), rest: value.slice(real.length) };
 }
 
-/** A fraction is rounded to the next smaller unit first. */
+/** Converts to bytes or microseconds. Like Postgres, first rounds a fraction to the next smaller unit. */
 function inSmallestUnit(number: number, unit: string, units: Units): number {
   const factors = [...units.values()];
   const factor = units.get(unit)!;

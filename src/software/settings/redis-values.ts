@@ -1,4 +1,4 @@
-// How Redis and Valkey read the value of a setting. `npm run test:all -- settings` compares it with the real programs.
+// Parses setting values as Redis and Valkey do. `npm run test:all -- settings` compares this with the real servers.
 import { bytesIn, quantityOf, withUnit } from './quantity';
 import { type InvalidValue, type KnownSetting, type ValueReader, choiceRefusal, synonymsOf } from './setting';
 
@@ -53,7 +53,7 @@ function integerRefusal(setting: KnownSetting, value: string): InvalidValue | un
   return { expected: 'a whole number without a unit', respellings: isSize ? [`${bytesIn(quantity)}`] : [] };
 }
 
-/** The limits are octal too. An empty value counts as 0. */
+/** `min` and `max` are also written in octal, so the digits are compared as they are. An empty value counts as 0. */
 function octalRefusal(setting: KnownSetting, value: string): InvalidValue | undefined {
   if (!/^(\s*[+-]?[0-7]+)?$/.test(value)) return { expected: 'an octal number' };
   return rangeRefusal(setting, BigInt(value));
@@ -80,7 +80,7 @@ function bytesOf(value: string): bigint | undefined {
   return factor === undefined ? undefined : BigInt(digits) * BigInt(factor);
 }
 
-/** The size with a unit of Redis, or the text itself if it is fine or no size. */
+/** Rewrites a size such as `1Gi` with a Redis unit. Valid sizes and other values are returned unchanged. */
 function respelled(value: string): string {
   const quantity = bytesOf(value) === undefined ? quantityOf(value) : undefined;
   return quantity && Number.isSafeInteger(bytesIn(quantity))
@@ -94,7 +94,7 @@ function saveRefusal(words: readonly string[]): InvalidValue | undefined {
   return { expected: "pairs of seconds and changes, such as '3600 1 300 100', or '' for no snapshots" };
 }
 
-/** Each four words are a class of clients, two sizes and seconds. */
+/** The value consists of groups of four words: a client class, two sizes and a number of seconds. */
 function bufferLimitRefusal(words: readonly string[]): InvalidValue | undefined {
   const isSize = (index: number) => index % 4 === 1 || index % 4 === 2;
   if (words.length % 4 === 0 && words.every((word, i) => !isSize(i) || bytesOf(word) !== undefined)) return undefined;

@@ -1,4 +1,4 @@
-/** What a server reads as the value of a setting. */
+/** The type of a setting's value. */
 export type SettingKind =
   | 'switch'
   /** One of `words`. */
@@ -11,9 +11,9 @@ export type SettingKind =
   /** Bytes, with an optional unit. */
   | 'size'
   | 'size-or-percent'
-  /** The server reports it, and refuses every value. */
+  /** The server reports the setting, but rejects any attempt to set it. */
   | 'read-only'
-  /** Anything else, of which nothing is known. */
+  /** Any other setting, whose syntax is unknown. */
   | 'text';
 
 export interface KnownSetting {
@@ -22,7 +22,7 @@ export interface KnownSetting {
   /** The limits of a number as the server prints them, in `unit`. */
   readonly min?: string;
   readonly max?: string;
-  /** What a number without a unit counts, such as `8kB` or `ms`. */
+  /** The default unit of a number, such as `8kB` or `ms`. */
   readonly unit?: string;
   readonly words?: readonly string[];
   /** Further words that the server accepts, but does not list. */
@@ -31,29 +31,29 @@ export interface KnownSetting {
 
 /** Why a server does not start with a value. */
 export interface InvalidValue {
-  /** What it reads instead, as in "yes or no". */
+  /** A description of the valid values, such as "yes or no". */
   readonly expected: string;
   /** Other spellings of the value, the most likely first. The server need not accept them. */
   readonly respellings?: readonly string[];
 }
 
-/** How a server reads values. Returns undefined for one that it accepts, and for one that only the running server can judge. */
+/** Validates a value. Returns undefined if the server accepts it, or if only the running server can check it. */
 export type ValueReader = (setting: KnownSetting, value: string) => InvalidValue | undefined;
 
 const YES = ['on', 'yes', 'true', 'enabled', 'enable', 'y', '1'];
 const NO = ['off', 'no', 'false', 'disabled', 'disable', 'none', 'n', '0'];
 
-/** The words that mean the same as `true` or `off` in other programs. */
+/** The other spellings of a boolean value, such as `on` and `yes` for `true`. */
 export function synonymsOf(value: string): readonly string[] {
   return [YES, NO].find((words) => words.includes(value.toLowerCase())) ?? [];
 }
 
-/** `a, b or c`. */
+/** Joins words as `a, b or c`. */
 export function oneOf(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
 }
 
-/** Postgres and Redis both ignore the case of a word. */
+/** Checks a value against a setting's choices. Postgres and Redis both ignore case. */
 export function choiceRefusal({ words = [], unlisted = [] }: KnownSetting, value: string): InvalidValue | undefined {
   if ([...words, ...unlisted].some((word) => word.toLowerCase() === value.toLowerCase())) return undefined;
   return { expected: oneOf(words.map((word) => word || "''")), respellings: synonymsOf(value) };

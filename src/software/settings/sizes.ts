@@ -1,13 +1,14 @@
-// How the servers without a table of settings read sizes. `npm run test:all -- settings` tries it with the real programs.
+// Checks sizes for servers that have no settings table. `npm run test:all -- settings` compares this with the real
+// servers.
 import { type Quantity, bytesIn, quantityOf, withUnit } from './quantity';
 
 /** A size that a server does not read as it was meant. */
 export interface SizeMistake {
   /** What the server does, as in "Kafka does not start". */
   readonly outcome: string;
-  /** What it reads instead, as in "a number without a unit". */
+  /** The format that the server expects, such as "a number without a unit". */
   readonly expected: string;
-  /** The same size as the server reads it. */
+  /** The intended size, in the format that the server expects. */
   readonly meant?: string;
 }
 
@@ -15,7 +16,7 @@ type SizeReader = (name: string, value: string) => SizeMistake | undefined;
 
 const NO_START = 'does not start';
 
-/** `10m` is no size here, since it may be a time. */
+/** Parses a size. A value such as `10m` is excluded, since it may be a duration. */
 function sizeIn(value: string): Quantity | undefined {
   return /\dm$/.test(value) ? undefined : quantityOf(value);
 }
@@ -32,7 +33,7 @@ const mysql: SizeReader = (_name, value) => {
   return size && { outcome: NO_START, expected: 'a whole number', meant: withUnit(size, units) };
 };
 
-/** NATS reads `1Gi`. The class puts other spellings in quotes, where NATS takes them for text. */
+/** NATS accepts `1Gi`. The `Nats` class quotes other spellings, so NATS reads them as strings. */
 const nats: SizeReader = (_name, value) => {
   const size = /^\d+[KMGT]i?B?$|\d[kmgt]$/.test(value) ? undefined : quantityOf(value);
   const units = { K: 'KB', M: 'MB', G: 'GB', T: 'TB' };
@@ -50,7 +51,7 @@ const zookeeper: SizeReader = (name, value) =>
   plainNumber(value, 'ignores the setting or does not start', /InKb$|^preAllocSize$/.test(name) ? 1024 : 1);
 
 const memcached: SizeReader = (name, value) => {
-  // The class checks this one, which has units.
+  // `max-item-size` accepts units, and the server class checks it itself.
   if (name === 'max-item-size') return undefined;
   if (name !== 'extended') return plainNumber(value, 'reads only the digits');
   const expected = 'sizes as memcached --help describes them, without Ki, Mi or Gi';

@@ -1,9 +1,10 @@
 import type { KnownSetting, SettingKind } from './setting';
 
 /**
- * The settings of several versions of one server, as a text, which costs nothing to load.
+ * The settings of several versions of one server, stored as a string so that loading the module is cheap.
  *
- * A line has a name, a kind, and fields such as `min=1` and `words=a,b+c`, where `+` is a space. A line with `in=17.10,18.6` holds only for those versions.
+ * A line has a name, a kind, and fields such as `min=1` and `words=a,b+c`, where `+` is a space. A line with
+ * `in=17.10,18.6` applies only to those versions.
  */
 export interface SettingsTable {
   /** From the oldest to the newest. */

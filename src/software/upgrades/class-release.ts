@@ -5,25 +5,25 @@ import { type Version, versionOf } from './version';
 import { parseImage } from '../image';
 import type { ServerClass } from '../software';
 
-/** A container, with what the annotations of its StatefulSet say. */
+/** A container that may belong to a server class, with the class and version annotations of its StatefulSet. */
 export interface Candidate {
   readonly className?: string;
   readonly version?: string;
   readonly name: string;
   readonly image: string;
   readonly program?: string;
-  /** Takes `NAME` or `NAME=value`. */
+  /** Whether the container has a variable, given as `NAME` or `NAME=value`. */
   readonly hasVariable: (variable: string) => boolean;
 }
 
-/** The container of the server in a set of one of our classes. */
+/** The server container of a StatefulSet that a server class rendered. */
 export interface ClassContainer {
   readonly id: string;
   readonly serverClass: ServerClass;
   readonly image: string;
-  /** From the annotation. */
+  /** The value of the StatefulSet's version annotation. */
   readonly version?: string;
-  /** What the pod shows of the version, in a set without annotations. */
+  /** The release line inferred from the pod template, if the StatefulSet has no version annotation. */
   readonly line?: string;
 }
 
@@ -48,9 +48,10 @@ export function classServerOf(candidate: Candidate): ClassContainer | undefined 
 }
 
 /**
- * What the server of a class runs. The image decides where it shows that, since a patch may have replaced it. Otherwise the annotation does.
+ * The release that a server class runs. An image tag that shows the version takes precedence over the annotation, since
+ * a patch may have replaced the image.
  *
- * @param other the same server in the other rendering
+ * @param other the same server on the other side of the diff
  */
 export function releaseOfClass(server: ClassContainer, other: ClassContainer | undefined): Release {
   const byImage = releaseOf(server.image);
@@ -66,23 +67,26 @@ export function releaseOfClass(server: ClassContainer, other: ClassContainer | u
   return { ...releaseOf(repository + tag)!, maker: byImage?.maker, isOfClass: true, declared };
 }
 
-/** A set without annotations counts as unchanged, unless its pod shows another release line than the other rendering names. */
+/** Without an annotation, the version is assumed unchanged, unless the pod template shows a different release line. */
 function assumedVersion({ line }: ClassContainer, other: ClassContainer | undefined): string | undefined {
   if (line === undefined) return undefined;
   if (other?.version !== undefined) return beginsWith(versionOf(other.version), line) ? other.version : line;
-  // Two lines that are the same do not show that two unknown images have the same version.
+  // Equal release lines do not prove that two unknown images have the same version.
   return other?.line === line ? undefined : line;
 }
 
-/** An image that is called like the server may be a mirror, or a build with numbers of its own, such as `registry.example.com/postgres:3`. */
+/**
+ * Whether the image tag is the server's version. An image named after the server may be a mirror, but also a custom
+ * build with its own numbering, such as `registry.example.com/postgres:3`.
+ */
 function isTaggedWithVersion(server: ClassContainer, other: ClassContainer | undefined): boolean {
   if (softwareOf(server.image)?.original) return parseImage(server.image).tag !== '';
   const tagged = releaseOf(server.image)?.version;
   if (tagged === undefined || tagged[0] >= NO_MAJOR_VERSION) return false;
-  // A tag such as `8` says less than the annotation `8.8.0`.
+  // A tag such as `8` is less precise than the annotation `8.8.0`.
   const annotated = versionOf(server.version ?? '') ?? [];
   if (tagged.length < annotated.length && beginsWith(annotated, tagged.join('.'))) return false;
-  // If either tag is a version that the class runs, the other one is taken for a version too, such as an older one.
+  // If either tag is a version that the class is tested with, the other tag is assumed to be a version too.
   const images = [server.image, other?.image ?? server.image];
   return images.some((image) => isTested(releaseOf(image)?.version, server));
 }

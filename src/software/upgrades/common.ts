@@ -1,10 +1,10 @@
 import type { SettingPatterns, ManualSection, Sign, StoredSetting, VersionLimit } from './upgrades';
 import { type VersionTest, olderMinor } from './version';
 
-/** The source of what e2e/upgrades shows with the real program. */
+/** The `source` of facts that the tests in e2e/upgrades verify with the real server. */
 export const UPGRADE_TEST = 'npm run test:all -- upgrades';
 
-/** For facts that apply only to the class that runs the server, or only to other sets. */
+/** Use as `matches` to limit a fact to the server classes, or as `unless` to exclude them. */
 export const OUR_CLASS: Sign = 'server class';
 
 export const SPLIT =
@@ -41,7 +41,7 @@ export function peerTls(names: Partial<StoredSetting>, source: string): StoredSe
   return { what: 'TLS between members', otherwise: 'off', betweenMembers: true, outcome: SPLIT, ...names, source };
 }
 
-/** Whether the members of a server class log in to each other. */
+/** The setting of a server class that makes its members authenticate to each other. */
 export function peerLogin(names: Partial<StoredSetting>, page: ManualSection, source: string): StoredSetting {
   const outcome = 'restarted members and the others reject each other; restart all members at once';
   return {
@@ -56,7 +56,7 @@ export function peerLogin(names: Partial<StoredSetting>, page: ManualSection, so
   };
 }
 
-/** Options that may also stand at the start of a line of a file, with dashes or underscores. The pattern captures the name. */
+/** Matches any of these options, with dashes or underscores, on the command line or in a file. Captures the name. */
 export function anyOption(names: string): SettingPatterns {
   const alternatives = names.trim().split(/\s+/).join('|').replace(/[-_]/g, '[-_]');
   return { pattern: new RegExp(`(?:^[ \\t]*|--|-c )(${alternatives})(?![\\w.-])`, 'm') };

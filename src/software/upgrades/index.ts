@@ -4,7 +4,7 @@ import { type Version, versionOf } from './version';
 import { parseImage } from '../image';
 import { memoized } from '../memoized';
 
-/** By the id of the server. */
+/** The upgrade facts of each server, by server id. */
 export const UPGRADES: Readonly<Record<string, Upgrades>> = Object.fromEntries(
   SOFTWARE.map(({ id, upgrades }) => [id, upgrades()]),
 );
@@ -13,17 +13,17 @@ export const UPGRADES: Readonly<Record<string, Upgrades>> = Object.fromEntries(
 export interface Release extends Server {
   readonly upgrades: Upgrades;
   readonly version?: Version;
-  /** Undefined if only the last part of the name tells the server: a mirror, or somebody's own build. */
+  /** The image's publisher. Undefined for a mirror or custom build that is recognized only by its short name. */
   readonly maker?: 'official' | 'bitnami';
-  /** Set for the server of one of our classes. */
+  /** Set if a server class rendered the container. */
   readonly isOfClass?: boolean;
-  /** The `version` of a class, such as `17.10-alpine`, if it stands in for a tag that does not show the version. */
+  /** The `version` prop of a server class, such as `17.10-alpine`, if the image tag does not show the version. */
   readonly declared?: string;
-  /** The `version` of a class, if the tag names another release line and overrules it. */
+  /** The `version` prop of a server class, if the image tag overrides it with a different release line. */
   readonly overruled?: string;
 }
 
-/** `postgres` of `example.org/mirror/postgres:17`. */
+/** The last part of an image's repository: `postgres` for `example.org/mirror/postgres:17`. */
 export function shortName(image: string): string {
   return parseImage(image).repository.split('/').at(-1)!;
 }
@@ -36,7 +36,7 @@ const OFFICIAL_IMAGE: ReadonlyMap<string, string> = new Map(
 const WITH_VERSIONED_NAMES = SOFTWARE.filter(({ id }) => UPGRADES[id].versionedName);
 const BITNAMI = /(^|\/)bitnami(legacy|secure)?\/|-debian-\d+-r\d+/;
 
-/** Recognizes more images than `serverOf`: whoever has built a Postgres 15, it does not open the data of 14. */
+/** Recognizes more images than `serverOf()`, as version limits hold for any build: no Postgres 15 opens 14's data. */
 export const releaseOf = memoized((image: string): Release | undefined => {
   const { tag } = parseImage(image);
   const name = shortName(image);

@@ -13,7 +13,7 @@ export interface ReleaseLine {
   readonly support: 'tested' | 'newer' | 'open' | 'unsupported';
 }
 
-/** @param lines the lines that a class runs, oldest first */
+/** @param lines the release lines that a server class is tested with, oldest first */
 export function releaseLineOf(version: Version, lines: readonly string[]): ReleaseLine {
   const tested = lines.find((line) => beginsWith(version, line));
   if (tested !== undefined) return { name: tested, support: 'tested' };
@@ -22,7 +22,7 @@ export function releaseLineOf(version: Version, lines: readonly string[]): Relea
   const name = version.slice(0, newest.length).join('.');
   if (beginsWith(newest, name)) return { name, support: 'open' };
   if (!isBefore(version, newest.join('.'))) return { name, support: 'newer' };
-  // A tag such as `7` stands for the last line that begins with it.
+  // A tag such as `7` means the newest 7.x line.
   const meant = lines.filter((line) => beginsWith(versionOf(line), version.join('.'))).at(-1);
   return meant === undefined ? { name, support: 'unsupported' } : { name: meant, support: 'tested' };
 }

@@ -2,8 +2,8 @@ import type { VersionTest } from './version';
 import type { SettingNames, Sourced } from '../fact';
 
 /**
- * What a container must or must not show: a pattern over its variables (as `NAME=value`), its command line and its mounted files, or that it is
- * the server of one of our classes.
+ * A test for a container: a pattern for its variables (as `NAME=value`), command line and mounted files, or
+ * `'server class'` for a container that a server class rendered.
  */
 export type Sign = RegExp | 'server class';
 
@@ -12,14 +12,14 @@ export interface Configured {
   readonly unless?: Sign;
 }
 
-/** A section of our pages with the steps for a change to a server class. Its conditions are tested on both containers. */
+/** The manual's section on making a change to a server class. Conditions apply to the old and the new container. */
 export interface ManualSection extends Configured {
   readonly matches: Sign;
-  /** Below docs. */
+  /** The path relative to docs/, such as `software/redis.md#change-the-password`. */
   readonly section: string;
 }
 
-/** A step between versions that does not work on the same data. `matches` is tested on the old container, `unless` on the new one. */
+/** A version change that fails on existing data. `matches` is tested on the old container, `unless` on the new one. */
 export interface VersionLimit extends Sourced, Configured {
   readonly step: VersionTest;
   /** Set if the new version cannot open the data at all. The message then begins by saying so. */
@@ -27,36 +27,36 @@ export interface VersionLimit extends Sourced, Configured {
   /** What happens, and what to do instead. */
   readonly outcome: string;
   readonly page?: ManualSection;
-  /** Set if it depends on something that manifests do not show. It is then reported as not judged. */
+  /** Set if the outcome depends on something that manifests do not show, so `diff` reports that it cannot tell. */
   readonly uncertain?: true;
 }
 
 export interface SettingPatterns extends SettingNames {
-  /** Captures it from the command line or a file, where a name is not enough. */
+  /** Captures the value from the command line or a file, if a name is not enough to find it. */
   readonly pattern?: RegExp;
-  /** Paths of mounted files whose content it is. */
+  /** Matches the paths of mounted files whose whole content is the value. */
   readonly file?: RegExp;
 }
 
 /** A setting that cannot simply be changed. `matches` is tested on the old container, `unless` on the new one. */
 export interface StoredSetting extends Sourced, SettingPatterns, Configured {
-  /** What a message calls it. Without `settings`, hazard ids are made from it, so its wording must not change. */
+  /** The setting's name in messages. Without `settings`, hazard ids derive from it, so it must not change. */
   readonly what: string;
   /** What happens, and what to do instead. */
   readonly outcome: string;
   readonly page?: ManualSection;
-  /** Its default, which may contain `$HOSTNAME` and `$(hostname -f)`. Without one, adding the setting is not judged. */
+  /** The default, which may contain `$HOSTNAME` or `$(hostname -f)`. If absent, adding the setting is not evaluated. */
   readonly otherwise?: string;
-  /** The default that the start script of Bitnami's image gives it instead. */
+  /** The default in Bitnami's image, if its start script sets a different one. */
   readonly inBitnami?: string;
   readonly secret?: true;
-  /** Set if it only matters whether it is there, whatever its value. It is then a switch. */
+  /** Set if only the presence of the setting matters, not its value. It is then compared as `on` or `off`. */
   readonly presence?: true;
-  /** Set if members must agree on it: it then matters without a volume too, and not for a single server. */
+  /** Set if all members must agree on the value. A change then matters even without a volume, but not for one pod. */
   readonly betweenMembers?: true;
-  /** Which changes hurt, if not all. Switches are given as `on` and `off`. */
+  /** Whether a change is harmful; by default, every change is. Boolean values are passed as `on` and `off`. */
   readonly hurts?: (from: string, to: string) => boolean;
-  /** Set if it depends on something that manifests do not show. It is then reported as not judged. */
+  /** Set if the outcome depends on something that manifests do not show, so `diff` reports that it cannot tell. */
   readonly uncertain?: true;
 }
 
@@ -65,35 +65,41 @@ export interface RemovedSettings extends Sourced {
   readonly since: string;
   /** One entry for each setting. A `pattern` captures the name of the setting. */
   readonly names: readonly SettingPatterns[];
-  /** Set if it is the entry point of the official image that refuses them. */
+  /** Set if the official image's entry point rejects the settings, rather than the server itself. */
   readonly officialOnly?: true;
 }
 
-/** A setting that makes a server drop data or stop saving it. Switching it on is a hazard. `unless` is tested on the new container. */
+/**
+ * A setting that makes a server drop data or stop saving it. Switching it on is a hazard. `unless` is tested on the new
+ * container.
+ */
 export interface DestructiveSetting extends Sourced, Configured {
-  /** It goes into the ids of accepted hazards, so it must not change. */
+  /** Part of the ids of accepted hazards, so it must not change. */
   readonly id: string;
   /** What a message says about the change. */
   readonly what: string;
   /** What happens, and what to do instead. */
   readonly outcome: string;
-  /** The setting. Without it, `matches` shows whether it is on. */
+  /** The names of the setting. If absent, `matches` determines whether the setting is enabled. */
   readonly names?: SettingPatterns;
-  /** The values with which it is on, if not all. */
+  /** The values that enable the setting; by default, any value does. */
   readonly value?: RegExp;
-  /** Set if it also hurts where the pods have no persistent volume. */
+  /** Set if the setting is harmful even if the pods have no persistent volume. */
   readonly withoutVolume?: true;
 }
 
-/** The pod that joins or leaves. */
+/** A pod that joins or leaves the server's cluster. */
 export interface Joiner {
   readonly pod: string;
   readonly ordinal: number;
   /** The number of members after this one has joined or left. */
   readonly size: number;
-  /** `kubectl exec … --` into the server's container of the first pod, which stays. */
+  /** The `kubectl exec … --` prefix for the server container of the first pod, which is not removed. */
   readonly exec: string;
-  /** A setting of this pod in the rendering that has it. If it is missing, secret or needs quotes in a shell, no procedure is printed. */
+  /**
+   * Reads a setting of this pod from the old or new manifests, whichever have the pod. If the value is missing, is
+   * secret or needs shell quoting, no procedure is printed.
+   */
   readonly setting: (names: SettingPatterns) => string;
 }
 
@@ -121,64 +127,64 @@ export interface MemberSteps extends Sourced, Configured {
 
 /** A server that keeps a list of its members, or divides its data among them. */
 export interface Membership extends Sourced, Configured {
-  /** What happens if pods just go, and what to do first. */
+  /** What happens if pods are removed without preparation, and what to do first. */
   readonly shrinks: string;
-  /** For shrinking, if there are no `steps`. */
+  /** The manual's section on scaling down, used if there are no `steps`. */
   readonly page?: ManualSection;
   /** What happens to new pods; absent if they join by themselves. */
   readonly grows?: string;
-  /** Shows that this set has something that makes them join. */
+  /** Matches configuration that makes new pods join automatically. */
   readonly joins?: RegExp;
   /** Set if the members vote: the setting in which they name each other. */
   readonly voters?: SettingPatterns;
-  /** The setting with the name of the cluster, which tells the sets of one quorum from those of another. */
+  /** The setting with the cluster's name, which shows which StatefulSets belong to the same quorum. */
   readonly name?: SettingPatterns;
-  /** The first that fits both renderings is printed. */
+  /** Alternative procedures. The first that matches both the old and the new manifests is printed. */
   readonly steps?: readonly MemberSteps[];
 }
 
-/** Adds to `Software.data` what is needed to tell whether two containers mean the same directory. */
+/** Extends `SoftwareFacts.data` with the details needed to tell whether two containers use the same directory. */
 export interface Layout extends SettingNames {
-  /** The exact default in Bitnami's image. */
+  /** The exact default data directory in Bitnami's image. */
   readonly bitnami?: string;
-  /** For settings that name a directory above or below the usual one: the way from there to it. */
+  /** For each setting that names a parent or child of the data directory, the relative path to it, such as `..`. */
   readonly offsets?: Readonly<Record<string, string>>;
-  /** Whether the default is the working directory. */
+  /** Whether the data directory defaults to the working directory. */
   readonly workingDir?: true;
   /** Settings that move a part of the data out of the data directory, such as a transaction log. */
   readonly parts?: readonly SettingNames[];
 }
 
-/** What a server makes of the data that an earlier container has left. */
+/** How a server handles existing data after its version, settings or number of members change. */
 export interface Upgrades {
-  /** Last parts of the names of other images with its version numbers. */
+  /** Short names of other images that use the server's version numbers, such as `postgresql`. */
   readonly names?: readonly string[];
-  /** Names of images that hold its version, which this captures. */
+  /** Captures the version from image names that contain it, such as `postgresql-15`. */
   readonly versionedName?: RegExp;
   /** Captures the version from tags that do not begin with it. */
   readonly tag?: RegExp;
   /** Set if the second number of a version counts patches. */
   readonly noMinors?: true;
-  /** The first that applies is reported. */
+  /** Unsupported version changes. The first one that applies is reported. */
   readonly versions: readonly VersionLimit[];
-  /** Other servers whose data it opens, by id. Without `step` it depends on more than their versions. */
+  /** Other servers whose data this one can open, by id. Without `step`, the versions alone do not decide that. */
   readonly opens?: Readonly<Record<string, Sourced & { readonly step?: VersionTest }>>;
-  /** Builds whose data does not suit the other builds, by a pattern over the image. */
+  /** Image variants whose data is incompatible with the other variants. */
   readonly builds?: ReadonlyArray<
     Sourced & { readonly image: RegExp; readonly outcome: string; readonly uncertain?: true }
   >;
   readonly layout?: Layout;
-  /** Whether the entry point, started as root, runs the server as the image's own user. The sources are those of `Software.users`. */
+  /** Whether the entry point switches from root to the image's own user. For sources, see `SoftwareFacts.users`. */
   readonly dropsRoot?: true;
-  /** Set if it must own its directory, so that `fsGroup` is not enough. */
+  /** Set if the server's user must own the data directory, so that `fsGroup` is not enough. */
   readonly mustOwn?: Sourced;
   readonly stored?: readonly StoredSetting[];
   readonly removed?: readonly RemovedSettings[];
   readonly destructive?: readonly DestructiveSetting[];
-  /** Any of these shows that its data directory holds nothing worth keeping, as for a cache. */
+  /** Configurations in which the data directory holds nothing worth keeping, as for a cache. */
   readonly disposable?: readonly Configured[];
-  /** Any of these shows that its data directory may not hold the only copy, even with a single pod. */
+  /** Configurations in which the data may also exist elsewhere, even with a single pod. */
   readonly copiedElsewhere?: readonly Configured[];
-  /** The first that fits applies. */
+  /** How the server handles added and removed members. The first matching entry applies. */
   readonly membership?: readonly Membership[];
 }

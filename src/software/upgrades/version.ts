@@ -23,7 +23,7 @@ export function isBefore(version: Version, limit: string): boolean {
   return order(version, limit.split('.').map(Number)) < 0;
 }
 
-/** Whether a tag shows that its version is this one or a later one. The tag `7` does not show that for 7.2. */
+/** Whether `version` is certainly `limit` or later. The tag `7` is not certainly at least 7.2. */
 export function isAtLeast(version: Version, limit: string): boolean {
   return !isBefore([...version, 0, 0], limit);
 }
