@@ -22,19 +22,12 @@ const backup = (keep = 7, name = 'backups') => ({
     verify: Cron.weekly(),
   },
 });
+const USUAL = { version: '17.10', corrections: Corrections.V2, replicas: 1, storage: Size.gibibytes(5), credentials };
 const RESTORE = { restoreFrom: RestoreSource.fromServer({ host: 'old', credentials }) };
 
 function postgres(props: Partial<PostgresProps> = {}, databases = ['shop']): any[] {
   return rendered((chart) => {
-    const server = new Postgres(chart, 'db', {
-      version: '17.10',
-      corrections: Corrections.V2,
-      replicas: 1,
-      storage: Size.gibibytes(5),
-      credentials,
-      ...backup(),
-      ...props,
-    });
+    const server = new Postgres(chart, 'db', { ...USUAL, ...backup(), ...props });
     for (const name of databases) server.addDatabase(name, { credentials: Credentials.fromSecretName(name) });
   }).objects;
 }
@@ -63,6 +56,13 @@ describe('what a server class brings itself takes one line and needs no review',
       fields: [],
       lines: ['  built-in parts (see --all): Deployment db-restore, 6 scripts, 3 settings removed'],
     });
+  });
+
+  test('when a helper pod is removed together with its rule in the NetworkPolicy', () => {
+    const withPolicy = (props: Partial<PostgresProps>) =>
+      rendered((chart) => new Postgres(chart, 'db', { ...USUAL, ...props }).workload.addNetworkPolicy()).objects;
+    const onPvc = { backup: { schedule: Cron.daily(), storage: Size.gibibytes(5) } };
+    expect(compared(withPolicy(onPvc), withPolicy({})).fields).toEqual([]);
   });
 
   test('when restoreFrom is removed from a server that loaded it in an init container', () => {

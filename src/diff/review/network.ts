@@ -74,7 +74,7 @@ function rulesOf(policies: readonly Json[], direction: Direction, set: SetView):
   return policies.flatMap((policy) =>
     list(map(policy.spec)[direction]).map((rule) => ({
       policy: nameOf(policy),
-      peers: list(map(rule)[direction === 'ingress' ? 'from' : 'to']).map((peer) => meaningOf('', peer)),
+      peers: list(map(rule)[direction === 'ingress' ? 'from' : 'to']),
       ports: list(map(rule).ports).map((port) => meaningOf('', map(port), ownPorts)),
     })),
   );
@@ -83,5 +83,6 @@ function rulesOf(policies: readonly Json[], direction: Direction, set: SetView):
 function covers(rule: NetworkRule, other: NetworkRule): boolean {
   const includes = (all: readonly Json[], some: readonly Json[]): boolean =>
     all.length === 0 || (some.length > 0 && keepsAll(some, all));
-  return includes(rule.peers, other.peers) && includes(rule.ports, other.ports);
+  const peersOf = ({ peers }: NetworkRule): Json[] => peers.map((peer) => meaningOf('', peer));
+  return includes(peersOf(rule), peersOf(other)) && includes(rule.ports, other.ports);
 }
