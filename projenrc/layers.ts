@@ -112,4 +112,9 @@ function enforcePurity(eslint: javascript.Eslint, plusPackage: string): void {
       'no-restricted-properties': ['error', { object: 'Math', property: 'random' }],
     },
   });
+  const onlyTypes = constructs.map((name) => ({ name, allowTypeImports: true }));
+  eslint.addOverride({
+    files: ['src/workload/renderers/kubernetes.ts'],
+    rules: { 'no-restricted-imports': ['error', { paths: [...onlyTypes, ...system, allButHashes] }] },
+  });
 }

@@ -3,7 +3,8 @@ import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import { writtenSize } from './parts/spelled-size';
 import { claimTemplate } from './renderers/claim-template';
-import { compact } from './renderers/json';
+import { compact, withoutUndefined } from './renderers/json';
+import type * as kube from './renderers/kubernetes';
 
 /** A VolumeSnapshot or PVC whose data is copied into a new PVC (`dataSource`). */
 export interface ClaimDataSource {
@@ -314,7 +315,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
   }
 
   /** What stands for the claim among the volumes of the pod template, if anything. @internal */
-  public get _shadowed(): any {
+  public get _shadowed(): kube.Volume | undefined {
     const { shadowedVolume } = this.options;
     if (!shadowedVolume) return undefined;
     const { claimName } = shadowedVolume;
@@ -334,13 +335,13 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
   }
 
   /** @internal */
-  public _devicesOf(container: kplus.Container): any[] {
+  public _devicesOf(container: kplus.Container): kube.VolumeDevice[] {
     if (this.devices.length === 0) return [];
     return this.devices.filter((d) => d.container === container).map((d) => ({ devicePath: d.path, name: this.name }));
   }
 
   /** @internal */
-  public _toTemplate(): any {
+  public _toTemplate(): kube.PersistentVolumeClaim {
     const o = this.options;
     return claimTemplate({
       name: this.name,
@@ -352,9 +353,9 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
       volumeAttributesClassName: o.volumeAttributesClassName,
       labels: o.labels,
       annotations: o.annotations,
-      selector: compact({
+      selector: compact<kube.LabelSelector>({
         matchExpressions: o.volumeLabelExpressions?.map(({ key, operator, values }) =>
-          compact({ key, operator, values }),
+          withoutUndefined<kube.LabelSelectorRequirement>({ key, operator, values }),
         ),
         matchLabels: o.volumeLabels,
       }),

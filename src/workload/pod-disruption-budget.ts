@@ -149,7 +149,7 @@ export class PodDisruptionBudget extends PlainObject {
   private arithmetic(): DeclarationProblem[] {
     const { replicas, members, disruption } = this.input;
     const { minAvailable, maxUnavailable } = budgetSpec(withSelector(this.input));
-    const stay = minAvailable ?? replicas - maxUnavailable;
+    const stay = Number(minAvailable ?? replicas - Number(maxUnavailable));
     if (!(Number.isInteger(replicas) && replicas >= 1)) {
       return [
         {

@@ -23,6 +23,7 @@ import { PeersOptions } from './peers';
 import { PodDefaults } from './pod-defaults';
 import { byOrdinalCommand } from './renderers/by-ordinal';
 import { compact } from './renderers/json';
+import type * as kube from './renderers/kubernetes';
 import { headlessServiceSpec } from './renderers/service';
 import { statefulSetSpec } from './renderers/stateful-set';
 import {
@@ -622,7 +623,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /** The pod spec without patches. @internal */
-  public _podSpec(): any {
+  public _podSpec(): kube.PodSpec {
     return this.declaredPod.spec();
   }
 
@@ -631,7 +632,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     apiVersion: string,
     kind: string,
     metadata: ApiObjectMetadata,
-    body: () => any,
+    body: () => object,
     scope: Construct = this,
   ): ApiObject {
     const object = new PlainObject(
@@ -682,7 +683,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     );
   }
 
-  private spec(): any {
+  private spec(): kube.StatefulSetSpec {
     const { props } = this;
     const { labels: podLabels, annotations: said } = plain(declaredEntries(this.podMetadata), true, true) ?? {};
     const annotations = compact({ ...said, [labels.CONFIG_HASH_ANNOTATION]: this.configuration.hash() });
@@ -709,5 +710,5 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
 /** The entries that have a value. */
 function definedEntries<T>(entries: { [key: string]: T | undefined }): { [key: string]: T } {
-  return compact(entries) ?? {};
+  return (compact(entries) ?? {}) as { [key: string]: T };
 }

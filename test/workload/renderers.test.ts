@@ -110,10 +110,7 @@ describe('deletion protection', () => {
   const redis = { set: 'redis', namespace: 'cache', claims: ['data', 'log'] };
 
   test('the policy looks at deletions in the namespace of the set alone, and of the set, the namespace and claims', () => {
-    const {
-      matchConstraints,
-      matchConditions: [{ expression }],
-    } = protectionPolicySpec(redis);
+    const { matchConstraints, matchConditions: [{ expression }] = [] } = protectionPolicySpec(redis);
     expect(matchConstraints).toEqual({
       namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'cache' } },
       resourceRules: [
@@ -131,7 +128,7 @@ describe('deletion protection', () => {
 
   test('a dot in a name stands for itself, and a set without claims has none to look for', () => {
     const ofClaims = (claims: string[]) =>
-      protectionPolicySpec({ set: 'a.b', namespace: 'cache', claims }).matchConditions[0].expression;
+      protectionPolicySpec({ set: 'a.b', namespace: 'cache', claims }).matchConditions![0].expression;
     expect(ofClaims(['data'])).toContain("matches('^(data)-a[.]b-[0-9]+$')");
     expect(ofClaims([])).toContain("== 'persistentvolumeclaims' ? false :");
   });
@@ -150,7 +147,7 @@ describe('deletion protection', () => {
 
   test('the set is always protected, and a claim while its ordinal is one of the set', () => {
     const { variables, validations } = protectionPolicySpec(redis);
-    expect(variables.slice(1)).toEqual([
+    expect(variables?.slice(1)).toEqual([
       {
         name: 'start',
         expression:
@@ -173,7 +170,7 @@ describe('deletion protection', () => {
   });
 
   test('a refusal tells the command that allows the deletion', () => {
-    const [ofSet, ofClaim] = protectionPolicySpec(redis).validations;
+    const [ofSet, ofClaim] = protectionPolicySpec(redis).validations!;
     expect(ofSet.message).toBe(
       'StatefulSet redis is protected from deletion. To delete it nevertheless, run this first: ' +
         'kubectl -n cache annotate statefulset redis cdk8s-stateful.dev/allow-deletion=true',
@@ -265,7 +262,7 @@ describe('network policy', () => {
 
   test('clients reach the ports that are named for them', () => {
     const client = { podSelector: { matchLabels: { app: 'web' } } };
-    expect(networkPolicySpec({ ...base, clients: [client], clientPorts: [ports[0]] }).ingress[1]).toEqual({
+    expect(networkPolicySpec({ ...base, clients: [client], clientPorts: [ports[0]] }).ingress?.[1]).toEqual({
       from: [client],
       ports: [{ port: 5432, protocol: 'TCP' }],
     });
@@ -294,7 +291,7 @@ describe('network policy', () => {
   test('an admitted peer reaches its own ports, with their protocol', () => {
     const from = [{ podSelector: { matchLabels: { app: 'monitor' } } }];
     const admitted = [{ from, ports: publishedPorts([{ number: 8125, protocol: 'UDP' }], {}) }];
-    expect(networkPolicySpec({ ...base, admitted }).ingress[1]).toEqual({
+    expect(networkPolicySpec({ ...base, admitted }).ingress?.[1]).toEqual({
       from,
       ports: [{ port: 8125, protocol: 'UDP' }],
     });
@@ -330,7 +327,7 @@ describe('service', () => {
       selector: { a: 'b' },
       ports: publishedPorts([{ name: 'x', number: 80 }, { number: 81 }], {}),
     });
-    expect(ports.map((p: any) => p.targetPort)).toEqual(['x', 81]);
+    expect(ports?.map((p) => p.targetPort)).toEqual(['x', 81]);
   });
 
   test('a peer Service has an address, publishes before readiness, and never remaps a port or targets it by name', () => {

@@ -3,6 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { helperLabels } from './helper-pod';
 import type { ServerSet } from './server-set';
 import { quantity } from '../../workload/renderers/claim-template';
+import type * as kube from '../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../backup';
 
 /** Of a backup and of a trial restore. */
@@ -15,14 +16,16 @@ const SCRATCH = 'scratch';
 export function addCronJob(
   set: ServerSet,
   id: string,
-  job: { name: string; schedule: string; backoffLimit: number; template: object },
+  job: { name: string; schedule: string; backoffLimit: number; template: kube.PodTemplateSpec },
   { timeZone, suspend, timeout = DEFAULT_TIMEOUT, scratchStorage }: BackupOptions,
 ) {
   const { name, schedule, backoffLimit, template } = job;
   // The PVC of a pod lasts as long as the pod, also after that has ended.
-  const history = scratchStorage && { successfulJobsHistoryLimit: 1 };
-  const jobTemplate = { spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template } };
-  const spec = { schedule, timeZone, suspend, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
+  const history: Partial<kube.CronJobSpec> | undefined = scratchStorage && { successfulJobsHistoryLimit: 1 };
+  const jobTemplate: kube.JobTemplateSpec = {
+    spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template },
+  };
+  const spec: kube.CronJobSpec = { schedule, timeZone, suspend, concurrencyPolicy: 'Forbid', ...history, jobTemplate };
   return set.addObject(id, 'batch/v1', 'CronJob', { name }, { spec });
 }
 
@@ -37,18 +40,25 @@ export function scratchVolume(set: ServerSet, id: string): kplus.Volume {
 }
 
 /** Gives the scratch volume of a pod spec a PVC of its own, if the user asks for one. cdk8s-plus has no such volumes. */
-export function withScratchStorage(spec: any, { scratchStorage, storageClassName }: BackupOptions): any {
+export function withScratchStorage(
+  spec: kube.PodSpec,
+  { scratchStorage, storageClassName }: BackupOptions,
+): kube.PodSpec {
   if (!scratchStorage) return spec;
-  const resources = { requests: { storage: quantity(scratchStorage.toKibibytes()) } };
-  const ephemeral = { volumeClaimTemplate: { spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources } } };
-  const volumes = spec.volumes.map((volume: any) => (volume.name === SCRATCH ? { name: SCRATCH, ephemeral } : volume));
+  const resources: kube.ResourceRequirements = { requests: { storage: quantity(scratchStorage.toKibibytes()) } };
+  const ephemeral: kube.EphemeralVolumeSource = {
+    volumeClaimTemplate: { spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources } },
+  };
+  const volumes = spec.volumes?.map((volume): kube.Volume =>
+    volume.name === SCRATCH ? { name: SCRATCH, ephemeral } : volume,
+  );
   return { ...spec, volumes };
 }
 
 /** A PVC can be mounted on one node at a time, so a pod prefers the node of the other pods that mount it. */
-export function beside(set: ServerSet, roles: readonly string[]): object | undefined {
+export function beside(set: ServerSet, roles: readonly string[]): kube.Affinity | undefined {
   if (roles.length === 0) return undefined;
-  const terms = roles.map((role) => ({
+  const terms = roles.map((role): kube.WeightedPodAffinityTerm => ({
     weight: 100,
     podAffinityTerm: { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: helperLabels(set, role) } },
   }));

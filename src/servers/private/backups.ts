@@ -13,6 +13,7 @@ import { type TrialMethod, addTrialRestore } from './trial-restore';
 import { backupsName } from '../../model/identity/backups';
 import { NEVER_PRUNED } from '../../model/identity/labels';
 import { quantity } from '../../workload/renderers/claim-template';
+import type * as kube from '../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../backup';
 
 /** How a server is backed up. */
@@ -76,7 +77,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
       accessModes: ['ReadWriteOnce'],
       storageClassName,
       resources: { requests: { storage: quantity(storage.toKibibytes()) } },
-    },
+    } satisfies kube.PersistentVolumeClaimSpec,
   });
   set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'backup.storage', name, storageClassName }));
   return claimVolume(set, 'BackupVolume', name);

@@ -3,6 +3,7 @@ import { HashedJob } from './hashed-job';
 import { helperLabels } from './helper-pod';
 import type { ServerSet } from './server-set';
 import { BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
+import type * as kube from '../../workload/renderers/kubernetes';
 
 /** With the requests of a large backup, the Job could stay Pending on a full cluster, and the whole app would wait for it. */
 const SMALL = { cpu: '50m', memory: '64Mi' };
@@ -25,13 +26,16 @@ export class BindJob extends HashedJob {
 }
 
 /** A backup's pod that does nothing. It is scheduled in the same way, patches included, so the volume is created where backups can run. */
-function templateOf(set: ServerSet, cronJob: ApiObject): object {
-  const { metadata, spec } = cronJob.toJson().spec.jobTemplate.spec.template;
+function templateOf(set: ServerSet, cronJob: ApiObject): kube.PodTemplateSpec {
+  const { metadata, spec }: Required<kube.PodTemplateSpec> = cronJob.toJson().spec.jobTemplate.spec.template;
   // The image of the backup's last step has a shell, and the user's nodes can pull it.
   const [{ image, imagePullPolicy, resources: ofBackup, securityContext }] = spec.containers;
   // A quota may demand the kinds of limits that the backups have.
   const limits = Object.entries(SMALL).filter(([resource]) => ofBackup?.limits?.[resource] !== undefined);
-  const resources = { requests: SMALL, limits: limits.length > 0 ? Object.fromEntries(limits) : undefined };
+  const resources: kube.ResourceRequirements = {
+    requests: SMALL,
+    limits: limits.length > 0 ? Object.fromEntries(limits) : undefined,
+  };
   const command = ['/bin/sh', '-c', 'exit 0'];
   return {
     metadata: {
@@ -45,7 +49,7 @@ function templateOf(set: ServerSet, cronJob: ApiObject): object {
       containers: [{ name: 'bind', image, imagePullPolicy, command, resources, securityContext }],
       // The scheduler binds every PVC in `volumes`, while the kubelet waits only for those that are mounted. Without a mount, the pod
       // also starts while a backup or a restore has the volume on another node.
-      volumes: spec.volumes?.filter((volume: { persistentVolumeClaim?: object }) => volume.persistentVolumeClaim),
+      volumes: spec.volumes?.filter((volume) => volume.persistentVolumeClaim),
     },
   };
 }

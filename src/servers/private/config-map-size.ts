@@ -13,7 +13,7 @@ interface ConfigMap {
   readonly apiVersion: string;
   readonly kind: string;
   readonly metadata: { readonly name: string; readonly annotations?: Readonly<Record<string, string>> };
-  readonly data?: Readonly<Record<string, string>>;
+  readonly data?: Readonly<Record<string, string | undefined>>;
 }
 
 export function* configMapWarnings(configMap: ConfigMap): Iterable<DeclarationProblem> {

@@ -16,6 +16,7 @@ import {
   passwordVariable,
 } from '../../model/identity/added-databases';
 import { NEVER_SUBSTITUTED } from '../../model/identity/labels';
+import type * as kube from '../../workload/renderers/kubernetes';
 import type { DatabaseJobOptions } from '../database';
 
 const FOLDER = '/databases';
@@ -56,7 +57,7 @@ export class DatabaseJobs {
       // The kubelet reads the Secrets again for each attempt.
       spec: { restartPolicy: 'OnFailure' },
     });
-    const spec = {
+    const spec: kube.CronJobSpec = {
       schedule: options.schedule?.expressionString ?? usualSchedule(set),
       // With Forbid, a run that cannot end would hold up those with a corrected declaration.
       concurrencyPolicy: 'Replace',
@@ -75,7 +76,7 @@ export class DatabaseJobs {
 
   public addPassword(user: string, { valueFrom }: kplus.EnvValue): void {
     const { name, key } = valueFrom.secretKeyRef;
-    const variable = { name: passwordVariable(user), valueFrom: { secretKeyRef: { key, name } } };
+    const variable: kube.EnvVar = { name: passwordVariable(user), valueFrom: { secretKeyRef: { key, name } } };
     this.cronJob.addJsonPatch(JsonPatch.add(`${CONTAINER}/env/-`, variable));
   }
 }

@@ -1,6 +1,7 @@
 import { createHash } from 'crypto';
 import { ApiObject, Lazy } from 'cdk8s';
 import type { ServerSet } from './server-set';
+import type * as kube from '../../workload/renderers/kubernetes';
 
 /** An overlay or a variable can change the template after the synth, under the same name. Flux and Argo CD then delete the Job and create it again. */
 const REPLACED_IF_REFUSED = {
@@ -21,7 +22,7 @@ export class HashedJob extends ApiObject {
    * @param name gets the hash as a suffix
    * @param spec called at synth
    */
-  public constructor(set: ServerSet, id: string, name: string, spec: () => object) {
+  public constructor(set: ServerSet, id: string, name: string, spec: () => kube.JobSpec) {
     const { namespace, labels } = set.workload.service.metadata.toJson();
     super(set.scope, id, {
       apiVersion: 'batch/v1',
@@ -31,8 +32,8 @@ export class HashedJob extends ApiObject {
     });
   }
 
-  public toJson(): any {
-    const json = super.toJson();
+  public toJson(): kube.Job {
+    const json: kube.Job = super.toJson();
     const hash = createHash('sha256').update(JSON.stringify(json.spec.template)).digest('hex').slice(0, HASH_LENGTH);
     return { ...json, metadata: { ...json.metadata, name: `${json.metadata.name}-${hash}` } };
   }

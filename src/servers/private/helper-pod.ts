@@ -4,6 +4,7 @@ import { requests } from './containers';
 import type { ServerSet } from './server-set';
 import { APP_COMPONENT, APP_PART_OF } from '../../model/identity/labels';
 import { Corrections } from '../../workload/corrections';
+import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { HelperPodOptions } from '../backup';
@@ -22,9 +23,9 @@ export interface HelperPod {
   readonly options?: HelperPodOptions;
   readonly field?: string;
   /** Further fields of the pod spec. */
-  readonly spec?: { readonly affinity?: object; readonly [field: string]: unknown };
+  readonly spec?: Partial<kube.PodSpec>;
   /** Changes the rendered pod spec, for what cdk8s-plus cannot declare. */
-  readonly finish?: (spec: any) => object;
+  readonly finish?: (spec: kube.PodSpec) => kube.PodSpec;
 }
 
 /** They have no label of the set's selector, so that its Services and its budget leave such pods alone. */
@@ -37,7 +38,7 @@ export function helperPeer(set: ServerSet, role: string): kplus.Pods {
 }
 
 /** The pod template, with the user, the nodes and the pull secrets of the members. */
-export function helperTemplate(set: ServerSet, pod: HelperPod): object {
+export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplateSpec {
   const { role, steps, serviceAccount, spec, together = 1, options = {}, finish = (whole) => whole } = pod;
   set.report(...labelProblems(set, pod));
   // The user may add an affinity later, and the warning about missing corrections must then know of it.
@@ -77,7 +78,7 @@ export function helperTemplate(set: ServerSet, pod: HelperPod): object {
 }
 
 /** The affinities of the members to other pods are left out, because they could keep a backup away from its own server. */
-function nodeAffinityOf(set: ServerSet): object | undefined {
+function nodeAffinityOf(set: ServerSet): kube.NodeAffinity | undefined {
   const nodeAffinity = set.workload._podSpec().affinity?.nodeAffinity;
   return nodeAffinity && set.corrects(Corrections.V2, ON_ANY_NODE) ? nodeAffinity : undefined;
 }

@@ -3,6 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
 import type { CaMount } from './login-facts';
 import { type FieldPath, type Json, list, valueAt } from '../../model/values/json';
+import type * as kube from '../../workload/renderers/kubernetes';
 import { attempt } from '../../workload/synth/plain';
 
 const CONTAINER_LISTS = ['containers', 'initContainers'] as const;
@@ -94,15 +95,22 @@ class PatchedPod {
     const repeated = existing.flatMap(({ name }, index) => (name in added ? [index] : [])).reverse();
     this.object.addJsonPatch(...repeated.map((index) => JsonPatch.remove(this.pointer([...path, index]))));
     const own = existing.filter(({ name }) => !(name in added));
-    const entries = Object.entries(added).map(([name, { value, valueFrom }]) => ({ name, value, valueFrom }));
+    const entries = Object.entries(added).map(([name, { value, valueFrom }]): kube.EnvVar => ({
+      name,
+      value,
+      valueFrom,
+    }));
     this.insert(path, entries, placeOf(added, own));
   }
 
   private mountCa(path: FieldPath, { name, path: mountPath, secret }: CaMount): void {
     const lacks = (items: FieldPath) => !list(this.read(items)).some((item) => item.name === name);
-    const volume = { name, secret: { secretName: secret.name, items: [{ key: 'ca.crt', path: 'ca.crt' }] } };
+    const volume: kube.Volume = {
+      name,
+      secret: { secretName: secret.name, items: [{ key: 'ca.crt', path: 'ca.crt' }] },
+    };
     if (lacks(['volumes'])) this.insert(['volumes'], [volume]);
-    if (lacks(path)) this.insert(path, [{ name, mountPath, readOnly: true }]);
+    if (lacks(path)) this.insert(path, [{ name, mountPath, readOnly: true } satisfies kube.VolumeMount]);
   }
 
   /** Adds items to a list that may not exist yet; at its end unless there is an index. */

@@ -8,6 +8,7 @@ import type { ServerSet } from './server-set';
 import { RECEIPT_SUFFIX } from '../../model/identity/backups';
 import { IGNORE_ANNOTATION, RESTORE_RECEIPT_COMPONENT, ignoreLines } from '../../model/identity/labels';
 import { Corrections } from '../../workload/corrections';
+import type * as kube from '../../workload/renderers/kubernetes';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
 const LOADS_OLD_DATA = 'a member that loses its disk while restoreFrom is set silently loads the old backup again';
@@ -37,14 +38,18 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
     // Whoever deletes the PVCs of the members by a label must not get this one too.
     metadata: { name, namespace, labels: helperLabels(set, RESTORE_RECEIPT_COMPONENT) },
     // It holds one line, but cloud disks begin at this size.
-    spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources: { requests: { storage: '1Gi' } } },
+    spec: {
+      accessModes: ['ReadWriteOnce'],
+      storageClassName,
+      resources: { requests: { storage: '1Gi' } },
+    } satisfies kube.PersistentVolumeClaimSpec,
   });
   set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'restoreFrom', name, storageClassName }));
   const claim = { name } as kplus.IPersistentVolumeClaim;
   const volume = kplus.Volume.fromPersistentVolumeClaim(set.scope, 'Volume-receipt', claim, { name: 'receipt' });
   // Unlike the set's own headless Service, it lists only the members that are ready.
   const ready = `${set.name}-has-data`;
-  const spec = { clusterIP: 'None', selector: set.workload.matchLabels };
+  const spec: kube.ServiceSpec = { clusterIP: 'None', selector: set.workload.matchLabels };
   const reason = ignoreLines([['headless-service-unreferenced', 'its name tells the restore that a member is ready']]);
   const metadata = { name: ready, annotations: { [IGNORE_ANNOTATION]: reason } };
   set.addObject('RestoreReadyService', 'v1', 'Service', metadata, { spec });

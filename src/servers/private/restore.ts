@@ -9,6 +9,7 @@ import { type Receipt, addReceipt } from './restore-receipt';
 import { type CopyMethod, copyContainer } from './server-copy';
 import type { ServerSet } from './server-set';
 import { FETCH_CONTAINER } from '../../model/identity/backups';
+import type * as kube from '../../workload/renderers/kubernetes';
 import type { RestoreSource } from '../restore-source';
 
 const TRANSFER_PORT = 8080;
@@ -75,7 +76,7 @@ function servingTemplate(
   source: RestoreSource['_source'],
   { copy }: RestoreMethod,
   receipt?: Receipt,
-): object {
+): kube.PodTemplateSpec {
   const volume =
     source.claimName === undefined
       ? set.emptyDir('backup', BACKUP_FOLDER).volume
@@ -103,10 +104,10 @@ function servingTemplate(
   });
 }
 
-function addDeployment(set: ServerSet, template: object): void {
+function addDeployment(set: ServerSet, template: kube.PodTemplateSpec): void {
   const name = `${set.name}-restore`;
   const matchLabels = helperLabels(set, 'restore');
-  const ports = [{ port: TRANSFER_PORT }];
+  const ports: kube.NetworkPolicyPort[] = [{ port: TRANSFER_PORT }];
   set.addObject(
     'RestorePolicy',
     'networking.k8s.io/v1',

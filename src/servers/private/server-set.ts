@@ -18,6 +18,7 @@ import { parseImage } from '../../software/image';
 import { Corrections } from '../../workload/corrections';
 import { serverName } from '../../workload/parts/set-name';
 import { compact } from '../../workload/renderers/json';
+import type * as kube from '../../workload/renderers/kubernetes';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import type { DeclarationProblem } from '../../workload/validation/problem';
@@ -28,6 +29,16 @@ const ONLY_MEMBER = 'the server has one member, which a drain has to stop';
 
 /** A container whose image is that of the server unless it names another. */
 export type ServerContainer = kplus.ContainerOpts & { readonly image?: string };
+
+/** The fields besides apiVersion, kind and metadata, by kind. cdk8s-plus has no types for the custom resources. */
+interface ObjectBodies extends Record<'Certificate' | 'PodMonitor' | 'PrometheusRule', { spec: object }> {
+  ConfigMap: { data: Readonly<Record<string, string | undefined>> };
+  CronJob: { spec: kube.CronJobSpec };
+  Deployment: { spec: kube.DeploymentSpec };
+  NetworkPolicy: { spec: kube.NetworkPolicySpec };
+  Service: { spec: kube.ServiceSpec };
+  ServiceAccount: Record<string, never>;
+}
 
 /** The parts that every server class is built from. A class calls `addServer()` first and `publish()` last. */
 export class ServerSet {
@@ -168,7 +179,13 @@ export class ServerSet {
   }
 
   /** Adds an object with the namespace and the labels of the set. */
-  public addObject(id: string, apiVersion: string, kind: string, metadata: ApiObjectMetadata, body: object): ApiObject {
+  public addObject<Kind extends keyof ObjectBodies>(
+    id: string,
+    apiVersion: string,
+    kind: Kind,
+    metadata: ApiObjectMetadata,
+    body: ObjectBodies[Kind],
+  ): ApiObject {
     const { namespace, labels } = this.workload.service.metadata.toJson();
     const object = new ApiObject(this.scope, id, {
       apiVersion,

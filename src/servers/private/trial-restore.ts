@@ -7,6 +7,7 @@ import { helperLabels, helperTemplate } from './helper-pod';
 import type { ServerSet } from './server-set';
 import { trialRestoreName } from '../../model/identity/backups';
 import { POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
+import type * as kube from '../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../backup';
 
 const ROLE = 'verify';
@@ -51,7 +52,10 @@ export function addTrialRestore(set: ServerSet, method: TrialMethod, trial: Tria
   // A second attempt tells a lost node or a hiccup of the bucket from a backup that does not load.
   addCronJob(set, 'Verify', { name, schedule: backup.verify!.expressionString, backoffLimit: 1, template }, backup);
   // The throwaway server has all the data, and no client has any business with it.
-  const spec = { podSelector: { matchLabels: helperLabels(set, ROLE) }, policyTypes: ['Ingress'] };
+  const spec: kube.NetworkPolicySpec = {
+    podSelector: { matchLabels: helperLabels(set, ROLE) },
+    policyTypes: ['Ingress'],
+  };
   set.addObject('VerifyPolicy', 'networking.k8s.io/v1', 'NetworkPolicy', { name }, { spec });
 }
 
@@ -90,36 +94,39 @@ function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMo
 }
 
 /** Gives the step of the server the settings, the variables and the files of a member, as they are at the synth. */
-function withServer(set: ServerSet, spec: any): any {
+function withServer(set: ServerSet, spec: kube.PodSpec): kube.PodSpec {
   const { containers, volumes = [] } = set.workload._podSpec();
-  const member = containers.find(({ name }: any) => name === set.definition.software.serverClass.container);
-  const step = spec.initContainers.find(({ name }: any) => name === SERVER);
-  const identity = [
+  const member = containers.find(({ name }) => name === set.definition.software.serverClass.container)!;
+  const step = spec.initContainers!.find(({ name }) => name === SERVER)!;
+  const identity: kube.EnvVar[] = [
     { name: POD_NAME_ENV, value: set.workload.identity.pod(set.first).name },
     { name: POD_ORDINAL_ENV, value: `${set.first}` },
   ];
-  const mounts = member.volumeMounts.filter(({ mountPath }: any) => mountPath !== set.definition.dataMount);
-  const server = {
+  const mounts = member.volumeMounts!.filter(({ mountPath }) => mountPath !== set.definition.dataMount);
+  const server: kube.Container = {
     ...step,
     imagePullPolicy: member.imagePullPolicy,
     args: member.args,
-    env: uniqueByName([...identity, ...member.env, ...step.env]),
+    env: uniqueByName([...identity, ...member.env!, ...step.env!]),
     envFrom: member.envFrom,
     resources: overridden(member.resources, step.resources),
     securityContext: member.securityContext,
-    volumeMounts: [...step.volumeMounts, ...mounts.map((mount: any) => ({ ...mount, name: copyName(mount.name) }))],
+    volumeMounts: [...step.volumeMounts!, ...mounts.map((mount) => ({ ...mount, name: copyName(mount.name) }))],
   };
   return {
     ...spec,
-    initContainers: spec.initContainers.map((each: any) => (each === step ? server : each)),
-    volumes: [...spec.volumes, ...uniqueByName(mounts.map((mount: any) => volumeFor(set, mount, volumes)))],
+    initContainers: spec.initContainers!.map((each) => (each === step ? server : each)),
+    volumes: [...spec.volumes!, ...uniqueByName(mounts.map((mount) => volumeFor(set, mount, volumes)))],
   };
 }
 
 /** A resource that the user names replaces both the request and the limit of the member. */
-function overridden(member: any = {}, own: any = {}): object {
+function overridden(
+  member: kube.ResourceRequirements = {},
+  own: kube.ResourceRequirements = {},
+): kube.ResourceRequirements {
   const isOwn = (resource: string) => own.requests?.[resource] !== undefined || own.limits?.[resource] !== undefined;
-  const merged = (kind: string) => {
+  const merged = (kind: 'requests' | 'limits') => {
     const entries = Object.entries(member[kind] ?? {}).filter(([resource]) => !isOwn(resource));
     const result = { ...Object.fromEntries(entries), ...own[kind] };
     return Object.keys(result).length > 0 ? result : undefined;
@@ -128,12 +135,12 @@ function overridden(member: any = {}, own: any = {}): object {
 }
 
 /** What the throwaway server gets in place of a member's volume. */
-function volumeFor(set: ServerSet, mount: { name: string; mountPath: string }, ofMember: any[]): { name: string } {
-  const volume = ofMember.find(({ name }) => name === mount.name) ?? {};
+function volumeFor(set: ServerSet, mount: kube.VolumeMount, ofMember: readonly kube.Volume[]): kube.Volume {
+  const volume: Partial<kube.Volume> = ofMember.find(({ name }) => name === mount.name) ?? {};
   const name = copyName(mount.name);
   if (mount.mountPath === SCRIPTS) {
     const keys = Object.keys(set.scriptFiles).filter((key) => key !== 'members');
-    const items = keys.map((key) => ({ key, path: key === ALONE ? 'members' : key }));
+    const items = keys.map((key): kube.KeyToPath => ({ key, path: key === ALONE ? 'members' : key }));
     return { ...volume, name, configMap: { ...volume.configMap, items } };
   }
   return { ...(HARMLESS_VOLUMES.some((kind) => kind in volume) ? volume : { emptyDir: {} }), name };

@@ -3,6 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { requests, script } from './containers';
 import { blockedEgress } from './policy-warnings';
 import type { ServerSet } from './server-set';
+import type * as kube from '../../workload/renderers/kubernetes';
 
 export const CURL = 'curlimages/curl:8.16.0';
 const RBAC = 'rbac.authorization.k8s.io';
@@ -17,7 +18,7 @@ export function addZoneReader(set: ServerSet, account: string, tmp: kplus.Volume
   const { namespace } = set.workload.identity;
   // Neither part can have a dot, so no other set gets this name.
   const metadata = { name: `${set.name}.${namespace}.zone`, labels: set.workload.service.metadata.toJson().labels };
-  const add = (id: string, kind: string, body: object) =>
+  const add = (id: string, kind: string, body: kube.ClusterRoleBody | kube.ClusterRoleBindingBody) =>
     new ApiObject(set.scope, id, { apiVersion: `${RBAC}/v1`, kind, metadata, ...body });
   add('ZoneRole', 'ClusterRole', { rules: [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }] });
   add('ZoneBinding', 'ClusterRoleBinding', {

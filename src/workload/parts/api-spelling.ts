@@ -1,18 +1,7 @@
-/** Properties of cdk8s-plus that are spelt differently in the manifest. */
-export const RENAMED: Readonly<Record<string, string>> = {
-  datasetUuid: 'datasetUUID',
-  diskUri: 'diskURI',
-  downwardApi: 'downwardAPI',
-  hostIp: 'hostIP',
-  hostIpc: 'hostIPC',
-  hostPid: 'hostPID',
-  pdId: 'pdID',
-  scaleIo: 'scaleIO',
-  setHostnameAsFqdn: 'setHostnameAsFQDN',
-  storagePolicyId: 'storagePolicyID',
-  targetWwNs: 'targetWWNs',
-  volumeId: 'volumeID',
-};
+import { isMap } from '../../model/values/json';
+import { type InManifest, RENAMED_POD_FIELDS } from '../renderers/kubernetes';
+
+export const RENAMED: Readonly<Record<string, string>> = RENAMED_POD_FIELDS;
 
 /** Fields whose keys the user chooses. */
 export const FREE: readonly string[] = [
@@ -31,19 +20,23 @@ export const FREE: readonly string[] = [
  * A pod spec of cdk8s-plus as it is in the manifest: names in the API's spelling, quantities and
  * integers-or-strings as their value. cdk8s-plus has functions for it that copy every object once for each field.
  */
-export function inApiSpelling(value: any, free = false): any {
-  if (value === null || typeof value !== 'object') return value;
-  if (Array.isArray(value)) return value.map((item) => inApiSpelling(item));
+export function inApiSpelling<T>(value: T): InManifest<T> {
+  return converted(value) as InManifest<T>;
+}
+
+function converted(value: unknown, free = false): unknown {
+  if (Array.isArray(value)) return value.map((item) => converted(item));
+  if (!isMap(value)) return value;
   // Quantity and IntOrString hold one value; tokens of cdk8s are resolved later.
   if (value.constructor !== Object) {
     return typeof value.value === 'string' || typeof value.value === 'number' ? value.value : value;
   }
-  const result: Record<string, any> = {};
+  const result: Record<string, unknown> = {};
   for (const key of Object.keys(value)) {
     const item = value[key];
     if (item === undefined) continue;
     const apiKey = (!free && RENAMED[key]) || key;
-    result[apiKey] = inApiSpelling(item, !free && FREE.includes(key));
+    result[apiKey] = converted(item, !free && FREE.includes(key));
   }
   return result;
 }

@@ -1,6 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from './api-spelling';
 import { PLUS_DEFAULTS } from '../../rules/rule';
+import type * as kube from '../renderers/kubernetes';
 import { DeclarationProblem } from '../validation/problem';
 
 /** Containers that were made with `new kplus.Container()`, and so carry what cdk8s-plus assumes for a web server. */
@@ -27,7 +28,7 @@ function defaultsOf(container: kplus.Container): string[] {
   const rendered = inApiSpelling(container._toKube());
   const { image, portNumber } = container;
   const assumed = inApiSpelling(new kplus.Container({ image, portNumber })._toKube());
-  const equal = (part: (json: any) => unknown) =>
+  const equal = (part: (json: kube.Container) => unknown) =>
     part(assumed) !== undefined && JSON.stringify(part(rendered)) === JSON.stringify(part(assumed));
   const { cpu, memory } = assumed.resources?.limits ?? {};
   const { failureThreshold = 3, periodSeconds = 10 } = assumed.startupProbe ?? {};

@@ -2,6 +2,7 @@ import type { ApiObjectMetadataDefinition } from 'cdk8s';
 import type { ChosenCorrections } from './chosen-corrections';
 import { NEVER_SUBSTITUTED } from '../../model/identity/labels';
 import { Corrections } from '../corrections';
+import type * as kube from '../renderers/kubernetes';
 import { containerWithoutBraces } from '../renderers/without-braces';
 
 const REPLACED_BY_FLUX = "a shell script reads the pod's name or ordinal with ${…}, which Flux's postBuild substitutes";
@@ -25,8 +26,8 @@ export class Braces {
   }
 
   /** The pod spec with the chosen corrections of its shell scripts. */
-  public corrected(spec: any): any {
-    const corrected = {
+  public corrected(spec: kube.PodSpec): kube.PodSpec {
+    const corrected: kube.PodSpec = {
       ...spec,
       containers: spec.containers.map(containerWithoutBraces),
       initContainers: spec.initContainers?.map(containerWithoutBraces),

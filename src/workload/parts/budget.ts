@@ -1,13 +1,14 @@
 import { Disruption, UnhealthyPodEviction } from '../disruption';
 import { Members } from '../members';
 import { disruptionBudgetSpec } from '../renderers/disruption-budget';
+import type * as kube from '../renderers/kubernetes';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { DeclarationProblem } from '../validation/problem';
 
 /** What a budget is derived from, by a workload or alone. */
 export interface BudgetInput {
   /** A label selector, as in the manifest. */
-  readonly selector: any;
+  readonly selector: kube.LabelSelector;
   readonly replicas: number;
   readonly disruption?: Disruption;
   readonly members?: Members;
@@ -15,7 +16,7 @@ export interface BudgetInput {
 }
 
 /** `spec` of the PodDisruptionBudget. */
-export function budgetSpec(input: BudgetInput): any {
+export function budgetSpec(input: BudgetInput): kube.PodDisruptionBudgetSpec {
   return disruptionBudgetSpec({
     intent: (input.disruption ?? Disruption.oneAtATime())._intent ?? {},
     replicas: input.replicas,
@@ -42,7 +43,7 @@ export function singleReplica({
   if (
     fewest !== 1 ||
     disruption?._reason !== undefined ||
-    budgetSpec({ selector: {}, replicas: 1, disruption }).minAvailable > 0
+    Number(budgetSpec({ selector: {}, replicas: 1, disruption }).minAvailable) > 0
   ) {
     return [];
   }

@@ -8,7 +8,8 @@ import { ContainerInput, podSpec } from './pod-template';
 import { tolerantly, withoutLimits } from './tolerant-container';
 import type { Target } from '../../rules/rule';
 import { ClaimOptions, ClaimTemplate } from '../claim-template';
-import { compact } from '../renderers/json';
+import { withoutUndefined } from '../renderers/json';
+import type * as kube from '../renderers/kubernetes';
 import { ServicePort, publishedPorts } from '../renderers/service';
 import { spreadConstraints } from '../renderers/spread';
 import { Spread } from '../spread';
@@ -51,7 +52,7 @@ export class DeclaredPod {
     return [...this.claims.keys()];
   }
 
-  public get claimTemplates(): any[] {
+  public get claimTemplates(): kube.PersistentVolumeClaim[] {
     return [...this.claims.values()].map((claim) => claim._toTemplate());
   }
 
@@ -118,7 +119,7 @@ export class DeclaredPod {
   }
 
   /** The pod spec as it is in the manifest. */
-  public spec(): any {
+  public spec(): kube.PodSpec {
     const spec = this.declaredSpec();
     return this.declaration.use.inShell ? this.braces.corrected(spec) : spec;
   }
@@ -132,7 +133,7 @@ export class DeclaredPod {
     }
   }
 
-  private declaredSpec(): any {
+  private declaredSpec(): kube.PodSpec {
     const { props, owner, recommended } = this;
     const json = inApiSpelling(this.rendered());
     const several = owner.replicas > 1 || owner.hasAutoscaler;
@@ -153,14 +154,13 @@ export class DeclaredPod {
       seccompProfile: props.seccompProfile,
       enableServiceLinks: props.enableServiceLinks ?? (recommended ? false : undefined),
       topologySpreadConstraints: spreadConstraints(spread._constraints, labelSelector(owner)),
-      fields:
-        compact({
-          priorityClassName: props.priorityClassName,
-          nodeSelector: props.nodeSelector,
-          runtimeClassName: props.runtimeClassName,
-          schedulerName: props.schedulerName,
-          shareProcessNamespace: props.shareProcessNamespace,
-        }) ?? {},
+      fields: withoutUndefined<Partial<kube.PodSpec>>({
+        priorityClassName: props.priorityClassName,
+        nodeSelector: props.nodeSelector,
+        runtimeClassName: props.runtimeClassName,
+        schedulerName: props.schedulerName,
+        shareProcessNamespace: props.shareProcessNamespace,
+      }),
     });
   }
 
@@ -169,7 +169,7 @@ export class DeclaredPod {
   }
 
   /** The pod spec of cdk8s-plus. */
-  private rendered(): any {
+  private rendered(): kplus.k8s.PodSpec {
     try {
       return this.owner._toPodSpec();
     } catch (e) {
@@ -177,7 +177,10 @@ export class DeclaredPod {
     }
   }
 
-  private inputs(containers: readonly kplus.Container[], rendered: any[] | undefined): ContainerInput[] {
+  private inputs(
+    containers: readonly kplus.Container[],
+    rendered: readonly kube.Container[] | undefined,
+  ): ContainerInput[] {
     return containers.map((container, i) => {
       const said = this.said.get(container);
       return {
@@ -191,6 +194,6 @@ export class DeclaredPod {
 }
 
 /** `spec.selector` of the set, and of what goes by the same pods. */
-export function labelSelector({ matchLabels, matchExpressions }: kplus.Workload): any {
+export function labelSelector({ matchLabels, matchExpressions }: kplus.Workload): kube.LabelSelector {
   return matchExpressions.length === 0 ? { matchLabels } : { matchLabels, matchExpressions };
 }

@@ -1,6 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { inApiSpelling } from './api-spelling';
+import type * as kube from '../renderers/kubernetes';
 import { ServicePort } from '../renderers/service';
 import type { Make } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
@@ -96,17 +97,17 @@ export class ExposedService extends kplus.Service {
     }
   }
 
-  private spec(): any {
+  private spec(): kube.ServiceSpec {
     const { ports, type } = this;
     // cdk8s-plus would throw; the declaration already reports this more clearly.
     if (ports.length === 0) return { type, selector: this.set.matchLabels };
     const { externalIPs: _none, ...spec } = inApiSpelling(this._toKube());
-    return { ...spec, ports: spec.ports.map((port: any) => this.named(port, spec.ports)) };
+    return { ...spec, ports: spec.ports?.map((port, _, all) => this.named(port, all)) };
   }
 
   /** Names a port after the container's, unless another port of the Service has the same target. */
-  private named(port: any, all: readonly any[]): any {
-    const target = (one: any) => one.targetPort ?? one.port;
+  private named(port: kube.ServiceSpecPort, all: readonly kube.ServiceSpecPort[]): kube.ServiceSpecPort {
+    const target = (one: kube.ServiceSpecPort) => one.targetPort ?? one.port;
     const alone = all.filter((one) => target(one) === target(port)).length === 1;
     const known = alone ? this.exposed.published().find(({ number }) => number === target(port))?.name : undefined;
     return { protocol: kplus.Protocol.TCP, ...port, targetPort: target(port), name: port.name ?? known };

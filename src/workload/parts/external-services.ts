@@ -2,7 +2,7 @@ import { isIP } from 'net';
 import { POD_NAME_LABEL } from '../../model/identity/labels';
 import { MAX_NAME } from '../../model/identity/names';
 import { fill, knownMember } from '../../model/identity/template';
-import type { Json } from '../renderers/json';
+import type * as kube from '../renderers/kubernetes';
 import { ServicePort, clientServiceSpec } from '../renderers/service';
 import type { ExternalAddressOptions } from '../service-options';
 import type { PodIdentity, StatefulIdentity } from '../stateful-identity';
@@ -108,7 +108,7 @@ export function externalSpec(
   pod: PodIdentity,
   selector: Record<string, string>,
   ports: ServicePort[],
-): Json {
+): kube.ServiceSpec {
   const { nodePortBase, sourceRanges, loadBalancerClass, externalTrafficPolicy } = options;
   const nodePort = nodePortBase === undefined ? undefined : nodePortBase + pod.ordinal;
   return clientServiceSpec({

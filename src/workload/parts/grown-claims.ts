@@ -4,7 +4,7 @@ import type { MemberClaims } from './member-claims';
 import { writtenSize } from './spelled-size';
 import { parseQuantity } from '../../model/values/quantity';
 import { GROWTH_AUTOSCALED } from '../../rules/rule';
-import type { Json } from '../renderers/json';
+import type * as kube from '../renderers/kubernetes';
 import { resolvedValue } from '../synth/tokens';
 import type { DeclarationProblem } from '../validation/problem';
 
@@ -13,7 +13,12 @@ import type { DeclarationProblem } from '../validation/problem';
  *
  * @param field the prop, as messages name it
  */
-export function growClaims(claims: MemberClaims, template: Json, growTo: Size, field: string): void {
+export function growClaims(
+  claims: MemberClaims,
+  template: kube.PersistentVolumeClaim,
+  growTo: Size,
+  field: string,
+): void {
   const { owner } = claims;
   const fault = sizeFault(growTo, 'growTo') ?? growthFault(template, resolvedValue(growTo)!);
   if (fault) return owner._report({ field, ...fault });
@@ -24,7 +29,10 @@ export function growClaims(claims: MemberClaims, template: Json, growTo: Size, f
   if (possible.length > ordinals.length) owner._report(pendingClaims(field, possible.length));
 }
 
-function growthFault({ spec }: Json, growTo: Size): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
+function growthFault(
+  { spec }: kube.PersistentVolumeClaim,
+  growTo: Size,
+): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
   const { storage } = spec.resources.requests;
   if (growTo.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024 < parseQuantity(storage)!) {
     return {

@@ -2,7 +2,7 @@ import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { GROWN_LABEL, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/labels';
 import { claimName } from '../../model/identity/names';
-import type { Json } from '../renderers/json';
+import type * as kube from '../renderers/kubernetes';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { Make } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
@@ -20,7 +20,7 @@ const ANNOTATIONS = { ...NEVER_PRUNED, 'argocd.argoproj.io/compare-options': 'Ig
 interface MemberClaim {
   readonly object: ApiObject;
   /** The fields of its spec that differ from those of the template. */
-  readonly differences: Record<string, unknown>;
+  readonly differences: Partial<kube.PersistentVolumeClaimSpec>;
 }
 
 /** The PVCs of single members that are in the manifests. Each is what the controller would create, but larger, filled from a snapshot, or both. */
@@ -32,12 +32,16 @@ export class MemberClaims {
     private readonly make: Make,
   ) {}
 
-  public grow(template: Json, ordinal: number, storage: string): ApiObject {
+  public grow(template: kube.PersistentVolumeClaim, ordinal: number, storage: string): ApiObject {
     return this.differ(template, ordinal, GROWN_LABEL, { resources: { requests: { storage } } });
   }
 
-  public restore(template: Json, ordinal: number, snapshot: string): ApiObject {
-    const dataSource = { apiGroup: 'snapshot.storage.k8s.io', kind: 'VolumeSnapshot', name: snapshot };
+  public restore(template: kube.PersistentVolumeClaim, ordinal: number, snapshot: string): ApiObject {
+    const dataSource: kube.TypedLocalObjectReference = {
+      apiGroup: 'snapshot.storage.k8s.io',
+      kind: 'VolumeSnapshot',
+      name: snapshot,
+    };
     return this.differ(template, ordinal, RESTORED_LABEL, { dataSource, dataSourceRef: undefined });
   }
 
@@ -46,7 +50,12 @@ export class MemberClaims {
   }
 
   /** @param label says why the PVC is rendered */
-  private differ(template: Json, ordinal: number, label: string, fields: object): ApiObject {
+  private differ(
+    template: kube.PersistentVolumeClaim,
+    ordinal: number,
+    label: string,
+    fields: MemberClaim['differences'],
+  ): ApiObject {
     const id = idOf(template.metadata.name, ordinal);
     if (!this.claims.has(id)) this.claims.set(id, this.add(id, template, ordinal));
     const { object, differences } = this.claims.get(id)!;
@@ -55,14 +64,14 @@ export class MemberClaims {
     return object;
   }
 
-  private add(id: string, { metadata, spec }: Json, ordinal: number): MemberClaim {
+  private add(id: string, { metadata, spec }: kube.PersistentVolumeClaim, ordinal: number): MemberClaim {
     const { identity, matchLabels, statefulSet } = this.owner;
     const name = claimName(metadata.name, identity.setName, ordinal);
     // The controller adds the labels of the selector to the claims that it makes.
     const labels = { ...metadata.labels, ...matchLabels };
     const annotations = { ...metadata.annotations, ...ANNOTATIONS };
     const differences = {};
-    const body = () => ({ ...spec, ...differences });
+    const body = (): kube.PersistentVolumeClaimSpec => ({ ...spec, ...differences });
     const object = this.make(id, 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, body);
     // A set that is applied first creates the claims from its template.
     statefulSet.addDependency(object);

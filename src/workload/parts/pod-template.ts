@@ -1,8 +1,10 @@
 import * as kplus from 'cdk8s-plus-28';
 import { restoreSpellings } from './spelled-size';
 import { POD_INDEX_LABEL, POD_INDEX_MINOR, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
+import { isMap } from '../../model/values/json';
 import { quantity } from '../renderers/claim-template';
 import { compact, nonEmpty } from '../renderers/json';
+import type * as kube from '../renderers/kubernetes';
 
 /** Group that owns a claim's files when no user is declared; any group does, the process is put into it. */
 const DEFAULT_FS_GROUP = 1000;
@@ -17,22 +19,25 @@ export interface ContainerExtras {
   readonly terminationMessagePath?: string;
   readonly terminationMessagePolicy?: string;
   readonly probePortNames?: boolean;
-  readonly seLinuxOptions?: object;
+  readonly seLinuxOptions?: kube.SecurityContext['seLinuxOptions'];
 }
 
 /** A container with everything that is known of it. */
 export interface ContainerInput {
   /** The API's JSON as cdk8s-plus renders it. */
-  readonly json: any;
+  readonly json: kube.Container;
   readonly declared?: DeclaredContainer;
   readonly extras: ContainerExtras;
-  readonly devices: readonly any[];
+  readonly devices: readonly kube.VolumeDevice[];
 }
+
+type PodProps = kplus.AbstractPodProps & Pick<kube.PodSpec, 'enableServiceLinks' | 'shareProcessNamespace'>;
+type OptionalPodField = Exclude<keyof kube.PodSpec, 'containers'>;
 
 export interface PodInput {
   /** The API's JSON of the pod spec as cdk8s-plus renders it. */
-  readonly json: any;
-  readonly props: kplus.AbstractPodProps;
+  readonly json: kube.PodSpec;
+  readonly props: PodProps;
   readonly recommended: boolean;
   readonly identityEnv: boolean;
   readonly minor: number;
@@ -40,7 +45,7 @@ export interface PodInput {
   /** Names of claim templates: their placeholder volumes are not rendered. */
   readonly claims: ReadonlySet<string>;
   /** Volumes that are rendered in place of such a placeholder. */
-  readonly shadowed: readonly any[];
+  readonly shadowed: readonly kube.Volume[];
   /** Names of the volumes that were declared on the pod, in order. */
   readonly volumeNames: readonly string[];
   readonly containers: readonly ContainerInput[];
@@ -48,28 +53,29 @@ export interface PodInput {
   readonly supplementalGroups?: readonly number[];
   readonly seccompProfile?: kplus.SeccompProfile;
   readonly enableServiceLinks?: boolean;
-  readonly topologySpreadConstraints: readonly any[];
+  readonly topologySpreadConstraints: readonly kube.TopologySpreadConstraint[];
   /** Further fields of the pod spec, as they are in the manifest. */
-  readonly fields: Record<string, any>;
+  readonly fields: Partial<kube.PodSpec>;
 }
 
 /** Fields that cdk8s-plus writes unasked, with the values that the API server assumes anyway. */
-const IMPLIED: ReadonlyArray<readonly [field: string, implied: unknown, said: (props: any) => unknown]> = [
-  ['restartPolicy', 'Always', (p) => p.restartPolicy],
-  ['dnsPolicy', 'ClusterFirst', (p) => p.dns?.policy],
-  ['hostNetwork', false, (p) => p.hostNetwork],
-  ['setHostnameAsFQDN', false, (p) => p.dns?.hostnameAsFQDN],
-  ['shareProcessNamespace', false, (p) => p.shareProcessNamespace],
-  ['enableServiceLinks', true, (p) => p.enableServiceLinks],
-  ['terminationGracePeriodSeconds', 30, (p) => p.terminationGracePeriod],
-];
+const IMPLIED: ReadonlyArray<readonly [field: OptionalPodField, implied: unknown, said: (props: PodProps) => unknown]> =
+  [
+    ['restartPolicy', 'Always', (p) => p.restartPolicy],
+    ['dnsPolicy', 'ClusterFirst', (p) => p.dns?.policy],
+    ['hostNetwork', false, (p) => p.hostNetwork],
+    ['setHostnameAsFQDN', false, (p) => p.dns?.hostnameAsFQDN],
+    ['shareProcessNamespace', false, (p) => p.shareProcessNamespace],
+    ['enableServiceLinks', true, (p) => p.enableServiceLinks],
+    ['terminationGracePeriodSeconds', 30, (p) => p.terminationGracePeriod],
+  ];
 
 /** The pod spec: what was declared, our defaults where they are on, and none of those of cdk8s-plus. */
-export function podSpec(input: PodInput): any {
+export function podSpec(input: PodInput): kube.PodSpec {
   const { json, props } = input;
   // The JSON was made for this call: it is filled in, not copied. What is undefined is not rendered, and costs less
   // than a deleted field.
-  const spec: any = Object.assign(json, input.fields);
+  const spec: kube.PodSpec = Object.assign(json, input.fields);
   for (const [field, implied, said] of IMPLIED) {
     if (spec[field] === implied && said(props) === undefined) spec[field] = undefined;
   }
@@ -87,8 +93,8 @@ export function podSpec(input: PodInput): any {
 }
 
 /** Declared volumes in their order, then those that only a mount brought along; claims are the controller's to add. */
-function volumes(rendered: readonly any[], { claims, shadowed, volumeNames }: PodInput): any[] {
-  const place = (volume: any) =>
+function volumes(rendered: readonly kube.Volume[], { claims, shadowed, volumeNames }: PodInput): kube.Volume[] {
+  const place = (volume: kube.Volume) =>
     volumeNames.includes(volume.name) ? volumeNames.indexOf(volume.name) : volumeNames.length;
   const kept = rendered.flatMap((volume) =>
     claims.has(volume.name) ? shadowed.filter(({ name }) => name === volume.name) : volume,
@@ -100,23 +106,23 @@ function volumes(rendered: readonly any[], { claims, shadowed, volumeNames }: Po
 /**
  * cdk8s-plus renders an empty namespaceSelector beside a list of namespaces, and an empty one selects every namespace.
  */
-function withoutEveryNamespace(value: any): any {
-  if (Array.isArray(value)) return value.map(withoutEveryNamespace);
-  if (value === null || typeof value !== 'object') return value;
+function withoutEveryNamespace<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(withoutEveryNamespace) as T;
+  if (!isMap(value)) return value;
   const entries = Object.entries(value).map(([key, item]) => [key, withoutEveryNamespace(item)] as const);
   const every =
     Array.isArray(value.namespaces) &&
     value.namespaces.length > 0 &&
     Object.keys(value.namespaceSelector ?? { x: 1 }).length === 0;
-  return Object.fromEntries(every ? entries.filter(([key]) => key !== 'namespaceSelector') : entries);
+  return Object.fromEntries(every ? entries.filter(([key]) => key !== 'namespaceSelector') : entries) as T;
 }
 
-function podSecurity(input: PodInput): any {
+function podSecurity(input: PodInput): kube.PodSecurityContext | undefined {
   const said = input.props.securityContext;
   const { recommended, runAs } = input;
   const nonRoot = (said?.user ?? runAs) !== 0;
   const fsGroup = said?.fsGroup ?? runAs ?? (recommended && input.claims.size > 0 ? DEFAULT_FS_GROUP : undefined);
-  return compact({
+  return compact<kube.PodSecurityContext>({
     runAsNonRoot: said?.ensureNonRoot ?? (recommended ? nonRoot : undefined),
     runAsUser: said?.user ?? runAs,
     runAsGroup: said?.group ?? runAs,
@@ -133,8 +139,8 @@ function podSecurity(input: PodInput): any {
   });
 }
 
-function container({ json, declared, extras, devices }: ContainerInput, input: PodInput): any {
-  const result: any = json;
+function container({ json, declared, extras, devices }: ContainerInput, input: PodInput): kube.Container {
+  const result = json;
   if (declared) {
     const { props } = declared;
     if (props.imagePullPolicy === undefined) result.imagePullPolicy = undefined;
@@ -142,9 +148,12 @@ function container({ json, declared, extras, devices }: ContainerInput, input: P
     result.securityContext = containerSecurity(json.securityContext ?? {}, props.securityContext, input.recommended);
   }
   if (json.resources) {
-    result.resources = compact({ limits: sized(json.resources.limits), requests: sized(json.resources.requests) });
+    result.resources = compact<kube.ResourceRequirements>({
+      limits: sized(json.resources.limits),
+      requests: sized(json.resources.requests),
+    });
   }
-  if (declared?.props.resources) restoreSpellings(result.resources, declared.props.resources);
+  if (result.resources && declared?.props.resources) restoreSpellings(result.resources, declared.props.resources);
   if (extras.seLinuxOptions) {
     result.securityContext = { ...result.securityContext, seLinuxOptions: { ...extras.seLinuxOptions } };
   }
@@ -156,13 +165,15 @@ function container({ json, declared, extras, devices }: ContainerInput, input: P
 }
 
 /** Memory in the unit it was said in: cdk8s-plus counts it in Mi. */
-function sized(amounts: any): any {
-  const mebibytes = /^([0-9]+)Mi$/.exec(amounts?.memory ?? '');
+function sized(amounts?: kube.ResourceList): kube.ResourceList | undefined {
+  const mebibytes = /^([0-9]+)Mi$/.exec(String(amounts?.memory));
   return mebibytes ? { ...amounts, memory: quantity(Number(mebibytes[1]) * 1024) } : amounts;
 }
 
 /** Field of the manifest by field of `ContainerSecurityContextProps`. */
-const SECURITY_FIELDS: ReadonlyArray<readonly [prop: keyof kplus.ContainerSecurityContextProps, field: string]> = [
+const SECURITY_FIELDS: ReadonlyArray<
+  readonly [prop: keyof kplus.ContainerSecurityContextProps, field: keyof kube.SecurityContext]
+> = [
   ['user', 'runAsUser'],
   ['group', 'runAsGroup'],
   ['ensureNonRoot', 'runAsNonRoot'],
@@ -174,15 +185,15 @@ const SECURITY_FIELDS: ReadonlyArray<readonly [prop: keyof kplus.ContainerSecuri
 ];
 
 function containerSecurity(
-  json: any,
+  json: kube.SecurityContext,
   said: kplus.ContainerSecurityContextProps | undefined,
   recommended: boolean,
-): any {
+): kube.SecurityContext | undefined {
   // A privileged container must be able to escalate: the API server refuses the contradiction.
-  const result: any =
+  const result: kube.SecurityContext =
     recommended && !said?.privileged ? { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } : {};
   for (const [prop, field] of SECURITY_FIELDS) {
-    if (said?.[prop] !== undefined) result[field] = json[field];
+    if (said?.[prop] !== undefined) Object.assign(result, { [field]: json[field] });
   }
   // Adding a capability still drops all others.
   if (recommended && !said?.privileged && said?.capabilities && !said.capabilities.drop) {
@@ -192,38 +203,44 @@ function containerSecurity(
 }
 
 /** First, so that the declared variables may refer to them as `$(POD_NAME)`. */
-function identityEnv(declared: any[], minor: number): any[] {
-  const ours = [
-    { name: POD_NAME_ENV, valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
-    ...(minor >= POD_INDEX_MINOR
-      ? [{ name: POD_ORDINAL_ENV, valueFrom: { fieldRef: { fieldPath: `metadata.labels['${POD_INDEX_LABEL}']` } } }]
-      : []),
-  ];
+function identityEnv(declared: readonly kube.EnvVar[], minor: number): kube.EnvVar[] {
+  const ours: kube.EnvVar[] = [{ name: POD_NAME_ENV, valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }];
+  if (minor >= POD_INDEX_MINOR) {
+    ours.push({
+      name: POD_ORDINAL_ENV,
+      valueFrom: { fieldRef: { fieldPath: `metadata.labels['${POD_INDEX_LABEL}']` } },
+    });
+  }
   if (declared.length === 0) return ours;
   const known = new Set(declared.map((e) => e.name));
-  const own = (e: any) => e.name === POD_NAME_ENV || e.name === POD_ORDINAL_ENV;
+  const own = (e: kube.EnvVar) => e.name === POD_NAME_ENV || e.name === POD_ORDINAL_ENV;
   return [...ours.filter((e) => !known.has(e.name)), ...declared.filter(own), ...declared.filter((e) => !own(e))];
 }
 
 /** Probes and hooks that name a declared port by number, by its name instead. */
-function withPortNames(json: any): any {
-  const names = new Map((json.ports ?? []).filter((p: any) => p.name).map((p: any) => [p.containerPort, p.name]));
-  const named = (handler: any) => {
+function withPortNames(json: kube.Container): kube.Container {
+  const names = new Map<number | string, string | undefined>(
+    (json.ports ?? []).filter((p) => p.name).map((p) => [p.containerPort, p.name]),
+  );
+  const named = (handler?: kube.Handler): kube.Handler | undefined => {
     if (!handler) return handler;
     const result = { ...handler };
-    for (const kind of ['httpGet', 'tcpSocket']) {
-      if (result[kind] && names.has(result[kind].port)) {
-        result[kind] = { ...result[kind], port: names.get(result[kind].port) };
-      }
+    for (const kind of ['httpGet', 'tcpSocket'] as const) {
+      const action = result[kind];
+      const name = action && names.get(action.port);
+      if (name) result[kind] = { ...action, port: name };
     }
     return result;
   };
   const result = { ...json };
-  for (const probe of ['livenessProbe', 'readinessProbe', 'startupProbe']) {
+  for (const probe of ['livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
     if (json[probe]) result[probe] = named(json[probe]);
   }
   if (json.lifecycle) {
-    result.lifecycle = compact({ postStart: named(json.lifecycle.postStart), preStop: named(json.lifecycle.preStop) });
+    result.lifecycle = compact<kube.Lifecycle>({
+      postStart: named(json.lifecycle.postStart),
+      preStop: named(json.lifecycle.preStop),
+    });
   }
   return result;
 }

@@ -1,14 +1,17 @@
 import * as kplus from 'cdk8s-plus-28';
+import type * as kube from '../renderers/kubernetes';
 
 /** A peer of cdk8s-plus as it is in a NetworkPolicy: one entry for each namespace that is named. */
-export function policyPeer(peer: kplus.INetworkPolicyPeer): any[] {
+export function policyPeer(peer: kplus.INetworkPolicyPeer): kube.NetworkPolicyPeer[] {
   const { ipBlock, podSelector } = peer.toNetworkPolicyPeerConfig();
-  if (ipBlock) return [{ ipBlock: kplus.k8s.toJson_IpBlock(ipBlock._toKube()) }];
+  if (ipBlock) return [{ ipBlock: kplus.k8s.toJson_IpBlock(ipBlock._toKube()) as kube.IpBlock }];
   if (!podSelector) return [];
-  const pods = { podSelector: kplus.k8s.toJson_LabelSelector(podSelector.labelSelector._toKube()) ?? {} };
+  const pods: kube.NetworkPolicyPeer = {
+    podSelector: kplus.k8s.toJson_LabelSelector(podSelector.labelSelector._toKube()) ?? {},
+  };
   const { labelSelector, names } = podSelector.namespaces ?? {};
   if (names) {
-    return names.map((name) => ({
+    return names.map((name): kube.NetworkPolicyPeer => ({
       ...pods,
       namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
     }));

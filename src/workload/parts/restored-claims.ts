@@ -2,7 +2,7 @@ import type { ApiObject } from 'cdk8s';
 import type { MemberClaims } from './member-claims';
 import { isDnsSubdomain } from '../../model/values/label-syntax';
 import type { RestoreClaimsOptions } from '../claim-template';
-import type { Json } from '../renderers/json';
+import type * as kube from '../renderers/kubernetes';
 import type { DeclarationProblem } from '../validation/problem';
 
 /**
@@ -12,7 +12,7 @@ import type { DeclarationProblem } from '../validation/problem';
  */
 export function restoreClaims(
   claims: MemberClaims,
-  templates: readonly Json[],
+  templates: readonly kube.PersistentVolumeClaim[],
   claim: string,
   options: RestoreClaimsOptions,
 ): ApiObject[] {
@@ -29,12 +29,15 @@ export function restoreClaims(
   );
   problems.push(...snapshotProblems(`${call}.snapshot`, snapshots));
   owner._report(...problems);
-  if (problems.length > 0) return [];
+  if (!template || problems.length > 0) return [];
 
   return ordinals.map((ordinal, i) => claims.restore(template, ordinal, snapshots[i]));
 }
 
-function* templateProblems(field: string, template: Json | undefined): Iterable<DeclarationProblem> {
+function* templateProblems(
+  field: string,
+  template: kube.PersistentVolumeClaim | undefined,
+): Iterable<DeclarationProblem> {
   if (!template) {
     yield {
       field,

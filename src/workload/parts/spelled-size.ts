@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import type * as kplus from 'cdk8s-plus-28';
 import { parseQuantity } from '../../model/values/quantity';
 import { quantity as inLargestUnit } from '../renderers/claim-template';
+import type * as kube from '../renderers/kubernetes';
 
 /** `Size` cannot be subclassed, so the text of an `ExactSize` is kept beside it. */
 const spellings = new WeakMap<Size, string>();
@@ -53,11 +54,11 @@ export function roundedForPlus(resources: kplus.ContainerResources): kplus.Conta
 }
 
 /** Writes the exact sizes of a container into its rendered `resources`. */
-export function restoreSpellings(rendered: any, declared: kplus.ContainerResources): void {
+export function restoreSpellings(rendered: kube.ResourceRequirements, declared: kplus.ContainerResources): void {
   for (const [resource, name] of RESOURCES) {
     for (const [bound, field] of BOUNDS) {
       const spelling = spellingOf(declared[resource]?.[bound]);
-      if (spelling !== undefined) rendered[field][name] = spelling;
+      if (spelling !== undefined) rendered[field]![name] = spelling;
     }
   }
 }

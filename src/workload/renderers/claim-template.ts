@@ -1,4 +1,5 @@
-import { Json, compact } from './json';
+import { withoutUndefined } from './json';
+import type * as kube from './kubernetes';
 
 export interface ClaimModel {
   readonly name: string;
@@ -10,26 +11,26 @@ export interface ClaimModel {
   readonly volumeAttributesClassName?: string;
   readonly labels?: Readonly<Record<string, string>>;
   readonly annotations?: Readonly<Record<string, string>>;
-  readonly selector?: Json;
-  readonly dataSource?: Json;
-  readonly dataSourceRef?: Json;
+  readonly selector?: kube.LabelSelector;
+  readonly dataSource?: kube.TypedLocalObjectReference;
+  readonly dataSourceRef?: kube.TypedObjectReference;
 }
 
 /**
  * With apiVersion, kind and volumeMode: the API server adds them, and a GitOps tool that compares the stored object
  * with a rendering without them sees a difference for ever.
  */
-export function claimTemplate(model: ClaimModel): Json {
+export function claimTemplate(model: ClaimModel): kube.PersistentVolumeClaim {
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    metadata: compact({
+    metadata: withoutUndefined<kube.NamedMetadata>({
       name: model.name,
       namespace: model.namespace,
       labels: model.labels,
       annotations: model.annotations,
     }),
-    spec: compact({
+    spec: withoutUndefined<kube.PersistentVolumeClaimSpec>({
       accessModes: model.accessModes,
       dataSource: model.dataSource,
       dataSourceRef: model.dataSourceRef,

@@ -1,4 +1,4 @@
-import type { Json } from './json';
+import type * as kube from './kubernetes';
 import { ALLOW_DELETION_ANNOTATION } from '../../model/identity/labels';
 
 /** The set that is protected. */
@@ -30,12 +30,12 @@ const literal = (name: string) => name.replaceAll('.', '[.]');
  *
  * A deletion of many objects at once has no name in its request: names are read from the objects.
  */
-export function protectionPolicySpec({ set, namespace, claims }: Protected): Json {
+export function protectionPolicySpec({ set, namespace, claims }: Protected): kube.ValidatingAdmissionPolicySpec {
   const [resource, name] = ['request.resource.resource', 'oldObject.metadata.name'];
   const isClaim = `${resource} == 'persistentvolumeclaims'`;
   const ofTheSet =
     claims.length === 0 ? 'false' : `${name}.matches('^(${claims.map(literal).join('|')})-${literal(set)}-[0-9]+$')`;
-  const deletionOf = (group: string, resources: string[]) => ({
+  const deletionOf = (group: string, resources: string[]): kube.NamedRuleWithOperations => ({
     apiGroups: [group],
     apiVersions: ['v1'],
     operations: ['DELETE'],
@@ -87,7 +87,7 @@ export function protectionPolicySpec({ set, namespace, claims }: Protected): Jso
 }
 
 /** `spec` of the binding that puts the policy into force, with the set as its parameter. */
-export function protectionBindingSpec({ set, namespace }: Protected): Json {
+export function protectionBindingSpec({ set, namespace }: Protected): kube.ValidatingAdmissionPolicyBindingSpec {
   return {
     policyName: protectionName(set, namespace),
     paramRef: { name: set, namespace, parameterNotFoundAction: 'Allow' },

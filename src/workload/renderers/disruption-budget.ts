@@ -1,4 +1,5 @@
-import { Json, compact } from './json';
+import { withoutUndefined } from './json';
+import type * as kube from './kubernetes';
 import { majority, scaled } from '../../model/identity/quorum';
 
 /** What the application needs, as `Disruption` says it. */
@@ -15,19 +16,19 @@ export interface BudgetModel {
   readonly intent: BudgetIntent;
   /** How many pods there are (at least). */
   readonly replicas: number;
-  readonly selector: Json;
+  readonly selector: kube.LabelSelector;
   readonly unhealthyPodEvictionPolicy?: string;
 }
 
 /**
  * Always integers: the controller rounds percentages up, which for `maxUnavailable` takes a quorum of three with 34 %.
  */
-export function disruptionBudgetSpec(model: BudgetModel): Json {
+export function disruptionBudgetSpec(model: BudgetModel): kube.PodDisruptionBudgetSpec {
   const { intent, replicas } = model;
   let { minAvailable } = intent;
   if (intent.everyMember) minAvailable = replicas;
   else if (intent.majority) minAvailable = majority(replicas);
-  return compact({
+  return withoutUndefined<kube.PodDisruptionBudgetSpec>({
     maxUnavailable:
       minAvailable === undefined ? (scaled(intent.maxUnavailable, replicas) ?? intent.maxUnavailable) : undefined,
     minAvailable: minAvailable === undefined ? undefined : (scaled(minAvailable, replicas) ?? minAvailable),

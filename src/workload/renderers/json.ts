@@ -1,11 +1,13 @@
-/** Plain JSON of a manifest or a part of one. */
-export type Json = any;
+/** Copies an object without its undefined values. Pass the type argument, so that the field names are checked. */
+export function withoutUndefined<T extends object>(object: T): T {
+  return compact(object) ?? ({} as T);
+}
 
-/** The object without the keys whose value is undefined; undefined when none is left. */
-export function compact(object: Record<string, Json>): Record<string, Json> | undefined {
-  let kept: Record<string, Json> | undefined;
-  for (const key of Object.keys(object)) {
-    if (object[key] !== undefined) (kept ??= {})[key] = object[key];
+/** Like `withoutUndefined()`, but returns undefined instead of an empty object. */
+export function compact<T extends object>(object: T): T | undefined {
+  let kept: T | undefined;
+  for (const key of Object.keys(object) as Array<keyof T>) {
+    if (object[key] !== undefined) (kept ??= {} as T)[key] = object[key];
   }
   return kept;
 }

@@ -1,4 +1,5 @@
-import { Json, compact, nonEmpty } from './json';
+import { nonEmpty, withoutUndefined } from './json';
+import type * as kube from './kubernetes';
 
 /** A container port that a Service publishes. */
 export interface ServicePort {
@@ -42,8 +43,8 @@ export interface HeadlessServiceModel {
 /**
  * The governing Service: no cluster IP, every port as the pod has it, since nothing translates ports here.
  */
-export function headlessServiceSpec(model: HeadlessServiceModel): Json {
-  return compact({
+export function headlessServiceSpec(model: HeadlessServiceModel): kube.ServiceSpec {
+  return withoutUndefined<kube.ServiceSpec>({
     clusterIP: 'None',
     ipFamilies: model.ipFamilies,
     ipFamilyPolicy: model.ipFamilyPolicy,
@@ -56,47 +57,39 @@ export function headlessServiceSpec(model: HeadlessServiceModel): Json {
   });
 }
 
-export interface ClientServiceModel {
+export interface ClientServiceModel extends Readonly<Omit<kube.ServiceSpec, 'ports'>> {
   readonly type: string;
   readonly selector: Readonly<Record<string, string>>;
   readonly ports: readonly ServicePort[];
   /** In place of `ports`. */
   readonly explicitPorts?: readonly ExplicitPort[];
-  readonly clusterIP?: string;
-  readonly publishNotReadyAddresses?: boolean;
-  readonly sessionAffinity?: string;
-  readonly loadBalancerClass?: string;
-  readonly loadBalancerSourceRanges?: readonly string[];
-  readonly externalTrafficPolicy?: string;
-  readonly ipFamilies?: readonly string[];
-  readonly ipFamilyPolicy?: string;
 }
 
 /** The Service for clients. */
-export function clientServiceSpec(model: ClientServiceModel): Json {
+export function clientServiceSpec(model: ClientServiceModel): kube.ServiceSpec {
   const { ports, explicitPorts, ...rest } = model;
-  if (explicitPorts) return compact({ ...rest, ports: nonEmpty(explicitPorts.map(explicitPortSpec)) });
-  return compact({
+  if (explicitPorts) {
+    return withoutUndefined<kube.ServiceSpec>({ ...rest, ports: nonEmpty(explicitPorts.map(explicitPortSpec)) });
+  }
+  return withoutUndefined<kube.ServiceSpec>({
     ...rest,
     ports: nonEmpty(ports.map((port) => portSpec(port, port.targetable ? port.name : port.number))),
   });
 }
 
-export interface PeerServiceModel {
+export interface PeerServiceModel extends Readonly<Pick<kube.ServiceSpec, 'ipFamilies' | 'ipFamilyPolicy'>> {
   /** Labels of the set's pods, and the one that has the pod's name. */
   readonly selector: Readonly<Record<string, string>>;
   readonly ports: readonly ServicePort[];
-  readonly ipFamilies?: readonly string[];
-  readonly ipFamilyPolicy?: string;
 }
 
 /**
  * The Service of one pod: an address that is there before the pod, and no port remapped, so that `host:port` means the
  * same by this name and by the pod's own. Members look each other up before they are ready.
  */
-export function peerServiceSpec(model: PeerServiceModel): Json {
+export function peerServiceSpec(model: PeerServiceModel): kube.ServiceSpec {
   const { ports, ...rest } = model;
-  return compact({
+  return withoutUndefined<kube.ServiceSpec>({
     ...rest,
     ports: nonEmpty(ports.map((port) => portSpec(port, port.number))),
     publishNotReadyAddresses: true,
@@ -112,12 +105,19 @@ function explicitPortSpec({
   protocol = 'TCP',
   appProtocol,
   nodePort,
-}: ExplicitPort): Json {
-  return compact({ name, port, targetPort: targetPortName ?? targetPort ?? port, protocol, appProtocol, nodePort });
+}: ExplicitPort): kube.ServiceSpecPort {
+  return withoutUndefined<kube.ServiceSpecPort>({
+    name,
+    port,
+    targetPort: targetPortName ?? targetPort ?? port,
+    protocol,
+    appProtocol,
+    nodePort,
+  });
 }
 
-function portSpec(port: ServicePort, targetPort: number | string): Json {
-  return compact({
+function portSpec(port: ServicePort, targetPort: number | string): kube.ServiceSpecPort {
+  return withoutUndefined<kube.ServiceSpecPort>({
     name: port.name,
     port: port.number,
     targetPort,

@@ -1,4 +1,5 @@
-import { Json, compact } from './json';
+import { withoutUndefined } from './json';
+import type * as kube from './kubernetes';
 
 export interface SpreadConstraint {
   readonly topologyKey: string;
@@ -9,12 +10,17 @@ export interface SpreadConstraint {
 }
 
 /** `topologySpreadConstraints` over the set's own pods, unless a constraint has a selector. */
-export function spreadConstraints(constraints: readonly SpreadConstraint[], selector: Json): Json[] {
-  return constraints.map((constraint) => ({
-    labelSelector: constraint.selector ? { matchLabels: constraint.selector } : selector,
-    maxSkew: constraint.maxSkew,
-    ...compact({ minDomains: constraint.minDomains }),
-    topologyKey: constraint.topologyKey,
-    whenUnsatisfiable: constraint.whenUnsatisfiable,
-  }));
+export function spreadConstraints(
+  constraints: readonly SpreadConstraint[],
+  selector: kube.LabelSelector,
+): kube.TopologySpreadConstraint[] {
+  return constraints.map((constraint) =>
+    withoutUndefined<kube.TopologySpreadConstraint>({
+      labelSelector: constraint.selector ? { matchLabels: constraint.selector } : selector,
+      maxSkew: constraint.maxSkew,
+      minDomains: constraint.minDomains,
+      topologyKey: constraint.topologyKey,
+      whenUnsatisfiable: constraint.whenUnsatisfiable,
+    }),
+  );
 }

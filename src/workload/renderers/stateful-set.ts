@@ -1,4 +1,5 @@
-import { Json, compact, nonEmpty } from './json';
+import { compact, nonEmpty, withoutUndefined } from './json';
+import type * as kube from './kubernetes';
 import { partitionOffset } from '../../model/identity/ordinals';
 
 export interface UpdateModel {
@@ -7,11 +8,6 @@ export interface UpdateModel {
   readonly fromOrdinal?: number;
   /** Gated field: see UpdatePolicy. */
   readonly maxUnavailable?: number | string;
-}
-
-export interface RetentionModel {
-  readonly whenDeleted?: string;
-  readonly whenScaled?: string;
 }
 
 export interface StatefulSetModel {
@@ -23,15 +19,15 @@ export interface StatefulSetModel {
   readonly update: UpdateModel;
   readonly minReadySeconds?: number;
   readonly revisionHistoryLimit?: number;
-  readonly retention?: RetentionModel;
-  readonly selector: Json;
-  readonly template: Json;
-  readonly claims: readonly Json[];
+  readonly retention?: kube.StatefulSetSpec['persistentVolumeClaimRetentionPolicy'];
+  readonly selector: kube.LabelSelector;
+  readonly template: kube.PodTemplateSpec;
+  readonly claims: readonly kube.PersistentVolumeClaim[];
 }
 
 /** What is immutable or has a surprising default is always written; the rest only when said. */
-export function statefulSetSpec(model: StatefulSetModel): Json {
-  return compact({
+export function statefulSetSpec(model: StatefulSetModel): kube.StatefulSetSpec {
+  return withoutUndefined<kube.StatefulSetSpec>({
     minReadySeconds: model.minReadySeconds,
     ordinals: model.start === 0 ? undefined : { start: model.start },
     persistentVolumeClaimRetentionPolicy: model.retention && compact({ ...model.retention }),
@@ -46,11 +42,11 @@ export function statefulSetSpec(model: StatefulSetModel): Json {
   });
 }
 
-function updateStrategy(update: UpdateModel, start: number): Json {
+function updateStrategy(update: UpdateModel, start: number): kube.StatefulSetUpdateStrategy {
   if (update.onDelete) return { type: 'OnDelete' };
-  const rollingUpdate = compact({
+  const rollingUpdate = compact<kube.RollingUpdateStatefulSetStrategy>({
     partition: update.fromOrdinal === undefined ? undefined : partitionOffset(update.fromOrdinal, start),
     maxUnavailable: update.maxUnavailable,
   });
-  return compact({ type: 'RollingUpdate', rollingUpdate });
+  return withoutUndefined<kube.StatefulSetUpdateStrategy>({ type: 'RollingUpdate', rollingUpdate });
 }

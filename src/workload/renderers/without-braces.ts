@@ -1,4 +1,5 @@
 // Flux's postBuild substitution replaces every `${…}` in a manifest, also those of `selfShell()`. A shell can get the same values without braces.
+import type * as kube from './kubernetes';
 import { POD_INDEX_LABEL, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 
 const SHELL = /(?:^|\/)(?:a|ba|da|k)?sh$/;
@@ -28,11 +29,11 @@ const PART = new RegExp(
 );
 
 /** A container in whose shell scripts the pod's name and ordinal have no braces: those of its command, probes and hooks. */
-export function containerWithoutBraces(container: any): any {
+export function containerWithoutBraces(container: kube.Container): kube.Container {
   const hasOrdinal = (container.env ?? []).some(
-    ({ name, valueFrom }: any) => name === POD_ORDINAL_ENV && valueFrom?.fieldRef?.fieldPath?.includes(POD_INDEX_LABEL),
+    ({ name, valueFrom }) => name === POD_ORDINAL_ENV && valueFrom?.fieldRef?.fieldPath?.includes(POD_INDEX_LABEL),
   );
-  const inAction = (action: any) =>
+  const inAction = (action?: kube.Handler): kube.Handler | undefined =>
     action?.exec?.command ? { ...action, exec: { command: withoutBraces(action.exec.command, hasOrdinal) } } : action;
   const { command = [], args = [], lifecycle } = container;
   const words = withoutBraces([...command, ...args], hasOrdinal);

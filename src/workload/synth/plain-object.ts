@@ -11,7 +11,7 @@ export type Make = (
   apiVersion: string,
   kind: string,
   metadata: ApiObjectMetadata,
-  body: () => any,
+  body: () => object,
   scope?: Construct,
 ) => ApiObject;
 
@@ -31,7 +31,7 @@ export class PlainObject extends ApiObject {
     apiVersion: string,
     kind: string,
     metadata: ApiObjectMetadata,
-    private readonly body: () => any,
+    private readonly body: () => object,
   ) {
     super(scope, id, { apiVersion, kind, metadata, spec: Lazy.any({ produce: body }) });
     this.registry = Registry.of(this);

@@ -96,7 +96,7 @@ describe('api spelling', () => {
     const spec = deployment._toPodSpec();
     const undefinedFree = (value: any) => JSON.parse(JSON.stringify(value));
     expect(undefinedFree(inApiSpelling(spec))).toEqual(undefinedFree(kplus.k8s.toJson_PodSpec(spec)));
-    expect(inApiSpelling(spec).volumes.find((v: any) => v.csi).csi.volumeAttributes).toEqual({
+    expect(inApiSpelling(spec).volumes?.find((v) => v.csi)?.csi?.volumeAttributes).toEqual({
       hostIp: 'kept',
       diskUri: 'kept',
     });
@@ -595,7 +595,7 @@ describe('pod template', () => {
       written({
         supplementalGroups: [5],
         enableServiceLinks: true,
-        topologySpreadConstraints: [{ maxSkew: 1 }],
+        topologySpreadConstraints: [{ maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'ScheduleAnyway' }],
         fields: { priorityClassName: 'high' },
         containers: [
           {
@@ -609,7 +609,7 @@ describe('pod template', () => {
       enableServiceLinks: true,
       priorityClassName: 'high',
       securityContext: { supplementalGroups: [5] },
-      topologySpreadConstraints: [{ maxSkew: 1 }],
+      topologySpreadConstraints: [{ maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'ScheduleAnyway' }],
       containers: [
         {
           terminationMessagePolicy: 'FallbackToLogsOnError',
