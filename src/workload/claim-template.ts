@@ -233,7 +233,8 @@ export interface ClaimRetentionOptions {
  */
 export class ClaimTemplate extends Construct implements kplus.IStorage {
   /**
-   * @param first the template that has the name already: the volumes of both are one, so that a pod can be put together
+   * @param first an earlier template with the same name; the two share one volume, so that the pod can still be
+   * rendered
    * @internal
    */
   public static _of(
@@ -246,12 +247,12 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
     return new ClaimTemplate(aside, id, name, options, first);
   }
 
-  /** Whether a volume stands for a claim, of whichever workload. @internal */
+  /** Whether a volume is the placeholder of a volume claim template, of any workload. @internal */
   public static _isPlaceholder(volume: kplus.Volume): boolean {
     return volume.node.scope instanceof ClaimTemplate;
   }
 
-  /** Construct path of the workload that declares it. @internal */
+  /** The construct path of the workload that declares this template. @internal */
   public _owner = '';
   private readonly placeholder: kplus.Volume;
   private mountCount = 0;
@@ -265,7 +266,8 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
     private readonly options: ClaimOptions,
     first?: ClaimTemplate,
   ) {
-    // Storage of cdk8s-plus must be a construct; outside the app's tree it costs nothing at synth.
+    // cdk8s-plus requires storage to be a construct. `aside` is outside the app's tree, so it does not slow down the
+    // synth.
     super(aside, id);
     this.placeholder = first?.placeholder ?? kplus.Volume.fromEmptyDir(this, 'Volume', name);
   }
@@ -295,7 +297,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
     return this;
   }
 
-  /** Without types, a container that was never made arrives as undefined. */
+  /** Throws a clear error if an untyped caller passes undefined as the container. */
   private needs(container: kplus.Container | undefined, method: string): void {
     if (container) return;
     throw new Error(
@@ -314,7 +316,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
     return this.placeholder;
   }
 
-  /** What stands for the claim among the volumes of the pod template, if anything. @internal */
+  /** The pod volume of the `shadowedVolume` option, if that is set. @internal */
   public get _shadowed(): kube.Volume | undefined {
     const { shadowedVolume } = this.options;
     if (!shadowedVolume) return undefined;
@@ -324,12 +326,12 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
       : { name: this.name, persistentVolumeClaim: { claimName } };
   }
 
-  /** How often the volume was given to be mounted. @internal */
+  /** The number of calls of `asVolume()`. Every mount makes one. @internal */
   public get _mountCount(): number {
     return this.mountCount;
   }
 
-  /** Containers that the claim is attached to as a device. @internal */
+  /** Containers that use the volume as a block device. @internal */
   public get _attached(): readonly kplus.Container[] {
     return this.devices.map((device) => device.container);
   }
@@ -359,7 +361,7 @@ export class ClaimTemplate extends Construct implements kplus.IStorage {
         ),
         matchLabels: o.volumeLabels,
       }),
-      // Both are refused by then; with one of them the manifest says nothing more of it.
+      // Setting both options is already reported. Rendering only one avoids a second finding.
       dataSource: o.dataSourceRef ? undefined : o.dataSource,
       dataSourceRef: o.dataSourceRef,
     });

@@ -138,6 +138,6 @@ export class Disruption {
   private constructor(
     /** @internal */ public readonly _intent: BudgetIntent | undefined,
     /** @internal */ public readonly _reason?: string,
-    /** Rules that the choice acknowledges. @internal */ public readonly _acknowledges: readonly string[] = [],
+    /** IDs of the rules that this choice acknowledges. @internal */ public readonly _acknowledges: readonly string[] = [],
   ) {}
 }

@@ -33,7 +33,6 @@ export interface MembersOptions {
   readonly bootstrapSize?: number;
 }
 
-/** Who decides what is written. */
 type MembersKind = 'independent' | 'primary' | 'quorum';
 
 /**
@@ -99,7 +98,7 @@ export class Members {
     this.bootstrapSize = resolvedValue(options.bootstrapSize);
   }
 
-  /** These, and what others of their kind say besides. @internal */
+  /** Fills unset options from `others`, if both are of the same kind. @internal */
   public _or(others: Members): Members {
     return this.kind === others.kind ? new Members(this.kind, { ...others.options, ...compact(this.options) }) : this;
   }

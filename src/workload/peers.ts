@@ -1,12 +1,12 @@
-/** How members are chosen, and what can be wrong with the choice. */
+/** The implementation of a `PeerSelection`, with the information needed to validate it. */
 interface Choice {
   readonly pick: (all: number[], bootstrap: number[]) => number[];
-  /** Ordinals that the set must have. */
+  /** Ordinals that the user named, which must exist in the StatefulSet. */
   readonly named?: readonly number[];
-  /** What comes of one that it does not have. */
+  /** The consequence of naming an unknown ordinal, as a clause for the message. */
   readonly otherwise?: string;
   readonly bootstrap?: boolean;
-  /** What is wrong whatever the set is. */
+  /** An error in the selection's own arguments, which does not depend on the StatefulSet. */
   readonly problem?: string;
 }
 

@@ -67,7 +67,7 @@ export interface PodDisruptionBudgetProps {
   readonly acknowledge?: { [ruleId: string]: string };
 }
 
-/** One part of a DNS subdomain; the whole has a limit of its own. */
+/** One dot-separated part of a DNS subdomain. The total length is checked separately. */
 const DNS_PART = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 
 /**
@@ -106,7 +106,7 @@ export class PodDisruptionBudget extends PlainObject {
     return [this];
   }
 
-  /** What a rendering without the pods cannot show: the rules know their number from the StatefulSet. @internal */
+  /** Checks the props. The rules cannot do so, because they need a StatefulSet to know the number of pods. @internal */
   public _problems(): readonly Finding[] {
     const metadata = { annotations: this.metadata.toJson()?.annotations };
     const stands = ({ ruleId, acknowledgeable }: DeclarationProblem) =>

@@ -218,7 +218,7 @@ export class StatefulIdentity {
   public readonly bootstrapOrdinals: number[];
   /** @internal */
   public readonly _names: Names;
-  /** Called for every name that is handed out; without it, an unknown name throws. @internal */
+  /** Observes the use of names and collects mistakes for the synth. Without an observer, a mistake throws. @internal */
   public _watch?: IdentityWatch;
   /** The lowest ordinal. @internal */
   public readonly _start: number;
@@ -431,7 +431,11 @@ export class StatefulIdentity {
     return fill(template, placeholders);
   }
 
-  /** A workload may still declare its peer Services; an identity that stands alone cannot. @internal */
+  /**
+   * Records a use of peer Services. A workload can add them later, but a standalone identity without them throws.
+   *
+   * @internal
+   */
   public _asksForPeers(what: string): void {
     this._watch?.peer(what);
     if (this._watch || this.peerServices) return;
@@ -475,7 +479,7 @@ export class StatefulIdentity {
     );
   }
 
-  /** What a program without types or with an unset variable gives is refused in words, and the rest goes on. */
+  /** Reports a template that is missing or not a string, and substitutes one so that the other checks can continue. */
   private textOf(template: unknown, field: string): string {
     const known = resolvedValue(template);
     if (typeof known === 'string') return known;

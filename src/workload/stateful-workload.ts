@@ -77,7 +77,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public readonly _objects: PlainObject[] = [];
   /** @internal */
   public readonly _target: Target;
-  /** Set by a server class, whose props findings then name. @internal */
+  /** Whether a server class owns this workload. Findings then name the props of that class. @internal */
   public _inServerClass = false;
   /** @internal */
   public readonly _corrections: ChosenCorrections;
@@ -103,7 +103,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Whether an autoscaler of cdk8s-plus targets the workload. */
   private scaled = false;
   private podMeta?: ApiObjectMetadataDefinition;
-  /** Dropped when a claim or Services for each pod are declared; nothing else in it changes. */
+  /** The cached identity. It is cleared when a volume claim template or per-pod Services are added. */
   private known?: StatefulIdentity;
 
   /**
@@ -113,7 +113,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
     props = resolvedProps(withSoftware(props));
-    // cdk8s-plus would add containers and volumes before this class is ready, and isolate with a label that hashes the path.
+    // cdk8s-plus would add containers and volumes before this class is initialized, and its `isolate` would select the
+    // pods by a hash of the construct path.
     const later = { containers: undefined, initContainers: undefined, volumes: undefined };
     super(scope, id, {
       ...props,
@@ -182,7 +183,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     props.containers?.forEach((c) => this.addContainer(c));
     props.initContainers?.forEach((c) => this.addInitContainer(c));
     this.registry.add(this);
-    // A policy of cdk8s-plus that denies everything would keep the members from each other and from DNS.
+    // The deny-all NetworkPolicy of cdk8s-plus would cut the members off from each other and from DNS.
     if (props.isolate) this.addNetworkPolicy({ restrictEgress: true });
   }
 
@@ -577,7 +578,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public _tokenProblems(statefulSet: any, permissions: ObjectSet): readonly Finding[] {
     const { automountServiceAccountToken, serviceAccount } = this.props;
     const isOurDefault = this.recommended && automountServiceAccountToken === undefined;
-    // A role of the namespace's default account is meant for other pods than those of a server class.
+    // A role that is bound to the default ServiceAccount is meant for other pods, not for those of a server class.
     const needsNoApi = this._inServerClass && serviceAccount === undefined;
     return isOurDefault && !needsNoApi ? this.declaration.open(unusableRoleProblems(statefulSet, permissions)) : [];
   }
@@ -587,7 +588,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.declaration.report(...problems);
   }
 
-  /** Opens ports to a client in every network policy that the set has or gets. @internal */
+  /** Opens ports to a client in all NetworkPolicies of the workload, including those that are added later. @internal */
   public _admit(client: kplus.INetworkPolicyPeer, ports: readonly string[]): void {
     this.setServices.admitted.push({ client, ports });
     this.registry.changed();
@@ -611,7 +612,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this.registry.changed();
   }
 
-  /** Checks at synth the network policies that the set has or gets. @internal */
+  /** Registers a check that gets all NetworkPolicies of the workload at synth. @internal */
   public _checkPolicies(check: PolicyCheck): void {
     this.setServices.policyChecks.push(check);
   }
@@ -708,7 +709,6 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 }
 
-/** The entries that have a value. */
 function definedEntries<T>(entries: { [key: string]: T | undefined }): { [key: string]: T } {
   return (compact(entries) ?? {}) as { [key: string]: T };
 }

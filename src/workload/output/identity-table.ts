@@ -6,19 +6,18 @@ import { ObjectSet } from '../../model/objects/object-set';
 import { voterCount } from '../../model/objects/server-conditions';
 import { SetView } from '../../model/objects/set-view';
 
-/** One pod of the table. */
 export interface IdentityRow {
   readonly ordinal: number;
   readonly pod: string;
   readonly fqdn: string;
-  /** Name of the pod's own Service, where there is one that leads to it. */
+  /** The DNS name of the pod's peer Service, if it has one. */
   readonly peer?: string;
   readonly claims: readonly string[];
-  /** Whether the pod is there only while an autoscaler asks for more than the minimum. */
+  /** Whether the pod exists only when an autoscaler scales above the minimum. */
   readonly scaled?: true;
 }
 
-/** The identities and orders of one StatefulSet, read off its manifests. */
+/** A summary of one StatefulSet: its names, and the order in which its pods start and stop. */
 export interface IdentityTable {
   readonly statefulSet: string;
   readonly namespace: string;
@@ -28,16 +27,18 @@ export interface IdentityTable {
   readonly updateStrategy: string;
   readonly selector: string;
   readonly budget: string;
-  /** The range of a set that is autoscaled: budget and orders are those of its minimum. */
+  /**
+   * The replica range of an autoscaled StatefulSet. The PodDisruptionBudget and the orders are shown for the minimum.
+   */
   readonly replicas?: string;
   readonly pods: readonly IdentityRow[];
-  /** What starts, is updated and is removed in which order. */
+  /** `start`, `update` and `scaleDown` each describe the order of the pods in that operation. */
   readonly start: string;
   readonly update: string;
   readonly scaleDown: string;
 }
 
-/** The table of every StatefulSet among the objects, in their order. */
+/** Builds a table for each StatefulSet among the objects. */
 export function identityTables(objects: readonly any[], clusterDomain: string): IdentityTable[] {
   return new ObjectSet(objects).sets.map((set) => table(set, clusterDomain));
 }
@@ -116,7 +117,7 @@ function budgetText(budget: any, set: SetView): string {
   return `${said} of ${n}: a drain may take ${allowed}${quorum}${policy ? ` (${policy})` : ''}`;
 }
 
-/** Stable text: one block a set, one line a pod. */
+/** Formats the tables as stable text, with a block for each StatefulSet and a line for each pod. */
 export function tableText(tables: readonly IdentityTable[]): string {
   return tables
     .map((t) => {

@@ -1,15 +1,17 @@
-/** One scalar in one line; undefined where it takes more than one line, or a place of its own. */
+/**
+ * Functions that format a YAML scalar. They return undefined if it needs several lines, or its form depends on its
+ * position.
+ */
 export interface Scalars {
   readonly value: (scalar: unknown) => string | undefined;
   readonly key: (key: string) => string | undefined;
 }
 
 /**
- * Plain JSON as a YAML document in block style: what most manifests are, written in one walk.
+ * Writes plain JSON as block-style YAML in a single pass. This is enough for most manifests.
  *
- * @param scalars the words for keys and for what has no parts
- * @returns the text with its last line break; undefined where it is more than plain JSON of one-line scalars: no map, an
- *   empty one, an object that is in it twice (an anchor), an instance of a class, a text of several lines
+ * @returns the YAML with a final newline, or undefined for unsupported input: a root that is empty or not a map, an
+ * object that occurs twice (which needs an anchor), a class instance, or a multi-line string
  */
 export function yamlText(object: unknown, scalars: Scalars): string | undefined {
   const document = new Document(scalars);
@@ -18,7 +20,7 @@ export function yamlText(object: unknown, scalars: Scalars): string | undefined 
     : undefined;
 }
 
-/** Each method adds lines and tells whether it could. */
+/** Collects the lines of a YAML document. Its methods return false for a value that they cannot write. */
 class Document {
   public readonly lines: string[] = [];
   private readonly seen = new Set<unknown>();
@@ -26,10 +28,10 @@ class Document {
   constructor(private readonly scalars: Scalars) {}
 
   /**
-   * A map or a list that is not empty.
+   * Writes a non-empty map or list.
    *
-   * @param lead what precedes the first line
-   * @param indent what precedes the others
+   * @param lead the prefix of the first line
+   * @param indent the prefix of the other lines
    */
   public block(value: object, lead: string, indent: string): boolean {
     if (this.seen.has(value)) return false;
@@ -63,7 +65,7 @@ class Document {
     return true;
   }
 
-  /** What has no parts. */
+  /** Writes a scalar, or an empty map or list. */
   private line(start: string, value: unknown): boolean {
     const word = typeof value === 'object' && value !== null ? this.empty(value) : this.scalars.value(value);
     if (word === undefined) return false;

@@ -3,7 +3,7 @@ import { type InManifest, RENAMED_POD_FIELDS } from '../renderers/kubernetes';
 
 export const RENAMED: Readonly<Record<string, string>> = RENAMED_POD_FIELDS;
 
-/** Fields whose keys the user chooses. */
+/** Fields that are maps with user-chosen keys. Those keys are never renamed. */
 export const FREE: readonly string[] = [
   'annotations',
   'labels',
@@ -17,8 +17,8 @@ export const FREE: readonly string[] = [
 ];
 
 /**
- * A pod spec of cdk8s-plus as it is in the manifest: names in the API's spelling, quantities and
- * integers-or-strings as their value. cdk8s-plus has functions for it that copy every object once for each field.
+ * Converts a spec of cdk8s-plus to its form in a manifest: field names as the API spells them, and plain values for
+ * Quantity and IntOrString. The conversion functions of cdk8s-plus are slower: they copy an object once for each field.
  */
 export function inApiSpelling<T>(value: T): InManifest<T> {
   return converted(value) as InManifest<T>;

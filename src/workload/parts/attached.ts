@@ -4,7 +4,7 @@ import { PLUS_DEFAULTS } from '../../rules/rule';
 import type * as kube from '../renderers/kubernetes';
 import { DeclarationProblem } from '../validation/problem';
 
-/** Containers that were made with `new kplus.Container()`, and so carry what cdk8s-plus assumes for a web server. */
+/** Warns about containers from `new kplus.Container()`, which have the cdk8s-plus defaults for a web server. */
 export function attachedProblems(attached: readonly kplus.Container[]): DeclarationProblem[] {
   return attached.flatMap((container) => {
     const defaults = defaultsOf(container);
@@ -23,7 +23,7 @@ export function attachedProblems(attached: readonly kplus.Container[]): Declarat
   });
 }
 
-/** The defaults of this cdk8s-plus line that a container has, found by comparing it with a minimal container. */
+/** Lists the cdk8s-plus defaults that a container has, by comparing it with a minimal container. */
 function defaultsOf(container: kplus.Container): string[] {
   const rendered = inApiSpelling(container._toKube());
   const { image, portNumber } = container;

@@ -9,14 +9,17 @@ const REPLACED_BY_FLUX = "a shell script reads the pod's name or ordinal with ${
 
 /** Protects what `byOrdinal()` and `selfShell()` write into a pod template from Flux, which replaces every `${…}`. */
 export class Braces {
-  /** @param frozen whether the set is declared by `software`, whose pod template never changes */
+  /** @param frozen whether the workload uses the `software` prop, whose pod template must never change */
   public constructor(
     private readonly corrections: ChosenCorrections,
     private readonly metadata: ApiObjectMetadataDefinition,
     private readonly frozen: boolean,
   ) {}
 
-  /** Whether to write a script without braces. A frozen template keeps them, and Flux is told to skip the whole set instead. */
+  /**
+   * Whether to write scripts without `${…}`. A frozen pod template keeps the braces; with corrections, its StatefulSet
+   * gets an annotation that turns off Flux's substitution instead.
+   */
   public drops(): boolean {
     if (!this.frozen) return this.corrections.corrects(Corrections.V1, REPLACED_BY_FLUX);
     if (this.corrections.includes(Corrections.V1)) {
@@ -25,7 +28,7 @@ export class Braces {
     return false;
   }
 
-  /** The pod spec with the chosen corrections of its shell scripts. */
+  /** Removes the braces from the shell scripts of a pod spec, if the user has chosen that correction. */
   public corrected(spec: kube.PodSpec): kube.PodSpec {
     const corrected: kube.PodSpec = {
       ...spec,

@@ -5,9 +5,8 @@ import type * as kube from '../renderers/kubernetes';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { DeclarationProblem } from '../validation/problem';
 
-/** What a budget is derived from, by a workload or alone. */
+/** The input for a PodDisruptionBudget, whether it belongs to a workload or is declared separately. */
 export interface BudgetInput {
-  /** A label selector, as in the manifest. */
   readonly selector: kube.LabelSelector;
   readonly replicas: number;
   readonly disruption?: Disruption;
@@ -33,7 +32,9 @@ function evictionPolicy({ unhealthyPodEviction, members }: BudgetInput): Unhealt
   );
 }
 
-/** Reports a single replica without a choice of disruption. Another rule reports a budget that blocks its eviction. */
+/**
+ * Reports a single replica without a choice of `disruption`. A rule reports a PodDisruptionBudget that blocks eviction.
+ */
 export function singleReplica({
   replicas,
   autoscale,

@@ -3,7 +3,7 @@ import { Corrections } from '../corrections';
 import { type Declarer, acknowledgementOf } from '../validation/advice';
 import type { DeclarationProblem } from '../validation/problem';
 
-/** From the oldest to the newest. */
+/** All sets of corrections, from the oldest to the newest. */
 const SETS = Object.values(Corrections);
 
 /** Decides which corrections a workload gets, and remembers the faults that its pods keep. See docs/decisions/0008. */
@@ -13,10 +13,11 @@ export class ChosenCorrections {
   public constructor(private readonly chosen: Corrections | undefined) {}
 
   /**
-   * Whether to render the corrected pods. Ask only where the answer changes this declaration's pods.
+   * Whether to apply a correction. If not, the user gets a warning, so call this only if the correction would change
+   * the pods.
    *
-   * @param since the set that has the correction
-   * @param fault what goes wrong without it, as a clause for the warning
+   * @param since the first set of corrections that includes it
+   * @param fault what goes wrong without the correction, as a clause for the warning
    */
   public corrects(since: Corrections, fault: string): boolean {
     const corrected = this.includes(since);
@@ -24,7 +25,7 @@ export class ChosenCorrections {
     return corrected;
   }
 
-  /** Whether the user has chosen this set or a later one. */
+  /** Whether the user has chosen this set of corrections or a later one. */
   public includes(set: Corrections): boolean {
     return this.chosen !== undefined && SETS.indexOf(this.chosen) >= SETS.indexOf(set);
   }
@@ -36,7 +37,7 @@ export class ChosenCorrections {
       return [{ field: 'corrections', message, fix: `write ${newest}` }];
     }
     if (this.keptFaults.size === 0) return [];
-    // Whoever once accepted the faults of having no corrections has not accepted those that were found later.
+    // A separate rule ID, so that an old acknowledgement does not hide faults that were found later.
     const ruleId = this.chosen === undefined ? CORRECTIONS_MISSING : CORRECTIONS_AFTER_V1;
     const state = this.chosen === undefined ? 'not set' : `Corrections.${this.chosen.toUpperCase()}`;
     return [

@@ -19,7 +19,7 @@ export function isMissingSize(size: Size): boolean {
   return Number.isNaN(size.toKibibytes({ rounding: SizeRoundingBehavior.NONE }));
 }
 
-/** What is wrong with the options of a claim, before anything is rendered. */
+/** Checks the options of `claim()` before anything is rendered. */
 export function claimProblems(name: string, options: ClaimOptions): DeclarationProblem[] {
   const call = `claim(${JSON.stringify(name)})`;
   const size = sizeFault(options?.storage);
@@ -44,7 +44,10 @@ export function claimProblems(name: string, options: ClaimOptions): DeclarationP
   ];
 }
 
-/** Only a warning, and rendered as it is written: the template of a set that exists cannot change. */
+/**
+ * Reports a placeholder such as `{ordinal}` in the name of a data source. It is only a warning, and the name is
+ * rendered unchanged, because the volume claim template of an existing StatefulSet is immutable.
+ */
 function placeholderProblem(field: string, source: unknown): DeclarationProblem[] {
   if (typeof source !== 'string' || !hasPlaceholder(source)) return [];
   return [
@@ -59,7 +62,7 @@ function placeholderProblem(field: string, source: unknown): DeclarationProblem[
   ];
 }
 
-/** A second claim of one name. */
+/** The problem of two volume claim templates with the same name. */
 export function duplicateClaim(name: string): DeclarationProblem {
   const quotedName = JSON.stringify(name);
   return {
@@ -70,7 +73,7 @@ export function duplicateClaim(name: string): DeclarationProblem {
   };
 }
 
-/** The same options with a size that can be rendered, to go on with. */
+/** Resolves the size, and replaces an invalid one with 1 GiB so that the other checks can continue. */
 export function usableOptions(options: ClaimOptions): ClaimOptions {
   if (sizeFault(options?.storage)) return { ...options, storage: Size.gibibytes(1) };
   return isToken(options.storage) ? { ...options, storage: resolvedValue(options.storage)! } : options;

@@ -7,7 +7,7 @@ import type { DeclarationProblem } from '../validation/problem';
 
 const CALL = 'restartOnChange';
 
-/** The ConfigMaps and Secrets whose data the pods restart for. */
+/** The ConfigMaps and Secrets of `restartOnChange()`. A change of their data restarts the pods. */
 export class Configuration {
   private readonly objects = new Set<ApiObject>();
 
@@ -31,8 +31,8 @@ export class Configuration {
   }
 
   /**
-   * One hash over all data as it is rendered now; undefined where nothing is followed. Order counts by name, so that neither the order of the
-   * calls matters nor two objects can swap their data unseen; names and other metadata do not.
+   * A hash of the current data of all tracked objects, or undefined if there are none. The objects are sorted by name,
+   * so the order of the calls does not matter, but swapping the data of two objects does. Metadata is not hashed.
    */
   public hash(): string | undefined {
     if (this.objects.size === 0) return undefined;
@@ -47,12 +47,12 @@ export class Configuration {
   }
 }
 
-/** Our objects would mistake a call of `toJson()` for a synth. */
+/** Avoids `toJson()` on this library's own objects, which take that call as part of a synth. */
 function rendered(object: ApiObject): any {
   return '_render' in object ? (object as PlainObject)._render() : object.toJson();
 }
 
-/** What pods get to see, by kind. */
+/** Extracts the data that pods can read, by the kind of the object. */
 const DATA: Readonly<Record<string, (json: any) => unknown>> = {
   ConfigMap: ({ data, binaryData }) => [entries(data), entries(binaryData)],
   // The API server merges stringData into data, overwriting equal keys.

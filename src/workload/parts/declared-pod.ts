@@ -27,13 +27,13 @@ interface PodOwner extends kplus.Workload {
 
 /** The pod as declared so far: containers, claims, and the fields that cdk8s-plus lacks. */
 export class DeclaredPod {
-  /** By port name: the `appProtocol` of every Service that does not name another one. */
+  /** The default `appProtocol` of each port name, for Services that do not set their own. */
   public readonly usualAppProtocols: Record<string, string> = {};
   public readonly braces: Braces;
   /** Ports that members use among themselves and that no container has to declare. Only the headless Service publishes them. */
   public readonly memberPorts: ServicePort[] = [];
   private readonly claims = new Map<string, ClaimTemplate>();
-  /** Claims under a name that was taken. */
+  /** Volume claim templates whose name duplicates an earlier one. */
   private readonly doubles: ClaimTemplate[] = [];
   private readonly said = new Map<kplus.Container, kplus.ContainerProps>();
   private readonly extras = new Map<kplus.Container, ContainerExtrasOptions>();
@@ -61,12 +61,12 @@ export class DeclaredPod {
     return { containers, initContainers, volumes, claims: this.everyClaim(), extended: [...this.extras.keys()] };
   }
 
-  /** Containers that were not declared by a call of the workload. */
+  /** Containers that were added with `attachContainer()`, rather than created by the workload. */
   public get attached(): kplus.Container[] {
     return [...this.owner.containers, ...this.owner.initContainers].filter((container) => !this.said.has(container));
   }
 
-  /** What Services publish: the ports of containers and sidecars. */
+  /** The ports of the containers and sidecars, which Services publish. */
   public ports(appProtocols: { [name: string]: string } = {}): ServicePort[] {
     const sidecars = this.owner.initContainers.filter((c) => c.restartPolicy !== undefined);
     return publishedPorts(
@@ -75,7 +75,7 @@ export class DeclaredPod {
     );
   }
 
-  /** What the headless Service publishes. */
+  /** The ports of the headless Service: the container ports and `memberPorts`. */
   public headlessPorts(appProtocols?: { [name: string]: string }): ServicePort[] {
     const declared = this.ports(appProtocols);
     const isNew = (port: ServicePort) =>
@@ -124,12 +124,15 @@ export class DeclaredPod {
     return this.declaration.use.inShell ? this.braces.corrected(spec) : spec;
   }
 
-  /** Whether a text of `selfShell()` needs a correction shows only in the rendered containers, but the warning and the annotation are needed before that. */
+  /**
+   * Renders the pod early to find out whether a `selfShell()` string needs a correction. The resulting warning and
+   * annotation must exist before the StatefulSet is rendered.
+   */
   public inspectScripts(): void {
     try {
       if (this.declaration.use.inShell) this.spec();
     } catch {
-      // The same error is reported when the set is rendered.
+      // The same error is reported when the StatefulSet is rendered.
     }
   }
 
@@ -193,7 +196,7 @@ export class DeclaredPod {
   }
 }
 
-/** `spec.selector` of the set, and of what goes by the same pods. */
+/** The label selector of the workload's pods, for the StatefulSet, its PodDisruptionBudget and spread constraints. */
 export function labelSelector({ matchLabels, matchExpressions }: kplus.Workload): kube.LabelSelector {
   return matchExpressions.length === 0 ? { matchLabels } : { matchLabels, matchExpressions };
 }

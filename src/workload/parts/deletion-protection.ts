@@ -13,13 +13,12 @@ const FIELD = 'deletionProtection';
 const API = 'admissionregistration.k8s.io/v1';
 
 /**
- * Adds the policy that keeps a set from being deleted, and its binding.
+ * Adds the ValidatingAdmissionPolicy that protects a StatefulSet from deletion, and its binding.
  *
- * @param make makes an object of the set
- * @param place the set, whose namespace must be known: the policy belongs to the whole cluster
- * @param minor minor version of Kubernetes
- * @param claims names of the claim templates as they are in the end
- * @returns what keeps it from being added
+ * @param place the StatefulSet; its namespace must be known, because the policy is cluster-scoped
+ * @param minor the minor version of Kubernetes
+ * @param claims returns the final names of the volume claim templates
+ * @returns the problems that prevent adding the policy
  */
 export function protect(
   make: Make,
@@ -58,7 +57,7 @@ export function protect(
   return [];
 }
 
-/** cdk8s gives every object the namespace of its chart. */
+/** cdk8s gives every object the namespace of its chart, even a cluster-scoped one. */
 function withoutNamespace(object: ApiObject): void {
   object.addJsonPatch(JsonPatch.remove('/metadata/namespace'));
 }

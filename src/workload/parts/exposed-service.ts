@@ -6,19 +6,19 @@ import { ServicePort } from '../renderers/service';
 import type { Make } from '../synth/plain-object';
 import type { DeclarationProblem } from '../validation/problem';
 
-/** What a Service of cdk8s-plus asks of the set behind it. */
+/** The options of an `ExposedService`, and its callbacks into the workload. */
 export interface Exposed {
   readonly name: string;
   readonly type: kplus.ServiceType;
-  /** Ports that were asked for; what the containers declare when absent. */
+  /** The ports that the user listed. Defaults to the container ports. */
   readonly ports?: readonly kplus.ServicePort[];
   readonly published: () => readonly ServicePort[];
   readonly report: (problem: DeclarationProblem) => void;
 }
 
 /**
- * A Service of cdk8s-plus in front of a set. Its object is one of the set, so that it has the set's labels, is checked with the
- * others and takes any JSON patch; selector and ports follow what is declared later.
+ * A cdk8s-plus Service for a StatefulSet. Its API object belongs to the workload, so it gets the workload's labels, is
+ * checked by the rules and accepts any JSON patch. Its selector and ports include those that are declared later.
  */
 export class ExposedService extends kplus.Service {
   protected readonly apiObject: ApiObject;
@@ -31,7 +31,7 @@ export class ExposedService extends kplus.Service {
     private readonly exposed: Exposed,
   ) {
     super(set, id, { type: exposed.type, ports: exposed.ports && [...exposed.ports] });
-    // The object of cdk8s-plus has a schema, and a name that hashes the path.
+    // Replace the API object of cdk8s-plus: its schema restricts patches, and its name hashes the construct path.
     const stock = 'Resource';
     this.node.tryRemoveChild(stock);
     this.apiObject = make(stock, 'v1', 'Service', { name: exposed.name }, () => this.spec(), this);
@@ -46,24 +46,24 @@ export class ExposedService extends kplus.Service {
     return this.ports[0]?.port;
   }
 
-  /** Further paths go into the Ingress of the first. */
+  /** Later calls add their paths to the Ingress that the first call created. */
   public exposeViaIngress(path: string, options: kplus.ExposeServiceViaIngressOptions = {}): kplus.Ingress {
     const ingress = options.ingress ?? (this.ingress ??= this.ownIngress());
     const problem = this.unreachable(path, ingress);
     if (problem === undefined) return super.exposeViaIngress(path, { ...options, ingress });
     this.exposed.report({ field: `exposeViaIngress(${JSON.stringify(path)})`, ...problem });
-    // The synth fails anyway; a rule keeps the Ingress from reporting a second error.
+    // The synth fails anyway. Without any rule, the Ingress would report a second error.
     ingress.addRule(path, kplus.IngressBackend.fromResource(this), options.pathType);
     return ingress;
   }
 
-  /** cdk8s-plus would hash the path into its name, and leave it in the namespace of the chart. */
+  /** The default Ingress of cdk8s-plus would have a hashed name, and the chart's namespace instead of the Service's. */
   private ownIngress(): kplus.Ingress {
     const { name, namespace, labels } = this.metadata.toJson();
     return new kplus.Ingress(this, 'Ingress', { metadata: { name, namespace, labels } });
   }
 
-  /** Why an Ingress cannot lead here. */
+  /** Returns the reason why the Ingress cannot route to this Service, if there is one. */
   private unreachable(path: string, ingress: kplus.Ingress): Pick<DeclarationProblem, 'message' | 'fix'> | undefined {
     const [here, there] = [this, ingress].map(({ metadata }) => JSON.stringify(metadata.namespace ?? 'default'));
     if (here !== there) {
@@ -85,7 +85,10 @@ export class ExposedService extends kplus.Service {
         };
   }
 
-  /** cdk8s-plus copies labels and ports once. This adds the later ones, and is idempotent. */
+  /**
+   * Adds the labels and ports that were declared later, since cdk8s-plus copies them only once. Safe to call
+   * repeatedly.
+   */
   private follow(): void {
     this.select(this.set);
     if (this.exposed.ports) return;

@@ -3,24 +3,22 @@ import { ServicePort } from '../renderers/service';
 import type { ClientServiceOptions } from '../service-options';
 import { DeclarationProblem } from '../validation/problem';
 
-/** What a Service or a policy asks of the ports of the containers. */
+/** The container ports that a Service or NetworkPolicy refers to. They are checked once all containers are known. */
 export interface Exposure {
-  /** The prop or the call. */
+  /** The prop or method call to name in messages. */
   readonly field: string;
-  /** Names of ports. */
   readonly ports?: readonly string[];
-  /** Numbers of ports. */
   readonly numbers?: readonly number[];
-  /** What the list of ports is called; `ports` when absent. */
+  /** The name of the option that lists the ports. Defaults to `ports`. */
   readonly list?: string;
-  /** The effect of naming a port that no container has. */
+  /** The consequence of naming a port that no container has, as a clause for the message. */
   readonly missing?: string;
   readonly appProtocols?: { readonly [portName: string]: string };
-  /** What comes of a set without any port, where that matters, and what to do then. */
+  /** The problem to report if no container has a port. Absent if that is harmless. */
   readonly portless?: Pick<DeclarationProblem, 'ruleId' | 'message' | 'fix'>;
 }
 
-/** The rule about fields that a type of Service must and cannot have. */
+/** The ID of the rule that checks which fields each type of Service requires or forbids. */
 const SERVICE_FIELDS = 'service-type-fields';
 
 export const CLIENTS_WITHOUT_PORT = {
@@ -35,7 +33,7 @@ export const PEERS_WITHOUT_PORT = {
   fix: 'declare the ports that the members use on the containers',
 };
 
-/** Fields of a Service for clients that do not fit its type. */
+/** Reports options of a client Service that its type does not support. */
 export function clientServiceProblems(
   { type, externalTrafficPolicy, loadBalancerClass }: ClientServiceOptions,
   call = 'addClientService',
@@ -66,7 +64,7 @@ export function clientServiceProblems(
       ];
 }
 
-/** A Service for clients under the name that every pod has in its FQDN. */
+/** The problem of a client Service that has the same name as the headless Service. */
 export function governingName(field: string, name: string): DeclarationProblem {
   return {
     ruleId: 'duplicate-object',
@@ -76,7 +74,7 @@ export function governingName(field: string, name: string): DeclarationProblem {
   };
 }
 
-/** What is asked for and is not there, once all containers are known. */
+/** Reports references to ports that no container declares. */
 export function exposureProblems(exposure: Exposure, published: readonly ServicePort[]): DeclarationProblem[] {
   const { field, ports, numbers = [], list = 'ports', missing, appProtocols = {}, portless } = exposure;
   if (portless && published.length === 0) return [{ field, ...portless }];
@@ -122,7 +120,7 @@ export function exposureProblems(exposure: Exposure, published: readonly Service
   ];
 }
 
-/** The ports of these names, or all of them; names that do not exist are reported by `exposureProblems`. */
+/** Selects ports by name, or all ports if `names` is undefined. `exposureProblems()` reports unknown names. */
 export function pick(published: readonly ServicePort[], names: readonly string[] | undefined): ServicePort[] {
   return names === undefined
     ? [...published]

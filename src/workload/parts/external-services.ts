@@ -13,7 +13,7 @@ const EXTERNAL_DNS = 'external-dns.alpha.kubernetes.io/hostname';
 const DNS_LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const LAST_PORT = 65535;
 
-/** @param earlier the host of an earlier call */
+/** @param earlier the host of an earlier call of `addExternalServices()` */
 export function externalProblems(
   options: ExternalAddressOptions,
   identity: StatefulIdentity,
@@ -102,7 +102,10 @@ export function externalAnnotations(
   return Object.fromEntries(templates.map(([key, template]) => [key, pod._format(template, `${CALL}.annotations`)]));
 }
 
-/** Clients are sent to this very pod, so there is no other to try while it is not ready. */
+/**
+ * The external Service of one pod. It forwards even while the pod is not ready, since no other pod can serve its
+ * clients.
+ */
 export function externalSpec(
   options: ExternalAddressOptions,
   pod: PodIdentity,

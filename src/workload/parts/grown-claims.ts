@@ -9,9 +9,9 @@ import { resolvedValue } from '../synth/tokens';
 import type { DeclarationProblem } from '../validation/problem';
 
 /**
- * Renders the PVC of every member with the size `growTo`. After a mistake it renders none.
+ * Renders the PVC of every member with the size `growTo`, or none if that size is invalid.
  *
- * @param field the prop, as messages name it
+ * @param field the prop to name in messages
  */
 export function growClaims(
   claims: MemberClaims,

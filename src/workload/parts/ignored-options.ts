@@ -10,7 +10,7 @@ export function ignoredOptions({
   budget,
   disruption,
 }: StatefulWorkloadProps): DeclarationProblem[] {
-  // Rendering these fields would restart the pods of everybody who has set them.
+  // These fields stay unrendered, because rendering them now would restart existing pods.
   const problems = givenExcept(podMetadata, ['labels', 'annotations']).map((key): DeclarationProblem => ({
     ruleId: POD_METADATA_IGNORED,
     severity: 'warning',
@@ -38,7 +38,7 @@ export function ignoredOptions({
   return [...problems, ...servicePortProblems('headlessService', headlessService ?? {})];
 }
 
-/** Reports ports of a Service that are described in two ways at once. */
+/** Reports conflicting options for the ports of a Service, such as `servicePorts` together with `ports`. */
 export function servicePortProblems(
   field: string,
   { servicePorts, ports, appProtocols }: ClientServiceOptions,

@@ -14,16 +14,19 @@ export interface WorkloadWithClaims extends IConstruct {
   _report(...problems: DeclarationProblem[]): void;
 }
 
-/** The second keeps the app in sync for Argo CD once the claims are no longer rendered. */
+/** IgnoreExtraneous keeps the Argo CD app in sync after the PVCs are removed from the manifests. */
 const ANNOTATIONS = { ...NEVER_PRUNED, 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
 
 interface MemberClaim {
   readonly object: ApiObject;
-  /** The fields of its spec that differ from those of the template. */
+  /** The fields in which the PVC's spec differs from the volume claim template. */
   readonly differences: Partial<kube.PersistentVolumeClaimSpec>;
 }
 
-/** The PVCs of single members that are in the manifests. Each is what the controller would create, but larger, filled from a snapshot, or both. */
+/**
+ * The members' PVCs that are rendered explicitly. Each equals the PVC that the StatefulSet controller would create,
+ * except that it is larger, restored from a snapshot, or both.
+ */
 export class MemberClaims {
   private readonly claims = new Map<string, MemberClaim>();
 
@@ -49,7 +52,7 @@ export class MemberClaims {
     return this.claims.get(idOf(claim, ordinal))?.differences.dataSource !== undefined;
   }
 
-  /** @param label says why the PVC is rendered */
+  /** Overrides fields of a member's PVC. `label` is the key of a label that records why the PVC is rendered. */
   private differ(
     template: kube.PersistentVolumeClaim,
     ordinal: number,
@@ -67,13 +70,13 @@ export class MemberClaims {
   private add(id: string, { metadata, spec }: kube.PersistentVolumeClaim, ordinal: number): MemberClaim {
     const { identity, matchLabels, statefulSet } = this.owner;
     const name = claimName(metadata.name, identity.setName, ordinal);
-    // The controller adds the labels of the selector to the claims that it makes.
+    // The StatefulSet controller also adds the selector's labels to the PVCs that it creates.
     const labels = { ...metadata.labels, ...matchLabels };
     const annotations = { ...metadata.annotations, ...ANNOTATIONS };
     const differences = {};
     const body = (): kube.PersistentVolumeClaimSpec => ({ ...spec, ...differences });
     const object = this.make(id, 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, body);
-    // A set that is applied first creates the claims from its template.
+    // The PVC must be applied first, or the StatefulSet controller creates it from the template.
     statefulSet.addDependency(object);
     return { object, differences };
   }

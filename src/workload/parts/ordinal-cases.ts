@@ -4,7 +4,7 @@ import type { StatefulIdentity } from '../stateful-identity';
 import type { ByOrdinalOptions } from '../stateful-workload-props';
 import { DeclarationProblem } from '../validation/problem';
 
-/** The commands of single ordinals, and what is wrong with the choice. */
+/** Converts the options of `byOrdinal()` to one command for each listed ordinal, and checks them. */
 export function ordinalCases(
   options: ByOrdinalOptions,
   identity: StatefulIdentity,

@@ -2,18 +2,17 @@ import * as kplus from 'cdk8s-plus-28';
 import { ClaimTemplate } from '../claim-template';
 import { DeclarationProblem } from '../validation/problem';
 
-/** What a pod is put together from. */
 export interface PodParts {
   readonly containers: readonly kplus.Container[];
   readonly initContainers: readonly kplus.Container[];
   /** Volumes that were added to the pod itself. */
   readonly volumes: readonly kplus.Volume[];
   readonly claims: readonly ClaimTemplate[];
-  /** Containers that fields were set on. */
+  /** Containers that were passed to `extendContainer()`. */
   readonly extended: readonly kplus.Container[];
 }
 
-/** What cannot be put together, most of which cdk8s-plus would refuse in the middle of a rendering. */
+/** Reports missing or conflicting containers and volumes. For most of them, cdk8s-plus would throw while rendering. */
 export function podProblems(parts: PodParts): DeclarationProblem[] {
   const none =
     parts.containers.length > 0
@@ -30,7 +29,7 @@ export function podProblems(parts: PodParts): DeclarationProblem[] {
   return [...none, ...foreignParts(parts), ...clashes(parts)];
 }
 
-/** Claims and containers of other workloads: their volume would come out as an empty directory, or not at all. */
+/** Reports volume claim templates and containers of other workloads. Such a volume would be an emptyDir, or missing. */
 function foreignParts({ containers, initContainers, claims, extended }: PodParts): DeclarationProblem[] {
   const own = new Set([...containers, ...initContainers]);
   const mountedIn = (volume: kplus.Volume) => [...own].find((c) => c.mounts.some((mount) => mount.volume === volume))!;
@@ -62,7 +61,7 @@ function ownerOf(volume: kplus.Volume): string {
   return (volume.node.scope as ClaimTemplate)._owner;
 }
 
-/** Two volumes of one name. */
+/** Reports different volumes that have the same name. */
 function clashes({ containers, initContainers, volumes, claims }: PodParts): DeclarationProblem[] {
   const own = new Set(claims.map((claim) => claim._volume));
   const named = new Map([...own].map((volume) => [volume.name, volume]));
@@ -71,7 +70,7 @@ function clashes({ containers, initContainers, volumes, claims }: PodParts): Dec
   for (const volume of [...volumes, ...mounted]) {
     const known = named.get(volume.name) ?? volume;
     named.set(volume.name, known);
-    // The claim of another workload is reported as a stranger.
+    // foreignParts() reports a volume claim template of another workload.
     if (known === volume || (ClaimTemplate._isPlaceholder(volume) && !own.has(volume))) continue;
     clashing.set(volume.name, clash(volume.name, own.has(known)));
   }

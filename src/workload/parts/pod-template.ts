@@ -6,10 +6,10 @@ import { quantity } from '../renderers/claim-template';
 import { compact, nonEmpty } from '../renderers/json';
 import type * as kube from '../renderers/kubernetes';
 
-/** Group that owns a claim's files when no user is declared; any group does, the process is put into it. */
+/** The `fsGroup` if no user is declared. Any group works, because Kubernetes adds the process to it. */
 const DEFAULT_FS_GROUP = 1000;
 
-/** How a container was declared: what was not said is not rendered. */
+/** The props that the user passed for a container. Fields that they do not set are not rendered. */
 export interface DeclaredContainer {
   readonly props: kplus.ContainerProps;
 }
@@ -22,9 +22,8 @@ export interface ContainerExtras {
   readonly seLinuxOptions?: kube.SecurityContext['seLinuxOptions'];
 }
 
-/** A container with everything that is known of it. */
 export interface ContainerInput {
-  /** The API's JSON as cdk8s-plus renders it. */
+  /** The container as cdk8s-plus renders it. */
   readonly json: kube.Container;
   readonly declared?: DeclaredContainer;
   readonly extras: ContainerExtras;
@@ -35,16 +34,16 @@ type PodProps = kplus.AbstractPodProps & Pick<kube.PodSpec, 'enableServiceLinks'
 type OptionalPodField = Exclude<keyof kube.PodSpec, 'containers'>;
 
 export interface PodInput {
-  /** The API's JSON of the pod spec as cdk8s-plus renders it. */
+  /** The pod spec as cdk8s-plus renders it. */
   readonly json: kube.PodSpec;
   readonly props: PodProps;
   readonly recommended: boolean;
   readonly identityEnv: boolean;
   readonly minor: number;
   readonly runAs?: number;
-  /** Names of claim templates: their placeholder volumes are not rendered. */
+  /** Names of the volume claim templates. Their placeholder volumes are not rendered. */
   readonly claims: ReadonlySet<string>;
-  /** Volumes that are rendered in place of such a placeholder. */
+  /** The volumes of the `shadowedVolume` option, which are rendered under the name of a volume claim template. */
   readonly shadowed: readonly kube.Volume[];
   /** Names of the volumes that were declared on the pod, in order. */
   readonly volumeNames: readonly string[];
@@ -58,7 +57,9 @@ export interface PodInput {
   readonly fields: Partial<kube.PodSpec>;
 }
 
-/** Fields that cdk8s-plus writes unasked, with the values that the API server assumes anyway. */
+/**
+ * Fields that cdk8s-plus always writes, with their Kubernetes defaults. They are omitted unless the user has set them.
+ */
 const IMPLIED: ReadonlyArray<readonly [field: OptionalPodField, implied: unknown, said: (props: PodProps) => unknown]> =
   [
     ['restartPolicy', 'Always', (p) => p.restartPolicy],
@@ -70,11 +71,11 @@ const IMPLIED: ReadonlyArray<readonly [field: OptionalPodField, implied: unknown
     ['terminationGracePeriodSeconds', 30, (p) => p.terminationGracePeriod],
   ];
 
-/** The pod spec: what was declared, our defaults where they are on, and none of those of cdk8s-plus. */
+/** Builds the pod spec from the user's declaration and our `PodDefaults`, without the defaults of cdk8s-plus. */
 export function podSpec(input: PodInput): kube.PodSpec {
   const { json, props } = input;
-  // The JSON was made for this call: it is filled in, not copied. What is undefined is not rendered, and costs less
-  // than a deleted field.
+  // `json` was created for this call, so it is changed in place. Setting a field to undefined omits it, and is faster
+  // than deleting it.
   const spec: kube.PodSpec = Object.assign(json, input.fields);
   for (const [field, implied, said] of IMPLIED) {
     if (spec[field] === implied && said(props) === undefined) spec[field] = undefined;
@@ -92,7 +93,7 @@ export function podSpec(input: PodInput): kube.PodSpec {
   return spec;
 }
 
-/** Declared volumes in their order, then those that only a mount brought along; claims are the controller's to add. */
+/** Lists the declared volumes in order, then those that are only mounted. The StatefulSet controller adds the PVCs. */
 function volumes(rendered: readonly kube.Volume[], { claims, shadowed, volumeNames }: PodInput): kube.Volume[] {
   const place = (volume: kube.Volume) =>
     volumeNames.includes(volume.name) ? volumeNames.indexOf(volume.name) : volumeNames.length;
@@ -164,13 +165,13 @@ function container({ json, declared, extras, devices }: ContainerInput, input: P
   return extras.probePortNames ? withPortNames(result) : result;
 }
 
-/** Memory in the unit it was said in: cdk8s-plus counts it in Mi. */
+/** Rewrites memory in the largest whole unit, such as `2Gi`. cdk8s-plus always writes Mi. */
 function sized(amounts?: kube.ResourceList): kube.ResourceList | undefined {
   const mebibytes = /^([0-9]+)Mi$/.exec(String(amounts?.memory));
   return mebibytes ? { ...amounts, memory: quantity(Number(mebibytes[1]) * 1024) } : amounts;
 }
 
-/** Field of the manifest by field of `ContainerSecurityContextProps`. */
+/** Maps each prop of `ContainerSecurityContextProps` to its field in the manifest. */
 const SECURITY_FIELDS: ReadonlyArray<
   readonly [prop: keyof kplus.ContainerSecurityContextProps, field: keyof kube.SecurityContext]
 > = [
@@ -189,7 +190,7 @@ function containerSecurity(
   said: kplus.ContainerSecurityContextProps | undefined,
   recommended: boolean,
 ): kube.SecurityContext | undefined {
-  // A privileged container must be able to escalate: the API server refuses the contradiction.
+  // The API server rejects a privileged container with `allowPrivilegeEscalation: false`.
   const result: kube.SecurityContext =
     recommended && !said?.privileged ? { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } : {};
   for (const [prop, field] of SECURITY_FIELDS) {
@@ -202,7 +203,7 @@ function containerSecurity(
   return compact(result);
 }
 
-/** First, so that the declared variables may refer to them as `$(POD_NAME)`. */
+/** Puts POD_NAME and POD_ORDINAL first, so that the user's variables can refer to them, as in `$(POD_NAME)`. */
 function identityEnv(declared: readonly kube.EnvVar[], minor: number): kube.EnvVar[] {
   const ours: kube.EnvVar[] = [{ name: POD_NAME_ENV, valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }];
   if (minor >= POD_INDEX_MINOR) {
@@ -217,7 +218,7 @@ function identityEnv(declared: readonly kube.EnvVar[], minor: number): kube.EnvV
   return [...ours.filter((e) => !known.has(e.name)), ...declared.filter(own), ...declared.filter((e) => !own(e))];
 }
 
-/** Probes and hooks that name a declared port by number, by its name instead. */
+/** Replaces the port numbers in probes and hooks with the names of those container ports. */
 function withPortNames(json: kube.Container): kube.Container {
   const names = new Map<number | string, string | undefined>(
     (json.ports ?? []).filter((p) => p.name).map((p) => [p.containerPort, p.name]),

@@ -1,7 +1,7 @@
 import * as kplus from 'cdk8s-plus-28';
 import type * as kube from '../renderers/kubernetes';
 
-/** A peer of cdk8s-plus as it is in a NetworkPolicy: one entry for each namespace that is named. */
+/** Converts a cdk8s-plus peer to NetworkPolicy peers, one for each namespace that it names. */
 export function policyPeer(peer: kplus.INetworkPolicyPeer): kube.NetworkPolicyPeer[] {
   const { ipBlock, podSelector } = peer.toNetworkPolicyPeerConfig();
   if (ipBlock) return [{ ipBlock: kplus.k8s.toJson_IpBlock(ipBlock._toKube()) as kube.IpBlock }];

@@ -3,10 +3,10 @@ import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { isToken, resolvedValue } from '../synth/tokens';
 import type { DeclarationProblem } from '../validation/problem';
 
-/** Checks of the values that were needed before the synth, by their resolved props. */
+/** For each result of `resolvedProps()`, the checks that `tokenProblems()` runs at synth. */
 const used = new WeakMap<object, Array<() => DeclarationProblem[]>>();
 
-/** A substitute for a missing user id. */
+/** Replaces a `runAs` that is NaN, so that the other checks can continue. */
 const ANY_USER = 1000;
 
 /**
@@ -64,7 +64,7 @@ export function resolvedProps(props: StatefulWorkloadProps): StatefulWorkloadPro
   return result;
 }
 
-/** A number, or that of a duration. */
+/** Converts a Duration to seconds, and returns any other value unchanged. */
 function secondsOf(value: unknown): unknown {
   return value instanceof Duration ? value.toSeconds({ integral: false }) : value;
 }
@@ -74,7 +74,7 @@ export function tokenProblems(props: StatefulWorkloadProps): DeclarationProblem[
   return (used.get(props) ?? []).flatMap((problems) => problems());
 }
 
-/** What is wrong about a value that was used before it was final. */
+/** Reports a lazy value that was missing when it was used, or has changed since. */
 export function changed(field: string, before: unknown, after: unknown): DeclarationProblem[] {
   if (before === undefined) {
     return [
@@ -99,13 +99,13 @@ export function changed(field: string, before: unknown, after: unknown): Declara
       ];
 }
 
-/** The namespace of a set, which its chart may give as a token. */
+/** The namespace of a StatefulSet, which may be a lazy value (a cdk8s token). */
 export class NamespaceToken {
   private readonly reported = new Set<string | undefined>();
 
   public constructor(private readonly metadata: { readonly namespace?: string }) {}
 
-  /** As it is known now, to make names of. */
+  /** Returns the current namespace, and remembers it so that a later change can be reported. */
   public ask(): string | undefined {
     const { namespace } = this.metadata;
     const value = resolvedValue(namespace);

@@ -6,9 +6,10 @@ import type * as kube from '../renderers/kubernetes';
 import type { DeclarationProblem } from '../validation/problem';
 
 /**
- * Adds the claims that the controller would make of a template, each with a snapshot as its source. After a mistake it adds none.
+ * Adds PVCs like those of a volume claim template, each with a snapshot as its source. Adds none if an option is
+ * invalid.
  *
- * @param templates all claim templates of the set
+ * @param templates all volume claim templates of the StatefulSet
  */
 export function restoreClaims(
   claims: MemberClaims,

@@ -8,19 +8,19 @@ import { compact } from '../renderers/json';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { DeclarationProblem } from '../validation/problem';
 
-/** The set that the server runs in. */
+/** The part of `StatefulWorkload` that `addServer()` uses. */
 interface ServedSet extends kplus.Workload, NamedSet {
   claim(name: string, options: ClaimOptions): ClaimTemplate;
 }
 
-/** What the Secret of `passwordSecret` calls the password. */
+/** The key of the password in the Secret `passwordSecret`. */
 const KEY = 'password';
 
 function recipeOf({ software }: StatefulWorkloadProps): Recipe | undefined {
   return software !== undefined && Object.hasOwn(RECIPES, software) ? RECIPES[software] : undefined;
 }
 
-/** The props with the defaults of the named software. */
+/** Adds the defaults of the `software` recipe to the props. */
 export function withSoftware(props: StatefulWorkloadProps): StatefulWorkloadProps {
   const set = recipeOf(props)?.set;
   return set === undefined
@@ -33,7 +33,10 @@ export function withSoftware(props: StatefulWorkloadProps): StatefulWorkloadProp
       };
 }
 
-/** Adds the container and the claim of the named software, with the user's overrides, and reports problems. */
+/**
+ * Adds the container and volume claim template of the `software` recipe, with the user's overrides. Returns any
+ * problems.
+ */
 export function addServer(set: ServedSet, props: StatefulWorkloadProps): DeclarationProblem[] {
   const { software, server = {} } = props;
   const recipe = recipeOf(props);
@@ -44,7 +47,7 @@ export function addServer(set: ServedSet, props: StatefulWorkloadProps): Declara
   const secret = passwordSecret !== undefined && password ? { [password.variable]: inSecret(set, passwordSecret) } : {};
   const envVariables = { ...ours.envVariables, ...secret, ...said.envVariables };
   const passwordArgs = passwordSecret === undefined ? [] : (password?.args ?? []);
-  // The recipe's arguments are for its own command.
+  // The recipe's arguments do not fit a command that the user has set.
   const ourArgs = said.command ? [] : [...(ours.args ?? []), ...passwordArgs];
   const args = [...ourArgs, ...(said.args ?? [])];
   const container = set.addContainer({
@@ -69,7 +72,7 @@ function inSecret(set: ServedSet, name: string): kplus.EnvValue {
   return kplus.EnvValue.fromSecretValue({ secret: kplus.Secret.fromSecretName(set, 'Password', name), key: KEY });
 }
 
-/** Ports of one name are one, and the last counts. */
+/** A port of the user replaces the recipe's port of the same name. */
 function merged(ours: readonly kplus.ContainerPort[], said: readonly kplus.ContainerPort[]): kplus.ContainerPort[] {
   return [...ours.filter(({ name }) => !said.some((port) => port.name === name)), ...said];
 }

@@ -4,7 +4,7 @@ import type { DeclarationProblem } from '../validation/problem';
 
 /** The ids that the inner construct of a wrapper usually has. They say nothing about what it runs. */
 const GENERIC_IDS = ['Workload', 'Default', 'Resource'];
-/** Any other name may hold a placeholder that a later tool fills in, so it is left to the rules. */
+/** A name with other characters may contain a placeholder that a later tool fills in, so only the rules check it. */
 const PLAIN_TEXT = /^[\w .-]+$/;
 const LABEL = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/;
 
@@ -28,7 +28,7 @@ export function setName(
   return { name: substituteName(node), problems: [problem] };
 }
 
-/** A server names many objects after itself, and each of them would report an invalid name again. */
+/** Like `setName()`, but replaces an invalid name. Otherwise every object of the server would report the same error. */
 export function serverName(
   server: IConstruct,
   given: string | undefined,

@@ -35,21 +35,21 @@ interface ServicesOwner extends kplus.Workload {
   readonly identity: StatefulIdentity;
 }
 
-/** Finds what the network policies of a set block although it is needed. */
+/** Reports necessary traffic that the workload's NetworkPolicies block. */
 export type PolicyCheck = (policies: readonly PeerNetworkPolicyOptions[]) => DeclarationProblem[];
 
-/** Services and policies in front of a set, and what they ask of its ports. */
+/** Creates the Services and NetworkPolicies of a workload, and checks that the ports they refer to exist. */
 export class SetServices {
-  /** Clients that every policy admits besides its own, each to its ports. Without `client`, everybody. */
+  /** Extra clients that every NetworkPolicy admits. An entry without `client` opens its ports to everyone. */
   public readonly admitted: Array<{ readonly client?: kplus.INetworkPolicyPeer; readonly ports: readonly string[] }> =
     [];
-  /** Upstreams that every policy allows besides its own. */
+  /** Extra egress destinations that every NetworkPolicy allows. */
   public readonly upstreams: kplus.INetworkPolicyPeer[] = [];
-  /** Run at synth, when all policies are known. */
+  /** These checks run at synth, when all NetworkPolicies are known. */
   public readonly policyChecks: PolicyCheck[] = [];
-  /** The template of `addExternal()`. */
+  /** The host name template that was passed to `addExternal()`. */
   public externalHost?: string;
-  /** What asks for ports by name. */
+  /** All references to container ports, for `problems()` to check. */
   private readonly exposures: Exposure[];
   private readonly policies: PeerNetworkPolicyOptions[] = [];
   private peers?: ApiObject[];
@@ -68,7 +68,7 @@ export class SetServices {
     return this.peers !== undefined;
   }
 
-  /** What is asked for and no container has. */
+  /** Reports references to unknown ports, and necessary traffic that a NetworkPolicy blocks. */
   public problems(): DeclarationProblem[] {
     const ports = this.pod.ports();
     return [
@@ -140,7 +140,7 @@ export class SetServices {
       numbers: ports?.map(({ port, targetPort = port }) => targetPort),
     });
     return new ExposedService(owner, this.freeId('ExposedService'), this.make, {
-      // A refused name is not rendered, so that it causes no further findings.
+      // A rejected name is not rendered, so that it causes no further findings.
       name: customName === undefined || named.length > 0 ? standard : customName,
       type: serviceType === undefined || typed.length > 0 ? kplus.ServiceType.CLUSTER_IP : serviceType,
       ports,
@@ -195,7 +195,7 @@ export class SetServices {
       missing: 'the Services would have no target',
       ports,
     });
-    // Load balancers and kube-proxy often replace the client's address, so a policy cannot tell who it is.
+    // Load balancers and kube-proxy often replace the client's address, so a NetworkPolicy must admit everyone.
     this.admitted.push({ ports });
     return owner.identity.pods.map((pod) => {
       const metadata = { name: externalServiceName(pod.name), annotations: externalAnnotations(options, pod) };

@@ -4,7 +4,7 @@ import { parseQuantity } from '../../model/values/quantity';
 import { quantity as inLargestUnit } from '../renderers/claim-template';
 import type * as kube from '../renderers/kubernetes';
 
-/** `Size` cannot be subclassed, so the text of an `ExactSize` is kept beside it. */
+/** The original string of each `ExactSize`. It is kept in a map because `Size` cannot be subclassed. */
 const spellings = new WeakMap<Size, string>();
 
 const RESOURCES = [
@@ -28,17 +28,17 @@ export function spelledSize(quantity: string): Size {
   return size;
 }
 
-/** The text of an `ExactSize`; undefined for any other size. */
+/** The original string of an `ExactSize`, such as `8G`. Undefined for any other size. */
 export function spellingOf(size: Size | undefined): string | undefined {
   return size && spellings.get(size);
 }
 
-/** The size of a volume as a manifest has it. */
+/** Formats a size as a Kubernetes quantity. */
 export function writtenSize(size: Size): string {
   return spellingOf(size) ?? inLargestUnit(size.toKibibytes());
 }
 
-/** cdk8s-plus refuses fractions of its units, so it gets exact sizes rounded up. `restoreSpellings()` corrects what it renders. */
+/** Rounds up each `ExactSize`, since cdk8s-plus rejects fractions. `restoreSpellings()` puts the exact values back. */
 export function roundedForPlus(resources: kplus.ContainerResources): kplus.ContainerResources {
   let rounded = resources;
   for (const [resource] of RESOURCES) {

@@ -41,7 +41,7 @@ export function tolerantly(
   }
 }
 
-/** The container with nothing that could be refused. */
+/** Builds a fallback container with only a name and an image. */
 function bare(
   { name, image }: kplus.ContainerProps,
   build: (props: kplus.ContainerProps) => kplus.Container,
@@ -50,7 +50,7 @@ function bare(
   return { container: build(said), said };
 }
 
-/** Of init containers, only sidecars may have probes. */
+/** Removes and reports the probes of an init container, unless it is a sidecar. */
 function withoutInitProbes(
   field: string,
   props: kplus.ContainerProps,
@@ -106,7 +106,9 @@ function numberAndProtocol({ number, protocol }: kplus.ContainerPort): string {
   return `${number} (${protocol || kplus.Protocol.TCP})`;
 }
 
-/** cdk8s-plus limits an undeclared container to 1.5 CPU and 2 GiB: a database then dies of its cache. */
+/**
+ * Always sets `resources`. Otherwise cdk8s-plus sets limits of 1.5 CPU and 2 GiB, which a database's cache can exceed.
+ */
 export function withoutLimits(cont: kplus.ContainerProps): kplus.ContainerProps {
   return { ...cont, resources: roundedForPlus(cont.resources ?? {}) };
 }

@@ -7,13 +7,14 @@ import { PeerSelection } from '../peers';
 const DATA = '/var/lib/etcd';
 const METRICS = { port: 2381, periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(3) };
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const etcd: Recipe = {
   set: { untracked: true, members: Members.quorum({ bootstrapTogether: true }), runAs: 1000 },
   data: { directory: DATA, storage: Size.gibibytes(10) },
   container: (set) => {
     const { identity } = set;
-    // One that joins must find itself in a list as long as the membership; one that has data reads neither list nor state.
+    // A joining member needs a list of all current members, including itself. A member with data ignores the
+    // --initial-* flags.
     const grown = identity.ordinals.length > identity.bootstrapOrdinals.length;
     return {
       name: 'etcd',
@@ -22,7 +23,7 @@ export const etcd: Recipe = {
       command: ['/usr/local/bin/etcd'],
       args: [
         `--name=${set.self('{name}')}`,
-        // A sub-directory: lost+found of the file system is not etcd's.
+        // A subdirectory, because the root of the volume may contain lost+found.
         `--data-dir=${DATA}/data`,
         '--listen-peer-urls=http://0.0.0.0:2380',
         '--listen-client-urls=http://0.0.0.0:2379',
@@ -39,7 +40,7 @@ export const etcd: Recipe = {
         { name: 'peer', number: 2380 },
         { name: 'metrics', number: 2381 },
       ],
-      // Ready needs a majority, alive does not: nobody is restarted because the others are away.
+      // Readiness needs a quorum but liveness does not, so no member is restarted because the others are down.
       startup: kplus.Probe.fromHttpGet('/livez', { ...METRICS, failureThreshold: 60 }),
       liveness: kplus.Probe.fromHttpGet('/livez', { ...METRICS, failureThreshold: 6 }),
       readiness: kplus.Probe.fromHttpGet('/readyz', { ...METRICS, failureThreshold: 3 }),

@@ -12,9 +12,9 @@ import { manualPage } from '../../text/manual';
 import type { ServerOptions, Software } from '../named-software';
 import type { DeclarationProblem } from '../validation/problem';
 
-/** Something that a recipe gets wrong, and has to go on rendering. */
+/** A known defect of a recipe. It cannot be fixed, because a recipe's output must never change. */
 interface RecipeFault extends Pick<DeclarationProblem, 'ruleId' | 'message' | 'fix'> {
-  /** Whether the user's options avoid it. */
+  /** Whether the user's options avoid the defect. */
   readonly unless?: (server: ServerOptions, replicas: number) => boolean;
 }
 
@@ -24,7 +24,9 @@ const hasVariable = ({ envVariables = {} }: ServerOptions, pattern: RegExp) =>
 const moveTo = (name: string, heading: string) =>
   `migrate to the ${name} class by following ${manualPage(`guides/software-prop.md#${heading}`)}`;
 
-/** Whether Memcached has been given more than its 64 MiB, and its container more than its 128, or neither. */
+/**
+ * Whether the user raised both Memcached's cache (64 MiB by default) and the container's memory (128 MiB), or neither.
+ */
 function cacheFitsMemory({ args = [], resources }: ServerOptions): boolean {
   const cache = Number(/(?:^| )(?:-m|--memory-limit)[= ]?(\d+)/.exec(args.join(' '))?.[1] ?? 64);
   const memory =
@@ -205,7 +207,7 @@ const FAULTS: Partial<Record<Software, readonly RecipeFault[]>> = {
   ],
 };
 
-/** Warnings about what is known to be wrong with a recipe. With a command of their own, users do not run ours. */
+/** Warns about the known defects of a recipe. They do not apply if the user has replaced the command. */
 export function recipeFaults(software: Software, server: ServerOptions, replicas: number): DeclarationProblem[] {
   if (server.command) return [];
   return (FAULTS[software] ?? [])

@@ -10,7 +10,7 @@ import { redis } from './redis';
 import { zookeeper } from './zookeeper';
 import type { Software } from '../named-software';
 
-/** What each name renders. */
+/** The recipe for each value of the `software` prop. */
 export const RECIPES: Readonly<Record<Software, Recipe>> = {
   zookeeper,
   kafka,

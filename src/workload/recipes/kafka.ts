@@ -5,7 +5,7 @@ import { Members } from '../members';
 
 const DATA = '/var/lib/kafka/data';
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const kafka: Recipe = {
   set: {
     untracked: true,
@@ -18,7 +18,7 @@ export const kafka: Recipe = {
     const { bootstrapOrdinals } = set.identity;
     const copies = Math.min(bootstrapOrdinals.length, 3);
     const values = {
-      // The same for all members and for ever: made of the name of the first one.
+      // Derived from the first pod's name, so that the ID is the same on all members and never changes.
       CLUSTER_ID: set.identity.pod(bootstrapOrdinals[0]).id,
       KAFKA_NODE_ID: set.self('{ordinal}'),
       KAFKA_PROCESS_ROLES: 'broker,controller',
@@ -27,7 +27,7 @@ export const kafka: Recipe = {
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
       KAFKA_CONTROLLER_LISTENER_NAMES: 'CONTROLLER',
       KAFKA_CONTROLLER_QUORUM_VOTERS: set.peers('{ordinal}@{fqdn}:9093'),
-      // A directory below: Kafka takes lost+found of the file system for a partition, and exits.
+      // A subdirectory, because Kafka would mistake the volume's lost+found for a partition, and exit.
       KAFKA_LOG_DIRS: `${DATA}/logs`,
       KAFKA_DEFAULT_REPLICATION_FACTOR: `${copies}`,
       KAFKA_MIN_INSYNC_REPLICAS: copies === 3 ? '2' : '1',
@@ -40,7 +40,7 @@ export const kafka: Recipe = {
     return {
       name: 'kafka',
       image: 'apache/kafka:4.3.1',
-      // The voters are those of the first start: who comes later is a broker alone.
+      // Only the initial members are controllers. Members that are added later are only brokers.
       command: [
         '/bin/sh',
         '-c',
@@ -59,13 +59,13 @@ export const kafka: Recipe = {
         { name: 'broker', number: 9092 },
         { name: 'controller', number: 9093 },
       ],
-      // Closed until the broker has caught up with a majority of the controllers.
+      // The broker opens this port only after it has caught up with a majority of the controllers.
       readiness: kplus.Probe.fromTcpSocket({
         port: 9092,
         periodSeconds: Duration.seconds(5),
         timeoutSeconds: Duration.seconds(3),
       }),
-      // A heap of 1 GB, and as much for the pages that it reads.
+      // 1 GB for the heap, and as much for the page cache.
       resources: { cpu: { request: kplus.Cpu.millis(500) }, memory: { request: Size.gibibytes(2) } },
     };
   },

@@ -3,7 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import type { Recipe } from './recipe';
 import { Members } from '../members';
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const memcached: Recipe = {
   set: {
     untracked: true,
@@ -21,7 +21,7 @@ export const memcached: Recipe = {
       periodSeconds: Duration.seconds(5),
       timeoutSeconds: Duration.seconds(3),
     }),
-    // It keeps 64 MB unless told otherwise.
+    // Memcached's default cache size is 64 MB.
     resources: { cpu: { request: kplus.Cpu.millis(100) }, memory: { request: Size.mebibytes(128) } },
   }),
 };

@@ -5,7 +5,7 @@ import { Members } from '../members';
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const mysql: Recipe = {
   set: { untracked: true, members: Members.primary(), runAs: 999, terminationGracePeriod: Duration.minutes(2) },
   data: { directory: '/var/lib/mysql', storage: Size.gibibytes(20) },
@@ -18,8 +18,9 @@ export const mysql: Recipe = {
     return {
       name: 'mysql',
       image: 'mysql:8.4.10',
-      // The entry point of the image runs the script once, when it makes the database. What the primary does from then on is copied
-      // from its first transaction on; a replica drops its own, and makes no user or database: they come with the others.
+      // The image's entrypoint runs replication.sh once, when it initializes the database. A replica discards its own
+      // transactions and creates no user or database, because it replicates everything from the primary's first
+      // transaction on.
       command: [
         '/bin/bash',
         '-c',
@@ -49,7 +50,7 @@ export const mysql: Recipe = {
       ],
       ports: [{ name: 'mysql', number: 3306 }],
       volumeMounts: [{ path: SCRIPTS, volume: kplus.Volume.fromEmptyDir(set, 'Scripts', 'scripts') }],
-      // Over TCP: while the database is made, the server answers on its socket alone.
+      // Probe over TCP, because during initialization the server already answers on its Unix socket.
       readiness: kplus.Probe.fromCommand(['mysqladmin', 'ping', '--host=127.0.0.1'], {
         periodSeconds: Duration.seconds(5),
         timeoutSeconds: Duration.seconds(3),

@@ -5,7 +5,7 @@ import { Members } from '../members';
 
 const DATA = '/data';
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const nats: Recipe = {
   set: {
     untracked: true,
@@ -24,7 +24,7 @@ export const nats: Recipe = {
         `--name=${set.self('{name}')}`,
         '--jetstream',
         `--store_dir=${DATA}`,
-        // One that is alone would wait for a cluster for ever.
+        // In cluster mode, a single member would wait forever for its peers.
         ...(several
           ? [
               `--cluster_name=${set.identity.setName}`,
@@ -39,7 +39,7 @@ export const nats: Recipe = {
         { name: 'cluster', number: 6222 },
         { name: 'monitor', number: 8222 },
       ],
-      // Says only that the server runs: 2.14 answers before it looks at the cluster or at any stream.
+      // This probe shows only that the server runs: NATS 2.14 answers without checking the cluster or any stream.
       readiness: kplus.Probe.fromHttpGet('/healthz?js-server-only=true', {
         port: 8222,
         periodSeconds: Duration.seconds(5),

@@ -6,7 +6,7 @@ import { Members } from '../members';
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 const DATA = '/var/lib/postgresql/data';
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const postgres: Recipe = {
   set: { untracked: true, members: Members.primary(), runAs: 999, terminationGracePeriod: Duration.minutes(2) },
   data: { directory: DATA, storage: Size.gibibytes(20) },
@@ -16,8 +16,8 @@ export const postgres: Recipe = {
     return {
       name: 'postgres',
       image: 'postgres:17.11',
-      // The entry point of the image runs the script once, when it makes the database of the primary. A standby begins with a copy, which
-      // gets its name when it is whole.
+      // The image's entrypoint runs replication.sh once, when it initializes the primary. A standby starts from a copy
+      // of the primary, which is renamed to $PGDATA only when it is complete.
       command: [
         '/bin/bash',
         '-c',
@@ -39,11 +39,11 @@ export const postgres: Recipe = {
         ].join('\n'),
         'postgres',
       ],
-      // A directory below: initdb refuses one with the lost+found of the file system.
+      // A subdirectory, because initdb rejects a directory that contains lost+found.
       envVariables: { PGDATA: kplus.EnvValue.fromValue(`${DATA}/pgdata`) },
       ports: [{ name: 'postgres', number: 5432 }],
       volumeMounts: [{ path: SCRIPTS, volume: kplus.Volume.fromEmptyDir(set, 'Scripts', 'scripts') }],
-      // Over TCP: while the database is made, the server answers on its socket alone.
+      // Probe over TCP, because during initialization the server already answers on its Unix socket.
       readiness: kplus.Probe.fromCommand(['pg_isready', '--host=127.0.0.1'], {
         periodSeconds: Duration.seconds(5),
         timeoutSeconds: Duration.seconds(3),

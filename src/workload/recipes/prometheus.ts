@@ -6,7 +6,7 @@ import { Members } from '../members';
 const probe = (path: string, failureThreshold: number, periodSeconds: Duration) =>
   kplus.Probe.fromHttpGet(path, { port: 9090, failureThreshold, periodSeconds, timeoutSeconds: Duration.seconds(3) });
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const prometheus: Recipe = {
   set: {
     untracked: true,
@@ -21,7 +21,7 @@ export const prometheus: Recipe = {
     image: 'quay.io/prometheus/prometheus:v3.13.2',
     args: ['--config.file=/etc/prometheus/prometheus.yml', '--storage.tsdb.path=/prometheus'],
     ports: [{ name: 'web', number: 9090 }],
-    // 15 minutes: replaying the write-ahead log comes before everything else.
+    // Allow 15 minutes, because Prometheus replays its write-ahead log before it becomes ready.
     startup: probe('/-/ready', 60, Duration.seconds(15)),
     readiness: probe('/-/ready', 3, Duration.seconds(5)),
     liveness: probe('/-/healthy', 6, Duration.seconds(5)),

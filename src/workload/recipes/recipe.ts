@@ -5,7 +5,7 @@ import type { PeersOptions } from '../peers';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { ByOrdinalOptions, StatefulWorkloadProps } from '../stateful-workload-props';
 
-/** What a StatefulWorkload tells of its names. */
+/** The part of `StatefulWorkload` from which a recipe gets pod names and peer lists. */
 export interface NamedSet extends Construct {
   readonly identity: StatefulIdentity;
   peers(template: string, options?: PeersOptions): string;
@@ -15,32 +15,32 @@ export interface NamedSet extends Construct {
   byOrdinal(options: ByOrdinalOptions): string[];
 }
 
-/** What a server wants with the password of a Secret. */
+/** Describes how a server receives the password from `passwordSecret`. */
 export interface Password {
-  /** The variable that holds it. */
+  /** The environment variable that holds the password. */
   readonly variable: string;
-  /** What the server is told besides. */
+  /** Extra arguments for the server if it has a password. */
   readonly args?: readonly string[];
-  /** Variables one of which must be there, where the server does not start without a password. */
+  /** The server starts only if one of these environment variables is set. */
   readonly oneOf?: readonly string[];
 }
 
 /**
- * What `software` renders for one server. Frozen with the release that brings it: a changed byte restarts every database that was
- * declared by this name. What is known of the server, and may be corrected, stands in src/software.
+ * The workload that the `software` prop renders for one server. A released recipe must never change, because that would
+ * restart every database that uses it. Facts about a server that may be corrected belong in src/software.
  */
 export interface Recipe {
-  /** What the set is where its author says nothing. */
+  /** Defaults for the props of the workload. */
   readonly set: Pick<
     StatefulWorkloadProps,
     'acknowledge' | 'members' | 'podManagementPolicy' | 'runAs' | 'terminationGracePeriod' | 'untracked'
   >;
-  /** Where the claim `data` is mounted, and how large it is; absent where the server keeps nothing. */
+  /** The mount path and size of the PVC `data`. Absent if the server stores nothing. */
   readonly data?: { readonly directory: string; readonly storage: Size };
   readonly password?: Password;
   /**
-   * The container, made when the names of the set are known. It is the same for every number of replicas above that of the first start,
-   * unless the server needs it otherwise: a set that grows must not restart.
+   * Builds the container. Unless the server requires it, the result must not change when replicas are added, so that
+   * scaling up restarts no pod.
    */
   readonly container: (set: NamedSet) => kplus.ContainerProps;
 }

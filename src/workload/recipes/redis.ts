@@ -5,11 +5,11 @@ import { Members } from '../members';
 
 const PROBE = { periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(3) };
 
-/** Frozen: see recipe.ts. */
+/** The output of this recipe must never change, because that would restart running pods. See recipe.ts. */
 export const redis: Recipe = {
   set: { untracked: true, members: Members.primary(), runAs: 999 },
   data: { directory: '/data', storage: Size.gibibytes(5) },
-  // redis-cli reads the variable.
+  // redis-cli reads REDISCLI_AUTH, so the probes can log in too.
   password: {
     variable: 'REDISCLI_AUTH',
     args: ['--requirepass', '$(REDISCLI_AUTH)', '--masterauth', '$(REDISCLI_AUTH)'],
@@ -24,11 +24,11 @@ export const redis: Recipe = {
     args: [
       '--dir',
       '/data',
-      // A snapshot on SIGTERM: a replica that was restarted goes on with what is missing, not with a full copy.
+      // With --save, Redis writes a snapshot on SIGTERM, so a restarted replica needs only a partial resync.
       '--save',
       '60',
       '1',
-      // The address is another one after each restart, the name never is.
+      // Announce the DNS name, because the pod's IP address changes with each restart.
       '--replica-announce-ip',
       set.self('{fqdn}'),
       // Without a password, protected mode refuses the replicas too: they connect from other pods.
@@ -36,9 +36,9 @@ export const redis: Recipe = {
       'no',
     ],
     ports: [{ name: 'redis', number: 6379 }],
-    // A server that loads its snapshot or has lost its master is alive.
+    // The liveness probe also passes while the server loads its snapshot or cannot reach its master.
     liveness: kplus.Probe.fromCommand(['/bin/sh', '-c', "redis-cli ping | grep -Eq 'PONG|LOADING|MASTERDOWN'"], PROBE),
-    // A replica answers pings without its data: ready is the one that has a link to the master.
+    // A replica answers pings before it has its data, so readiness also requires a link to the master.
     readiness: kplus.Probe.fromCommand(
       [
         '/bin/sh',

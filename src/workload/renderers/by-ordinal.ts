@@ -1,6 +1,5 @@
 import { withoutBraces } from './without-braces';
 
-/** The command of some ordinals. */
 export interface OrdinalCommand {
   readonly ordinal: number;
   readonly command: readonly string[];
@@ -8,16 +7,16 @@ export interface OrdinalCommand {
 
 const SAFE = /^[A-Za-z0-9_@%+=:,./-]+$/;
 
-/** Text as one word of a POSIX shell. */
+/** Quotes a string as one word for a POSIX shell. */
 export function shellWord(text: string): string {
   return SAFE.test(text) ? text : `'${text.replace(/'/g, "'\\''")}'`;
 }
 
 /**
- * A command that runs another one by the pod's own ordinal, taken from its name. Container `args` follow whichever
- * command is chosen, as they would without the choice.
+ * Builds a shell command that chooses a command by the ordinal in the pod's name. The container's `args` are appended
+ * to the chosen command.
  *
- * @param braces whether to cut the ordinal out of the name with `${…}`, as the first releases do. Flux would replace that.
+ * @param braces whether to extract the ordinal with `${…}`, as the first releases did; Flux would substitute that
  */
 export function byOrdinalCommand(
   nameEnv: string,

@@ -17,8 +17,8 @@ export interface ClaimModel {
 }
 
 /**
- * With apiVersion, kind and volumeMode: the API server adds them, and a GitOps tool that compares the stored object
- * with a rendering without them sees a difference for ever.
+ * Includes apiVersion, kind and volumeMode, because the API server adds them. Without them, a GitOps tool would always
+ * see a difference between the manifest and the live object.
  */
 export function claimTemplate(model: ClaimModel): kube.PersistentVolumeClaim {
   return {
@@ -45,7 +45,7 @@ export function claimTemplate(model: ClaimModel): kube.PersistentVolumeClaim {
 
 const UNITS = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi'];
 
-/** Kibibytes in the largest unit that needs no fraction: `10Gi`, `1536Mi`. */
+/** Formats a size in the largest unit that needs no fraction, such as `10Gi` or `1536Mi`. */
 export function quantity(kibibytes: number): string {
   let [amount, unit] = [kibibytes, 0];
   while (unit < UNITS.length - 1 && amount !== 0 && amount % 1024 === 0) [amount, unit] = [amount / 1024, unit + 1];

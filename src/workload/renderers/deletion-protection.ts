@@ -1,18 +1,18 @@
 import type * as kube from './kubernetes';
 import { ALLOW_DELETION_ANNOTATION } from '../../model/identity/labels';
 
-/** The set that is protected. */
+/** The StatefulSet to protect from deletion. */
 export interface Protected {
   readonly set: string;
   readonly namespace: string;
-  /** Names of the claim templates. */
+  /** Names of the volume claim templates. */
   readonly claims: readonly string[];
 }
 
-/** The first minor version whose API server has these policies without being asked to. */
+/** The first Kubernetes minor version in which ValidatingAdmissionPolicy is enabled by default. */
 export const PROTECTION_MINOR = 30;
 
-/** Name of the policy and of its binding. Both belong to the whole cluster, and no namespace has a dot. */
+/** The name of the cluster-scoped policy and its binding. It is unique, because a namespace cannot contain a dot. */
 export function protectionName(set: string, namespace: string): string {
   return `${set}.${namespace}.deletion-protection`;
 }
@@ -21,14 +21,15 @@ const allowedBy = (object: string) =>
   `has(${object}.metadata.annotations) && '${ALLOW_DELETION_ANNOTATION}' in ${object}.metadata.annotations` +
   ` && ${object}.metadata.annotations['${ALLOW_DELETION_ANNOTATION}'] == 'true'`;
 
-/** A name in a regular expression: of its signs a dot alone means something there. */
+/** Escapes a Kubernetes name for a regular expression. Only its dots are special. */
 const literal = (name: string) => name.replaceAll('.', '[.]');
 
 /**
- * `spec` of a ValidatingAdmissionPolicy that refuses to delete the set, its namespace, and the claims of pods that it has. What is asked for
- * is read from the set itself, so that a scale-down frees its claims, and a set that is gone all of them.
+ * A ValidatingAdmissionPolicy that denies deleting the StatefulSet, its namespace and the PVCs of its current pods. It
+ * reads the ordinals from the live StatefulSet, so PVCs become deletable after a scale-down or once the StatefulSet is
+ * gone.
  *
- * A deletion of many objects at once has no name in its request: names are read from the objects.
+ * Names are read from `oldObject`, because a request to delete a collection has no name.
  */
 export function protectionPolicySpec({ set, namespace, claims }: Protected): kube.ValidatingAdmissionPolicySpec {
   const [resource, name] = ['request.resource.resource', 'oldObject.metadata.name'];
@@ -55,7 +56,7 @@ export function protectionPolicySpec({ set, namespace, claims }: Protected): kub
       },
     ],
     variables: [
-      // The object of the request has an annotation that was written a moment ago; the parameter may not have it yet.
+      // Check `oldObject` as well, because `params` may not yet have an annotation that was just added.
       {
         name: 'allowed',
         expression: `(${resource} != 'namespaces' && ${allowedBy('oldObject')}) || (${allowedBy('params')})`,
@@ -86,7 +87,7 @@ export function protectionPolicySpec({ set, namespace, claims }: Protected): kub
   };
 }
 
-/** `spec` of the binding that puts the policy into force, with the set as its parameter. */
+/** The binding that enforces the policy, with the StatefulSet as its parameter. */
 export function protectionBindingSpec({ set, namespace }: Protected): kube.ValidatingAdmissionPolicyBindingSpec {
   return {
     policyName: protectionName(set, namespace),

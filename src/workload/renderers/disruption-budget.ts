@@ -2,26 +2,27 @@ import { withoutUndefined } from './json';
 import type * as kube from './kubernetes';
 import { majority, scaled } from '../../model/identity/quorum';
 
-/** What the application needs, as `Disruption` says it. */
+/** The availability requirement that a `Disruption` expresses. */
 export interface BudgetIntent {
   readonly minAvailable?: number | string;
   readonly maxUnavailable?: number | string;
-  /** Keep ⌊n/2⌋+1. */
+  /** Keeps ⌊n/2⌋+1 pods available. */
   readonly majority?: boolean;
-  /** Keep every one of them: no drain passes. */
+  /** Keeps all pods available, which blocks every drain. */
   readonly everyMember?: boolean;
 }
 
 export interface BudgetModel {
   readonly intent: BudgetIntent;
-  /** How many pods there are (at least). */
+  /** The number of pods, or the minimum if the workload is autoscaled. */
   readonly replicas: number;
   readonly selector: kube.LabelSelector;
   readonly unhealthyPodEvictionPolicy?: string;
 }
 
 /**
- * Always integers: the controller rounds percentages up, which for `maxUnavailable` takes a quorum of three with 34 %.
+ * Converts percentages to integers, which makes the rounding visible: Kubernetes rounds up, so `maxUnavailable: 34%`
+ * allows evicting two of three pods.
  */
 export function disruptionBudgetSpec(model: BudgetModel): kube.PodDisruptionBudgetSpec {
   const { intent, replicas } = model;

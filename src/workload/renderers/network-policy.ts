@@ -3,28 +3,25 @@ import type * as kube from './kubernetes';
 import { ServicePort } from './service';
 
 export interface NetworkPolicyModel {
-  /** Labels of the set's pods. */
+  /** The labels of the StatefulSet's pods. */
   readonly selector: Readonly<Record<string, string>>;
   readonly ports: readonly ServicePort[];
   /** Rendered NetworkPolicy peers that may reach the ports. */
   readonly clients: readonly kube.NetworkPolicyPeer[];
   /** Ports for the clients; all when absent. */
   readonly clientPorts?: readonly ServicePort[];
-  /** Further clients, each with ports of its own. Without `from`, everybody. */
+  /** Extra clients, each with its own ports. An entry without `from` admits everyone. */
   readonly admitted?: ReadonlyArray<{
     readonly from?: readonly kube.NetworkPolicyPeer[];
     readonly ports: readonly ServicePort[];
   }>;
   /** Rendered NetworkPolicy peers that the pods may reach, on any port. */
   readonly upstreams: readonly kube.NetworkPolicyPeer[];
-  /** Close egress as well, save to peers, DNS and upstreams. */
+  /** Whether to block egress, except to the other members, DNS and `upstreams`. */
   readonly restrictEgress: boolean;
 }
 
-/**
- * Members always reach each other, and DNS stays open: a policy that forgets port 53 makes every peer name
- * unresolvable, over TCP as soon as an answer is long.
- */
+/** Always allows traffic between members, and DNS, without which no peer name resolves. Long DNS answers need TCP. */
 export function networkPolicySpec(model: NetworkPolicyModel): kube.NetworkPolicySpec {
   const self: kube.NetworkPolicyPeer = { podSelector: { matchLabels: model.selector } };
   return withoutUndefined<kube.NetworkPolicySpec>({
@@ -47,7 +44,7 @@ function ingressRules(model: NetworkPolicyModel, self: kube.NetworkPolicyPeer): 
 function egressRules(model: NetworkPolicyModel, self: kube.NetworkPolicyPeer): kube.NetworkPolicyEgressRule[] {
   const rules: kube.NetworkPolicyEgressRule[] = [
     { to: [self] },
-    // Node-local caches answer on a host address, which no pod selector covers: port 53 to anywhere.
+    // Allow DNS to any address, because a node-local DNS cache has a host address, which no pod selector matches.
     {
       ports: [
         { port: 53, protocol: 'UDP' },

@@ -12,7 +12,7 @@ export interface ServicePort {
   readonly targetable: boolean;
 }
 
-/** A container port as declared: named or not. */
+/** A container port as the user declared it. */
 export interface DeclaredPort {
   readonly name?: string;
   readonly number: number;
@@ -31,7 +31,7 @@ export interface ExplicitPort {
 }
 
 export interface HeadlessServiceModel {
-  /** In place of `ports`. */
+  /** Replaces `ports` if it is set. */
   readonly explicitPorts?: readonly ExplicitPort[];
   readonly selector: Readonly<Record<string, string>>;
   readonly ports: readonly ServicePort[];
@@ -40,9 +40,7 @@ export interface HeadlessServiceModel {
   readonly ipFamilyPolicy?: string;
 }
 
-/**
- * The governing Service: no cluster IP, every port as the pod has it, since nothing translates ports here.
- */
+/** A headless Service cannot translate ports, so by default it publishes each container port under the same number. */
 export function headlessServiceSpec(model: HeadlessServiceModel): kube.ServiceSpec {
   return withoutUndefined<kube.ServiceSpec>({
     clusterIP: 'None',
@@ -61,11 +59,10 @@ export interface ClientServiceModel extends Readonly<Omit<kube.ServiceSpec, 'por
   readonly type: string;
   readonly selector: Readonly<Record<string, string>>;
   readonly ports: readonly ServicePort[];
-  /** In place of `ports`. */
+  /** Replaces `ports` if it is set. */
   readonly explicitPorts?: readonly ExplicitPort[];
 }
 
-/** The Service for clients. */
 export function clientServiceSpec(model: ClientServiceModel): kube.ServiceSpec {
   const { ports, explicitPorts, ...rest } = model;
   if (explicitPorts) {
@@ -78,14 +75,15 @@ export function clientServiceSpec(model: ClientServiceModel): kube.ServiceSpec {
 }
 
 export interface PeerServiceModel extends Readonly<Pick<kube.ServiceSpec, 'ipFamilies' | 'ipFamilyPolicy'>> {
-  /** Labels of the set's pods, and the one that has the pod's name. */
+  /** The labels of the StatefulSet's pods, plus the pod-name label that selects one of them. */
   readonly selector: Readonly<Record<string, string>>;
   readonly ports: readonly ServicePort[];
 }
 
 /**
- * The Service of one pod: an address that is there before the pod, and no port remapped, so that `host:port` means the
- * same by this name and by the pod's own. Members look each other up before they are ready.
+ * The Service of one pod, whose address exists before the pod does. It uses the pod's own port numbers, so the two DNS
+ * names are interchangeable. It includes a pod that is not ready, because members connect to each other before they are
+ * ready.
  */
 export function peerServiceSpec(model: PeerServiceModel): kube.ServiceSpec {
   const { ports, ...rest } = model;
@@ -127,8 +125,8 @@ function portSpec(port: ServicePort, targetPort: number | string): kube.ServiceS
 }
 
 /**
- * The ports of all containers, each once, every one named: SRV records and service meshes go by the name, and the
- * API server refuses two unnamed ones.
+ * Removes duplicate container ports, and names the unnamed ones. SRV records and service meshes use the names, and the
+ * API server requires them if a Service has several ports.
  */
 export function publishedPorts(
   declared: readonly DeclaredPort[],

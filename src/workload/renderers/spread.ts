@@ -9,7 +9,7 @@ export interface SpreadConstraint {
   readonly selector?: Readonly<Record<string, string>>;
 }
 
-/** `topologySpreadConstraints` over the set's own pods, unless a constraint has a selector. */
+/** Each constraint counts the StatefulSet's own pods, unless it has its own selector. */
 export function spreadConstraints(
   constraints: readonly SpreadConstraint[],
   selector: kube.LabelSelector,

@@ -6,7 +6,7 @@ export interface UpdateModel {
   readonly onDelete?: boolean;
   /** The ordinal from which pods are updated. */
   readonly fromOrdinal?: number;
-  /** Gated field: see UpdatePolicy. */
+  /** Some Kubernetes versions need a feature gate for this field. See `RollingUpdateOptions`. */
   readonly maxUnavailable?: number | string;
 }
 
@@ -25,7 +25,10 @@ export interface StatefulSetModel {
   readonly claims: readonly kube.PersistentVolumeClaim[];
 }
 
-/** What is immutable or has a surprising default is always written; the rest only when said. */
+/**
+ * Fields that are immutable or have a surprising default are always written. The others are written only if the user
+ * set them.
+ */
 export function statefulSetSpec(model: StatefulSetModel): kube.StatefulSetSpec {
   return withoutUndefined<kube.StatefulSetSpec>({
     minReadySeconds: model.minReadySeconds,

@@ -3,14 +3,17 @@ import type * as kube from './kubernetes';
 import { POD_INDEX_LABEL, POD_NAME_ENV, POD_ORDINAL_ENV } from '../../model/identity/labels';
 
 const SHELL = /(?:^|\/)(?:a|ba|da|k)?sh$/;
-/** `-c`, also among other options as in `-ec`. */
+/** Matches the shell option `-c`, also in a group such as `-ec`. */
 const RUNS_SCRIPT = /^-[a-z]*c[a-z]*$/;
-/** `-o`, which the name of an option follows, as in `-eo pipefail`. */
+/** Matches the shell option `-o`, which takes an argument, as in `-eo pipefail`. */
 const TAKES_NAME = /^-[a-z]*o[a-z]*$/;
 
-/** What `selfShell()` writes for the name and the ordinal, with the next character if that would become part of a name without braces. */
+/**
+ * Matches `${POD_NAME}` and `${POD_NAME##*-}` from `selfShell()`. It also captures a following character that would
+ * become part of the variable's name without the braces.
+ */
 const OWN_VALUE = new RegExp(`(?<![$\\\\])\\$\\{${POD_NAME_ENV}(##\\*-)?\\}(?=([\\w\\\\])?)`, 'g');
-/** The last part of the pod's name, by a POSIX shell alone. */
+/** A POSIX shell expression without braces that extracts the ordinal from the pod's name. */
 const ORDINAL_FROM_NAME = `$(IFS=-; for part in $${POD_NAME_ENV}; do :; done; echo "$part")`;
 
 /** The parts of a script that decide whether the shell expands a variable. */
@@ -28,7 +31,7 @@ const PART = new RegExp(
   'gm',
 );
 
-/** A container in whose shell scripts the pod's name and ordinal have no braces: those of its command, probes and hooks. */
+/** Applies `withoutBraces()` to the command, probes and hooks of a container. */
 export function containerWithoutBraces(container: kube.Container): kube.Container {
   const hasOrdinal = (container.env ?? []).some(
     ({ name, valueFrom }) => name === POD_ORDINAL_ENV && valueFrom?.fieldRef?.fieldPath?.includes(POD_INDEX_LABEL),

@@ -1,18 +1,17 @@
 import { ApiObject, Chart, DependencyGraph } from 'cdk8s';
 
 /**
- * A view of a chart that only renders its own objects, for an app that is already resolved and validated. The real chart would
- * resolve and validate the whole app again, at a cost of charts × constructs. The chart is not changed, and a custom `toJson()` is
- * still called.
+ * A view of a chart that only renders its own objects, for an app that is already resolved and validated. The real
+ * chart would resolve and validate the whole app again, at a cost of charts × constructs. The chart is not changed, and
+ * a custom `toJson()` is still called.
  *
- * @param chart the chart
- * @param write what becomes of the JSON of each object
+ * @param write transforms the JSON of each object
  * @see cdk8s v2.70.106 src/app.ts, App.synth and App._synthChart
  */
 export function viewOf(chart: Chart, write: (json: any) => any): Chart {
   let objects: ApiObject[] | undefined;
   const view: Chart = Object.create(chart, {
-    // cdk8s looks for the objects itself where each resource is a file in the folder of its chart.
+    // With a folder per chart and a file per resource, cdk8s finds the objects through `node.findAll()`.
     node: {
       value: Object.create(chart.node, { findAll: { value: () => (objects ??= objectsOf(chart).map(within)) } }),
     },

@@ -7,7 +7,7 @@ const DOCUMENT: [PropertyKey, PropertyDescriptor] = [
   { value: Symbol.for('yaml.document') },
 ];
 
-/** Every shape and kind of text that decides how a manifest is written. */
+/** A sample with all tricky structures and strings, to check that our YAML writer gives the same output as cdk8s. */
 const PROBE = {
   apiVersion: 'v1',
   kind: 'Probe',
@@ -44,11 +44,11 @@ const PROBE = {
 };
 
 /**
- * Every object is written in one walk, and every scalar is worked out once, by cdk8s itself. cdk8s makes a document of
- * nodes of each object, which takes most of the time of a synth. What is not plain JSON of one-line scalars is left to it,
- * and so is everything where its version writes the probe in another way.
+ * Speeds up writing YAML, which takes most of a synth because cdk8s builds a tree of nodes for each object. We write
+ * each object in one pass, and let cdk8s format each distinct scalar once. cdk8s still writes the objects that
+ * `yamlText()` does not support, and all objects if its output for PROBE differs from ours.
  *
- * @returns what makes of the JSON of an object one that cdk8s writes as this text, or leaves it as it is
+ * @returns a function that replaces an object's JSON with a document that is already serialized, if possible
  * @see cdk8s v2.70.106 src/yaml.ts, Yaml.stringify
  */
 export function textWriter(): (json: any) => any {
@@ -59,7 +59,7 @@ export function textWriter(): (json: any) => any {
   };
 }
 
-/** Produces the text that cdk8s would write for an object; undefined where cdk8s must do it. */
+/** Returns a function that gives the same YAML as cdk8s, or undefined for an object that cdk8s must write itself. */
 function texts(): (json: any) => string | undefined {
   const stringify = (...docs: unknown[]) => Yaml.stringify(...docs);
   const scalars = scalarsWrittenBy(stringify);
@@ -72,7 +72,7 @@ function texts(): (json: any) => string | undefined {
 
 /** Poses as a document of the `yaml` package, which lets documents serialize themselves. */
 class SerializedDocument {
-  /** What cdk8s names a file after. */
+  /** cdk8s reads `kind` and `metadata` to name the output file. */
   public readonly kind: unknown;
   public readonly metadata: unknown;
 
@@ -90,7 +90,9 @@ class SerializedDocument {
 }
 Object.defineProperty(SerializedDocument.prototype, ...DOCUMENT);
 
-/** Scalars are written indented, as most are in a manifest: some are written differently in the first column. */
+/**
+ * Formats each scalar inside a nested map, as in a manifest, because some are written differently in the first column.
+ */
 function scalarsWrittenBy(stringify: (object: unknown) => string): Scalars {
   const between = (start: string, object: unknown, end: string) => {
     const text = stringify(object).slice(start.length, -end.length);
@@ -107,7 +109,7 @@ function isPlaceless(scalar: unknown): boolean {
   return typeof scalar !== 'string' || (scalar !== '<<' && !/\n|^(?:%|---|\.\.\.)/.test(scalar));
 }
 
-/** A Map treats 0 and -0 as equal; YAML does not. */
+/** Memoizes `write`. -0 is left to cdk8s, because a Map treats it as 0 and YAML does not. */
 function once(write: (scalar: unknown) => string | undefined): (scalar: unknown) => string | undefined {
   const known = new Map<unknown, string | undefined>();
   return (scalar) => {

@@ -6,11 +6,11 @@ import type { Target } from '../../rules/rule';
 import type { StatefulIdentity } from '../stateful-identity';
 import type { AppObjects } from '../validation/app-objects';
 
-/** An API object that is checked as it will be written. */
+/** An API object whose final manifest the rules check. */
 export interface JudgedObject extends ApiObject {
-  /** The manifest as it is now, outside any synth. @internal */
+  /** Renders the current manifest without running the rules. @internal */
   _render(): any;
-  /** Whether the manifest still equals this one; cheaper than rendering it. @internal */
+  /** Whether the manifest still equals `known`. This is cheaper than rendering it. @internal */
   _isUnchanged(known: any): boolean;
 }
 
@@ -22,13 +22,17 @@ export interface CheckedConstruct extends IConstruct {
   readonly _target: Target;
   /** Problems of the declaration itself, found without rendering. @internal */
   _problems(app: AppObjects): readonly Finding[];
-  /** Problems that depend on which sets the autoscalers of the chart scale. Only workloads have it. @internal */
+  /**
+   * Problems that depend on which StatefulSets the chart's autoscalers target. Only workloads implement it.
+   *
+   * @internal
+   */
   _autoscalerProblems?(scaled: ReadonlySet<string>): readonly Finding[];
-  /** Problems that depend on the roles that the chart binds. Only workloads have it. @internal */
+  /** Problems that depend on the chart's role bindings. Only workloads implement it. @internal */
   _tokenProblems?(statefulSet: any, permissions: ObjectSet): readonly Finding[];
 }
 
-/** A StatefulWorkload. */
+/** The part of `StatefulWorkload` that the checks use. */
 export interface CheckedWorkload extends CheckedConstruct {
   readonly identity: StatefulIdentity;
   /** @internal */

@@ -4,11 +4,11 @@ import { textWriter } from './chart-text';
 import { Registry } from './registry';
 
 /**
- * Lets cdk8s synthesize a view of the app, in which each chart renders only itself and each object supplies its YAML. cdk8s still
- * resolves, validates, orders, names and writes; it reads the charts after validation.
+ * Lets cdk8s synthesize a view of the app, in which each chart renders only itself and each object supplies its YAML.
+ * cdk8s still resolves, validates, orders, names and writes; it reads the charts after validation.
  *
- * @param app the app, of which nothing changes
- * @param synth the method of cdk8s
+ * @param app the app, which is not modified
+ * @param synth calls the original `App.synth()` or `App.synthYaml()`
  */
 export function fastSynth<T>(app: App, synth: (app: App) => T): T {
   let charts: Chart[] | undefined;

@@ -3,9 +3,10 @@ import { plain } from './plain';
 /**
  * Deep equality of plain JSON.
  *
- * @param known what was seen before
- * @param now what is there now
- * @param again a second look at the same: what differs between the two looks, as a time or a counter does, is no change
+ * @param known the earlier value
+ * @param now the current value
+ * @param again the current value, rendered a second time; a scalar that differs each time, such as a timestamp, is
+ * ignored
  */
 export function same(known: any, now: any, again = now): boolean {
   if (known === now) return true;
@@ -20,7 +21,7 @@ export function same(known: any, now: any, again = now): boolean {
 }
 
 /**
- * Whether a value comes to this JSON: `same(known, plain(value, true))`, without making it.
+ * Equivalent to `same(known, plain(value, true))`, but does not build the plain copy.
  *
  * @param known plain JSON
  * @param value anything that a manifest may hold
@@ -32,7 +33,7 @@ export function equalsAsJson(known: any, value: any): boolean {
     for (let i = 0; i < value.length; i++) if (!equalsAsJson(known[i], value[i])) return false;
     return true;
   }
-  // A token, or a number or text of cdk8s-plus.
+  // A cdk8s token, or a Quantity or IntOrString of cdk8s-plus.
   if (value.constructor !== Object || typeof value.resolve === 'function') return same(known, plain(value, true));
   if (!isFilled(known) || Array.isArray(known)) return false;
   let fields = 0;

@@ -5,7 +5,7 @@ import { equalsAsJson, same } from './plain-equality';
 import { Registry } from './registry';
 import { maskedPatch } from '../../model/secrets';
 
-/** Makes an object of the set. */
+/** Creates an API object that belongs to the workload. `body` returns its `spec`. */
 export type Make = (
   id: string,
   apiVersion: string,
@@ -16,8 +16,8 @@ export type Make = (
 ) => ApiObject;
 
 /**
- * An API object whose body is plain JSON: no schema stands between a JSON patch and the manifest, so quantities,
- * integers-or-strings and fields newer than the schema reach the YAML.
+ * An API object whose spec is plain JSON. No schema converts it after JSON patches, so a patch can add quantities,
+ * IntOrString values and fields that are newer than cdk8s-plus.
  *
  * @internal
  */
@@ -49,12 +49,13 @@ export class PlainObject extends ApiObject {
   }
 
   /**
-   * The manifest as it is now, outside any synth.
+   * Renders the current manifest without running the rules.
    *
    * @internal
    */
   public _render(): any {
-    // A user's own resolvers see every value, as in any ApiObject; without them one plain walk does the same.
+    // Custom resolvers must see every value, so cdk8s has to render. Without them, the faster plain() gives the same
+    // result.
     if (App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return super.toJson();
     const sorted = !process.env.CDK8S_DISABLE_SORT;
     const json = {
@@ -67,7 +68,7 @@ export class PlainObject extends ApiObject {
   }
 
   /**
-   * Whether the manifest still equals this one; cheaper than rendering it.
+   * Whether the manifest still equals `known`. This is cheaper than rendering it.
    *
    * @internal
    */
@@ -89,7 +90,10 @@ export class PlainObject extends ApiObject {
 
 const BUILT_IN_RESOLVERS = 3;
 
-/** What cdk8s-plus reads from its own Services; untyped code may pass it one of ours. Shared, since every workload has a Service. */
+/**
+ * A `ports` getter that throws a helpful error if untyped code passes one of our Services to cdk8s-plus. All Services
+ * share it.
+ */
 const PORTS: PropertyDescriptor = {
   get(this: PlainObject) {
     throw new Error(

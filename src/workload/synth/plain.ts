@@ -1,7 +1,7 @@
 import { ApiObjectMetadataDefinition, Lazy } from 'cdk8s';
 
 /**
- * Tokens resolved, keys sorted, absent values dropped: what cdk8s does to every object, in one walk.
+ * Resolves tokens, sorts keys and drops absent values as cdk8s does, but in a single pass.
  *
  * @param value anything that a manifest may hold
  * @param sorted whether keys are sorted

@@ -14,8 +14,9 @@ const NONE: string[] = [];
 const registries = new WeakMap<IConstruct, Registry>();
 
 /**
- * All constructs of one construct tree. cdk8s validates the whole app once per chart, but the rules run once per synth, and later
- * passes reuse their verdict. Each object is compared with the checked one before it is written; if it differs, the rules run again.
+ * Runs the rules on this library's constructs in one app. cdk8s validates the whole app once per chart, but the rules
+ * run once per synth, and later passes reuse their result (the verdict). If an object has changed by the time it is
+ * written, the rules run again.
  */
 export class Registry {
   public static of(scope: IConstruct): Registry {
@@ -33,14 +34,16 @@ export class Registry {
     return registries.get(app);
   }
 
-  /** Scope of constructs that must exist but have no place in the app's tree. */
+  /** A scope outside the app's tree, for helper constructs that the synth need not visit. */
   public readonly aside = new RootConstruct();
   private asides = 0;
   private readonly constructs: CheckedConstruct[] = [];
   private readonly verdict = new LatestVerdict(this.constructs);
   private readonly refusals = new Refusals(this.constructs, () => this.verdict.known);
   private readonly synth = new SynthProgress();
-  /** In a synth of a FastApp: the verdict waits for the end of all validations, and then nothing changes any more. */
+  /**
+   * The phase of a FastApp synth: `waiting` until all validations have run, and `settled` once the rules have run too.
+   */
   private moment?: 'waiting' | 'settled';
 
   public add(construct: CheckedConstruct): void {
@@ -49,7 +52,7 @@ export class Registry {
     this.changed();
   }
 
-  /** How many constructs there are; it only grows. */
+  /** The number of registered constructs, which never decreases. */
   public get size(): number {
     return this.constructs.length;
   }
@@ -61,17 +64,17 @@ export class Registry {
     );
   }
 
-  /** An id that is free in `aside`. */
+  /** Returns an unused construct ID in the scope `aside`. */
   public asideId(): string {
     return `${this.asides++}`;
   }
 
-  /** Forgets what was checked. */
+  /** Discards the cached findings after a declaration has changed. */
   public changed(): void {
     this.verdict.forget();
   }
 
-  /** What the rules say of a construct's objects as they are now. */
+  /** The findings for the current state of a construct's objects. */
   public findings(construct: CheckedConstruct): readonly Finding[] {
     if (!this.verdict.holdsFor(construct)) this.verdict.judge();
     return this.verdict.known!.findings.get(construct)?.map(publicFinding) ?? [];
@@ -83,7 +86,7 @@ export class Registry {
    */
   public validate(): string[] {
     if (this.moment === 'waiting') return NONE;
-    // A chart that renders itself in its own way has the app validated again.
+    // A chart with a custom `toJson()` makes cdk8s validate the app again, even in a FastApp.
     this.moment = undefined;
     const another = this.synth.validates();
     const { known } = this.verdict;
@@ -92,13 +95,15 @@ export class Registry {
     return NONE;
   }
 
-  /** A synth begins that validates once: the verdict waits for `settle()`. */
+  /** Starts a FastApp synth, in which the rules do not run until `settle()`. */
   public postpone(): void {
     this.changed();
     this.moment = 'waiting';
   }
 
-  /** All is declared and validated: what is checked now is what is written. @throws if it is refused */
+  /**
+   * Runs the rules once a FastApp has been validated, when nothing can change any more. Throws if they find an error.
+   */
   public settle(): void {
     this.synth.end();
     const verdict = this.verdict.judge(this.synth.pass);
@@ -107,19 +112,19 @@ export class Registry {
     this.moment = 'settled';
   }
 
-  /** Such a synth is over. */
+  /** Ends a FastApp synth, and returns to normal validation. */
   public resume(): void {
     this.moment = undefined;
     this.verdict.expire();
     this.synth.end();
   }
 
-  /** The JSON to write for an object. If it has changed since the verdict, the rules run again. */
+  /** The JSON to write for an object. If the object has changed since the rules ran, they run again. */
   public emitted(object: JudgedObject): any {
     const { known } = this.verdict;
     if (this.moment === 'settled' && known?.rendered.has(object)) return known.rendered.get(object);
     const again = this.synth.writes(object);
-    // Nothing was checked: a look at one object outside a synth, or right after a refusal.
+    // There is no checked manifest if `toJson()` is called outside a synth, or right after a failed one.
     if (!known?.rendered.has(object) || known.failed) return object._render();
     const fresh = this.verdict.isFor(this.synth.pass);
     if (again && fresh) this.print(known);
@@ -129,7 +134,7 @@ export class Registry {
     return this.verdict.known!.rendered.get(object);
   }
 
-  /** The verdict of a synth, printed once; a refusal ends the synth. */
+  /** Runs the rules and prints new warnings. An error ends the current synth. */
   private judge(): void {
     const verdict = this.verdict.judge(this.synth.pass);
     this.print(verdict);

@@ -11,13 +11,13 @@ import { Dependable, IConstruct, IDependable } from 'constructs';
 export class SynthProgress {
   /** Lines that were printed in this synth. */
   public readonly reported = new Set<string>();
-  /** Passes of validations so far, of all synths. */
+  /** The number of validation passes so far, across all synths. */
   public pass = 0;
   private readonly written = new Map<ApiObject, number>();
   private readonly nothing: IDependable = {};
-  /** Whether dependencies were asked for since the last pass began. */
+  /** Whether cdk8s has resolved dependencies since the last validation pass began. */
   private ordered = false;
-  /** Whether they were since the last object, too. */
+  /** Whether cdk8s has resolved dependencies since both the last validation pass and the last written object. */
   private resolved = false;
 
   public constructor() {
@@ -38,9 +38,9 @@ export class SynthProgress {
   }
 
   /**
-   * A pass of validations begins.
+   * Records the start of a validation pass.
    *
-   * @returns whether it is the first of another synth for certain: a synth of the app validates before all else
+   * @returns whether a new synth has certainly begun, since `App.synth()` validates before it resolves dependencies
    */
   public validates(): boolean {
     const first = !this.resolved;
@@ -51,12 +51,12 @@ export class SynthProgress {
   }
 
   /**
-   * An object is asked for its JSON.
+   * Records a call of an object's `toJson()`.
    *
-   * @returns whether it was written before the last pass already, so that this is another synth
+   * @returns whether the object was already written in an earlier pass, which means that a new synth has begun
    */
   public writes(object: ApiObject): boolean {
-    // A validation looks at it.
+    // Before dependencies are resolved, the call comes from a validation, and nothing is written.
     if (!this.ordered) return false;
     const again = (this.written.get(object) ?? this.pass) < this.pass;
     if (again) this.end();
@@ -65,7 +65,7 @@ export class SynthProgress {
     return again;
   }
 
-  /** Whatever comes belongs to another synth. */
+  /** Ends the current synth, so that later calls count as a new one. */
   public end(): void {
     this.reported.clear();
     this.written.clear();

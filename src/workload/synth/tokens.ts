@@ -1,6 +1,6 @@
 import { Lazy } from 'cdk8s';
 
-/** What is behind a token of cdk8s, as far as it is known now; any other value is itself. */
+/** Resolves a cdk8s token to its current value, or to undefined if that throws. Other values are returned unchanged. */
 export function resolvedValue<T>(value: T): T | undefined {
   const token = value as any;
   if (!isToken(token)) return value;

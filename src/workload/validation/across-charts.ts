@@ -4,7 +4,7 @@ import { Finding } from '../../rules/finding';
 import { ClusterContext } from '../cluster-context';
 import type { CheckedConstruct } from '../synth/checked-construct';
 
-/** A StatefulSet as it is written, and who declared it. */
+/** The manifest of a StatefulSet, and the construct that declared it. */
 export interface RenderedSet {
   readonly construct: CheckedConstruct;
   readonly json: any;
@@ -13,8 +13,8 @@ export interface RenderedSet {
 const RULE = 'duplicate-object';
 
 /**
- * Sets that two charts of an app declare with one namespace and name. Only different clusters make that right, and the app
- * need not say where a chart goes: a warning, and none where the charts are for different targets or clusters, or name no namespace.
+ * Warns if two charts declare a StatefulSet with the same namespace and name. It is not an error, because the charts
+ * may go to different clusters. There is no warning if their cluster settings differ, or if they set no namespace.
  */
 export function acrossCharts(
   sets: Iterable<RenderedSet>,

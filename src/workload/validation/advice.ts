@@ -1,20 +1,20 @@
 import type { DetailedFinding } from '../../rules/details';
 import { CheckedConstruct, isWorkload } from '../synth/checked-construct';
 
-/** What the user has written, whose props and calls can be named. */
+/** The kind of construct that the user declared. It determines which props a message suggests. */
 export type Declarer = 'workload' | 'server class';
 
 /** The prop or call that sets a field of the manifest. */
 interface PropAdvice {
   readonly write: string;
-  /** Whether one of the choices acknowledges the finding by itself. */
+  /** Whether a suggested value already acknowledges the finding, as `Disruption.allowOutage()` does. */
   readonly accepts?: boolean;
 }
 
 const ALLOW = "Disruption.allowOutage('<why>')";
 const BLOCK = "Disruption.blockDrains('<why>')";
 
-/** By rule, where the field alone does not tell what to choose. */
+/** Advice by rule ID, for findings whose field path is not enough to choose a prop. */
 const BY_RULE: Readonly<Record<string, PropAdvice>> = {
   'pdb-single-replica': { write: `disruption: ${ALLOW} or ${BLOCK}`, accepts: true },
   'pdb-quorum': {
@@ -38,10 +38,10 @@ const BY_RULE: Readonly<Record<string, PropAdvice>> = {
   'vct-unmounted': { write: 'mount() on the result of claim()' },
 };
 
-/** By field of the manifest; the first one that fits. */
+/** Advice by the kind and field path of a finding. The first matching entry is used. */
 type ByField = ReadonlyArray<readonly [kind: string, path: RegExp, write: string]>;
 
-/** Before the others for a server class, which adds the containers itself. */
+/** For a server class, these entries take precedence over BY_FIELD, because the class adds the containers itself. */
 const BY_FIELD_OF_SERVER: ByField = [
   ['StatefulSet', /^metadata\.name$/, 'name, or the construct id'],
   ['StatefulSet', /^spec\.template\.spec\.containers\[0\]\.(?:args|command)/, 'settings'],
@@ -116,7 +116,7 @@ export function acknowledgementOf(ruleId: string, declarer: Declarer): string {
     : `acknowledge('${ruleId}', '<why>')`;
 }
 
-/** What a StatefulWorkload writes about a finding: the prop, and how to accept it; empty where there is nothing to add. */
+/** The suffix for a finding's message: which prop to change, and how to accept the finding. It may be empty. */
 export function adviceOn(finding: DetailedFinding, declarer: Declarer): string {
   const fields = declarer === 'server class' ? [...BY_FIELD_OF_SERVER, ...BY_FIELD] : BY_FIELD;
   // The fixes for the user of an image and for Kafka's controllers already name a prop.

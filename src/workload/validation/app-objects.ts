@@ -2,18 +2,16 @@ import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { attempt } from '../synth/plain';
 
-/** A name in a namespace, or in none. */
 export interface ObjectName {
   readonly namespace?: string;
   readonly name: string;
 }
 
-/** One key of a Secret. */
 export interface SecretKey extends ObjectName {
   readonly key: string;
 }
 
-/** What can be read from a workload of this library, or of any cdk8s-plus version, without rendering it. */
+/** The properties that can be read without rendering, from a workload of this library or any cdk8s-plus version. */
 interface DeclaredWorkload {
   readonly containers: ReadonlyArray<{ readonly image: string }>;
   readonly podMetadata: { toJson(): any };
@@ -22,7 +20,7 @@ interface DeclaredWorkload {
 const WITH_SERVERS = ['StatefulSet', 'Deployment'];
 
 /**
- * The objects that an app declares in all its charts, during one check. The app is searched only once, and only if it is asked.
+ * Looks up objects in all charts of an app during one check. The app is searched once, at the first lookup.
  *
  * Every method takes a `reader`: a construct in the chart that refers to the object.
  */
@@ -30,7 +28,7 @@ export class AppObjects {
   private all?: ApiObject[];
   private readonly indexes = new Map<string, Map<string, ApiObject[]>>();
 
-  /** The value that a pod would read, or undefined if the app does not show it. */
+  /** The decoded value of a Secret's key, or undefined if the app does not declare it. */
   public secretValue(reader: IConstruct, { key, ...name }: SecretKey): string | undefined {
     const { stringData, data } = attempt(() => this.find(reader, 'Secret', name)?.toJson()) ?? {};
     if (typeof stringData?.[key] === 'string') return stringData[key];
@@ -44,7 +42,7 @@ export class AppObjects {
     return [...new Set(byName.get(name)?.map(({ metadata }) => metadata.namespace))];
   }
 
-  /** The images of the pods that a Service leads to. */
+  /** The images of the pods that a Service selects. */
   public imagesBehind(reader: IConstruct, name: ObjectName): string[] {
     const service = this.find(reader, 'Service', name);
     if (service === undefined) return [];
@@ -71,7 +69,7 @@ export class AppObjects {
     const idsOf = (object: ApiObject) =>
       object.apiVersion === 'v1' ? [idOf(object.metadata.namespace, object.name)] : [];
     const found = this.index(reader, kind, [kind], idsOf).get(idOf(namespace, name)) ?? [];
-    // Several charts with the same object are for different clusters.
+    // If several charts declare the object, they are for different clusters, so use the one in the reader's chart.
     const isInOneChart = found.every(({ chart }) => chart === found[0].chart);
     return (isInOneChart ? found : found.filter(({ chart }) => chart === Chart.of(reader))).at(-1);
   }
@@ -106,7 +104,10 @@ function imagesOf(workload: Pick<DeclaredWorkload, 'containers'> | undefined): s
   return containers.map((container) => container?.image).filter((image) => typeof image === 'string');
 }
 
-/** Rendering a workload of cdk8s-plus can change it, so its construct is read instead. Our own are found by their Services. */
+/**
+ * The labels and images of a workload's pods. Rendering a cdk8s-plus workload can change it, so its construct is read
+ * instead. Our own workloads are skipped, because `imagesBehind()` finds them through their Services.
+ */
 function podsOf(object: ApiObject): { labels?: object; images: string[] } {
   if ('_render' in object) return { images: [] };
   const { scope } = object.node;

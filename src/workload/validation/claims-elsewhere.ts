@@ -7,13 +7,13 @@ import type { CheckedConstruct } from '../synth/checked-construct';
 type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContainers'>;
 
 /**
- * Finds claims of a set that a cdk8s-plus pod, such as a Deployment's, mounts: it would get an empty directory. Other sets report
- * this themselves.
+ * Reports volume claim templates that are mounted by a cdk8s-plus workload, such as a Deployment, which would get an
+ * empty directory. Another StatefulWorkload reports this mistake itself.
  */
 export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly ClaimTemplate[]): DeclarationProblem[] {
   const volumes = [...new Set(claims.map((claim) => claim._volume))];
   const own = volumes.reduce((sum, volume) => sum + mounting(owner, volume).length, 0);
-  // The whole app is looked through only where a claim was given to somebody else.
+  // Search the whole app only if the templates were mounted more often than this workload accounts for.
   if (claims.reduce((sum, claim) => sum + claim._mountCount, 0) <= own) return [];
   const { path, root } = owner.node;
   const pods = root.node

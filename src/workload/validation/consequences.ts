@@ -4,9 +4,9 @@ import { andVariables } from '../../rules/pod/run-as-user-known';
 import { declaringWorkloads, isTwin, withoutConsequences } from '../../rules/runner/consequences';
 import { causing } from '../../text/message';
 
-/** Keeps only the causes among the findings of each declaration. */
+/** Removes the findings that are only consequences of other findings of the same construct. */
 export function causesOnly<T>(findings: Map<T, readonly DetailedFinding[]>): void {
-  // A claim that another workload mounts by mistake is reported there, and not also as unmounted.
+  // A volume claim template that another workload mounts by mistake is reported there, and not also as unmounted.
   const foreignClaims = [...findings.values()].flat().flatMap(({ subjects }) => subjects?.foreignClaim ?? []);
   const mountedElsewhere = new Set(foreignClaims.map(({ owner, name }) => `${owner}/${name}`));
   const isMountedElsewhere = ({ ruleId, constructPath, subjects }: DetailedFinding) =>
@@ -28,7 +28,7 @@ function forDeclaration(finding: DetailedFinding): DetailedFinding {
   return finding;
 }
 
-/** A manifest sets the user id in three places, a declaration in one. */
+/** Rewrites the finding about a missing user ID to suggest one prop instead of three manifest fields. */
 function missingUser(
   finding: DetailedFinding,
   { image, runAs, variables }: NonNullable<Subjects['imageUser']>,

@@ -30,12 +30,14 @@ interface DeclaredWorkload extends IConstruct, WorkloadWithMaps {
   readonly replicas: number;
 }
 
-/** The size that a bootstrap list has when nobody says otherwise. */
+/** With this many replicas, the user does not have to set `bootstrapSize`. */
 const USUAL_SIZE = 3;
 
-/** What a declaration states besides the manifests: intent, acknowledgements, and what is wrong with either. */
+/**
+ * Collects the problems and acknowledgements of a workload, and records the user's intent in annotations for the rules.
+ */
 export class Declaration {
-  /** Which names of the set were handed out. */
+  /** Tracks which pod names and peer lists the user's code has requested. */
   public readonly use: IdentityUse;
   private readonly place: NamespaceToken;
   private readonly acknowledged = new Map<string, string>();
@@ -78,7 +80,7 @@ export class Declaration {
     this.report(...scaleProblems(props, members));
   }
 
-  /** The namespace that names are made with; undefined where none is said. */
+  /** The namespace to use in DNS names, or undefined if none is set. */
   public get namespace(): string | undefined {
     return this.place.ask();
   }
@@ -95,7 +97,7 @@ export class Declaration {
     return `${call}-${this.nameless++}`;
   }
 
-  /** Accepts what a rule says; written into the StatefulSet's annotation. */
+  /** Accepts the findings of a rule, and records the reason in an annotation on the StatefulSet. */
   public acknowledge(ruleId: string, reason: string): void {
     if (!hasReason(reason)) {
       this.report(...acknowledgementProblems([[ruleId, reason]]));
@@ -116,11 +118,11 @@ export class Declaration {
   }
 
   /**
-   * Everything that is wrong with the declaration as it is.
+   * All current problems of the declaration that are not acknowledged.
    *
-   * @param ports what the containers publish
+   * @param ports the ports that have SRV records
    * @param autoscaled whether an autoscaler targets the workload
-   * @param late problems that a later call may still solve
+   * @param late problems that are not stored, because a later call may still solve them
    */
   public findings(ports: readonly ServicePort[], autoscaled: boolean, late: readonly DeclarationProblem[]): Finding[] {
     this.write();
@@ -132,7 +134,7 @@ export class Declaration {
     return this.open([...this.fixed.values(), ...asked, ...this.missing(), ...late]);
   }
 
-  /** Values that were not there when they were needed. */
+  /** Reports lazy values that were resolved too late, and map entries without a value. */
   private missing(): DeclarationProblem[] {
     const { selector, nodeSelector } = this.props;
     return [
@@ -142,7 +144,7 @@ export class Declaration {
     ];
   }
 
-  /** What is wrong where nothing scales an autoscaled set. */
+  /** The warning for a workload that sets `autoscale` but has no HorizontalPodAutoscaler. */
   public unscaled(): Finding[] {
     const { autoscale } = this.props;
     return !autoscale
@@ -161,7 +163,7 @@ export class Declaration {
         ]);
   }
 
-  /** The annotation: lines that somebody put there by hand stay, ours follow. */
+  /** Writes the acknowledgements into the ignore annotation, after any lines that the user put there directly. */
   private write(): void {
     if (this.acknowledged.size === 0) return;
     const standing = String(this.annotations()[IGNORE_ANNOTATION] ?? '').split('\n');
@@ -172,7 +174,7 @@ export class Declaration {
     );
   }
 
-  /** Drops the problems that the annotation acknowledges. */
+  /** Converts problems to findings, except those that the ignore annotation acknowledges. */
   public open(problems: readonly DeclarationProblem[]): Finding[] {
     const { statefulSet, node } = this.owner;
     const stands = ({ ruleId, acknowledgeable }: DeclarationProblem) =>
@@ -213,7 +215,7 @@ export class Declaration {
         fix: 'write autoscale: { min, max } instead of replicas, or remove the autoscaler',
       });
     }
-    // What an autoscaler makes of an unstated number is not known.
+    // With an autoscaler but no `autoscale` range, the number of replicas is unknown.
     if (!autoscaled || props.autoscale) found.push(...singleReplica(props));
     return found;
   }

@@ -2,7 +2,7 @@ import { Construct } from 'constructs';
 import { masked } from '../../model/secrets';
 import { shown } from '../../model/values/json';
 
-/** What an argument is, for the message that refuses it; never throws. */
+/** Describes an invalid argument for an error message. It never throws. */
 export function describeArgument(value: unknown): string {
   if (Construct.isConstruct(value)) return `the ${value.constructor.name} ${shown((value as Construct).node.path)}`;
   if (typeof value === 'function') return `the function ${typeof value.name === 'string' ? value.name : ''}`.trim();
@@ -10,7 +10,7 @@ export function describeArgument(value: unknown): string {
     return typeof value === 'string' ? shown(masked(value)) : String(value);
   }
   const name = Object.getPrototypeOf(value)?.constructor?.name ?? 'Object';
-  // A Buffer, a Promise and the like say nothing as JSON.
+  // The JSON of a Buffer, a Promise or a similar object is not helpful, so name its class.
   return name === 'Object' || name === 'Array' ? json(value) : `a ${name}`;
 }
 

@@ -19,7 +19,7 @@ const isMissing = (value: unknown) => (resolvedValue(value) ?? undefined) === un
 const isUnset = (variable: kplus.EnvValue | undefined) =>
   variable?.valueFrom === undefined && isMissing(variable?.value);
 
-/** Labels, annotations and variables that are named and have no value, each reported once. */
+/** Reports each label, annotation and environment variable that has no value, once. */
 export function emptyEntries(
   holder: WorkloadWithMaps,
   selectors: Readonly<Record<string, object | undefined>>,
@@ -30,12 +30,12 @@ export function emptyEntries(
     ...maps.flatMap(([field, entries]) => entriesWithoutValue(field, entries)),
     ...containers.flatMap(unsetVariables),
   ];
-  // The first one is where it was written: labels of the selector are those of the pods too.
+  // Keep the first report, which names the prop that the user wrote. Selector labels reappear as pod labels.
   const reported = new Set<string>();
   return found.filter(({ message }) => addNew(reported, message));
 }
 
-/** Labels and annotations by the props that they are written in. */
+/** All maps of labels and annotations, each with the name of its prop. */
 function metadataOf({
   _objects: objects,
   podMetadata,
@@ -64,7 +64,7 @@ function unsetVariables({ name: container, env }: kplus.Container): DeclarationP
     }));
 }
 
-/** What is named in a map and has no value. */
+/** Reports the keys of a map whose value is null or undefined. */
 export function entriesWithoutValue(field: string, entries: object | undefined): DeclarationProblem[] {
   return Object.entries(entries ?? {})
     .filter(([, value]) => isMissing(value))

@@ -4,17 +4,19 @@ import { upToThree } from '../../model/values/up-to-three';
 import { PEER_SERVICES_UNUSED } from '../../rules/rule';
 import { ServicePort } from '../renderers/service';
 
-/** Tracks the names that were handed out, which must match what is finally rendered. */
+/**
+ * Tracks which names the user's code has requested from a `StatefulIdentity`, to check them against the final objects.
+ */
 export class IdentityUse implements IdentityWatch {
-  /** What was derived from the number of replicas. */
+  /** Descriptions of the values that were computed from the number of replicas, such as "the quorum". */
   public readonly fromReplicas: string[] = [];
-  /** Whether a list of the first members was rendered. */
+  /** Whether a peer list of the initial members was requested. */
   public bootstrapListed = false;
-  /** Whether a pod fills in its own name. */
+  /** Whether the pods refer to their own name, and so need the POD_NAME variable. */
   public ownIdentity = false;
-  /** Whether a text of `selfShell()` was handed out. */
+  /** Whether `selfShell()` was called. */
   public inShell = false;
-  /** What names peer Services, whether or not there are any. */
+  /** Descriptions of the calls and templates that refer to peer Services, which may not exist. */
   private readonly peersNamed = new Set<string>();
   private peersDeclared = false;
   private certificateWithoutPeers = false;
@@ -59,13 +61,13 @@ export class IdentityUse implements IdentityWatch {
     this.report(refusal);
   }
 
-  /** Every member has a Service of its own. */
+  /** Records a call of `addPeerServices()`. */
   public declarePeers(): void {
     this.peersDeclared = true;
     this.derived('the number of peer Services', false);
   }
 
-  /** Every member has a name outside the cluster. */
+  /** Records a call of `addExternalServices()`. */
   public declareExternal(): void {
     this.derived('the number of external Services', false);
     if (!this.certificateNamed) return;
@@ -77,7 +79,7 @@ export class IdentityUse implements IdentityWatch {
     });
   }
 
-  /** A token says the same whenever it is rendered: only the first time is a change. */
+  /** A lazy value repeats its calls each time it is resolved, so only the first call counts as a change. */
   private once(what: string, note: () => void): void {
     if (this.said.has(what)) return;
     this.said.add(what);
@@ -129,7 +131,7 @@ export class IdentityUse implements IdentityWatch {
     ];
   }
 
-  /** An SRV record is there for a named port of the headless Service and for nothing else. */
+  /** Reports SRV names that do not exist. Only the named ports of the headless Service have SRV records. */
   private recordProblems(published: readonly ServicePort[]): DeclarationProblem[] {
     if (this.records.size === 0) return [];
     const known = published.map(({ name, protocol = 'TCP' }) => ({ name, protocol }));

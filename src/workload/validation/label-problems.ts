@@ -1,6 +1,9 @@
 import { DeclarationProblem } from './problem';
 
-/** Reports pod labels that contradict the selector, which Service, budget and spread use too. */
+/**
+ * Reports pod labels that contradict the selector, which the Service, PodDisruptionBudget and spread constraints use
+ * too.
+ */
 export function labelProblems(
   selector: { readonly [key: string]: string },
   podLabels: { readonly [key: string]: string } = {},

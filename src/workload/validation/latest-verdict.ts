@@ -5,52 +5,54 @@ import type { JudgedObject, CheckedConstruct } from '../synth/checked-construct'
 import { attempt } from '../synth/plain';
 import { same } from '../synth/plain-equality';
 
-/** Caches the verdict on all constructs, and detects when their rendering has changed since. */
+/**
+ * Caches the result of the rules (the verdict) for all constructs, and detects when their manifests have changed since.
+ */
 export class LatestVerdict {
   private verdict?: SynthVerdict;
-  /** The validation pass that it was made for; reading `findings` is not a pass. */
+  /** The validation pass in which the rules ran. Undefined if they ran only because `findings` was read. */
   private judgedIn?: number;
-  /** How often anything was declared. */
+  /** Counts the changes to declarations. */
   private changes = 0;
   /** Charts whose other objects are known to be unchanged. */
   private readonly compared = new Set<Chart>();
 
   public constructor(private readonly constructs: readonly CheckedConstruct[]) {}
 
-  /** Undefined when something was declared since. */
+  /** The cached result, or undefined if a declaration has changed since the rules ran. */
   public get known(): SynthVerdict | undefined {
     return this.verdict;
   }
 
-  /** Something was declared. */
+  /** Discards the cached result after a declaration has changed. */
   public forget(): void {
     this.verdict = undefined;
     this.changes++;
   }
 
-  /** Judges all constructs anew. @param pass the pass of validations that it is for */
+  /** Runs the rules on all constructs, and caches the result for the validation pass `pass`. */
   public judge(pass?: number): SynthVerdict {
     this.judgedIn = undefined;
     this.compared.clear();
     const { changes } = this;
     const verdict = judgeCharts(this.constructs);
-    // A token has declared something while it was rendered: names that it asked for, say.
+    // Run the rules again if resolving a lazy value changed a declaration, for example by requesting a peer list.
     this.verdict = changes === this.changes ? verdict : judgeCharts(this.constructs);
     this.judgedIn = pass;
     return this.verdict;
   }
 
-  /** Whether it was made for this pass of validations; for any when none is named. */
+  /** Whether the cached result is from this validation pass, or from any pass if none is given. */
   public isFor(pass?: number): boolean {
     return pass === undefined ? this.judgedIn !== undefined : this.judgedIn === pass;
   }
 
-  /** The pass is over: a verdict for another one is due. */
+  /** Makes the next validation pass run the rules again. */
   public expire(): void {
     this.judgedIn = undefined;
   }
 
-  /** Whether a construct's objects and their neighbours are unchanged since the verdict. */
+  /** Whether a construct's objects, and the other objects of its chart, are unchanged since the rules ran. */
   public holdsFor(construct: CheckedConstruct): boolean {
     const { verdict } = this;
     const asJudged = (object: JudgedObject) =>
@@ -64,7 +66,7 @@ export class LatestVerdict {
     );
   }
 
-  /** The same for one object of a verdict. */
+  /** Like `holdsFor()`, but for a single object. */
   public holdsForObject(verdict: SynthVerdict, object: JudgedObject): boolean {
     return this.looking(() => {
       const known = verdict.rendered.get(object);
@@ -82,7 +84,10 @@ export class LatestVerdict {
     return same(known, now) || same(known, now, neighbours(chart));
   }
 
-  /** Ignores what tokens declare during this call: they did the same when the verdict was made. */
+  /**
+   * Keeps the cached result while `look` renders. Lazy values only repeat the changes that they made when the rules
+   * ran.
+   */
   private looking<T>(look: () => T): T {
     const { verdict } = this;
     try {

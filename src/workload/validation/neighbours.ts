@@ -3,13 +3,13 @@ import { IConstruct } from 'constructs';
 import type { CheckedConstruct } from '../synth/checked-construct';
 import { attempt, plain } from '../synth/plain';
 
-/** Another object in the chart of the constructs, as rules see it. */
+/** An object in the same chart that is not one of the checked objects. The rules read it as context. */
 export interface Neighbour {
   readonly json: any;
   readonly path: string;
 }
 
-/** Kinds that a rule can learn from and that render without side effects. */
+/** Kinds that the rules read, and that render without side effects. */
 const PLAIN = new Set([
   'Service',
   'PodDisruptionBudget',
@@ -38,7 +38,7 @@ const WITH_PODS = new Set([
   'Pod',
 ]);
 
-/** What can be read from a workload of any cdk8s-plus version without rendering it. */
+/** The properties that can be read without rendering, from a workload of any cdk8s-plus version. */
 interface PlusWorkload {
   readonly podMetadata: { toJson(): any };
   readonly matchLabels?: { [key: string]: string };
@@ -46,7 +46,7 @@ interface PlusWorkload {
   readonly replicas?: number;
 }
 
-/** One walk over a chart, without the charts inside it. */
+/** Collects the other objects of a chart that the rules need. Nested charts are skipped. */
 export function neighbours(chart: Chart): Neighbour[] {
   const found: Neighbour[] = [];
   const visit = (children: readonly IConstruct[]) => {
@@ -57,7 +57,7 @@ export function neighbours(chart: Chart): Neighbour[] {
         if (json !== undefined) found.push({ json, path: child.node.path });
       }
       const below = child.node.children;
-      // Below a workload there is mostly nothing but its own objects.
+      // Skip a workload whose only children are its own objects, which is the usual case.
       const own = '_objects' in child && !('_render' in child) ? (child as CheckedConstruct)._objects.length : 0;
       if (below.length > own) visit(below);
     }
@@ -75,7 +75,10 @@ function seen(object: ApiObject): any {
   return scope && 'podMetadata' in scope ? outline(object, scope as unknown as PlusWorkload) : object.toJson();
 }
 
-/** Keeps keys without a value. They are not rendered, so an object without other keys would look like one that is filled later. */
+/**
+ * Restores the undefined keys of a Secret or ConfigMap. Without them, it could look like an empty object that is filled
+ * later.
+ */
 function withUnset(json: any, field: 'data' | 'stringData', scope?: IConstruct): any {
   const properties: Record<string, unknown> = (scope as any)?.[field] ?? {};
   const unset = Object.keys(properties).filter((key) => properties[key] === undefined);
@@ -84,7 +87,7 @@ function withUnset(json: any, field: 'data' | 'stringData', scope?: IConstruct):
     : { ...json, [field]: { ...Object.fromEntries(unset.map((key) => [key, undefined])), ...json[field] } };
 }
 
-/** Name, selector and labels of the pods. */
+/** A minimal manifest of a cdk8s-plus workload, with only its name, replicas, selector and pod labels. */
 function outline(object: ApiObject, { podMetadata, matchLabels, matchExpressions, replicas }: PlusWorkload): any {
   const { apiVersion, kind, name } = object;
   const { labels } = podMetadata.toJson() ?? {};

@@ -6,18 +6,18 @@ import { resolvedValue } from '../synth/tokens';
 
 /** A mistake in a declaration, described in terms of props and calls. */
 export interface DeclarationProblem {
-  /** Id of the rule that says the same of a manifest, where there is one; `declaration` when absent. */
+  /** The ID of the rule that reports the same problem in a manifest. Defaults to `declaration`. */
   readonly ruleId?: string;
-  /** The prop or the call. */
+  /** The prop or method call that has the mistake. */
   readonly field: string;
-  /** What was given and what breaks. */
+  /** Describes the mistake and its consequence. */
   readonly message: string;
-  /** What to write instead. */
+  /** Tells the user what to write instead. */
   readonly fix: string;
   readonly subjects?: Subjects;
-  /** `error` when absent. */
+  /** Defaults to `error`. */
   readonly severity?: 'error' | 'warning';
-  /** False when absent. */
+  /** Whether the user can accept the problem with `acknowledge`. Defaults to false. */
   readonly acknowledgeable?: boolean;
 }
 
@@ -27,7 +27,7 @@ export type SynthCheck = (app: AppObjects) => DeclarationProblem[];
 /** Rendering failed for a reason that was already reported more clearly. */
 export class AlreadyReported extends Error {}
 
-/** A problem as a finding about the object that the declaration renders. */
+/** Converts a problem to a finding about `object`. */
 export function declared(object: ApiObject, constructPath: string, problem: DeclarationProblem): DetailedFinding {
   return {
     ruleId: problem.ruleId ?? 'declaration',

@@ -5,12 +5,15 @@ import { CheckedConstruct } from '../synth/checked-construct';
 
 const NONE: string[] = [];
 
-/** Lets cdk8s name each construct that has errors. It calls every validation once per chart, so only these constructs get one. */
+/**
+ * Adds a cdk8s validation to each construct with errors, so that the error message names it. Other constructs get none,
+ * because cdk8s calls every validation once per chart.
+ */
 export class Refusals {
-  /** Members that have been refused once. */
+  /** Constructs that already have a validation. */
   private readonly refused = new Set<CheckedConstruct>();
 
-  /** @param verdict the verdict as it is when cdk8s asks */
+  /** @param verdict returns the latest result of the rules */
   public constructor(
     private readonly constructs: readonly CheckedConstruct[],
     private readonly verdict: () => SynthVerdict | undefined,
@@ -23,7 +26,7 @@ export class Refusals {
       .forEach((construct) => this.refuse(construct));
   }
 
-  /** The errors as cdk8s writes them; none where the verdict is good. */
+  /** The errors in the format of cdk8s: `[<construct path>] <message>`. */
   public lines(): string[] {
     return this.verdict()!.failed
       ? this.constructs.flatMap((construct) =>

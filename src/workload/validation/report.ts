@@ -7,10 +7,10 @@ import { oneLine } from '../../text/printable';
 const INDENT = '  ';
 
 /**
- * In one line: `rule-id: Kind ns/name field: message; fix`; without the object where it is about none, as a text that cannot be read.
+ * Formats a finding as `rule-id: Kind ns/name field: message; fix`. The object is omitted if there is none, as for a
+ * parse error.
  *
- * @param finding what was found
- * @param declarer what declares it, if its props and calls can be named
+ * @param declarer if set, the line also suggests the props to change
  */
 export function findingLine(finding: Finding, declarer?: Declarer): string {
   const name = finding.namespace ? `${finding.namespace}/${finding.name}` : finding.name;
@@ -21,11 +21,10 @@ export function findingLine(finding: Finding, declarer?: Declarer): string {
 }
 
 /**
- * Warnings go to stderr: the manifests may be piped from stdout.
+ * Prints warnings to stderr, because the manifests may be piped from stdout.
  *
- * @param findings what was found
- * @param declarers what declares each of them
- * @param reported lines that were printed before and are not printed again; those of this call join them
+ * @param declarers the kind of construct that each finding belongs to
+ * @param reported lines that must not be printed again; this call adds its own
  */
 export function printWarnings(
   findings: readonly Finding[],
@@ -40,7 +39,7 @@ export function printWarnings(
   lines.forEach((line) => reported.add(line));
 }
 
-/** Wrapped for a terminal. A log gets one line for each warning, so that it can be searched. */
+/** Wraps a warning to the terminal's width. In a log, it stays on one line, so that it can be searched. */
 function fitted(line: string): string {
   const { width } = screenOf(process.stderr, process.env);
   const lines = width === undefined ? [line] : wrapped(line, width - INDENT.length);

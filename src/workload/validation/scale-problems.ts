@@ -4,7 +4,7 @@ import { MAX_ORDINAL, partitionOffset } from '../../model/identity/ordinals';
 import { Members } from '../members';
 import type { ReplicaRange, StatefulWorkloadProps } from '../stateful-workload-props';
 
-/** Numbers of a declaration that do not fit each other, or that no manifest can hold. */
+/** Reports replica counts, ordinals and durations that are invalid or contradict each other. */
 export function scaleProblems(props: StatefulWorkloadProps, members: Members): DeclarationProblem[] {
   return [
     ...rangeProblems(props),
@@ -14,12 +14,11 @@ export function scaleProblems(props: StatefulWorkloadProps, members: Members): D
   ];
 }
 
-/** The fewest pods that a declaration asks for. */
 export function fewestReplicas({ autoscale, replicas }: StatefulWorkloadProps): number {
   return autoscale?.min ?? replicas ?? 1;
 }
 
-/** A duration in whole seconds, rounded up, to go on with; `durationProblems` reports the difference. */
+/** Rounds up to whole seconds, so that the other checks can continue. `durationProblems()` reports the fraction. */
 export function wholeSeconds(duration: Duration | undefined): Duration | undefined {
   return duration && Duration.seconds(Math.ceil(duration.toSeconds({ integral: false })));
 }
@@ -69,7 +68,7 @@ function bootstrapProblems(props: StatefulWorkloadProps, { bootstrapSize }: Memb
   ];
 }
 
-/** An ordinal outside the set, which the manifest shows as an offset. */
+/** Reports a `fromOrdinal` that no pod has. The rules would see only `partition`, which is an offset. */
 function updateProblems(props: StatefulWorkloadProps): DeclarationProblem[] {
   const from = props.updatePolicy?._model.fromOrdinal;
   const start = props.ordinalsStart ?? 0;

@@ -5,7 +5,7 @@ import { parseDomain, parseMinor, versionsOf } from '../../rules/runner/target';
 import { ClusterContext } from '../cluster-context';
 import { resolvedValue } from '../synth/tokens';
 
-/** The cluster that a declaration is for, with what is wrong about it. */
+/** The target cluster's version and domain, and any problems with the values that the user gave. */
 export interface ClusterSettings {
   readonly target: Target;
   readonly problems: ReadonlyArray<{
@@ -29,7 +29,7 @@ export function settings(scope: IConstruct, version: string | undefined, domain:
   return known;
 }
 
-/** Equal settings share one object, so that members can be grouped by their target. */
+/** Parses the settings. The caller caches the result, so that constructs can be grouped by the identity of `target`. */
 function read(wantedVersion: unknown, wantedDomain: unknown): ClusterSettings {
   const problems = [];
   const minor = wantedVersion === undefined ? undefined : parseMinor(wantedVersion);

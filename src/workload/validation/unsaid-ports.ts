@@ -4,7 +4,7 @@ import { attempt } from '../synth/plain';
 
 /** The port that cdk8s-plus probes if neither the probe nor the container has one. */
 const ASSUMED = 80;
-/** A sentinel port: if it is rendered, the probe has no port itself. */
+/** A dummy container port. If a rendered probe has this port, the probe does not set its own. */
 const MARK = 1;
 
 /** Reports probes and hooks without a port, in a container that only has `ports`: they would use port 80. */
