@@ -22,7 +22,7 @@ export interface EtcdProps extends DataServerProps, BackupProps {}
 const CLIENT = { name: 'client', number: etcd.ports.client };
 const PEER = { name: 'peer', number: etcd.ports.peer };
 const METRICS = { name: 'metrics', number: etcd.ports.metrics };
-/** Where the members tell each other whether they have data. */
+/** The port on which members tell each other whether they have data. */
 const STATE = { name: 'state', number: 2382 };
 const DATA = dataMountOf(etcd);
 const KILLED_IN_DEFRAGMENTATION = 'the liveness probe kills a member whose defragmentation takes over 2 minutes';
@@ -94,7 +94,7 @@ export class Etcd extends StatefulServer {
     set.publish({
       endpoint,
       ports: [CLIENT.name],
-      // A new member starts before the manifest that names it is applied.
+      // A wildcard, because a new member starts before the manifest that lists its name is applied.
       tlsNames: [`*.${set.workload.identity.serviceFqdn}`],
       prefix: 'ETCDCTL_',
       variables: ({ password, caFile }) => ({
@@ -143,7 +143,7 @@ export class Etcd extends StatefulServer {
     const { _set: set, scheme, workload } = this;
     const own = ({ number }: typeof CLIENT) => workload.self(`${scheme}://{fqdn}:${number}`);
     const probe = { port: METRICS.number, periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(3) };
-    // That check reads a key, which waits for the end of a defragmentation.
+    // The serializable_read check reads a key, which blocks during a defragmentation.
     const alive = set.corrects(Corrections.V1, KILLED_IN_DEFRAGMENTATION)
       ? '/livez?exclude=serializable_read'
       : '/livez';
@@ -167,7 +167,7 @@ export class Etcd extends StatefulServer {
       }),
       ports: [CLIENT, PEER, METRICS, STATE],
       volumeMounts: [shell, ...set.mounts.scripts, set.emptyDir('run', '/run/etcd')],
-      // Ready needs a majority, alive does not: nobody is restarted because the others are away.
+      // Readiness needs a quorum but liveness does not, so no member is restarted because the others are down.
       startup: kplus.Probe.fromHttpGet('/livez', { ...probe, failureThreshold: 120 }),
       liveness: kplus.Probe.fromHttpGet(alive, { ...probe, failureThreshold: 24 }),
       readiness: kplus.Probe.fromHttpGet('/readyz', { ...probe, failureThreshold: 3 }),
@@ -180,9 +180,9 @@ export class Etcd extends StatefulServer {
       ...['--', '--peer-'].flatMap((side) => [`${side}cert-file=${TLS}/tls.crt`, `${side}key-file=${TLS}/tls.key`]),
       '--peer-client-cert-auth=true',
       `--peer-trusted-ca-file=${TLS}/ca.crt`,
-      // A peer needs no password, so it must have this set's certificate, and not just any of the same authority.
+      // Peers need no password, so they must present this server's certificate, not just any from the same CA.
       `--peer-cert-allowed-hostname=${this.workload.identity.serviceFqdn}`,
-      // That check looks up the caller's address in DNS, which lags behind new pods.
+      // SAN verification looks up the peer's address in DNS, which lags behind new pods.
       '--peer-skip-client-san-verification=true',
     ];
   }

@@ -53,18 +53,24 @@ export interface KafkaProps extends DataServerProps {
 const BROKER = { name: 'broker', number: kafka.ports.broker };
 const CONTROLLER = { name: 'controller', number: kafka.ports.controller };
 const EXTERNAL = { name: 'external', number: 9094 };
-/** Where members tell each other that their disks are empty, or when they were last in use. */
+/** The port on which members tell each other that their disks are empty, or when they were last in use. */
 const STATE = { name: 'state', number: 9095 };
 const METRICS = { name: 'metrics', number: 9404 };
 const DATA = dataMountOf(kafka);
 const MEMORY_MEBIBYTES = 2048;
 /** The log cleaner takes this buffer from the heap at the start. */
 const CLEANER_BUFFER = { setting: 'log.cleaner.dedupe.buffer.size', mebibytes: 128 };
-/** Kafka 4.3.1 without topics starts with 32 MiB of heap beside that buffer, and not with 22. */
+/**
+ * The heap in MiB that Kafka needs besides the log cleaner's buffer. Kafka 4.3.1 without topics starts with 32, but not
+ * 22.
+ */
 const OTHER_HEAP = 32;
-/** MiB that such a process takes beside its heap. */
+/** The memory in MiB that a broker without topics uses outside its heap. */
 const BESIDE_HEAP = 80;
-/** Neither Kafka's image nor one of the exporter's own project has its Java agent. */
+/**
+ * Strimzi's image provides the exporter's Java agent. Kafka's image lacks it, and so do those of the exporter's
+ * project.
+ */
 const EXPORTER_IMAGE = 'quay.io/strimzi/kafka:1.2.0-kafka-4.3.1';
 
 const REFUSED: ServerDefinition['refusedSettings'] = [
@@ -182,7 +188,8 @@ export class Kafka extends StatefulServer {
         fix: 'write an odd number that is at most replicas, or leave it out',
       });
     }
-    // No budget can protect one pod of several, and the rules report fewer than three pods.
+    // A PodDisruptionBudget cannot protect one specific pod. The rules already report clusters of fewer than three
+    // pods.
     if (controllers === 1 && replicas >= 3 && disruption?._reason === undefined) {
       this._set.report(
         warning('pdb-quorum', {
@@ -217,7 +224,7 @@ export class Kafka extends StatefulServer {
     }
   }
 
-  /** Returns the size of the heap in MiB, and reports memory in which a broker does not start. */
+  /** Returns the heap size in MiB, and reports if the container has too little memory for a broker. */
   private heapOf({ request, limit }: Partial<kplus.MemoryResources> = {}): number {
     const set = this._set;
     const memory = request ?? limit;
@@ -273,7 +280,8 @@ export class Kafka extends StatefulServer {
       command: script('start.sh'),
       args: Object.entries(settings).map(([name, value]) => `--${name}=${set.literal(value)}`),
       envVariables: environment({
-        // Both as in Software.KAFKA, whose disks this class takes over. Kafka would take lost+found of the volume itself for a partition.
+        // The ID and the directory match Software.KAFKA, whose volumes this class can take over. In the volume's root,
+        // Kafka would mistake lost+found for a partition.
         CLUSTER_ID: workload.identity.pod(set.first).id,
         KAFKA_LOG_DIRS: `${DATA}/logs`,
         KAFKA_HEAP_OPTS: `-Xms${heap}m -Xmx${heap}m`,
@@ -286,7 +294,8 @@ export class Kafka extends StatefulServer {
       }),
       ports: [BROKER, CONTROLLER, ...(external ? [EXTERNAL] : []), STATE, ...(metrics ? [METRICS] : [])],
       volumeMounts: [tmp],
-      // No probe restarts a broker: it may recover its logs for an hour, or wait for the others.
+      // There is no liveness or startup probe: a broker may spend an hour recovering its logs or waiting for the
+      // others.
       readiness: scriptProbe('ready.sh', { timeoutSeconds: Duration.seconds(15), failureThreshold: 2 }),
       resources: requests(500, MEMORY_MEBIBYTES),
     });
@@ -313,13 +322,13 @@ function cleanerBufferOf(settings: ServerSet['settings']): number {
   return bytes === undefined ? CLEANER_BUFFER.mebibytes : Math.ceil(Number(bytes) / 2 ** 20);
 }
 
-/** The default if `controllers` is not valid, so that one mistake has one message. */
+/** Falls back to the default if `controllers` is invalid, so that the mistake causes only one error. */
 function controllersOf({ controllers = 0, replicas = 3 }: KafkaProps): number {
   if (controllers % 2 === 1 && controllers <= replicas) return controllers;
   return replicas < 3 ? 1 : 3;
 }
 
-/** A budget counts pods, and each pod that a drain takes may be a controller. */
+/** Makes `keepMajority()` protect a majority of the controllers, by assuming that every evicted pod is a controller. */
 function disruptionOf(props: KafkaProps): Disruption | undefined {
   const { disruption, replicas = 3 } = props;
   if (!disruption?._intent?.majority || replicas < 3) return disruption;
@@ -336,7 +345,7 @@ function definitionOf(props: KafkaProps, account: string): ServerDefinition {
     software: kafka,
     workload: {
       members: Members.quorum({ bootstrapTogether: true, bootstrapSize: controllersOf(props) }),
-      // A broker hands its partitions over before it ends.
+      // A broker needs time to hand over its partitions before it stops.
       terminationGracePeriod: Duration.minutes(2),
       acknowledge:
         (props.replicas ?? 3) > Math.max(controllersOf(props), 2)
@@ -357,7 +366,7 @@ function definitionOf(props: KafkaProps, account: string): ServerDefinition {
       'transaction.state.log.min.isr': inSync,
       'share.coordinator.state.topic.replication.factor': copies,
       'share.coordinator.state.topic.min.isr': inSync,
-      // After the usual minute without a majority of controllers, a broker exits.
+      // By default, a starting broker exits after one minute without a majority of the controllers.
       'initial.broker.registration.timeout.ms': '600000',
       ...(props.credentials?.password && { 'super.users': ADMIN }),
     },

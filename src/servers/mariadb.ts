@@ -38,7 +38,7 @@ const DEFINITION: ServerDefinition = {
   sourceScript: 'mysql/source.sh',
   defaultSettings: {
     'skip-name-resolve': 'ON',
-    // It matters once a user turns on the binary log: after a crash, the server rolls back what that log lacks.
+    // If the user turns on the binary log, crash recovery rolls back the transactions that are missing from it.
     'sync-binlog': '1',
   },
   refusedSettings: [

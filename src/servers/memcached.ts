@@ -29,13 +29,16 @@ const PORT = { name: 'memcached', number: memcached.ports.memcache };
 const USUAL_CACHE = 64;
 /** Memcached does not start with less than twice its largest item. */
 const SMALLEST_CACHE = 2;
-/** The hash table is not counted as cache. While it grows, it takes up to a fifth of what the smallest items take. */
+/**
+ * A factor for the hash table, which is outside the cache size. While it grows, it adds up to a fifth if all items are
+ * tiny.
+ */
 const WITH_HASH_TABLE = 1.25;
 /** MiB for the program, its threads and its connections. */
 const BESIDES = 48;
 const KIB = 1024;
 const MIB = 1024 * KIB;
-/** In MiB, however large the cache is. */
+/** Memcached's upper limit for `max-item-size`, in MiB. */
 const LARGEST_ITEM = 1024;
 /** Memcached's default of `slab_chunk_max`. */
 const CHUNK = 512 * KIB;
@@ -92,7 +95,7 @@ export class Memcached extends StatefulServer {
       resources: requests(100, memoryFor(cache)),
     });
     set.publish({
-      // No Service with one address: it would send the same key to different members.
+      // There is no load-balancing Service, because it would send the same key to different members.
       endpoint: new Endpoint(set.workload.identity.serviceFqdn, PORT.number),
       ports: [PORT.name],
       prefix: 'MEMCACHED_',
@@ -100,7 +103,7 @@ export class Memcached extends StatefulServer {
     });
   }
 
-  /** Returns the size of the cache in MiB, and reports one that cannot work. */
+  /** Returns the cache size in MiB, and reports a size that is too small or exceeds the memory limit. */
   private cacheOf({ cacheSize, resources }: MemcachedProps): number {
     const { request, limit } = resources?.memory ?? {};
     const memory = request ?? limit;
@@ -147,7 +150,7 @@ export class Memcached extends StatefulServer {
   }
 }
 
-/** As Memcached reads a size: its first digits, and its last character if that is k or m. */
+/** Parses a size as Memcached does: the leading digits, with the last character as the unit if it is k or m. */
 function bytesOf(size: string): number {
   const unit = { k: KIB, m: MIB }[size.slice(-1).toLowerCase()] ?? 1;
   return (parseInt(size, 10) || 0) * unit;

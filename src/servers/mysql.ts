@@ -72,14 +72,14 @@ const DEFINITION: ServerDefinition = {
   ],
   sourceScript: 'mysql/source.sh',
   defaultSettings: {
-    // New members get a copy, so the log serves only those that were away.
+    // New members are cloned, so only replicas that catch up after downtime need old binary logs.
     'binlog-expire-logs-seconds': `${Duration.days(7).toSeconds()}`,
-    // That copy has only the rows of InnoDB.
+    // The clone plugin, which gives new members their data, copies only InnoDB tables.
     'disabled-storage-engines': 'MyISAM,ARCHIVE',
     'mysqlx': 'OFF',
     // A power cut can leave half an event in the relay log.
     'relay-log-recovery': 'ON',
-    // A connection to the old address of the primary is given up after this time.
+    // After this many seconds, a replica drops a dead connection to the primary's old address.
     'replica-net-timeout': '10',
     'skip-name-resolve': 'ON',
   },

@@ -30,11 +30,11 @@ export interface NatsProps extends StatefulServerProps, StorageProps {
 const CLIENT = { name: 'nats', number: nats.ports.nats };
 const CLUSTER = { name: 'cluster', number: nats.ports.cluster };
 const MONITOR = { name: 'monitor', number: nats.ports.monitor };
-/** The image has no place of its own for streams. */
+/** The NATS image defines no data directory, so we choose one. */
 const DATA = '/data';
-/** The logs of Raft need the rest. */
+/** The share of the volume for streams. The Raft logs need the rest. */
 const SHARE_OF_DISK = 0.9;
-/** The least that NATS allows, in seconds. */
+/** The shortest `lame_duck_duration` that NATS allows, in seconds. */
 const SHORTEST_LAME_DUCK = 30;
 const KILLED_WHILE_WAITING =
   'the startup probe restarts a member that waits over 15 minutes for a force-deleted pod to leave its volume';
@@ -49,7 +49,7 @@ const DEFINITION: ServerDefinition = {
   scripts: ['nats/start.sh', 'nats/stop.sh', 'nats/wait-for-volume.sh', 'common/messages.sh', 'common/renewal.sh'],
   defaultSettings: {
     'jetstream.sync_interval': 'always',
-    // NATS would take three quarters of the node's memory.
+    // By default, NATS would use three quarters of the node's memory.
     'jetstream.max_memory_store': '256MB',
     'lame_duck_duration': `${SHORTEST_LAME_DUCK}s`,
   },
@@ -110,7 +110,7 @@ export class Nats extends StatefulServer {
     set.publish({
       endpoint,
       ports: [CLIENT.name],
-      // A new member may start before the certificate that names it is issued.
+      // A wildcard, because a new member may start before a certificate with its name is issued.
       tlsNames: [`*.${set.workload.identity.serviceFqdn}`],
       prefix: 'NATS_',
       variables: ({ password, caFile }) => ({
@@ -140,7 +140,10 @@ export class Nats extends StatefulServer {
     }
   }
 
-  /** The image has no web server that could answer the startup probe while the start script waits. */
+  /**
+   * Waits for the volume lock in an init container. In the server's container, nothing could answer the startup probe
+   * meanwhile.
+   */
   private addWaitForVolume(): void {
     const set = this._set;
     set.workload.addInitContainer({
@@ -154,7 +157,7 @@ export class Nats extends StatefulServer {
 
   private addServer(storage: Size): void {
     const { _set: set, workload } = this;
-    // One that is alone would wait for a cluster for ever.
+    // In cluster mode, a single member would wait forever for its peers.
     const clustered = workload.replicas > 1;
     const maxFileStore = `${Math.floor(storage.toMebibytes({ rounding: SizeRoundingBehavior.NONE }) * SHARE_OF_DISK)}MB`;
     const probe = (path: string, failureThreshold: number) => {
@@ -183,7 +186,8 @@ export class Nats extends StatefulServer {
       }),
       ports: [CLIENT, CLUSTER, MONITOR],
       volumeMounts: [set.emptyDir('run', '/run/nats')],
-      // Only the start waits for all streams: later, one stream without a leader would take every member out of the Service.
+      // Only the startup probe checks all streams. In the readiness probe, one leaderless stream would make every
+      // member unready.
       startup: probe('/healthz', 180),
       readiness: probe('/healthz?js-meta-only=true', 4),
       liveness: probe('/healthz?js-enabled-only=true', 24),

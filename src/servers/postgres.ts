@@ -83,7 +83,7 @@ export class Postgres extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: PostgresProps) {
     super(scope, id);
-    // The place depends on the major version alone.
+    // The image's data directory depends only on the major version.
     const volume = dataMountOf(postgres, `${parseInt(props.version, 10)}`);
     const set = (this._set = new ServerSet(this, props, definition(volume)));
     set.report(...replicationProblems(set));
@@ -144,7 +144,7 @@ export class Postgres extends StatefulServer {
   ): void {
     const set = this._set;
     const first = set.workload.identity.pod(set.first);
-    // Parallel queries need more than the 64 MiB that a container gets.
+    // Parallel queries need more than the default 64 MiB of /dev/shm.
     const sharedMemory = kplus.Volume.fromEmptyDir(this, 'Volume-shm', 'shm', { medium: kplus.EmptyDirMedium.MEMORY });
     set.addServer({
       command: script('start.sh'),
@@ -176,7 +176,7 @@ export class Postgres extends StatefulServer {
     }
   }
 
-  /** @returns how the clients of a user reach these Services */
+  /** Adds the primary and read Services. Returns a function that gives the connection settings for a login. */
   private addServices(): (login: Login) => Access {
     const set = this._set;
     const endpoint = set.addService('primary', PORT, set.first);
@@ -201,7 +201,9 @@ export class Postgres extends StatefulServer {
     });
   }
 
-  /** The address of a Service outlasts the pod, so that standbys do not wait for DNS after the primary has moved. */
+  /**
+   * PRIMARY_HOST is a Service, whose IP address is stable, so standbys do not wait for DNS after the primary has moved.
+   */
   private loginVariables(): Variables {
     const set = this._set;
     return {
@@ -265,7 +267,8 @@ function definition(dataMount: string): ServerDefinition {
       'common/recovery-hook.sh',
     ],
     sourceScript: 'postgres/source.sh',
-    // The first keeps vacuum from cancelling long reads on standbys. The second bounds how long one is ready on a dead connection.
+    // hot_standby_feedback keeps vacuum from cancelling long reads on standbys. wal_receiver_timeout limits how long a
+    // standby with a dead connection stays ready.
     defaultSettings: { hot_standby_feedback: 'on', wal_receiver_timeout: '30s' },
     refusedSettings: REFUSED_SETTINGS,
   };

@@ -49,7 +49,7 @@ const WEB = { name: 'web', number: prometheus.ports.web };
 const DATA = dataMountOf(prometheus);
 const CONFIG = '/etc/prometheus';
 const REPLICA_LABEL = 'prometheus_replica';
-/** Compaction needs the rest: for a while, the old blocks and the new one are all on the disk. */
+/** The share of the volume for samples. Compaction needs the rest, because it briefly keeps both old and new blocks. */
 const SHARE_OF_DISK = 0.8;
 const SLOW_REPLAY = 'a replica that replays its log for more than 15 minutes is killed, and starts over each time';
 
@@ -149,16 +149,16 @@ export class Prometheus extends StatefulServer {
     };
   }
 
-  /** The user's configuration, with ours wherever it says nothing. */
+  /** Merges the user's configuration with our defaults. */
   private configOf(props: PrometheusProps): object {
     const { config = {} } = props;
     const { global, alerting, storage, rule_files: ruleFiles = [], scrape_configs: jobs = [] } = config;
     const ownJob = { job_name: 'prometheus', dns_sd_configs: [{ names: [this.workload.identity.srv(WEB.name)] }] };
-    // Alertmanager takes the alerts of all replicas for one only if their labels are the same.
+    // Alertmanager deduplicates the alerts of the replicas only if their labels are the same.
     const withoutReplica = { action: 'labeldrop', regex: REPLICA_LABEL };
     return {
       ...config,
-      // Prometheus fills in the variable. With braces around its name, Flux would take it for one of its own.
+      // Prometheus expands $POD_NAME. It has no braces, so that Flux does not substitute it.
       global: { ...global, external_labels: { [REPLICA_LABEL]: '$POD_NAME', ...global?.external_labels } },
       alerting: { ...alerting, alert_relabel_configs: [...(alerting?.alert_relabel_configs ?? []), withoutReplica] },
       rule_files: [`${CONFIG}/rules.yml`, ...ruleFiles],
@@ -182,7 +182,7 @@ export class Prometheus extends StatefulServer {
         ...settingWarnings(this._set.props, DEFINITION, { field: `config.${name}`, name, value: given.size }),
       );
     }
-    // A `growTo` that is no Size is reported with the claim.
+    // `claim()` reports a `growTo` that is not a Size.
     const volume = growTo?.toMebibytes ? growTo : storage;
     // Prometheus' MB is a MiB.
     const size = `${Math.floor(volume.toMebibytes({ rounding: SizeRoundingBehavior.NONE }) * SHARE_OF_DISK)}MB`;
@@ -190,7 +190,7 @@ export class Prometheus extends StatefulServer {
   }
 }
 
-/** Only the outline, which the class needs to add its own parts. What is inside is for Prometheus to judge. */
+/** Checks only the structure that the class needs in order to add its defaults. Prometheus validates the rest. */
 function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<DeclarationProblem> {
   if (typeof config !== 'object' || config === null || Array.isArray(config)) {
     yield {
@@ -217,7 +217,7 @@ function* shapeProblems({ config = {}, ruleGroups }: PrometheusProps): Iterable<
   }
 }
 
-/** Prometheus refuses a value after a switch. */
+/** Prometheus rejects a value after a boolean flag, so booleans become `--name` or `--no-name`. */
 function flag(name: string, value: string): string {
   if (value === 'true') return `--${name}`;
   return value === 'false' ? `--no-${name}` : `--${name}=${value}`;

@@ -59,7 +59,7 @@ export interface RedisCacheProps extends StatefulServerProps {
   readonly metrics?: Metrics;
 }
 
-/** In MiB. */
+/** The minimum of the `memory` prop, in MiB. */
 const SMALLEST_MEMORY = 64;
 /** MiB for the program, its modules and the probe. */
 const BESIDES_KEYS = 32;
@@ -136,7 +136,8 @@ export class RedisCache extends StatefulServer {
 
 function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDefinition {
   const limit = Math.max(memory ? mebibytes(memory) : 0, SMALLEST_MEMORY);
-  // When the size of the values changes, a few old keys keep most pages of the old size in use, so the process grows to twice this.
+  // Keys get only half, because fragmentation can double the memory use: when the size of the values changes, a few old
+  // keys keep most of the old pages allocated.
   const forKeys = Math.floor((limit - BESIDES_KEYS) / 2);
   return {
     software: ENGINES[engine],
@@ -151,11 +152,13 @@ function definition(engine: RedisEngine, { memory }: RedisCacheProps): ServerDef
       'save': '',
       'maxmemory': `${forKeys}mb`,
       'maxmemory-policy': 'allkeys-lru',
-      // Redis 8 refuses a write if its samples find no key, which happens after larger values have replaced many small ones.
+      // Redis 8 rejects a write if sampling finds no key to evict, which happens after large values replace many small
+      // ones.
       'maxmemory-samples': '32',
-      // No eviction frees the answers that clients do not read. Above this share, the server disconnects those clients.
+      // Eviction cannot free replies that clients have not read. Above this share of memory, Redis disconnects those
+      // clients.
       'maxmemory-clients': '25%',
-      // The server checks that share only between commands, and this limit also while it builds one answer.
+      // Redis checks maxmemory-clients only between commands. This limit also applies while it builds one reply.
       'client-output-buffer-limit': `normal ${Math.floor(forKeys / 4)}mb 0 0`,
     },
     refusedSettings: REFUSED_SETTINGS,

@@ -138,7 +138,8 @@ export class Redis extends StatefulServer {
     ));
     if (sentinel) {
       this.masterName = sentinel.masterName ?? set.name;
-      // Sentinel does not get over a name that does not resolve. These exist before their pods.
+      // Sentinel does not recover from a name that fails to resolve. Peer Services resolve even before their pods
+      // exist.
       set.workload.addPeerServices();
     }
 
@@ -225,7 +226,7 @@ export class Redis extends StatefulServer {
           timeoutSeconds: Duration.seconds(5),
         }),
         lifecycle: { preStop: kplus.Handler.fromCommand(script('sentinel.sh', 'outlast-server')) },
-        // With less, a Sentinel on a busy node answers too late, and distrusts its own clock.
+        // With less CPU, a Sentinel on a busy node responds too late, and stops trusting its own clock (TILT mode).
         resources: { ...requests(100, 64), ...resources },
       }),
     );

@@ -114,7 +114,10 @@ export class RestoreSource {
       download?: kplus.ContainerProps;
       serviceAccount?: kplus.IServiceAccount;
       server?: SourceServerOptions;
-      /** Set for the kinds that earlier releases load into every empty disk. They go on doing so without the corrections. */
+      /**
+       * Set for the sources that earlier releases load into every empty volume. Without corrections, that still
+       * happens.
+       */
       isRepeatable?: boolean;
     },
   ) {}

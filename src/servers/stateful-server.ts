@@ -7,8 +7,9 @@ import type { ServerSet } from './private/server-set';
 import { ConnectOptions } from './server-props';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
-// The client of connect() has the type `any`. The classes of two lines of cdk8s-plus have no common type, and a union with a structural one
-// would break programs that implement IStatefulServer and pass the client on. connectClient() checks it instead.
+// The client of connect() has the type `any`. Different cdk8s-plus packages have no common type, and a union with a
+// structural type would break programs that implement IStatefulServer and pass the client on. connectClient() checks it
+// instead.
 
 /**
  * A server that clients can connect to.

@@ -68,7 +68,7 @@ export class Tls {
   }
 
   private constructor(
-    /** Of the issuer if there is one, otherwise of the Secret. @internal */
+    /** The name of the issuer if there is one, otherwise the name of the Secret. @internal */
     public readonly _name: string,
     /** @internal */
     public readonly _issuer?: TlsIssuerOptions,

@@ -20,12 +20,12 @@ const TLS_PORT = 2281;
 const QUORUM = { name: 'server', number: zookeeper.ports.follower };
 const ELECTION = { name: 'election', number: zookeeper.ports.election };
 const METRICS = { name: 'metrics', number: zookeeper.ports.metrics };
-/** Where the members tell each other whether they have data. */
+/** The port on which members tell each other whether they have data. */
 const STATE = { name: 'state', number: 2182 };
 const DATA = dataMountOf(zookeeper);
 const RUN = '/run/zookeeper';
 const DEFAULT_MEBIBYTES = 1280;
-/** What Java needs besides its heap, at least. */
+/** The minimum memory that Java needs outside its heap. */
 const OFF_HEAP_MEBIBYTES = 256;
 const LEAST_HEAP_MEBIBYTES = 64;
 
@@ -44,7 +44,7 @@ const DEFINITION: ServerDefinition = {
     'syncLimit': '5',
     'autopurge.purgeInterval': '1',
     'admin.enableServer': 'false',
-    // By default, a member that finds no majority asks again only once a minute.
+    // By default, a member without a quorum retries the election only once a minute.
     'fastleader.maxNotificationInterval': '5000',
   },
   refusedSettings: [
@@ -92,12 +92,12 @@ const DEFINITION: ServerDefinition = {
 const ALWAYS: ZooKeeperSettings = {
   'standaloneEnabled': false,
   'reconfigEnabled': true,
-  // Its own name may not be in DNS yet.
+  // Listen on all addresses, because the pod's own name may not be in DNS yet.
   'quorumListenOnAllIPs': true,
   'clientPort': PLAIN_PORT,
   'authProvider.sasl': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
   'superUser': 'super',
-  // That mode forbids SASL with a password, and checks no names in the certificates of members.
+  // FIPS mode forbids SASL with a password, and does not verify the names in the members' certificates.
   'fips-mode': false,
 };
 
@@ -115,7 +115,7 @@ const stores = (prefix: string): ZooKeeperSettings => ({
 });
 
 const WITH_TLS: ZooKeeperSettings = {
-  // The plain port stays for probes and scripts.
+  // The plaintext port stays open on loopback, for probes and scripts.
   'clientPortAddress': '127.0.0.1',
   'secureClientPort': TLS_PORT,
   'serverCnxnFactory': 'org.apache.zookeeper.server.NettyServerCnxnFactory',
@@ -125,7 +125,7 @@ const WITH_TLS: ZooKeeperSettings = {
   'sslQuorum': true,
   'sslQuorumReloadCertFiles': true,
   ...stores('ssl.quorum'),
-  // That check looks up the caller's address in DNS, which lags behind new pods.
+  // Host name verification looks up the peer's address in DNS, which lags behind new pods.
   'ssl.quorum.clientHostnameVerification': false,
 };
 
@@ -161,7 +161,7 @@ export class ZooKeeper extends StatefulServer {
     set.publish({
       endpoint,
       ports: [client.name],
-      // A new member starts before the manifest that names it is applied.
+      // A wildcard, because a new member starts before the manifest that lists its name is applied.
       tlsNames: [`*.${set.workload.identity.serviceFqdn}`],
       prefix: 'ZOOKEEPER_',
       variables: ({ password, caFile }) => ({

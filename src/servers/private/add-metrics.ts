@@ -50,7 +50,7 @@ export function addMetrics(set: ServerSet, port: number, exporter?: kplus.Contai
 }
 
 function addAlerts(set: ServerSet, labels: Record<string, string> | undefined): void {
-  // The user can add claims to the workload later.
+  // Lazy, because the user can add volume claim templates later.
   const rules = Lazy.any({ produce: () => alertRules(watched(set)) });
   set.addObject(
     'PrometheusRule',

@@ -25,21 +25,23 @@ import type { SqlServerProps } from '../sql-server-props';
 
 const EXTENSION = /^\w[\w-]{0,62}$/;
 
-/** What differs between the servers that have `addDatabase()`. */
+/** The parts of `addDatabase()` that differ between Postgres, MySQL and MariaDB. */
 export interface SqlServer extends DatabaseScripts {
   readonly limits: Readonly<Record<'name' | 'user', NameLimits>>;
-  /** Only Postgres has them, and the options of `PostgresOwnerOptions`. */
+  /** Whether the server supports extensions and `PostgresOwnerOptions`. Only Postgres does. */
   readonly hasExtensions: boolean;
   readonly accessOf: (login: Login) => Access;
 }
 
-/** The calls of `addDatabase()` and `addReadOnlyUser()` of one server. Nothing is rendered before the first. */
+/**
+ * Implements `addDatabase()` and `addReadOnlyUser()` for one server. It renders nothing until one of them is called.
+ */
 export class AddedDatabases {
   private jobs?: DatabaseJobs;
   /** The users of each database. */
   private readonly databases = new Map<string, Set<string>>();
   private readonly passwords = new Map<string, kplus.EnvValue | undefined>();
-  /** What each user may do on the whole server. Its first declaration decides, and every grant repeats it. */
+  /** The server-wide rights of each user. The user's first declaration sets them, and every grant repeats them. */
   private readonly rights = new Map<string, readonly string[]>();
 
   public constructor(
@@ -102,7 +104,9 @@ export class AddedDatabases {
     return this.rights.get(user)!;
   }
 
-  /** Each declaration revokes the rights that it lacks, so two different ones would undo each other. */
+  /**
+   * Reports a user who is declared again with different rights. The two declarations would revoke each other's rights.
+   */
   private secondRights(field: string, user: string, options: PostgresOwnerOptions): DeclarationProblem | undefined {
     if (!declaresRights(options) || isDeepStrictEqual(rightsWords(options), this.rights.get(user))) return undefined;
     const ofProps = this.props.database;
@@ -128,7 +132,7 @@ export class AddedDatabases {
     };
   }
 
-  /** A copied database keeps its name, so another name would give the application an empty one. */
+  /** Extends the advice to rename a database: a restored database keeps its old name, so the new one would be empty. */
   private withRestoreAdvice(problem: DeclarationProblem | undefined): DeclarationProblem | undefined {
     if (!problem || !this.props.restoreFrom) return problem;
     const advice = `a different name gives an empty database, so migrate the data with a dump: see ${manualPage('guides/databases-and-users.md')}`;
@@ -156,7 +160,10 @@ export class AddedDatabases {
     this.databases.set(database, (this.databases.get(database) ?? new Set<string>()).add(user));
   }
 
-  /** The database of the prop `database` may be added too, which gives it extensions and readers. */
+  /**
+   * Reports a database that is added twice, or with a second owner. Adding the database of the `database` prop is
+   * allowed, to give it extensions and read-only users.
+   */
   private ownerProblem(field: string, { database, user }: Grant): DeclarationProblem | undefined {
     if (this.databases.has(database)) {
       return { field, message: `the database ${database} is added twice`, fix: 'use the result of the first call' };

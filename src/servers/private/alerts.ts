@@ -3,18 +3,18 @@ import { REPLICA_LAG } from './replica-lag';
 import { FETCH_CONTAINER } from '../../model/identity/backups';
 import { guideUrl } from '../../rules/runner/docs-url';
 
-/** What the alerts need to know of a server. */
+/** The properties of a server from which its alerts are built. */
 export interface WatchedServer {
   readonly namespace: string;
   readonly name: string;
-  /** Such as `Postgres`. */
+  /** The server class, such as `Postgres`. */
   readonly className: string;
   readonly replicas: number;
-  /** Names of the claim templates. */
+  /** Names of the volume claim templates. */
   readonly claims: readonly string[];
   /** Name of the PVC with the backups, if there is one. */
   readonly backupClaim?: string;
-  /** Whether the members have the container that restores backups by itself. */
+  /** Whether the pods have the sidecar that fetches backups from the bucket. */
   readonly readsBucket?: boolean;
   readonly cronJobs: readonly WatchedCronJob[];
 }
@@ -27,7 +27,7 @@ export interface WatchedCronJob {
 }
 
 interface Alert {
-  /** In lower case, it is also the anchor of its section in the guide. */
+  /** The alert's name. In lowercase, it is also an anchor in docs/guides/alerts.md. */
   readonly name: string;
   readonly expr: string;
   readonly for: string;
@@ -40,7 +40,7 @@ interface CronJobSeries {
   readonly exists: string;
   /** The time of the last success. A CronJob that has never succeeded has no such series. */
   readonly succeeded: string;
-  /** The time of its creation. No alert may depend on it, since OpenShift drops all metrics that end in `_created`. */
+  /** The CronJob's creation time. No alert may require it, since OpenShift drops all metrics that end in `_created`. */
   readonly created: string;
 }
 
@@ -49,11 +49,11 @@ const TASKS = {
   verify: { alert: 'ServerTrialRestore', title: 'trial restore', overdue: 'warning' },
 } as const;
 
-/** With these codes, which exchange.sh sets, the container that reads the bucket restarts once. */
+/** The sidecar that reads the bucket signals these events by exiting once with their code. See exchange.sh. */
 const EXIT_CODES = { restored: 80, rollbackFailed: 81 };
 const EVENT_HOURS = 6;
 const FULL_PERCENT = 85;
-/** The end of daylight saving time makes one pause an hour longer. */
+/** The end of daylight saving time makes one interval between runs an hour longer. */
 const CLOCK_CHANGE_MINUTES = 60;
 
 /** The `rules` of a group in a PrometheusRule. docs/guides/alerts.md has a section for each. */
@@ -75,7 +75,10 @@ export function alertRules(server: WatchedServer): object[] {
   }));
 }
 
-/** Unlike the status of the CronJob, the failed Job is still there while the next one runs, so the alert lasts until a success. */
+/**
+ * Queries the failed Job and not the CronJob's status. The Job remains while the next one runs, so the alert lasts
+ * until a success.
+ */
 function jobFailed(server: WatchedServer, cronJob: WatchedCronJob): Alert {
   const { alert, title } = TASKS[cronJob.task];
   const namespace = `namespace="${server.namespace}"`;
@@ -105,7 +108,7 @@ function jobOverdue(server: WatchedServer, cronJob: WatchedCronJob): Alert {
     name: `${alert}Overdue`,
     expr: [
       `time() - max by (namespace) (${succeeded} or ${created}) > ${minutes * 60}`,
-      // With neither of the two times, only its earlier samples show how long the CronJob has existed without a success.
+      // If neither timestamp is available, older samples show how long the CronJob has existed without a success.
       'or max by (namespace) (',
       `  ${exists}`,
       `  and on (namespace) last_over_time(${exists}[1d] offset ${minutes}m)`,
@@ -150,7 +153,10 @@ function rollbackFailed(server: WatchedServer): Alert {
   };
 }
 
-/** The exit code stays for as long as the pod exists, so the start of the next container ends the alert. */
+/**
+ * The last exit code is reported as long as the pod exists, so the query matches only for EVENT_HOURS after the
+ * restart.
+ */
 function hasExitedWith({ namespace, name }: WatchedServer, code: number): string {
   const labels = `{namespace="${namespace}",pod=~"${literal(name)}-[0-9]+",container="${FETCH_CONTAINER}"}`;
   return [
@@ -188,7 +194,7 @@ function volumeNearlyFull(server: WatchedServer): Alert[] {
   ];
 }
 
-/** It compares with the replicas in the cluster, so a server that was scaled to 0 there raises no alert. */
+/** Compares with the live number of replicas, so a server that was scaled to 0 in the cluster raises no alert. */
 function memberMissing(server: WatchedServer): Alert {
   const labels = ofSet(server);
   return {
@@ -218,7 +224,7 @@ function replicaLagging(server: WatchedServer): Alert[] {
   ];
 }
 
-/** Without these metrics the other alerts are silent, which looks as if all were well. */
+/** Alerts if kube-state-metrics has no data for the server. The other alerts would then stay silent. */
 function metricsMissing(server: WatchedServer): Alert {
   const series = [
     `kube_statefulset_replicas{${ofSet(server)}}`,
@@ -242,12 +248,15 @@ function titleOf({ namespace, name }: WatchedServer): string {
   return `${namespace}/${name}`;
 }
 
-/** A label of the alert, in an annotation. The usual `$labels` would stop Helm, which reads the manifests of a chart as templates too. */
+/**
+ * Inserts an alert's label into an annotation. The usual `$labels` would break Helm, which treats manifests as
+ * templates.
+ */
 function valueOf(label: string): string {
   return `{{ with .Labels }}{{ .${label} }}{{ end }}`;
 }
 
-/** A name in a regular expression. Of its characters, only a dot has a meaning there. */
+/** Escapes a Kubernetes name for a regular expression. Only its dots are special. */
 function literal(name: string): string {
   return name.replaceAll('.', '[.]');
 }

@@ -11,21 +11,21 @@ import type { SqlServerProps } from '../sql-server-props';
 
 /** Where containers find the files of `initScripts`. */
 export const INIT_SCRIPTS = '/init-scripts';
-/** A variable of Flux, or `$$` as it has to be written for Flux. */
+/** Matches a Flux variable (`${`), or `$$` escaped for Flux (`$$$$`). */
 const MAY_BE_FOR_FLUX = /\$\{|\${4}/;
 const REWRITTEN_BY_FLUX = "Flux's postBuild rewrites ${…} and $$ in initScripts";
 const INSTEAD_OF_ROOT = 'choose another name; a new user gets all privileges on the database, even on a copied one';
 
-/** What a server allows as the name of a database, or of a user. */
+/** A server's restrictions on the name of a database or user. */
 export interface NameLimits {
   readonly longest: number;
-  /** The names that the server or the class has taken, in lower case. */
+  /** Matches the lowercase names that the server or this library reserves. */
   readonly reserved: RegExp;
 }
 
-/** Whom clients log in as. */
+/** The database and account that clients log in to. All fields are absent without the `database` prop. */
 export interface Login {
-  /** All three are absent without the prop `database`. Names need no escaping in SQL, but quotes, since they may be keywords or have dashes and capitals. */
+  /** In SQL, names need no escaping, but must be quoted: they may be keywords, or contain dashes and capitals. */
   readonly database?: string;
   readonly user?: string;
   readonly credentials?: Credentials;
@@ -34,7 +34,7 @@ export interface Login {
 export interface Application extends Login {
   /** One mount for the init scripts, or none. */
   readonly mounts: kplus.VolumeMount[];
-  /** What else the prop `database` declares, as the options of Postgres' rights.sh. Absent if that is nothing. */
+  /** The other options of the `database` prop, in the format of postgres/rights.sh. Absent if none is set. */
   readonly options?: string;
 }
 
@@ -75,7 +75,7 @@ function* databaseProblems(
   if (ofPassword) yield ofPassword;
 }
 
-/** A user has a password exactly if the administrator has one. */
+/** A user must have a password if, and only if, the administrator has one. */
 export function passwordProblem(
   field: string,
   ofUser?: Credentials,
@@ -143,11 +143,11 @@ function* scriptProblems(scripts: Readonly<Record<string, string>>): Iterable<De
   }
 }
 
-/** The texts are outside the pod template, so that a change of them restarts no pod. */
+/** The init scripts are in a ConfigMap, so that changing them restarts no pod. */
 function addScripts(set: ServerSet, data: Readonly<Record<string, string>>): kplus.VolumeMount[] {
   if (Object.keys(data).length === 0) return [];
   const name = `${set.name}-init`;
-  // A released program may count on Flux to fill in its scripts, so for such scripts the protection is opt-in.
+  // Existing apps may rely on Flux to substitute variables in their scripts, so turning that off is opt-in.
   const isProtected =
     !Object.values(data).some((text) => MAY_BE_FOR_FLUX.test(text)) || set.corrects(Corrections.V1, REWRITTEN_BY_FLUX);
   const annotations = isProtected ? NEVER_SUBSTITUTED : undefined;

@@ -6,7 +6,7 @@ import { quantity } from '../../workload/renderers/claim-template';
 import type * as kube from '../../workload/renderers/kubernetes';
 import type { BackupOptions } from '../backup';
 
-/** Of a backup and of a trial restore. */
+/** The default timeout of a backup or a trial restore. */
 export const DEFAULT_TIMEOUT = Duration.hours(6);
 
 /** The volume with the files that a pod needs only while it runs. */
@@ -20,7 +20,7 @@ export function addCronJob(
   { timeZone, suspend, timeout = DEFAULT_TIMEOUT, scratchStorage }: BackupOptions,
 ) {
   const { name, schedule, backoffLimit, template } = job;
-  // The PVC of a pod lasts as long as the pod, also after that has ended.
+  // Keep only one successful Job, because a finished pod keeps its scratch PVC.
   const history: Partial<kube.CronJobSpec> | undefined = scratchStorage && { successfulJobsHistoryLimit: 1 };
   const jobTemplate: kube.JobTemplateSpec = {
     spec: { backoffLimit, activeDeadlineSeconds: timeout.toSeconds(), template },
@@ -29,7 +29,7 @@ export function addCronJob(
   return set.addObject(id, 'batch/v1', 'CronJob', { name }, { spec });
 }
 
-/** A folder in which the steps of a pod leave notes for each other. */
+/** A folder through which the containers of a backup or trial restore pass information to each other. */
 export function notesMount(set: ServerSet, id: string): kplus.VolumeMount {
   return { path: '/notes', volume: kplus.Volume.fromEmptyDir(set.scope, id, 'notes') };
 }
@@ -55,7 +55,7 @@ export function withScratchStorage(
   return { ...spec, volumes };
 }
 
-/** A PVC can be mounted on one node at a time, so a pod prefers the node of the other pods that mount it. */
+/** Pod affinity to the helper pods with these roles. They share a PVC, which only one node can mount at a time. */
 export function beside(set: ServerSet, roles: readonly string[]): kube.Affinity | undefined {
   if (roles.length === 0) return undefined;
   const terms = roles.map((role): kube.WeightedPodAffinityTerm => ({

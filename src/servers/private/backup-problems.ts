@@ -3,14 +3,14 @@ import { cronProblems, scheduleProblems } from './schedule';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { BackupOptions } from '../backup';
 
-/** The controller adds 11 characters for each Job. */
+/** The CronJob controller appends 11 characters to name each Job, and a Job's name can have 63. */
 const LONGEST_CRON_JOB_NAME = 52;
 
 /**
- * What is wrong with the prop `backup`.
+ * Checks the `backup` prop.
  *
- * @param name that of the CronJob
- * @param canVerify whether the server has a trial restore
+ * @param name the name of the CronJob
+ * @param canVerify whether the server class supports trial restores
  */
 export function* backupProblems(name: string, backup: BackupOptions, canVerify: boolean): Iterable<DeclarationProblem> {
   yield* scheduleProblems(backup);

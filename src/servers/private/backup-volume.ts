@@ -11,7 +11,7 @@ export function claimVolume(set: ServerSet, id: string, name: string): kplus.Vol
   });
 }
 
-/** Mounts the backups in a container, and tells it which file is meant. */
+/** Mounts the backup volume in a container, and sets BACKUP_FILE to `file`. */
 export function withBackup(
   container: kplus.ContainerProps,
   volume: kplus.Volume,

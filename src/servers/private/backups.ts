@@ -18,11 +18,13 @@ import type { BackupOptions } from '../backup';
 
 /** How a server is backed up. */
 export interface BackupMethod {
-  /** Of the files, such as `rdb`. bucket-files.sh must know it. */
+  /** The extension of the backup files, such as `rdb`. bucket-files.sh must support it. */
   readonly extension: string;
-  /** Writes `$BACKUP_FILE`, and fails unless that is complete. It gets the scripts and `ca.crt`. */
+  /**
+   * The container that writes `$BACKUP_FILE`. It must fail if the file is incomplete. It gets the scripts and `ca.crt`.
+   */
   readonly dump: ServerContainer;
-  /** Names of the ports that it connects to. */
+  /** Names of the server's ports that the dump container connects to. */
   readonly ports: readonly string[];
   /** The server's origin.sh in assets/. It runs with the arguments and the variables of `dump`. */
   readonly origin?: string;
@@ -30,7 +32,10 @@ export interface BackupMethod {
   readonly trial?: TrialMethod;
 }
 
-/** Adds the CronJobs of the backups and of their trial restores, the PVC and the Job that binds it, as far as the user asks for them. */
+/**
+ * Adds the objects that the `backup` prop needs: CronJobs for backups and trial restores, a PVC, and a Job that binds
+ * it.
+ */
 export function addBackup(set: ServerSet, method: BackupMethod): void {
   const { backup, restoreFrom } = set.props;
   if (!backup) return;
@@ -59,13 +64,13 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
   if (claim && backup.bindClaim !== false) new BindJob(set, cronJob);
   set.workload._admit(helperPeer(set, 'backup'), method.ports);
 
-  // With both, the copy in the bucket is the one that is left after a disaster.
+  // If there is both a bucket and a PVC, test the copy in the bucket, which is the one that survives a disaster.
   const place = bucket ? { bucket } : { claim: claim!, sharedWith: ['backup', ...restores] };
   if (backup.verify) addTrialRestore(set, method.trial!, { backup, serviceAccount, place });
 }
 
 function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?: string): kplus.Volume {
-  // Whoever deletes the claims of the members by a label must not get this one too.
+  // Different labels, so that deleting the members' PVCs by label does not delete the backups.
   const labels = helperLabels(set, 'backup');
   const { namespace } = set.workload.service.metadata;
   new ApiObject(set.scope, 'BackupClaim', {
@@ -116,10 +121,10 @@ function backupSteps(
   const notes = notesMount(set, 'BackupNotes');
   return [
     ...(claim ? [clean] : []),
-    // Before the dump, which has to contain the origin.
+    // origin.sh stores an ID in the database. It runs before the dump, which must contain that ID.
     ...(origin ? [originStep(set, origin, client, notes)] : []),
     ...make,
-    // Before the upload, so that the PVC does not fill up while the bucket is away.
+    // Prune before the upload, so that the PVC does not fill up while the bucket is unreachable.
     ...(claim ? [{ ...prune, name: 'prune-pvc' }] : []),
     reading(bucket.step('upload-to-bucket', ['upload', extension], [notes])),
     bucket.step('prune', ['prune', `${keep}`], [notes]),

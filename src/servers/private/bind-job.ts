@@ -25,12 +25,15 @@ export class BindJob extends HashedJob {
   }
 }
 
-/** A backup's pod that does nothing. It is scheduled in the same way, patches included, so the volume is created where backups can run. */
+/**
+ * A copy of the backup pod that exits immediately. It is scheduled like a backup, including the user's patches, so the
+ * volume is created where backups can run.
+ */
 function templateOf(set: ServerSet, cronJob: ApiObject): kube.PodTemplateSpec {
   const { metadata, spec }: Required<kube.PodTemplateSpec> = cronJob.toJson().spec.jobTemplate.spec.template;
   // The image of the backup's last step has a shell, and the user's nodes can pull it.
   const [{ image, imagePullPolicy, resources: ofBackup, securityContext }] = spec.containers;
-  // A quota may demand the kinds of limits that the backups have.
+  // Set a limit wherever the backup has one, because a ResourceQuota may require it.
   const limits = Object.entries(SMALL).filter(([resource]) => ofBackup?.limits?.[resource] !== undefined);
   const resources: kube.ResourceRequirements = {
     requests: SMALL,
@@ -40,7 +43,7 @@ function templateOf(set: ServerSet, cronJob: ApiObject): kube.PodTemplateSpec {
   return {
     metadata: {
       labels: { ...metadata.labels, ...helperLabels(set, BIND_BACKUP_COMPONENT), ...NO_SIDECAR.labels },
-      // The annotations of a backup may ask for sidecars of other kinds.
+      // The backup's annotations are not copied, because they may inject other sidecars.
       annotations: NO_SIDECAR.annotations,
     },
     spec: {

@@ -1,7 +1,7 @@
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { Bucket, BucketRestoreOptions, S3BucketOptions } from '../bucket';
 
-/** A variable of Flux, which becomes a name only after the synth. */
+/** Matches a Flux variable, whose value is not known during the synth. */
 const PLACEHOLDER = /\$\{[^\s"'}]+\}/g;
 const BUCKET_NAME = /^[a-zA-Z0-9][\w.-]*$/;
 const PATH_SEGMENT = /^(?!\.+$)[\w.=@+-]+$/;
@@ -20,7 +20,7 @@ const REFUSED_SETTINGS: ReadonlyArray<readonly [names: RegExp, because: string, 
   [/^(versions|version_at|decompress)$/, 'the backups could not be read back as they were written', 'leave it out'],
 ];
 
-/** What is wrong with a bucket in the prop `field`. */
+/** Checks the options of a bucket. `field` is the prop to name in messages. */
 export function* bucketProblems(field: string, bucket: Bucket): Iterable<DeclarationProblem> {
   const options = bucket?._options;
   if (!options) {
@@ -32,7 +32,7 @@ export function* bucketProblems(field: string, bucket: Bucket): Iterable<Declara
   }
 }
 
-/** What is wrong with the options of `RestoreSource.fromBucket()`. */
+/** Checks the options of `RestoreSource.fromBucket()`. */
 export function* bucketRestoreProblems({
   server,
   namespace,

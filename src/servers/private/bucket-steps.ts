@@ -11,19 +11,19 @@ type RestoreOrigin = RestoreSource['_source'];
 
 export { RCLONE };
 
-/** The controller manager puts it into every namespace. Its hash tells the backups of two clusters apart. */
+/** Kubernetes creates this ConfigMap in every namespace. A hash of its CA identifies the cluster that made a backup. */
 const CLUSTER_CA = 'kube-root-ca.crt';
 const STORE_CA = '/etc/bucket';
 
 /** Makes the containers that run the steps of bucket.sh. */
 export class BucketSteps {
-  /** That of the cloud identity, if the bucket has one. */
+  /** The ServiceAccount with the cloud identity, if the bucket uses one instead of keys. */
   public readonly serviceAccount?: kplus.IServiceAccount;
   private readonly container: kplus.ContainerProps;
 
   /**
-   * @param id tells the volumes from those of the server's other bucket
-   * @param owner whose folder is meant, if not that of this server
+   * @param id prefix for construct IDs, since a server can have one bucket for backups and one for a restore
+   * @param owner the server whose backups to access; defaults to this server
    */
   public constructor(set: ServerSet, id: string, bucket: Bucket, owner: BucketRestoreOptions = {}) {
     const { credentials } = bucket._options;
@@ -56,7 +56,10 @@ export class BucketSteps {
   }
 }
 
-/** Turns a source of `fromBucket()` into one of `fromContainer()`, and leaves others as they are. Undefined if it has problems, which are reported. */
+/**
+ * Converts a `fromBucket()` source into a `fromContainer()` source, and returns other sources unchanged. For an invalid
+ * source, it reports the problems and returns undefined.
+ */
 export function withBucketDownload(set: ServerSet, source?: RestoreOrigin): RestoreOrigin | undefined {
   if (!source?.inBucket) return source;
   const { bucket, options } = source.inBucket;
@@ -92,7 +95,7 @@ export function bucketMounts(set: ServerSet, id: string, bucket: Bucket, optiona
   return [...mounts, { path: STORE_CA, volume: storeCa, readOnly: true }];
 }
 
-/** The variables that tell bucket.sh where a server's backups are, as the user wrote them. */
+/** The variables that tell bucket.sh where a server's backups are. The values are not yet escaped for the kubelet. */
 export function placeVariables(
   set: ServerSet,
   bucket: Bucket,

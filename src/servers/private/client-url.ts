@@ -8,7 +8,9 @@ import type { ServerSet } from './server-set';
 const NOBODY = 65534;
 const LONGEST_CONTAINER_NAME = 63;
 
-/** With limits that equal its requests, the check suits any ResourceQuota, and a pod of the class Guaranteed stays in it. */
+/**
+ * Limits equal requests, so that the init container satisfies any ResourceQuota and keeps a pod's Guaranteed QoS class.
+ */
 const RESOURCES: kplus.ContainerResources = {
   cpu: { request: kplus.Cpu.millis(50), limit: kplus.Cpu.millis(50) },
   memory: { request: Size.mebibytes(32), limit: Size.mebibytes(32) },
@@ -19,13 +21,14 @@ export interface UrlPassword {
   /** The name of the variable with the URL. */
   readonly url: string;
   readonly password: kplus.EnvValue;
-  /** The percent-encoded copy, if the URL contains that. */
+  /** The percent-encoded password, if the URL uses it instead of `password`. */
   readonly encoded?: kplus.EnvValue;
 }
 
 /**
- * The kubelet cannot percent-encode, and a client with a broken URL may send a part of the password to DNS or print it. So an init container
- * stops the pod unless the password can stand in the URL. It has an image of its own, since that of the client may have no shell.
+ * Adds an init container that fails unless the password is safe in a URL. The kubelet cannot percent-encode, and a
+ * client with a broken URL may print part of the password or send it to DNS. The container uses BusyBox, since the
+ * client's image may have no shell.
  */
 export function addPasswordCheck(set: ServerSet, client: Client, { url, password, encoded }: UrlPassword): void {
   const { name, key } = (encoded ?? password).valueFrom.secretKeyRef;
@@ -54,7 +57,10 @@ export function addPasswordCheck(set: ServerSet, client: Client, { url, password
   });
 }
 
-/** Without its comments. What is left is part of the client's pod template, so a change of it restarts the clients. */
+/**
+ * Reads a script without its comments. The result is part of the client's pod template, so changing it restarts
+ * clients.
+ */
 function checkScript(name: string): string {
   return asset(`clients/${name}.sh`).replace(/^#.*\n/gm, '');
 }

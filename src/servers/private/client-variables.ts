@@ -11,7 +11,7 @@ const FACTS = ['host', 'port', 'database', 'user', 'password', 'jdbcUrl', 'caFil
 /** The variables that one call of `connect()` sets. */
 export interface ClientVariables {
   readonly values: Readonly<Record<string, kplus.EnvValue>>;
-  /** The name of the one with the URL, if there is one. */
+  /** The name of the variable that holds the URL, if any. */
   readonly url?: string;
   readonly refusals: readonly ConnectProblem[];
 }
@@ -64,7 +64,7 @@ function* nameProblems(
     if (!known.includes(fact)) {
       yield { message: `variables has no property ${fact}`, fix: `choose from ${known.join(', ')}` };
     } else if (!isVariableName(name)) {
-      // The value may be a password, so it is not repeated.
+      // The value may be a password, so the message does not quote it.
       const fix = `write the name that the application reads, such as 'DB_${fact.replace(/[A-Z]/, '_$&').toUpperCase()}'`;
       yield { message: `variables.${fact} must be the name of an environment variable`, fix };
     } else if (taken.has(name)) {
@@ -104,7 +104,7 @@ function urlProblem(
     };
   }
   if (!isVariableName(url)) {
-    // The value may be a URL with a password, so it is not repeated.
+    // The value may be a URL with a password, so the message does not quote it.
     return {
       message: 'the url option must be the name of an environment variable',
       fix: "write for example url: 'DATABASE_URL'",

@@ -9,13 +9,13 @@ import type { AppObjects } from '../../workload/validation/app-objects';
 import type { DeclarationProblem, SynthCheck } from '../../workload/validation/problem';
 import type { ConnectOptions, ConnectVariables } from '../server-props';
 
-/** What url-password.sh and url-encoded-password.sh accept. */
+/** These patterns match the passwords that url-password.sh and url-encoded-password.sh accept. */
 const FITS_URL = /^[A-Za-z0-9._~=!*'()-]+$/;
 const ENCODED = /^([A-Za-z0-9._~=!*'()-]|%[0-9A-Fa-f]{2})*$/;
 /** Text that Flux, Helm, SOPS, vals or a plugin of Argo CD replaces before the Secret is applied. */
 const REPLACED_LATER = /\$\{.*\}|\{\{.*\}\}|^ENC\[|^ref\+|^vault:|^<.*>$/;
 
-/** Without the `database` prop, the server's own `connect()` logs in as the administrator. */
+/** Warns if a client logs in as the administrator, although its data is probably in an added or copied database. */
 export function administratorCheck({ set, access }: ServerLogin, field: string): SynthCheck {
   return () => {
     const isAdministrator = access === set.access && access.credentials === undefined;
@@ -31,7 +31,10 @@ export function administratorCheck({ set, access }: ServerLogin, field: string):
   };
 }
 
-/** A copy of all databases of Postgres includes `postgres`, where the application may well keep its data. */
+/**
+ * Warns if the client's database is not among the copied ones. A full copy of Postgres includes the default database
+ * `postgres`, which may well hold the application's data.
+ */
 function missedCopyWarnings(login: ServerLogin, field: string): DeclarationProblem[] {
   const source = login.set.props.restoreFrom?._source.server;
   const { database, jdbcUrl } = loginFacts(login, {});
@@ -47,7 +50,10 @@ function missedCopyWarnings(login: ServerLogin, field: string): DeclarationProbl
   ];
 }
 
-/** The kubelet leaves a reference to an unknown variable as it is, so the application would get that text as its password. */
+/**
+ * Warns about a reference such as `$(PGPASSWORD)` to a variable that was renamed. The kubelet would leave it
+ * unexpanded.
+ */
 export function referenceCheck(
   { access }: ServerLogin,
   facts: LoginFacts,
@@ -85,7 +91,7 @@ function unknownReferences(container: ClientContainer): Set<string> {
   return new Set(texts.flatMap(referencesIn).filter((name) => !(name in variables)));
 }
 
-/** If the app declares the Secret, the synth can tell what the init container will find. */
+/** Warns at synth about a password that is not safe in a URL. This works only if the app declares the Secret. */
 export function urlPasswordCheck(client: Client, { url, password, encoded }: UrlPassword, field: string): SynthCheck {
   return (app) => {
     const [plain, copy] = [password, encoded].map((value) => value && finalValue(app, client, value));
@@ -113,7 +119,7 @@ function finalValue(app: AppObjects, { construct, namespace }: Client, source: k
   return value === undefined || REPLACED_LATER.test(value) ? undefined : value;
 }
 
-/** @param password undefined if the app does not declare it */
+/** Whether `copy` is the percent-encoded password. If the password is unknown, only the encoding is checked. */
 function isCopyOf(password: string | undefined, copy: string): boolean {
   if (!ENCODED.test(copy)) return false;
   const bytes = copy.replace(/%(..)/g, (_, hex) => String.fromCharCode(parseInt(hex, 16)));

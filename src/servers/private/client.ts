@@ -13,21 +13,24 @@ export type VariableValue = Pick<kplus.EnvValue, 'value' | 'valueFrom'>;
 export interface Client {
   readonly construct: IConstruct;
   readonly namespace?: string;
-  /** Whether the pod chooses the user of its containers. */
+  /** Whether the pod's security context sets a non-root `runAsUser`. */
   readonly hasUser: boolean;
-  /** Of all containers and init containers. */
+  /** The names of all containers, including init containers. */
   readonly containerNames: readonly string[];
   /** The containers that get the variables. */
   readonly containers: readonly ClientContainer[];
   /** Selects the pods in a NetworkPolicy. Undefined if they have no labels. */
   readonly peer?: kplus.INetworkPolicyPeer;
-  /** Adds an init container before the user's own, which get the URL too, for example to migrate the schema. */
+  /**
+   * Adds an init container before the user's init containers, which may already use the URL, for example for
+   * migrations.
+   */
   addCheck(check: kplus.ContainerProps): void;
 }
 
 export interface ClientContainer {
   readonly name: string;
-  /** The variables that it has now. */
+  /** The container's current environment variables. */
   variables(): Readonly<Record<string, VariableValue>>;
   /** The command and the arguments. */
   commandLine(): readonly unknown[];
@@ -35,10 +38,10 @@ export interface ClientContainer {
   mountCa(ca: CaMount): void;
 }
 
-/** `$$` is an escaped dollar. */
+/** Matches `$(NAME)`, and also `$$`, which is an escaped dollar sign. */
 const REFERENCE = /\$\$|\$\(([^)]+)\)/g;
 
-/** The variables that the kubelet would insert into a value or an argument. */
+/** The names in all `$(NAME)` references of a value or an argument. */
 export function referencesIn(value: unknown): string[] {
   return typeof value === 'string' ? [...value.matchAll(REFERENCE)].flatMap(([, name]) => name ?? []) : [];
 }

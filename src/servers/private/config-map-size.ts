@@ -2,9 +2,9 @@ import { warning } from './warning';
 import { CONFIG_MAP_SIZE } from '../../rules/rule';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
-/** What the values of a ConfigMap can hold together. */
+/** The maximum total size of the values in a ConfigMap. */
 export const MOST_DATA_BYTES = 1024 * 1024;
-/** What the annotations of an object can hold together, with their names. */
+/** The maximum total size of an object's annotations, including their keys. */
 const MOST_ANNOTATION_BYTES = 256 * 1024;
 /** A client-side apply keeps the whole object in this annotation. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -36,7 +36,7 @@ export function* configMapWarnings(configMap: ConfigMap): Iterable<DeclarationPr
 
 function annotationBytesAfterApply({ metadata, ...rest }: ConfigMap): number {
   const { annotations = {} } = metadata;
-  // kubectl's JSON has a line break at its end, and spends six bytes on each of these characters.
+  // kubectl's JSON ends with a newline, and writes characters such as < and & as six-byte escapes.
   const json = JSON.stringify({ ...rest, metadata: { ...metadata, annotations } });
   const copy = `${json.replace(/[<>&\u2028\u2029]/g, '\\u0000')}\n`;
   return Buffer.byteLength([...Object.entries(annotations).flat(), LAST_APPLIED, copy].join(''));

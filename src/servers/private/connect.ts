@@ -11,7 +11,7 @@ import { isPlusWorkload, plusClient } from './plus-client';
 import type { ServerSet } from './server-set';
 import type { ConnectOptions } from '../server-props';
 
-/** Gives a client its variables and the CA, and admits it to the network policies of the set. */
+/** Gives a client its variables and the CA certificate, and admits it in the server's NetworkPolicies. */
 export function connectClient(set: ServerSet, access: Access, given: any, options: ConnectOptions): void {
   const field = `connect(${given?.node?.id})`;
   const refuse = (...refusals: ConnectProblem[]) => set.report(...refusals.map((refusal) => ({ field, ...refusal })));
@@ -40,7 +40,7 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
   admit(set, client, access.ports, field);
 }
 
-/** The compiler cannot check the client and its containers, since they may be of any line of cdk8s-plus. */
+/** Checks the client's type at run time, since it may come from any cdk8s-plus package. */
 function clientOf(set: ServerSet, given: any, { containers }: ConnectOptions): Client | ConnectProblem {
   if (isPlusWorkload(given)) return plusClient(set, given, containers);
   if (ApiObject.isApiObject(given)) return objectClient(given, containers);
@@ -70,7 +70,7 @@ function* containerProblems(
   }
   for (const container of containers) {
     const existing = container.variables();
-    // Containers that were declared with one object as their envVariables share it, so the second already has the same values.
+    // Equal values are no conflict: containers that share one envVariables object also share the added variables.
     const taken = Object.keys(values).filter((name) => name in existing && !isSame(existing[name], values[name]));
     if (taken.length === 0) continue;
     const isOfUrl = (name: string) =>

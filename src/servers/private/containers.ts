@@ -16,12 +16,15 @@ export function requests(cpuMillis: number, memoryMebibytes: number): kplus.Cont
   return { cpu: { request: kplus.Cpu.millis(cpuMillis) }, memory: { request: Size.mebibytes(memoryMebibytes) } };
 }
 
-/** Rounded down. */
+/** Converts a size to MiB, rounded down. */
 export function mebibytes(size: Size): number {
   return size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
 }
 
-/** Protects a text from the kubelet, which rewrites `$$` and `$(NAME)`. For a user's text, call `ServerSet.literal()`, which suits Flux too. */
+/**
+ * Escapes a string for the kubelet, which rewrites `$$` and `$(NAME)`. For user input, call `ServerSet.literal()`,
+ * which also works with Flux.
+ */
 export function literal(text: string): string {
   return text.replace(/\$/g, () => '$$');
 }

@@ -13,7 +13,7 @@ import type { SqlServerProps } from '../sql-server-props';
 export function copiedDatabaseCheck(set: ServerSet, { database, restoreFrom }: SqlServerProps): SynthCheck {
   return () => {
     const copied = restoreFrom?._source.server?.databases;
-    // Beside a copied database, an added one may well be new.
+    // One match is enough, because the other added databases may be new on purpose.
     const declared = database ? [database.name] : set.addedDatabases;
     if (!Array.isArray(copied) || declared.length === 0 || declared.some((name) => copied.includes(name))) return [];
     return [
@@ -26,7 +26,9 @@ export function copiedDatabaseCheck(set: ServerSet, { database, restoreFrom }: S
   };
 }
 
-/** A copy into an older release line can fail, and by then the application is stopped. */
+/**
+ * Warns if the source of a copy runs a newer version. Such a copy can fail while the application is already stopped.
+ */
 export function sourceVersionCheck(set: ServerSet, host: string): SynthCheck {
   return (app) => {
     const { id, title, serverClass } = set.definition.software;
@@ -51,7 +53,10 @@ export function sourceVersionCheck(set: ServerSet, host: string): SynthCheck {
   };
 }
 
-/** The Services that a host can mean: `<service>`, `<service>.<namespace>`, or a name in `svc`, which may begin with a pod. */
+/**
+ * The Services that a host name can refer to: `<service>`, `<service>.<namespace>` or
+ * `[<pod>.]<service>.<namespace>.svc…`.
+ */
 function servicesOf({ workload }: ServerSet, host: string): ObjectName[] {
   const [beforeSvc, domain] = host.split(/\.svc(?:\.|$)/);
   const labels = beforeSvc.split('.');

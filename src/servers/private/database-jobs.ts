@@ -21,7 +21,7 @@ import type { DatabaseJobOptions } from '../database';
 
 const FOLDER = '/databases';
 const CONTAINER = '/spec/jobTemplate/spec/template/spec/containers/0';
-/** The controller adds 11 characters for each Job. */
+/** The CronJob controller appends 11 characters to name each Job, and a Job's name can have 63. */
 const LONGEST_CRON_JOB_NAME = 52;
 const MINUTES_BETWEEN_RUNS = 5;
 
@@ -35,13 +35,14 @@ const ENDLESS_RETRIES = 2 ** 31 - 1;
 export interface DatabaseScripts {
   /** Files of assets/. One of them is `databases.sh`. */
   readonly files: readonly string[];
-  /** With which the scripts log in as the administrator. */
+  /** The environment variables with which the scripts log in as the administrator. */
   readonly login: Variables;
 }
 
 /**
- * Creates databases and users from outside the members, which therefore need no restart. A Job does so after each change of the declaration.
- * A CronJob repeats it for what changes no manifest: a new password in a Secret, or a server that has come back empty or from an older backup.
+ * Creates databases and users from separate pods, so the members need no restart. A Job runs after each change of the
+ * declaration. A CronJob handles changes outside the manifests: a new password in a Secret, or a server that has come
+ * back empty or from an older backup.
  */
 export class DatabaseJobs {
   private readonly cronJob: ApiObject;
@@ -59,7 +60,7 @@ export class DatabaseJobs {
     });
     const spec: kube.CronJobSpec = {
       schedule: options.schedule?.expressionString ?? usualSchedule(set),
-      // With Forbid, a run that cannot end would hold up those with a corrected declaration.
+      // With Forbid, a Job that retries forever would block later Jobs that have a corrected declaration.
       concurrencyPolicy: 'Replace',
       successfulJobsHistoryLimit: 1,
       jobTemplate: { spec: { backoffLimit: ENDLESS_RETRIES, template } },

@@ -13,19 +13,22 @@ export type AnyServerProps = StatefulServerProps & Partial<DataServerProps> & Ba
 /** Environment variables. A string is passed as it is, so the kubelet fills in `$(POD_NAME)`; undefined ones are left out. */
 export type Variables = Readonly<Record<string, string | kplus.EnvValue | undefined>>;
 
-/** What a class states about its server before anything is built. */
+/** The static description of a server class, from which `ServerSet` builds the workload. */
 export interface ServerDefinition {
   /** Gives the class its title, image, versions and user. */
   readonly software: SoftwareWithClass;
   /** Defaults of the workload. Users cannot change `members` and `podManagementPolicy`. */
   readonly workload: StatefulWorkloadProps;
-  /** Why the image cannot run with `arbitraryUser`, if so. */
+  /** The reason why the image cannot run with `arbitraryUser`. Absent if it can. */
   readonly needsItsUser?: string;
-  /** Where the claim `data` is mounted; absent if the server keeps nothing. */
+  /** The mount path of the PVC `data`. Absent if the server stores nothing. */
   readonly dataMount?: string;
   /** Files of assets/ that the pods get in /scripts, such as `redis/start.sh`. */
   readonly scripts?: readonly string[];
-  /** The file of assets/ that reads a running server of this kind. The start script of such a class also heeds the file `restore.pending`. */
+  /**
+   * The script in assets/ that dumps a running server for `RestoreSource.fromServer()`. If it is set, the class's start
+   * script must also handle the file `restore.pending`.
+   */
   readonly sourceScript?: string;
   /** Set if the image has no shell: it gets no scripts, and busybox runs those of a backup. */
   readonly noShell?: boolean;
@@ -37,7 +40,7 @@ export interface ServerDefinition {
 
 export interface RefusedSetting {
   readonly names: RegExp;
-  /** What would break. */
+  /** The reason for rejecting the setting, as a clause for the message. */
   readonly because: string;
   /** What to write instead; "leave it out" when absent. */
   readonly fix?: string;

@@ -4,13 +4,13 @@ import { IMAGE_LIMITED } from '../../rules/rule';
 import { parseImage } from '../../software/image';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
-/** Immich's tags name the extension, as in `17-vectorchord0.4.3`, so they also identify a copy in another registry. */
+/** Matches Immich's Postgres image. Tags such as `17-vectorchord0.4.3` also identify it in another registry. */
 const IMMICH = /(^|\/)immich-app\/postgres:|:.*vectorchord/;
-/** VectorChord's own image passes the library in its `CMD`. */
+/** Matches VectorChord's own image, which preloads the extension in its `CMD`. */
 const VCHORD = /(^|\/)vchord-postgres:/;
 const TIMESCALE = /(^|\/)timescaledb(-ha)?:/;
 
-/** What published images that are built on Postgres need, and do not get from the class. */
+/** Warns about images derived from Postgres that need something that the `Postgres` class does not provide. */
 export function* derivedImageWarnings(
   props: AnyServerProps,
   { software }: ServerDefinition,

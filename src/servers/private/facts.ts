@@ -6,10 +6,10 @@ export function userOf({ users }: SoftwareWithClass): number {
 }
 
 /**
- * Where the official image keeps its data. If it declares a volume, the claim must be mounted exactly there: otherwise the runtime would mount
- * one of its own beside or over the claim.
+ * The data directory of the official image. If the image declares a VOLUME, the PVC must be mounted exactly there, or
+ * the container runtime mounts an anonymous volume at that path.
  *
- * @param version needed only if the place differs between the versions that the class runs
+ * @param version needed only if the path differs between the supported versions
  */
 export function dataMountOf(
   { data = [], serverClass }: SoftwareWithClass,

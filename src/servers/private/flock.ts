@@ -8,7 +8,7 @@ const FOLDER = '/opt/flock';
 const NO_LOCK = 'after a pod is deleted with --force, the next one changes the volume while the old server still runs';
 
 /**
- * Brings the command that volume-lock.sh needs to a server whose image lacks it.
+ * Provides `flock`, which volume-lock.sh needs, to a server whose image lacks it.
  *
  * @returns the mounts for the server's container
  */

@@ -3,13 +3,16 @@ import { ApiObject, Lazy } from 'cdk8s';
 import type { ServerSet } from './server-set';
 import type * as kube from '../../workload/renderers/kubernetes';
 
-/** An overlay or a variable can change the template after the synth, under the same name. Flux and Argo CD then delete the Job and create it again. */
+/**
+ * These annotations make Flux and Argo CD recreate the Job if an overlay or a variable changes its immutable template
+ * after the synth.
+ */
 const REPLACED_IF_REFUSED = {
   'kustomize.toolkit.fluxcd.io/force': 'enabled',
   'argocd.argoproj.io/sync-options': 'Force=true,ServerSideApply=false',
 };
 
-/** A name of 52 characters, the most that a CronJob may have, and `-bind` then give the 63 that a Job may have. */
+/** The longest CronJob name (52 characters), `-bind-` and the hash add up to 63, the limit for a Job's name. */
 const HASH_LENGTH = 5;
 
 /**

@@ -19,7 +19,7 @@ export interface HelperPod {
   /** How many of the last steps run side by side; 1 when absent. */
   readonly together?: number;
   readonly serviceAccount?: kplus.IServiceAccount;
-  /** What the user has chosen, and the prop that has it. */
+  /** The user's options for the pod. `field` names their prop in messages. */
   readonly options?: HelperPodOptions;
   readonly field?: string;
   /** Further fields of the pod spec. */
@@ -28,7 +28,10 @@ export interface HelperPod {
   readonly finish?: (spec: kube.PodSpec) => kube.PodSpec;
 }
 
-/** They have no label of the set's selector, so that its Services and its budget leave such pods alone. */
+/**
+ * The labels of a helper pod. They do not match the StatefulSet's selector, so its Services and PodDisruptionBudget
+ * ignore the pod.
+ */
 export function helperLabels(set: ServerSet, role: string): Record<string, string> {
   return { [APP_PART_OF]: set.name, [APP_COMPONENT]: role };
 }
@@ -37,11 +40,11 @@ export function helperPeer(set: ServerSet, role: string): kplus.Pods {
   return kplus.Pods.select(set.scope, `Pods-${role}`, { labels: helperLabels(set, role) });
 }
 
-/** The pod template, with the user, the nodes and the pull secrets of the members. */
+/** Builds a helper pod's template, with the same user, node constraints and image pull secrets as the members. */
 export function helperTemplate(set: ServerSet, pod: HelperPod): kube.PodTemplateSpec {
   const { role, steps, serviceAccount, spec, together = 1, options = {}, finish = (whole) => whole } = pod;
   set.report(...labelProblems(set, pod));
-  // The user may add an affinity later, and the warning about missing corrections must then know of it.
+  // Evaluated at synth, so that the warning about missing corrections covers an affinity that is added later.
   set.workload._checkAtSynth(() => {
     nodeAffinityOf(set);
     return [];

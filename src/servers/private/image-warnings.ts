@@ -12,7 +12,7 @@ import { versionOf } from '../../software/upgrades/version';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
 /**
- * Published images that are built on the official one, and have none of its tags. Each has an example of its own tags.
+ * Images that derive from the official one but use different tags, each with a function that gives an example tag.
  *
  * @see the READMEs of pgvector/pgvector and postgis/docker-postgis; the Makefile of timescale/timescaledb-docker
  */
@@ -24,14 +24,17 @@ const OWN_TAGS: ReadonlyMap<string, (major: number) => string> = new Map([
 ]);
 /** The tags of postgis/postgis, such as `17-3.5`. */
 const WITH_POSTGIS = /^\d+-\d+\.\d+/;
-/** People number their own builds from 1 on, so a lower number in a tag need not be the server's. */
+/** In the tag of a custom image, a number below this may be a build number rather than the server's version. */
 const LOWEST_TELLING_MAJOR = 5;
-/** How far a major version in a tag may be from those that the class runs. Further away, it is a year or the number of a build. */
+/**
+ * A number in a tag counts as a major version only this close to the supported ones. Otherwise it is a year or a build
+ * number.
+ */
 const NEARBY_MAJORS = { older: 5, newer: 2 };
-/** Google's cache of Docker Hub, and the usual names for such a project in a registry of one's own. */
+/** Matches Google's mirror of Docker Hub, and common names for such a mirror in a private registry. */
 const CACHE_OF_DOCKER_HUB = /^mirror\.gcr\.io$|\/(hub|docker[-_.]?(hub|io))([-_](proxy|cache|mirror|remote))?$/;
 
-/** What is wrong with `image` and `version`, provided that neither is refused. */
+/** Warnings about `image` and `version`. Call it only if neither prop has an error. */
 export function* imageWarnings(
   { image, version }: AnyServerProps,
   { software }: ServerDefinition,
@@ -46,7 +49,7 @@ export function* imageWarnings(
   if (isOfficial && !mismatch) yield* distributionWarnings(tag === '' ? 'version' : 'image', tag || version, software);
 }
 
-/** For a default image that `registry` moves away from its own registry. */
+/** Warns if `registry` seems to mirror only Docker Hub, but a default image comes from another registry. */
 export function* mirrorWarnings(image: string, mirror: string): Iterable<DeclarationProblem> {
   const { registry } = parseImage(image);
   if (registry === '' || !(DOCKER_HUB.includes(mirror) || CACHE_OF_DOCKER_HUB.test(mirror))) return;
@@ -57,7 +60,7 @@ export function* mirrorWarnings(image: string, mirror: string): Iterable<Declara
   });
 }
 
-/** For a server whose data depends on the C library of the image. */
+/** Warns about a tag without a Linux distribution, if the server's data depends on the image's C library. */
 function* distributionWarnings(
   field: string,
   tag: string,
@@ -73,7 +76,7 @@ function* distributionWarnings(
   });
 }
 
-/** The tag is made of `version`, and there may be no such tag. */
+/** Warns if the image tag that is derived from `version` probably does not exist. */
 function* missingTagWarnings(
   image: string | undefined,
   version: string,
@@ -179,7 +182,7 @@ export function showsVersion(image: string, { version, upgrades }: Release, { ve
   return oldest >= LOWEST_TELLING_MAJOR && version[0] >= lowest && version[0] <= newest + NEARBY_MAJORS.newer;
 }
 
-/** The published image, or its whole path in a mirror, such as `example.com/hub/library/nats`. */
+/** Whether the image is the published one or a mirror of it, such as `example.com/hub/library/nats`. */
 function isCopy(image: string): boolean {
   const known = softwareOf(image);
   return known !== undefined && (known.original || parseImage(image).repository.includes('/'));

@@ -4,7 +4,7 @@ import { SETTING_OVERRIDES } from '../../rules/rule';
 import { Corrections } from '../../workload/corrections';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
-/** As whom members and scripts log in if there is a password. */
+/** The principal that members and scripts log in as, if the server has a password. */
 export const ADMIN = 'User:admin';
 const ANONYMOUS = 'User:ANONYMOUS';
 const JMX_REPORTER = 'org.apache.kafka.common.metrics.JmxReporter';
@@ -17,7 +17,7 @@ const LOGIN_OR_CERTIFICATE =
 const entriesOf = (list: string | undefined, separator: string) =>
   (list ?? '').split(separator).map((entry) => entry.trim());
 
-/** The settings of the members. A user's `super.users` adds to the login of the members. */
+/** Returns the settings, with the members' own principal added to a user-defined `super.users`. */
 export function settingsWithAdmin(set: ServerSet): ServerSet['settings'] {
   const users = set.settings['super.users'];
   const lacksAdmin = set.password && !entriesOf(users, ';').includes(ADMIN);
@@ -25,7 +25,7 @@ export function settingsWithAdmin(set: ServerSet): ServerSet['settings'] {
   return { ...set.settings, 'super.users': users.trim() === '' ? ADMIN : `${ADMIN};${users}` };
 }
 
-/** Warns of settings that Kafka accepts, and that take the place of something that the class needs. */
+/** Warns about valid Kafka settings that override something that the class depends on. */
 export function overrideWarnings(set: ServerSet): DeclarationProblem[] {
   return Object.entries(set.settings).flatMap(([name, value]) => {
     const found = ofListener(set, name, value) ?? ofServer(set, name, value);

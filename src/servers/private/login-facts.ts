@@ -17,7 +17,7 @@ export interface CaMount {
   readonly secret: kplus.ISecret;
 }
 
-/** What a client needs to know, under the names of `ConnectVariables`. */
+/** The connection settings of a client. The keys are the same as in `ConnectVariables`. */
 export interface LoginFacts {
   readonly host: string;
   readonly port: string;
@@ -28,7 +28,7 @@ export interface LoginFacts {
   readonly caFile?: string;
 }
 
-/** @param copy the Secret of a client in another namespace */
+/** @param copy a Secret with a copy of `ca.crt`, for a client in another namespace */
 export function caMountOf(set: ServerSet, copy?: kplus.ISecret): CaMount | undefined {
   if (!set.tlsSecret) return undefined;
   const name = `${copy?.name.replace(/\./g, '-') ?? set.name}-ca`;

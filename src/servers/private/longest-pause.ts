@@ -1,4 +1,4 @@
-/** The fields of a schedule, in their order. A name stands for its index plus `least`. */
+/** The fields of a cron schedule, in order. The value of a name such as `feb` is its index plus `least`. */
 const FIELDS: ReadonlyArray<{ readonly least: number; readonly most: number; readonly names?: readonly string[] }> = [
   { least: 0, most: 59 },
   { least: 0, most: 23 },
@@ -8,12 +8,14 @@ const FIELDS: ReadonlyArray<{ readonly least: number; readonly most: number; rea
 ];
 
 const MINUTES_OF_DAY = 24 * 60;
-/** Dates and days of the week repeat after 28 years. Four more include every pause that begins within these. */
+/**
+ * The calendar repeats every 28 years. Four more years cover a gap between runs that begins near the end of the cycle.
+ */
 const CALENDAR = { firstYear: 2024, days: 32 * 366 };
 
 interface CronField {
   readonly values: ReadonlySet<number>;
-  /** Whether it has a `*` or `?` without a step. */
+  /** Whether the field contains `*` or `?` without a step. */
   readonly isEvery: boolean;
 }
 
@@ -63,7 +65,10 @@ function nameToNumber(word: string, names: readonly string[], least: number): nu
   return index < 0 ? NaN : least + index;
 }
 
-/** Counted from the first day of the calendar. If both the day and the day of the week are restricted, either one is enough. */
+/**
+ * The days on which the schedule runs, as offsets from the start of CALENDAR. If both the day of the month and the day
+ * of the week are restricted, matching either is enough.
+ */
 function daysThatRun(day: CronField, month: CronField, weekDay: CronField): number[] {
   const days: number[] = [];
   for (let count = 0; count < CALENDAR.days; count++) {

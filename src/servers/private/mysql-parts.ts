@@ -13,14 +13,17 @@ import { mysql } from '../../software/mysql';
 import { Corrections } from '../../workload/corrections';
 import type { SqlServerProps } from '../sql-server-props';
 
-// What the classes MySql and MariaDb share. Their images have the same port and the same paths.
+// Code that the classes MySql and MariaDb share. Their images have the same port and the same paths.
 
 const PORT = { name: 'mysql', number: mysql.ports.mysql };
 const VOLUME = dataMountOf(mysql);
 const DATA = `${VOLUME}/data`;
 const METRICS_USER = 'cdk8s_metrics';
 
-/** The files of assets/ that both servers run. Each adds its own lib.sh, grant-tables.sh and the scripts that its pods name. */
+/**
+ * The files in assets/ that both MySQL and MariaDB use. Each class adds its own lib.sh, grant-tables.sh and entry
+ * scripts.
+ */
 export const SHARED_SCRIPTS: readonly string[] = [
   ...['shared', 'rights', 'restore', 'restore-accounts', 'definers'].map((name) => `mysql/${name}.sh`),
   'mysql/exporter.cnf',
@@ -28,28 +31,28 @@ export const SHARED_SCRIPTS: readonly string[] = [
   'common/recovery-hook.sh',
 ];
 
-/** What differs between the two servers, besides their definitions. */
+/** The differences between MySQL and MariaDB that `ServerDefinition` does not cover. */
 export interface MySqlFlavor {
-  /** The number of characters that the name of a user can have. */
+  /** The maximum length of a user name. */
   readonly longestUser: number;
   /** Brings programs that the image lacks, and returns their mounts. */
   readonly addTools?: (set: ServerSet) => kplus.VolumeMount[];
 }
 
-/** Options in all the spellings that the server reads: with dashes or underscores, and with prefixes such as `skip-`. */
+/** Matches every spelling of these options: with dashes or underscores, and with prefixes such as `skip-`. */
 export function spellings(...names: string[]): RegExp {
   return new RegExp(`^((loose|skip|disable|enable)-)*(${names.join('|')})$`.replace(/-/g, '[-_]'));
 }
 
-/** What a server adds to the settings that both refuse. */
+/** The parts of the list of rejected settings that differ between MySQL and MariaDB. */
 export interface OwnRefusals {
   /** Further options that move or replace the data. */
   readonly directories: readonly string[];
   /** Further options that change how TLS works. */
   readonly tls: readonly string[];
-  /** What the class sets up with `init-file`. */
+  /** The things that the class sets up with `init-file`, as words for the error message. */
   readonly initFileUse: string;
-  /** Who depends on the settings of TLS. */
+  /** The parties that depend on the TLS settings, as words for the error message. */
   readonly tlsUsers: string;
 }
 
@@ -84,7 +87,7 @@ export function addMySqlServer(set: ServerSet, props: SqlServerProps, flavor: My
   addServer(set, application, socket, flavor);
   addMetrics(set, 9104, {
     image: 'prom/mysqld-exporter:v0.17.2',
-    // It gets no password: its endpoint /probe would send that to any host that a caller names.
+    // The exporter gets no password, because its /probe endpoint would send it to any host that a caller names.
     args: [`--config.my-cnf=${SCRIPTS}/exporter.cnf`, `--mysqld.username=${METRICS_USER}`],
     volumeMounts: [socket, ...set.mounts.scripts],
   });
@@ -119,7 +122,7 @@ function addServer(set: ServerSet, application: Application, socket: kplus.Volum
     'ssl-cert': `${TLS}/tls.crt`,
     'ssl-key': `${TLS}/tls.key`,
   };
-  // One spelling, so that a user's setting replaces the default.
+  // Normalize underscores to dashes, so that a user's setting replaces the default.
   const settings = new Map(
     Object.entries({ datadir: DATA, ...(set.tlsSecret && tls), ...set.settings }).map(([name, value]) => [
       name.replace(/_/g, '-'),
@@ -149,7 +152,7 @@ function addServer(set: ServerSet, application: Application, socket: kplus.Volum
   });
 }
 
-/** @returns how the clients of a user reach these Services */
+/** Adds the primary and read Services. Returns a function that gives the connection settings for a login. */
 function addServices(set: ServerSet): (login: Login) => Access {
   const endpoint = set.addService('primary', PORT, set.first);
   const readEndpoint = set.addService('read', PORT);

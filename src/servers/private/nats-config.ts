@@ -1,7 +1,12 @@
-/** Switches, numbers, sizes, lists and blocks. Anything else is text: without quotes, NATS would read the time `2m` as two million. */
+/**
+ * Booleans, numbers, sizes, lists and blocks. Other values are quoted, or NATS would read the duration `2m` as two
+ * million.
+ */
 const UNQUOTED = /^(true|false|-?\d+|\d+[KMGT]i?B?|\[.*\]|\{.*\})$/;
 
-/** Settings in the format of nats.conf. A name with dots stands in blocks: `jetstream.domain` in `jetstream { … }`. */
+/**
+ * Formats settings for nats.conf. A dotted name becomes a block: `jetstream.domain` gives `jetstream { domain: … }`.
+ */
 export function natsConfig(settings: Readonly<Record<string, string>>): string {
   const lines: string[] = [];
   const blocks = new Map<string, Record<string, string>>();

@@ -11,7 +11,7 @@ const CONTAINER_LISTS = ['containers', 'initContainers'] as const;
 /** The names of the init containers that `connect()` has added to each object. */
 const checks = new WeakMap<ApiObject, string[]>();
 
-/** An `ApiObject` with a pod template as a client, such as a `KubeDeployment` or an object of `Helm` or `Include`. */
+/** Adapts an `ApiObject` with a pod template to `Client`, for example a `KubeDeployment` or an object from `Helm`. */
 export function objectClient(object: ApiObject, chosen?: readonly any[]): Client | ConnectProblem {
   const json = attempt(() => object.toJson());
   const [path, ...others] = podPaths(json);
@@ -45,7 +45,9 @@ export function objectClient(object: ApiObject, chosen?: readonly any[]): Client
   };
 }
 
-/** Where an object has pods. A Deployment, a CronJob and each custom resource have their template in another place. */
+/**
+ * Finds the paths of all pod templates in an object. They differ between Deployments, CronJobs and custom resources.
+ */
 function podPaths(value: any, path: FieldPath = []): FieldPath[] {
   if (typeof value !== 'object' || value === null) return [];
   if (Array.isArray(value.spec?.containers)) return [path];
@@ -64,7 +66,7 @@ class PatchedPod {
     checks.set(object, this.checks);
   }
 
-  /** It is looked up by name each time, because a check may be added before it. */
+  /** The container is looked up by name each time, because inserting an init container can change its index. */
   public container(kind: (typeof CONTAINER_LISTS)[number], name: string): ClientContainer {
     const path = () => [kind, list(this.read([kind])).findIndex((each) => each.name === name)];
     const read = (field: string) => list(this.read([...path(), field]));
@@ -91,7 +93,8 @@ class PatchedPod {
 
   private addVariables(path: FieldPath, added: Readonly<Record<string, kplus.EnvValue>>): void {
     const existing = list(this.read(path));
-    // One that is already there has the same value, and moves with the others. Removing from the end keeps the indexes valid.
+    // A variable that already exists has the same value, so it is removed and inserted again with the new ones.
+    // Removing from the end keeps the indexes valid.
     const repeated = existing.flatMap(({ name }, index) => (name in added ? [index] : [])).reverse();
     this.object.addJsonPatch(...repeated.map((index) => JsonPatch.remove(this.pointer([...path, index]))));
     const own = existing.filter(({ name }) => !(name in added));
@@ -118,7 +121,7 @@ class PatchedPod {
     if (items.length === 0) return;
     const existing = this.read(path);
     const start = index ?? list(existing).length;
-    // A patch is applied after cdk8s has removed undefined values.
+    // Remove undefined values here, because cdk8s removes them only before it applies patches.
     const defined: object[] = JSON.parse(JSON.stringify(items));
     const patches = Array.isArray(existing)
       ? defined.map((item, i) => JsonPatch.add(this.pointer([...path, start + i]), item))
@@ -126,7 +129,7 @@ class PatchedPod {
     this.object.addJsonPatch(...patches);
   }
 
-  /** @param path below the pod spec */
+  /** Reads the current value at a path that is relative to the pod spec. */
   private read(path: FieldPath): any {
     const json = attempt(() => this.object.toJson());
     return valueAt(json, [...this.path, 'spec', ...path]);
@@ -137,7 +140,10 @@ class PatchedPod {
   }
 }
 
-/** The other labels of a pod may contain its version, and a policy with those would shut out the old pods during an update. */
+/**
+ * Preferred to the pod's labels, which may include a version: a NetworkPolicy with that would block old pods during an
+ * update.
+ */
 function selectorLabels({ spec }: Json): Record<string, string> | undefined {
   const selector = spec?.selector;
   return selector?.matchExpressions?.length ? undefined : selector?.matchLabels;
@@ -149,6 +155,6 @@ function peerOf(labels: Record<string, string> = {}, namespace?: string): kplus.
     labelSelector: kplus.LabelSelector.of({ labels }),
     namespaces: namespace ? { names: [namespace] } : undefined,
   };
-  // Our policies call only this method, so no construct is needed.
+  // policyPeer() calls only this method, so no construct is needed.
   return { toNetworkPolicyPeerConfig: () => ({ podSelector }) } as kplus.INetworkPolicyPeer;
 }

@@ -1,7 +1,7 @@
 import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { PostgresOwnerOptions } from '../database';
 
-/** The word by which rights.sh knows a declared superuser. */
+/** The option of postgres/rights.sh that declares a superuser. */
 export const SUPERUSER = 'superuser=true';
 
 const SWITCHES = ['superuser', 'createDb', 'takeOwnership'] as const;
@@ -10,7 +10,7 @@ const ALL_OPTIONS = [...SWITCHES, 'memberOf', 'locale'] as const;
 const LOCALE = /^[A-Za-z][\w.@-]{0,99}$/;
 const ROLE = /^[A-Za-z_][\w.@-]{0,62}$/;
 
-/** What a user may do on the whole server, as words of rights.sh. The order of `memberOf` does not matter, so it restarts no pod. */
+/** A user's server-wide rights, as options of rights.sh. Roles are sorted, so reordering `memberOf` restarts no pod. */
 export function rightsWords({ superuser, createDb, memberOf = [] }: PostgresOwnerOptions): string[] {
   return [
     ...(superuser ? [SUPERUSER] : []),
@@ -19,7 +19,7 @@ export function rightsWords({ superuser, createDb, memberOf = [] }: PostgresOwne
   ];
 }
 
-/** The options that concern one database, as words of rights.sh. */
+/** The settings of one database, as options of rights.sh. */
 export function databaseWords({ takeOwnership, locale }: PostgresOwnerOptions): string[] {
   return [...(takeOwnership ? ['handover=true'] : []), ...(locale === undefined ? [] : [`locale=${locale}`])];
 }
@@ -28,7 +28,10 @@ export function declaresRights({ superuser, createDb, memberOf }: PostgresOwnerO
   return [superuser, createDb, memberOf].some((option) => option !== undefined);
 }
 
-/** The words above are safe in a shell and in SQL only if this finds no problem. */
+/**
+ * Checks the options. The results of `rightsWords()` and `databaseWords()` are safe in a shell and in SQL only if this
+ * passes.
+ */
 export function ownerOptionProblems(
   field: string,
   user: string,

@@ -3,7 +3,7 @@ import type { AnyServerProps } from './definition';
 /** The props of a server, with the digest of `version` taken out of it. */
 export interface PinnedProps {
   readonly props: AnyServerProps;
-  /** What follows the `@`, if `version` has one. */
+  /** The part of `version` after `@`, if any. */
   readonly digest?: string;
 }
 

@@ -1,11 +1,13 @@
-// What a server needs from the rest of the app, which only shows at synth.
+// Checks that run at synth, because they compare a server with the other objects of the app.
 import type { AnyServerProps } from './definition';
 import { warning } from './warning';
 import { NAMESPACE_MISSING, VOLUME_MISSING } from '../../rules/rule';
 import type { StatefulWorkload } from '../../workload/stateful-workload';
 import type { SynthCheck } from '../../workload/validation/problem';
 
-/** In an app that gives each object its own namespace, the server is easily left without one. */
+/**
+ * Warns if the server has no namespace, but a Secret or Service that it needs is declared only in another namespace.
+ */
 export function namespaceCheck(workload: StatefulWorkload, props: AnyServerProps): SynthCheck {
   return (app) => {
     if (workload.metadata.namespace !== undefined) return [];
@@ -33,13 +35,16 @@ export function namespaceCheck(workload: StatefulWorkload, props: AnyServerProps
 
 /** A PVC of a server besides those of its members. */
 export interface FurtherClaim {
-  /** The prop that adds it. */
+  /** The prop that creates the PVC. */
   readonly field: string;
   readonly name: string;
   readonly storageClassName?: string;
 }
 
-/** Whoever makes the volume for the data by hand probably has no provisioner for the server's other PVCs either. */
+/**
+ * Warns if the app declares a PersistentVolume for the data but none for this PVC. The cluster probably has no
+ * provisioner.
+ */
 export function handMadeVolumeCheck(
   workload: StatefulWorkload,
   { field, name, storageClassName }: FurtherClaim,

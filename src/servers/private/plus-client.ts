@@ -1,4 +1,4 @@
-// The client may be of another line of cdk8s-plus, so this code must not use `instanceof`.
+// The client may come from another cdk8s-plus package, so this code must not use `instanceof`.
 import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, type ConnectProblem, placeOf } from './client';
 import type { ServerSet } from './server-set';
@@ -10,7 +10,7 @@ export function isPlusWorkload(client: any): client is kplus.AbstractPod {
   return typeof client?.addInitContainer === 'function';
 }
 
-/** A workload of cdk8s-plus as a client. */
+/** Adapts a cdk8s-plus workload to `Client`. */
 export function plusClient(set: ServerSet, pod: kplus.AbstractPod, chosen?: readonly any[]): Client | ConnectProblem {
   if (chosen?.some((container) => typeof container?.env?.addVariable !== 'function')) {
     return {
@@ -49,7 +49,7 @@ function addVariables({ env }: kplus.Container, added: Readonly<Record<string, k
   const existing = Object.entries(env.variables).filter(([name]) => !(name in added));
   const values = existing.map(([, value]) => value);
   const moved = existing.slice(placeOf(added, values));
-  // No line of cdk8s-plus has a method that removes or inserts a variable.
+  // No version of cdk8s-plus has a method that removes or inserts a variable.
   const { _variables: variables } = env as unknown as { _variables: Record<string, kplus.EnvValue> };
   for (const [name] of moved) delete variables[name];
   for (const [name, value] of [...Object.entries(added), ...moved]) env.addVariable(name, value);

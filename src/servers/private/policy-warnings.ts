@@ -5,7 +5,7 @@ import type { Metrics } from '../metrics';
 
 const MONITORING = "kplus.Namespaces.select(this, 'monitoring', { names: ['monitoring'] })";
 
-/** For metrics without `scrapers`. A client that a policy admits to their port may be Prometheus, so it counts as a scraper. */
+/** Warns if NetworkPolicies block the metrics port. Any client that may reach that port is assumed to be Prometheus. */
 export function blockedScrape({ _discovery }: Metrics, port: number): PolicyCheck {
   return (policies) => {
     const isOpen = policies.some(
@@ -23,10 +23,10 @@ export function blockedScrape({ _discovery }: Metrics, port: number): PolicyChec
 }
 
 /**
- * For a prop that makes the pods connect to something other than each other.
+ * Warns if NetworkPolicies block an outgoing connection that the prop `field` needs.
  *
- * @param upstream what they connect to
- * @param consequence what happens if they cannot, as a clause
+ * @param upstream the destination, as words for the message
+ * @param consequence what happens without the connection, as a clause
  */
 export function blockedEgress(field: string, upstream: string, consequence: string): PolicyCheck {
   return (policies) => {

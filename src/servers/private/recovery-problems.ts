@@ -13,7 +13,7 @@ export function isIdentityShared({ whenEmpty, rollBackTo }: BackupOptions): bool
 }
 
 /**
- * What keeps a server from getting its data back.
+ * Checks the backup options for recovery: `whenEmpty`, `rollBackTo` and `verify`.
  *
  * @param canRecover whether the class restores its own backups, and has trial restores
  */

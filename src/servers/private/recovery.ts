@@ -32,7 +32,7 @@ export interface ServedSource {
   readonly hash: string;
 }
 
-/** Whether the members of a server that can recover get the container that reads the bucket. */
+/** Whether the members get the sidecar that fetches backups from the bucket. */
 export function hasRecovery(set: ServerSet): boolean {
   const { backup } = set.props;
   if (!backup?.bucket || [...bucketProblems('', backup.bucket)].length > 0) return false;
@@ -68,7 +68,7 @@ export function addRecovery(set: ServerSet, loader: readonly string[], source?: 
       ...shared,
       VOLUME: set.definition.dataMount,
       NAMESPACE: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE),
-      // restore-once.sh derives the address of its file from it.
+      // restore-once.sh derives the URL of the file that it serves from the password.
       PASSWORD: set.password,
       RCLONE_S3_ENV_AUTH: keys ? undefined : 'true',
     }),
@@ -87,21 +87,25 @@ export function addRecovery(set: ServerSet, loader: readonly string[], source?: 
   workload._checkPolicies(blockedEgress('backup.bucket', 'the object store', 'a server without data never starts'));
 }
 
-/** They are in the pod template, because a rollback needs a restart. */
+/** The rollback variables are in the pod template, because a rollback needs a restart. */
 function rollbackVariables(set: ServerSet): Variables {
   const backup = set.props.backup!.rollBackTo;
   if (typeof backup?.file !== 'string') return {};
   return { [ROLLBACK_ENV]: hashOf('r', backup), [ROLLBACK_FILE_ENV]: set.literal(backup.file) };
 }
 
-/** The letter tells the two props apart, and keeps YAML from reading the hash as a number. Buckets store it, so it must never change. */
+/**
+ * Identifies a chosen backup. `letter` distinguishes `rollBackTo` from `whenEmpty`, and keeps YAML from reading the
+ * hash as a number. The hash is stored in buckets, so its computation must never change.
+ */
 function hashOf(letter: string, { file, attempt = 1 }: NamedBackup): string {
   return `${letter}${createHash('sha256').update(`${attempt} ${file}`).digest('hex').slice(0, 15)}`;
 }
 
 /**
- * These are outside the pod template, so that a merge reaches a pod that waits: with several members, Kubernetes would not replace it.
- * They are not with the scripts, because Flux may have to fill in their variables.
+ * Puts the recovery settings in a ConfigMap, so that a change reaches a waiting pod: with several members, Kubernetes
+ * would not replace that pod. They are separate from the scripts, because Flux may have to substitute variables in
+ * them.
  */
 function addSettings(set: ServerSet, bucket: Bucket, source?: ServedSource): kplus.VolumeMount {
   const { whenEmpty } = set.props.backup!;
@@ -127,7 +131,7 @@ function sourceVariables(set: ServerSet, bucket: Bucket, { address, hash }: Serv
   return { RESTORE_ADDRESS: address, RESTORE_SOURCE: hash, ATTEMPT: attempt, ...ageVariables(set, bucket) };
 }
 
-/** What lets choose-backup.sh compare the age of `restoreFrom` with that of the server's own backups. */
+/** Variables with which choose-backup.sh decides whether `restoreFrom` is older than the server's own backups. */
 function ageVariables(set: ServerSet, bucket: Bucket): VariableValues {
   const { inBucket, claimName, file } = set.props.restoreFrom!._source;
   if (inBucket) {

@@ -1,4 +1,4 @@
-// What `Redis` and `RedisCache` share.
+// Code that `Redis` and `RedisCache` share.
 import type * as kplus from 'cdk8s-plus-28';
 import { addMetrics } from './add-metrics';
 import { TLS, environment } from './containers';
@@ -35,7 +35,7 @@ export const ALWAYS_REFUSED: readonly RefusedSetting[] = [
   },
 ];
 
-/** What lib.sh needs to log in. */
+/** The variables with which redis/lib.sh logs in. */
 export function loginVariables(set: ServerSet, engine: RedisEngine): Variables {
   return { ENGINE: engine, REDISCLI_AUTH: set.password, TLS_DIR: set.tlsSecret && TLS };
 }
@@ -60,7 +60,7 @@ export function addExporter(set: ServerSet, run: kplus.VolumeMount): void {
     envVariables: environment({
       REDIS_ADDR: `unix://${RUN}/redis.sock`,
       REDIS_PASSWORD: set.password,
-      // That endpoint would send the password to any host that a caller names.
+      // The exporter's /scrape endpoint would send the password to any host that a caller names.
       REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT: 'true',
     }),
     volumeMounts: [run],

@@ -1,10 +1,10 @@
 /** How the metrics of a server class show that a replica is behind. */
 export interface ReplicaLag {
-  /** The metrics that the query reads. The fault suite looks for them in what the real exporters serve. */
+  /** The metrics that the query reads. The end-to-end tests check that the real exporters serve them. */
   readonly metrics: readonly string[];
   /** The label of the result that names a member. */
   readonly label: string;
-  /** What is known of that member. */
+  /** Completes the sentence "The member <name> …" in the alert's description. */
   readonly says: string;
   /** @param members the label matchers that select the pods of the server */
   readonly query: (members: string) => string;
@@ -13,8 +13,9 @@ export interface ReplicaLag {
 const A_MINUTE_BEHIND = 'lacks writes that are more than a minute old';
 
 /**
- * By the name of the class. A position is compared with that of the primary one minute earlier, which needs no threshold in bytes and is
- * right for an idle server too. ZooKeeper has no entry: its leader drops a follower that is behind.
+ * The lag query of each server class. Comparing a replica's position with the primary's position a minute earlier needs
+ * no threshold in bytes, and works for an idle server too. ZooKeeper has no entry, because its leader drops a lagging
+ * follower.
  */
 export const REPLICA_LAG: Readonly<Record<string, ReplicaLag | undefined>> = {
   // The standby's own pg_replication_lag_seconds is 0 once it has replayed what it has received, however little that is.

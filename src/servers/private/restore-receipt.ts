@@ -13,16 +13,22 @@ import type { DeclarationProblem } from '../../workload/validation/problem';
 
 const LOADS_OLD_DATA = 'a member that loses its disk while restoreFrom is set silently loads the old backup again';
 
-/** What keeps `restoreFrom` from filling the disk of a server that has had data. See restore-once.sh. */
+/**
+ * A record on a separate PVC that stops `restoreFrom` from being loaded into a server that has had data. See
+ * restore-once.sh.
+ */
 export interface Receipt {
-  /** For the container that serves the file. */
+  /** The mount of the receipt's PVC, for the container that serves the backup. */
   readonly mount: kplus.VolumeMount;
   readonly variables: Variables;
-  /** Changes with the source and the attempt. In the members' template, it replaces a pod that fails to load the earlier file. */
+  /**
+   * A hash of the source and the attempt. It is in the pod template, so a change replaces a pod that cannot load the
+   * old file.
+   */
   readonly sourceHash: string;
 }
 
-/** Adds the objects of the receipt, unless the server restores as earlier releases did. */
+/** Adds the PVC and Service that record a completed restore. Returns undefined if the server keeps no such record. */
 export function addReceipt(set: ServerSet): Receipt | undefined {
   const { restoreFrom, restoreAttempt, storageClassName } = set.props;
   set.report(...attemptProblems(set));
@@ -35,9 +41,9 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
   new ApiObject(set.scope, 'RestoreReceipt', {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    // Whoever deletes the PVCs of the members by a label must not get this one too.
+    // Different labels, so that deleting the members' PVCs by label does not delete the receipt.
     metadata: { name, namespace, labels: helperLabels(set, RESTORE_RECEIPT_COMPONENT) },
-    // It holds one line, but cloud disks begin at this size.
+    // The receipt is one line, but 1Gi is the smallest size of cloud disks.
     spec: {
       accessModes: ['ReadWriteOnce'],
       storageClassName,
@@ -47,7 +53,7 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
   set.workload._checkAtSynth(handMadeVolumeCheck(set.workload, { field: 'restoreFrom', name, storageClassName }));
   const claim = { name } as kplus.IPersistentVolumeClaim;
   const volume = kplus.Volume.fromPersistentVolumeClaim(set.scope, 'Volume-receipt', claim, { name: 'receipt' });
-  // Unlike the set's own headless Service, it lists only the members that are ready.
+  // Unlike the StatefulSet's own headless Service, this Service lists only ready members.
   const ready = `${set.name}-has-data`;
   const spec: kube.ServiceSpec = { clusterIP: 'None', selector: set.workload.matchLabels };
   const reason = ignoreLines([['headless-service-unreferenced', 'its name tells the restore that a member is ready']]);
@@ -61,7 +67,7 @@ export function addReceipt(set: ServerSet): Receipt | undefined {
   };
 }
 
-/** Of what decides the content of the file. The letter keeps YAML from reading it as a number. */
+/** Hashes everything that determines the restored data. The prefix `s` keeps YAML from reading the hash as a number. */
 function hashOfSource({ props: { restoreFrom, restoreAttempt = 1 } }: ServerSet): string {
   const { file, claimName, download, inBucket, server } = restoreFrom!._source;
   const { bucket, options } = inBucket ?? {};

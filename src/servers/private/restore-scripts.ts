@@ -2,7 +2,7 @@ import type { AnyServerProps, ServerDefinition } from './definition';
 
 /** The files of assets/ that a server with `restoreFrom` needs besides its own. */
 export function restoreScripts({ restoreFrom }: AnyServerProps, { sourceScript }: ServerDefinition): string[] {
-  // A member that still has the template from before the corrections runs this one.
+  // Always included, because a pod that was created before the corrections were chosen still runs this script.
   const transfer = 'common/restore-transfer.sh';
   if (sourceScript === undefined) return [transfer];
   return [

@@ -14,24 +14,27 @@ import type { RestoreSource } from '../restore-source';
 
 const TRANSFER_PORT = 8080;
 
-/** Where a server wants the backup that it starts with. */
+/** Describes how a server class receives the backup that it starts from. */
 export interface RestoreMethod {
-  /** A path on the data claim. The file is complete or absent. */
+  /** The path on the data volume to which the backup is downloaded. The file is either complete or absent. */
   readonly file: string;
   /** A path that exists once a member has data; then nothing is fetched. */
   readonly unless: string;
   /** Whether all members need the file, and not only the first. */
   readonly everyMember?: boolean;
   readonly copy?: CopyMethod;
-  /** The server's load.sh in assets/, and what that needs. Absent if the server cannot recover from its bucket. */
+  /**
+   * The server's load.sh in assets/, and the scripts that it calls. Absent if the server cannot recover from its
+   * bucket.
+   */
   readonly loader?: readonly string[];
 }
 
 /**
- * Brings the data of `restoreFrom`, or else the server's own backups in a bucket, to empty members.
+ * Gives empty members the data of `restoreFrom`, or else the server's own backups from a bucket.
  *
- * One pod serves the file of `restoreFrom`, and a container of the members fetches it: members that mounted the claim of the backups
- * themselves would all have to run on one node, and get their own volumes there.
+ * One pod serves the file of `restoreFrom`, and the members download it. If they mounted the backup PVC themselves,
+ * they would all have to run on one node, and their volumes would be created there.
  */
 export function addRestore(set: ServerSet, method: RestoreMethod): void {
   const source = withBucketDownload(set, set.props.restoreFrom?._source);
@@ -49,7 +52,7 @@ function transferAddress(set: ServerSet): string {
   return `${set.serviceHost(`${set.name}-restore`)}:${TRANSFER_PORT}`;
 }
 
-/** Either end of the transfer. */
+/** The container that serves or fetches the backup, depending on `args[0]`. */
 function transfer(set: ServerSet, receipt: Receipt | undefined, args: string[], variables?: Variables) {
   return {
     name: args[0],
@@ -91,7 +94,7 @@ function servingTemplate(
   };
   const steps = [withBackup(serve, volume, path, source.server ? undefined : true)];
   if (source.download) steps.unshift(withBackup({ name: 'download', ...source.download }, volume, path));
-  // It runs beside the other, so that the source is read only when a member is about to load the copy.
+  // The copy container runs beside the serving one, so that the source is read only when a member is about to load it.
   if (source.server) steps.unshift(withBackup(copyContainer(set, source.server, copy), volume, path));
   return helperTemplate(set, {
     role: 'restore',

@@ -11,7 +11,7 @@ const FIELDS = [
   ['weekDay', 0, 6],
 ] as const;
 
-/** What is wrong with the time of backups. */
+/** Checks the schedule and the time zone of the backups. */
 export function* scheduleProblems({
   schedule,
   timeZone,
@@ -30,7 +30,7 @@ export function* scheduleProblems({
   );
 }
 
-/** @param tooOften what the schedule starts if it has no minute */
+/** @param tooOften words for the message about a schedule that runs every minute by mistake */
 export function* cronProblems(field: string, schedule: Cron, tooOften: string): Iterable<DeclarationProblem> {
   if (!schedule?.expressionString) {
     yield { field, message: 'expected a cdk8s Cron', fix: 'write for example Cron.daily()' };
@@ -65,14 +65,14 @@ export function* cronProblems(field: string, schedule: Cron, tooOften: string): 
     }
   }
   const [minute, ...others] = values;
-  // Cron.schedule() takes a field that is left out for "every".
+  // Cron.schedule() turns an omitted field into `*`.
   if (minute === '*' && others.some((value) => value !== '*')) {
     const message = `"${schedule.expressionString}" starts ${tooOften}`;
     yield { field, message, fix: "add minute: '0' to Cron.schedule()" };
   }
 }
 
-/** Without steps, as the 15 in `0-30/15`. */
+/** The numbers in a cron field, except steps: `0-30/15` gives 0 and 30. */
 function numbersIn(value: string): number[] {
   return value.replace(/\/\d+/g, '').match(/\d+/g)?.map(Number) ?? [];
 }

@@ -7,15 +7,15 @@ import type { DeclarationProblem } from '../../workload/validation/problem';
 import type { SourceServerOptions } from '../restore-source';
 
 const SOURCE_TLS = '/etc/source-tls';
-/** A DNS name, an address of either family, or a text with variables of Flux. */
+/** Matches a DNS name, which may contain Flux variables, or an IPv4 or IPv6 address. */
 const HOST = /^(([\w.]|\$\{[^}]+\})([\w.-]|\$\{[^}]+\})*|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i;
 const LAST_PORT = 65535;
 
-/** What a class adds to the copy of a running server. */
+/** A server class's options for copying a running server. */
 export interface CopyMethod {
-  /** For its source.sh. */
+  /** Extra environment variables for the class's source.sh. */
   readonly variables?: Variables;
-  /** Set if single databases cannot be chosen. */
+  /** Whether the copy always includes all databases. */
   readonly isWhole?: boolean;
 }
 

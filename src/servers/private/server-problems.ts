@@ -7,7 +7,7 @@ import { DOCKER_HUB, parseImage } from '../../software/image';
 import type { StatefulWorkloadProps } from '../../workload/stateful-workload-props';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
-/** Props of the workload that a class decides, each with what to write instead. */
+/** Workload props that users of a server class must not set, each with the fix to suggest. */
 export const OWN_WORKLOAD_PROPS: Partial<Record<keyof StatefulWorkloadProps, string>> = {
   replicas: 'set replicas on the server, next to version',
   corrections: 'set corrections on the server, next to version',
@@ -23,7 +23,7 @@ const DIGEST = /^sha256:[0-9a-f]{64}$/;
 
 type PropsCheck = (props: AnyServerProps, definition: ServerDefinition) => Iterable<DeclarationProblem>;
 
-/** What is wrong with the props that all servers share. */
+/** Checks the props that all server classes share. */
 export function serverProblems(props: AnyServerProps, definition: ServerDefinition): DeclarationProblem[] {
   const run = (...checks: PropsCheck[]) => checks.flatMap((find) => [...find(props, definition)]);
   const ofImage = run(versionProblems, imageProblems, tagProblems);
@@ -33,7 +33,7 @@ export function serverProblems(props: AnyServerProps, definition: ServerDefiniti
   ];
 }
 
-/** What is wrong with the digest that `version` was given with. */
+/** Checks the digest in a `version` such as `17.10@sha256:…`. */
 export function* digestProblems(
   digest: string | undefined,
   { version, image }: AnyServerProps,
@@ -89,7 +89,10 @@ function* imageProblems(
   }
 }
 
-/** Paths and settings follow `version`. Only the tags of the official image say which version runs. */
+/**
+ * Checks that the tag of `image` matches `version`, which determines paths and settings. Only official tags are
+ * reliable enough.
+ */
 function* tagProblems(
   { image, version }: AnyServerProps,
   { software }: ServerDefinition,
@@ -107,7 +110,7 @@ function* tagProblems(
   }
 }
 
-/** The same for all ways to name a repository of Docker Hub. */
+/** Normalizes a repository name, so that `redis` and `docker.io/library/redis` are equal. */
 function fullName(image: string): string {
   const { registry, repository } = parseImage(image);
   return DOCKER_HUB.includes(registry) ? repository.replace(/^library\//, '') : `${registry}/${repository}`;

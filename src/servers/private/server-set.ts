@@ -42,7 +42,7 @@ interface ObjectBodies extends Record<'Certificate' | 'PodMonitor' | 'Prometheus
 
 /** The parts that every server class is built from. A class calls `addServer()` first and `publish()` last. */
 export class ServerSet {
-  /** As the user has given them, except that `version` has no digest. */
+  /** The user's props, with any digest removed from `version`. */
   public readonly props: AnyServerProps;
   public readonly workload: StatefulWorkload;
   public readonly image: string;
@@ -50,7 +50,7 @@ export class ServerSet {
   public readonly settings: Readonly<Record<string, string>>;
   public readonly password?: kplus.EnvValue;
   public readonly tlsSecret?: kplus.ISecret;
-  /** Each has one mount, or none if the server has no such thing. */
+  /** Each list has one mount, or is empty if the server has no such volume. */
   public readonly mounts: Readonly<Record<'data' | 'scripts' | 'tls', kplus.VolumeMount[]>>;
   /** The content of the ConfigMap `<server>-scripts`. */
   public readonly scriptFiles: Record<string, string> = {};
@@ -98,7 +98,7 @@ export class ServerSet {
     return this.workload.identity._start;
   }
 
-  /** Fails the synth, together with all other problems. */
+  /** Records problems, which the synth reports together with all others. */
   public report(...problems: DeclarationProblem[]): void {
     this.workload._report(...problems);
   }
@@ -112,7 +112,7 @@ export class ServerSet {
     return this.workload._corrections.corrects(since, fault);
   }
 
-  /** A user's text for a command, an argument or a variable, written so that the kubelet passes it on unchanged. */
+  /** Escapes a user's string for a command, argument or variable, so that the kubelet passes it on unchanged. */
   public literal(text: string): string {
     return userText(text, this.workload._corrections);
   }
@@ -136,7 +136,7 @@ export class ServerSet {
     return this.workload.addContainer(this.withMounts({ name, ...container, resources }));
   }
 
-  /** Gives a container of the members the data, the scripts and the certificate. */
+  /** Adds the mounts for the data, the scripts and the certificate to a container of the members. */
   public withMounts(container: ServerContainer): kplus.ContainerProps {
     const { data, scripts, tls } = this.mounts;
     const hasShell = container.image !== undefined || !this.definition.noShell;
@@ -157,12 +157,12 @@ export class ServerSet {
     return { path, volume: kplus.Volume.fromEmptyDir(this.scope, `Volume-${name}`, name) };
   }
 
-  /** Only the CA of a TLS Secret, for those who must not have the key. */
+  /** A volume with only `ca.crt` from a TLS Secret, for pods that must not get the private key. */
   public caVolume(scope: Construct, name: string, secret: kplus.ISecret): kplus.Volume {
     return kplus.Volume.fromSecret(scope, `Volume-${name}`, secret, { name, items: { 'ca.crt': { path: 'ca.crt' } } });
   }
 
-  /** Adds the Service `<set>-<suffix>` for all ready members, or for one. */
+  /** Adds the Service `<server>-<suffix>`, which selects all members, or only the one with `ordinal`. */
   public addService(
     suffix: string,
     port: { readonly name: string; readonly number: number },
@@ -178,7 +178,7 @@ export class ServerSet {
     return serviceFqdn({ ...this.workload.identity._names, service });
   }
 
-  /** Adds an object with the namespace and the labels of the set. */
+  /** Adds an object with the namespace and the labels of the server. */
   public addObject<Kind extends keyof ObjectBodies>(
     id: string,
     apiVersion: string,
@@ -199,7 +199,7 @@ export class ServerSet {
     return object;
   }
 
-  /** Says how clients reach the server. All its names are known by now, so the certificate is requested. */
+  /** Completes the server: records how clients reach it, and adds the Certificate now that all DNS names are known. */
   public publish(access: Access): void {
     this.access = access;
     this.addCertificate();
@@ -240,7 +240,7 @@ export class ServerSet {
       runAs: arbitraryUser ? undefined : userOf(definition.software),
       ...definition.workload,
       ...Object.fromEntries(allowed),
-      // 0 is refused, and would add an error for each name of a member.
+      // `replicas: 0` is reported elsewhere. Using it here would add an error for every reference to a member.
       ...compact({ replicas: replicas || 3, disruption, corrections }),
       // The user's containers are added last, since kubectl takes the first one by default.
       containers: undefined,
@@ -254,7 +254,10 @@ export class ServerSet {
     };
   }
 
-  /** Tells `diff` what runs here, whatever the image is called. On the pod template, the annotations would restart the pods. */
+  /**
+   * Records the class and version for `diff`, which cannot rely on the image name. The annotations are on the
+   * StatefulSet, because on the pod template they would restart the pods.
+   */
   private annotate(): void {
     const { metadata } = this.workload.statefulSet;
     metadata.addAnnotation(CLASS_ANNOTATION, this.definition.software.serverClass.name);
@@ -281,7 +284,9 @@ export class ServerSet {
     return [{ path: dataMount, volume: claim.asVolume() }];
   }
 
-  /** Scripts and members are outside the pod template, so that neither a corrected script nor another size restarts a pod. */
+  /**
+   * The scripts and the member list are in a ConfigMap, so that neither a corrected script nor scaling restarts a pod.
+   */
   private scriptsMount(): kplus.VolumeMount[] {
     const paths = [...(this.definition.scripts ?? [])];
     if (this.props.backup) paths.push('common/backup-files.sh');
@@ -302,7 +307,7 @@ export class ServerSet {
 
   private tlsMount(): kplus.VolumeMount[] {
     if (!this.tlsSecret) return [];
-    // The server reads the key through fsGroup. Postgres refuses one that everybody can read.
+    // The server reads the private key through fsGroup. Postgres rejects a world-readable key.
     return [
       {
         path: TLS,
@@ -312,7 +317,9 @@ export class ServerSet {
     ];
   }
 
-  /** Otherwise a service mesh waits for the client's first bytes, and at some ports the server speaks first. */
+  /**
+   * Without `appProtocol`, a service mesh waits for the client's first bytes, but on some ports the server sends first.
+   */
   private declareAppProtocols(): void {
     const httpPorts = ['metrics', ...(this.definition.httpPorts ?? [])];
     for (const { name } of this.workload.containers.flatMap(({ ports }) => ports)) {
@@ -338,7 +345,7 @@ export class ServerSet {
           duration: duration && `${duration.toSeconds()}s`,
           // Members are each other's clients too.
           usages: ['digital signature', 'key encipherment', 'server auth', 'client auth'],
-          // The format that Java reads.
+          // Java reads private keys in PKCS #8.
           privateKey: { encoding: 'PKCS8' },
         },
       },

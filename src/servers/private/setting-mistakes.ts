@@ -19,10 +19,10 @@ export interface SettingMistake {
   readonly meant?: string;
 }
 
-/** Filled in by Flux or Helm before the server sees it. */
+/** Matches a placeholder that Flux or Helm replaces before the server sees the value. */
 const PLACEHOLDER = /\$\{.*\}|\{\{.*\}\}/;
 
-/** Why a server cannot read a setting. Undefined if it can, or if that is not certain. */
+/** Explains why the server cannot read a setting. Undefined if the setting is valid, or if that is uncertain. */
 export function settingMistake(target: SettingTarget, name: string, value: string): SettingMistake | undefined {
   const known = knownSettings(target.id, versionOf(target.version)!);
   const setting = known?.settings.get(name.toLowerCase());
@@ -33,7 +33,7 @@ export function settingMistake(target: SettingTarget, name: string, value: strin
   return size && described(target, value, size);
 }
 
-/** If the server may have settings that are not known, only an evident misspelling counts. */
+/** Reports an unknown setting name. If our list of names may be incomplete, it reports only obvious misspellings. */
 function nameMistake(target: SettingTarget, known: KnownSettings, name: string): SettingMistake | undefined {
   if (known.foreign.test(name)) return undefined;
   const names = [...known.settings.keys()];
@@ -54,7 +54,7 @@ function nameMistake(target: SettingTarget, known: KnownSettings, name: string):
   return { message, fix: `leave it out, or write a name from its manual${similar ? `, such as ${similar}` : ''}` };
 }
 
-/** The word that was meant, if the given one has a single slip or other separators. */
+/** Finds the word that differs from `given` only by one typo or by its separators. */
 export function misspeltOf(given: string, words: readonly string[]): string | undefined {
   const letters = (word: string) => word.toLowerCase().replace(/[-_ ]/g, '');
   // Real names may differ in their first letter or in a digit alone, such as `set-…` and `zset-…`, or `…-ipv4` and `…-ipv6`.
@@ -65,7 +65,10 @@ export function misspeltOf(given: string, words: readonly string[]): string | un
   );
 }
 
-/** Another release line may take further values, so there only a value with an evident correction counts. */
+/**
+ * Reports an invalid value. A version that our list does not cover may accept more, so there it needs an obvious
+ * correction.
+ */
 function valueMistake(
   target: SettingTarget,
   { readValue, isSameLine }: KnownSettings,
@@ -74,7 +77,7 @@ function valueMistake(
 ): SettingMistake | undefined {
   const refusal = readValue(setting, value);
   if (refusal === undefined) return undefined;
-  // A new word can look like a misspelling, such as `allkeys-lrm` beside `allkeys-lru`.
+  // A value from a newer version can look like a misspelling, such as `allkeys-lrm` for `allkeys-lru`.
   const misspelt = isSameLine ? misspeltOf(value, setting.words ?? []) : undefined;
   const spellings = [...(refusal.respellings ?? []), misspelt];
   const meant = spellings.find((each) => each && readValue(setting, each) === undefined);

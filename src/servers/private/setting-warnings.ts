@@ -8,7 +8,7 @@ import type { DeclarationProblem } from '../../workload/validation/problem';
 
 const mistakes = (): typeof Mistakes => require('./setting-mistakes');
 
-/** For a setting that the class passes on. `field` is where the user wrote it. */
+/** Warns about a setting whose name or value the server cannot read. `field` is the prop to name in the message. */
 export function* settingWarnings(
   { version, image, settings = {} }: AnyServerProps,
   { software: { id, title } }: ServerDefinition,

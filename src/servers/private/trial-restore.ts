@@ -15,21 +15,21 @@ const ROLE = 'verify';
 const SERVER = 'restore';
 /** The key of the scripts' ConfigMap that the throwaway server sees as `members`. */
 const ALONE = 'trial-members';
-/** Volumes of a member that a second pod can have without sharing any data with it. */
+/** The types of volume that the trial pod can copy from a member's pod without sharing data with it. */
 const HARMLESS_VOLUMES = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'image'];
 
-/** How a server tries a restore. */
+/** Describes how a server class runs a trial restore. */
 export interface TrialMethod {
   /** The server's verify.sh in assets/. */
   readonly script: string;
-  /** Where its start script looks for a backup. */
+  /** The path at which the server's start script looks for a backup. */
   readonly file: string;
 }
 
 export interface Trial {
   readonly backup: BackupOptions;
   readonly serviceAccount?: kplus.IServiceAccount;
-  /** Where the backups are. A PVC comes with the roles of the other pods that mount it. */
+  /** The location of the backups. For a PVC, `sharedWith` lists the roles of the other helper pods that mount it. */
   readonly place: { bucket: BucketSteps } | { claim: kplus.Volume; sharedWith: readonly string[] };
 }
 
@@ -49,9 +49,9 @@ export function addTrialRestore(set: ServerSet, method: TrialMethod, trial: Tria
     spec: { restartPolicy: 'Never', affinity: beside(set, 'claim' in place ? place.sharedWith : []) },
     finish: (spec) => withScratchStorage(withServer(set, spec), backup),
   });
-  // A second attempt tells a lost node or a hiccup of the bucket from a backup that does not load.
+  // Retry once, so that a lost node or a brief bucket outage is not mistaken for a broken backup.
   addCronJob(set, 'Verify', { name, schedule: backup.verify!.expressionString, backoffLimit: 1, template }, backup);
-  // The throwaway server has all the data, and no client has any business with it.
+  // Deny all ingress: the throwaway server holds all the data, and needs no clients.
   const spec: kube.NetworkPolicySpec = {
     podSelector: { matchLabels: helperLabels(set, ROLE) },
     policyTypes: ['Ingress'],
@@ -68,13 +68,13 @@ function trialSteps(set: ServerSet, { file }: TrialMethod, { backup, place }: Tr
     volumeMounts: [...(step.volumeMounts ?? []), data],
   });
   const [fetch, record] = outerSteps(set, place, notes);
-  // Without resources of its own, it would get the small ones of the other steps, and withServer() could not tell them from the user's.
+  // `{}` prevents the small default requests of helper pods, which withServer() would mistake for the user's.
   const resources = backup.verifyPod?.resources ?? {};
   const server = { name: SERVER, image: set.image, command: script('verify.sh'), volumeMounts: [notes], resources };
   return [withData(fetch), withData(server), record];
 }
 
-/** The step that fetches the newest backup, and the one that notes that it has passed. */
+/** The containers before and after the trial: one fetches the newest backup, and one records that it passed. */
 function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMount): kplus.ContainerProps[] {
   if ('bucket' in place) {
     const { bucket } = place;
@@ -93,7 +93,7 @@ function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMo
   }));
 }
 
-/** Gives the step of the server the settings, the variables and the files of a member, as they are at the synth. */
+/** Copies a member's final arguments, variables and mounts to the container of the throwaway server. */
 function withServer(set: ServerSet, spec: kube.PodSpec): kube.PodSpec {
   const { containers, volumes = [] } = set.workload._podSpec();
   const member = containers.find(({ name }) => name === set.definition.software.serverClass.container)!;
@@ -134,7 +134,7 @@ function overridden(
   return { requests: merged('requests'), limits: merged('limits') };
 }
 
-/** What the throwaway server gets in place of a member's volume. */
+/** The trial pod's replacement for a member's volume. A volume that could share data becomes an emptyDir. */
 function volumeFor(set: ServerSet, mount: kube.VolumeMount, ofMember: readonly kube.Volume[]): kube.Volume {
   const volume: Partial<kube.Volume> = ofMember.find(({ name }) => name === mount.name) ?? {};
   const name = copyName(mount.name);
@@ -146,7 +146,7 @@ function volumeFor(set: ServerSet, mount: kube.VolumeMount, ofMember: readonly k
   return { ...(HARMLESS_VOLUMES.some((kind) => kind in volume) ? volume : { emptyDir: {} }), name };
 }
 
-/** The other steps have volumes whose names a member may use too. */
+/** Prefixes the name of a member's volume, so that it cannot clash with the trial pod's own volumes. */
 function copyName(volume: string): string {
   return `member-${volume}`.slice(0, 63).replace(/-+$/, '');
 }

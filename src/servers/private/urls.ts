@@ -3,7 +3,7 @@ import type { Endpoint } from '../endpoint';
 /** The user that has the password of a Redis server. */
 export const REDIS_USER = 'default';
 
-/** What the URL of a client depends on. */
+/** The parts of a connection URL that differ between clients. */
 export interface UrlParts {
   /** A reference to the variable that has the password, such as `$(PGPASSWORD)`. */
   readonly password?: string;
@@ -17,18 +17,20 @@ export function postgresUrl(endpoint: Endpoint, user: string, database: string, 
   return `postgresql://${authority(endpoint, user, client)}/${database}?${tls}`;
 }
 
-/** The drivers of MySQL share no parameter for TLS. A server with TLS refuses a client that does not use it. */
+/**
+ * The URL has no TLS parameter, because MySQL drivers do not agree on one. A server with TLS rejects plaintext clients.
+ */
 export function mySqlUrl(endpoint: Endpoint, user: string, database: string | undefined, client: UrlParts): string {
   return `mysql://${authority(endpoint, user, client)}/${database ?? ''}`;
 }
 
-/** With a password it names the user, since redis-cli would take an empty name literally. */
+/** A URL with a password also names the user, since redis-cli would take an empty user name literally. */
 export function redisUrl(endpoint: Endpoint, client: UrlParts): string {
   const address = client.password ? authority(endpoint, REDIS_USER, client) : endpoint.socketAddress;
   return `${client.caFile ? 'rediss' : 'redis'}://${address}`;
 }
 
-/** How the JDBC driver of a server is told where to connect, by the id of the software. */
+/** The scheme and TLS parameters of a JDBC URL, by software ID. */
 const JDBC: Readonly<Record<string, { readonly scheme: string; readonly tls: (caFile: string) => string }>> = {
   postgres: { scheme: 'postgresql', tls: (caFile) => `sslmode=verify-full&sslrootcert=${caFile}` },
   // Connector/J reads a CA only from a Java key store.

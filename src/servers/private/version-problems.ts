@@ -9,12 +9,12 @@ import type { DeclarationProblem } from '../../workload/validation/problem';
 const VERSION = /^(\d{1,4}(?:\.\d+)*)(?:-[\w.-]+)?$/;
 const OF_MARIADB = /^1[0-2]\b/;
 
-/** `17.10` of `17.10-trixie`; undefined if the text is not a version. */
+/** Extracts `17.10` from `17.10-trixie`. Undefined if the value is not a version. */
 export function numbersOf(version: unknown): string | undefined {
   return typeof version === 'string' ? VERSION.exec(version)?.[1] : undefined;
 }
 
-/** Refuses a version that is known not to work. */
+/** Rejects a version that is known not to work. */
 export function* versionProblems(
   { version, image }: AnyServerProps,
   { software: { title, serverClass }, sourceScript }: ServerDefinition,
@@ -42,7 +42,7 @@ export function* versionProblems(
   }
 }
 
-/** For a version that is not refused. Users must be able to update before this library has tested a release. */
+/** Warns about an untested version. It is no error, because users must be able to update before this library does. */
 export function* versionWarnings(
   { version, image }: AnyServerProps,
   { software: { id, title, serverClass } }: ServerDefinition,
@@ -70,7 +70,10 @@ export function* versionWarnings(
   }
 }
 
-/** A tag with too many numbers only gets a warning, because earlier releases accepted it. */
+/**
+ * Whether a version has too few parts to be a published tag. Too many parts is only a warning, since earlier releases
+ * accepted that.
+ */
 function isUnpublished(length: number, published: readonly number[]): boolean {
   return length < Math.max(...published) && !published.includes(length);
 }

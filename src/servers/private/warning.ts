@@ -1,7 +1,7 @@
 import { acknowledgementOf } from '../../workload/validation/advice';
 import type { DeclarationProblem } from '../../workload/validation/problem';
 
-/** A mistake that an earlier release accepted, so it must not fail the synth. */
+/** Creates a warning, for a mistake that must not fail the synth because an earlier release accepted it. */
 export function warning(
   ruleId: string,
   problem: Pick<DeclarationProblem, 'field' | 'message' | 'fix'>,

@@ -16,7 +16,7 @@ const RBAC = 'rbac.authorization.k8s.io';
  */
 export function addZoneReader(set: ServerSet, account: string, tmp: kplus.VolumeMount): void {
   const { namespace } = set.workload.identity;
-  // Neither part can have a dot, so no other set gets this name.
+  // This cluster-scoped name is unique, because neither a server's name nor a namespace can contain a dot.
   const metadata = { name: `${set.name}.${namespace}.zone`, labels: set.workload.service.metadata.toJson().labels };
   const add = (id: string, kind: string, body: kube.ClusterRoleBody | kube.ClusterRoleBindingBody) =>
     new ApiObject(set.scope, id, { apiVersion: `${RBAC}/v1`, kind, metadata, ...body });
