@@ -16,6 +16,7 @@ import { tolerated } from '../model/identity/quorum';
 import { kafka } from '../software/kafka';
 import { Disruption } from '../workload/disruption';
 import { Members } from '../workload/members';
+import { serverName } from '../workload/parts/set-name';
 import { ExternalAddressOptions } from '../workload/service-options';
 
 /** Properties for `Kafka`. */
@@ -128,7 +129,7 @@ export class Kafka extends StatefulServer {
    */
   public constructor(scope: Construct, id: string, props: KafkaProps) {
     super(scope, id);
-    const account = props.workload?.serviceAccount?.name ?? props.workload?.metadata?.name ?? id;
+    const account = props.workload?.serviceAccount?.name ?? serverName(this, props).name;
     const set = (this._set = new ServerSet(
       this,
       { ...props, disruption: disruptionOf(props) },

@@ -66,7 +66,7 @@ export class ServerSet {
   ) {
     const { props, digest } = splitDigest(given);
     this.props = props;
-    const named = serverName(scope, props.name ?? props.workload?.metadata?.name);
+    const named = serverName(scope, props);
     this.workload = new StatefulWorkload(scope, 'Workload', this.workloadProps(named.name));
     this.workload._inServerClass = true;
     this.report(...named.problems, ...serverProblems(props, definition), ...digestProblems(digest, props, definition));

@@ -31,8 +31,9 @@ export function setName(
 /** Like `setName()`, but replaces an invalid name. Otherwise every object of the server would report the same error. */
 export function serverName(
   server: IConstruct,
-  given: string | undefined,
+  props: { readonly name?: string; readonly workload?: { readonly metadata?: { readonly name?: string } } },
 ): { name: string; problems: DeclarationProblem[] } {
+  const given = props.name ?? props.workload?.metadata?.name;
   const named = setName(server, given, 'name');
   const { name } = named;
   if (typeof name !== 'string' || !PLAIN_TEXT.test(name) || LABEL.test(name)) return named;
