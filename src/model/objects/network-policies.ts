@@ -87,7 +87,10 @@ export function letsNamesResolve(set: SetView, policies: readonly Json[]): boole
   return rulesOf(policies, 'egress').some((rule) => {
     const peers = list(rule.to).map(map);
     const outside = peers.length === 0 || peers.some(({ namespaceSelector, ipBlock }) => namespaceSelector || ipBlock);
-    return outside && DNS_PORTS.some((port) => opens(rule, set, { port, protocol: 'UDP' }));
+    const opensByNumber = DNS_PORTS.some((port) => opens(rule, set, { port, protocol: 'UDP' }));
+    // In an egress rule, a port name refers to the destination pod. kubeadm's CoreDNS calls its UDP port `dns`.
+    const opensByName = list(rule.ports).some((entry) => entry?.port === 'dns' && entry.protocol === 'UDP');
+    return outside && (opensByNumber || opensByName);
   });
 }
 

@@ -350,6 +350,7 @@ describe('network policies', () => {
     };
     expect(resolves({ ports: [{ port: 53, protocol: 'UDP' }] })).toBe(true);
     expect(resolves({ to: [{ namespaceSelector: {} }], ports: [{ port: 53, protocol: 'UDP' }] })).toBe(true);
+    expect(resolves({ ports: [{ port: 'dns', protocol: 'UDP' }] })).toBe(true);
     expect(resolves({ ports: [{ port: 53 }] })).toBe(false);
     expect(resolves({ to: [own] })).toBe(false);
   });
