@@ -56,8 +56,8 @@ own_cli() {
 }
 
 # copy_keys DATABASE: copies each key with DUMP and RESTORE. The client prints and parses arbitrary bytes as quoted text on one line. The
-# confirmed keys are counted, because a pipeline hides the failure of all commands but the last. A missing answer shifts the columns, which
-# makes the following commands invalid.
+# confirmed keys are counted, because a pipeline hides the failure of all commands but the last. paste joins each key with its PTTL and DUMP
+# replies. If a reply is missing, the later RESTORE commands are invalid, so the count is too low.
 copy_keys() {
   SECONDS_TO_ANSWER=0 source_cli -n "$1" --no-raw --scan > "$work/keys"
   tab=$(printf '\t')

@@ -116,7 +116,7 @@ describe('foreign rules', () => {
     expect(messages([{ ...RULE, ...change }])).toEqual([expect.stringContaining(message)]);
   });
 
-  test('everything that is wrong is told at once, with the file and the rule', () => {
+  test('everything that is wrong is reported at once, with the file and the rule', () => {
     const files = ['a.js', 'b.js', 'gone.js', 'a.js', 'none.js'];
     const modules: Record<string, unknown> = {
       'a.js': RULE,
@@ -246,7 +246,7 @@ describe('guarded rules', () => {
     expect(() => check(rule('acme/x', rest))).toThrow(message);
   });
 
-  test('all rules that fail are told at once', () => {
+  test('all rules that fail are reported at once', () => {
     expect(() =>
       check(
         rule('acme/a', {

@@ -143,7 +143,7 @@ describe('unseen causes', () => {
     ]);
   });
 
-  test('a kind with such a letter is told of once', () => {
+  test('a kind with such a letter is reported once', () => {
     expect(reported({ 'kind: StatefulSet': 'kind: StatefulSet\u200b' })).toEqual([
       [
         'error',

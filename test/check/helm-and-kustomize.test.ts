@@ -26,7 +26,7 @@ describe('chart templates', () => {
     ]);
   });
 
-  test('each chart is told of, and each template of no chart', () => {
+  test('each chart is reported, and each template of no chart', () => {
     expect(
       problems('templates/a.yaml', 'b/templates/a.yaml', 'c.yaml', 'd.yaml').map(([file, message]) => [file, message]),
     ).toEqual([
@@ -309,7 +309,7 @@ spec:
     expect(found(set())).toEqual([]);
   });
 
-  test('values that are filled in before the file is applied are told of once, and not as an error each', () => {
+  test('values that are filled in before the file is applied are reported once, and not as an error each', () => {
     expect(found(set({ name: '${NAME}', replicas: '${REPLICAS}', size: '${SIZE:-10Gi}', app: '${NAME}' }))).toEqual([
       `4 input-placeholder: app, name, replicas, … contain placeholders: ${SAID}`,
     ]);
@@ -365,7 +365,7 @@ spec:
 });
 
 describe('template text', () => {
-  test('a text with an action is a template, and the place of the first is told', () => {
+  test('a text with an action is a template, and the place of the first is reported', () => {
     expect([
       templateProblem('a: {{ .x }}')?.offset,
       templateProblem('{% if x %}')?.offset,

@@ -15,7 +15,7 @@ describe('list items', () => {
     expect(itemsOf({ kind: 'A' })).toEqual([{ object: { kind: 'A' }, path: [] }]);
   });
 
-  test('items are told with the way to them, those of lists in lists too', () => {
+  test('items are reported with the way to them, those of lists in lists too', () => {
     const [a, b] = [{ kind: 'A' }, { kind: 'B' }];
     expect(itemsOf({ kind: 'List', items: [a, { kind: 'List', items: [b] }] })).toEqual([
       { object: a, path: ['items', 0] },
@@ -124,7 +124,7 @@ describe('load', () => {
     expect([kinds(text), problems(text)]).toEqual([['Service db'], []]);
   });
 
-  test('a key that appears twice, a text in the place of an object and an unread rest are told', () => {
+  test('a key that appears twice, a text in the place of an object and an unread rest are reported', () => {
     expect(problems('kind: A\nkind: B\n')).toEqual([{ id: 'yaml-duplicate-key', offset: 8 }]);
     expect(problems('---\nError: chart not found, said helm\n---\nhello\n')).toEqual([
       { id: 'yaml-syntax', offset: 42 },
@@ -158,7 +158,7 @@ describe('missing kind', () => {
   const reported = (value: unknown) =>
     [...kindProblems(value)].map(({ path, message, fix }) => `${path.join('.')}: ${partsOf(message).what}; ${fix}`);
 
-  test('an object that lost its kind is told, with the kind where its fields say it', () => {
+  test('an object that lost its kind is reported, with the kind where its fields say it', () => {
     expect(reported(SET)).toEqual([': this looks like a Kubernetes object but has no kind; write kind: StatefulSet']);
     expect(reported({ apiVersion: 'v1', metadata: { name: 'a' }, data: {} })).toEqual([
       ': this looks like a Kubernetes object but has no kind; add a kind field after apiVersion',
@@ -174,7 +174,7 @@ describe('missing kind', () => {
     expect(reported({ ...SET, '\u200bkind': 'StatefulSet' })[0]).toContain('is not "kind"');
   });
 
-  test('a list of another kind, or of none, is told, and so are its items without a kind', () => {
+  test('a list of another kind, or of none, is reported, and so are its items without a kind', () => {
     expect(reported({ apiVersion: 'v1', kind: 'list', items: [{ ...SET, kind: 'StatefulSet' }] })).toEqual([
       'kind: kind is "list", which the API does not have; write kind: List',
     ]);
@@ -187,7 +187,7 @@ describe('missing kind', () => {
     );
   });
 
-  test('objects that stand under another kind of v1, in no list or in a document of their own list are told', () => {
+  test('objects that stand under another kind of v1, in no list or in a document of their own list are reported', () => {
     const set = { ...SET, kind: 'StatefulSet' };
     expect(reported({ apiVersion: 'v1', kind: 'Lists', items: [set] })).toEqual([
       'kind: kind is "Lists", which the API does not have; write kind: List',
@@ -644,7 +644,7 @@ describe('texts', () => {
     expect(unusable).toBe(false);
   });
 
-  test('a text that cannot be read leaves the others, and is told with its place', () => {
+  test('a text that cannot be read leaves the others, and is reported with its place', () => {
     const texts = read(['a.yaml', 'kind: A\n---\na: b: c\n'], ['b.yaml', 'kind: B\n']);
     expect([texts.unusable, texts.loaded.length, reported(texts)]).toEqual([true, 2, ['a.yaml:3 yaml-syntax']]);
   });
@@ -659,7 +659,7 @@ describe('texts', () => {
     expect(reported(texts)).toEqual(['kustomization.yaml:1 input-kustomization']);
   });
 
-  test('texts without an object are told', () => {
+  test('texts without an object are reported', () => {
     expect(reported(read(['a.yaml', '# nothing\n']))).toEqual(['a.yaml:1 input-without-objects']);
   });
 });

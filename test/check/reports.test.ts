@@ -274,7 +274,7 @@ describe('line hashes', () => {
     ]);
   });
 
-  test('lines that go on alike are told from each other by their number', () => {
+  test('lines that go on alike are distinguished from each other by their number', () => {
     expect(hashes('a\n'.repeat(120), 1, 2, 3)).toEqual([
       [1, '83d4df87b9db256:1'],
       [2, '83d4df87b9db256:2'],
@@ -496,7 +496,7 @@ describe('text', () => {
     );
   const PLACE = /^(\d+)\.yaml:4:1 warning yaml-duplicate-key Gadget g\1(?:: (.*))?$/;
 
-  test('findings that say the same are told once, and each further place in a line that begins as any finding does', () => {
+  test('findings that say the same are reported once, and each further place in a line that begins as any finding does', () => {
     const lines = written('text', gadgets(30)).split('\n');
     expect(lines.filter((line) => line.startsWith('  fix: '))).toEqual(['  fix: remove one of the two']);
     expect(lines).toContain('  also at 29 more places:');
@@ -520,7 +520,7 @@ describe('text', () => {
     expect(lines.filter((line) => line.includes('Service "b" is not in the manifests')).length).toBe(1);
   });
 
-  test('what is wrong at one place for a set that is there twice is told once', () => {
+  test('what is wrong at one place for a set that is there twice is reported once', () => {
     const [service, set] = manifest({ 'selector: {app: db}': 'selector: {app: other}' }).split('---\n');
     const lines = written('text', { 'service.yaml': service, 'a.yaml': set, 'b.yaml': set }).split('\n');
     expect(lines.filter((line) => line.startsWith('service.yaml:'))).toEqual([

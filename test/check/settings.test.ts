@@ -313,7 +313,7 @@ suppressions:
     ]);
   });
 
-  test('a suppression that hides nothing is told as an info, and one that hides something beside another is not', () => {
+  test('a suppression that hides nothing is reported as an info, and one that hides something beside another is not', () => {
     const run = new Check(
       readConfig(
         FILE,

@@ -48,7 +48,7 @@ describe('corefile explain', () => {
     );
   });
 
-  test('with a platform and a Service the way is told, with its reasons and costs', async () => {
+  test('with a platform and a Service the way is reported, with its reasons and costs', async () => {
     const { status, out } = await ran(
       'corefile explain --platform kubeadm --kubernetes-version 1.31 --for redis.prod Corefile',
       files,

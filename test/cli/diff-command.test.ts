@@ -369,7 +369,7 @@ describe('run diff', () => {
     });
   });
 
-  test('sources of Kustomize are told, since what is applied may be something else', async () => {
+  test('sources of Kustomize are reported, since what is applied may be something else', async () => {
     mkdirSync('k');
     writeFileSync('k/a.yaml', manifest());
     writeFileSync('k/kustomization.yaml', 'resources: [a.yaml]\n');

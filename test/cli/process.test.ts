@@ -157,7 +157,7 @@ describe('program', () => {
     },
   );
 
-  test('the commands are told without arguments', async () => {
+  test('the commands are reported without arguments', async () => {
     expect(await ran('corefile')).toMatchObject({ status: 2, out: '', err: expect.stringContaining('explain') });
     expect(await ran('--help')).toMatchObject({ status: 0, out: expect.stringContaining('corefile') });
   });

@@ -16,7 +16,7 @@ describe('input', () => {
   } as unknown as Terminal;
   const flags: CorefileOptions = { for: [], forFile: [] };
 
-  test('the domain is that of the kubernetes plugin, unless it is told', async () => {
+  test('the domain is that of the kubernetes plugin, unless it is reported', async () => {
     expect((await readInput(terminal, 'x', flags)).domain).toBe('k8s.example.org');
     expect((await readInput(terminal, '-', { ...flags, clusterDomain: 'a.test' })).domain).toBe('a.test');
     expect((await readInput(terminal, undefined, flags)).domain).toBe('cluster.local');

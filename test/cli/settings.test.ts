@@ -105,7 +105,7 @@ describe('baseline file', () => {
     expect([reported, fields]).toEqual([['text-fields'], ['spec.template.spec.containers[0].env[0].value']]);
   });
 
-  test('what is corrected is told, and taken out on demand; what is left is known', async () => {
+  test('what is corrected is reported, and taken out on demand; what is left is known', async () => {
     await record();
     const { length } = recorded();
     file('deploy/db.yaml', manifest());

@@ -178,7 +178,7 @@ describe('compare', () => {
     expect(reported([deployment], [])).toEqual([]);
   });
 
-  test('an object that is rendered twice is told, and the last one is compared', () => {
+  test('an object that is rendered twice is reported, and the last one is compared', () => {
     expect(reported([set()], [set({ replicas: 9 }), set()])).toEqual(['none diff-duplicate']);
   });
 
@@ -268,7 +268,7 @@ describe('differences', () => {
     expect(isSame({ a: undefined }, { b: undefined })).toBe(false);
   });
 
-  test('the smallest field that differs is told, with its place in both objects', () => {
+  test('the smallest field that differs is reported, with its place in both objects', () => {
     expect(
       differences(
         { containers: [{ name: 'db', image: 'db:1' }] },
@@ -280,7 +280,7 @@ describe('differences', () => {
     ]);
   });
 
-  test('an item that is gone is told at its list', () => {
+  test('an item that is gone is reported at its list', () => {
     expect(differences({ env: [{ name: 'A', value: '1' }, { name: 'B' }] }, { env: [{ name: 'B' }] })).toEqual([
       { path: ['env'], before: ['env', 0], from: { name: 'A', value: '1' }, to: undefined },
     ]);
@@ -301,7 +301,7 @@ describe('differences', () => {
     ).toEqual([[0], [1, 'spec', 'a']]);
   });
 
-  test('a list of values is told as a whole', () => {
+  test('a list of values is reported as a whole', () => {
     expect(differences({ args: ['-a', '-b'] }, { args: ['-a', '-c'] })).toEqual([
       { path: ['args'], before: ['args'], from: ['-a', '-b'], to: ['-a', '-c'] },
     ]);
@@ -329,7 +329,7 @@ describe('notices', () => {
     );
   const lines = (before: object[], after: object[]) => compare(before, after, { minor: 37 }).notices;
 
-  test('half a rendering is told, a few objects that are gone are not', () => {
+  test('half a rendering is reported, a few objects that are gone are not', () => {
     expect(lines(sets(8), sets(2))).toEqual([
       'the new manifests contain only 2 of the 8 objects in the old ones: if they are incomplete, ' +
         'the other objects only appear to be removed',
@@ -340,7 +340,7 @@ describe('notices', () => {
     expect([lines(sets(8), sets(4)), lines(sets(2), sets(0))]).toEqual([[], []]);
   });
 
-  test('manifests that have no object in common are told as such', () => {
+  test('manifests that have no object in common are reported as such', () => {
     const services = ['a', 'b', 'c'].map((name) => object('Service', name));
     expect(lines(sets(8), services)).toEqual([
       'the new manifests contain none of the 8 objects in the old ones: if they are incomplete, these objects only appear to be removed',

@@ -40,7 +40,7 @@ describe('neighbour changes', () => {
     expect(service({ type: 'ExternalName' })).toContain('hazard diff-service-type');
   });
 
-  test('clusterIP: None that is no longer written stays, and is told', () => {
+  test('clusterIP: None that is no longer written stays, and is reported', () => {
     expect(service({}, {}, { dropsClusterIpNone: true })).toEqual(['none diff-service-none-removed']);
   });
 

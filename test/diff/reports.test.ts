@@ -132,7 +132,7 @@ describe('parts', () => {
     ]);
   });
 
-  test('sets that differ by their name alone are told once, whatever words have the name in them', () => {
+  test('sets that differ by their name alone are reported once, whatever words have the name in them', () => {
     const parts = partsIn(compared({ 'db:1.2.3': 'db:1.2.4' }, {}, ['db', 'es', 'a']));
     expect(parts.map(({ owner, sameChanges }) => [owner, ...sameChanges].map(({ name }) => name))).toEqual([
       ['db', 'es', 'a'],
@@ -147,7 +147,7 @@ describe('parts', () => {
     ).toEqual(['rejected', 'hazard']);
   });
 
-  test('sets with the same rejected change are told once, and each has its own manual steps', () => {
+  test('sets with the same rejected change are reported once, and each has its own manual steps', () => {
     const text = textChanges(compared({ 'serviceName: db': 'serviceName: other' }, {}, ['db', 'es']));
     expect(text.match(/^ {2}rejected .*|.*the same changes.*|.*manual steps:$/gm)).toEqual([
       '  the same changes apply to prod/es',

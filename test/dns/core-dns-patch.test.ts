@@ -269,7 +269,7 @@ test('a change of the node cache alone is not a string of CoreDNS', () => {
   expect(parse(patch.kustomizePatch!).patches).toHaveLength(1);
 });
 
-test('what it does today and afterwards, why, and at what cost, is told', () => {
+test('what it does today and afterwards, why, and at what cost, is reported', () => {
   const { prod, patch } = declare();
   db({}, prod);
   expect(patch.today[0]).toBe(

@@ -118,7 +118,7 @@ describe('dns question', () => {
     });
   });
 
-  test('Services of others are in the cluster domain that is told', () => {
+  test('Services of others are in the cluster domain that is reported', () => {
     expect(asked({ services: ['redis.cache'], clusterDomain: 'a.test' }).situation!.services[1]).toEqual({
       service: 'redis',
       namespace: 'cache',

@@ -285,7 +285,7 @@ describe('label syntax', () => {
     expect(isLabelValue(text)).toBe(is);
   });
 
-  test('labels that the API server refuses are told one by one', () => {
+  test('labels that the API server refuses are reported one by one', () => {
     expect(badLabels({ 'good': 'x', 'bad key': 'x', 'value': 'x y', 'number': 5, 'none': null })).toEqual([
       { key: 'bad key', problem: 'label key "bad key" is not a qualified name' },
       { key: 'value', problem: 'label value has the value "x y", which is not a valid label value' },

@@ -125,7 +125,7 @@ describe('allow', () => {
     ['exactly one of several', allow.oneOf('a', 'b'), [{ a: 1 }, { a: null, b: {} }], [{}, { a: 1, b: 2 }, null]],
     ['at least one of several', allow.anyOf('a', 'b'), [{ a: 1, b: 2 }], [{}, { a: null }]],
     ['entries that differ', allow.unique('name'), [[{ name: 'a' }, { name: 'b' }]], [[{ name: 'a' }, { name: 'a' }]]],
-  ])('%s are told from what is none', (_name, check, good, bad) => {
+  ])('%s are distinguished from what is none', (_name, check, good, bad) => {
     expect(refused(check, good)).toEqual([]);
     expect(refused(check, bad)).toEqual(bad);
   });
@@ -267,7 +267,7 @@ describe('in tree volumes', () => {
     expect(reported(source)).toEqual(expected);
   });
 
-  test('of a disk of no kind the address is not told, and a name that is not a string throws nothing', () => {
+  test('of a disk of no kind the address is not reported, and a name that is not a string throws nothing', () => {
     expect(reported({ azureDisk: { diskName: 'a', diskURI: 'x', kind: 'managed' } })).toEqual([
       'azureDisk.kind: Shared or Dedicated or Managed',
     ]);
@@ -497,12 +497,12 @@ describe('walk', () => {
     ['map of quantities', quantities(), [{ cpu: 1, memory: '1Gi' }], [{ cpu: 'x' }, []]],
     ['list', list(TEXT), [[], ['a'], [null]], ['a', {}, [1]]],
     ['object', struct({ a: TEXT }), [{}, { a: 'b' }, { b: 1 }], ['x', [], 1, { a: 1 }]],
-  ])('what cannot be read as %s is told from what can', (_name, shape, good, bad) => {
+  ])('what cannot be read as %s is distinguished from what can', (_name, shape, good, bad) => {
     expect(unreadable(shape, [undefined, null, ...good])).toEqual([]);
     expect(unreadable(shape, bad)).toEqual(bad);
   });
 
-  test('a misfit stands at its place and says what was expected', () => {
+  test('a mismatch has the path of its field and says what was expected', () => {
     const shape = struct({ ports: list(struct({ protocol: text(exactWords('TCP')) })) });
     expect(mismatches({ ports: [{ protocol: 'TCP' }, { protocol: 'tcp' }] }, shape, 28)).toEqual([
       { path: ['ports', 1, 'protocol'], value: 'tcp', expected: 'TCP', unreadable: false },

@@ -17,7 +17,7 @@ import {
 
 describe('declarations', () => {
   const renderings = new Map<string, ReturnType<typeof render>>();
-  /** Every law is held against the same declarations, which are rendered once. */
+  /** Every invariant is tested with the same declarations, which are rendered once. */
   function once(d: ReturnType<typeof madeValid>): ReturnType<typeof render> {
     const key = JSON.stringify(d);
     return renderings.get(key) ?? renderings.set(key, render(d)).get(key)!;
@@ -198,7 +198,7 @@ describe('peer services', () => {
   }
 
   const renderings = new Map<string, ReturnType<typeof render>>();
-  /** Every law is held against the same declarations, which are rendered once. */
+  /** Every invariant is tested with the same declarations, which are rendered once. */
   function once(d: Declaration): ReturnType<typeof render> {
     const key = JSON.stringify(d);
     return renderings.get(key) ?? renderings.set(key, render(d)).get(key)!;

@@ -92,7 +92,7 @@ describe('identity table', () => {
     [{ maxUnavailable: '34%' }, 'maxUnavailable 34% of 3: a drain may take 2'],
     [{ minAvailable: 9 }, 'minAvailable 9 of 3: a drain may take 0'],
     [{ minAvailable: 'x' }, 'minAvailable x of 3: a drain may take ?'],
-  ])('the budget %j is told in pods', (spec, text) => {
+  ])('the budget %j is reported in pods', (spec, text) => {
     expect(
       table(({ budget }) => {
         budget.spec = { selector: budget.spec.selector, ...spec };

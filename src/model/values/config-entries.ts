@@ -49,7 +49,7 @@ export function isCalled({ key, ownKey }: ConfigEntry, name: string): boolean {
  */
 export function configEntries(file: string): ConfigEntry[] {
   if (file.trimStart().startsWith('<')) return xmlEntries(file);
-  const reader = new ConfigReader();
+  const reader = new EntriesReader();
   let statement = '';
   for (const [token] of `${file}\n`.matchAll(TOKEN)) {
     if (!reader.endsStatement(token, statement)) {
@@ -73,7 +73,7 @@ function xmlEntries(file: string): ConfigEntry[] {
   }));
 }
 
-class ConfigReader {
+class EntriesReader {
   readonly entries: ConfigEntry[] = [];
   private scopes: ConfigSection[] = [];
   private section = '';

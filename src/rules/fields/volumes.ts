@@ -91,7 +91,7 @@ const DOWNWARD = {
 };
 const ITEMS = { items: { each: ITEM } };
 
-/** The minor version from which the apiGroup of a data source is validated. Some older ones validate it too. */
+/** We report an invalid apiGroup of a data source from this minor version on, since only some older ones reject it. */
 const READS_GROUP = 34;
 const SNAPSHOTS = 'snapshot.storage.k8s.io';
 /** The first minor version that supports `volumeAttributesClassName` by default. */

@@ -20,7 +20,7 @@ export const projectedSourcesValid: Rule = {
     const claims = claimNames(set);
     set.volumes.forEach((volume, i) => {
       if (!volume.projected || claims.has(volume.name)) return;
-      const files = new Map<string, ProjectedFile>();
+      const files = new Map<string, ProjectedPath>();
       list(volume.projected.sources)
         .map(map)
         .forEach((source, j) => {
@@ -60,7 +60,7 @@ export const projectedSourcesValid: Rule = {
   },
 };
 
-interface ProjectedFile {
+interface ProjectedPath {
   readonly isToken: boolean;
   readonly source: number;
 }

@@ -67,7 +67,10 @@ export function releaseOfClass(server: ClassContainer, other: ClassContainer | u
   return { ...releaseOf(repository + tag)!, maker: byImage?.maker, isOfClass: true, declared };
 }
 
-/** Without an annotation, the version is assumed unchanged, unless the pod template shows a different release line. */
+/**
+ * Guesses the version of a server that has no version annotation. That is the version on the other side of the diff if
+ * it belongs to the release line of the pod template, and otherwise that release line.
+ */
 function assumedVersion({ line }: ClassContainer, other: ClassContainer | undefined): string | undefined {
   if (line === undefined) return undefined;
   if (other?.version !== undefined) return beginsWith(versionOf(other.version), line) ? other.version : line;

@@ -25,7 +25,7 @@ import { ServicePort } from '../renderers/service';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { resolvedValue } from '../synth/tokens';
 
-interface DeclaredWorkload extends IConstruct, WorkloadWithMaps {
+interface WorkloadToCheck extends IConstruct, WorkloadWithMaps {
   readonly statefulSet: ApiObject;
   readonly replicas: number;
 }
@@ -45,7 +45,7 @@ export class Declaration {
   private nameless = 1;
 
   public constructor(
-    private readonly owner: DeclaredWorkload,
+    private readonly owner: WorkloadToCheck,
     private readonly props: StatefulWorkloadProps,
     settings: ClusterSettings,
     private readonly members: Members,

@@ -212,7 +212,7 @@ describe('advise', () => {
     expect(adviceFor('talos').live).toEqual([]);
   });
 
-  test('a plugin of a custom build is accepted, and told with its place', () => {
+  test('a plugin of a custom build is accepted, and reported with its place', () => {
     const advice = adviceFor('kubeadm', {
       kubernetesVersion: '1.31',
       current: text(kubeadm('lighthouse\n    cache 30')),
@@ -235,7 +235,7 @@ describe('advise', () => {
     ]);
   });
 
-  test('a text of a platform that restores it is told under the name of another', () => {
+  test('a text of a platform that restores it is reported under the name of another', () => {
     const notes = (id: string, own: string) =>
       adviceFor(id, { coreDnsVersion: '1.11.1', current: text(DEFAULTS[own]!) }).notes;
     expect(notes('kubeadm', 'aks')).toEqual([
@@ -468,7 +468,7 @@ describe('advise', () => {
 });
 
 describe('notes', () => {
-  test('plugins of custom builds are told with the text and the line', () => {
+  test('plugins of custom builds are reported with the text and the line', () => {
     const file = parse('. {\n ads\n}');
     expect(foreignNotes(file, file).map((note) => note.split(': it is')[0])).toEqual([
       'Corefile line 2: ads',
@@ -493,7 +493,7 @@ describe('notes', () => {
     ).toHaveLength(1);
   });
 
-  test('a Kubernetes whose CoreDNS does not know an option of the text is told, unless the version is told', () => {
+  test('a Kubernetes whose CoreDNS does not know an option of the text is reported, unless the version is given', () => {
     const notes = (more: object, file = parse(kubeadm('cache 30 {\n keepttl\n }'))) =>
       bundleNotes(situation('kubeadm', { kubernetesVersion: '1.26', ...more }), file).map((note) => note.slice(0, 111));
     expect(notes({})).toEqual([
@@ -507,7 +507,7 @@ describe('notes', () => {
     ]).toEqual([[], [], [], []]);
   });
 
-  test('several zones of kubernetes are told, with the one that is taken', () => {
+  test('several zones of kubernetes are reported, with the one that is taken', () => {
     const two = parse(kubeadm('cache 30').replace('kubernetes cluster.local', 'kubernetes corp.test cluster.local'));
     expect(domainNotes(two, 'cluster.local')).toEqual([
       expect.stringMatching(
@@ -549,7 +549,7 @@ describe('notes', () => {
     ]).toEqual([1, 0, 0, 0]);
   });
 
-  test('a node cache that runs by default is told, unless its text is given or there is none', () => {
+  test('a node cache that runs by default is reported, unless its text is given or there is none', () => {
     const notes = (more: object) => nodeCacheNotes(situation('kubespray', more)).length;
     expect([
       notes({}),

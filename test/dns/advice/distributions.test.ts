@@ -66,7 +66,7 @@ describe('gardener', () => {
     expect(outcome({ gardenerVersion })).toEqual(['own-server-block', '', 0]);
   });
 
-  test('without a version the danger is told, unless there is no node cache', () => {
+  test('without a version the danger is reported, unless there is no node cache', () => {
     expect(outcome({})).toEqual(['own-server-block', '', 1]);
     expect(outcome({ withoutNodeLocal: true })).toEqual(['own-server-block', '', 0]);
     expect(adviceFor('aks').dangers).toEqual([]);
@@ -240,7 +240,7 @@ describe('helm template', () => {
 });
 
 describe('known version', () => {
-  test('what was told comes before what the Kubernetes version tells', () => {
+  test('what was given comes before what the Kubernetes version tells', () => {
     const given = { platform: platformOf('kubeadm')!, kubernetesVersion: '1.29' };
     expect(knownVersion({ ...given, coreDnsVersion: '1.9.3' })?.version).toEqual([1, 9, 3]);
     expect(knownVersion(given)).toEqual({

@@ -21,7 +21,7 @@ describe('answer', () => {
     );
   });
 
-  test('nothing to do, and nothing that can be done, are told', () => {
+  test('nothing to do, and nothing that can be done, are reported', () => {
     expect(answer(adviceFor('kubeadm', { current: text(kubeadm(FIXED_CACHE)) }))).toEqual({
       today: `${BOTH} at once`,
       afterwards: 'the same: there is nothing to change',
@@ -48,7 +48,7 @@ describe('answer', () => {
     expect(answer(adviceFor('gardener')).afterwards).toBe(`${BOTH} at once; but the change may break DNS: see below`);
   });
 
-  test('of several Services the worst is told, and said to be', () => {
+  test('of several Services the worst is reported, and said to be', () => {
     const current = text(kubeadm('cache 30 {\n disable denial etcd.prod.svc.cluster.local\n }'));
     expect(answer(adviceFor('kubeadm', { current, services: [ETCD, REDIS] })).today).toBe(
       `${BOTH} up to 30 s late (the worst of the Services; each is explained below)`,
@@ -144,21 +144,21 @@ describe('explain', () => {
   const sentences = (corefile: string, front?: string, services = [REDIS]) =>
     explain(corefile, front, services).sentences;
 
-  test('both sides are told with their seconds and their reason', () => {
+  test('both sides are reported with their seconds and their reason', () => {
     expect(sentences(kubeadm('cache 30'))).toEqual([
       'a peer looked up too early stays invisible for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
       'the address of a restarted member is still returned for up to 30 s, because kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds',
     ]);
   });
 
-  test('no waiting is told as none', () => {
+  test('no waiting is reported as none', () => {
     expect(sentences(kubeadm(''))).toEqual([
       'a peer looked up too early is found as soon as CoreDNS learns of it, because there is no cache plugin',
       'the address of a restarted member is no longer returned once CoreDNS learns of the new one, because there is no cache plugin',
     ]);
   });
 
-  test('a reading that is not exact says so, and none is told as none', () => {
+  test('a reading that is not exact says so, and none is reported as none', () => {
     expect(sentences(kubeadm('cache 30').replace('in-addr.arpa ip6.arpa\n', '\n'))[0]).toContain(
       ', as far as the Corefile shows, because kubernetes falls through',
     );

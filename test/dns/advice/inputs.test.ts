@@ -60,7 +60,7 @@ describe('current', () => {
 
   test('JSON is read as YAML is', () => expect(read(JSON.stringify(FETCHED, undefined, 4)).corefile).toBe(TEXT));
 
-  test('binary keys stay, and an immutable ConfigMap is told', () => {
+  test('binary keys stay, and an immutable ConfigMap is reported', () => {
     expect(read(yamlText({ ...FETCHED, binaryData: { x: 'AA==' }, immutable: true }))).toMatchObject({
       binaryData: { x: 'AA==' },
       immutable: true,
@@ -188,7 +188,7 @@ describe('input refusals', () => {
     expect(codes('node-local-dns', { current, nodeLocalCoreDnsVersion: '1.22.14' })).toEqual([]);
   });
 
-  test('a text of an old CoreDNS is refused nothing once its version is told', () => {
+  test('a text of an old CoreDNS is refused nothing once its version is given', () => {
     const current = text(
       '.:53 {\n kubernetes cluster.local {\n  upstream\n }\n proxy . /etc/resolv.conf\n cache 30\n}\n',
     );
@@ -215,7 +215,7 @@ describe('input refusals', () => {
     ).toEqual(['template']);
   });
 
-  test('a version that was told is not asked for again', () => {
+  test('a version that was given is not asked for again', () => {
     const current = text('.:53 {\n kubernetes cluster.local\n proxy . /etc/resolv.conf\n cache 30\n}\n');
     expect(
       inputRefusals(question(situation('self-managed', { current, coreDnsVersion: '1.6.7' }))).map(({ fix }) => fix),

@@ -17,7 +17,7 @@ describe('node local', () => {
     expect(plan({ nodeLocal: text(NODE_LOCAL.replace('denial 9984 5', 'denial 9984 1')) }).edit).toBeUndefined();
   });
 
-  test('its reasons and costs are told as its own', () => {
+  test('its reasons and costs are reported as its own', () => {
     const { reasons, costs } = plan({ nodeLocal: text(NODE_LOCAL) });
     expect([...reasons, ...costs].filter((line) => !line.startsWith('NodeLocal DNSCache: '))).toEqual([]);
     expect(costs.at(-1)).toBe(
@@ -71,7 +71,7 @@ describe('own server block', () => {
     expect([advisedFor({}), advisedFor({ key: 'team-a' })]).toEqual([true, false]);
   });
 
-  test('options of kubernetes that are not taken over are told', () => {
+  test('options of kubernetes that are not taken over are reported', () => {
     const costs = (option: string) =>
       plan({ current: text(DEFAULTS.aks!.replace('ttl 30', option)) }).costs.filter((cost) =>
         cost.startsWith('these options of the kubernetes plugin'),
@@ -232,7 +232,7 @@ describe('whole text', () => {
     );
   });
 
-  test('files that the values of a chart cannot bring along are told', () => {
+  test('files that the values of a chart cannot bring along are reported', () => {
     const current = text(kubeadm('hosts /etc/coredns/own.db\n    cache 30'));
     const costs = (more: object) =>
       plan('helm', { current: { ...current, ...more } }).costs.filter((cost) => /own\.db|binary/.test(cost));

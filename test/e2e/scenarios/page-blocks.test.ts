@@ -80,10 +80,10 @@ describe('the faults that several servers share', () => {
   });
 });
 
-/** The constant `PAGE` of a source or of the site that it uses, or else the page of the server whose driver or scenario it is. */
+/** The constant `PAGE` of a source or of the fixture that it uses, or else the page of the server whose driver or scenario it is. */
 function pageOf(file: string): string {
   const folder = dirname(file);
-  const [constant] = [file, `${folder}/site.ts`]
+  const [constant] = [file, `${folder}/fixture.ts`]
     .filter((source) => SOURCES.includes(source))
     .flatMap((source) => matches(source, /\bconst PAGE = '(.+\.md)'/g).flat());
   return constant ?? `${basename(folder) === 'drivers' ? basename(file, '.ts') : basename(folder)}.md`;

@@ -64,7 +64,7 @@ describe('choice', () => {
     expect(() => choose([], {}, true)).toThrow('there are none');
   });
 
-  test('every scenario has a unique name that a namespace can have, and a law', () => {
+  test('every scenario has a unique name that a namespace can have, and a description', () => {
     expect(new Set(SCENARIOS.map(({ name }) => name)).size).toBe(SCENARIOS.length);
     for (const { name, description } of SCENARIOS) {
       expect(name).toMatch(/^[a-z][a-z0-9-]{2,40}$/);

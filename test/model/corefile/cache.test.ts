@@ -340,7 +340,7 @@ describe('caching', () => {
     expect(negativeSeconds(corefile(platform, cache), POD)).toMatchObject({ seconds, exact });
   });
 
-  test('the reason is told', () => {
+  test('the reason is reported', () => {
     const because = (cache: string, ttl = 'ttl 30') => negativeSeconds(kubeadm(cache, ttl), POD).because;
     expect(because('cache 30')).toBe('kubernetes has ttl 30; cache keeps it at least 5 and at most 30 seconds');
     expect(because('cache', 'ttl 3600')).toBe(

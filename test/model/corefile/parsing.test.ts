@@ -591,7 +591,7 @@ describe('start problem', () => {
     expect(found('. {\n health x:1 {\n  import y\n  lameduck\n }\n}')).toEqual([]);
   });
 
-  test('a plugin of a custom build is accepted, and told once with its place', () => {
+  test('a plugin of a custom build is accepted, and reported once with its place', () => {
     const file = parse('. {\n lighthouse\n kubernetai cluster.local\n kubernetai cluster.local\n}');
     expect(startProblems(file)).toEqual([]);
     expect(foreignPlugins(file).map(({ token: { line }, message }) => `${line}: ${message}`)).toEqual([

@@ -89,7 +89,7 @@ describe('init wait', () => {
     ]);
   });
 
-  test('whether a wait is certain is told', () => {
+  test('whether a wait is certain is reported', () => {
     const s = validSet();
     const certain = (script: string) => {
       s.pod.initContainers = [{ name: 'wait', command: ['sh', '-c', script] }];
@@ -184,7 +184,7 @@ describe('needs members', () => {
       ['consul', 'readinessProbe'],
     ],
     ['Consul that is alone', { image: 'hashicorp/consul:1.21', args: ['agent', '-bootstrap-expect=1'] }, undefined],
-  ])('a probe that asks %s is told from others', (_, container, expected) => {
+  ])('a probe that asks %s is distinguished from others', (_, container, expected) => {
     expect(known(container)).toEqual(expected);
   });
 

@@ -652,7 +652,7 @@ describe('set view', () => {
     ]).toEqual([4, 6, 'web-4', 'data-web-4', 'data', '']);
   });
 
-  test('main containers come before init containers, and a sidecar is told from a plain one', () => {
+  test('main containers come before init containers, and a sidecar is distinguished from a plain one', () => {
     const { containers } = view(({ pod }) => {
       pod.initContainers = [{ name: 'i' }, { name: 's', restartPolicy: 'Always' }];
     });

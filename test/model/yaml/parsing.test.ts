@@ -112,7 +112,7 @@ describe('odd letters', () => {
   const reported = (text: string) =>
     [...oddLetters(text)].map(({ id, offset, message }) => `${offset} ${id}: ${message}`);
 
-  test('a letter that nobody sees is told in names, numbers, keys and commands, at its place', () => {
+  test('a letter that nobody sees is reported in names, numbers, keys and commands, at its place', () => {
     expect(reported('replicas: 3\u00a0\n')).toEqual([
       '11 yaml-odd-letter: "3\\u00a0" contains a no-break space (U+00A0), which is invisible but which Kubernetes reads as part of the value',
     ]);
@@ -155,7 +155,7 @@ describe('odd letters', () => {
     expect(reported('args: ["a – b", "she said “no”"]\nannotations: {a: “b”}\n')).toEqual([]);
   });
 
-  test('a letter that was lost is told in every value, and in no comment', () => {
+  test('a letter that was lost is reported in every value, and in no comment', () => {
     expect(reported('a: Stra\ufffde # \ufffd\n')).toEqual([
       '7 yaml-lost-letter: "Stra\ufffde" has a character that is invalid in the encoding of the file; the applied value has \ufffd in its place',
     ]);
@@ -253,7 +253,7 @@ describe('read document', () => {
     if (!refused) expect(JSON.parse(JSON.stringify(ours.documents))).toEqual(expected);
   });
 
-  test('a key that appears twice is told with the place of the later one', () => {
+  test('a key that appears twice is reported with the place of the later one', () => {
     expect(readDocument('a: 1\nb:\n  c: 1\n  c: 2\na: 2\n').duplicates).toEqual([
       { key: 'c', offset: 17 },
       { key: 'a', offset: 22 },
@@ -268,7 +268,7 @@ describe('read document', () => {
     expect(readDocument('1: a\n"1": b\non: c\ntrue: d\n').duplicates.map(({ key }) => key)).toEqual(['1', 'true']);
   });
 
-  test('what stands behind the end of the document is told, and an empty end is not', () => {
+  test('what stands behind the end of the document is reported, and an empty end is not', () => {
     expect(readDocument('a: 1\n...\nb: 2\n').unread).toBe(9);
     expect(readDocument('a: 1\n...\n# done\n').unread).toBeUndefined();
   });
@@ -474,7 +474,7 @@ describe('yaml events', () => {
     expect(problem()).toMatchObject({ id: 'yaml-syntax', offset, message: { what: expect.stringContaining(message) } });
   });
 
-  test('an error that no such letter makes is told as it is', () => {
+  test('an error that no such letter makes is reported as it is', () => {
     for (const text of [
       '# pour déjà\u00a0vu\na: b: c\n',
       'a: b: c # 👨\u200d💻\n',

@@ -472,7 +472,7 @@ describe('probe-fields-valid', () => {
     ]);
   });
 
-  test('a bad name that a port of the container has is told once, by the rule about names of ports', () => {
+  test('a bad name that a port of the container has is reported once, by the rule about names of ports', () => {
     expect(
       afterChange(probeFieldsValid, ({ container }) => {
         container.ports = [{ name: 'more-than-fifteen', containerPort: 80 }];

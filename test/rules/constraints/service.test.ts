@@ -587,7 +587,7 @@ describe('service-type-fields', () => {
     expect(client({ clusterIP: 'None', externalTrafficPolicy: 'Local' })).toEqual([]);
   });
 
-  test('peer Services of a set without ports are told once, by the construct that made them', () => {
+  test('peer Services of a set without ports are reported once, by the construct that made them', () => {
     const peers = (labels: any, ports: any) =>
       afterChange(serviceTypeFields, ({ set, container, objects }) => {
         set.metadata.labels = labels;

@@ -200,7 +200,7 @@ describe('init-waits-for-higher-ordinal', () => {
     expect(severity(script)).toBe('warning');
   });
 
-  test('an empty list of a shell is no function, and the wait behind it is told', () => {
+  test('an empty list of a shell is no function, and the wait behind it is reported', () => {
     expect(severity('hosts=()\nuntil nslookup web-1.web; do sleep 1; done')).toBe('error');
   });
 

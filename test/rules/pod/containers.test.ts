@@ -448,7 +448,7 @@ describe('referenced-objects-exist', () => {
     expect(given({}, objects, { volumes })).toHaveLength(2);
   });
 
-  test('what may all be in the cluster is told once for a run, and one by one in a closed world', () => {
+  test('what may all be in the cluster is reported once for a run, and one by one in a closed world', () => {
     const found = (closedWorld: boolean) => {
       const objects = ['db', 'web', 'queue'].flatMap((name) => {
         const made = validSet(name);

@@ -777,7 +777,7 @@ test.each<[string, number]>([
   expect([28, 36].map((minor) => refused(reading(source), minor).length)).toEqual([count, count]);
 });
 
-test('what older versions make a pod of is not told as if they did not', () => {
+test('what older versions make a pod of is not reported as if they did not', () => {
   const message = (change: Parameters<typeof afterChange>[1]) =>
     [28, 33].map((minor) => afterChange(fieldValues, change, minor).map((each) => each.message.split('; ')[1]));
   const refusedPod = ['the pod or its PVC cannot be created'];

@@ -176,7 +176,7 @@ describe('probe-port-exists', () => {
     ).toEqual([]);
   });
 
-  test('a number that the server is told of, or in a container that declares no port, needs no hint', () => {
+  test('a number that the server is reported, or in a container that declares no port, needs no hint', () => {
     expect(
       afterChange(probePortExists, ({ container }) => {
         container.readinessProbe = { tcpSocket: { port: 81 } };
@@ -202,7 +202,7 @@ describe('probe-port-exists', () => {
     ).toEqual([]);
   });
 
-  test('a number that another container declares is told with that container', () => {
+  test('a number that another container declares is reported with that container', () => {
     expect(
       afterChange(probePortExists, ({ container, pod }) => {
         container.readinessProbe = { tcpSocket: { port: 9100 } };

@@ -412,7 +412,7 @@ describe('run-as-user-known', () => {
     ]);
   });
 
-  test('containers that need different numbers are told one by one, those that need one number once', () => {
+  test('containers that need different numbers are reported one by one, those that need one number once', () => {
     const second = (image: string) =>
       of('redis:8', ({ pod, container }) => {
         pod.initContainers = [{ ...container, name: 'second', image }];

@@ -101,7 +101,7 @@ describe('consequences', () => {
     expect(withoutConsequences([meant, other, reference])).toEqual([other, reference]);
   });
 
-  test('labels that two workloads share are told of once, and not again for the Service and the budget that select by them', () => {
+  test('labels that two workloads share are reported once, and not again for the Service and the budget that select by them', () => {
     const overlap = finding('workload-selector-overlap', {
       path: 'spec.selector',
       subjects: { workloads: ['Deployment db', 'Job load'] },
@@ -594,7 +594,7 @@ describe('run', () => {
     },
   );
 
-  test('a Service that is refused for a field is not told of as a whole too', () => {
+  test('a Service that is refused for a field is not reported as a whole too', () => {
     expect(
       refusals(({ service }) => {
         service.spec.type = 'NodePort';
@@ -781,7 +781,7 @@ describe('versions', () => {
     ]);
   }
 
-  test('without a version, what every supported one has is an error, told once', () => {
+  test('without a version, what every supported one has is an error, reported once', () => {
     expect(said(() => ({}))).toEqual([['pdb-hpa', 'error', 'bad on 1.37', true]]);
   });
 

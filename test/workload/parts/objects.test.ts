@@ -111,7 +111,7 @@ describe('claim options', () => {
     expect([usable.storage.toMebibytes(), usable.storageClassName]).toEqual([1024, 'fast']);
   });
 
-  test('a second claim is told under the rule for it', () => {
+  test('a second claim is reported under the rule for it', () => {
     expect(duplicateClaim('data')).toMatchObject({
       ruleId: 'vct-duplicate-name',
       field: 'claim("data")',
@@ -119,7 +119,7 @@ describe('claim options', () => {
     });
   });
 
-  test('a size that a Lazy has is that size, and one that is NaN is told as missing', () => {
+  test('a size that a Lazy has is that size, and one that is NaN is reported as missing', () => {
     const storage: any = Lazy.any({ produce: () => Size.gibibytes(2) });
     expect(fields({ storage })).toEqual([]);
     expect(usableOptions({ storage }).storage.toGibibytes()).toBe(2);
@@ -604,7 +604,7 @@ describe('server', () => {
     expect(of({ server: { image: 'x:1' } }).problems[0]).toMatch(/^server: software is not set/);
   });
 
-  test('fails a Secret that the server is not told of', () => {
+  test('fails a Secret that the server is not reported', () => {
     expect(of({ software: Software.ETCD, server: { passwordSecret: 'etcd' } }).problems[0]).toMatch(
       /^server\.passwordSecret: this library does not configure a password for etcd/,
     );

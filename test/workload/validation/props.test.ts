@@ -355,7 +355,7 @@ describe('settings', () => {
     expect(settings(scope(), '1.30', undefined).target).not.toBe(settings(scope(), '1.31', undefined).target);
   });
 
-  test('a cluster domain that was missing is told once, and not again where names hold it', () => {
+  test('a cluster domain that was missing is reported once, and not again where names hold it', () => {
     const { workload, container } = db({ clusterDomain: `${undefined}` });
     container.env.addVariable('PEERS', kplus.EnvValue.fromValue(workload.peers('{fqdn}')));
     expect(mistakes(workload).map(({ ruleId, path }) => [ruleId, path])).toEqual([['target', 'clusterDomain']]);

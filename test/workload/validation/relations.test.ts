@@ -404,7 +404,7 @@ describe('neighbours', () => {
     },
   );
 
-  test('a mounted ConfigMap of which a file was given no value is told of: the pods start without the file', () => {
+  test('a mounted ConfigMap of which a file was given no value is reported: the pods start without the file', () => {
     const { chart: scope, workload, container } = db();
     const data: any = { 'redis.conf': undefined, 'users.acl': 'user default on' };
     const config = new kplus.ConfigMap(scope, 'config', { metadata: { name: 'config' }, data });

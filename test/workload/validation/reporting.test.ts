@@ -228,7 +228,7 @@ describe('consequences', () => {
     ]);
   });
 
-  test('an object that was put into the text of an image is told of once', () => {
+  test('an object that was put into the text of an image is reported once', () => {
     const { workload } = db();
     workload.addContainer({ name: 'two', image: `redis:${{}}`, readiness: kplus.Probe.fromCommand(['true']) });
     expect(mistakes(workload).map(({ ruleId }) => ruleId)).toEqual(['missing-value']);
@@ -237,7 +237,7 @@ describe('consequences', () => {
   test.each<[string, object, string]>([
     ['a count that is missing', { port: 9000, failureThreshold: NaN }, 'integer-fields'],
     ['a port in quotes that the container has too', { port: '6379' }, 'container-port-valid'],
-  ])('%s is told of once for a probe', (_, options: any, ruleId) => {
+  ])('%s is reported once for a probe', (_, options: any, ruleId) => {
     const { workload } = db();
     const number = options.port;
     workload.addContainer({
