@@ -2,6 +2,8 @@ import { JsonPatch, cdk8s, javascript, release } from 'projen';
 import { enforceLayers } from './projenrc/layers';
 import { addScheduledTests } from './projenrc/scheduled-tests';
 
+/** The version that the next release publishes. See docs/contributing/releasing.md. */
+const VERSION = '0.5.0';
 /** The cdk8s-plus line that the published package is built on. */
 const PLUS = '28';
 /** The cdk8s-plus line that `cdk8s init` gives today; the same sources are compiled and tested against it. */
@@ -216,6 +218,17 @@ project.addTask('test:all', {
 addScheduledTests(project.github!, WORKFLOW_NODE);
 
 // --- releases -------------------------------------------------------------------------------------------------
+// Users build the package from a clone, so the version is committed. projen would derive it from tags during a release,
+// and reset it to 0.0.0 afterwards.
+project.package.addVersion(VERSION);
+const bump = project.tasks.tryFind('bump')!;
+bump.description = 'Write the tag and the release notes of the committed version into dist/';
+bump.reset(script('scripts/build/release-files.ts'));
+const unbump = project.tasks.tryFind('unbump')!;
+unbump.description = 'Does nothing, because a release does not change the version';
+unbump.reset();
+// projen skips `bump` after a commit named "chore(release):", but the workflow always reads its files.
+project.tryFindObjectFile('.projen/tasks.json')!.addDeletionOverride('tasks.bump.condition');
 // projen would compare with whatever a registry has under our name.
 project.tasks.tryFind('compat')!.reset(script('e2e/release/compat.ts'));
 // No file names a registry's host, and this one is the publisher's default. The patch fails if projen moves the step.

@@ -51,6 +51,7 @@ async function main(keep: boolean): Promise<void> {
       [
         'validations:',
         '  - package: ./node_modules/cdk8s-stateful',
+        // Apps from before 0.5.0 say this. cdk8s-cli does not compare it with a package that is given by its path.
         '    version: 0.0.0',
         '    class: ManifestValidation',
         '    properties:',

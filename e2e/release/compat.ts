@@ -6,18 +6,16 @@ import { join, resolve } from 'path';
 import { Yaml } from 'cdk8s';
 import { podsOf } from './pods';
 import { extract, releasedLibrary } from './released-sources';
+import { commitOf, RELEASES } from './releases';
 import { Declaration, Library, serverDeclarations } from './server-declarations';
 import { v1Declarations } from './v1-declarations';
 import { cachedFolder, runTool } from '../build/cached-folder';
 
-/** Commits or tags. Add one with each release. */
-const RELEASES = ['a3968a9', '8ab16c8', '94690f5', '0f03f7d0'];
-
 type Program = (library: Library) => Declaration[];
 /** For each release with the server classes: the programs that its users could write. */
 const PROGRAMS: Readonly<Record<string, Program>> = {
-  '94690f5': serverDeclarations,
-  '0f03f7d0': (library) => [...serverDeclarations(library), ...v1Declarations(library)],
+  '0.3.0': serverDeclarations,
+  '0.4.0': (library) => [...serverDeclarations(library), ...v1Declarations(library)],
 };
 const ROOT = resolve(__dirname, '../..');
 /** Inside this package, so that an example finds the compiled library by its name. */
@@ -29,7 +27,7 @@ function compiled(release: string): string {
   const folder = join(WORK, release, 'package');
   extract(release, folder, 'src', 'package.json', 'tsconfig.json', 'README.md');
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
-  const cache = cachedFolder('released-api', release, (target) => {
+  const cache = cachedFolder('released-api', commitOf(release), (target) => {
     runTool(bin('jsii'), '--no-fix-peer-dependencies', folder);
     mkdirSync(target);
     copyFileSync(join(folder, '.jsii'), join(target, '.jsii'));

@@ -1,4 +1,4 @@
-// A program as users of 94690f5 could write it: every server class, with its options on and off. Do not change what it
+// A program as users of 0.3.0 could write it: every server class, with its options on and off. Do not change what it
 // declares, and use nothing that a later release added, since `compat` also runs it with the released sources.
 import { App, Chart, Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';

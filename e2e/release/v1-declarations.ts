@@ -1,4 +1,4 @@
-// A program as users of 0f03f7d0 could write it: every server class with Corrections.V1, and the options that this release added.
+// A program as users of 0.4.0 could write it: every server class with Corrections.V1, and the options that this release added.
 // Do not change what it declares, and use nothing that a later release added, since `compat` also runs it with the released sources.
 import { Cron, Size } from 'cdk8s';
 import { Declaration, Library, Options, ServerClass, declarationsOf, serverClasses } from './server-declarations';

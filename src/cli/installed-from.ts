@@ -3,12 +3,11 @@ import { basename, dirname, join, relative, resolve, sep } from 'path';
 import { attempt } from './attempt';
 import type { Library } from './templates';
 
-/** The version of a build that has not been published to a registry. */
-const UNRELEASED = '0.0.0';
-
+/** Protocols that have a meaning only inside the project that uses them. */
+const PROJECT_ONLY = /^(workspace|link|portal|catalog|patch):/;
 const FILE = /^file:|^\.{0,2}[\\/]|^[a-z]:[\\/]/i;
 /** Matches a dependency on a Git repository, a tarball URL or an alias, as opposed to a registry version or tag. */
-const ELSEWHERE = /^(?!(workspace|link|portal|catalog|patch):).*[:/]/;
+const ELSEWHERE = /[:/]/;
 
 const read = (file: string) => attempt(() => JSON.parse(readFileSync(file, 'utf8'))).value;
 
@@ -38,11 +37,11 @@ function recordedSpec(name: string, root: string): { readonly spec: string; read
 /** The npm dependency spec with which a project in `target` gets this same package: a version, path or URL. */
 export function installedFrom({ name, version }: Library, target: string, root = ROOT): string {
   const from = recordedSpec(name, root);
-  if (from && FILE.test(from.spec)) {
+  // Nothing shows that a registry has this package, and one with the same name could belong to someone else.
+  if (!from || PROJECT_ONLY.test(from.spec)) return `file:${name}-${version}.tgz`;
+  if (FILE.test(from.spec)) {
     const way = relative(real(target), real(resolve(from.folder, from.spec.replace(/^file:/, ''))));
     return `file:${way.split(sep).join('/')}`;
   }
-  if (from && ELSEWHERE.test(from.spec)) return from.spec;
-  // An unreleased version is in no registry, so the app keeps its own tarball.
-  return version === UNRELEASED ? `file:${name}-${version}.tgz` : `^${version}`;
+  return ELSEWHERE.test(from.spec) ? from.spec : `^${version}`;
 }

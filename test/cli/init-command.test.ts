@@ -111,10 +111,13 @@ describe('installed from', () => {
     );
   });
 
-  test('without a trace, as in a global install, it is the version, and a tarball in the app where no registry has it', () => {
+  test('a clone or a global install gives the app a tarball, because no registry is known to have the package', () => {
     const nowhere = join(folder, 'nowhere/cdk8s-stateful');
-    expect(installedFrom(released, folder, nowhere)).toBe('^1.2.3');
-    expect(installedFrom({ ...released, version: '0.0.0' }, folder, nowhere)).toBe('file:cdk8s-stateful-0.0.0.tgz');
+    expect(installedFrom(released, folder, nowhere)).toBe('file:cdk8s-stateful-1.2.3.tgz');
+  });
+
+  test.each(['workspace:*', 'link:../library'])('a package from %s gives the app a tarball', (spec) => {
+    expect(from(spec)).toBe('file:cdk8s-stateful-1.2.3.tgz');
   });
 });
 
@@ -192,11 +195,11 @@ describe('run init', () => {
 
   test('an app that a clone writes installs a tarball in its own folder, and says so if that is missing', () => {
     expect(runInit('redis', 'without')).toContain(
-      'from file:cdk8s-stateful-0.0.0.tgz. Put that file there first: run npm pack',
+      'from file:cdk8s-stateful-0.5.0.tgz. Put that file there first: run npm pack',
     );
-    writeFileSync('cdk8s-stateful-0.0.0.tgz', '');
+    writeFileSync('cdk8s-stateful-0.5.0.tgz', '');
     expect(runInit('redis', '.')).toContain(
-      '\nCommit cdk8s-stateful-0.0.0.tgz, because npm ci installs the library from it.\n',
+      '\nCommit cdk8s-stateful-0.5.0.tgz, because npm ci installs the library from it.\n',
     );
   });
 

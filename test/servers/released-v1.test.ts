@@ -7,7 +7,7 @@ const declarations = v1Declarations(library);
 
 // If this fails, make the change only with a later value of Corrections, or with a new prop.
 describe.each(V1_CLASSES)('%s', (className) => {
-  test.each(Object.entries(releasedPods(className)))('"%s" renders the pods of the release 0f03f7d0', (name, pods) => {
+  test.each(Object.entries(releasedPods(className)))('"%s" renders the pods of the release 0.4.0', (name, pods) => {
     const { render } = declarations.find((declaration) => declaration.name === name)!;
     expect(podsOf(render())).toEqual(pods);
   });

@@ -6,7 +6,8 @@ import { MINUTE, ROOT, expect, succeed } from './processes';
 const LIMIT = 4_000_000;
 
 function packed(work: string, name: string): string {
-  const tarball = fs.readdirSync(work).find((file) => file === `${name}-0.0.0.tgz`);
+  const { version } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
+  const tarball = fs.readdirSync(work).find((file) => file === `${name}-${version}.tgz`);
   expect(tarball !== undefined, `${work} has no tarball of ${name}`);
   const { size } = fs.statSync(path.join(work, tarball));
   console.log(`  ${tarball}: ${size} bytes`);

@@ -7,8 +7,8 @@ import { restart } from '../rollout';
 
 /** The releases with the server classes, each with the newest value of `corrections` that it has. */
 const RELEASES: Readonly<Record<string, Corrections | undefined>> = {
-  '94690f5': undefined,
-  '0f03f7d0': Corrections.V1,
+  '0.3.0': undefined,
+  '0.4.0': Corrections.V1,
 };
 
 /** The server, its settings or this library change while it has data. */

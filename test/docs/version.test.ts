@@ -1,0 +1,51 @@
+import { readdirSync, readFileSync } from 'fs';
+import { join } from 'path';
+import { commitOf, RELEASES } from '../../e2e/release/releases';
+import { releaseFiles } from '../../scripts/build/release-files';
+
+const ROOT = join(__dirname, '../..');
+const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
+const VERSION: string = JSON.parse(read('package.json')).version;
+const GUIDES = readdirSync(join(ROOT, 'docs/guides')).map((name) => `docs/guides/${name}`);
+
+describe('a release', () => {
+  const changelog = '# Changelog\n\n## 1.2.0\n\n### New\n\n- A class.\n\n## 1.1.0\n\nOlder notes.\n';
+
+  test('gets its tag from the version, and its notes from the first section of the changelog', () => {
+    expect(releaseFiles('1.2.0', changelog)).toEqual({
+      'version.txt': '1.2.0',
+      'releasetag.txt': 'v1.2.0',
+      'changelog.md': '### New\n\n- A class.\n',
+    });
+  });
+
+  test('fails if the changelog begins with another version', () => {
+    expect(() => releaseFiles('1.1.0', changelog)).toThrow('the first section of CHANGELOG.md must be "## 1.1.0"');
+  });
+});
+
+test('the changelog and the lock file have the version of the package', () => {
+  expect(() => releaseFiles(VERSION, read('CHANGELOG.md'))).not.toThrow();
+  expect(JSON.parse(read('package-lock.json')).version).toBe(VERSION);
+});
+
+test.each([
+  'docs/guides/installing.md',
+  'docs/guides/languages.md',
+  'docs/plus-33.md',
+  'examples/platform-template/package.json',
+])('%s names the file that this version is packed into', (file) => {
+  const versions = read(file).match(/\d+\.\d+\.\d+(?=\.tgz|-py3)/g);
+  expect([...new Set(versions)]).toEqual([VERSION]);
+});
+
+test('the earlier releases are read from the page on releasing', () => {
+  expect(RELEASES.slice(0, 4)).toEqual(['0.1.0', '0.2.0', '0.3.0', '0.4.0']);
+  expect(commitOf('0.3.0')).toBe('94690f5');
+  expect(() => commitOf('0.0.1')).toThrow('docs/contributing/releasing.md lists no release 0.0.1');
+});
+
+test('the changelog and the guides name no release by its commit', () => {
+  const namesCommit = (file: string): boolean => RELEASES.some((release) => read(file).includes(commitOf(release)));
+  expect(['README.md', 'CHANGELOG.md', ...GUIDES].filter(namesCommit)).toEqual([]);
+});
