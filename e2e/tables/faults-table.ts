@@ -97,7 +97,7 @@ export function controlRows(driver: Driver, records: Record<string, FaultRecord>
 }
 
 const OUT_OF_DATE =
-  '- **Out of date** means that the scripts or the pod templates have changed since the [recorded run](../measured/servers).\n';
+  '- **Out of date** means that the scripts or the pod templates have changed since the recorded run.\n';
 
 export function faultsPage(records: Pick<FaultRecords, 'of'> = new FaultRecords()): string {
   const tableOf = (wanted: (driver: Driver) => boolean) =>
@@ -161,7 +161,7 @@ ${deprecated}
 - Processes are killed with SIGKILL, under a light load. Real power cuts have not been tested, and \`zeros\` only imitates what one can leave behind.
 - The test cluster does not enforce NetworkPolicies, and has no load balancers, CSI snapshots, cert-manager or Prometheus Operator.
 
-To repeat one test, run \`npm run test:e2e -- --servers redis --faults kill-all\`. See [How the project is tested](../contributing/testing.md).
+To repeat one test, run \`npm run test:e2e -- --servers redis --faults kill-all\`. See \`docs/contributing/testing.md\` in the repository.
 `;
 }
 

@@ -72,7 +72,7 @@ function writeSources(): void {
   }
   const props = join(WORK, 'src/workload/stateful-workload-props.ts');
   writeFileSync(props, readFileSync(props, 'utf8').replace(INHERITED, ''));
-  for (const file of ['tsconfig.json', 'LICENSE', 'assets', 'bin', 'docs']) {
+  for (const file of ['tsconfig.json', 'API.md', 'CHANGELOG.md', 'LICENSE', 'SECURITY.md', 'assets', 'bin', 'docs']) {
     cpSync(join(ROOT, file), join(WORK, file), { recursive: true });
   }
   // Links lead from the root of the repository, as in every README of a package.

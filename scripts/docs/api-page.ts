@@ -61,4 +61,12 @@ export function completed(page: string): string {
   return text;
 }
 
-if (require.main === module) writeFileSync(FILE, completed(readFileSync(FILE, 'utf8')));
+/** jsii-docgen takes every `@see` for a URL. This links a member to its section, and prints anything else as text. */
+export function withWorkingReferences(page: string): string {
+  return page.replace(/^> \[(?!https?:)(.+)\]\(\1\)$/gm, (_, reference: string) => {
+    const anchor = `cdk8s-stateful.${reference}`;
+    return page.includes(` id="${anchor}"`) ? `> [${reference}](#${anchor})` : `> ${reference}`;
+  });
+}
+
+if (require.main === module) writeFileSync(FILE, withWorkingReferences(completed(readFileSync(FILE, 'utf8'))));

@@ -198,7 +198,7 @@ export function factsPage(server: SoftwareFacts, command: string, example?: stri
     ...starter(server),
     example === undefined
       ? 'This image has not been tested in a cluster.'
-      : `See the [full example](../../examples/${example}), and [how it is tested](../contributing/testing.md).`,
+      : `The repository has a full example in \`examples/${example}\`, and \`docs/contributing/testing.md\` says how it is tested.`,
     '',
   ].join('\n');
 }

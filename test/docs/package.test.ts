@@ -1,11 +1,13 @@
 import { execFileSync } from 'child_process';
-import { readdirSync, readFileSync } from 'fs';
+import { existsSync, readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
+import { deadLinks, hasAnchor } from './links';
 import { RULES } from '../../src/rules';
 
 const ROOT = join(__dirname, '../..');
 /** A page that a message, a doc comment or a script names. */
 const NAMED_PAGE = /(?:(?<![\w/])docs\/|node_modules\/cdk8s-stateful\/docs\/|['`])((?:guides|software)\/[\w-]+\.md)/g;
+const REPOSITORY_PATH = /(?<=`)(?:(?:examples|bench|docs\/contributing|docs\/measured)\/[\w./-]+|[A-Z]+\.md)(?=`)/g;
 
 let packed: string[];
 
@@ -36,6 +38,41 @@ test('the npm package contains every page that its code and its scripts name', (
     expect.arrayContaining(['docs/software/postgres.md', 'docs/guides/copying.md', 'docs/guides/major-version.md']),
   );
   expect(named.filter((page) => !packed.includes(page))).toEqual([]);
+});
+
+/** The pages of bundled dependencies are not part of the manual. */
+function packedPages(): string[] {
+  return packed.filter((path) => path.endsWith('.md') && !path.startsWith('node_modules/'));
+}
+
+test('every link of the installed manual leads to a file and an anchor in the npm package', () => {
+  expect(packedPages()).toEqual(expect.arrayContaining(['README.md', 'API.md', 'docs/guides/backups.md']));
+  const isPacked = (path: string): boolean => packed.includes(path);
+  expect(packedPages().flatMap((page) => deadLinks(page, isPacked).map((link) => `${page}: ${link}`))).toEqual([]);
+});
+
+test('the repository has the examples and pages that the installed manual names instead of linking to them', () => {
+  const manual = packedPages().map((page) => readFileSync(join(ROOT, page), 'utf8'));
+  const named = manual.flatMap((text) => text.match(REPOSITORY_PATH) ?? []);
+  expect(named).toEqual(expect.arrayContaining(['examples/shop', 'CONTRIBUTING.md']));
+  expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
+});
+
+/** Each `<page>#<anchor>` in a source file. An anchor after `${…}` belongs to the last page that the file has named. */
+function namedSections(text: string): Array<[page: string, anchor: string]> {
+  return [...text.matchAll(/(?<=\.md|\})#([a-z][a-z0-9-]+)/g)].flatMap((anchor): Array<[string, string]> => {
+    const page = text
+      .slice(0, anchor.index)
+      .match(/(guides|software)\/[\w-]+\.md/g)
+      ?.at(-1);
+    return page === undefined ? [] : [[`docs/${page}`, anchor[1]]];
+  });
+}
+
+test('the manual has every section that the code and the scripts name', () => {
+  const named = [...textsBelow('src'), ...textsBelow('assets')].flatMap(namedSections);
+  expect(named).toContainEqual(['docs/guides/backups.md', 'if-the-server-has-started-empty']);
+  expect(named.filter(([page, anchor]) => !hasAnchor(page, anchor))).toEqual([]);
 });
 
 test('the npm package contains no pages for contributors and no records of test runs', () => {

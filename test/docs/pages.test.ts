@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'fs';
-import { dirname, join, relative } from 'path';
+import { join } from 'path';
+import { deadLinks } from './links';
 import { SCENARIOS } from '../../e2e/scenarios/cases';
 import { ruleList } from '../../scripts/docs/rule-list';
 import { RULES } from '../../src/rules';
@@ -54,25 +55,6 @@ const REGISTRIES = new RegExp(
     )}|localhost:4873)\\b|\\b(${['arti-factory', 'verda-ccio', 'ne-xus'].map((word) => word.replace('-', '')).join('|')})\\b`,
   'gi',
 );
-/** Written by `npm run build`, and so not there in a fresh checkout. */
-const BUILT = ['API.md'];
-
-/** The text without its code: what looks like a link there is none. */
-function prose(file: string): string {
-  return read(file)
-    .replace(/^```[\s\S]*?^```$/gm, '')
-    .replace(/`[^`\n]*`/g, '');
-}
-
-/** Anchors of the headings, as GitHub makes them. */
-function anchors(file: string): string[] {
-  return [...read(file).matchAll(/^#+ (.+)$/gm)].map(([, title]) =>
-    title
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, '')
-      .replace(/ /g, '-'),
-  );
-}
 
 test('docs/rules.md says what the rules say: run ts-node -P scripts/tsconfig.json scripts/docs/rule-list.ts', () => {
   expect(read('docs/rules.md')).toBe(ruleList());
@@ -103,16 +85,7 @@ test('no source file names a path of one machine or a host of a package registry
 
 describe.each(DOCS)('%s', (file) => {
   test('has links to files and headings that exist only', () => {
-    const links = [...prose(file).matchAll(/\]\(([^)\s]+)\)/g)]
-      .map(([, link]) => link)
-      .filter((link) => !/^[a-z]+:/.test(link));
-    const broken = links.filter((link) => {
-      const [path, anchor] = link.split('#');
-      const target = path === '' ? file : relative(ROOT, join(ROOT, dirname(file), path));
-      if (BUILT.includes(target)) return false;
-      return !existsSync(join(ROOT, target)) || (anchor !== undefined && !anchors(target).includes(anchor));
-    });
-    expect(broken).toEqual([]);
+    expect(deadLinks(file, (path) => existsSync(join(ROOT, path)))).toEqual([]);
   });
 
   test('names no path of one machine and no host of a package registry', () => {
