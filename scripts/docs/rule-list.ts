@@ -327,6 +327,7 @@ export function ruleList(): string {
     `The column *Rejected by the API server* shows which versions of Kubernetes, from 1.${OLDEST} to 1.${NEWEST}, reject such a manifest. You cannot`,
     'acknowledge a finding if your version rejects the manifest. *Never* means that the manifest is accepted and the problem shows up later.',
     'An asterisk means that the value can be different for individual findings of the rule.',
+    `The examples on the rules' pages are tested with Kubernetes 1.${PROVED_MINORS[0]} and 1.${NEWEST}. They name versions only where these two differ.`,
     '',
     '## Rules about your code',
     '',

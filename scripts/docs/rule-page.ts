@@ -36,19 +36,7 @@ export function differs(rule: Rule, field: 'severity' | 'rejected'): boolean {
   return new RegExp(`\\b${field}\\b`).test(functions.join(' '));
 }
 
-/** What a page said of the version that was the newest one it is taken to say of the next, until the oracle shows otherwise. */
-function ofNewest(text: string): string {
-  const [, newest] = PROVED_MINORS;
-  return text.replace(/(?<=```text\n)[^]*?(?=\n```)/g, (statement) => {
-    const said = [...statement.matchAll(/^Kubernetes (?:1\.\d+ and )?1\.(\d+) /gm)].map(([, minor]) => Number(minor));
-    return statement.replace(
-      new RegExp(`^(Kubernetes (?:1\\.\\d+ and )?1\\.)${Math.max(...said)} `, 'gm'),
-      `$1${newest} `,
-    );
-  });
-}
-
-/** The page with its first and its last lines as the rule has them, and its statements of the newest version; all else is written by hand. */
+/** The page with the heading, the first sentence and the source of its rule. The rest is written by hand. */
 export function withRule(page: string, rule: Rule): string {
   const { id, severity, title, source } = rule;
   const varies = differs(rule, 'severity') ? ', unless the finding says otherwise' : '';
@@ -59,6 +47,6 @@ export function withRule(page: string, rule: Rule): string {
     '',
     `This rule checks that ${title.replace(/</g, '&lt;')}. Its severity is **${severity}**${varies}.`,
   ].join('\n');
-  const body = ofNewest(page.slice(page.indexOf('\n## Why\n'), page.indexOf('\n## Source\n')));
+  const body = page.slice(page.indexOf('\n## Why\n'), page.indexOf('\n## Source\n'));
   return `${head}\n${body}\n## Source\n\n${source.replace(/</g, '&lt;')}\n`;
 }

@@ -1,6 +1,8 @@
 import { findings } from './harness';
 import { page } from './page';
 import { PAGE_EXCEPTIONS } from './page-exceptions';
+import { VERSIONS_BETWEEN } from '../../e2e/build/programs';
+import { claimsOf } from '../../e2e/oracle/manifests/server-claim';
 import { differs, pages } from '../../scripts/docs/rule-page';
 import { RULES } from '../../src/rules';
 import { DNS_RULES } from '../../src/rules/dns';
@@ -14,15 +16,7 @@ const withPage = RULES.filter((rule) => pages().includes(rule.id) && !DNS_RULES.
 );
 
 const VERSIONS = PROVED_MINORS.map((minor) => `1.${minor}`);
-const VERDICT = /^Kubernetes (1\.\d+(?: and 1\.\d+)?) (?:rejects? it: .|accepts? it\b)/;
-
-/** The versions that the lines of a statement give a verdict of; further lines tell what is seen afterwards. */
-function versionsOf(statement: string): string[] {
-  return statement
-    .split('\n')
-    .flatMap((line) => VERDICT.exec(line)?.[1].split(' and ') ?? [])
-    .sort();
-}
+const NEXT_VERSIONS = [VERSIONS[0], `1.${PROVED_MINORS[1] + 1}`];
 
 describe.each(withPage)('the page of %s', (id, rule) => {
   const { incorrect, correct } = page(id);
@@ -44,17 +38,19 @@ describe.each(withPage)('the page of %s', (id, rule) => {
     ).toEqual([]);
   });
 
-  test.each(PROVED_MINORS)('1.%i rejects it where, and only where, no acknowledgement helps', (version) => {
-    const rejected = new RegExp(`^Kubernetes (1\\.\\d+ and )?1\\.${version}( and 1\\.\\d+)? rejects? it: `, 'm').test(
-      incorrect.statement,
-    );
-    const own = findings(rule, [...incorrect.objects], version, clusterDomain);
-    if (own.length > 0) expect(own.some(({ acknowledgeable }) => !acknowledgeable)).toBe(rejected);
+  const claims = [...claimsOf(incorrect.statement, VERSIONS, VERSIONS_BETWEEN)];
+  test.each(claims)('%s rejects it where, and only where, no acknowledgement helps', (version, { verdict }) => {
+    const own = findings(rule, [...incorrect.objects], Number(version.split('.')[1]), clusterDomain);
+    if (own.length > 0) expect(own.some(({ acknowledgeable }) => !acknowledgeable)).toBe(verdict.kind === 'rejected');
+  });
+
+  test('its statements also cover the next release of Kubernetes', () => {
+    for (const { statement } of [incorrect, correct]) expect(() => claimsOf(statement, NEXT_VERSIONS)).not.toThrow();
   });
 
   test('every version is judged once in each statement, and nothing correct is rejected', () => {
-    expect(versionsOf(incorrect.statement)).toEqual(VERSIONS);
-    expect(versionsOf(correct.statement)).toEqual(VERSIONS);
+    expect([...claimsOf(incorrect.statement).keys()].sort()).toEqual(VERSIONS);
+    expect([...claimsOf(correct.statement).keys()].sort()).toEqual(VERSIONS);
     expect(correct.statement).not.toMatch(/rejects? it|creates? (no|only)/);
   });
 });

@@ -8,12 +8,10 @@ import { objectsOf, PageBlock } from './page-blocks';
 import { claimsOf, ServerClaim } from './server-claim';
 import { isLonely, proveClaim } from './verdicts';
 import { Version, VERSIONS } from './versions';
+import { VERSIONS_BETWEEN } from '../../build/programs';
 
 /** Blocks at a time on one server: they wait for controllers most of the time. */
 const AT_A_TIME = 24;
-
-/** A version that the pages speak of. */
-type PagedVersion = (typeof VERSIONS)[number];
 
 interface Trial {
   readonly block: PageBlock;
@@ -22,13 +20,14 @@ interface Trial {
 }
 
 /** Blocks that can be tried, and why the others cannot. */
-function trialsOf(blocks: readonly PageBlock[], version: PagedVersion): { trials: Trial[]; unread: string[] } {
+function trialsOf(blocks: readonly PageBlock[], version: Version): { trials: Trial[]; unread: string[] } {
   const trials: Trial[] = [];
   const unread: string[] = [];
   for (const block of blocks) {
     const name = `${block.file}:${block.line} (${block.heading}, Kubernetes ${version})`;
     try {
-      trials.push({ block, name, claim: claimsOf(block.statement).get(version)! });
+      const claim = claimsOf(block.statement, VERSIONS, VERSIONS_BETWEEN).get(version);
+      if (claim !== undefined) trials.push({ block, name, claim });
     } catch (error) {
       unread.push(`${name}: ${(error as Error).message}`);
     }
@@ -37,7 +36,7 @@ function trialsOf(blocks: readonly PageBlock[], version: PagedVersion): { trials
 }
 
 /** Sends the blocks to a server of this version, and holds what happens against what the pages say. */
-export async function provePages(blocks: readonly PageBlock[], version: PagedVersion): Promise<Part> {
+export async function provePages(blocks: readonly PageBlock[], version: Version): Promise<Part> {
   const { trials, unread } = trialsOf(blocks, version);
   const failures = [...unread];
   const progress = new Progress(`pages on Kubernetes ${version}`, trials.length);

@@ -119,9 +119,7 @@ async function pageParts(options: Options): Promise<Part[]> {
   return [
     reading,
     ...(await Promise.all(
-      VERSIONS.filter((version) => options.kubernetes.includes(version)).map((version) =>
-        attempt(`pages, Kubernetes ${version}`, () => provePages(blocks, version)),
-      ),
+      options.kubernetes.map((version) => attempt(`pages, Kubernetes ${version}`, () => provePages(blocks, version))),
     )),
   ];
 }
@@ -259,10 +257,7 @@ async function main(): Promise<void> {
     .option('--only <id...>', 'these rules alone')
     .addOption(new Option('--parts <name...>', 'these parts alone').choices(PART_NAMES).default(PART_NAMES))
     .addOption(
-      new Option(
-        '--kubernetes <version...>',
-        'the versions to run; the pages are tested only with the first and the last',
-      )
+      new Option('--kubernetes <version...>', 'the versions to run')
         .choices([...VERSIONS, ...VERSIONS_BETWEEN])
         .default(VERSIONS.slice(-1)),
     )

@@ -59,20 +59,36 @@ const VERDICTS: ReadonlyArray<readonly [RegExp, (words: string[]) => Partial<Ser
   ],
 ];
 
-const LINE = /^Kubernetes (1\.\d+(?: and 1\.\d+)?) (.+)$/;
+const LINE = /^Kubernetes (?:(1\.\d+) (and later )?)?(.+)$/;
 const THEN = /^then: (.+)$/;
 
-/** Reads what stands under a block of a page; throws where a sentence cannot be proved, is of another version, or one is missing. */
-export function claimsOf(statement: string, all: readonly string[] = VERSIONS): Map<string, ServerClaim> {
+const minorOf = (version: string): number => Number(version.split('.')[1]);
+
+/**
+ * Reads the statement below an example. A line is about every version, unless it names one ("Kubernetes 1.28 …") or the
+ * first of several ("Kubernetes 1.34 and later …"). Throws if a line cannot be proved with these versions.
+ *
+ * @param required the versions that must have a verdict
+ * @param optional further versions, which get a claim only if a line covers them
+ */
+export function claimsOf(
+  statement: string,
+  required: readonly string[] = VERSIONS,
+  optional: readonly string[] = [],
+): Map<string, ServerClaim> {
   const claims = new Map<string, ServerClaim>();
   for (const line of statement.trim().split('\n')) {
-    const [, versions, sentence] = LINE.exec(line) ?? refuse(line);
-    for (const named of versions.split(' and ')) {
-      const version = all.find((each) => each === named) ?? refuse(line);
+    const [, named, andLater, sentence] = LINE.exec(line) ?? refuse(line);
+    const isCovered = (version: string): boolean => {
+      if (named === undefined) return true;
+      return andLater ? minorOf(version) >= minorOf(named) : version === named;
+    };
+    if (!required.some(isCovered)) refuse(line);
+    for (const version of [...required, ...optional].filter(isCovered)) {
       claims.set(version, withLine(claims.get(version), version, line, sentence));
     }
   }
-  const missing = all.filter((version) => !claims.has(version));
+  const missing = required.filter((version) => !claims.has(version));
   if (missing.length > 0) throw new Error(`nothing is said of Kubernetes ${missing.join(' and ')}`);
   return claims;
 }

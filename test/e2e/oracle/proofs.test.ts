@@ -464,9 +464,19 @@ describe('server claim', () => {
       ]),
     );
 
-  test('one line can speak of both versions', () => {
+  test('a line without a version is about every version', () => {
     const runs = { kind: 'runs' };
-    expect(read('Kubernetes 1.28 and 1.36 accept it and run its pods')).toEqual({ 1.28: runs, 1.36: runs });
+    expect(read('Kubernetes accepts it and runs its pods')).toEqual({ 1.28: runs, 1.36: runs });
+  });
+
+  test('"and later" covers the named version and all newer ones, and leaves the versions before it open', () => {
+    const statement = 'Kubernetes 1.28 accepts it\nKubernetes 1.34 and later reject it: no';
+    const claims = [...claimsOf(statement, ['1.28', '1.100'], ['1.33', '1.34'])];
+    expect(claims.map(([version, { verdict }]) => `${version} ${verdict.kind}`)).toEqual([
+      '1.28 accepted',
+      '1.100 rejected',
+      '1.34 rejected',
+    ]);
   });
 
   test('each version has a verdict of its own', () => {
@@ -484,53 +494,53 @@ describe('server claim', () => {
   });
 
   test.each<[string, object]>([
-    ['accept it', { kind: 'accepted' }],
-    ['accept it and create no pod', { kind: 'stops', pods: 0 }],
+    ['accepts it', { kind: 'accepted' }],
+    ['accepts it and creates no pod', { kind: 'stops', pods: 0 }],
     [
-      'accept it and create no pod of StatefulSet db-0: is invalid',
+      'accepts it and creates no pod of StatefulSet db-0: is invalid',
       { kind: 'stops', pods: 0, set: 'db-0', event: 'is invalid' },
     ],
-    ['accept it and create only 1 of 3 pods: exists', { kind: 'stops', pods: 1, of: 3, event: 'exists' }],
-    ['accept it and crash kube-controller-manager: slice bounds', { kind: 'crashes', text: 'slice bounds' }],
+    ['accepts it and creates only 1 of 3 pods: exists', { kind: 'stops', pods: 1, of: 3, event: 'exists' }],
+    ['accepts it and crashes kube-controller-manager: slice bounds', { kind: 'crashes', text: 'slice bounds' }],
     [
-      'accept it and run its pods; the failure needs a kubelet: the mount fails',
+      'accepts it and runs its pods; the failure needs a kubelet: the mount fails',
       { kind: 'runs', beyond: 'the failure needs a kubelet: the mount fails' },
     ],
     [
-      'accept it and run its pods; the failure needs cluster DNS: no name resolves',
+      'accepts it and runs its pods; the failure needs cluster DNS: no name resolves',
       { kind: 'runs', beyond: 'the failure needs cluster DNS: no name resolves' },
     ],
     [
-      'accept it and run its pods, but evictions are refused: needs 3 healthy pods',
+      'accepts it and runs its pods, but evictions are refused: needs 3 healthy pods',
       { kind: 'runs', seen: [['needs 3 healthy pods']] },
     ],
-    ['accept it and run its pods, but the budget allows 0 disruptions', { kind: 'runs', seen: [[undefined, '0']] }],
+    ['accepts it and runs its pods, but the budget allows 0 disruptions', { kind: 'runs', seen: [[undefined, '0']] }],
     [
-      'accept it and run its pods, but the field spec.template.spec.hostnameOverride is dropped',
+      'accepts it and runs its pods, but the field spec.template.spec.hostnameOverride is dropped',
       { kind: 'runs', seen: [['spec.template.spec.hostnameOverride']] },
     ],
     [
-      'accept it and run its pods, but a new value of the label helm.sh/chart is refused: updates to',
+      'accepts it and runs its pods, but a new value of the label helm.sh/chart is refused: updates to',
       { kind: 'runs', seen: [['helm.sh/chart', 'updates to']] },
     ],
     [
-      'accept it and run its pods, but deleting the set with --cascade=orphan loses a pod',
+      'accepts it and runs its pods, but deleting the set with --cascade=orphan loses a pod',
       { kind: 'runs', seen: [[]] },
     ],
-    ['accept it and run its pods, but pod zk-2 does not exist', { kind: 'runs', seen: [['pod', 'zk-2']] }],
+    ['accepts it and runs its pods, but pod zk-2 does not exist', { kind: 'runs', seen: [['pod', 'zk-2']] }],
     [
-      'accept it and run its pods, but PersistentVolumeClaim data-db-0 has spec.resources.requests.storage 7Gi',
+      'accepts it and runs its pods, but PersistentVolumeClaim data-db-0 has spec.resources.requests.storage 7Gi',
       { kind: 'runs', seen: [['PersistentVolumeClaim', 'data-db-0', 'spec.resources.requests.storage', '7Gi']] },
     ],
   ])('"%s" is read', (sentence, expected) => {
-    expect(read(`Kubernetes 1.28 and 1.36 ${sentence}`)['1.36']).toEqual(expected);
+    expect(read(`Kubernetes ${sentence}`)['1.36']).toEqual(expected);
   });
 
   test('what is seen afterwards adds to the verdict of its version', () => {
     expect(
       read(
         [
-          'Kubernetes 1.28 and 1.36 accept it and run its pods, but Service db has 0 ready endpoints',
+          'Kubernetes accepts it and runs its pods, but Service db has 0 ready endpoints',
           'Kubernetes 1.36 then: pod db-0 has no hostname in the EndpointSlice of db',
         ].join('\n'),
       ),
@@ -548,16 +558,18 @@ describe('server claim', () => {
 
   test.each<[string, string]>([
     ['Kubernetes 1.28 rejects it: no', 'nothing is said of Kubernetes 1.36'],
+    ['Kubernetes 1.34 and later reject it: no', 'nothing is said of Kubernetes 1.28'],
+    ['Kubernetes 1.37 and later accept it', 'nothing proves "Kubernetes 1.37 and later accept it"'],
     ['Kubernetes 1.27 rejects it: no', 'nothing proves "Kubernetes 1.27 rejects it: no"'],
     [
-      'Kubernetes 1.28 and 1.36 dislike it',
-      'nothing proves "Kubernetes 1.28 and 1.36 dislike it": write one of the sentences of e2e/oracle/manifests/server-claim.ts',
+      'Kubernetes dislikes it',
+      'nothing proves "Kubernetes dislikes it": write one of the sentences of e2e/oracle/manifests/server-claim.ts',
     ],
     [
-      'Kubernetes 1.28 and 1.36 accept it and run its pods, but all is lost',
+      'Kubernetes accepts it and runs its pods, but all is lost',
       'nothing proves "all is lost": write one of the forms of e2e/oracle/manifests/forms',
     ],
-    ['Kubernetes 1.28 and 1.36 accept it\nKubernetes 1.28 rejects it: no', 'Kubernetes 1.28 has two verdicts'],
+    ['Kubernetes accepts it\nKubernetes 1.28 rejects it: no', 'Kubernetes 1.28 has two verdicts'],
     ['Kubernetes 1.28 then: every pod can be evicted at once', 'comes before the verdict of Kubernetes 1.28'],
   ])('fails for %j', (statement, message) => expect(() => claimsOf(statement, ['1.28', '1.36'])).toThrow(message));
 });
