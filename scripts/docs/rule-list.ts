@@ -328,6 +328,7 @@ export function ruleList(): string {
     'acknowledge a finding if your version rejects the manifest. *Never* means that the manifest is accepted and the problem shows up later.',
     'An asterisk means that the value can be different for individual findings of the rule.',
     `The examples on the rules' pages are tested with Kubernetes 1.${PROVED_MINORS[0]} and 1.${NEWEST}. They name versions only where these two differ.`,
+    'Each page ends with the source of its rule, where `kubernetes#n` and `pkg/…` refer to the repository kubernetes/kubernetes.',
     '',
     '## Rules about your code',
     '',
@@ -353,12 +354,6 @@ export function ruleList(): string {
     'The rules read your manifests. Some facts are only in the cluster, in an image or in the application:',
     '',
     ...UNKNOWN.map(([what, how]) => `- **${what}** ${how}`),
-    '',
-    '## Sources',
-    '',
-    'This list gives the source code, issue or test run that each rule is based on. `kubernetes#n` and paths that start with `pkg/` refer to the repository kubernetes/kubernetes.',
-    '',
-    ...RULES.map(({ id, source }) => `- \`${id}\`: ${cell(source)}`),
     '',
   ].join('\n');
 }

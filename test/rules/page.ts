@@ -1,4 +1,5 @@
 import { findings, parse } from './harness';
+import { withUsualStatement } from '../../e2e/oracle/manifests/page-blocks';
 import { readPage, SECTIONS } from '../../scripts/docs/rule-page';
 import { RULES } from '../../src/rules';
 import type { Finding } from '../../src/rules/finding';
@@ -25,7 +26,7 @@ export function page(id: string): Page {
   const section = (name: string) => text.split(/^## /m).find((part) => part.startsWith(`${name}\n`)) ?? '';
   return {
     incorrect: example(section('Incorrect')),
-    correct: example(section('Correct')),
+    correct: example(withUsualStatement(section('Correct'))),
     headings: [...text.matchAll(/^## (.+)$/gm)].map(([, heading]) => heading),
     source: section('Source').slice('Source\n\n'.length).trim(),
   };

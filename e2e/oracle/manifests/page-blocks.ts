@@ -15,6 +15,13 @@ export interface PageBlock {
 
 const HEADINGS = ['Incorrect', 'Correct'] as const;
 const BLOCKS = /```yaml\n([^]*?)\n```\n\s*```text\n([^]*?)\n```/g;
+const USUAL_STATEMENT = '\n\n```text\nKubernetes accepts it and runs its pods\n```';
+
+/** A correct example without a statement is tested as if it had the usual one. */
+export function withUsualStatement(correctSection: string): string {
+  const fences = correctSection.match(/^```/gm) ?? [];
+  return fences.length === 2 ? correctSection.replace(/^```$/m, (fence) => fence + USUAL_STATEMENT) : correctSection;
+}
 
 /** Both blocks of a page; throws where one is missing, or there are two. */
 export function blocksOf(id: string, file: string, text: string): PageBlock[] {
@@ -22,7 +29,8 @@ export function blocksOf(id: string, file: string, text: string): PageBlock[] {
     const start = text.indexOf(`\n## ${heading}\n`);
     if (start < 0) throw new Error(`${file} has no section ${heading}`);
     const end = text.indexOf('\n## ', start + 1);
-    const section = text.slice(start, end < 0 ? undefined : end);
+    const written = text.slice(start, end < 0 ? undefined : end);
+    const section = heading === 'Correct' ? withUsualStatement(written) : written;
     const blocks = [...section.matchAll(BLOCKS)];
     if (blocks.length !== 1) {
       throw new Error(

@@ -291,6 +291,15 @@ describe('page blocks', () => {
     expect(blocks.map(objectsOf)).toEqual([[{ a: 1 }, { b: 2 }], [{ a: 3 }]]);
   });
 
+  test('only the correct example may leave out its statement, and its pods must then run', () => {
+    const without = (name: string) => PAGE.replace(`\`\`\`text\nKubernetes says ${name}\n\`\`\`\n`, '');
+    expect(blocksOf('a-rule', 'a-rule.md', without('Correct'))[1]).toMatchObject({
+      yaml: 'a: 3',
+      statement: 'Kubernetes accepts it and runs its pods',
+    });
+    expect(() => blocksOf('a-rule', 'a-rule.md', without('Incorrect'))).toThrow('0 were found');
+  });
+
   test('fails for a page without a section', () => {
     expect(() => blocksOf('a-rule', 'a-rule.md', PAGE.replace('## Correct', '## Right'))).toThrow(
       'a-rule.md has no section Correct',
