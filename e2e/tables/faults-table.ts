@@ -66,9 +66,14 @@ export function faultsTable(drivers: readonly Driver[], records: (id: string) =>
   const faults = drivers
     .flatMap(faultsOf)
     .filter((fault, index, all) => all.findIndex(({ name }) => name === fault.name) === index);
-  const rows = faults.map((fault) =>
-    row([`\`${fault.name}\`: ${fault.title}`, ...drivers.map((driver) => cell(driver, fault))]),
-  );
+  const rows: string[] = [];
+  const notApplying: string[] = [];
+  for (const fault of faults) {
+    const cells = drivers.map((driver) => cell(driver, fault));
+    const isSkippedAlike = cells[0].startsWith('–') && new Set(cells).size === 1;
+    if (isSkippedAlike) notApplying.push(cells[0].replace('–', `\`${fault.name}\``));
+    else rows.push(row([`\`${fault.name}\`: ${fault.title}`, ...cells]));
+  }
   return [
     row(['Fault', ...drivers.map(({ title, page }) => `[${title}](../software/${page})`)]),
     `|${'---|'.repeat(drivers.length + 1)}`,
@@ -76,6 +81,7 @@ export function faultsTable(drivers: readonly Driver[], records: (id: string) =>
     row(['Kubernetes', ...versions('kubernetes')]),
     ...rows,
     '',
+    ...(notApplying.length > 0 ? [`These faults do not apply: ${notApplying.join(', ')}.`, ''] : []),
     ...notes.map((note, index) => `${index + 1}. ${noteInSentences(note)}`),
   ].join('\n');
 }

@@ -198,7 +198,8 @@ describe('a server with one member', () => {
   test.each(singles)('$id runs with one pod, and shows a fault of a replica as not applying', (driver) => {
     const table = faultsTable([driver], () => ({}));
     expect(usualProps(driver).replicas).toBe(1);
-    expect(table).toMatch(/^\| `empty-other`: .* \| – \(\d\) \|$/m);
+    expect(table).toMatch(/^These faults do not apply: .*`empty-other` \(\d\)/m);
+    expect(table).not.toContain('| `empty-other`');
   });
 
   test.each(singles.filter(({ id }) => id !== 'mariadb-single'))('$id grows to three members', (driver) => {
