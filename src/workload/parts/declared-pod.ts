@@ -4,7 +4,7 @@ import { Braces } from './braces';
 import type { ChosenCorrections } from './chosen-corrections';
 import { claimProblems, duplicateClaim, usableOptions } from './claim-options';
 import { type PodParts, podProblems } from './pod-parts';
-import { DeclaredContainer, podSpec } from './pod-template';
+import { ContainerToRender, podSpec } from './pod-template';
 import { tolerantly, withoutLimits } from './tolerant-container';
 import type { Target } from '../../rules/rule';
 import { ClaimOptions, ClaimTemplate } from '../claim-template';
@@ -183,7 +183,7 @@ export class DeclaredPod {
   private inputs(
     containers: readonly kplus.Container[],
     rendered: readonly kube.Container[] | undefined,
-  ): DeclaredContainer[] {
+  ): ContainerToRender[] {
     return containers.map((container, i) => {
       const said = this.said.get(container);
       return {

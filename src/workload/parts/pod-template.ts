@@ -22,7 +22,7 @@ export interface ContainerExtras {
   readonly seLinuxOptions?: kube.SecurityContext['seLinuxOptions'];
 }
 
-export interface DeclaredContainer {
+export interface ContainerToRender {
   /** The container as cdk8s-plus renders it. */
   readonly json: kube.Container;
   readonly declared?: DeclaredContainer;
@@ -47,8 +47,8 @@ export interface PodInput {
   readonly shadowed: readonly kube.Volume[];
   /** Names of the volumes that were declared on the pod, in order. */
   readonly volumeNames: readonly string[];
-  readonly containers: readonly DeclaredContainer[];
-  readonly initContainers: readonly DeclaredContainer[];
+  readonly containers: readonly ContainerToRender[];
+  readonly initContainers: readonly ContainerToRender[];
   readonly supplementalGroups?: readonly number[];
   readonly seccompProfile?: kplus.SeccompProfile;
   readonly enableServiceLinks?: boolean;
@@ -140,7 +140,7 @@ function podSecurity(input: PodInput): kube.PodSecurityContext | undefined {
   });
 }
 
-function container({ json, declared, extras, devices }: DeclaredContainer, input: PodInput): kube.Container {
+function container({ json, declared, extras, devices }: ContainerToRender, input: PodInput): kube.Container {
   const result = json;
   if (declared) {
     const { props } = declared;
