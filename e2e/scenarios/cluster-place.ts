@@ -4,7 +4,7 @@ import { Context } from './context';
 import { Kubectl } from './kubectl';
 import { Place } from './runner';
 import { Scenario } from './scenario';
-import { GROUP_LABEL, NODE_SELECTOR } from '../cluster/nodes';
+import { NODE_SELECTOR } from '../cluster/nodes';
 import { ApiClient } from '../control-plane/api-client';
 import { isGone } from '../control-plane/api-error';
 import { waitFor, within } from '../process/wait';
@@ -24,11 +24,19 @@ function labels({ name, privileged = false }: Scenario): Readonly<Record<string,
 
 export interface PlaceOptions {
   /**
-   * Groups of nodes, by lane.
+   * For each parallel worker, the label selector of its nodes.
    *
-   * @default - all scenarios share the nodes that there are
+   * @default - all scenarios share all nodes
    */
-  readonly groups?: readonly string[];
+  readonly nodeSelectors?: readonly string[];
+  /**
+   * Whether the API server adds a random suffix to each namespace's name, so that no existing namespace is touched.
+   *
+   * @default false - a namespace that an earlier run of the scenario has left behind is replaced
+   */
+  readonly generateNames?: boolean;
+  /** Runs before each attempt of a scenario, for example to import its images. */
+  readonly prepare?: (scenario: Scenario, lane: number) => Promise<void>;
   /** @default 1 */
   readonly rounds?: number;
 }
@@ -39,15 +47,11 @@ export class ClusterPlace implements Place {
   private readonly entered = new Set<Context>();
   private abandoned = false;
 
-  /**
-   * @param logs where what a failed scenario held is kept
-   * @param ready called before a scenario
-   */
+  /** @param logs the folder for the events and logs of failed scenarios */
   public constructor(
     private readonly client: ApiClient,
     private readonly kubectl: Kubectl,
     private readonly logs: string,
-    private readonly ready: (scenario: Scenario, lane: number) => Promise<void>,
     private readonly options: PlaceOptions = {},
   ) {}
 
@@ -57,21 +61,20 @@ export class ClusterPlace implements Place {
     lane: number,
     tell: (line: string) => void,
   ): Promise<Context> {
-    await this.ready(scenario, lane);
-    const namespace = scenario.namespace ?? (attempt === 1 ? scenario.name : `${scenario.name}-${attempt}`);
-    await this.remove(namespace);
-    const { groups, rounds } = this.options;
-    const nodes = groups && `${GROUP_LABEL}=${groups[lane]}`;
-    const annotations = nodes === undefined ? {} : { [NODE_SELECTOR]: nodes };
+    const { nodeSelectors, rounds, generateNames, prepare } = this.options;
+    await prepare?.(scenario, lane);
+    const nodes = nodeSelectors?.[lane];
+    const metadata = { labels: labels(scenario), annotations: nodes === undefined ? {} : { [NODE_SELECTOR]: nodes } };
+    const namespace = generateNames
+      ? await this.createWithGeneratedName(scenario, metadata)
+      : await this.freeFixedName(scenario, attempt);
     const context = new Context(namespace, this.client, this.kubectl, tell, { nodes, rounds });
-    if (this.abandoned) throw new Error('the run has been asked to end');
     this.entered.add(context);
     try {
-      await this.client.create({
-        apiVersion: 'v1',
-        kind: 'Namespace',
-        metadata: { name: namespace, labels: labels(scenario), annotations },
-      });
+      if (this.abandoned) throw new Error('the run has been asked to end');
+      if (!generateNames) {
+        await this.client.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { ...metadata, name: namespace } });
+      }
       // A pod is refused until its namespace has this account.
       await waitFor(`the ServiceAccount default of ${namespace}`, 30, () =>
         this.client.get(`/api/v1/namespaces/${namespace}/serviceaccounts/default`),
@@ -125,6 +128,18 @@ export class ClusterPlace implements Place {
     if (problems.flat().length > 0) throw new Error(problems.flat().join('\n'));
   }
 
+  private async createWithGeneratedName({ name }: Scenario, metadata: object): Promise<string> {
+    const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { ...metadata, generateName: `${name}-` } };
+    return (await this.client.post('/api/v1/namespaces', namespace)).metadata.name;
+  }
+
+  /** Deletes the namespace that a killed run of the scenario may have left behind, and returns its name. */
+  private async freeFixedName(scenario: Scenario, attempt: number): Promise<string> {
+    const namespace = scenario.namespace ?? (attempt === 1 ? scenario.name : `${scenario.name}-${attempt}`);
+    await this.remove(namespace);
+    return namespace;
+  }
+
   private async remove(namespace: string): Promise<void> {
     try {
       const { metadata } = await this.client.get(`/api/v1/namespaces/${namespace}`);
@@ -167,7 +182,7 @@ export class ClusterPlace implements Place {
     for (const {
       metadata: { name },
     } of items) {
-      await keep(`${name}.log`, 'logs', name, '--all-containers', '--prefix', '--timestamps');
+      await keep(`${name}.log`, 'logs', name, '--all-containers', '--prefix', '--timestamps', '--ignore-errors');
     }
     return folder;
   }

@@ -11,13 +11,18 @@ function takesPods({ spec }: KubernetesObject): boolean {
   return !spec?.unschedulable && !spec?.taints?.some(({ effect }: any) => effect !== 'PreferNoSchedule');
 }
 
+export function hasDefaultStorageClass(storageClasses: readonly KubernetesObject[]): boolean {
+  return storageClasses.some(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true');
+}
+
 /** What a cluster that was not made for the scenarios lacks for all of them, in full sentences. */
 export function lacks(nodes: readonly KubernetesObject[], storageClasses: readonly KubernetesObject[]): string[] {
   const takers = nodes.filter(takesPods);
-  const hasDefault = storageClasses.some(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true');
   return [
     ...(takers.length < NODES ? [`${NODES} nodes that take pods are needed, and there are ${takers.length}`] : []),
-    ...(hasDefault ? [] : ['a default StorageClass is needed: the claims of the sets name none']),
+    ...(hasDefaultStorageClass(storageClasses)
+      ? []
+      : ['a default StorageClass is needed: the claims of the sets name none']),
   ];
 }
 

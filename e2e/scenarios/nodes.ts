@@ -13,14 +13,19 @@ const LIMIT = 180;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 /** Names of the nodes of this scenario that take pods, sorted. */
-export async function nodeNames({ client, nodes }: Context): Promise<readonly string[]> {
+export async function nodeNames(context: Context): Promise<readonly string[]> {
+  return (await schedulableNodes(context)).map(({ metadata }) => metadata.name).sort();
+}
+
+/** The scenario's nodes that are neither cordoned nor tainted. */
+export async function schedulableNodes({
+  client,
+  nodes,
+}: Pick<Context, 'client' | 'nodes'>): Promise<KubernetesObject[]> {
   const { items } = await client.get(
     `/api/v1/nodes${nodes === undefined ? '' : `?labelSelector=${encodeURIComponent(nodes)}`}`,
   );
-  return items
-    .filter(({ spec }: any) => !spec.unschedulable && !spec.taints)
-    .map(({ metadata }: any) => metadata.name)
-    .sort();
+  return items.filter(({ spec }: any) => !spec.unschedulable && !spec.taints);
 }
 
 /** Takes no new pods on a node from now on; it does again at the end of the scenario. */

@@ -61,3 +61,15 @@ export function summary(results: readonly Result[]): string {
 export function exitCode(results: readonly Result[]): number {
   return results.length > 0 && results.every(({ passed }) => passed) ? 0 : 1;
 }
+
+/** Exits with the code of a run, even if a scenario has left a timer or a connection open. */
+export function exitWith(run: Promise<number>): void {
+  run.then(
+    (code) => process.exit(code),
+    (error) => {
+      console.error(`error: ${error.message}`);
+      console.log('0 passed, 1 failed');
+      process.exit(1);
+    },
+  );
+}

@@ -15,6 +15,7 @@ import { bringImages } from './scenario-images';
 import { kubernetesBinary } from '../build/kubernetes-binary';
 import { SuiteOptions, faultScenarios } from './servers/suite';
 import { ClusterState } from '../cluster/cluster-state';
+import { GROUP_LABEL } from '../cluster/nodes';
 import { THIS_MACHINE } from '../cluster/requirements';
 import { ApiClient } from '../control-plane/api-client';
 import { imageArchive } from '../images/archive';
@@ -123,8 +124,9 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
     const bring = async (scenario: Scenario, lane: number) => {
       if (ours) await bringImages(archives.get(scenario)!, ours.groups[lane]);
     };
-    place = new ClusterPlace(client, kubectl, logs, bring, {
-      groups: ours?.groups.map(({ name }) => name),
+    place = new ClusterPlace(client, kubectl, logs, {
+      prepare: bring,
+      nodeSelectors: ours?.groups.map(({ name }) => `${GROUP_LABEL}=${name}`),
       rounds: options.rounds,
     });
     // Nodes that belong to everybody are drained for nobody else; and where a Corefile keeps nothing, to measure an older one changes

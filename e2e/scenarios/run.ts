@@ -2,7 +2,7 @@ import '../build/own-sources';
 import { Command, InvalidArgumentError } from 'commander';
 import { choose } from './choice';
 import { INSIDE, ourCluster } from './our-cluster';
-import { exitCode } from './result';
+import { exitCode, exitWith } from './result';
 import { RunOptions, candidates, runScenarios } from './run-scenarios';
 import { makeImages, writeImages } from './scenario-images';
 import { ClusterVersion } from '../build/programs';
@@ -128,12 +128,4 @@ async function main(): Promise<number> {
   return process.env.E2E_KUBECONFIG ? runHere() : runOnOurs();
 }
 
-// What somebody has forgotten to stop must not keep a run whose results are known.
-main().then(
-  (code) => process.exit(code),
-  (error) => {
-    console.error(`error: ${error.message}`);
-    console.log('0 passed, 1 failed');
-    process.exit(1);
-  },
-);
+exitWith(main());

@@ -25,7 +25,7 @@ export async function bringImages(archives: readonly string[], { containerds }: 
 }
 
 /** Skips what the last scenario brought. An earlier one's archive may have been replaced by another image of the same name. */
-async function bringToNode(archives: readonly string[], socket: string): Promise<void> {
+export async function bringToNode(archives: readonly string[], socket: string): Promise<void> {
   const list = join(dirname(socket), 'last-images');
   const present = existsSync(list) ? readFileSync(list, 'utf8').split('\n') : [];
   rmSync(list, { force: true });

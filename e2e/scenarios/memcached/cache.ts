@@ -10,7 +10,7 @@ import { LiveSet } from '../live-set';
 import { Scenario } from '../scenario';
 import { PageSteps } from '../servers/page-steps';
 
-const VERSION = '1.6.45';
+export const VERSION = '1.6.45';
 /** MiB. It leaves 64 to the cache. */
 const LIMIT = 128;
 /** The smallest items have the largest hash table. About 700,000 of them fit. */

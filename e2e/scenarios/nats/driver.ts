@@ -8,6 +8,7 @@ import { everySecond } from '../servers/driver';
 import type { Driver, Trial } from '../servers/trial';
 
 const VERSION = '2.14.5';
+export const NATS_BOX = 'natsio/nats-box:0.19.7';
 
 function withShell(name: string, path: string, file: string): Image {
   const { programs, links } = busybox();
@@ -19,7 +20,7 @@ const natsImage = (tag: string) => withShell(`nats:${tag}`, '/usr/local/bin/nats
 
 /** Without this variable of the published image, the command does not start as a user that has no name. */
 const boxImage = () => ({
-  ...withShell('natsio/nats-box:0.19.7', '/usr/local/bin/nats', goBinary(NATS_CLI)),
+  ...withShell(NATS_BOX, '/usr/local/bin/nats', goBinary(NATS_CLI)),
   variables: { XDG_CONFIG_HOME: '/nsc/.config' },
 });
 

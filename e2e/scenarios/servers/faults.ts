@@ -110,6 +110,11 @@ async function interruptFirstStart(trial: Trial): Promise<void> {
 
 async function checkAccess(trial: Trial): Promise<void> {
   await trial.driver.refusesStrangers(trial);
+  await checkMetrics(trial);
+  await checkLagMetrics(trial);
+}
+
+export async function checkMetrics(trial: Trial): Promise<void> {
   const { spec } = await trial.set.object();
   await whenScraped(
     trial.context,
@@ -117,7 +122,6 @@ async function checkAccess(trial: Trial): Promise<void> {
     Number(spec.template.metadata.annotations['prometheus.io/port']),
     ...trial.driver.metrics,
   );
-  await checkLagMetrics(trial);
 }
 
 export async function crash(trial: Trial, fault: string, pods: readonly Pod[]): Promise<void> {
@@ -133,13 +137,19 @@ async function deleteClaim(trial: Trial, ordinal: number): Promise<string> {
   return claim;
 }
 
-export async function loseDisk(trial: Trial, fault: string, pod: Pod): Promise<void> {
-  const before = await trial.set.volumes();
-  const claim = await deleteClaim(trial, pod.ordinal);
-  await trial.risking(fault, async () => {
+export function loseDisk(trial: Trial, fault: string, pod: Pod): Promise<void> {
+  const killAndDelete = async () => {
     await trial.kill(pod);
     await trial.context.client.delete(trial.context.path(`pods/${pod.name}`), { gracePeriodSeconds: 1 });
-  });
+  };
+  return replaceDisk(trial, pod, () => trial.risking(fault, killAndDelete));
+}
+
+/** Deletes a member's PVC and then its pod, and recovers the member on its new volume. */
+export async function replaceDisk(trial: Trial, pod: Pod, deletePod: () => Promise<void>): Promise<void> {
+  const before = await trial.set.volumes();
+  const claim = await deleteClaim(trial, pod.ordinal);
+  await deletePod();
   await trial.until(
     `${pod.name} to get a new volume`,
     async () => ![undefined, before[claim]].includes((await trial.set.volumes())[claim]),

@@ -51,8 +51,9 @@ export class Trial {
     public readonly context: Context,
     public driver: Driver,
     clientNode: string,
+    clientImage: string = driver.images()[0].name,
   ) {
-    this.writer = new Writer(context, driver.images()[0].name, driver.writer, clientNode);
+    this.writer = new Writer(context, clientImage, driver.writer, clientNode);
     this.props = usualProps(driver);
     context.atEnd(async () => this.folder.remove());
   }

@@ -37,7 +37,7 @@ describe('cluster place', () => {
   const scenario = { name: 'drain', description: 'drain', run: async () => undefined };
   const kubectl = { run: async () => 'text' } as any;
   const quiet = () => undefined;
-  const placeOf = (client: any, logs = folder) => new ClusterPlace(client, kubectl, logs, async () => undefined);
+  const placeOf = (client: any, logs = folder) => new ClusterPlace(client, kubectl, logs);
 
   test('what was changed is taken back and the namespace removed, though what it held cannot be kept', async () => {
     const { client, namespaces } = server(async () => {
@@ -75,6 +75,32 @@ describe('cluster place', () => {
       ['/api/v1/namespaces/drain'],
       ['/api/v1/namespaces/drain/pods', { gracePeriodSeconds: 5 }],
     ]);
+  });
+
+  test('with generated names, an existing namespace stays even if an earlier run has created it', async () => {
+    const { client, namespaces } = server();
+    const earlier = await placeOf(client).enter(scenario, 1, 0, quiet);
+    client.post = async (_path: string, { metadata }: any) => {
+      const created = { metadata: { ...metadata, name: `${metadata.generateName}x7k2p` } };
+      await client.create(created);
+      return created;
+    };
+    const place = new ClusterPlace(client, kubectl, folder, { generateNames: true });
+    const context = await place.enter(scenario, 1, 0, quiet);
+    expect([earlier.namespace, context.namespace]).toEqual(['drain', 'drain-x7k2p']);
+    await place.leave(context, false);
+    expect([...namespaces.keys()]).toEqual(['drain']);
+  });
+
+  test('with generated names, nothing is deleted if the namespace cannot be created', async () => {
+    const { client } = server();
+    await placeOf(client).enter(scenario, 1, 0, quiet);
+    client.post = () => Promise.reject(new Error('already exists'));
+    const deleted = jest.spyOn(client, 'delete');
+    const place = new ClusterPlace(client, kubectl, folder, { generateNames: true });
+    await expect(place.enter(scenario, 1, 0, quiet)).rejects.toThrow('already exists');
+    await place.abandon();
+    expect(deleted.mock.calls).toEqual([]);
   });
 
   test('what a failed scenario held is kept', async () => {

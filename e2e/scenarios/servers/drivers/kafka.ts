@@ -18,7 +18,7 @@ import type { Driver, Fault, Trial } from '../trial';
 const EARLIER_VERSION = '4.3.0';
 const LOGS = '/var/lib/kafka/data/logs';
 const NODE_PORT_BASE = 30020;
-const SETTINGS = {
+export const KAFKA_SETTINGS = {
   // Each of three brokers leads one.
   'num.partitions': '3',
   'message.max.bytes': '3000000',
@@ -131,11 +131,11 @@ async function rejoinWithOlderDisk(trial: Trial, ordinal: number): Promise<void>
   await rejoin(trial, ordinal);
 }
 
-function declare(more: Partial<KafkaProps> = {}): Driver['declare'] {
+export function declareKafka(more: Partial<KafkaProps> = {}): Driver['declare'] {
   return (chart, name, props, library) =>
     new library.Kafka(chart, name, {
       version: VERSION,
-      settings: SETTINGS,
+      settings: KAFKA_SETTINGS,
       resources: { memory: { request: Size.mebibytes(768) } },
       rackFromZone: true,
       external: props.tls && { host: hostIn(chart.namespace) },
@@ -176,7 +176,7 @@ const kafka: Driver = {
   },
   writeMuch: (trial) =>
     trial.inClient('head -c 500000 /dev/zero > /tmp/much; client -P -t much -X message.timeout.ms=10000 /tmp/much'),
-  declare: declare(),
+  declare: declareKafka(),
   read,
   version: async (trial) =>
     /kafka-clients-([\d.]+)\.jar/.exec(await inMember(trial, trial.podName(), 'ls /opt/kafka/libs'))![1],
@@ -342,7 +342,7 @@ const otherOrdinals: Fault = {
     const { driver, context } = trial;
     trial.driver = {
       ...driver,
-      declare: declare({ external: { host: 'nodes.example.com', nodePortBase: NODE_PORT_BASE } }),
+      declare: declareKafka({ external: { host: 'nodes.example.com', nodePortBase: NODE_PORT_BASE } }),
     };
     await trial.create({ workload: { ordinalsStart: 5, runAs: 54321 } });
     await trial.verify();
