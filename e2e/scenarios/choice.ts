@@ -1,24 +1,24 @@
 import { Scenario } from './scenario';
 
 export interface Choice {
-  /** Words with commas between them: of every name that is wanted, one. */
+  /** Words separated by commas. A scenario is chosen if its name contains one of the words. */
   readonly only?: string;
-  /** The slow ones too, and on any cluster those that disturb others. */
+  /** Also chooses slow scenarios, and scenarios that disturb other users of the cluster. */
   readonly all?: boolean;
-  /** Those that run a real system, the slow ones too. */
+  /** Chooses only the scenarios that run a real server, including the slow ones. */
   readonly systems?: boolean;
 }
 
 export interface Chosen {
   readonly scenarios: readonly Scenario[];
-  /** Those that are not run, with the reason. */
+  /** The skipped scenarios, each with the reason. */
   readonly left: readonly { readonly scenario: string; readonly why: string }[];
 }
 
 /**
- * Which scenarios are run.
+ * Selects the scenarios that the command line asks for.
  *
- * @param ours whether the cluster was made for them
+ * @param ours whether the cluster is our own test cluster
  */
 export function choose(
   scenarios: readonly Scenario[],

@@ -2,16 +2,16 @@ import { Context } from './context';
 import { nodeNames } from './nodes';
 
 const LABELS = { 'app.kubernetes.io/name': 'client' };
-/** `securityContext` as the strictest Pod Security level asks for it. */
+/** The security contexts that the Pod Security level `restricted` requires. */
 export const RESTRICTED = {
   pod: { runAsNonRoot: true, runAsUser: 1000, seccompProfile: { type: 'RuntimeDefault' } },
   container: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
 };
 
 /**
- * Starts a pod that waits for commands, as somebody who is no member of the set. It is of a DaemonSet: no drain takes it.
+ * Starts a client pod that waits for commands. The pod belongs to a DaemonSet, so a drain does not evict it.
  *
- * @returns its name
+ * @returns the name of the pod
  */
 export async function startClient(
   context: Context,

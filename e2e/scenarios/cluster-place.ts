@@ -11,12 +11,12 @@ import { waitFor, within } from '../process/wait';
 
 /** Seconds until a namespace is empty and gone on a busy machine. */
 const LIMIT = 300;
-/** Seconds in which a run that has been asked to end takes back what it has changed. */
+/** Seconds that an interrupted run has to undo its changes. */
 const ABANDON = 30;
-/** On the namespaces that are made here, and on no others. */
+/** The label that marks a namespace as created by a scenario. */
 const OURS = 'cdk8s-stateful.dev/scenario';
 
-/** What a scenario has to live with: the strictest Pod Security level, unless it says otherwise. */
+/** The labels of a scenario's namespace. They enforce the level `restricted` unless the scenario is `privileged`. */
 function labels({ name, privileged = false }: Scenario): Readonly<Record<string, string>> {
   const level = privileged ? 'privileged' : 'restricted';
   return { [OURS]: name, 'pod-security.kubernetes.io/enforce': level, 'pod-security.kubernetes.io/warn': level };
@@ -41,9 +41,9 @@ export interface PlaceOptions {
   readonly rounds?: number;
 }
 
-/** A namespace in a cluster for each try of a scenario. */
+/** Creates a namespace for each attempt of a scenario, and deletes it afterwards. */
 export class ClusterPlace implements Place {
-  /** Those of the scenarios that run. */
+  /** The contexts of the running scenarios. */
   private readonly entered = new Set<Context>();
   private abandoned = false;
 
@@ -86,7 +86,7 @@ export class ClusterPlace implements Place {
     }
   }
 
-  /** Every step is tried: one that fails is no reason to leave a node without pods, or a changed Corefile. */
+  /** Continues after a clean-up step fails, so that no node stays cordoned and no Corefile stays changed. */
   public async leave(context: Context, failed: boolean): Promise<void> {
     const { namespace } = context;
     const problems = await problemsOf([
@@ -101,10 +101,10 @@ export class ClusterPlace implements Place {
   }
 
   /**
-   * Takes back what the scenarios that run have changed outside of their namespaces, and asks for those to be removed: a cluster that
-   * stays must not keep a node without pods because somebody has pressed Ctrl-C.
+   * Undoes what the running scenarios have changed outside their namespaces, and starts to delete the namespaces.
+   * Otherwise, Ctrl-C could leave a node cordoned in a cluster that keeps running.
    *
-   * @throws one error with all that could not be taken back
+   * @throws one error that lists everything that could not be undone
    */
   public async abandon(): Promise<void> {
     this.abandoned = true;
@@ -149,7 +149,8 @@ export class ClusterPlace implements Place {
         );
       }
       await this.client.delete(`/api/v1/namespaces/${namespace}`);
-      // Their data goes with the namespace, and the last Kafka brokers would wait two minutes for a quorum that is gone.
+      // The pods need no clean shutdown, because their data is deleted too. With the usual grace period, the last Kafka
+      // brokers would wait two minutes for a quorum that is gone.
       await this.client.delete(`/api/v1/namespaces/${namespace}/pods`, { gracePeriodSeconds: 5 });
     } catch (error) {
       if (!isGone(error)) throw error;
@@ -162,7 +163,7 @@ export class ClusterPlace implements Place {
     );
   }
 
-  /** @returns the folder */
+  /** Saves the objects, events and logs of a namespace, and returns the folder that contains them. */
   private async keep(namespace: string): Promise<string> {
     const folder = join(this.logs, namespace);
     mkdirSync(folder, { recursive: true });
@@ -188,7 +189,7 @@ export class ClusterPlace implements Place {
   }
 }
 
-/** Tries all steps, one after the other. @returns what went wrong */
+/** Runs all steps in order, even if some fail, and returns the error messages. */
 async function problemsOf(steps: readonly (() => Promise<unknown>)[]): Promise<string[]> {
   const problems: string[] = [];
   for (const step of steps) await step().catch((error: Error) => problems.push(error.message));

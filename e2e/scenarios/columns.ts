@@ -13,16 +13,16 @@ type Proof = () => Promise<unknown>;
 
 export interface KillProof {
   /**
-   * While the pod is away.
+   * Runs right after the pod was deleted.
    *
-   * @default - nothing is looked at
+   * @default - no check
    */
   readonly away?: Proof;
-  /** The next pod has the data, and the system its member. */
+  /** Asserts that the new pod has the data and is a member again. */
   readonly back: (after: Pod) => Promise<unknown>;
 }
 
-/** A pod is deleted; the next one of its name has its claim and its data, and the system has its member again. */
+/** Deletes a pod, and asserts that its replacement has the same name and volume. */
 export async function showKill(set: LiveSet, before: Pod, { away, back }: KillProof, seconds?: number): Promise<void> {
   const volumes = await set.volumes();
   await set.remove(before);
@@ -34,13 +34,13 @@ export async function showKill(set: LiveSet, before: Pod, { away, back }: KillPr
 }
 
 export interface DrainProof {
-  /** What goes on without the members of the node. */
+  /** Asserts what must keep working while the node is drained. */
   readonly away: Proof;
-  /** They have come back, with their data. */
+  /** Asserts that the evicted members have returned with their data. */
   readonly back: Proof;
 }
 
-/** `kubectl drain` of a node with members, the budget in force, then the node comes back. */
+/** Drains a node whose members have a PodDisruptionBudget, and then uncordons the node. */
 export async function showDrain(
   context: Context,
   set: LiveSet,
@@ -74,7 +74,7 @@ export async function showDrain(
   await back();
 }
 
-/** Every pod is replaced, in order, and the data is there. */
+/** Applies a change, and asserts that the pods are replaced in order and keep their data. */
 export async function showUpdate(
   context: Context,
   set: LiveSet,
@@ -95,7 +95,7 @@ export async function showUpdate(
   await hasData();
 }
 
-/** One member more, which takes part; then one less, whose claim stays. */
+/** Scales up by one member, checks that the member has joined, and scales down again. */
 export async function showScale(
   set: LiveSet,
   takesPart: (added: Pod) => Promise<unknown>,
@@ -110,7 +110,7 @@ export async function showScale(
   await showLess(set, hasData);
 }
 
-/** The second half, where the first took more than a number: the member of the highest ordinal goes, and its claim stays. */
+/** Scales down by one member, and asserts that its PVC stays. For servers that need their own steps to scale up. */
 export async function showLess(set: LiveSet, hasData: Proof): Promise<void> {
   const [pods, volumes, history] = [await set.pods(), await set.volumes(), await set.follow()];
   await set.scale(pods.length - 1);

@@ -6,10 +6,10 @@ import { ApiClient } from '../control-plane/api-client';
 import { KubernetesObject } from '../control-plane/resource-paths';
 import { Ended, waitFor } from '../process/wait';
 
-/** Pods have not come up: the machine may be too busy. Tried once more, which a wrong result never is. */
+/** The pods did not start, perhaps because the machine is busy. Only this error makes the runner retry a scenario. */
 export class NotStarted extends Error {}
 
-/** What this library renders, and what the declaration knows of it. */
+/** The rendered objects, and the construct that declared them. */
 export interface Rendered<T> {
   readonly declared: T;
   readonly objects: readonly KubernetesObject[];
@@ -17,30 +17,30 @@ export interface Rendered<T> {
 
 type Probe<T> = () => Promise<T | undefined | false> | T | undefined | false;
 
-/** Milliseconds between two questions: nothing that is asserted happens faster. */
+/** Milliseconds between two polls. No scenario asserts anything that happens faster. */
 const EVERY = 200;
 /** For `eventually`: time for an election and a stale DNS answer on a busy machine, and few tries, since each starts a process in a pod. */
 const EVENTUALLY = { seconds: 180, every: 2000 };
 
 export interface ContextOptions {
-  /** @default - all nodes are its own */
+  /** @default - the scenario may use all nodes */
   readonly nodes?: string;
   /** @default 1 */
   readonly rounds?: number;
 }
 
-/** What a scenario works with: a namespace of its own, and the cluster around it. */
+/** Gives a scenario access to its namespace and to the cluster. */
 export class Context {
   public readonly measured: Measured[] = [];
-  /** Programs that run in the pods, with the versions that they say themselves. */
+  /** The version that each program in the pods has reported. */
   public readonly programs: Record<string, string> = {};
-  /** A label that the nodes of this scenario have; undefined where it has all of them. */
+  /** The label selector for this scenario's nodes, or undefined if the scenario may use all nodes. */
   public readonly nodes?: string;
-  /** How often a time without a promise is measured. */
+  /** How often to repeat the measurements that have no limit. */
   public readonly rounds: number;
   private readonly last: (() => Promise<unknown>)[] = [];
   private ending?: Promise<void>;
-  /** Why it must not go on. */
+  /** The reason why the scenario was halted. */
   private halted?: string;
 
   public constructor(
@@ -54,15 +54,15 @@ export class Context {
     this.rounds = rounds;
   }
 
-  /** Says what comes next. */
+  /** Prints a line of progress. */
   public step(text: string): void {
     this.tell(text);
   }
 
   /**
-   * Takes back at the end what is not in the namespace, whatever happens until then; the last one first.
+   * Registers a step that undoes a change outside the namespace. The steps always run at the end, in reverse order.
    *
-   * @throws Ended, when the run has been asked to end: what would have to be taken back must not begin any more
+   * @throws Ended if the run was interrupted, so that the caller does not make the change
    */
   public atEnd(step: () => Promise<unknown>): void {
     this.goesOn();
@@ -70,15 +70,15 @@ export class Context {
   }
 
   /**
-   * Takes back every change that `atEnd` was told of, once; one that cannot be taken back is no reason to leave the others.
+   * Runs each step of `atEnd()` once, and continues after a step fails.
    *
-   * @throws one error with all that went wrong
+   * @throws one error that lists all failures
    */
   public end(): Promise<void> {
     return (this.ending ??= this.takeBack());
   }
 
-  /** Waits for nothing any more, and begins nothing that would have to be taken back. Waits fail with the first reason. */
+  /** Makes all waits and all later calls of `atEnd()` fail. If it is called twice, the first reason is reported. */
   public halt(reason = 'the run has been asked to end'): void {
     this.halted ??= reason;
   }
@@ -90,13 +90,13 @@ export class Context {
     return { declared, objects: parseAllDocuments(app.synthYaml()).map((document) => document.toJS()) };
   }
 
-  /** Server-side apply. */
+  /** Uses server-side apply. */
   public async apply({ objects }: { readonly objects: readonly KubernetesObject[] }): Promise<void> {
     await this.client.apply(objects);
   }
 
   /**
-   * Waits until something is so that the scenario is about.
+   * Polls until the probe returns a value other than false or undefined.
    *
    * @param what completes the sentence: waited 60 s for …
    */
@@ -127,7 +127,7 @@ export class Context {
   }
 
   /**
-   * Waits for what has to be there before the scenario can show anything.
+   * Like `until()`, but for the setup of a scenario, which the runner retries after a timeout.
    *
    * @throws NotStarted, unless the scenario was halted
    */
@@ -137,7 +137,7 @@ export class Context {
     });
   }
 
-  /** Prints a time, and fails if it is above what is promised. */
+  /** Records and prints a duration, and fails if the duration exceeds `most`. */
   public measure(what: string, seconds: number, most?: number): void {
     const rounded = Math.round(seconds * 100) / 100;
     this.measured.push({ what, seconds: rounded, ...(most !== undefined && { most }) });
@@ -145,13 +145,13 @@ export class Context {
     if (most !== undefined && rounded > most) throw new Error(`${what}: ${rounded} s, and not at most ${most} s`);
   }
 
-  /** Says what really runs behind an image's name. */
+  /** Records the version that a program reports, which can differ from the tag of its image. */
   public runs(program: string, version: string): void {
     this.programs[program] = version;
   }
 
   /**
-   * A path in this namespace.
+   * The API path of a resource in this namespace.
    *
    * @param resource for example `pods`, `pods/etcd-0`, `apps/v1/statefulsets/etcd`
    */
@@ -160,7 +160,7 @@ export class Context {
     return `${group ? `/apis/${group}` : '/api/v1'}/namespaces/${this.namespace}/${rest}`;
   }
 
-  /** What a command in a pod writes. */
+  /** Runs a command in a pod, and returns its standard output. */
   public exec(pod: string, command: readonly string[], seconds = 30, input?: string): Promise<string> {
     return this.kubectl.run(
       ['exec', `--namespace=${this.namespace}`, ...(input === undefined ? [] : ['--stdin']), pod, '--', ...command],
@@ -179,7 +179,7 @@ export class Context {
       try {
         await step();
       } catch (error) {
-        // What a step waits for after its change is of no use to a run that ends.
+        // In an interrupted run, a step undoes its change but cannot wait for the effect. That is not a failure.
         if (!(this.halted && error instanceof Ended)) problems.push((error as Error).message);
       }
     }

@@ -8,15 +8,18 @@ import { KubernetesObject } from '../control-plane/resource-paths';
 const CONFIG_MAP = '/api/v1/namespaces/kube-system/configmaps/coredns';
 const DEPLOYMENT = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
 const PODS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns';
-/** Seconds: the kubelet's refresh of a volume, a minute and more by default, and up to 45 s of the plugin reload. */
+/**
+ * Seconds until CoreDNS has a new Corefile. By default, the kubelet takes over a minute to refresh the volume, and the
+ * plugin `reload` takes up to 45 s more.
+ */
 const RELOAD = 200;
 
-/** The version that an image of CoreDNS has in its name as kubeadm writes it; undefined if it has none. */
+/** The version in the tag of a CoreDNS image, or undefined if the tag is not in kubeadm's format. */
 export function coreDnsVersionIn(image: string): string | undefined {
   return /:v(\d+\.\d+\.\d+)(@\S+)?$/.exec(image)?.[1];
 }
 
-/** What is asked about the cluster's DNS: its text, and the version that decides what can be written. */
+/** Reads the cluster's Corefile and its version of CoreDNS, which decides what the patch may contain. */
 export async function dnsOf(context: Context): Promise<Pick<CoreDnsPatchProps, 'platform' | 'current'>> {
   const {
     metadata: { name, namespace },
@@ -36,7 +39,7 @@ export async function dnsOf(context: Context): Promise<Pick<CoreDnsPatchProps, '
   };
 }
 
-/** What this library changes in the Corefile of the cluster for one headless Service of the scenario. */
+/** Renders the CoreDNS patch for one headless Service of the scenario. */
 export async function dnsPatchFor(context: Context, service: string): Promise<Rendered<CoreDnsPatch>> {
   const dns = await dnsOf(context);
   return context.synth(
@@ -44,17 +47,20 @@ export async function dnsPatchFor(context: Context, service: string): Promise<Re
   );
 }
 
-/** Applies a patched ConfigMap, waits until every CoreDNS has read it, and takes it back at the end of the scenario. */
+/** Applies a patched ConfigMap until the scenario ends, and waits until every CoreDNS pod has loaded it. */
 export async function patchCoreDns(context: Context, { objects }: Pick<Rendered<unknown>, 'objects'>): Promise<void> {
   await change(context, 'the patch', () => context.apply({ objects }));
 }
 
-/** A Corefile as kubeadm wrote it up to 1.31; itself if it is one. */
+/** Converts a Corefile to the form that kubeadm wrote up to 1.31, which caches the cluster's names. */
 export function olderCorefile(corefile: string): string {
   return corefile.replace(/^(\s*cache 30) \{(\s*disable (success|denial) cluster\.local)+\s*\}$/m, '$1');
 }
 
-/** Whether scenarios that measure older Corefiles change what all pods of the cluster see, and not their own Service alone. */
+/**
+ * Whether the Corefile disables the cache for the cluster's names. If so, a scenario that installs the older Corefile
+ * changes the answers for all pods, and not only for its own Service.
+ */
 export async function keepsNothing(client: ApiClient): Promise<boolean> {
   const {
     data: { Corefile },
@@ -62,7 +68,7 @@ export async function keepsNothing(client: ApiClient): Promise<boolean> {
   return olderCorefile(Corefile) !== Corefile;
 }
 
-/** Why nobody can change the cluster's DNS as these scenarios do; undefined if that can be done. */
+/** The reason why scenarios cannot patch this cluster's DNS, or undefined if they can. */
 export async function whyNoDnsChange(client: ApiClient): Promise<string | undefined> {
   const [map, deployment] = await Promise.all(
     [CONFIG_MAP, DEPLOYMENT].map((path) =>
@@ -83,8 +89,8 @@ export async function whyNoDnsChange(client: ApiClient): Promise<string | undefi
 }
 
 /**
- * Where the Corefile keeps nothing of the cluster's names, as kubeadm writes it from 1.32 on, the one of kubeadm up to
- * 1.31 instead, until the end of the scenario.
+ * Makes CoreDNS cache the cluster's names until the scenario ends, as kubeadm configured it up to 1.31.
+ * From 1.32 on, kubeadm disables that cache.
  */
 export async function keepAnswers(context: Context): Promise<void> {
   const {
@@ -97,7 +103,7 @@ export async function keepAnswers(context: Context): Promise<void> {
   );
 }
 
-/** Those whose end brings the text back that was there at first. */
+/** The scenarios that have already registered a step to restore the original Corefile. */
 const changed = new WeakSet<Context>();
 
 async function change(context: Context, what: string, step: () => Promise<unknown>): Promise<void> {
@@ -113,7 +119,7 @@ async function change(context: Context, what: string, step: () => Promise<unknow
 async function takeBack(context: Context, data: object): Promise<void> {
   const before = await reloads(context);
   await context.client.patch(CONFIG_MAP, { data });
-  // What comes next may measure the text that was there before.
+  // The next scenario may measure the original Corefile, so CoreDNS must have loaded it again.
   await context.until('every CoreDNS to read its own text again', RELOAD, () => allReloaded(context, before));
 }
 

@@ -3,7 +3,7 @@ import { Context } from './context';
 import { LiveSet } from './live-set';
 import { Pod } from './pod';
 
-/** Deletes a member together with its claim, and waits until it is ready on an empty volume. */
+/** Deletes a pod and its PVC, and waits until the new pod is ready on a new volume. */
 export async function loseDisk(context: Context, set: LiveSet, pod: Pod): Promise<void> {
   const [claim] = set.identity.pod(pod.ordinal).claims;
   const before = (await set.volumes())[claim];

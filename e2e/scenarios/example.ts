@@ -5,7 +5,6 @@ import { Context, Rendered } from './context';
 import { LiveSet } from './live-set';
 import { StatefulWorkload } from '../../src';
 
-/** The chart of an example. */
 export type ExampleChart<P extends ChartProps> = new (
   scope: Construct,
   id: string,
@@ -13,9 +12,9 @@ export type ExampleChart<P extends ChartProps> = new (
 ) => Chart & { readonly workload: StatefulWorkload };
 
 /**
- * An example as it is published, in the namespace of the scenario.
+ * Renders an example unchanged, in the namespace of the scenario.
  *
- * @param props of the example itself, where it has any
+ * @param props the props of the example's chart, if it has any
  */
 export function example<P extends ChartProps>(
   { namespace }: Context,
@@ -46,7 +45,7 @@ export async function startExample<P extends ChartProps>(
   return startRendered(context, example(context, chart, props));
 }
 
-/** Applies what an example has rendered, changed where a scenario says so, and waits until every pod is ready. */
+/** Applies rendered objects, which the scenario may have changed, and waits until every pod is ready. */
 export async function startRendered(context: Context, rendered: Rendered<StatefulWorkload>): Promise<LiveSet> {
   const set = await LiveSet.apply(context, rendered);
   await set.whenStarted();

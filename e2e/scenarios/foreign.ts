@@ -2,11 +2,11 @@ import { Scenario } from './scenario';
 import { KubernetesObject } from '../control-plane/resource-paths';
 import { qualifiedName } from '../images/image';
 
-/** As many as a small quorum has members. */
+/** One node for each member of the smallest quorum. */
 const NODES = 3;
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 
-/** Whether a node takes pods that tolerate nothing. */
+/** Whether pods without tolerations can be scheduled on a node. */
 function takesPods({ spec }: KubernetesObject): boolean {
   return !spec?.unschedulable && !spec?.taints?.some(({ effect }: any) => effect !== 'PreferNoSchedule');
 }
@@ -15,7 +15,7 @@ export function hasDefaultStorageClass(storageClasses: readonly KubernetesObject
   return storageClasses.some(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true');
 }
 
-/** What a cluster that was not made for the scenarios lacks for all of them, in full sentences. */
+/** One message for each requirement of the scenarios that a user's cluster does not meet. */
 export function lacks(nodes: readonly KubernetesObject[], storageClasses: readonly KubernetesObject[]): string[] {
   const takers = nodes.filter(takesPods);
   return [
@@ -27,13 +27,13 @@ export function lacks(nodes: readonly KubernetesObject[], storageClasses: readon
 }
 
 export interface Others {
-  /** All of the cluster. */
+  /** The pods of all namespaces. */
   readonly pods?: readonly KubernetesObject[];
   /** Why the cluster's DNS cannot be changed. */
   readonly noDnsChange?: string;
 }
 
-/** Pods on these nodes that `kubectl drain` refuses to delete: they have no controller, and are none of a kubelet's own. */
+/** The pods on these nodes that `kubectl drain` refuses to delete, because no controller or kubelet manages them. */
 function barePods(nodes: readonly KubernetesObject[], pods: readonly KubernetesObject[]): string[] {
   const names = new Set(nodes.map(({ metadata }) => metadata.name));
   const isBare = ({ metadata, spec, status }: KubernetesObject) =>
@@ -44,10 +44,10 @@ function barePods(nodes: readonly KubernetesObject[], pods: readonly KubernetesO
 }
 
 /**
- * Why a scenario cannot run on this cluster; undefined if it can. What is published under a name may be pulled.
+ * The reason why a scenario cannot run on a user's cluster, or undefined if it can. The nodes are assumed to be able to
+ * pull published images.
  *
- * @param nodes with the images that their kubelets tell
- * @param others what else is there
+ * @param nodes the Node objects, whose status lists their images
  */
 export function whyLeft(
   { ownImages, changesDns, disturbs }: Scenario,

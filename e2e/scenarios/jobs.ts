@@ -8,9 +8,9 @@ let started = 0;
 
 export interface JobResult {
   readonly succeeded: boolean;
-  /** The step that has failed. */
+  /** The name of the container that failed. */
   readonly failedStep?: string;
-  /** The log of all steps that have run. */
+  /** The logs of all containers that have finished. */
   readonly log: string;
 }
 

@@ -20,7 +20,7 @@ function outputOf(stdout: string, stderr: string): string {
     .join('\n');
 }
 
-/** kubectl with the access of a file. */
+/** Runs kubectl with one kubeconfig. */
 export class Kubectl {
   public constructor(
     private readonly program: string,
@@ -28,10 +28,10 @@ export class Kubectl {
   ) {}
 
   /**
-   * @param seconds after which it is ended
-   * @param input what it reads
-   * @returns its standard output
-   * @throws CommandFailed, with the end of its output
+   * @param seconds the timeout, after which kubectl is killed
+   * @param input the standard input
+   * @returns the standard output
+   * @throws CommandFailed with the last lines of the output
    */
   public run(args: readonly string[], seconds = 60, input = ''): Promise<string> {
     return new Promise((resolve, reject) => {
@@ -51,7 +51,7 @@ export class Kubectl {
     });
   }
 
-  /** Runs commands as in a terminal that has this kubectl, up to the first that fails. */
+  /** Runs shell commands with this kubectl and kubeconfig, and stops at the first command that fails. */
   public async shell(commands: string, folder: string, seconds: number): Promise<string> {
     const env = { ...process.env, PATH: `${dirname(this.program)}:${process.env.PATH}`, KUBECONFIG: this.kubeconfig };
     const running = promisify(execFile)('bash', ['-e', '-o', 'pipefail', '-c', commands], {
@@ -70,9 +70,9 @@ export class Kubectl {
   }
 
   /**
-   * A command that does not end by itself.
+   * Starts a kubectl command that runs until it is stopped, such as `logs --follow`.
    *
-   * @param onLine told of each line of its standard output
+   * @param onLine called for each line of the standard output
    */
   public follow(args: readonly string[], onLine: (line: string) => void): { stop(): void } {
     const { child, stop } = this.spawn(args);
@@ -82,7 +82,7 @@ export class Kubectl {
     return { stop };
   }
 
-  /** `kubectl proxy`, which speaks to the API server for whatever the file says; it ends with this process. */
+  /** Starts `kubectl proxy`, which handles every kind of authentication that a kubeconfig can have. */
   public async proxy(): Promise<{ readonly url: string; stop(): void }> {
     const { child, stop } = this.spawn(['proxy', '--port=0']);
     const address = await within(
@@ -107,7 +107,7 @@ export class Kubectl {
     return { url: `http://${address}`, stop };
   }
 
-  /** It ends with this process, however that ends. */
+  /** Starts kubectl with a guard that kills it when this process exits, even after SIGKILL. */
   private spawn(args: readonly string[]): { readonly child: ChildProcess; stop(): void } {
     const child = spawn(this.program, [`--kubeconfig=${this.kubeconfig}`, ...args], {
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -8,15 +8,15 @@ import { restart } from './rollout';
 /** Seconds for a server to be replaced on a busy machine. */
 const REPLACEMENT = 240;
 
-/** A system as a set of words. */
+/** Stores words in the server under test. */
 export interface Store {
-  /** Throws unless the system acknowledges the word. Adding it twice is the same as adding it once. */
+  /** Throws unless the server acknowledges the word. Adding a word twice must store it only once. */
   add(word: string): Promise<unknown>;
-  /** All words, as one member has them. */
+  /** The words that one member has. */
   read(pod: string): Promise<readonly string[]>;
 }
 
-/** Remembers what a system has acknowledged, and asserts after each disruption that every member has exactly that. */
+/** Records the acknowledged words, and asserts after each disruption that every member has exactly those words. */
 export class Ledger {
   private readonly words: string[] = [];
 
@@ -42,7 +42,7 @@ export class Ledger {
     );
   }
 
-  /** A new write reaches every member, and none has lost an earlier one. */
+  /** Writes a word, and asserts that every member has this word and all earlier ones. */
   public async replicate(word: string): Promise<void> {
     await this.write(word);
     await this.verify();
@@ -69,7 +69,6 @@ export class Ledger {
   }
 }
 
-/** The words of a command's output. */
 export function wordsIn(output: string): string[] {
   return output.match(/\S+/g) ?? [];
 }

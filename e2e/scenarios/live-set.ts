@@ -9,23 +9,23 @@ import { KubernetesObject } from '../control-plane/resource-paths';
 /** Seconds until a server has started, on a machine that is busy with other things. */
 const POD = 120;
 
-/** A set of this library that runs in a cluster. */
+/** A `StatefulWorkload` that runs in a cluster. */
 export class LiveSet {
-  /** Applies it, and waits until every pod is ready. */
+  /** Applies the objects, and waits until every pod is ready. */
   public static async start(context: Context, rendered: Rendered<StatefulWorkload>): Promise<LiveSet> {
     const set = await LiveSet.apply(context, rendered);
     await set.whenStarted();
     return set;
   }
 
-  /** Applies it and waits for nothing. */
+  /** Applies the objects without waiting for the pods. */
   public static async apply(context: Context, rendered: Rendered<StatefulWorkload>): Promise<LiveSet> {
     const set = new LiveSet(context, rendered.declared);
     await context.apply(rendered);
     return set;
   }
 
-  /** The names, as this library computes them. */
+  /** The names of the pods, PVCs and Services, as the library computes them. */
   public readonly identity: StatefulIdentity;
   private readonly name: string;
   private replicas: number;
@@ -39,7 +39,7 @@ export class LiveSet {
     this.replicas = workload.replicas;
   }
 
-  /** The pods, by ordinal, those that are about to go included. */
+  /** The pods in the order of their ordinals, including terminating pods. */
   public async pods(): Promise<Pod[]> {
     const { items } = await this.context.client.get(this.context.path('pods'));
     return items
@@ -54,22 +54,22 @@ export class LiveSet {
     return found;
   }
 
-  /** The StatefulSet, as the API server has it. */
+  /** Reads the StatefulSet from the API server. */
   public object(): Promise<KubernetesObject> {
     return this.context.client.get(this.context.path(`apps/v1/statefulsets/${this.name}`));
   }
 
   /**
-   * What happens to its pods from now on.
+   * Starts to record the events of the pods.
    *
-   * @param endings whether it tells too when a pod is asked to end
+   * @param endings whether to record also when a pod starts to terminate
    */
   public follow(endings = false): Promise<PodHistory> {
     return PodHistory.start(this.context, this.name, endings);
   }
 
   /**
-   * Waits for what `whenComplete` waits for, before anything can be shown.
+   * Like `whenComplete()`, but for the setup of a scenario, which the runner retries after a timeout.
    *
    * @throws NotStarted
    */
@@ -77,12 +77,12 @@ export class LiveSet {
     return this.context.started(...this.completeness());
   }
 
-  /** Waits until all pods of the wanted size are ready, and none is about to go. */
+  /** Waits until the desired number of pods is ready, and no pod is terminating. */
   public whenComplete(seconds?: number): Promise<readonly Pod[]> {
     return this.context.until(...this.completeness(seconds));
   }
 
-  /** Waits until a pod was replaced by another one of its name that is ready. */
+  /** Waits until a new pod with the same name is ready. */
   public whenReplaced({ name, ordinal, uid }: Pod, seconds = POD): Promise<Pod> {
     return this.context.until(`${name} to be ready again`, seconds, async () => {
       const now = (await this.pods()).find((each) => each.ordinal === ordinal);
@@ -90,12 +90,12 @@ export class LiveSet {
     });
   }
 
-  /** Deletes a pod, as a user or a controller does. */
+  /** Deletes a pod with its usual grace period. */
   public async remove({ name }: Pod): Promise<void> {
     await this.context.client.delete(this.context.path(`pods/${name}`));
   }
 
-  /** What the Eviction API says: 201, or 429 if a budget is in the way. */
+  /** Requests an eviction, and returns the HTTP status: 201, or 429 if a PodDisruptionBudget forbids it. */
   public evict({ name }: Pod): Promise<201 | 429> {
     const eviction = {
       apiVersion: 'policy/v1',
@@ -119,13 +119,13 @@ export class LiveSet {
     });
   }
 
-  /** The volume of each claim, by its name. */
+  /** Maps the name of each PVC in the namespace to the name of its PersistentVolume. */
   public async volumes(): Promise<Readonly<Record<string, string>>> {
     const { items } = await this.context.client.get(this.context.path('persistentvolumeclaims'));
     return Object.fromEntries(items.map(({ metadata, spec }: KubernetesObject) => [metadata.name, spec.volumeName]));
   }
 
-  /** What stands in a file of a pod's volume. */
+  /** Reads a file from a pod's volume. */
   public async read({ name }: Pod, file: string): Promise<string> {
     return (await this.context.exec(name, ['cat', `${DATA}/${file}`])).trim();
   }

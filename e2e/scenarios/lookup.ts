@@ -1,13 +1,13 @@
 import { strictEqual } from 'assert';
 import { Context } from './context';
 
-/** The cluster's DNS servers: asked by the address of their Service, one of them answers, whichever it is. */
+/** The cluster's DNS pods. Each is queried directly, because their Service would pick one at random. */
 const SERVERS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns';
-/** Seconds that the Corefile of kubeadm up to 1.31 keeps an answer or a denial, and more. */
+/** One second longer than the Corefile of kubeadm up to 1.31 caches a positive or negative answer. */
 const KEPT = 31;
 const END = '--';
 
-/** Waits until every DNS server of the cluster answers a pod as wanted. @returns one of the answers */
+/** Queries every DNS server from a pod until all answers satisfy `wanted`, and returns one of the answers. */
 export async function everyServer(
   context: Context,
   pod: string,
@@ -27,18 +27,18 @@ export async function everyServer(
   });
 }
 
-/** Waits until a name leads a pod to one address and to no other, whichever server is asked. */
+/** Waits until every DNS server resolves the name to exactly this address. */
 export function leadsTo(context: Context, pod: string, name: string, address: string): Promise<string> {
   const only = (answer: string) => addresses(answer).join() === address;
   return everyServer(context, pod, 'a', name, only, `with ${address}`);
 }
 
-/** Waits until no server knows a name. */
+/** Waits until every DNS server gives a negative answer for the name. */
 export function isDenied(context: Context, pod: string, name: string, seconds?: number): Promise<string> {
   return everyServer(context, pod, 'a', name, (answer) => /NXDOMAIN|No answer/.test(answer), 'with a denial', seconds);
 }
 
-/** Waits until no server remembers what it said of a name: nobody may ask for it meanwhile. */
+/** Waits until the cached answers for a name have expired. No pod may look the name up in the meantime. */
 export async function whenForgotten(context: Context, name: string): Promise<void> {
   const start = performance.now();
   await context.until(
@@ -48,7 +48,7 @@ export async function whenForgotten(context: Context, name: string): Promise<voi
   );
 }
 
-/** Addresses in an answer of nslookup, without that of the server that gave it. */
+/** The addresses in the output of nslookup, except for the address of the DNS server. */
 export function addresses(answer: string): string[] {
   return [...answer.matchAll(/^Address: (\S+)$/gm)].map(([, address]) => address);
 }

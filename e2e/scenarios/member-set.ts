@@ -3,13 +3,13 @@ import * as kplus from 'cdk8s-plus-28';
 import { StatefulWorkload, StatefulWorkloadProps } from '../../src';
 import { BUSYBOX } from '../images/library';
 
-/** The port on which each member says its name. */
+/** The HTTP port on which each member serves its pod name. */
 export const PORT = 8080;
-/** Where its volume is. */
+/** The mount path of a member's volume. */
 export const DATA = '/data';
 export const SET = 'member';
 
-/** Writes into its volume who it is, if nobody has yet, then says its name to everybody, until it is asked to end. */
+/** Writes the pod name to the volume at the first start, and serves the name over HTTP until SIGTERM. */
 const MEMBER = `trap 'exit 0' TERM
 [ -e ${DATA}/born ] || echo "$POD_NAME" > ${DATA}/born
 cd /tmp && echo "$POD_NAME" > index.html
@@ -18,20 +18,20 @@ while :; do sleep 1 & wait $!; done`;
 
 export interface MemberOptions extends StatefulWorkloadProps {
   /**
-   * A line of shell.
+   * The shell script that each member runs.
    *
-   * @default - it says its name on `PORT`
+   * @default - a script that serves the pod name on `PORT`
    */
   readonly script?: string;
   /**
-   * Whether each member has a claim, `data`.
+   * Whether each member has a PVC, named `data`.
    *
    * @default true
    */
   readonly claim?: boolean;
 }
 
-/** A set of small members, as this library renders it, with its defaults. */
+/** Declares a `StatefulWorkload` of small BusyBox pods, with the library's defaults. */
 export function memberSet(
   chart: Chart,
   { script = MEMBER, claim = true, ...props }: MemberOptions = {},

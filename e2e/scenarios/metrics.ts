@@ -1,6 +1,6 @@
 import { Context } from './context';
 
-/** Waits until a pod serves metrics with all these lines, at its own address as a scraper asks for them. */
+/** Waits until a pod's metrics match all these patterns. The request goes to the pod's IP address, like a scrape. */
 export function whenScraped(context: Context, pod: string, port: number, ...lines: readonly RegExp[]): Promise<void> {
   return context.eventually(`the metrics of ${pod}`, async () => {
     const metrics = await context.kubectl.run(['get', '--raw', context.path(`pods/${pod}:${port}/proxy/metrics`)]);

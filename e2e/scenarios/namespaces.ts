@@ -10,7 +10,7 @@ export async function otherNamespace(context: Context, suffix: string): Promise<
   const tell = (line: string) => context.step(line);
   const other = new Context(`${context.namespace}-${suffix}`, client, kubectl, tell, { nodes, rounds });
   const { labels, annotations } = await metadataOf(context);
-  // A run that was killed may have left it.
+  // A killed run may have left the namespace behind.
   await remove(other, labels);
   context.atEnd(async () => {
     other.halt();
@@ -21,7 +21,7 @@ export async function otherNamespace(context: Context, suffix: string): Promise<
   return other;
 }
 
-/** Deletes a namespace with all that it has, and creates it again. */
+/** Deletes the scenario's namespace with all its objects, and creates the namespace again. */
 export async function recreateNamespace(context: Context): Promise<void> {
   context.step(`deleting the namespace ${context.namespace}`);
   const { labels, annotations } = await metadataOf(context);
@@ -46,7 +46,7 @@ async function create(context: Context, labels: Texts, annotations?: Texts): Pro
   );
 }
 
-/** @param labels those of a namespace that a scenario has made */
+/** Deletes the namespace only if it has these labels, which show that a scenario created it. */
 async function remove(context: Context, labels: Texts): Promise<void> {
   const { client, namespace } = context;
   const find = () => client.get(`/api/v1/namespaces/${namespace}`).catch(ignoreGone);

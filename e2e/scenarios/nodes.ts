@@ -7,12 +7,12 @@ import { isReady } from '../control-plane/pod-status';
 import { KubernetesObject } from '../control-plane/resource-paths';
 import { waitFor } from '../process/wait';
 
-/** Seconds that a drain may take: every pod of a node, one after the other where a budget says so. */
+/** Seconds that a drain may take. A PodDisruptionBudget can force it to evict the pods one at a time. */
 const LIMIT = 180;
-/** What an administrator says of a node that is switched off for sure. */
+/** The taint with which an administrator confirms that a node is shut down. */
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
-/** Names of the nodes of this scenario that take pods, sorted. */
+/** The sorted names of the scenario's schedulable nodes. */
 export async function nodeNames(context: Context): Promise<readonly string[]> {
   return (await schedulableNodes(context)).map(({ metadata }) => metadata.name).sort();
 }
@@ -28,13 +28,13 @@ export async function schedulableNodes({
   return items.filter(({ spec }: any) => !spec.unschedulable && !spec.taints);
 }
 
-/** Takes no new pods on a node from now on; it does again at the end of the scenario. */
+/** Cordons a node until the scenario ends. */
 export async function cordon(context: Context, node: string): Promise<void> {
   context.atEnd(() => uncordon(context, node));
   await context.kubectl.run(['cordon', node]);
 }
 
-/** Takes everything off a node, as an administrator does before an upgrade; the node takes pods again at the end of the scenario. */
+/** Drains a node, and uncordons it when the scenario ends. */
 export async function drain(context: Context, node: string): Promise<void> {
   context.atEnd(() => uncordon(context, node));
   await context.kubectl.run(
@@ -48,10 +48,10 @@ export async function uncordon({ kubectl }: Context, node: string): Promise<void
 }
 
 /**
- * Makes the nodes of our own cluster as they were: a run that was killed may have left some of them without pods, out of service or
- * standing still, and the next one would have fewer than it needs.
+ * Restores the nodes of our own cluster. A killed run may have left nodes cordoned, out of service or frozen,
+ * and the next run would then have too few nodes.
  *
- * @param folder of the cluster, where each node has one of its name
+ * @param folder the cluster's folder, which has a subfolder for each node
  */
 export async function freeNodes(
   client: ApiClient,

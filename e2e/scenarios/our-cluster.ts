@@ -1,10 +1,10 @@
 import { dirname, join } from 'path';
 import { ClusterState } from '../cluster/cluster-state';
 
-/** Set for the process that runs inside the network of our own cluster. */
+/** The environment variable that passes the cluster's state to the process inside the cluster's network. */
 export const INSIDE = 'CDK8S_STATEFUL_E2E_CLUSTER';
 
-/** The cluster that was made for the scenarios; undefined on a foreign one. */
+/** The state of our own test cluster, or undefined if the scenarios run on a user's cluster. */
 export function ourCluster(): ClusterState | undefined {
   const stateJson = process.env[INSIDE];
   return stateJson ? (JSON.parse(stateJson) as ClusterState) : undefined;

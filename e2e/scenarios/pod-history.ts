@@ -9,13 +9,13 @@ const LIMIT = 30;
 
 export type Happened = 'created' | 'ready' | 'ending' | 'deleted';
 
-/** What has happened to the pods of a set, in the order of the API server. */
+/** Records the events of a StatefulSet's pods, in the order in which the API server reports them. */
 export class PodHistory {
   /**
-   * Begins to watch, until the end of the scenario at the latest.
+   * Starts a watch, which stops at the latest when the scenario ends.
    *
    * @param set name of the StatefulSet
-   * @param endings whether `ending 0` is told too, when a pod is asked to end
+   * @param endings whether to record an event such as `ending 0` when a pod starts to terminate
    */
   public static async start(
     context: Pick<Context, 'client' | 'path' | 'atEnd'>,
@@ -27,7 +27,7 @@ export class PodHistory {
     history.follow = await Follow.start(context.client, context.path('pods'), (object, change) =>
       history.see(object, change),
     );
-    // What was there before is no news.
+    // The watch first reports the existing pods, which are not new events.
     history.events.length = 0;
     return history;
   }
@@ -44,9 +44,9 @@ export class PodHistory {
   ) {}
 
   /**
-   * Ends to watch when so many events have been told: the watch is a moment later than a GET.
+   * Waits for this number of events, and stops the watch. The wait is needed because a watch lags behind a GET.
    *
-   * @throws with the events so far, where they are fewer in the end
+   * @throws an error that lists the events so far, if too few arrive in time
    */
   public async whenRecorded(events: number, seconds = LIMIT): Promise<readonly string[]> {
     await waitFor(`the watch to tell of ${events} events`, seconds, () => {
@@ -56,13 +56,12 @@ export class PodHistory {
     return this.stop();
   }
 
-  /** Ends to watch. */
   public stop(): readonly string[] {
     this.follow?.stop();
     return this.events;
   }
 
-  /** @param object as the watch tells it */
+  /** Records the events that one notification of the watch implies. */
   public see(object: KubernetesObject, change: Change): void {
     if (!object.metadata.ownerReferences?.some(({ kind, name }: any) => kind === 'StatefulSet' && name === this.set)) {
       return;
@@ -84,7 +83,7 @@ export class PodHistory {
   }
 }
 
-/** What happens when pods are replaced, each when the one before is ready. */
+/** The expected events if each pod is replaced only after the previous pod is ready. */
 export function replacedInOrder(ordinals: readonly number[]): string[] {
   return ordinals.flatMap((ordinal) => [`deleted ${ordinal}`, `created ${ordinal}`, `ready ${ordinal}`]);
 }

@@ -1,17 +1,17 @@
 import { isReady } from '../control-plane/pod-status';
 import { KubernetesObject } from '../control-plane/resource-paths';
 
-/** A pod of a set, as far as scenarios look at it. */
+/** The fields of a StatefulSet's pod that scenarios use. */
 export interface Pod {
   readonly name: string;
   readonly ordinal: number;
   readonly uid: string;
-  /** Empty until it is scheduled. */
+  /** Empty until the pod is scheduled. */
   readonly node: string;
-  /** Empty until it has one. */
+  /** Empty until the pod has an IP address. */
   readonly address: string;
   readonly ready: boolean;
-  /** Whether it has been asked to end. */
+  /** Whether the pod is terminating. */
   readonly ending: boolean;
   readonly revision: string;
   readonly restarts: number;
@@ -35,7 +35,10 @@ export function podOf({ metadata, spec, status }: KubernetesObject): Pod {
   };
 }
 
-/** A pod whose node can be drained. Local volumes cannot move, so the budget would never let two members leave a node. */
+/**
+ * A pod whose node can be drained. Local volumes cannot move, so the PodDisruptionBudget would block the drain of a
+ * node with two members.
+ */
 export function lastPodAloneOnItsNode(pods: readonly Pod[]): Pod {
   const alone = pods.filter((pod) => pods.every((other) => other === pod || other.node !== pod.node)).at(-1);
   if (alone === undefined) throw new Error('every pod shares its node with another one, so no node can be drained');

@@ -6,7 +6,7 @@ import { compare } from '../../src/diff/engine/compare';
 import { DEFAULT_TARGET } from '../../src/rules/runner/target';
 import { PrivateFolder } from '../process/private-folder';
 
-/** Goes from one rendering to another by the commands that `diff` prints, and asserts each of their checks. */
+/** Runs the manual steps that `diff` prints for a change of the manifests, and asserts the check of each step. */
 export async function followProcedure(context: Context, old: Rendered<unknown>, now: Rendered<unknown>): Promise<void> {
   const [procedure] = compare(old.objects, now.objects, {
     minor: DEFAULT_TARGET.minor,

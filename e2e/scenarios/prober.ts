@@ -1,6 +1,6 @@
 import { Context } from './context';
 
-/** What an attempt has come to, and when. */
+/** The output of one run of the command, and the time at which it arrived. */
 export interface Attempt {
   /** Milliseconds, on the clock of `performance.now()`. */
   readonly at: number;
@@ -9,15 +9,18 @@ export interface Attempt {
 
 /** Milliseconds between two attempts. */
 const EVERY = 100;
-/** Attempts; with two servers that are chosen at random, one in a million runs misses one of them. */
+/**
+ * How many attempts in a row must succeed. If each goes to one of two DNS servers at random, the chance that all of
+ * them miss a given server is one in a million.
+ */
 const ROW = 20;
 
-/** A client in a pod that tries something again and again; its attempts are seen a few milliseconds later. */
+/** Repeats a command in a pod. Each output reaches the test a few milliseconds later. */
 export class Prober {
   /**
-   * Begins, and waits for the first attempt.
+   * Starts the loop, and waits for the first attempt.
    *
-   * @param command a line of shell; what it prints is put on one line, `-` where it is nothing
+   * @param command a shell command; its output is joined into one line that ends with `-`
    */
   public static async start(context: Context, pod: string, command: string): Promise<Prober> {
     const script = `while :; do echo "$(${command} | tr '\\n' ' ')-"; sleep ${EVERY / 1000}; done`;
@@ -43,12 +46,12 @@ export class Prober {
     context.atEnd(async () => this.stop());
   }
 
-  /** The first attempt that is as wanted, from a moment on. */
+  /** Waits for the first attempt at or after the time `from` whose output satisfies `wanted`. */
   public first(what: string, seconds: number, wanted: (text: string) => boolean, from = 0): Promise<Attempt> {
     return this.context.until(what, seconds, () => this.attempts.find(({ at, text }) => at >= from && wanted(text)));
   }
 
-  /** The first one since the last that was not as wanted, when every DNS server of the cluster has been asked by then. */
+  /** Waits for enough successes in a row to have reached every DNS server, and returns the first of those attempts. */
   public settled(what: string, seconds: number, wanted: (text: string) => boolean): Promise<Attempt> {
     return this.context.until(what, seconds, () => {
       const latest = [...this.attempts].reverse();
@@ -58,7 +61,6 @@ export class Prober {
     });
   }
 
-  /** The last attempt that was as wanted. */
   public last(wanted: (text: string) => boolean): Attempt | undefined {
     return [...this.attempts].reverse().find(({ text }) => wanted(text));
   }

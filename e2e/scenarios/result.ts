@@ -2,44 +2,44 @@
 export interface Measured {
   readonly what: string;
   readonly seconds: number;
-  /** What is promised. */
+  /** The limit in seconds, above which the scenario fails. */
   readonly most?: number;
 }
 
-/** What has come of one scenario. */
+/** The result of one scenario. */
 export interface Result {
   readonly scenario: string;
   readonly description: string;
   readonly passed: boolean;
-  /** Of the last try. */
+  /** The duration of the last attempt. */
   readonly seconds: number;
-  /** 2 if the pods came up only the second time. */
+  /** 2 if the scenario was retried because its pods did not start. */
   readonly tries: number;
   readonly measured: readonly Measured[];
-  /** The real system that ran, with the versions of its programs, also before a failure. */
+  /** The server that the scenario ran. This field and `programs` are also set if the scenario failed. */
   readonly system?: string;
   readonly programs?: Readonly<Record<string, string>>;
-  /** Why it failed. */
+  /** The error message of a failed scenario. */
   readonly why?: string;
 }
 
 /** A run, as `--json` writes it. */
 export interface Run {
   readonly date: string;
-  /** Of the cluster's components. */
+  /** The versions of the cluster's components. */
   readonly versions: Readonly<Record<string, string>>;
-  /** Of each scenario. */
+  /** The number of nodes that each scenario had. */
   readonly nodes: number;
-  /** How many scenarios ran beside each other. */
+  /** How many scenarios ran in parallel. */
   readonly atOnce?: number;
   readonly machine: { readonly node: string; readonly cpus: number };
   readonly seconds: number;
-  /** Those that were not run, with the reason. */
+  /** The skipped scenarios, each with the reason. */
   readonly left: readonly { readonly scenario: string; readonly why: string }[];
   readonly results: readonly Result[];
 }
 
-/** The results, one a line; the versions of the programs and what is wrong follow below. */
+/** One line for each result, followed by the versions of its programs and its error. */
 export function report(results: readonly Result[]): string {
   const width = Math.max(...results.map(({ scenario }) => scenario.length));
   return results
@@ -51,13 +51,13 @@ export function report(results: readonly Result[]): string {
     .join('\n');
 }
 
-/** The last line. */
+/** The last line of a run's output. */
 export function summary(results: readonly Result[]): string {
   const passed = results.filter((each) => each.passed).length;
   return `${passed} passed, ${results.length - passed} failed`;
 }
 
-/** Nothing that ran is a failure too. */
+/** A run without any scenario counts as a failure. */
 export function exitCode(results: readonly Result[]): number {
   return results.length > 0 && results.every(({ passed }) => passed) ? 0 : 1;
 }

@@ -7,7 +7,7 @@ export async function restart(context: Context, set: LiveSet, value = 'once'): P
   await patch(context, set, { spec: { template: { metadata: { annotations: { 'example.com/restarted': value } } } } });
 }
 
-/** JSON merge patch of the StatefulSet. */
+/** Applies a JSON merge patch to the StatefulSet. */
 export async function patch(context: Context, set: LiveSet, change: object): Promise<void> {
   const {
     metadata: { name },
@@ -15,7 +15,7 @@ export async function patch(context: Context, set: LiveSet, change: object): Pro
   await context.client.patch(context.path(`apps/v1/statefulsets/${name}`), change);
 }
 
-/** Waits until every pod has the last template and is ready. */
+/** Waits until every pod has the current template and is ready. */
 export function whenUpdated(context: Context, set: LiveSet, seconds: number): Promise<KubernetesObject> {
   return context.until('the update to reach every pod', seconds, async () => {
     const object = await set.object();

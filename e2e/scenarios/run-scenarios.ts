@@ -23,28 +23,28 @@ import { logsFolder, pruneLogs } from '../process/logs';
 import { stopOnSignals } from '../process/on-signal';
 
 export interface RunOptions extends Choice, SuiteOptions {
-  /** Where the results are written. */
+  /** The file to which the results are written. */
   readonly json?: string;
   /**
-   * How many run beside each other.
+   * How many scenarios run in parallel.
    *
-   * @default - as many as the cluster has groups of nodes; one on any other cluster
+   * @default - one for each group of nodes on our own cluster, and 1 on a user's cluster
    */
   readonly atOnce?: number;
   /**
-   * How often a time without a promise is measured, where it can differ much.
+   * How often to repeat the measurements that have no limit and vary widely.
    *
    * @default 1
    */
   readonly rounds?: number;
 }
 
-/** What a run chooses from. */
+/** The scenarios from which the options select: the fault suite with `--servers`, and otherwise the ordinary ones. */
 export function candidates(options: SuiteOptions): readonly Scenario[] {
   return options.servers === undefined ? SCENARIOS : faultScenarios(options);
 }
 
-/** How many scenarios run beside each other. @throws if the cluster has no nodes for so many */
+/** How many scenarios run in parallel. Throws if the cluster has too few groups of nodes for `--at-once`. */
 function lanes({ atOnce }: RunOptions, scenarios: number, ours?: ClusterState): number {
   const most = ours?.groups.length ?? atOnce ?? 1;
   const wanted = Math.min(atOnce ?? most, scenarios);
@@ -56,7 +56,7 @@ function lanes({ atOnce }: RunOptions, scenarios: number, ours?: ClusterState): 
   return wanted;
 }
 
-/** Names of the components and their versions, as far as a cluster tells them. */
+/** The versions of the cluster's components, by name. A user's cluster reports fewer of them. */
 async function versionsOf(client: ApiClient, ours: ClusterState | undefined): Promise<Record<string, string>> {
   const { gitVersion } = await client.get('/version');
   const { items } = await client.get('/api/v1/nodes');
@@ -70,7 +70,7 @@ async function versionsOf(client: ApiClient, ours: ClusterState | undefined): Pr
   };
 }
 
-/** What can be run here of what is wished. @throws if the cluster lacks what all of them need */
+/** The requested scenarios that this cluster can run. Throws if the cluster lacks what every scenario needs. */
 async function choice(options: RunOptions, client: ApiClient, ours: boolean): Promise<Chosen> {
   const { scenarios, left } = choose(candidates(options), options, ours);
   if (ours) return { scenarios, left };
@@ -93,9 +93,9 @@ async function choice(options: RunOptions, client: ApiClient, ours: boolean): Pr
 }
 
 /**
- * Runs what is chosen.
+ * Runs the scenarios that the options select, and prints the results.
  *
- * @param ours the cluster that was made for it; without it E2E_KUBECONFIG names one
+ * @param ours our own test cluster; if it is undefined, E2E_KUBECONFIG names the cluster
  */
 export async function runScenarios(options: RunOptions, ours?: ClusterState): Promise<Run> {
   if (!ours && !THIS_MACHINE.has('kubectl')) {
@@ -129,8 +129,8 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
       nodeSelectors: ours?.groups.map(({ name }) => `${GROUP_LABEL}=${name}`),
       rounds: options.rounds,
     });
-    // Nodes that belong to everybody are drained for nobody else; and where a Corefile keeps nothing, to measure an older one changes
-    // the answers for all pods.
+    // On a user's cluster, the scenarios share the nodes, so a scenario that drains one must run alone. If CoreDNS does
+    // not cache the cluster's names, a scenario that turns the cache on affects all pods, and must run alone too.
     const dnsIsAll = ours !== undefined && (await keepsNothing(client));
     const everything = ({ alone, changesDns, disturbs }: Scenario) =>
       alone === 'cluster' || (dnsIsAll && changesDns === true) || (!ours && disturbs === true);

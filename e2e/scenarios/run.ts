@@ -15,13 +15,13 @@ import { prepare } from '../cluster/prepare';
 import { RunInside, thisCommand } from '../process/inside';
 import { stopOnSignals } from '../process/on-signal';
 
-// Runs the scenarios: on the cluster of E2E_KUBECONFIG, else on the one that `npm run e2e:up` has started, else on one
-// that is started for them and ends with them.
+// Runs the scenarios on the cluster of E2E_KUBECONFIG if that is set, or else on the cluster of `npm run e2e:up`.
+// Without either, it starts a temporary cluster.
 
-/** Seconds for all scenarios, several times what they take; no wait of theirs is without a limit either. */
+/** The timeout for the whole run in seconds, several times its usual duration. Each wait also has its own timeout. */
 const LIMIT = 10_800;
 
-/** The same command once more, in the network of a cluster. */
+/** Runs this command again inside the cluster's network namespace. */
 function runInside(state: ClusterState): RunInside {
   return new RunInside(entering(state, thisCommand()), {
     env: { [INSIDE]: JSON.stringify(state) },
@@ -30,9 +30,9 @@ function runInside(state: ClusterState): RunInside {
   });
 }
 
-/** Without a cluster every scenario would wait until its limits. */
+/** Stops the run when the cluster has exited, because every scenario would otherwise wait for its timeouts. */
 async function clusterGone(inside: RunInside): Promise<number> {
-  // It is stopped too when all is done.
+  // The cluster also exits after a complete run, which is not an error.
   if (inside.hasEnded) return inside.ended;
   console.error('error: the cluster has ended in the middle of the run');
   await inside.stop();
@@ -76,7 +76,7 @@ async function runOnOurs(): Promise<number> {
   }
 }
 
-/** A number of the command line. */
+/** Parses a count on the command line. */
 function count(text: string): number {
   if (!/^[1-9]$/.test(text)) throw new InvalidArgumentError('write a number from 1 to 9');
   return Number(text);

@@ -5,37 +5,37 @@ import { Schedule } from './schedule';
 
 type Tell = (line: string) => void;
 
-/** Where scenarios run. */
+/** Provides the namespaces in which scenarios run. */
 export interface Place {
   /**
-   * Makes a namespace.
+   * Creates the namespace for one attempt of a scenario.
    *
-   * @param lane from 0 on: at any time one scenario is in it
+   * @param lane the index of the parallel worker, from 0; each worker runs one scenario at a time
    */
   enter(scenario: Scenario, attempt: number, lane: number, tell: Tell): Promise<Context>;
   /**
-   * Removes it.
+   * Deletes the scenario's namespace.
    *
-   * @param failed what it held is kept first
+   * @param failed whether the scenario failed, in which case its events and logs are saved first
    */
   leave(context: Context, failed: boolean): Promise<void>;
 }
 
 export interface RunnerOptions {
   /**
-   * How many scenarios run beside each other.
+   * How many scenarios run in parallel.
    *
    * @default 1
    */
   readonly atOnce?: number;
   /**
-   * Which of them need the whole cluster.
+   * Whether a scenario needs the whole cluster for itself.
    *
-   * @default - those that say so
+   * @default - true for scenarios with `alone: 'cluster'`
    */
   readonly everything?: (scenario: Scenario) => boolean;
   /**
-   * Whether the run has been asked to end: no other scenario begins.
+   * Whether the run was interrupted, after which no further scenario starts.
    *
    * @default - never
    */
@@ -45,7 +45,7 @@ export interface RunnerOptions {
 const TRIES = 2;
 
 /**
- * Runs scenarios, some of them at once; what one of them leaves behind is no other's business.
+ * Runs scenarios in parallel, each in its own namespace. A failed scenario does not stop the others.
  *
  * @returns the results in the order of the scenarios, without those that have not begun
  */
@@ -74,14 +74,14 @@ export async function runAll(
   return scenarios.flatMap((scenario) => results.get(scenario) ?? []);
 }
 
-/** Lines that say whose they are, and how many seconds after its beginning. */
+/** Prefixes each line with the scenario's name and the seconds since the scenario started. */
 function labelled({ name }: Scenario, width: number, tell: Tell): Tell {
   const start = performance.now();
   return (line) =>
     tell(`${name.padEnd(width)} ${((performance.now() - start) / 1000).toFixed(0).padStart(4)} s  ${line}`);
 }
 
-/** A start that has failed is tried once more. */
+/** Runs a scenario, and retries it once if its pods did not start. */
 async function runOne(
   scenario: Scenario,
   place: Place,

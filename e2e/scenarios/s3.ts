@@ -12,7 +12,10 @@ import { busybox } from '../images/library';
 import { PrivateFolder } from '../process/private-folder';
 
 const SEAWEEDFS = 'chrislusf/seaweedfs:4.18';
-/** Both programs need the dynamic loader, although ldd calls them static. It comes along with any dynamic program. */
+/**
+ * rclone and weed need the dynamic loader, although ldd calls them static. Adding any dynamically linked program to an
+ * image also adds the loader.
+ */
 const LOADER = { '/usr/bin/true': '/usr/bin/true' };
 const BUCKET = 'backups';
 const PORTS = { http: 8333, https: 8443 };
@@ -20,7 +23,7 @@ const LABELS = { app: 's3' };
 /** Seconds for a start on a busy machine. */
 const START = 240;
 const ADMIN = { accessKey: 'admin', secretKey: 'admin-secret' };
-/** The keys of the servers. They cannot create a bucket. */
+/** The access keys that the servers use for backups. These keys may not create a bucket. */
 export const S3_KEYS = { accessKey: 'backups', secretKey: 'se/cr+et$HOME$(POD_NAME)' };
 
 /** conda-forge's build, with BusyBox as in the published image, which is Alpine. */
@@ -47,7 +50,7 @@ export function s3Images(): Image[] {
 
 /** SeaweedFS with the bucket `backups`. Clients reach it over TLS, with a private authority. */
 export class S3Server {
-  /** Starts it in the namespace of the context, such as one of `otherNamespace()`, and waits until the bucket exists. */
+  /** Starts SeaweedFS in the context's namespace, and waits until the bucket exists. */
   public static async start(context: Context): Promise<S3Server> {
     const folder = new PrivateFolder();
     const host = `s3.${context.namespace}.svc.cluster.local`;
@@ -92,7 +95,7 @@ export class S3Server {
     return listing.split('\n').filter(Boolean).sort();
   }
 
-  /** Runs a line of shell beside the server, where rclone reaches it as `:s3:` with all rights. */
+  /** Runs a shell command in the S3 server's pod, where the rclone remote `:s3:` has all permissions. */
   public shell(line: string): Promise<string> {
     return this.context.kubectl.run(
       ['exec', `--namespace=${this.context.namespace}`, 's3-0', '-c', 'client', '--', 'sh', '-ec', line],

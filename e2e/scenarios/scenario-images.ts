@@ -10,7 +10,7 @@ import { imageArchive } from '../images/archive';
 import { Image } from '../images/image';
 import { busybox } from '../images/library';
 
-/** Makes the images of scenarios: packages and modules are not reached from within the network of our own cluster. */
+/** Builds the scenarios' images in advance, because our cluster's network cannot reach any package registry. */
 export function makeImages(scenarios: readonly Scenario[]): void {
   for (const { images, packages, prepare } of scenarios) {
     if (packages) installPackages(missingPackages(THIS_MACHINE, packages));
@@ -19,12 +19,15 @@ export function makeImages(scenarios: readonly Scenario[]): void {
   }
 }
 
-/** Gives a group of nodes the images of a scenario. */
+/** Imports image archives into every node of a group. */
 export async function bringImages(archives: readonly string[], { containerds }: NodeGroup): Promise<void> {
   await Promise.all(containerds.map((socket) => bringToNode(archives, socket)));
 }
 
-/** Skips what the last scenario brought. An earlier one's archive may have been replaced by another image of the same name. */
+/**
+ * Imports image archives into one node, except for those of the previous scenario. Images of earlier scenarios are
+ * checked again, because another image with the same name may have replaced them.
+ */
 export async function bringToNode(archives: readonly string[], socket: string): Promise<void> {
   const list = join(dirname(socket), 'last-images');
   const present = existsSync(list) ? readFileSync(list, 'utf8').split('\n') : [];
@@ -33,7 +36,7 @@ export async function bringToNode(archives: readonly string[], socket: string): 
   writeFileSync(list, archives.join('\n'));
 }
 
-/** An archive gets the same digest on every node, so its first import tells how to recognize it. */
+/** An archive has the same digest on every node, so the digest of its first import shows whether a node has it. */
 async function importUnlessThere(archive: string, socket: string): Promise<void> {
   const note = `${archive}.imported`;
   if (existsSync(note) && (await imagesOf(socket)).includes(readFileSync(note, 'utf8'))) return;
@@ -42,15 +45,14 @@ async function importUnlessThere(archive: string, socket: string): Promise<void>
   writeFileSync(note, (await imagesOf(socket)).find((image) => image.startsWith(`${RepoTags[0]} `)) ?? '');
 }
 
-/** The name of an archive in a folder. */
 export function archiveName({ name }: Pick<Image, 'name'>): string {
   return `${name.replace(/[/:]/g, '_')}.tar`;
 }
 
 /**
- * Puts archives of all images of scenarios into a folder, for the nodes of a cluster that is not ours.
+ * Writes the archives of the scenarios' images into a folder, so that users can import them into their own nodes.
  *
- * @returns what was written, and what to do with it
+ * @returns a message with the list of files and the commands that import them
  */
 export function writeImages(scenarios: readonly Scenario[], folder: string): string {
   makeImages(scenarios);

@@ -1,88 +1,88 @@
 import { Context } from './context';
 import { Image } from '../images/image';
 
-/** Something that is shown with real pods, in a namespace of its own. */
+/** A test with real pods, which runs in its own namespace. */
 export interface Scenario {
-  /** Short, of lower case letters and dashes: the namespace is called like it. */
+  /** A short name of lowercase letters and dashes, which is also the name of the namespace. */
   readonly name: string;
-  /** What is true when it passes, as one sentence. */
+  /** One sentence that says what the scenario asserts. */
   readonly description: string;
   /**
-   * The real system that it runs, as docs/contributing/testing.md lists it.
+   * The server under which docs/contributing/testing.md lists the scenario.
    *
-   * @default - none: small pods of busybox
+   * @default - none, for a scenario with small BusyBox pods
    */
   readonly system?: string;
   /**
-   * Its namespace, where a manifest holds that name: one that the scenario makes and removes.
+   * A fixed name for the namespace, for manifests that contain the name. The runner still creates and deletes it.
    *
-   * @default - called like the scenario
+   * @default - the name of the scenario
    */
   readonly namespace?: string;
   /**
-   * Its pods run as root: the Pod Security level of its namespace is `privileged`.
+   * Whether the namespace gets the Pod Security level `privileged`, which pods that run as root need.
    *
    * @default false - `restricted`
    */
   readonly privileged?: boolean;
   /**
-   * Images that its manifests name, besides those of every cluster; only where the cluster is ours. Debian packages
-   * that they are made of may be missing at that moment: name them in `packages`.
+   * The images to build for our own cluster, besides its base images.
+   * List the Debian packages that the images need in `packages`, so that those are installed first.
    *
    * @default - none
    */
   readonly images?: () => readonly Image[];
   /**
-   * Images of which the published one will not do, with what it lacks: a cluster that is not ours must have been given
-   * those that are made here.
+   * Maps each image whose published version does not work for the scenario to what that version lacks.
+   * A user's cluster runs the scenario only after our builds of these images have been imported.
    *
-   * @default - published ones do
+   * @default - the published images work
    */
   readonly ownImages?: ReadonlyMap<string, string>;
   /**
-   * Programs and the Debian packages that bring them.
+   * Maps each program that the images need to its Debian package.
    *
    * @default - none
    */
   readonly packages?: ReadonlyMap<string, string>;
   /**
-   * Fetches whatever else it needs. This runs before the scenario enters the cluster's network, which reaches no registry.
+   * Downloads other files that the scenario needs. This runs outside the cluster's network, which reaches no registry.
    *
    * @default - nothing is fetched
    */
   readonly prepare?: () => void;
   /**
-   * It takes minutes, and runs with `--all` or when it is named.
+   * Whether the scenario takes minutes. A slow scenario runs only with `--all`, or when it is named.
    *
    * @default false
    */
   readonly slow?: boolean;
   /**
-   * It needs nodes that can be drained, or changes what belongs to the whole cluster: it does so only where the cluster
-   * is ours, or with `--all`.
+   * Whether the scenario drains nodes or changes objects that the whole cluster shares.
+   * On a user's cluster, such a scenario runs only with `--all`.
    *
    * @default false
    */
   readonly disturbs?: boolean;
   /**
-   * Who may not run beside it: `core-dns`, nobody else who changes or measures the cluster's DNS; `cluster`, nobody at
-   * all, since it promises seconds that a busy machine would spoil.
+   * With `core-dns`, no other scenario that changes or measures the cluster's DNS runs at the same time.
+   * With `cluster`, no other scenario runs at all, because a busy machine would break this scenario's time limits.
    *
-   * @default - it has its nodes and its namespace for itself, and minds nobody
+   * @default - other scenarios may run at the same time, on other nodes
    */
   readonly alone?: 'core-dns' | 'cluster';
   /**
-   * It does what only the machine can do on which the nodes are: it runs on our own cluster and on no other one.
+   * Whether the scenario needs the processes or files of the nodes, and therefore runs only on our own cluster.
    *
    * @default false
    */
   readonly ours?: boolean;
   /**
-   * It changes the Corefile of the cluster, as kubeadm installs it: where DNS is another one, it is left out.
+   * Whether the scenario changes the Corefile. It is then skipped on clusters whose DNS kubeadm did not install.
    *
    * @default false
    */
   readonly changesDns?: boolean;
-  /** Throws where the law does not hold. */
+  /** Throws if an assertion fails. */
   run(context: Context): Promise<void>;
 }

@@ -1,16 +1,18 @@
 import { Scenario } from './scenario';
 
-/** Those that wait long for what belongs to everybody come first, so that nothing is left to wait for at the end. */
+/**
+ * Scenarios that queue for the cluster's DNS start first, then slow ones, so that none of them runs alone at the end.
+ */
 const rank = ({ alone, slow }: Scenario) => (alone === 'core-dns' ? 1 : slow ? 2 : 3);
 
-/** Which scenario may begin, beside those that run: it knows no clock. */
+/** Decides which scenario may start next, given the running scenarios. */
 export class Schedule {
   private waiting: readonly Scenario[];
   private readonly running = new Set<Scenario>();
   private wake: (() => void)[] = [];
 
   /**
-   * @param everything whether a scenario needs the whole cluster for itself: those go first, one after the other
+   * @param everything whether a scenario needs the whole cluster; such scenarios run first, one at a time
    */
   public constructor(
     scenarios: readonly Scenario[],
@@ -20,7 +22,7 @@ export class Schedule {
     this.waiting = [...scenarios].sort((one, other) => place(one) - place(other));
   }
 
-  /** The next one, as soon as it may begin; undefined when none is left. It runs until `ended` is told. */
+  /** Waits until a scenario may start, and returns it, or undefined if none is left. Call `ended()` afterwards. */
   public async next(): Promise<Scenario | undefined> {
     while (this.waiting.length > 0) {
       const found = this.startable();
@@ -43,7 +45,7 @@ export class Schedule {
   private startable(): Scenario | undefined {
     const running = [...this.running];
     if (running.some(this.everything)) return undefined;
-    // Nobody overtakes one that needs everything, or it might never begin.
+    // A scenario that needs the whole cluster might never start if later scenarios could overtake it.
     if (this.everything(this.waiting[0])) return running.length === 0 ? this.waiting[0] : undefined;
     const dnsIsTaken = running.some(({ alone }) => alone === 'core-dns');
     return this.waiting.find(({ alone }) => alone !== 'core-dns' || !dnsIsTaken);

@@ -1,9 +1,8 @@
 import { Context } from './context';
 
-/** Has 64 characters, and all that shell, SQL, a configuration file or a kubelet could take for their own. */
+/** 64 characters, including those that are special to a shell, SQL, a configuration file or the kubelet. */
 export const AWKWARD_PASSWORD = `${'it\'s "a" \\n $HOME $(POD_NAME) `é` %s;'.padEnd(63, 'x')}\n`;
 
-/** Creates a Secret that the README of an example asks for. */
 export async function createSecret(
   { client, namespace }: Context,
   name: string,
@@ -12,7 +11,7 @@ export async function createSecret(
   await client.create({ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace }, stringData });
 }
 
-/** Gives keys of a Secret other values. */
+/** Changes these keys of a Secret, and keeps its other keys. */
 export async function changeSecret(
   context: Context,
   name: string,

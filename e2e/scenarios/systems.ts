@@ -39,7 +39,7 @@ import { webDeployment } from './web/deployment';
 import { webOrder } from './web/order';
 import { webUpdatePolicies } from './web/update-policies';
 
-/** Real systems: the examples, with the servers that they name. */
+/** The scenarios that run real servers. */
 export const SYSTEMS: readonly Scenario[] = [
   redisReplication,
   redisEmptyMaster,

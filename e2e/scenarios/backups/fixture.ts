@@ -22,7 +22,9 @@ export const PAGE = '../guides/backups.md';
 
 type Props = Partial<Omit<SubjectProps, 'backup'>> & { readonly backup?: Partial<BackupOptions> };
 
-/** The S3 server has a namespace of its own, which outlasts that of the server. */
+/**
+ * Defines a backup scenario. The S3 server gets its own namespace, so that a test can delete the database's namespace.
+ */
 export function scenario(
   name: string,
   subject: Subject,
@@ -123,7 +125,7 @@ export class BackupFixture {
     });
   }
 
-  /** Restarts the server with its data on a volume that can be full. */
+  /** Restarts the server with its data on a file system whose size the test can change. */
   public async moveToSmallDisk(): Promise<SmallDisk> {
     const owner = { context: this.context, folder: this.localFiles, claimOf: () => `data-${NAME}-0` };
     const disk = await this.whileStopped(() => SmallDisk.of(owner, 0));
@@ -150,7 +152,7 @@ export class BackupFixture {
     return (await this.firstPod()).metadata.uid;
   }
 
-  /** Waits until the first pod is another one than that, and is ready. */
+  /** Waits until the first pod has a UID other than `podId`, and is ready. */
   public async whenReplaced(podId: string): Promise<void> {
     const isReplaced = async () => {
       const pod = await this.firstPod();
@@ -159,7 +161,7 @@ export class BackupFixture {
     await this.context.until('the pod to be replaced', 2 * PATIENCE, isReplaced, 1000);
   }
 
-  /** Waits until the server in the first pod logs this, and returns its log. */
+  /** Waits until the server's log in the first pod matches the pattern, and returns the log. */
   public whenServerSays(pattern: RegExp): Promise<string> {
     const says = async () => {
       const log = await logOf(this.context, `${NAME}-0`, (await this.firstPod()).spec.containers[0].name);
@@ -212,7 +214,7 @@ export class BackupFixture {
     return this.s3.files(this.folder);
   }
 
-  /** Waits until the pod of the restore logs this, and returns its log. */
+  /** Waits until the restore pod's download log matches the pattern, and returns the log. */
   public whenDownloadSays(pattern: RegExp): Promise<string> {
     const { context } = this;
     const says = async () => {

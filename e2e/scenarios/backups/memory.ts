@@ -39,7 +39,7 @@ async function peaksAfterAdding(fixture: BackupFixture, s3: S3Server, rows: numb
       peaks.set(`${cronJob}/${step}`, Math.round(Number(reported) / PER_MEBIBYTE));
     }
   }
-  // That step does not wait for the throwaway server, so its figure would be that of a shell.
+  // The step `restore` does not wait for its temporary server, so `time` would report only the memory of a shell.
   peaks.delete('verify/restore');
   ok(peaks.size === 7, `only these steps were measured: ${[...peaks.keys()]}`);
   const sizes = await s3.shell(`rclone lsf --format=s :s3:backups/${fixture.folder}/`);

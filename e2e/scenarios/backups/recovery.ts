@@ -189,7 +189,7 @@ function keepsDataWithoutRoom(id: string, subject: Subject): Scenario {
     await fixture.assertWords('first', 'second');
     await fixture.whenAlertSees(81);
 
-    // Redis needs room only for the file. The others create a new data folder, which is larger than the space that is left.
+    // Redis needs space only for the backup file. The other servers create a new data folder, which does not fit.
     if (subject !== REDIS) {
       await rollBack(fixture, good, /The backup did not load[^]*has failed, so the server keeps its data/);
     }
@@ -227,7 +227,7 @@ const choices = scenario(
     await fixture.whenAlertSees(80);
     await whenChoiceIsUsed(fixture);
 
-    // Both props are forgotten before the next rebuild.
+    // The user forgets to remove both props before the namespace is rebuilt again.
     await fixture.loseNamespace();
     await fixture.apply();
     await expectWait(fixture, /set restoreAttempt: 3/);

@@ -13,20 +13,20 @@ const POSTGRES_VERSION = '17.10';
 
 export type SubjectProps = Omit<DataServerProps, 'version'> & BackupProps;
 
-/** A server class whose backups are tested. The lines of shell run in its first pod. */
+/** A server class whose backups are tested. The shell commands `write` and `read` run in the server's first pod. */
 export interface Subject {
   readonly title: string;
   readonly images: () => readonly Image[];
   readonly packages?: ReadonlyMap<string, string>;
   readonly declare: (chart: Chart, props: SubjectProps) => StatefulServer;
-  /** Where its PVC is mounted. */
+  /** The mount path of the server's PVC. */
   readonly volume?: string;
   /** Fails unless the server answers through the Service that its backups use. */
   readonly ping: string;
   readonly write: (word: string) => string;
   /** Prints the words that were written. */
   readonly read: string;
-  /** What a trial restore logs once a word was written; absent if the server has none. */
+  /** What a trial restore logs after one word was written. Undefined for a class without trial restores. */
   readonly trialSays?: RegExp;
 }
 
@@ -58,7 +58,7 @@ export const MYSQL: Subject = {
       version: MYSQL_VERSION,
       database: { name: 'shop', credentials: props.credentials },
       initScripts: { 'words.sql': 'CREATE TABLE words (word VARCHAR(20) PRIMARY KEY)' },
-      // Less to allocate: starts take most of the time.
+      // Small buffers make MySQL start faster, and starts take most of a scenario's time.
       settings: { innodb_buffer_pool_size: '32M', innodb_redo_log_capacity: '16M', innodb_log_writer_threads: 'OFF' },
     }),
   volume: '/var/lib/mysql',
@@ -68,7 +68,7 @@ export const MYSQL: Subject = {
   trialSays: /^Tables in the database shop: 1$/m,
 };
 
-/** With several members, it has Sentinels. */
+/** Redis runs with Sentinel if it has several members. */
 export const REDIS: Subject = {
   title: 'Redis',
   images: () => [redisImage('redis')],

@@ -11,7 +11,7 @@ import { Authority } from '../servers/authority';
 import { filledIn, pageBlock } from '../servers/page-commands';
 import { PATIENCE } from '../servers/trial';
 
-/** Has every character that may stand in a URL as it is. */
+/** Contains every special character that needs no escaping in a URL. */
 export const URL_PASSWORD = "aZ9-._~=!*'()";
 export const secret = (name: string) => ({ credentials: Credentials.fromSecretName(`${name}-password`) });
 
@@ -94,7 +94,7 @@ export class ClientFixture {
     return items.find((pod: KubernetesObject) => !podOf(pod).ending);
   }
 
-  /** Runs a line of shell in a client, and returns both streams, also if it fails. */
+  /** Runs a shell command in a client pod, and returns its standard output and error, even if the command fails. */
   public async inClient(name: string, line: string): Promise<string> {
     const { metadata } = await this.until(`the client ${name} to run`, async () => {
       const pod = await this.podOfClient(name);
@@ -103,7 +103,7 @@ export class ClientFixture {
     return (await this.context.exec(metadata.name, ['sh', '-c', `{ ${line}; } 2>&1 || true`], 60)).trim();
   }
 
-  /** Repeats a line of shell in a client until it prints this. */
+  /** Repeats a shell command in a client pod until the command prints `expected`. */
   public async whenPrints(name: string, line: string, expected: string): Promise<void> {
     await this.until(`${name} to print ${expected}`, async () => {
       const output = await this.inClient(name, line);

@@ -14,7 +14,7 @@ import { AWKWARD_PASSWORD, createSecret } from '../secrets';
 import { Authority } from '../servers/authority';
 import { PATIENCE } from '../servers/trial';
 
-/** The password in the Secret `password`, of every server and user here. */
+/** The value of the Secret `password`, which all servers and users in the copy scenarios share. */
 export const PASSWORD = AWKWARD_PASSWORD.trim();
 export const credentials = Credentials.fromSecretName('password');
 export const SMALL_SERVER = { corrections: Corrections.V1, replicas: 1, storage: Size.gibibytes(1), credentials };
@@ -50,7 +50,7 @@ export class CopyFixture extends Merges {
     });
   }
 
-  /** Waits until a container logs something, and asserts that its pod takes no client. */
+  /** Waits until a container's log matches `reason`, and asserts that its pod is not ready. */
   public async whenWaiting(pod: string, container: string, reason: RegExp): Promise<void> {
     await this.until(`${pod} to log ${reason}`, async () => match(await this.log(pod, container), reason) ?? true);
     strictEqual(podOf(await this.get(`pods/${pod}`)).ready, false);
@@ -76,7 +76,7 @@ export class CopyFixture extends Merges {
     }
   }
 
-  /** Returns when that pod is gone. */
+  /** Waits until the deleted pod is gone, but not for its replacement. */
   public async deletePod(name: string): Promise<void> {
     const { uid } = (await this.get(`pods/${name}`)).metadata;
     await this.context.client.delete(this.context.path(`pods/${name}`), { gracePeriodSeconds: 1 });
@@ -90,7 +90,7 @@ export class CopyFixture extends Merges {
     return items[0].metadata.name;
   }
 
-  /** Runs a line of shell in the first container of a pod. Its arguments are `$1` and so on. */
+  /** Runs a shell command in the first container of a pod. The command gets `args` as `$1`, `$2` and so on. */
   public async shell(pod: string, line: string, args: readonly string[] = [], input?: string): Promise<string> {
     return (await this.context.exec(pod, ['sh', '-c', line, 'sh', ...args], 120, input)).trim();
   }

@@ -10,7 +10,7 @@ export const SHOP = '500|order 500 für Zoë|4|2';
 export const READ_SHOP = `SELECT stock.total(), (SELECT note FROM totals WHERE id = 500), (SELECT count(*) FROM pasted),
   (SELECT count(*) FROM stock.items)`;
 
-/** As the official image starts with POSTGRES_USER=app: the application's user is the only superuser. */
+/** Starts Postgres like the official image with POSTGRES_USER=app: the application's user is the only superuser. */
 const START = `echo "$PGPASSWORD" > /tmp/password
 initdb --username=app --pwfile=/tmp/password --auth=scram-sha-256 --no-sync
 echo 'host all all all scram-sha-256' >> "$PGDATA/pg_hba.conf"

@@ -8,18 +8,18 @@ import { Pod } from '../pod';
 /** What the primary of Postgres or MySQL logs while it waits for a person. */
 export const ASKS_ABOUT_OLDER_DISK = /takes no writes, because it lacks writes/;
 
-/** Takes a member away, and returns what brings it back. */
+/** Makes a member unavailable, and returns a function that brings the member back. */
 type Absence = (trial: Trial, member: Pod) => Promise<() => Promise<void>>;
 
 const stopped: Absence = async (trial, member) => {
-  // Its volume ties it to this node.
+  // The pod's volume is local to this node, so the new pod stays Pending while the node is cordoned.
   await cordon(trial.context, member.node);
   await trial.set.remove(member);
   await trial.until(`${member.name} to be gone`, async () => (await trial.set.pod(member.ordinal)).uid !== member.uid);
   return () => uncordon(trial.context, member.node);
 };
 
-/** No start script runs at its return: the server reconnects by itself. */
+/** A frozen member resumes without running its start script, so the server must reconnect by itself. */
 const frozen: Absence = async (trial, member) => {
   await trial.signal(member, 'SIGSTOP');
   return () => trial.signal(member, 'SIGCONT');
@@ -58,7 +58,7 @@ async function returnWithNewerCopy(trial: Trial, absence: Absence): Promise<void
   await crashAndChangeDisk(trial, 'absent-copy', primary, () => copy.putBack());
   const before = new Set(trial.expected());
   await startBehind();
-  // More than were lost, so that the primary passes the position of the newer replica.
+  // The primary must confirm more writes than it lost, so that its log position passes that of the newer replica.
   await whenConfirmed(trial, 20);
   const ofOlderDisk = trial.expected().filter((number) => !before.has(number));
   await bringBack();

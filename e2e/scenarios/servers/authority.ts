@@ -8,7 +8,7 @@ export class Authority {
     this.request('ca', '-subj', '/CN=authority');
   }
 
-  /** One certificate for these names, under the keys of a TLS Secret. */
+  /** Issues one certificate for these DNS names, and returns the data of a TLS Secret. */
   public issue(names: readonly string[]): Record<string, string> {
     const { folder } = this;
     this.request(

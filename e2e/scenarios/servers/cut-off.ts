@@ -1,7 +1,10 @@
 import { Fault, PATIENCE, Trial } from './trial';
 import { cordon, uncordon } from '../nodes';
 
-/** `broken-replica` for a quorum: a member follows whichever leader there is, so it only stops when the others are away. */
+/**
+ * The fault `broken-replica` for servers with a quorum. A member follows any leader, so its replication stops only when
+ * the other members are unavailable.
+ */
 export const cutOff: Fault = {
   name: 'broken-replica',
   title: 'a replica that cannot replicate becomes not ready within 60 s',
@@ -14,7 +17,7 @@ export const cutOff: Fault = {
   },
 };
 
-/** For `partition`, while the leader of a quorum is still cut off. */
+/** Runs in the fault `partition`, while the old leader is still cut off from the other members. */
 export async function assertMajorityGoesOn(trial: Trial, ordinal: number): Promise<void> {
   await trial.until(`${trial.podName(ordinal)} not to be ready`, async () => !(await trial.set.pod(ordinal)).ready, 60);
   await trial.writer.whenWriting(PATIENCE);

@@ -5,17 +5,19 @@ import { Fault, PATIENCE, Trial } from './trial';
 import { cordon, uncordon } from '../nodes';
 import { Pod } from '../pod';
 
-/** Confirmed writes that a copy lacks when it is put back. */
+/** How many confirmed writes the copy of a disk must lack before the test restores the copy. */
 const WRITES_SINCE_COPY = 8;
-/** How long a member that waits for a person is watched. */
+/** How long the test observes a member that waits for manual recovery. */
 const SECONDS_WATCHED = 20;
 
-/** How the C library, Go and Java word ENOSPC, how MySQL and MariaDB do, and what Redis says if only a part of a write has fitted. */
+/**
+ * The messages for a full disk: of the C library, Go and Java, of MySQL and MariaDB, and of a partial write in Redis.
+ */
 const NO_SPACE = /no space left on device|disk is full|failed with error 28|short write while writing to the AOF/i;
 
 const waitsWithOlderDisk = ({ olderDisk }: Trial['driver']) => olderDisk !== undefined;
 
-/** A volume goes back in time, is damaged, or is full. */
+/** The faults in which a volume is out of date, damaged or full. */
 export const DISK_FAULTS: readonly Fault[] = [
   {
     name: 'older-disk',
@@ -72,7 +74,7 @@ export async function copyOfRunning(trial: Trial, member: Pod): Promise<DiskCopy
   }
 }
 
-/** Kills a member, so that it hands nothing over, and changes its disk before it returns. */
+/** Kills a member, so that it cannot pass its last writes to the others, and changes its disk before it restarts. */
 export async function crashAndChangeDisk(
   trial: Trial,
   fault: string,
@@ -80,7 +82,7 @@ export async function crashAndChangeDisk(
   change: () => Promise<void>,
 ): Promise<void> {
   const { context } = trial;
-  // Its volume ties it to this node.
+  // The pod's volume is local to this node, so the new pod stays Pending while the node is cordoned.
   await cordon(context, pod.node);
   await trial.risking(fault, async () => {
     await trial.kill(pod);
@@ -110,7 +112,10 @@ async function returnWithCopyOfStoppedServer(trial: Trial): Promise<void> {
   await continueFromNewest(trial, 'older-disk-cold', ordinal);
 }
 
-/** A write that the older disk took would be lost by these steps, and the suite would miss it afterwards. */
+/**
+ * Follows the manual's steps for an older disk. They discard any write that the outdated member has accepted, so the
+ * suite would report such a write as lost.
+ */
 async function continueFromNewest(trial: Trial, fault: string, ordinal: number): Promise<void> {
   const { after, olderDisk } = trial.driver;
   if (after?.[fault]) return after[fault](trial, ordinal);
@@ -157,7 +162,7 @@ async function returnWithTornLog(trial: Trial): Promise<void> {
   await trial.driver.after?.zeros?.(trial, leader.ordinal);
 }
 
-/** Restarts the members on file systems that can be full. */
+/** Restarts the members on file systems whose size the test can change. */
 export async function moveToSmallDisks(trial: Trial): Promise<SmallDisk[]> {
   await trial.stopAll();
   const disks = [];

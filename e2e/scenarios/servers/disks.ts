@@ -19,9 +19,9 @@ export interface DiskOwner {
 interface NodeVolume {
   /** The path on the node. */
   readonly path: string;
-  /** A process that has the mounts of that node. */
+  /** The ID of a process in the node's mount namespace. */
   readonly nodePid: string;
-  /** The same path as the test can reach it. */
+  /** The path through which the test process reaches the volume. */
   readonly folder: string;
 }
 
@@ -39,7 +39,7 @@ function volumeOfMember(owner: DiskOwner, ordinal: number): Promise<NodeVolume> 
 
 /** A copy of a member's volume, as a snapshot of the storage system would be. */
 export class DiskCopy {
-  /** The member must be stopped or frozen, or the files would be of different moments. */
+  /** The member must be stopped or frozen, or the copied files would be inconsistent. */
   public static async of(owner: DiskOwner, ordinal: number): Promise<DiskCopy> {
     const copy = new DiskCopy(owner, ordinal, owner.folder.file(`disk-${ordinal}`));
     rmSync(copy.path, { recursive: true, force: true });
@@ -61,7 +61,7 @@ export class DiskCopy {
   }
 }
 
-/** A volume with a file system of its own, which can be full. It exists only among the mounts of its node, and ends with the volume. */
+/** A volume on a tmpfs that a test can fill. Only its node sees the mount, which is removed with the volume. */
 export class SmallDisk {
   /** The member must be stopped. */
   public static async of(owner: DiskOwner, ordinal: number): Promise<SmallDisk> {
@@ -74,13 +74,13 @@ export class SmallDisk {
 
   private constructor(private readonly volume: NodeVolume) {}
 
-  /** Shrinks it to what its files take, and so many bytes more. It fails if the server has written more in between. */
+  /** Shrinks the file system to its used space plus `spareBytes`. Fails if the server writes more in the meantime. */
   public fill(spareBytes = 0): void {
     const { blocks, bfree, bsize } = statfsSync(this.volume.folder);
     this.mount('--options', `remount,size=${(blocks - bfree) * bsize + spareBytes}`);
   }
 
-  /** As a PVC that has been expanded. */
+  /** Enlarges the file system, as the expansion of a PVC would. */
   public grow(size = ROOMY): void {
     this.mount('--options', `remount,size=${size}`);
   }
@@ -91,7 +91,7 @@ export class SmallDisk {
   }
 }
 
-/** The file below a folder that was written last, of those whose path matches. */
+/** The most recently modified file below a folder whose path matches the pattern. */
 export function newestFile(folder: string, paths: RegExp): string {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => paths.test(path))

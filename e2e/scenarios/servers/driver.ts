@@ -6,106 +6,106 @@ import type { Library } from '../../release/server-declarations';
 /** The props that the suite chooses. */
 export interface TrialProps extends Omit<DataServerProps, 'version'>, BackupProps {
   readonly replicas: number;
-  /** That of the driver when absent. */
+  /** Defaults to the version that the driver declares. */
   readonly version?: string;
 }
 
 export type TestedServer = Pick<StatefulServer, 'workload' | 'connect' | 'tlsNames'>;
 
-/** What the fault suite must know of a server. Use it as `Driver` of trial.ts. */
+/** Adapts one server to the fault suite. Use the alias `Driver` from trial.ts. */
 export interface DriverOf<Trial> {
-  /** For `--servers`, and the name of its file of results. */
+  /** The server's name in `--servers`, which is also the name of its file of results. */
   readonly id: string;
-  /** Its column in the table. */
+  /** The heading of the server's column in the fault table. */
   readonly title: string;
   /** The file in docs/software whose commands are run. */
   readonly page: string;
-  /** The name of the server on that page. The Secrets are `<name>-password` and `<name>-tls`. */
+  /** The name that the commands of `page` use for the server. Its Secrets are `<name>-password` and `<name>-tls`. */
   readonly name: string;
-  /** The client runs the first one, which needs a shell. */
+  /** The images to build. The client pod runs the first image, which needs a shell. */
   readonly images: () => readonly Image[];
   readonly packages?: ReadonlyMap<string, string>;
-  /** Set for a declaration that is known to fail. It is listed below the table. */
+  /** Marks a control: a declaration that is known to fail. Controls are listed below the fault table. */
   readonly control?: boolean;
-  /** Common faults in which a control loses confirmed writes. A run of it fails if it keeps them. */
+  /** The common faults in which a control must lose confirmed writes. The run fails if no write is lost. */
   readonly losesWritesIn?: readonly string[];
   readonly hasBackups?: boolean;
   /** The number of members; three when absent. */
   readonly replicas?: number;
-  /** For a server that refuses the suite's password, which has quotes, a backslash and a space. */
+  /** Another password, for a server that rejects the quotes, backslash or space in the suite's password. */
   readonly password?: string;
   /** A shell script for the client, with the variables of `connect()`: writes numbers from `$FIRST` on, and prints each confirmed one on a line. */
   readonly writer: string;
-  /** Where every member speaks TLS, and the value of OpenSSL's `-starttls` if something else comes first. */
+  /** The TLS ports of every member, and the value for OpenSSL's `-starttls` if a connection starts unencrypted. */
   readonly tls: { readonly ports: readonly number[]; readonly protocol?: string };
-  /** Lines of the first member's metrics. */
+  /** Patterns that the metrics of the first member must match. */
   readonly metrics: readonly RegExp[];
   /** A line that the first member logs in the middle of its first start. */
   readonly halfWay: RegExp;
-  /** What the first member logs if it waits for the page's steps `recover`. */
+  /** What a member logs while it waits for someone to run the steps `recover` of the server's page. */
   readonly asksForRecovery?: RegExp;
-  /** By fault: for how many seconds before it confirmed writes may be lost, as the page says. */
+  /** Maps a fault to the seconds before it in which confirmed writes may be lost, as the server's page documents. */
   readonly mayLose?: Readonly<Record<string, number>>;
   /** Faults that do not apply, each with the reason. */
   readonly skip?: Readonly<Record<string, string>>;
-  /** Faults of this server alone. One with the name of a common fault replaces it. */
+  /** Faults that only this server has. A fault with the name of a common fault replaces the common one. */
   readonly faults?: readonly FaultOf<Trial>[];
   /** An earlier patch release than the one that the driver declares, and the images that only it needs. */
   readonly earlierPatch?: { readonly version: string; readonly images: () => readonly Image[] };
   /** Settings that pass the synth, and with which the server does not start. */
   readonly refusedSettings?: Readonly<Record<string, string>>;
-  /** Set if a member with an older disk waits for a person: what it logs, and the values for the steps of the page. */
+  /** For servers that wait for manual recovery from an older disk: the log message, and the variables for the steps. */
   readonly olderDisk?: {
     readonly asks: RegExp;
     values?(trial: Trial, ordinal: number): Readonly<Record<string, string>>;
   };
-  /** By fault: what a person does afterwards, by the steps of the page, or what else the fault must assert. */
+  /** Maps a fault to the manual steps or further assertions that follow it. */
   readonly after?: Readonly<Record<string, (trial: Trial, ordinal: number) => Promise<void>>>;
 
-  /** @param library this checkout, or a release */
+  /** @param library the exports of this checkout, or those of an earlier release */
   declare(chart: Chart, name: string, props: TrialProps, library: Library): TestedServer;
-  /** The numbers that one member has. */
+  /** Reads the numbers that the writer has stored from one member. */
   read(trial: Trial, pod: string): Promise<readonly string[]>;
-  /** As the server itself tells it. */
+  /** The version that the running server reports. */
   version(trial: Trial): Promise<string>;
   /** Asserts that clients without the password or without TLS are refused. */
   refusesStrangers(trial: Trial): Promise<void>;
-  /** Makes the members discard the log that one which is away would need. */
+  /** Makes the running members discard the log that a stopped member would need to catch up. */
   discardLog(trial: Trial): Promise<void>;
   /** Waits until a new server can lose a member, if that is later than when all members are ready. */
   whenFormed?(trial: Trial): Promise<void>;
-  /** The ordinal of the primary or leader; the lowest one when absent. */
+  /** The ordinal of the primary or leader. Without this method, the first member counts as the leader. */
   leader?(trial: Trial): Promise<number>;
   /** Keeps a running replica from following, until its pod is replaced. */
   breakReplication?(trial: Trial, pod: string): Promise<void>;
   /** Runs after a member has lost its disk, if a person has to do more than `asksForRecovery` covers. */
   afterDiskLoss?(trial: Trial, ordinal: number): Promise<void>;
-  /** Writes more than the server has reserved on its disk. It may fail. */
+  /** Writes more data than the server has preallocated on its disk. The write is allowed to fail. */
   writeMuch?(trial: Trial): Promise<unknown>;
-  /** Gives the log in the folder of a stopped member the zeros that a power cut can leave. */
+  /** Damages the log on a stopped member's volume with the zeros that a power failure can leave. */
   tearLog?(folder: string): void;
-  /** Changes the size, if that takes more than `trial.apply({ replicas })`. */
+  /** Changes the number of members, for servers that need more than `trial.apply({ replicas })`. */
   scale?(trial: Trial, replicas: number): Promise<void>;
 }
 
-/** A row of the table. */
+/** A fault, which is one row of the fault table. */
 export interface FaultOf<Trial> {
   readonly name: string;
   /** What happens to the server. */
   readonly title: string;
-  /** Set if it starts a server of its own. Others get one that runs. */
+  /** Whether the fault starts its own server. Other faults get a running server. */
   readonly fresh?: boolean;
-  /** Set if it deletes the server and makes another, so that the time without writes says nothing about the server. */
+  /** Whether the fault deletes and recreates the server. The pause in writes is then meaningless, and not recorded. */
   readonly replacesServer?: boolean;
   /** Images that only this fault needs. */
   images?(driver: DriverOf<Trial>): readonly Image[];
-  /** Whether the driver has what the fault needs; it has when absent. */
+  /** Whether the driver supports this fault. Without this method, every driver does. */
   appliesTo?(driver: DriverOf<Trial>): boolean;
   /** Afterwards the suite asserts that all members are ready and have every confirmed write. */
   run(trial: Trial): Promise<void>;
 }
 
-/** A writer that runs one command a second, which writes `$n` and fails unless that is confirmed. */
+/** A writer script that runs a command every second. The command must write `$n`, and fail without a confirmation. */
 export function everySecond(command: string): string {
   return `n=$FIRST; while :; do n=$((n + 1)); if { ${command}; } >&2; then echo "$n"; fi; sleep 1; done`;
 }

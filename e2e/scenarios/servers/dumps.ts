@@ -2,7 +2,7 @@ import { deepStrictEqual, ok } from 'assert';
 import { loseDisk } from './faults';
 import { Fault, PATIENCE, Trial } from './trial';
 
-/** Follows the steps with which the page of `software:` makes a dump and loads it, with a loss of all data between them. */
+/** Makes a dump, erases all data and loads the dump, with the commands from the guide to the `software:` prop. */
 export async function loadDump(trial: Trial, erase: (primary: string) => Promise<unknown>): Promise<void> {
   await trial.verify();
   const saved = Date.now();
@@ -26,7 +26,8 @@ export function rescue(newCopy: string, position: RegExp): Fault {
     run: async (trial) => {
       const [primary, ...replicas] = await trial.set.pods();
       await trial.verify();
-      // The page stops the writers meanwhile. Ours goes on, and what the empty primary confirms is replaced.
+      // The guide tells users to stop their clients. Our writer keeps running, so the restore overwrites the writes
+      // that the empty primary confirms.
       await trial.risking('empty-first', async () => {
         await loseDisk(trial, 'empty-first', primary);
         const lines = (await trial.runSoftwarePage('newest')).trim().split('\n');

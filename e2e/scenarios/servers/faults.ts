@@ -15,7 +15,7 @@ import { cordon, drain, uncordon } from '../nodes';
 import { Pod } from '../pod';
 import { restart } from '../rollout';
 
-/** Seconds within which the pages promise that a replica which cannot follow is not ready. */
+/** The manual promises that a replica which cannot replicate becomes not ready within this many seconds. */
 const NOT_READY_WITHIN = 60;
 
 /** The faults of every server, in the order in which they run. */
@@ -166,7 +166,7 @@ async function loseDiskWhileStopped(trial: Trial): Promise<void> {
   await recover(trial, ordinal);
 }
 
-/** Waits until the set has healed, or follows the page if the log asks for that. */
+/** Waits until all members are ready, or runs the manual's recovery steps if a member's log asks for them. */
 async function recover(trial: Trial, ordinal: number): Promise<void> {
   const { driver } = trial;
   if (driver.afterDiskLoss) return driver.afterDiskLoss(trial, ordinal);
@@ -177,7 +177,7 @@ async function recover(trial: Trial, ordinal: number): Promise<void> {
 
 async function outlastLog(trial: Trial): Promise<void> {
   const away = await trial.follower();
-  // Its volume ties it to this node.
+  // The pod's volume is local to this node, so the new pod stays Pending while the node is cordoned.
   await cordon(trial.context, away.node);
   await trial.set.remove(away);
   await trial.until(`${away.name} to be gone`, async () => (await trial.set.pod(away.ordinal)).uid !== away.uid);
@@ -199,7 +199,7 @@ async function breakReplication(trial: Trial): Promise<void> {
 }
 
 async function drainLeader(trial: Trial): Promise<void> {
-  // Local volumes cannot move, so the budget would never let a second member leave a node.
+  // Local volumes cannot move, so the PodDisruptionBudget would block the drain of a node with two members.
   await spreadOverNodes(trial);
   const leader = await trial.leader();
   await drain(trial.context, leader.node);
@@ -223,9 +223,9 @@ async function growAndShrink(trial: Trial): Promise<void> {
   await trial.verify();
   await trial.scale(replicas);
   await trial.verify();
-  // Its start must not wait for the removed members for ever.
+  // When the remaining member restarts, it must not wait forever for the removed members.
   if (trial.isSingle) return crash(trial, 'scale', [await trial.leader()]);
-  // If five still vote, two of the three are no majority.
+  // Stopping one of three members shows that the removed members no longer vote: two of five would be no majority.
   const away = await trial.follower();
   await cordon(trial.context, away.node);
   await trial.set.remove(away);

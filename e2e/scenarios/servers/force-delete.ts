@@ -4,9 +4,9 @@ import type { Fault, Trial } from './trial';
 import type { Pod } from '../pod';
 
 const SECONDS_OF_OVERLAP = 30;
-/** Postgres checks its own lock file once a minute, so the damage shows only then. */
+/** Postgres checks its lock file once a minute, so damage from a second pod can take that long to show. */
 const SECONDS_UNTIL_DAMAGE_SHOWS = 70;
-/** So long that the kubelet does not end the overlap, even on a busy machine. */
+/** Long enough that the kubelet does not kill the old pod during the test, even on a busy machine. */
 const GRACE_SECONDS = 900;
 const WAITS_FOR_LOCK = /^Waiting for the lock \S+\/\.volume\.lock\. Another pod still uses this volume/m;
 
@@ -20,7 +20,7 @@ export const forceDelete: Fault = {
 };
 
 /**
- * Lets two pods have one volume. SIGSTOP stands for a shutdown that waits for a slow disk.
+ * Makes the old and the new pod use one volume at once. SIGSTOP simulates a shutdown that waits for a slow disk.
  *
  * @param checkOverlap runs while both pods exist
  */
@@ -36,7 +36,7 @@ export async function overlapPods(trial: Trial, old: Pod, checkOverlap: () => Pr
     await trial.signal(old, 'SIGCONT');
   }
 
-  // The data is read first, so that a server without the lock fails by what it loses.
+  // The data is checked before the log, so that a server without the lock fails with a message about lost writes.
   await setTimeout(SECONDS_UNTIL_DAMAGE_SHOWS * 1000);
   await trial.verify();
   await killAndVerify(trial, await trial.set.pod(old.ordinal));

@@ -6,7 +6,7 @@ import { runTool } from '../../build/cached-folder';
 /** Longer than any server takes to give up on a member. */
 const SECONDS_AWAY = 40;
 
-/** The leader lives on, but the other members no longer hear from it. */
+/** The faults in which the leader is not restarted, but the other members cannot reach it. */
 export const ISOLATION_FAULTS: readonly Fault[] = [
   {
     name: 'partition',
@@ -29,7 +29,10 @@ export async function spreadOverNodes(trial: Trial): Promise<void> {
   await trial.driver.whenFormed?.(trial);
 }
 
-/** This process runs in the network namespace of the test cluster. The rules cover Services too, whose addresses are translated first. */
+/**
+ * Adds iptables rules to the test cluster's network namespace, in which this process runs. The rules also block traffic
+ * through Services, because their addresses are translated to pod addresses first.
+ */
 async function cutOffLeader(trial: Trial): Promise<void> {
   await spreadOverNodes(trial);
   const leader = await trial.leader();

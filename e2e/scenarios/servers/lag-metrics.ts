@@ -2,7 +2,7 @@ import { Trial } from './trial';
 import { CLASS_ANNOTATION } from '../../../src/model/identity/labels';
 import { REPLICA_LAG } from '../../../src/servers/private/replica-lag';
 
-/** Waits until the members together serve what the alert about a lagging replica reads: its metrics, and the label that names the member. */
+/** Waits until the members serve the metrics and the member label that the alert for a lagging replica needs. */
 export async function checkLagMetrics(trial: Trial): Promise<void> {
   const { context, ordinals } = trial;
   const { metadata, spec } = await trial.set.object();

@@ -5,17 +5,19 @@ import { Disruption } from '../../../src';
 
 /** How a server moves from `software:` to its class. */
 export interface Move {
-  /** What differs from the driver of the class while the old set runs: `declare`, and often `read`. */
+  /** Overrides for the driver while the `software:` workload runs: `declare`, and often `read`. */
   readonly from: Partial<Driver>;
-  /** Props of both declarations besides the usual ones, which have no `tls` here. */
+  /** Additional props for both declarations. Unlike other faults, a migration runs without `tls` by default. */
   readonly props?: Partial<TrialProps>;
-  /** Runs once the old members are ready, if the writer needs more than that. */
+  /** Creates what the writer needs, such as a table, once the old members are ready. */
   before?(trial: Trial): Promise<unknown>;
   /** Runs after the page's steps `migrate`. */
   after?(trial: Trial): Promise<unknown>;
 }
 
-/** Fills a set of `software:`, follows the page's steps `migrate`, and asserts that every member keeps its volume. */
+/**
+ * Writes to a `software:` workload, runs the guide's steps `migrate`, and asserts that all members keep their volumes.
+ */
 export function migration(move: Move): Fault {
   return {
     name: 'migration',
@@ -28,7 +30,7 @@ export function migration(move: Move): Fault {
 async function migrate(trial: Trial, move: Move): Promise<void> {
   const { driver } = trial;
   trial.driver = { ...driver, ...move.from };
-  // Unlike the class, `software:` asks for this if it has one member.
+  // Unlike the class, a `software:` workload with one member requires `disruption`.
   const disruption = driver.replicas === 1 ? Disruption.allowOutage('a test') : undefined;
   await trial.create({ tls: undefined, disruption, ...move.props });
   await trial.until('the old members to be ready', () => trial.isComplete());

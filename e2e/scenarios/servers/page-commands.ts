@@ -7,7 +7,7 @@ const MARKED_BLOCK = /<!-- run: ([\w-]+) -->\s*\n( *)```sh\n([\s\S]*?)\n *```/g;
 /** The page of the deprecated `software:`, as a path from docs/software. */
 export const SOFTWARE_PAGE = '../guides/software-prop.md';
 
-/** All servers share that page, so `migrate` of `redis.md` has the name `redis-migrate` there. */
+/** All servers share `SOFTWARE_PAGE`, so its block names have a prefix: `migrate` for `redis.md` is `redis-migrate`. */
 export function softwareBlockName(serverPage: string, name: string): string {
   return `${basename(serverPage, '.md')}-${name}`;
 }
@@ -23,7 +23,7 @@ export function markedBlocks(markdown: string): Map<string, string> {
 }
 
 /**
- * A block as a reader would run it: in their namespace instead of `prod`, and with their values in the lines `NAME=…`.
+ * Replaces the namespace `prod` in a shell block, and puts the given values into its lines `NAME=…`.
  *
  * @throws if the block has no line for a value
  */

@@ -10,7 +10,9 @@ import { whenUpdated } from '../rollout';
 /** Seconds for a block that restarts every member, on a busy machine. */
 const LIMIT = 900;
 
-/** The marked commands of one page of docs/software, run in one folder, for scenarios outside the fault suite. */
+/**
+ * Runs the marked shell blocks of a page in docs/software, all in one folder. For scenarios outside the fault suite.
+ */
 export class PageSteps {
   private readonly folder = new PrivateFolder();
 

@@ -2,7 +2,7 @@
  * The longest wait for a confirmed write that ended after `since`, in whole seconds. All arguments are times in milliseconds.
  *
  * @param confirmations when writes were confirmed
- * @param releases when the test ended a fault that it had kept in place; a wait that spans one counts from there
+ * @param releases when the test ended a fault that it had kept in place; a wait counts only from such a time on
  */
 export function longestPause(
   confirmations: readonly number[],

@@ -9,9 +9,9 @@ const LOCK_SECONDS = 300;
 /** The last run of one fault with one server. */
 export interface FaultRecord {
   readonly passed: boolean;
-  /** How it passed, or why it failed. */
+  /** A remark for the fault table, such as the manual steps that were needed or the reason for a failure. */
   readonly note?: string;
-  /** Confirmed writes that were looked for on every member. */
+  /** The number of confirmed writes that the suite checked on every member. */
   readonly writes: number;
   readonly seconds: number;
   /** The longest wait for a confirmed write, in seconds. */
@@ -19,7 +19,7 @@ export interface FaultRecord {
   readonly version: string;
   readonly kubernetes: string;
   readonly date: string;
-  /** The `serverHash()` of what ran. A result without one counts as out of date. */
+  /** The `serverHash()` of the tested scripts and pod templates. A result without a hash counts as out of date. */
   readonly hash?: string;
 }
 
@@ -27,7 +27,7 @@ export interface FaultRecord {
 export class FaultRecords {
   public constructor(private readonly folder: string = FOLDER) {}
 
-  /** By the name of the fault. */
+  /** The results of one server, by the name of the fault. */
   public of(server: string): Record<string, FaultRecord> {
     const file = this.fileOf(server);
     return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};

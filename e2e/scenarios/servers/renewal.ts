@@ -56,7 +56,9 @@ async function serverContainers({ context, set, server }: Trial): Promise<string
   );
 }
 
-/** What OpenSSL prints, which has the server's certificate even if the server then asks for one of the client. */
+/**
+ * The output of a TLS handshake. It contains the server's certificate even if the server requires a client certificate.
+ */
 export function handshake({ address }: Pod, port: number, protocol?: string): Promise<string> {
   const args = ['s_client', '-connect', `${address}:${port}`, ...(protocol ? ['-starttls', protocol] : [])];
   return new Promise((resolve) =>

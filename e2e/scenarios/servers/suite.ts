@@ -24,7 +24,7 @@ export interface SuiteOptions {
   readonly group?: number;
 }
 
-/** A scenario for each chosen server. Its faults hit one set in turn, since starts cost most of the time. */
+/** One scenario for each chosen server. The faults share one StatefulSet, because starting a server takes longest. */
 export function faultScenarios(options: SuiteOptions): Scenario[] {
   const drivers = options.servers === 'all' ? DRIVERS : named(DRIVERS, ({ id }) => id, options.servers);
   const offered = new Set(drivers.flatMap((driver) => faultsOf(driver)).map(({ name }) => name));
@@ -32,7 +32,7 @@ export function faultScenarios(options: SuiteOptions): Scenario[] {
   return drivers.map((driver) => faultScenario(driver, names, options));
 }
 
-/** @param names of the faults, in the order in which they run; all when undefined */
+/** @param names the faults to run, in order; all faults if undefined */
 export function faultScenario(driver: Driver, names?: readonly string[], options: SuiteOptions = {}): Scenario {
   const faults = chosenFaults(driver, names).filter((fault) => whySkipped(driver, fault) === undefined);
   if (faults.length === 0) throw new Error(`none of these faults applies to ${driver.id}`);
@@ -51,7 +51,7 @@ export function faultScenario(driver: Driver, names?: readonly string[], options
   };
 }
 
-/** A fault that only another of the chosen servers has is left out. */
+/** Ignores the names of faults that this driver lacks, because they can belong to another of the chosen servers. */
 function chosenFaults(driver: Driver, names?: readonly string[]): readonly Fault[] {
   if (names !== undefined) return names.flatMap((name) => faultsOf(driver).filter((fault) => fault.name === name));
   if (!driver.control) return faultsOf(driver);
@@ -70,7 +70,7 @@ function named<T>(all: readonly T[], nameOf: (item: T) => string, names?: string
   );
 }
 
-/** After a fault that has failed, the others go on with a new server: one run shows all that is wrong. */
+/** After a fault fails, the remaining faults continue with a new server, so that one run shows all failures. */
 async function runFaults(
   context: Context,
   driver: Driver,
@@ -137,7 +137,7 @@ async function runFaults(
   if (failed.length > 0) throw new Error(`to repeat what has failed: --servers ${driver.id} --faults ${failed.join()}`);
 }
 
-/** The pods and the ends of their logs, which the next fault would replace. */
+/** Lists the pods and the last lines of their logs, before the next fault replaces the pods. */
 async function evidence({ context: { kubectl, namespace } }: Trial): Promise<string> {
   const ask = (...args: string[]) =>
     kubectl.run([`--namespace=${namespace}`, ...args]).catch((error: Error) => `${error.message}\n`);

@@ -26,20 +26,20 @@ export type Fault = FaultOf<Trial>;
 
 /** Seconds for anything that involves the start of pods, on a busy machine. */
 export const PATIENCE = Number(process.env.E2E_PATIENCE ?? 360);
-/** 64 characters, with all that a shell, SQL, a file of settings or the kubelet could misread. */
+/** 64 characters, including those that are special to a shell, SQL, a configuration file or the kubelet. */
 export const HARD_PASSWORD = 'a\'b"c\\d $e $$ $(POD_NAME) `f` #;%s&'.padEnd(64, 'x');
 
-/** One server under test, with its client, and what faults are made of. */
+/** One server under test with its client, and the operations from which faults are built. */
 export class Trial {
   public readonly writer: Writer;
-  /** Where the commands of the page run. */
+  /** The working directory for the commands from the server's page in the manual. */
   public readonly folder = new PrivateFolder();
-  /** What the table says about the current fault besides that it passed. */
+  /** Remarks about the current fault for the fault table. */
   public readonly notes = new Set<string>();
   public props: TrialProps;
   public server!: TestedServer;
   public set!: LiveSet;
-  /** What renders the server. */
+  /** The version of the library that renders the server: this checkout or an earlier release. */
   public library: Library = thisCheckout;
   /** When the test ended a fault that it had kept in place, in milliseconds. */
   public readonly releases: number[] = [];
@@ -154,10 +154,10 @@ export class Trial {
     await this.removePods();
   }
 
-  /** Deletes the StatefulSet and the claims of its members. */
+  /** Deletes the StatefulSet, its pods and their PVCs. */
   public async destroy(): Promise<void> {
     const { client } = this.context;
-    // A fault that has failed may have deleted it already.
+    // A failed fault may have deleted the StatefulSet already.
     await client.delete(this.context.path(`apps/v1/statefulsets/${this.driver.name}`)).catch((error) => {
       if (!isGone(error)) throw error;
     });
@@ -169,7 +169,10 @@ export class Trial {
     );
   }
 
-  /** The volumes of our cluster are folders of this machine. The path leads through the node, which may have mounted something there. */
+  /**
+   * The local folder of a PVC in our own cluster. The path goes through the node's mount namespace, because the node
+   * may have mounted a file system there.
+   */
   public async folderOf(claim: string): Promise<string> {
     return (await volumeOf(this.context, claim)).folder;
   }
@@ -194,14 +197,14 @@ export class Trial {
     this.releases.push(Date.now());
   }
 
-  /** Waits until all members are ready, or until a member logs that it waits for a person. Returns whether it does. */
+  /** Returns false once all members are ready, or true once the member logs that it waits for manual recovery. */
   public async waitsForHelp(ordinal: number, asks: RegExp | undefined): Promise<boolean> {
     const hasAsked = async () => asks?.test(await this.log(this.podName(ordinal)));
     await this.until('the set to heal, or to ask for help', async () => (await this.isComplete()) || hasAsked());
     return !(await this.isComplete());
   }
 
-  /** Runs what may cost the writes that the driver's `mayLose` allows for this fault. */
+  /** Runs an action, and tolerates the loss of the recent writes that the driver's `mayLose` allows for this fault. */
   public async risking(fault: string, action: () => Promise<unknown>): Promise<void> {
     const [seconds, start] = [this.driver.mayLose?.[fault], Date.now()];
     await action();
@@ -210,7 +213,7 @@ export class Trial {
     this.notes.add(`may lose the last ${seconds} s`);
   }
 
-  /** The log of all containers of a pod, as far as they have started. */
+  /** The logs of all containers of a pod that have started. */
   public async log(pod: string, { previous = false } = {}): Promise<string> {
     const { containers, initContainers } = this.server.workload;
     const read = (name: string) =>
@@ -296,7 +299,7 @@ export class Trial {
     await this.context.client.apply([{ apiVersion: 'v1', kind: 'Secret', metadata, data }]);
   }
 
-  /** Asks again each time: the controller may create a pod before it sees that none is wanted. */
+  /** Repeats the deletion, because the controller may create a pod before it sees that no pod is wanted. */
   private async removePods(): Promise<void> {
     const { client } = this.context;
     await this.until('all members to be gone', async () => {

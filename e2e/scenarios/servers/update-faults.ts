@@ -11,7 +11,7 @@ const RELEASES: Readonly<Record<string, Corrections | undefined>> = {
   '0.4.0': Corrections.V1,
 };
 
-/** The server, its settings or this library change while it has data. */
+/** The faults that change the server's version, its settings or the library's version while the server has data. */
 export const UPDATE_FAULTS: readonly Fault[] = [
   {
     name: 'refused-setting',
@@ -91,7 +91,7 @@ async function updateFromRelease(trial: Trial, release: string): Promise<void> {
   await trial.apply();
   await trial.verify();
   deepStrictEqual(await podIds(), released, 'the update of the library has replaced pods');
-  // Today's start scripts in the released template, beside members that the released scripts have started.
+  // The restart runs the current scripts in the released pod template, beside members that still run the old scripts.
   await restart(trial.context, trial.set, `${Date.now()}`);
   await trial.verify();
   await trial.apply({ corrections: usualProps(driver).corrections });

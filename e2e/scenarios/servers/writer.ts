@@ -4,11 +4,11 @@ import { literal } from '../../../src/servers/private/containers';
 import { RESTRICTED } from '../client-pod';
 import { Context } from '../context';
 
-/** A client that writes all the time, and what the server has confirmed to it. */
+/** A client pod that writes numbers continuously, and the record of the writes that the server has confirmed. */
 export class Writer {
   /** Each number, with the time of its confirmation in milliseconds. */
   public readonly confirmed = new Map<string, number>();
-  /** The times of all confirmations of this server, also of writes that it was allowed to lose. */
+  /** The times of all confirmations, including those of writes that the server was allowed to lose. */
   public readonly times: number[] = [];
   public pod = '';
   private log?: { stop(): void };
@@ -22,7 +22,7 @@ export class Writer {
     context.atEnd(async () => this.log?.stop());
   }
 
-  /** A DaemonSet on one node, so that no drain takes it. */
+  /** Declares the client as a DaemonSet on one node, so that a drain does not evict it. */
   public declare(chart: Chart): kplus.DaemonSet {
     const client = new kplus.DaemonSet(chart, 'client', {
       metadata: { name: 'client' },
@@ -32,9 +32,9 @@ export class Writer {
         {
           image: this.image,
           imagePullPolicy: kplus.ImagePullPolicy.IF_NOT_PRESENT,
-          // Numbers that no earlier pod has used, and that fit into 31 bits.
+          // FIRST comes from the clock, so that a new pod repeats no earlier number. The numbers fit into 31 bits.
           command: ['sh', '-c', literal(`export FIRST=$(($(date +%s) % 1000000 * 1000))\n${this.script}`)],
-          // Without a request it gets next to no time on a busy machine.
+          // Without a request, the client gets almost no CPU time on a busy machine.
           resources: { cpu: { request: kplus.Cpu.millis(100) } },
           securityContext: {
             user: RESTRICTED.pod.runAsUser,
@@ -73,7 +73,7 @@ export class Writer {
     for (const [number, at] of this.confirmed) if (at >= since) this.confirmed.delete(number);
   }
 
-  /** For a new server. */
+  /** Call this when the server is replaced by an empty one. */
   public forgetAll(): void {
     this.confirmed.clear();
     this.times.length = 0;
