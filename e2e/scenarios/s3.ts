@@ -179,6 +179,8 @@ function serverContainer(): object {
       ...['-s3.config=/config/s3.json', '-s3.port.iceberg=0', `-s3.port=${PORTS.http}`],
       ...[`-s3.port.https=${PORTS.https}`, '-s3.cert.file=/config/tls.crt', '-s3.key.file=/config/tls.key'],
     ],
+    // Without a request, the server gets almost no CPU time on a busy machine.
+    resources: { requests: { cpu: '100m' } },
     readinessProbe: {
       httpGet: { path: '/healthz', port: PORTS.http },
       periodSeconds: 2,
