@@ -194,6 +194,12 @@ export const PARTS: readonly Part[] = [
     needs: ['root', 'cgroup v1'],
   },
   {
+    name: 'smoke',
+    about: 'the smoke suite on one node of our own cluster, as an unprivileged user',
+    commands: [script('e2e/smoke/on-our-cluster.ts')],
+    needs: ['root', 'cgroup v1'],
+  },
+  {
     name: 'faults',
     about: 'every fault for every server class, with real pods',
     commands: [script('e2e/scenarios/run.ts', '--servers', 'all', '--at-once', '3')],

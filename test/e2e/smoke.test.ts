@@ -1,0 +1,66 @@
+import { App, Chart } from 'cdk8s';
+import { usualProps } from '../../e2e/scenarios/servers/usual-props';
+import { Writer } from '../../e2e/scenarios/servers/writer';
+import { SERVER_CLASSES, parseClasses } from '../../e2e/smoke/classes';
+import * as drivers from '../../e2e/smoke/drivers';
+import { checkCluster, serverOf } from '../../e2e/smoke/requirements';
+import * as library from '../../src';
+
+describe('the classes of the smoke suite', () => {
+  test('are all server classes that the library exports', () => {
+    const exported = Object.entries<any>(library).filter(
+      ([, value]) => value.prototype instanceof library.StatefulServer,
+    );
+    expect([...SERVER_CLASSES].sort()).toEqual(exported.map(([name]) => name).sort());
+  });
+
+  test('can be chosen in upper or lower case', () => {
+    expect(parseClasses('mysql,Redis')).toEqual(['MySql', 'Redis']);
+  });
+
+  test('are listed when a name is unknown', () => {
+    expect(() => parseClasses('Redis,Mongo')).toThrow('There is no class "Mongo". Choose from Postgres, MySql,');
+  });
+});
+
+describe.each(Object.entries(drivers))('the smoke driver %s', (_name, driver) => {
+  const chart = new Chart(new App(), 'chart', { namespace: 'smoke' });
+  const server = driver.declare(chart, driver.name, usualProps(driver), library);
+  const context: any = { atEnd: () => undefined };
+  server.connect(new Writer(context, driver.clientImage, driver.writer, 'node').declare(chart));
+
+  test('creates no cluster role, load balancer or node port', () => {
+    const outside = chart
+      .toJson()
+      .filter(({ kind, spec }) => kind.startsWith('Cluster') || ['LoadBalancer', 'NodePort'].includes(spec?.type));
+    expect(outside).toEqual([]);
+  });
+
+  test("runs its client in the server's default image or in the published nats-box", () => {
+    const serverImage = server.workload.containers[0].image.replace(/^docker\.io\/(library\/)?/, '');
+    expect([serverImage, 'natsio/nats-box:0.19.7']).toContain(driver.clientImage);
+  });
+});
+
+describe('the smoke suite refuses', () => {
+  const kubectlWithoutServer = { run: async () => '' };
+  const cluster = (nodeSpec: object): any => ({
+    get: async (path: string) => ({ items: path === '/api/v1/nodes' ? [{ spec: nodeSpec }] : [] }),
+  });
+
+  test.each(['', __dirname, 'missing.yaml'])('a kubeconfig that is not a file (%#)', async (path) => {
+    await expect(serverOf(path, kubectlWithoutServer)).rejects.toThrow('is not a file');
+  });
+
+  test('a kubeconfig without a server, for which kubectl would use a default', async () => {
+    await expect(serverOf(__filename, kubectlWithoutServer)).rejects.toThrow('names no server');
+  });
+
+  test('a cluster whose only node is cordoned', async () => {
+    await expect(checkCluster(cluster({ unschedulable: true }))).rejects.toThrow('needs a schedulable node');
+  });
+
+  test('a cluster without a default StorageClass', async () => {
+    await expect(checkCluster(cluster({}))).rejects.toThrow('needs a default StorageClass');
+  });
+});
