@@ -1,6 +1,9 @@
 import { JsonPatch, cdk8s, javascript, release } from 'projen';
 import { enforceLayers } from './projenrc/layers';
+import { addPackageChecks } from './projenrc/package-checks';
+import { requireBeforeRelease } from './projenrc/release-checks';
 import { addScheduledTests } from './projenrc/scheduled-tests';
+import { addSmokeTests } from './projenrc/smoke-tests';
 
 /** The version that the next release publishes. See docs/contributing/releasing.md. */
 const VERSION = '0.5.0';
@@ -104,7 +107,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
       modulePathIgnorePatterns: ['<rootDir>/.cache/'],
       setupFiles: ['<rootDir>/test/seed.ts', '<rootDir>/test/quiet.ts'],
       testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/corpus/', '<rootDir>/test/linux/'],
-      // `npm test` turns it on: a run of one file could not reach the thresholds.
+      // The build turns coverage on. A run of one file could not reach the thresholds.
       collectCoverage: false,
       collectCoverageFrom: ['src/**/*.ts'],
       coverageProvider: 'babel',
@@ -216,6 +219,9 @@ project.addTask('test:all', {
   receiveArgs: true,
 });
 addScheduledTests(project.github!, WORKFLOW_NODE);
+const smokeTests = addSmokeTests(project.github!, WORKFLOW_NODE);
+const packageChecks = addPackageChecks(project.github!, WORKFLOW_NODE);
+requireBeforeRelease(project.github!, [smokeTests, packageChecks]);
 
 // --- releases -------------------------------------------------------------------------------------------------
 // Users build the package from a clone, so the version is committed. projen would derive it from tags during a release,
@@ -253,6 +259,7 @@ real(
 real('e2e:down', 'e2e/cluster/down.ts', 'End the cluster that e2e:up has started');
 real('e2e:kubectl', 'e2e/cluster/kubectl.ts', 'kubectl in the cluster that e2e:up has started');
 real('test:e2e', 'e2e/scenarios/run.ts', 'Run the scenarios on a whole Kubernetes, or on that of E2E_KUBECONFIG');
+real('test:smoke', 'e2e/smoke/run.ts', 'Run every server class with its default image on the cluster of --kubeconfig');
 
 project.tasks.tryFind('docgen')!.exec(script('scripts/docs/api-page.ts'));
 project.addTask('package:plus-33', {
@@ -299,7 +306,14 @@ const lint = project.addTask('lint', {
   ],
 });
 project.testTask.reset();
-project.testTask.addSteps({ spawn: lint.name }, { execArgs: ['jest', '--ci', '--coverage'], receiveArgs: true });
+project.testTask.addSteps({ spawn: lint.name }, { execArgs: ['jest', '--ci'], receiveArgs: true });
+// Coverage takes a third of the tests' time, so only the build measures it. projen locks that task, hence the patch.
+project
+  .tryFindObjectFile('.projen/tasks.json')!
+  .patch(
+    JsonPatch.test('/tasks/build/steps/4/spawn', 'test'),
+    JsonPatch.add('/tasks/build/steps/4/args', ['--coverage']),
+  );
 
 // Tests name the package like the examples do; without this they would read what the last build left in lib/.
 project.tryFindObjectFile('test/tsconfig.json')!.addOverride('compilerOptions.paths', { 'cdk8s-stateful': ['../src'] });

@@ -73,6 +73,17 @@ jobs:
           name: build-artifact
           path: dist
           overwrite: true
+    needs:
+      - smoke
+      - package-checks
+  smoke:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/smoke.yml
+  package-checks:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/package-checks.yml
   release_github:
     name: Publish to GitHub Releases
     needs:
