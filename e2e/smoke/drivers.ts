@@ -1,11 +1,10 @@
 // The drivers of the fault suite, with clients that need only the programs of published images.
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { KAFKA_WRITER, readKafka } from './kafka-client';
-import { ZOOKEEPER_WRITER, readZooKeeper } from './zookeeper-client';
 import { STATIC_BUSYBOX, asset, literal } from '../../src/servers/private/containers';
 import { RESTRICTED } from '../scenarios/client-pod';
 import { VERSION as ETCD_VERSION } from '../scenarios/etcd/images';
+import { KAFKA_WRITER, readKafka } from '../scenarios/kafka/bundled-client';
 import { VERSION as KAFKA_VERSION } from '../scenarios/kafka/kafka';
 import { VERSION as MARIADB_VERSION } from '../scenarios/mariadb/images';
 import { VERSION as MYSQL_VERSION } from '../scenarios/mysql/mysql';
@@ -15,6 +14,7 @@ import { VERSIONS } from '../scenarios/redis/images';
 import { DRIVERS } from '../scenarios/servers/drivers';
 import { KAFKA_DRIVER, KAFKA_SETTINGS, declareKafka } from '../scenarios/servers/drivers/kafka';
 import { Driver, Trial } from '../scenarios/servers/trial';
+import { ZOOKEEPER_WRITER, readZooKeeper } from '../scenarios/zookeeper/bundled-client';
 import { VERSION as ZOOKEEPER_VERSION } from '../scenarios/zookeeper/images';
 
 export interface SmokeDriver extends Driver {
@@ -93,7 +93,12 @@ export const KAFKA: SmokeDriver = {
 };
 
 export const ZOOKEEPER = withClientPatches(
-  { ...faultDriver('zookeeper'), clientImage: `zookeeper:${ZOOKEEPER_VERSION}`, writer: ZOOKEEPER_WRITER, read: readZooKeeper },
+  {
+    ...faultDriver('zookeeper'),
+    clientImage: `zookeeper:${ZOOKEEPER_VERSION}`,
+    writer: ZOOKEEPER_WRITER,
+    read: readZooKeeper,
+  },
   // With the fault suite's larger request, the client and the members would not fit on a node with two CPUs.
   JsonPatch.add(`${POD}/containers/0/resources/requests/cpu`, kplus.k8s.Quantity.fromString('300m')),
 );

@@ -1,5 +1,6 @@
-import { pageBlock } from '../scenarios/servers/page-commands';
-import { Trial } from '../scenarios/servers/trial';
+// A client that needs only the programs in the server's published image.
+import { pageBlock } from '../servers/page-commands';
+import { Trial } from '../servers/trial';
 
 /**
  * Logs in as the manual says, creates a znode every second, and prints the number of each confirmed znode.

@@ -1,5 +1,6 @@
-import { COMMAND } from '../scenarios/kafka/kafka';
-import { Trial } from '../scenarios/servers/trial';
+// A client that needs only the programs in the server's published image.
+import { COMMAND } from './kafka';
+import { Trial } from '../servers/trial';
 
 const CONNECTION = '--bootstrap-server "$KAFKA_BOOTSTRAP_SERVERS" --command-config /tmp/client.properties';
 
