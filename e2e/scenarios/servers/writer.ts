@@ -61,7 +61,8 @@ export class Writer {
       'the server to confirm new writes',
       seconds,
       async () => {
-        await this.follow();
+        // A deleted client keeps writing until it stops, but later commands cannot run in it.
+        if (!(await this.follow())) return false;
         return [...this.confirmed.values()].filter((at) => at > since).length >= 2;
       },
       1000,
@@ -79,13 +80,15 @@ export class Writer {
     this.times.length = 0;
   }
 
-  private async follow(): Promise<void> {
+  /** Follows the log of the running client. Returns false if there is none. */
+  private async follow(): Promise<boolean> {
     const { client, kubectl, namespace } = this.context;
     const { items } = await client.get(`${this.context.path('pods')}?labelSelector=app%3Dclient`);
     const running = items.find(
       ({ metadata, status }: any) => status.phase === 'Running' && !metadata.deletionTimestamp,
     );
-    if (!running || running.metadata.name === this.pod) return;
+    if (!running) return false;
+    if (running.metadata.name === this.pod) return true;
     this.log?.stop();
     this.pod = running.metadata.name;
     this.log = kubectl.follow(['logs', `--namespace=${namespace}`, '--follow', '--timestamps', this.pod], (line) => {
@@ -94,5 +97,6 @@ export class Writer {
       this.confirmed.set(number, Date.parse(time));
       this.times.push(Date.parse(time));
     });
+    return true;
   }
 }
