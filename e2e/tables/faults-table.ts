@@ -1,3 +1,4 @@
+import '../build/own-sources';
 import { resolve } from 'path';
 import { bringFiles } from '../../scripts/owned-files';
 import { DRIVERS } from '../scenarios/servers/drivers';
