@@ -1,18 +1,18 @@
 import { spawnSync } from 'child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'fs';
+import { mkdirSync, writeFileSync } from 'fs';
 import { basename, join } from 'path';
 import { NodePlan } from './nodes';
 import { API_SERVER, SERVICE_CIDR, UPSTREAM } from '../control-plane/addresses';
 
-/** Sysctls that every kubelet changes. They are not namespaced, so the host's values must be protected. */
-const KEPT = [
-  'vm/overcommit_memory',
-  'vm/panic_on_oom',
-  'kernel/panic',
-  'kernel/panic_on_oops',
-  'kernel/keys/root_maxkeys',
-  'kernel/keys/root_maxbytes',
-];
+/** The values that every kubelet sets. These sysctls are not namespaced, so the host's values must be protected. */
+const KUBELET_SYSCTLS = {
+  'vm/overcommit_memory': 1,
+  'vm/panic_on_oom': 0,
+  'kernel/panic': 10,
+  'kernel/panic_on_oops': 1,
+  'kernel/keys/root_maxkeys': 1_000_000,
+  'kernel/keys/root_maxbytes': 25_000_000,
+};
 const FORWARDING = ['net.ipv4.ip_forward=1', 'net.bridge.bridge-nf-call-iptables=1'];
 
 function run(program: string, ...args: readonly string[]): void {
@@ -34,9 +34,10 @@ export function setUpNetwork(nodes: readonly NodePlan[]): void {
 /** Bind-mounts plain files over the sysctls that kubelets change, so that the host's values stay as they are. */
 export function keepKernelSettings(folder: string): void {
   mkdirSync(join(folder, 'sysctl'));
-  for (const setting of KEPT) {
+  for (const [setting, value] of Object.entries(KUBELET_SYSCTLS)) {
     const file = join(folder, 'sysctl', basename(setting));
-    writeFileSync(file, readFileSync(join('/proc/sys', setting)));
+    // No kubelet rewrites a file that has this value. Another kubelet could otherwise read it while it is empty, and exit.
+    writeFileSync(file, `${value}\n`);
     run('mount', '--bind', file, join('/proc/sys', setting));
   }
 }
