@@ -99,12 +99,22 @@ const recovering = (chart: Chart) =>
     backup: { ...BACKUP, storage: undefined, bucket: BUCKET },
   });
 
-/** A container that has ended with this code in the tenth minute, and has started again. */
-function exited(container: string, code: number): Series {
-  const labels = `pod="db-0",uid="1",container="${container}"`;
+const labelsOfContainer = (container: string) => `pod="db-0",uid="1",container="${container}"`;
+
+/** A container that has restarted in the tenth minute. */
+function restarted(container: string): Series {
+  const labels = labelsOfContainer(container);
   return {
-    [state('pod_container_status_last_terminated_exitcode', labels)]: `_x10 ${always(code)}`,
+    [state('pod_container_status_restarts_total', labels)]: `${times(10, 0)} ${always(1)}`,
     [state('pod_container_state_started', labels)]: `${times(10, 0)} ${always(600)}`,
+  };
+}
+
+/** The same restart, with the exit code that caused it. */
+function exited(container: string, code: number): Series {
+  return {
+    ...restarted(container),
+    [state('pod_container_status_last_terminated_exitcode', labelsOfContainer(container))]: `_x10 ${always(code)}`,
   };
 }
 
@@ -119,6 +129,18 @@ const JOB_CASES: readonly AlertCase[] = [
       '6h': [warning('ServerRestored', { pod: 'db-0' })],
       '6h15m': [],
     },
+  },
+  {
+    description: 'a restore raises an alert even if the kubelet has lost the exit code',
+    declare: recovering,
+    series: { ...HEALTHY, ...restarted('fetch-backup') },
+    firing: { '9m': [], '12m': [warning('ServerRestored', { pod: 'db-0' })], '6h15m': [] },
+  },
+  {
+    description: 'a restart with another exit code raises no alert',
+    declare: recovering,
+    series: { ...HEALTHY, ...exited('fetch-backup', 137) },
+    firing: { '12m': [] },
   },
   {
     description: 'a failed rollback raises an alert, and the exit code of another container raises none',

@@ -131,10 +131,16 @@ function seriesOf({ namespace }: WatchedServer, { name }: WatchedCronJob): CronJ
   };
 }
 
+/**
+ * The kubelet's garbage collection can remove the ended container at once, and its exit code with it. A restore must
+ * never be silent, so a restart without an exit code counts as one.
+ */
 function restored(server: WatchedServer): Alert {
+  const hasRestarted = `${ofFetchContainer(server, 'status_restarts_total')} > 0`;
+  const hasOtherCause = `${lastExitCode(server)} != ${EXIT_CODES.restored}`;
   return {
     name: 'ServerRestored',
-    expr: hasExitedWith(server, EXIT_CODES.restored),
+    expr: afterRecentRestart(server, `${hasRestarted}\n  unless on (uid) ${hasOtherCause}`),
     for: '0m',
     severity: 'warning',
     summary: `${titleOf(server)} has been restored.`,
@@ -145,7 +151,7 @@ function restored(server: WatchedServer): Alert {
 function rollbackFailed(server: WatchedServer): Alert {
   return {
     name: 'ServerRollbackFailed',
-    expr: hasExitedWith(server, EXIT_CODES.rollbackFailed),
+    expr: afterRecentRestart(server, `${lastExitCode(server)} == ${EXIT_CODES.rollbackFailed}`),
     for: '0m',
     severity: 'warning',
     summary: `The rollback of ${titleOf(server)} has failed.`,
@@ -153,16 +159,22 @@ function rollbackFailed(server: WatchedServer): Alert {
   };
 }
 
-/**
- * The last exit code is reported as long as the pod exists, so the query matches only for EVENT_HOURS after the
- * restart.
- */
-function hasExitedWith({ namespace, name }: WatchedServer, code: number): string {
+/** A metric of the container that restarts after a restore or a failed rollback. */
+function ofFetchContainer({ namespace, name }: WatchedServer, metric: string): string {
   const labels = `{namespace="${namespace}",pod=~"${literal(name)}-[0-9]+",container="${FETCH_CONTAINER}"}`;
+  return `last_over_time(kube_pod_container_${metric}${labels}[1h])`;
+}
+
+function lastExitCode(server: WatchedServer): string {
+  return ofFetchContainer(server, 'status_last_terminated_exitcode');
+}
+
+/** A restart is reported as long as the pod exists, so the query matches only for EVENT_HOURS after it. */
+function afterRecentRestart(server: WatchedServer, condition: string): string {
   return [
     'max by (namespace, pod) (',
-    `  last_over_time(kube_pod_container_status_last_terminated_exitcode${labels}[1h]) == ${code}`,
-    `  and on (uid) time() - last_over_time(kube_pod_container_state_started${labels}[1h]) < ${EVENT_HOURS * 3600}`,
+    `  (${condition})`,
+    `  and on (uid) time() - ${ofFetchContainer(server, 'state_started')} < ${EVENT_HOURS * 3600}`,
     ')',
   ].join('\n');
 }
