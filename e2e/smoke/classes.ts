@@ -26,8 +26,9 @@ export function classesOption(): Option {
 export function parseClasses(names: string): ServerClassName[] {
   return names.split(',').map((name) => {
     const found = SERVER_CLASSES.find((known) => known.toLowerCase() === name.toLowerCase());
-    if (!found)
+    if (!found) {
       throw new InvalidArgumentError(`There is no class "${name}". Choose from ${SERVER_CLASSES.join(', ')}.`);
+    }
     return found;
   });
 }

@@ -194,8 +194,9 @@ export function contradiction(
   { old, now }: Pick<Edit, 'old' | 'now'>,
 ): string | undefined {
   const refusals = changes.filter(({ effect }) => effect === 'rejected');
-  if (refused === undefined && refusals.length > 0)
+  if (refused === undefined && refusals.length > 0) {
     return `the server takes it, and diff says: ${describeChanges(refusals)}`;
+  }
   if (refused !== undefined) {
     if (refusals.length === 0) return `diff has no refusal, and the server says: ${refused}`;
     return refusals.some(({ message }) => says(refused, message))

@@ -165,8 +165,9 @@ export async function proveProtection(version: Version): Promise<Part> {
       ],
     ];
     const failures: string[] = [];
-    for (const [description, run] of steps)
+    for (const [description, run] of steps) {
       await run().catch((error: Error) => failures.push(`${description}: ${error.message}`));
+    }
     return {
       name,
       passed: steps.length - failures.length,
