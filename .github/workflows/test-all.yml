@@ -52,6 +52,8 @@ jobs:
             root: true
           - part: settings
             root: true
+          - part: recovery
+            root: true
           - part: postgres-copies
             root: true
           - part: gitops
@@ -81,6 +83,7 @@ jobs:
           - startup
           - settings
           - appendfsync
+          - recovery
           - postgres-copies
           - restore-speed
           - gitops

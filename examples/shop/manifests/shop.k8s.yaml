@@ -468,6 +468,10 @@ data:
     # and a server that has started empty gets a new ID. CLUSTER tells Kubernetes clusters apart, which can have the same origin after a
     # restore.
     # A file NAME.verified says that the backup NAME has passed a trial restore.
+    #
+    # Besides backups, the folder has two kinds of empty files:
+    #   NAME.loaded-TIME-CLUSTER  a user replaced the server's data with the backup NAME, so backups before TIME contain abandoned data
+    #   HASH.used                 the prop with this hash has been applied, and must not be applied again
 
     # backups_in LISTING: prints a line "NAME SIZE ORIGIN CLUSTER" for each backup, the oldest first. Files with other names are ignored.
     backups_in() {
@@ -480,12 +484,43 @@ data:
       printf '%s\n' "$1" | cut -d ' ' -f 2- | grep -qxF -- "$2"
     }
 
+    # loads_in LISTING: prints a line "TIME CLUSTER NAME" for each file that was loaded by its name, the oldest first.
+    loads_in() {
+      printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort
+    }
+
+    # current_series LISTING: prints the lines of backups_in for the backups since the last load. The loaded backup comes first, and is listed
+    # as if the cluster that loaded it had written it.
+    current_series() {
+      read -r load_time load_cluster loaded <<END
+    $(loads_in "$1" | tail -n 1)
+    END
+      later=$(backups_in "$1" | awk -v since="$SERVER-$load_time" '$1 "" > since')
+      if [ -n "$loaded" ] && has_file "$1" "$loaded"; then
+        # A loaded file whose name contains no origin is given the origin of the backups that follow it.
+        origin=$(printf '%s\n' "$(backups_in "0 $loaded")" "$later" | awk 'NF { print $3; exit }')
+        echo "$loaded 0 ${origin:-unknown} $load_cluster"
+      fi
+      [ -z "$later" ] || echo "$later"
+    }
+
+    # skipped_backups LISTING: for each time that a user went back to an older backup, prints the backup that was the newest until then. It may be
+    # the only copy of the writes in between, for example if the volume was lost and that backup did not load.
+    skipped_backups() {
+      loads_in "$1" | while read -r load_time _ loaded; do
+        [ -n "$(backups_in "0 $loaded")" ] || continue
+        backups_in "$1" | awk -v from="$loaded" -v to="$SERVER-$load_time" '$1 > from && $1 < to { print $1 }' | tail -n 1
+      done
+    }
+
     # verdicts LISTING NEW KEEP: prints a line "VERDICT NAME" for each backup, after the backup NEW was uploaded. Only backups with the verdict
     # "outdated" may be deleted.
     verdicts() {
       verified=$(printf '%s\n' "$1" | sed -nE 's/^[0-9]+ ([a-zA-Z0-9.-]+)\.verified$/\1/p')
-      { printf '%s\n' "$verified" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
+      skipped=$(skipped_backups "$1" | sed 's/$/ skipped/')
+      { printf '%s\n' "$verified" "$skipped" && backups_in "$1"; } | awk -v new="$2" -v keep="$3" '
         NF == 1 { is_verified[$1] = 1 }
+        NF == 2 { is_skipped[$1] = 1 }
         NF == 4 {
           count++
           name[count] = $1; size[count] = $2 + 0; writer[count] = $3 "-" $4
@@ -496,6 +531,7 @@ data:
             if (writer[i] != own) { verdict[i] = "foreign"; continue }
             if (++seen <= keep + 0 || name[i] == new) verdict[i] = "recent"
             else if (name[i] in is_verified && !has_verified) verdict[i] = "verified"
+            else if (name[i] in is_skipped) verdict[i] = "skipped"
             else if (size[i] > 2 * largest) verdict[i] = "large"
             else verdict[i] = "outdated"
             if (name[i] in is_verified) has_verified = 1
@@ -531,41 +567,19 @@ data:
   bucket-series.sh: |
     # shellcheck shell=sh
     # Decides which backup to restore for a server that has lost its volumes. Source bucket-files.sh before this file.
-    #
-    # Besides backups, the folder has two kinds of empty files:
-    #   NAME.loaded-TIME-CLUSTER  a user replaced the server's data with the backup NAME, so backups before TIME contain abandoned data
-    #   HASH.used                 the prop with this hash has been applied, and must not be applied again
 
     # time_of NAME: the time in the name of a backup as a number, or nothing.
     time_of() {
       printf '%s\n' "$1" | sed -nE 's/^.*-([0-9]{8})T([0-9]{6})Z[-.].*/\1\2/p'
     }
 
-    # last_load LISTING: prints "TIME CLUSTER NAME" for the last backup that a user chose by name to replace the server's data.
-    last_load() {
-      printf '%s\n' "$1" | sed -nE 's/^[0-9]+ (.+)\.loaded-([0-9]{8}T[0-9]{6}Z)-([0-9a-f]{8})$/\2 \3 \1/p' | LC_ALL=C sort | tail -n 1
-    }
-
-    # last_verified LISTING EXCEPT: prints the newest backup, other than EXCEPT, that has passed a trial restore.
+    # last_verified LISTING EXCEPT: prints the newest backup, other than EXCEPT, that has passed a trial restore. If EXCEPT has an
+    # origin, backups of other origins are ignored, because the backup of a server that has started empty passes its trial too.
     last_verified() {
-      for backup in $(backups_in "$1" | cut -d ' ' -f 1); do
+      origin=$(backups_in "0 $2" | cut -d ' ' -f 3)
+      for backup in $(backups_in "$1" | awk -v origin="$origin" 'origin == "" || $3 "" == origin { print $1 }'); do
         if [ "$backup" != "$2" ] && has_file "$1" "$backup.verified"; then echo "$backup"; fi
       done | tail -n 1
-    }
-
-    # current_series LISTING: prints the lines of backups_in for the backups since the last load. The loaded backup comes first, and is listed
-    # as if the cluster that loaded it had written it.
-    current_series() {
-      read -r load_time load_cluster loaded <<END
-    $(last_load "$1")
-    END
-      later=$(backups_in "$1" | awk -v since="$SERVER-$load_time" '$1 "" > since')
-      if [ -n "$loaded" ] && has_file "$1" "$loaded"; then
-        # A loaded file whose name contains no origin is given the origin of the backups that follow it.
-        origin=$(printf '%s\n' "$(backups_in "0 $loaded")" "$later" | awk 'NF { print $3; exit }')
-        echo "$loaded 0 ${origin:-unknown} $load_cluster"
-      fi
-      [ -z "$later" ] || echo "$later"
     }
 
     # has_written BACKUPS CLUSTER
@@ -684,16 +698,27 @@ data:
       s3 deletefile ":s3:$FOLDER/$1" < /dev/null || fail "The new backup is in the bucket, but the old $1 cannot be deleted, for the reason above."
     }
 
+    # Writes the files HASH.used again, so that a lifecycle rule that expires old files does not delete them before the newest backup. Without
+    # its file, a forgotten restoreFrom would be loaded instead of that backup.
+    renew_notes() {
+      for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.used)$/\1/p'); do
+        : > /notes/empty
+        put /notes/empty "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
+      done
+    }
+
     # prune KEEP: deletes outdated backups, and prints the remaining backups.
     prune() {
       read_listing
       new=$(cat /notes/name)
       has_file "$listing" "$new" || fail "The bucket does not list $new, which was just uploaded. No backup was deleted."
+      renew_notes
       echo "The backups in $FOLDER:"
       verdicts "$listing" "$new" "$1" | while read -r verdict name; do
         case $verdict in
           recent) echo "$name" ;;
           verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
+          skipped) echo "$name stays, since the server went back to an older backup. Delete it if you do not need its writes." ;;
           large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
           foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
           outdated)
@@ -704,7 +729,8 @@ data:
       done
     }
 
-    # download [NAME]: downloads the named backup, or else the newest backup, for restoreFrom and for choose-backup.sh.
+    # download [NAME]: downloads the named backup, for restoreFrom and for choose-backup.sh. The default is the newest backup whose data no
+    # rollback has replaced.
     download() {
       if [ $# -gt 0 ]; then
         read_listing
@@ -714,12 +740,20 @@ data:
         return
       fi
       read_backups
-      is_one_series "$backups" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
+      series=$(current_series "$listing")
+      [ -n "$series" ] || fail "The server was rolled back after its last backup, to data that is not in $FOLDER.
+    Name a backup in RestoreSource.fromBucket(bucket, { file }). The newest is $(newest "$backups")."
+      is_one_series "$series" || fail "The backups in $FOLDER are of several databases or clusters, so the newest may be the wrong one. This happens when a server has
     started empty, and when two environments use the same prefix. Name one in RestoreSource.fromBucket(bucket, { file }). The newest of each are:
     $(newest_of_each "$backups")"
+      name=$(newest "$series")
       larger=$(much_larger "$backups")
-      [ -z "$larger" ] || echo "Warning: the newest backup has less than half the size of $larger. If data was lost in between, name that file in restoreFrom."
-      fetch "$(newest "$backups")"
+      if [ "$name" != "$(newest "$backups")" ]; then
+        echo "The server went back to $name after its last backup, so that file is restored."
+      elif [ -n "$larger" ]; then
+        echo "Warning: the newest backup has less than half the size of $larger. If data was lost in between, name that file in restoreFrom."
+      fi
+      fetch "$name"
     }
 
     list() {
@@ -727,7 +761,7 @@ data:
       echo "$listing"
     }
 
-    # add_notes NAME...: creates each of these empty files unless the bucket folder has it. bucket-series.sh describes the files.
+    # add_notes NAME...: creates each of these empty files unless the bucket folder has it. bucket-files.sh describes the files.
     add_notes() {
       read_listing
       for name in "$@"; do
@@ -873,7 +907,7 @@ data:
       if [ -n "$verified" ]; then
         advice="The last other backup that has passed a trial restore is $(describe "$verified"). To restore it, set $(how_to_name "$verified") in backup."
       else
-        advice="No other backup has passed a trial restore. To restore another one, set $(how_to_name '<name>') in backup. The newest are:
+        advice="No other backup of this database has passed a trial restore. To restore another one, set $(how_to_name '<name>') in backup. The newest are:
     $(backups_in "$listing" | cut -d ' ' -f 1 | tail -n 10)"
       fi
       wait_because "$1 did not load, and is tried again later. The previous log of the server's container has the reason.
@@ -910,7 +944,7 @@ data:
         time_of "$SOURCE_FILE"
       elif [ -n "${SOURCE_SERVER:-}" ]; then
         source_listing=$(SERVER=$SOURCE_SERVER NAMESPACE=${SOURCE_NAMESPACE:-$NAMESPACE} bucket list) || return 0
-        time_of "$(newest "$(SERVER=$SOURCE_SERVER backups_in "$source_listing")")"
+        time_of "$(newest "$(SERVER=$SOURCE_SERVER current_series "$source_listing")")"
       fi
     }
 
@@ -944,6 +978,9 @@ data:
       if [ -n "$larger" ] && [ "$name" = "$(newest "$backups")" ]; then
         warning=" Warning: it has less than half the size of $larger. If data was lost in between, go back to that backup."
       fi
+      if [ "${CHOSEN_FILE:-$name}" != "$name" ]; then
+        warning="${warning:-} whenEmpty names $CHOSEN_FILE, but that choice has been used, or was made while the server had data."
+      fi
       restore "$name"
     }
 
@@ -962,7 +999,7 @@ data:
         restore_chosen
       elif [ -n "${RESTORE_SOURCE:-}" ]; then
         wait_for_choice_of_source
-      elif [ -z "$backups" ] && [ -z "$(last_load "$listing")" ]; then
+      elif [ -z "$backups" ] && [ -z "$(loads_in "$listing")" ]; then
         answer empty "No member has data, and there is no backup in $FOLDER. The server starts empty."
       else
         follow_when_empty
@@ -1122,7 +1159,7 @@ data:
     # Contains the code with which fetch-backup.sh exits once, so that an alert can report the event. alerts.ts uses the same numbers.
     EVENT=$RECOVERY/event
     RESTORED=80 ROLLBACK_FAILED=81
-    # For each file in this folder, an empty file is created in the bucket, where it outlasts the volume. bucket-series.sh describes the names.
+    # For each file in this folder, an empty file is created in the bucket, where it outlasts the volume. bucket-files.sh describes the names.
     NOTES=$VOLUME/bucket-notes
 
     # put FILE TEXT: the other container sees all of the text or none of it.
@@ -2525,7 +2562,8 @@ data:
     # The old data is not touched until the new folder exists. Whether it succeeds or fails, a rollback is marked as used before the server
     # accepts clients again, because a later attempt would discard the clients' writes.
 
-    WORK=$VOLUME/rollback
+    # Every start deletes this folder, so it has a name that users are unlikely to give to their own files. MySQL's ready.sh also looks for it.
+    WORK=$VOLUME/cdk8s-rollback
     # This file exists while the data folders are being renamed. It contains the path of the new folder, the new name of the old folder, and the
     # values of ROLLBACK and ROLLBACK_FILE.
     SWAP=$WORK/swap
@@ -2590,7 +2628,7 @@ data:
         echo "$ROLLBACK_FILE cannot be loaded, for the reason above. The server restarts with its previous data." >&2
         exit 1
       }
-      swap_with rollback/data
+      swap_with "${WORK##*/}/data"
     }
 
     # roll_back_from_bucket LOADER...
@@ -2994,7 +3032,8 @@ spec:
             summary: shop/db has been restored.
           expr: |-
             max by (namespace, pod) (
-              last_over_time(kube_pod_container_status_last_terminated_exitcode{namespace="shop",pod=~"db-[0-9]+",container="fetch-backup"}[1h]) == 80
+              (last_over_time(kube_pod_container_status_restarts_total{namespace="shop",pod=~"db-[0-9]+",container="fetch-backup"}[1h]) > 0
+              unless on (uid) last_over_time(kube_pod_container_status_last_terminated_exitcode{namespace="shop",pod=~"db-[0-9]+",container="fetch-backup"}[1h]) != 80)
               and on (uid) time() - last_over_time(kube_pod_container_state_started{namespace="shop",pod=~"db-[0-9]+",container="fetch-backup"}[1h]) < 21600
             )
           for: 0m
@@ -3008,7 +3047,7 @@ spec:
             summary: The rollback of shop/db has failed.
           expr: |-
             max by (namespace, pod) (
-              last_over_time(kube_pod_container_status_last_terminated_exitcode{namespace="shop",pod=~"db-[0-9]+",container="fetch-backup"}[1h]) == 81
+              (last_over_time(kube_pod_container_status_last_terminated_exitcode{namespace="shop",pod=~"db-[0-9]+",container="fetch-backup"}[1h]) == 81)
               and on (uid) time() - last_over_time(kube_pod_container_state_started{namespace="shop",pod=~"db-[0-9]+",container="fetch-backup"}[1h]) < 21600
             )
           for: 0m

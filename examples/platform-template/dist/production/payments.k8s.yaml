@@ -2702,6 +2702,8 @@ data:
     if says role:master; then
       [ -n "${MASTER_NAME:-}" ] || [ "$POD_NAME" = "${FIRST_HOST%%.*}" ] || fail "This replica follows nobody. Delete its pod."
       if [ -n "${MASTER_NAME:-}" ] && may_have_been_replaced; then fail "This primary is cut off from most members, which may have replaced it."; fi
+      # A primary that the Sentinels have promoted started as a replica, so start.sh has not told fetch-backup.sh that the server has data.
+      if [ -d "${RECOVERY:-}" ] && [ ! -e "$RECOVERY/has-data" ]; then touch "$RECOVERY/has-data" || true; fi
     elif says master_link_status:up; then
       if says slave_priority:0; then
         if says aof_rewrite_in_progress:1 || says aof_rewrite_scheduled:1; then fail "The first copy is not on the disk yet."; fi
