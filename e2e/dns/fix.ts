@@ -9,7 +9,7 @@ import { ServerText } from '../core-dns/server-text';
 /** What the advisor is asked for against answers that are kept too long. */
 export interface Fix {
   readonly name: string;
-  /** Whether the versions are told; unknown, they are taken for old ones. */
+  /** Whether the versions are given; unknown, they are taken for old ones. */
   readonly versionsKnown: boolean;
   readonly denialOnly?: boolean;
 }

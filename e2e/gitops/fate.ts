@@ -1,6 +1,6 @@
 import { KubernetesObject } from '../control-plane/resource-paths';
 
-/** What has become of objects, all told. */
+/** A summary of what has happened to the objects. */
 export type Fate = 'kept' | 'deleted' | 'some deleted';
 
 /** Those that nobody has deleted; one that is being deleted is lost already. */

@@ -1,6 +1,6 @@
 // Writes src/rules/fields/known.ts: the fields of each kind that rules read, from /openapi/v3 of the first and the last kube-apiserver that rules are
 // held against.
-// In which version between these two a field came or went is told by the modules k8s.io/api of the versions between. It needs Linux and Go.
+// In which version between these two a field came or went is read from the modules k8s.io/api of the versions between. It needs Linux and Go.
 // With --check nothing is written.
 import { execFileSync } from 'child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';

@@ -348,7 +348,7 @@ test('a set that is there twice is one finding, with everything that is called a
   ]);
 });
 
-test('what follows from a finding is told where the settings accept the finding', () => {
+test('what follows from a finding is reported where the settings accept the finding', () => {
   const suppressions = [
     { rule: 'duplicate-object', kind: 'StatefulSet', reason: 'two clusters', at: { path: 'suppressions[0]' } },
   ];

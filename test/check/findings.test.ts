@@ -153,7 +153,7 @@ describe('unseen causes', () => {
     ]);
   });
 
-  test('a letter that no rule minds is told of for itself', () => {
+  test('a letter that no rule minds is reported for itself', () => {
     expect(
       reported({ 'example.org/db:1.2.3': 'example.org/db:1.2.3\u200b' }).map(
         ([severity, rule]) => `${severity} ${rule}`,

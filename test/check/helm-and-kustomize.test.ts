@@ -134,7 +134,7 @@ describe('kustomization', () => {
     });
   });
 
-  test('a file that is a resource as well stays, and one that builds upon itself is told of all the same', () => {
+  test('a file that is a resource as well stays, and one that builds upon itself is reported all the same', () => {
     expect(
       ask({ 'kustomization.yaml': 'resources: [a.yaml, .]\npatches: [{path: a.yaml}]\n', 'a.yaml': '' }),
     ).toMatchObject({ left: [], at: 'kustomization.yaml' });

@@ -327,7 +327,7 @@ describe('parts', () => {
 describe('report', () => {
   const about = (kind: string, namespace: string, name: string) => subject({ kind, namespace, name } as any);
 
-  test('an object is told by kind, namespace and name, as far as it has them', () => {
+  test('an object is identified by kind, namespace and name, as far as it has them', () => {
     expect([
       about('Service', 'prod', 'db'),
       about('Service', '', 'db'),

@@ -123,7 +123,7 @@ describe('progress', () => {
     return written;
   }
 
-  test('a terminal is told after a while, at most ten times a second, and left clean', () => {
+  test('a terminal shows progress after a while, at most ten times a second, and left clean', () => {
     expect(shown(true, 1000)).toEqual(['\r\u001b[Kreading 1', '\r\u001b[K']);
   });
 
@@ -131,7 +131,7 @@ describe('progress', () => {
     expect(shown(true, 500)).toEqual([]);
   });
 
-  test('a file or a pipe is told nothing', () => {
+  test('a file or a pipe gets no progress messages', () => {
     expect(shown(false, 5000)).toEqual([]);
   });
 });

@@ -209,7 +209,7 @@ describe('run diff', () => {
     expect(await run({ paths: ['old', 'new'] })).toMatchObject({ code: 0, changes: [] });
   });
 
-  test('a rendering that cannot be read as a whole is not compared: what is not read would be told as removed', async () => {
+  test('a rendering that cannot be read as a whole is not compared: what is not read would be reported as removed', async () => {
     write(manifest(), `${manifest()}---\na: b: c\n`);
     await expect(run()).rejects.toThrow(/^the new manifests, new\.yaml:\d+:\d+: /);
     write(manifest(), '# nothing\n');

@@ -35,7 +35,7 @@ describe('baseline file', () => {
     writeFileSync(join(folder, name), text);
   }
 
-  /** Exit code, rules and fields that are told, and what stands on stderr. */
+  /** Exit code, rules and fields that are reported, and what stands on stderr. */
   async function check(
     args: Partial<CheckArguments> = {},
   ): Promise<{ code: number; reported: string[]; fields: string[]; said: string[]; summary: any }> {
@@ -61,7 +61,7 @@ describe('baseline file', () => {
       .slice(1, -1)
       .map((line) => JSON.parse(line));
 
-  test('recorded findings are neither told nor counted, and new ones are', async () => {
+  test('recorded findings are neither reported nor counted, and new ones are', async () => {
     const { summary, code } = await check();
     const all = summary.errors + summary.warnings + summary.infos;
     expect([code, summary.errors]).toEqual([1, 1]);

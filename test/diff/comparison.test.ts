@@ -307,7 +307,7 @@ describe('differences', () => {
     ]);
   });
 
-  test('mappings without names are told by their places, where most of them stay', () => {
+  test('mappings without names are matched by their positions, where most of them stay', () => {
     const keys = (...labels: string[]) => ({ spread: labels.map((app) => ({ maxSkew: 1, app })) });
     expect(differences(keys('a', 'b'), keys('a', 'c'))).toEqual([
       { path: ['spread', 1, 'app'], before: ['spread', 1, 'app'], from: 'b', to: 'c' },

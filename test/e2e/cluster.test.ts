@@ -337,7 +337,7 @@ describe('nodes', () => {
     });
   });
 
-  test('containerd listens where it is told, and touches nothing in /opt', () => {
+  test('containerd listens at the configured path, and touches nothing in /opt', () => {
     const config = containerdConfig({ socket: '/f/containerd.sock', cniFolder: '/f/cni', optFolder: '/f/opt' });
     expect(config).toContain('[grpc]\naddress = "/f/containerd.sock"');
     expect(config).toContain('conf_dir = "/f/cni"');

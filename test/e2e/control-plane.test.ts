@@ -31,7 +31,7 @@ describe('access', () => {
     expect(tokens.csv).toContain(`${tokens.of(SCHEDULER)},system:kube-scheduler,`);
   });
 
-  test('fails for a user that the API server was not told of', () => {
+  test('fails for a user that the API server does not know', () => {
     expect(() => new Tokens([ADMIN]).of(kubelet('node-1'))).toThrow(
       'system:node:node-1 has no token: name the user when the control plane is started',
     );
@@ -167,7 +167,7 @@ describe('follow', () => {
 
   const client = () => new ApiClient({ server: url, ca: '', token: '' });
 
-  test('what is there is told first, and a watch that is cut off is asked for again', async () => {
+  test('what is there is reported first, and a watch that is cut off is asked for again', async () => {
     const seen: string[] = [];
     const at = client();
     const follow = await Follow.start(at, '/api/v1/pods', ({ metadata }, change) =>

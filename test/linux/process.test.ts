@@ -67,7 +67,7 @@ describe('guard', () => {
 describe('inside', () => {
   const OPTIONS = { env: { TOLD: '7' }, what: 'a test', limit: 30 };
 
-  test('ends with the exit code of its command, which is told what it needs', async () => {
+  test('ends with the exit code of its command, which is given what it needs', async () => {
     const inside = new RunInside(['sh', '-c', 'exit $TOLD'], OPTIONS);
     expect(await inside.ended).toBe(7);
     expect(inside.hasEnded).toBe(true);
@@ -271,7 +271,7 @@ describe('processes', () => {
         if (!said.endsWith('\n')) return;
         resolve(Object.assign(result, { own, pids: pids.map(Number) }));
       });
-      // Its exit may be told before its last words are.
+      // Its exit may be reported before its last words are.
       child.once('close', (code) => reject(new Error(`the script ended with code ${code}:\n${complained}`)));
     });
   }
@@ -480,7 +480,7 @@ describe('wait', () => {
     );
   });
 
-  test('what fails to start is started once more, and it is told why', async () => {
+  test('what fails to start is started once more, and the reason is printed', async () => {
     const reported: string[] = [];
     let tries = 0;
     const start = async () => {

@@ -152,7 +152,7 @@ describe('dns names', () => {
     ).toEqual([true, false]);
   });
 
-  test('a fault is told by its most likely reason', () => {
+  test('a fault is reported with its most likely reason', () => {
     expect(['web', 'a'.repeat(64), 'a.b', 'A', ''].map(labelFault)).toEqual([
       undefined,
       'has 64 characters, but a DNS label can have at most 63',

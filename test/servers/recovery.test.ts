@@ -113,7 +113,7 @@ describe('warnings', () => {
     expect(idsOf({ verify: undefined }, { corrections: Corrections.V1 })).toEqual([]);
   });
 
-  test('an isolated server is told that it cannot reach the store', () => {
+  test('an isolated server gets a warning that it cannot reach the store', () => {
     expect(idsOf({}, { workload: { isolate: true } })).toEqual(['server-egress-blocked']);
   });
 

@@ -13,7 +13,7 @@ describe('cp-zookeeper', () => {
 });
 
 describe('helpers', () => {
-  test('what stands beside a server is told by its image or its program', () => {
+  test('what stands beside a server is recognized by its image or its program', () => {
     expect(['postgres-exporter', 'pgbouncer', 'postgres'].map((name) => NO_SERVER.test(name))).toEqual([
       true,
       true,

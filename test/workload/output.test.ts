@@ -100,7 +100,7 @@ describe('identity table', () => {
     ).toBe(text);
   });
 
-  test('a quorum is told its majority, a missing budget that there is none', () => {
+  test('the output gives the majority of a quorum, and says when there is no budget', () => {
     expect(
       table(({ set }) => {
         set.metadata.annotations = { 'cdk8s-stateful.dev/members': 'quorum' };

@@ -143,7 +143,7 @@ describe('the matched set', () => {
     expect(ruleIds(workload, 'info')).not.toContain('claims-tracked-by-label');
   });
 
-  test('a set whose claims carry the label of an instance is told what Argo CD can do to them', () => {
+  test('a set whose claims carry the label of an instance gets a warning about what Argo CD can do to them', () => {
     expect(ruleIds(db().workload, 'info')).toContain('claims-tracked-by-label');
   });
 });
@@ -252,7 +252,7 @@ describe('members that bootstrap together', () => {
     expect(ruleIds(workload)).toEqual([]);
   });
 
-  test('the choice of Parallel without it is told what an update costs', () => {
+  test('the choice of Parallel without it gets a warning about what an update costs', () => {
     const { workload } = db({
       members: Members.quorum(),
       podManagementPolicy: kplus.PodManagementPolicy.PARALLEL,

@@ -95,7 +95,7 @@ function situations(platform: Platform): Situation[] {
   );
 }
 
-/** The versions of CoreDNS that a text is for: the one that was told, those that the Kubernetes version tells, or all that know its options. */
+/** The versions of CoreDNS that a text is for: the one that was given, those that the Kubernetes version implies, or all that know its options. */
 function versions(
   text: string,
   reported: string | undefined,
@@ -110,7 +110,7 @@ function bundledWith({ platform: { bundle }, kubernetesVersion }: Situation): Co
   return bundle && kubernetesVersion ? bundledCoreDns(bundle, Number(kubernetesVersion.split('.')[1])) : undefined;
 }
 
-/** Whether the present text already says that its CoreDNS is a later one than was told. */
+/** Whether the present text already says that its CoreDNS is a later one than was given. */
 function contradicts({ current, coreDnsVersion: reported }: Situation): boolean {
   return (
     reported !== undefined &&

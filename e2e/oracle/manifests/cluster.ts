@@ -48,7 +48,7 @@ export class Cluster {
     public readonly kubelet: ScriptedKubelet,
   ) {}
 
-  /** What there is of a kind in a namespace, as far as it has been told. */
+  /** What there is of a kind in a namespace, as far as it has been reported. */
   public all(kind: string, namespace: string): KubernetesObject[] {
     return [...(this.live.get(namespace)?.get(kind)?.values() ?? [])];
   }
@@ -59,7 +59,7 @@ export class Cluster {
 
   public async stop(): Promise<void> {
     for (const follow of this.follows) follow.stop();
-    // A kubelet that met an error made its pods wait; whoever waited has told.
+    // A kubelet that met an error made its pods wait; the code that waited has reported it.
     await this.kubelet.stop().catch(() => undefined);
     await this.plane.stop();
   }

@@ -29,7 +29,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     name: 'kind or version of another API',
     reason:
       'an object whose kind or version no rule knows may be of any API that is installed in the cluster; ' +
-      'that a document has neither is told by the reader of YAML, and a wrong version of a group of Kubernetes itself by a rule',
+      'that a document has neither is reported by the reader of YAML, and a wrong version of a group of Kubernetes itself by a rule',
     proof: 'the server answers by an address that it does not have, before it looks at the object',
     covers: (field, said) => /^\w+\.(apiVersion|kind)$/.test(field) && !OF_KUBERNETES.test(said),
   },
@@ -37,7 +37,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     name: 'addresses that the cluster has not',
     reason: 'whether a cluster has IPv4, IPv6 or both, and which addresses its Services can have, no manifest tells',
     proof:
-      'the cluster of this run has IPv4 alone, and the server says so; what is wrong in every cluster is told by the same run',
+      'the cluster of this run has IPv4 alone, and the server says so; what is wrong in every cluster is reported by the same run',
     covers: (field, said) =>
       field.startsWith('Service.spec.') &&
       OTHER_ADDRESSES.test(said) &&

@@ -142,7 +142,7 @@ class Trial {
     }
   }
 
-  /** With the version that some kinds want to be told, which their controllers change. */
+  /** With the version that some kinds require, which their controllers change. */
   private async replaced(live: KubernetesObject, now: KubernetesObject): Promise<KubernetesObject> {
     const { client } = this.cluster.plane;
     const {

@@ -207,7 +207,7 @@ describe('advise', () => {
     expect(reasons).toContain('not read: custom/*.override; plugins in one of them may answer first');
   });
 
-  test('how the change comes alive is told only if there is one', () => {
+  test('how the change takes effect is explained only if there is one', () => {
     expect(adviceFor('kubeadm', { kubernetesVersion: '1.30' }).live).toHaveLength(1);
     expect(adviceFor('talos').live).toEqual([]);
   });
@@ -248,7 +248,7 @@ describe('advise', () => {
     expect([notes('kubeadm', 'kubeadm'), notes('aks', 'aks'), notes('k3s', 'k3s')]).toEqual([[], [], []]);
   });
 
-  test("a ConfigMap that is not the platform's is told", () => {
+  test("a ConfigMap that is not the platform's is reported", () => {
     const notes = (id: string, name: string, namespace: string) =>
       adviceFor(id, { coreDnsVersion: '1.11.1', current: { ...text(DEFAULTS[id]!), metadata: { name, namespace } } })
         .notes;
@@ -517,7 +517,7 @@ describe('notes', () => {
     expect(domainNotes(parse(kubeadm('cache 30')), 'cluster.local')).toEqual([]);
   });
 
-  test('a template is told to be one', () => {
+  test('a template is reported as a template', () => {
     expect(templateNotes(parse('__PILLAR__DNS__DOMAIN__:53 {\n}'), 'a.test')).toEqual([
       'the Corefile is a template: __PILLAR__DNS__DOMAIN__ is read as a.test; fill it in with the same value',
     ]);
@@ -525,7 +525,7 @@ describe('notes', () => {
     expect(templateNotes(parse(NODE_LOCAL), 'a.test')).toEqual([]);
   });
 
-  test('a text without the plugins that probes ask is told where there are such probes', () => {
+  test('a text without the plugins that probes ask is reported where there are such probes', () => {
     const notes = (id: string, corefile: string) => probeNotes(platformOf(id)!, parse(corefile));
     const without = kubeadm('cache 30').replace(/ +ready\n/, '');
     expect(notes('eks', without)).toEqual([
@@ -559,7 +559,7 @@ describe('notes', () => {
     ]).toEqual([1, 0, 0, 0]);
   });
 
-  test('names that autopath has the cache keep are told where the scope leaves them there', () => {
+  test('names that autopath has the cache keep are reported where the scope leaves them there', () => {
     const current = text(kubeadm('autopath @kubernetes\n cache 30').replace('pods insecure', 'pods verified'));
     const notes = (more: object) => adviceFor('kubeadm', { current, kubernetesVersion: '1.30', ...more }).notes;
     expect(notes({})).toEqual([
@@ -677,7 +677,7 @@ describe('remedy', () => {
     expect(reading({}).reason).toContain('(--node-local-coredns-version, nodeLocalCoreDnsVersion)');
   });
 
-  test('where Kubernetes brings CoreDNS along, its version may be told instead', () => {
+  test('where Kubernetes brings CoreDNS along, its version may be given instead', () => {
     expect(choose('kubeadm').reason).toContain(
       'specify it (--coredns-version, coreDnsVersion; or --kubernetes-version, kubernetesVersion), so that',
     );

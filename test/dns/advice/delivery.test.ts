@@ -184,7 +184,7 @@ describe('config map', () => {
     });
   });
 
-  test('a Corefile that came without its ConfigMap is told to be applied, never replaced', () => {
+  test('a Corefile that came without its ConfigMap must be applied, never replaced', () => {
     expect(configMap(edit).how('new.yaml')).toHaveLength(1);
     expect(configMap({ ...edit, current: { ...current, metadata: undefined } }).how('new.yaml')[1]).toContain(
       '`kubectl replace` would delete them',

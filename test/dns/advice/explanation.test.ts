@@ -111,7 +111,7 @@ describe('chain', () => {
     );
   });
 
-  test('a cache that keeps nothing is told so, and not as 0 seconds', () => {
+  test('a cache that keeps nothing is described in words, and not as 0 seconds', () => {
     const off = block('disable denial cluster.local');
     expect(negative(off, NODE_LOCAL).because).toMatch(
       /^CoreDNS does not cache it \(cache has disable denial for the name\), and NodeLocal DNSCache in front of it adds up to 5 s /,

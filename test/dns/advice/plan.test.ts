@@ -25,7 +25,7 @@ describe('node local', () => {
     );
   });
 
-  test('kubespray is told to write its ConfigMap anew', () => {
+  test('the plan says that kubespray rewrites its ConfigMap', () => {
     const kubespray = nodeLocalPlan(question(situation('kubespray', { nodeLocal: text(NODE_LOCAL) })));
     expect(kubespray.costs.at(-1)).toBe(
       "NodeLocal DNSCache: kubespray's playbook rewrites this ConfigMap on every run, which reverts the change: apply it again after each run",
@@ -63,7 +63,7 @@ describe('own server block', () => {
     expect(plan({ key: 'team-a' }).serverBlock?.key).toBe('team-a.server');
   });
 
-  test('a key that is named after the first Service is told to move with it', () => {
+  test('a key that is named after the first Service must move with it', () => {
     const advisedFor = (more: object) =>
       plan(more).costs.some((cost) =>
         cost.startsWith('the key and the field manager are named after the first Service'),
@@ -225,7 +225,7 @@ describe('whole text', () => {
     expect(plan('eks', {}).kind).toBe('edit');
   });
 
-  test('a file beside the Corefile of the EKS add-on is told to be lost', () => {
+  test('a file beside the Corefile of the EKS add-on is reported as lost', () => {
     const current = text(DEFAULTS.eks!.replace('cache 30', 'hosts /etc/coredns/own.db\n    cache 30'));
     expect(plan('eks', { current }).costs).toContainEqual(
       expect.stringMatching(/^the add-on mounts only the Corefile key, but the Corefile also reads own\.db/),

@@ -286,7 +286,7 @@ describe('pod shapes', () => {
 });
 
 describe('reads', () => {
-  test('what is read is told, absent fields too, and what is not read is not', () => {
+  test('what is read is reported, absent fields too, and what is not read is not', () => {
     const reads = new Reads();
     const object = reads.watched({
       kind: 'StatefulSet',

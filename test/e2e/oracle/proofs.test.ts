@@ -26,7 +26,7 @@ import { DEFAULTS } from '../../dns/advice/situations';
 describe('advised texts', () => {
   const of = (id: string) => advised([platformOf(id)!])[0];
 
-  test('a platform that nobody gave a Corefile of is told, and is no success', () => {
+  test('a platform that nobody gave a Corefile of is reported, and is no success', () => {
     const forgotten = { ...platformOf('kubeadm')!, id: 'new', delivery: 'kops-cluster' as const };
     expect(withoutTexts(advised([forgotten, platformOf('eks-auto')!]))).toEqual([
       expect.stringMatching(/^new takes a change, and there is no text for it: {"refused":\d+}$/),
@@ -371,7 +371,7 @@ describe('prove changes', () => {
     ).toBeUndefined();
   });
 
-  test('each way in which they can differ is told', () => {
+  test('each way in which they can differ is reported', () => {
     expect(reported(template, { changes: true, revises: false })).toMatch(
       /^the controller writes no new revision, and diff says: rolling-restart/,
     );

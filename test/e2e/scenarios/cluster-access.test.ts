@@ -53,7 +53,7 @@ describe('cluster place', () => {
     expect({ back, left: [...namespaces.keys()] }).toEqual({ back: true, left: [] });
   });
 
-  test('the namespace is removed though a step fails, and all that went wrong is told', async () => {
+  test('the namespace is removed though a step fails, and all that went wrong is reported', async () => {
     const { client, namespaces } = server();
     const file = join(folder, 'file');
     writeFileSync(file, '');
@@ -375,7 +375,7 @@ describe('kubectl', () => {
     await expect(instead('echo no such file >&2; exit 1').proxy()).rejects.toThrow('kubectl proxy ended with code 1');
   });
 
-  test('lines are told as they come', async () => {
+  test('lines are reported as they come', async () => {
     const lines: string[] = [];
     const followed = instead('echo one; echo two; exec sleep 20').follow(['logs'], (line) => lines.push(line));
     await waitFor('two lines', 5, () => lines.length === 2);

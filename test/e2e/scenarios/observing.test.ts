@@ -213,7 +213,7 @@ describe('pod history', () => {
     expect(recorded.events).toEqual(['created 1', 'ready 1', 'deleted 1', 'created 1', 'ready 1']);
   });
 
-  test('pods of others are not told of', async () => {
+  test('pods of others are not reported', async () => {
     const recorded = await history([]);
     recorded.see(pod(0, true, 'u', 'other'), 'ADDED');
     expect(recorded.events).toEqual([]);
@@ -227,7 +227,7 @@ describe('pod history', () => {
     expect(await events).toEqual(['created 0', 'ready 0']);
   });
 
-  test('fails with what was told, where it is less than what was waited for', async () => {
+  test('fails with what was reported, where it is less than what was waited for', async () => {
     const recorded = await history([]);
     recorded.see(pod(0, false), 'ADDED');
     await expect(recorded.whenRecorded(2, 0)).rejects.toThrow(
@@ -254,7 +254,7 @@ describe('pod history', () => {
     expect(asked).toBe(before);
   });
 
-  test('a pod is told once to be about to end, where that is asked for', async () => {
+  test('a pod is reported once as terminating, where that is asked for', async () => {
     const asked = {
       ...pod(1, true),
       metadata: { ...pod(1, true).metadata, deletionTimestamp: '2026-01-01T00:00:00Z' },

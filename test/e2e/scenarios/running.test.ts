@@ -97,7 +97,7 @@ describe('context', () => {
     expect(declared.fqdn(2)).toBe('member-2.member.shop.svc.cluster.local');
   });
 
-  test('fails with what it waited for, and a start that fails can be told from a wrong result', async () => {
+  test('fails with what it waited for, and a start that fails can be distinguished from a wrong result', async () => {
     await expect(context.started('three pods', 0, () => false)).rejects.toThrow(
       new NotStarted('waited 0 s for three pods'),
     );
@@ -208,7 +208,7 @@ describe('runner', () => {
     ]);
   });
 
-  test('what has failed is told, and the others run all the same', async () => {
+  test('what has failed is reported, and the others run all the same', async () => {
     const at = place();
     const results = await runAll(
       [
@@ -423,7 +423,7 @@ describe('schedule', () => {
     expect(await third).toBe(DENIALS);
   });
 
-  test('whoever waits is told when another one takes the last', async () => {
+  test('whoever waits is notified when another one takes the last', async () => {
     const schedule = new Schedule([PATCH, DENIALS]);
     await next(schedule);
     const [one, other] = [schedule.next(), schedule.next()];

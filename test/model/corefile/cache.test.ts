@@ -396,7 +396,7 @@ describe('caching', () => {
       '. {\n kubernetes\n cache 30 { disable denial cluster.local; denial 9984 1 }\n reload 0\n}',
       'line 4: CoreDNS does not start with reload 0',
     ],
-  ])('what depends on more than the text, or stops CoreDNS, is told for no time at all: %j', (text, because) => {
+  ])('what depends on more than the text, or stops CoreDNS, has no cache time: %j', (text, because) => {
     expect(negativeSeconds(text, POD)).toMatchObject({ seconds: undefined, exact: false, because });
   });
 

@@ -410,7 +410,7 @@ describe('edit', () => {
         fc.property(corefiles, requests, (text, request) => {
           const result = patchCache(text, request);
           if (result.refusal) return;
-          // With another mistake in the text, no time is told.
+          // With another mistake in the text, no time is reported.
           if (startProblems(parse(result.text)).length > 0) return;
           if (result.changed) edits++;
           for (const zone of request.disable.includes('denial') ? request.zones : []) {

@@ -168,7 +168,7 @@ describe('lexer', () => {
   test('white space is what Unicode calls so', () =>
     expect(texts('a\u0085b\u00a0c\u2028d\u3000e\u200bf')).toEqual(['a', 'b', 'c', 'd', 'e\u200bf']));
 
-  test('an unterminated quote takes the rest, and is told even if nothing follows it', () => {
+  test('an unterminated quote takes the rest, and is reported even if nothing follows it', () => {
     expect(tokenise('a "b\nc d').tokens.map(({ text }) => text)).toEqual(['a', 'b\nc d']);
     expect([tokenise('a "b').openQuote?.start, tokenise('a "').openQuote?.start, tokenise('a ""').openQuote]).toEqual([
       2,

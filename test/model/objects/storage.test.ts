@@ -348,7 +348,7 @@ describe('volatile data', () => {
     expect(certain(mountPath, container)).toEqual([]);
   });
 
-  test('a node of Elasticsearch with roles that keep data keeps it, and one that is told no roles has all', () => {
+  test('a node of Elasticsearch with roles that keep data keeps it, and one that is given no roles has all', () => {
     const node = (...env: any[]) => certain('/usr/share/elasticsearch/data', { image: 'elasticsearch:8.15.0', env });
     expect([
       node({ name: 'node.roles', value: 'ingest,data_hot' }),

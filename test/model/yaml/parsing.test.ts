@@ -142,7 +142,7 @@ describe('odd letters', () => {
     }
   });
 
-  test('quotes and dashes of a word processor are told where the keyboard has others', () => {
+  test('quotes and dashes of a word processor are reported where the keyboard has others', () => {
     expect(reported('image: “redis”\n')).toEqual([
       '7 yaml-odd-letter: "“redis”" has typographic quotes, which Kubernetes reads as part of the value',
     ]);

@@ -120,7 +120,7 @@ describe('container-port-valid', () => {
     expect(afterChange(containerPortValid, ports({ containerPort }), 34)).toMatchObject([{ acknowledgeable: false }]);
   });
 
-  test('a port without a number is told to have none', () => {
+  test('a port without a number is reported as having none', () => {
     expect(afterChange(containerPortValid, ports({ name: 'http' }))).toMatchObject([
       { message: 'a port has no containerPort in container "web"; the pod cannot be created' },
     ]);

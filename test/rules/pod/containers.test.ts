@@ -433,7 +433,7 @@ describe('referenced-objects-exist', () => {
     },
   );
 
-  test('a construct is told on purpose what it does not make: nothing is said, but in a closed world', () => {
+  test('a reference from a construct to an object that it does not create is reported only in a closed world', () => {
     expect(
       severities((s) => {
         s.set.metadata.labels = { 'app.kubernetes.io/managed-by': 'cdk8s' };

@@ -679,7 +679,7 @@ test('fails more rules of a restart, and more exit codes of one, than the API se
   expect(reported(21, 256, 34)).toEqual([]);
 });
 
-test('fails a key of a label that cannot be, and a node that is not told by one name', () => {
+test('fails a key of a label that cannot be, and a node that is not selected by one name', () => {
   const key = (fieldPath: string) =>
     afterChange(fieldValues, ({ container }) => {
       container.env = [{ name: 'A', valueFrom: { fieldRef: { fieldPath } } }];
@@ -871,7 +871,7 @@ test('a projected bundle is named in one way, and a certificate has a signer, a 
   expect(reported('clusterTrustBundle: { path: ca }', 36)).toEqual([]);
 });
 
-test('a number that has no end to be named is told by its beginning', () => {
+test('a number that has no end to be named is reported with its lower bound', () => {
   const fix = (spec: string) =>
     findings(
       fieldValues,

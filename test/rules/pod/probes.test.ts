@@ -213,7 +213,7 @@ describe('probe-port-exists', () => {
     );
   });
 
-  test('a number that only another container declares is told also where the container itself declares none', () => {
+  test('a number that only another container declares is reported also where the container itself declares none', () => {
     expect(
       afterChange(probePortExists, ({ container, pod }) => {
         container.ports = [];

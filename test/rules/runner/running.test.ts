@@ -700,7 +700,7 @@ describe('run', () => {
         ['db-l', TOO_MANY / 2],
       ]),
     ],
-  ])('more findings than fit into one call are all told: %s', (_, counts) => {
+  ])('more findings than fit into one call are all reported: %s', (_, counts) => {
     const objects = [...'abcdefghijkl'].flatMap((letter) => family(`db-${letter}`));
     const report = (set: SetView, tell: Report) => {
       for (let i = 0; i < (counts.get(set.name) ?? 1); i++) {

@@ -44,7 +44,7 @@ describe('claims-tracked-by-label', () => {
     expect(found[0].message).toContain('the same applies to 2 more');
   });
 
-  test('what the first set acknowledges is still told of the next one', () => {
+  test('what the first set acknowledges is still reported for the next one', () => {
     const ignore = 'claims-tracked-by-label: Argo CD tracks by annotation';
     const objects = [...labelled('a', ignore).objects, ...labelled('b').objects];
     expect(findings(claimsTrackedByLabel, objects)).toMatchObject([{ name: 'b' }]);

@@ -24,7 +24,7 @@ describe('attached', () => {
     return workload.findings.filter((f) => f.ruleId === 'plus-defaults');
   };
 
-  test('a container that is attached is told which defaults of cdk8s-plus came along', () => {
+  test('a container that is attached gets a warning about the defaults of cdk8s-plus', () => {
     expect(warnings(new kplus.Container({ name: 'two', image: 'example/two:1', portNumber: 8080 }))).toMatchObject([
       {
         severity: 'warning',
@@ -51,7 +51,7 @@ describe('attached', () => {
     );
   });
 
-  test('a container that is declared is not told anything, and the warning can be acknowledged', () => {
+  test('a container that is declared gets no warning, and the warning can be acknowledged', () => {
     const { workload } = db();
     expect(workload.findings.filter((f) => f.ruleId === 'plus-defaults')).toEqual([]);
     workload.attachContainer(new kplus.Container({ name: 'two', image: 'example/two:1' }));

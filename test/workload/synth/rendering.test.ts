@@ -511,7 +511,7 @@ describe('tokens', () => {
   const lazy = (produce: () => unknown) => Lazy.any({ produce });
   const inNamespace = (namespace: any) => new Chart(new App(), 'test', { namespace });
 
-  test('a token is what it produces, as deep as it goes, and nothing while it cannot be told', () => {
+  test('a token is what it produces, as deep as it goes, and nothing while it cannot be resolved', () => {
     expect(resolvedValue(lazy(() => lazy(() => 3)))).toBe(3);
     expect(resolvedValue({ resolve: () => 'prod' })).toBe('prod');
     expect(

@@ -120,7 +120,7 @@ describe('entries', () => {
   const none: any = undefined;
   const paths = ({ workload }: ReturnType<typeof db>) => mistakes(workload).map(({ ruleId, path }) => [ruleId, path]);
 
-  test('an entry without a value is told by its key, and empty text is a value', () => {
+  test('an entry without a value is reported with its key, and empty text is a value', () => {
     expect(entriesWithoutValue('labels', { a: none, b: null, c: '', d: 'x' }).map(({ field }) => field)).toEqual([
       'labels["a"]',
       'labels["b"]',
@@ -398,7 +398,7 @@ describe('unsaid ports', () => {
   });
 
   test.each([undefined, NaN])(
-    'a port whose number is %s is told of once, and not again of the probe that lacks it too',
+    'a port whose number is %s is reported once, and not again for the probe that lacks it too',
     (number: any) => {
       expect(
         asked({ ports: [{ name: 'x', number }], readiness: kplus.Probe.fromTcpSocket({ port: undefined }) }),

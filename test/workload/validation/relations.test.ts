@@ -379,7 +379,7 @@ describe('neighbours', () => {
   });
 
   test.each(['Secret', 'ConfigMap'])(
-    'a variable from a %s whose only key was given no value is told of, since no pod starts; one without any key is filled later',
+    'a variable from a %s whose only key was given no value is reported, since no pod starts; one without any key is filled later',
     (kind) => {
       const said = (data?: any) => {
         const { chart: scope, workload, container } = db();

@@ -116,7 +116,7 @@ describe('consequences', () => {
     ]);
   });
 
-  test('labels of a selector that are missing are told where they are written, and once', () => {
+  test('labels of a selector that are missing are reported where they are written, and once', () => {
     const missing: any = undefined;
     expect(mistakes(db({ selector: { app: missing } }).workload).map(({ ruleId, path }) => [ruleId, path])).toEqual([
       ['entry-without-value', 'selector["app"]'],
@@ -143,7 +143,7 @@ describe('consequences', () => {
     },
   );
 
-  test('a number that was missing is told of the port, and not again of the probe that asks it', () => {
+  test('a number that was missing is reported for the port, and not again for the probe that asks it', () => {
     const { workload } = db();
     workload.addContainer({
       name: 'two',
@@ -180,7 +180,7 @@ describe('consequences', () => {
     ]);
   });
 
-  describe('a number of members that is none is told of where it is written, and not of what was made of it', () => {
+  describe('a number of members that is none is reported where it is written, and not for the values derived from it', () => {
     const anything = (value: unknown): any => value;
     const said = (workload: StatefulWorkload) =>
       mistakes(workload)
@@ -207,7 +207,7 @@ describe('consequences', () => {
       for (const one of [workload, known]) expect(said(one)).toEqual([['integer-fields', 'spec.ordinals.start']]);
     });
 
-    test('a pod that is not there is still told of where the number is valid', () => {
+    test('a pod that is not there is still reported where the number is valid', () => {
       const { workload } = db();
       workload.fqdn(7);
       expect(said(workload)).toEqual([['ordinal-unknown', 'fqdn(7)']]);
