@@ -5,12 +5,12 @@ import * as cdk8s from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { transformSync } from 'esbuild';
 import * as fc from 'fast-check';
-import { ran } from './terminal';
 import { adopted, objectsIn } from '../../e2e/adopt/adopted';
 import { RELEASE } from '../../e2e/adopt/release';
 import * as library from '../../src';
 import { disproofs } from '../../src/adopt/proof';
 import { provideTarball } from '../../src/cli/tarball';
+import { ran } from '../cli/terminal';
 import { renderedToday } from '../servers/released';
 
 const folder = mkdtempSync(join(tmpdir(), 'adopt-'));
