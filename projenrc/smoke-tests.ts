@@ -7,12 +7,16 @@ const LOGS = '${{ runner.temp }}/smoke-logs';
 /** The files that decide what runs in a server's pods, and the suite itself. */
 const PATHS = [
   'assets/**',
+  'src/io/**',
   'src/model/**',
   'src/servers/**',
   'src/software/**',
   'src/workload/**',
   // The suite runs commands from these pages.
   'docs/software/**',
+  'e2e/build/**',
+  'e2e/control-plane/**',
+  'e2e/process/**',
   'e2e/scenarios/**',
   'e2e/smoke/**',
   'package-lock.json',

@@ -5,11 +5,15 @@ on:
   pull_request:
     paths:
       - assets/**
+      - src/io/**
       - src/model/**
       - src/servers/**
       - src/software/**
       - src/workload/**
       - docs/software/**
+      - e2e/build/**
+      - e2e/control-plane/**
+      - e2e/process/**
       - e2e/scenarios/**
       - e2e/smoke/**
       - package-lock.json
