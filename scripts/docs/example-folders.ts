@@ -3,7 +3,7 @@ import { join, resolve } from 'path';
 
 export const EXAMPLES = resolve(__dirname, '../..', 'examples');
 
-/** Names of the folders in examples/ that have a main.ts, sorted; one with a package.json is a repository of its own, with its own law. */
+/** Names of the folders in examples/ that have a main.ts, sorted. Folders with a package.json are separate projects. */
 export function exampleNames(): string[] {
   return readdirSync(EXAMPLES)
     .filter((name) => existsSync(join(EXAMPLES, name, 'main.ts')) && !existsSync(join(EXAMPLES, name, 'package.json')))
