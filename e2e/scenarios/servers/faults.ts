@@ -270,12 +270,8 @@ async function restoreBackup(trial: Trial): Promise<void> {
 async function tryHardestPassword(trial: Trial): Promise<void> {
   await trial.create({}, `${HARD_PASSWORD}\n`);
   const [first] = trial.ordinals;
-  const refused = async () => /password.*(newline|line break)/i.test(await trial.log(trial.podName()));
-  await trial.until(
-    'the server to start, or to refuse the password',
-    async () => (await trial.isComplete()) || refused(),
-  );
-  if (await trial.isComplete()) return;
+  const isRefused = await trial.waitsForHelp(first, /password.*(newline|line break)/i);
+  if (!isRefused) return;
   deepStrictEqual(await filesOf(trial, trial.set.identity.pod(first).claims[0]), []);
   trial.notes.add('refused before the disk is touched');
   await trial.create();

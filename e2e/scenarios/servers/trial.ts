@@ -199,9 +199,12 @@ export class Trial {
 
   /** Returns false once all members are ready, or true once the member logs that it waits for manual recovery. */
   public async waitsForHelp(ordinal: number, asks: RegExp | undefined): Promise<boolean> {
-    const hasAsked = async () => asks?.test(await this.log(this.podName(ordinal)));
-    await this.until('the set to heal, or to ask for help', async () => (await this.isComplete()) || hasAsked());
-    return !(await this.isComplete());
+    const outcome = await this.until('the set to heal, or to ask for help', async () => {
+      if (await this.isComplete()) return 'healed';
+      return asks?.test(await this.log(this.podName(ordinal))) && 'asked';
+    });
+    // A replica that reconnects to its primary is briefly not ready, so an incomplete StatefulSet alone is no call for help.
+    return outcome === 'asked' && !(await this.isComplete());
   }
 
   /** Runs an action, and tolerates the loss of the recent writes that the driver's `mayLose` allows for this fault. */
