@@ -82,7 +82,7 @@ async function runFaults(
   const nodes = await nodeNames(context);
   const trial = new Trial(context, driver, nodes[0]);
   const { gitVersion: kubernetes } = await context.client.get('/version');
-  const failed: string[] = [];
+  const failures = new Map<string, string>();
   let [version, healthy] = ['', false];
   for (const fault of faults) {
     if (!healthy && !fault.fresh) {
@@ -121,7 +121,7 @@ async function runFaults(
         context.step(`${fault.name}: a member ${loss}, as expected of this control`);
       } else {
         context.step(`${message}\n${await evidence(trial)}`);
-        failed.push(fault.name);
+        failures.set(fault.name, message);
       }
       trial.driver = driver;
       trial.library = thisCheckout;
@@ -130,11 +130,17 @@ async function runFaults(
     }
     await finish(true, [...trial.notes].join('; ') || undefined);
     if (expectsLoss) {
-      context.step(`${fault.name}: this control should have lost writes, so the suite may no longer notice a loss`);
-      failed.push(fault.name);
+      failures.set(fault.name, 'this control should have lost writes, so the suite may no longer notice a loss');
     }
   }
-  if (failed.length > 0) throw new Error(`to repeat what has failed: --servers ${driver.id} --faults ${failed.join()}`);
+  if (failures.size > 0) throw new Error(describeFailures(driver, failures));
+}
+
+/** Repeats the reason for each failed fault, because the end of the output may be all that a CI system shows. */
+function describeFailures(driver: Driver, failures: ReadonlyMap<string, string>): string {
+  const reasons = [...failures].map(([fault, reason]) => `${fault}: ${reason}`);
+  const names = [...failures.keys()].join();
+  return [...reasons, `to repeat what has failed: --servers ${driver.id} --faults ${names}`].join('\n');
 }
 
 /** Lists the pods and the last lines of their logs, before the next fault replaces the pods. */
