@@ -68,7 +68,6 @@ export function exitWith(run: Promise<number>): void {
     (code) => process.exit(code),
     (error) => {
       console.error(`error: ${error.message}`);
-      console.log('0 passed, 1 failed');
       process.exit(1);
     },
   );

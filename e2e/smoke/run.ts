@@ -67,10 +67,4 @@ async function main(): Promise<number> {
   }
 }
 
-/** An error outside of the tests, such as a missing kubeconfig, is not counted as a failed test. */
-function printError(error: Error): number {
-  console.error(`error: ${error.message}`);
-  return 1;
-}
-
-exitWith(main().catch(printError));
+exitWith(main());
