@@ -106,7 +106,12 @@ const project = new cdk8s.ConstructLibraryCdk8s({
       // The sources of a release, which some suites unpack there, are a package of the same name.
       modulePathIgnorePatterns: ['<rootDir>/.cache/'],
       setupFiles: ['<rootDir>/test/seed.ts', '<rootDir>/test/quiet.ts'],
-      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/corpus/', '<rootDir>/test/linux/'],
+      testPathIgnorePatterns: [
+        '/node_modules/',
+        '<rootDir>/test/cgroups/',
+        '<rootDir>/test/corpus/',
+        '<rootDir>/test/linux/',
+      ],
       // The build turns coverage on. A run of one file could not reach the thresholds.
       collectCoverage: false,
       collectCoverageFrom: ['src/**/*.ts'],

@@ -31,6 +31,12 @@ const SMALL_BENCHMARK = ['--n', '100', '--rounds', '1'];
 export const PARTS: readonly Part[] = [
   { name: 'linux', about: 'process groups, /proc and /dev/full', commands: [jestIn('test/linux')] },
   {
+    name: 'cgroups',
+    about: 'a killed run leaves no cgroup behind',
+    commands: [jestIn('test/cgroups')],
+    needs: ['root', 'cgroup v1'],
+  },
+  {
     name: 'corpus',
     about: 'check and diff on published manifests, in ../shared/corpus or CDK8S_STATEFUL_CORPUS',
     commands: [jestIn('test/corpus')],
