@@ -7,6 +7,8 @@
 
 # The prefix of the files that hold the times. Each file name continues with a dot and the name of a pod.
 LAST_USE=$KAFKA_LOG_DIRS/last-use
+# How long a starting member waits for the remaining controllers after a majority has answered.
+SECONDS_FOR_MINORITY=60
 
 # last_use_of POD: prints the time that this disk has stored for the pod, in seconds since 1970.
 last_use_of() {
@@ -50,10 +52,11 @@ state_of() {
   [[ ${state%%$'\n'*} == "$1.$DOMAIN" || $state == "$1 is empty" ]] && echo "$state"
 }
 
-# Sets $seen to the latest time that another member has stored for this member. Succeeds if a majority of the controllers that this disk
-# knows have answered. Waiting for them costs nothing, because Kafka needs that majority to start.
+# Sets $seen to the latest time that another member has stored for this member. Sorts the other controllers that this disk knows into
+# $witnesses, which have answered, and $silent. Succeeds if a majority has answered.
 ask_when_seen() {
   local member state time answered known=0 answers=0
+  witnesses='' silent=''
   if is_controller; then known=1 answers=1; fi
   for member in $(others); do
     answered=0
@@ -64,9 +67,49 @@ ask_when_seen() {
       # A member that runs the scripts of an earlier release publishes no times, so its open controller port counts as an answer.
       answered=1
     fi
-    if is_controller "${member##*-}" && [ -e "$LAST_USE.$member" ]; then known=$((known + 1)) answers=$((answers + answered)); fi
+    if is_controller "${member##*-}" && [ -e "$LAST_USE.$member" ]; then
+      known=$((known + 1)) answers=$((answers + answered))
+      if [ $answered = 1 ]; then witnesses+=" $member"; else silent+=" $member"; fi
+    fi
   done
   [ $known = 0 ] || [ $((2 * answers)) -gt $known ]
+}
+
+is_older() {
+  [ "$seen" -gt "$(last_use_of "$POD_NAME")" ]
+}
+
+is_older_or_accepted() {
+  is_older || [ -e "$ACCEPTED" ]
+}
+
+# A controller that runs Kafka has already checked its own disk, so its answer can be trusted.
+has_running_witness() {
+  local member
+  for member in $witnesses; do
+    if ask "$member" "$CONTROLLER_PORT" true; then return 0; fi
+  done
+  return 1
+}
+
+# Sets $seen. Waiting for a majority costs nothing, because Kafka needs that majority to start. But after all members have stopped, the
+# majority that starts first may consist of older disks, so the remaining controllers get some time too.
+wait_for_answers() {
+  local witnesses silent deadline
+  until ask_when_seen || is_older_or_accepted; do
+    report 'Waiting until a majority of the controllers can tell whether this disk is an older copy.'
+    sleep 2
+  done
+  deadline=$((SECONDS + SECONDS_FOR_MINORITY))
+  until [ -z "$silent" ] || is_older_or_accepted || has_running_witness; do
+    if [ $SECONDS -ge $deadline ]; then
+      report "Starting without an answer from:$silent"
+      return
+    fi
+    report "Waiting up to $SECONDS_FOR_MINORITY s for these controllers, which may have newer data:$silent"
+    sleep 2
+    ask_when_seen || true
+  done
 }
 
 keep_storing_uses() {

@@ -251,17 +251,10 @@ found_or_join() {
   mv "$KAFKA_LOG_DIRS.new" "$KAFKA_LOG_DIRS"
 }
 
-is_older() {
-  [ "$seen" -gt "$(last_use_of "$POD_NAME")" ]
-}
-
 # A member with an older disk keeps its data. Like an empty member, it must not vote or lead until the other members serve without it.
 wait_if_older() {
   local seen=0
-  until ask_when_seen || is_older || [ -e "$ACCEPTED" ]; do
-    report 'Waiting until a majority of the controllers can tell whether this disk is an older copy.'
-    sleep 2
-  done
+  wait_for_answers
   is_older || return 0
   echo "This disk is an older copy: another member has seen this one run at $(date -u -d "@$seen" '+%F %T') UTC, which is after the disk was last in use."
   echo 'It continues from the newer copies once they have leaders. To go back on purpose instead, see "An older disk" in node_modules/cdk8s-stateful/docs/software/kafka.md.'

@@ -4,6 +4,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 
 const SCRIPT = join(__dirname, '../../assets/kafka/last-use.sh');
+const MESSAGES = join(__dirname, '../../assets/common/messages.sh');
 const KNOWS_ALL = { 'kafka-0': 100, 'kafka-1': 100, 'kafka-2': 100, 'kafka-3': 100 };
 
 let disk: string;
@@ -57,6 +58,43 @@ test.each([
 
 test('a member does not wait for controllers that it has never seen', () => {
   expect(asked({ 'kafka-0': 100 }, {})).toBe('enough 0');
+});
+
+describe('after a majority has answered', () => {
+  const MAJORITY = { 'kafka-1_9095': 'kafka-1.kafka.prod\nkafka-0 100' };
+
+  /** The log of the wait. Each pause advances the shell's clock by 20 s, and runs the commands `meanwhile`. */
+  function waited(ports: Record<string, string>, meanwhile = 'true'): string[] {
+    const commands = `ACCEPTED=accepted seen=0
+      unset SECONDS; SECONDS=0
+      . "${MESSAGES}"
+      sleep() { SECONDS=$((SECONDS + 20)); ${meanwhile}; }
+      wait_for_answers
+      echo "seen at $seen, after $SECONDS s"`;
+    return inMember(commands, KNOWS_ALL, ports).split('\n');
+  }
+
+  test('a member learns that its disk is older from a controller that starts later', () => {
+    expect(waited(MAJORITY, "printf 'kafka-2.kafka.prod\\nkafka-0 160' > kafka-2_9095")).toEqual([
+      'Waiting up to 60 s for these controllers, which may have newer data: kafka-2',
+      'seen at 160, after 20 s',
+    ]);
+  });
+
+  test('a member starts without a controller that stays down for 60 s', () => {
+    expect(waited(MAJORITY).slice(1)).toEqual(['Starting without an answer from: kafka-2', 'seen at 100, after 60 s']);
+  });
+
+  test('a member stops waiting when the user accepts its disk', () => {
+    expect(waited(MAJORITY, 'touch accepted').slice(1)).toEqual(['seen at 100, after 20 s']);
+  });
+
+  test.each([
+    ['only a broker is down', { 'kafka-2_9095': 'kafka-2.kafka.prod\nkafka-0 100' }],
+    ['a controller that has answered already runs Kafka', { 'kafka-1_9093': '' }],
+  ])('a member does not wait if %s', (_, ports) => {
+    expect(waited({ ...MAJORITY, ...ports })).toEqual(['seen at 100, after 0 s']);
+  });
 });
 
 test('a stored time never goes back', () => {

@@ -1,16 +1,18 @@
-import { deepStrictEqual, match, rejects } from 'assert';
+import { deepStrictEqual, match, rejects, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Credentials, KafkaProps, Members, Software, StatefulWorkload, Tls } from '../../../../src';
 import { PACKAGES, clientImage, curlImage, exporterImage } from '../../kafka/images';
 import { COMMAND, VERSION, kafkaImage, votersIn } from '../../kafka/kafka';
+import { cordon, uncordon } from '../../nodes';
 import { followProcedure } from '../../printed-procedure';
 import { assertMajorityGoesOn } from '../cut-off';
 import { copyOfRunning, whenCopyIsOld } from '../disk-faults';
 import { appendZeros, newestFile } from '../disks';
 import { everySecond } from '../driver';
 import { loseDisk } from '../faults';
+import { spreadOverNodes } from '../isolation-faults';
 import { migration, switchSecurity } from '../migration';
 import { renew } from '../renewal';
 import type { Driver, Fault, Trial } from '../trial';
@@ -314,18 +316,34 @@ const crashWithOlderDisk: Fault = {
   },
 };
 
+/** Asserts that a member does not start as soon as a majority of the controllers has answered. */
+async function assertWaitsForMinority(trial: Trial, ordinal: number): Promise<void> {
+  const pod = trial.podName(ordinal);
+  const outcome = await trial.until(`a majority to answer ${pod}`, async () => {
+    if ((await trial.set.pod(ordinal)).ready) return 'started';
+    // The two copies are made one after the other, so the later one can already reveal the earlier one.
+    return /^(Waiting up to \d+ s|This disk is an older copy)/m.test(await trial.log(pod)) && 'waiting';
+  });
+  strictEqual(outcome, 'waiting', `${pod} has started with its older disk`);
+}
+
 const olderMajority: Fault = {
   name: 'older-majority',
-  title: 'two members return with older disks, and one is told to start anyway',
+  title: 'two members return first, with older disks, and one is told to start anyway',
   run: async (trial) => {
+    await spreadOverNodes(trial);
     await trial.verify();
     const copied = Date.now();
-    const [, ...pods] = await trial.set.pods();
+    const [newer, ...pods] = await trial.set.pods();
     const copies = [await copyOfRunning(trial, pods[0]), await copyOfRunning(trial, pods[1])];
     await whenCopyIsOld(trial);
     await trial.stopAll();
     for (const copy of copies) await copy.putBack();
+    // The older members are a majority, so the worst case is that they start first.
+    await cordon(trial.context, newer.node);
     await trial.apply();
+    for (const { ordinal } of pods) await assertWaitsForMinority(trial, ordinal);
+    await uncordon(trial.context, newer.node);
     for (const { ordinal } of pods) await whenFoundOlder(trial, ordinal);
     trial.writer.forgetSince(copied);
     await trial.runPage('accept-older-disk', { OLDER: pods[1].name });
