@@ -16,7 +16,7 @@ import { compiled } from '../compiled';
 const ROOT = join(__dirname, '../..');
 
 describe('guard', () => {
-  test('a folder is gone after its process, though something writes into it for a while', async () => {
+  test('the folder of a killed run is removed, even if another process still writes into it', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-guard-'));
     const writer = spawn(
       'sh',
@@ -33,13 +33,13 @@ describe('guard', () => {
 describe('inside', () => {
   const OPTIONS = { env: { TOLD: '7' }, what: 'a test', limit: 30 };
 
-  test('ends with the exit code of its command, which is given what it needs', async () => {
+  test('a command gets its environment, and its exit code is returned', async () => {
     const inside = new RunInside(['sh', '-c', 'exit $TOLD'], OPTIONS);
     expect(await inside.ended).toBe(7);
     expect(inside.hasEnded).toBe(true);
   });
 
-  test('stops a command that is asked to end', async () => {
+  test('a command that is stopped ends with code 1', async () => {
     const inside = new RunInside(['sleep', '300'], OPTIONS);
     await inside.stop();
     expect(await inside.ended).toBe(1);
@@ -95,7 +95,7 @@ describe('on signal', () => {
     return new Promise((resolve) => child.once('close', (code) => resolve({ code, said })));
   }
 
-  test('a process that is asked to end stops in its own time, and tells by which signal', async () => {
+  test('a process cleans up after a signal, and its exit code names the signal', async () => {
     const { code, said } = await asked(
       "new Promise((done) => setTimeout(() => { console.log('stopped'); done(); }, 100))",
       1,
@@ -103,11 +103,11 @@ describe('on signal', () => {
     expect({ code, said }).toEqual({ code: 143, said: 'ready\nSIGTERM: stopping\nstopped\n' });
   }, 30_000);
 
-  test('a second signal does not wait for that', async () => {
+  test('a second signal ends the process without waiting for the cleanup', async () => {
     expect((await asked('new Promise(() => undefined)', 2)).code).toBe(143);
   }, 30_000);
 
-  test('fails to stop, and ends all the same', async () => {
+  test('a process ends even if its cleanup fails', async () => {
     const { code, said } = await asked("Promise.reject(new Error('a file is in use'))", 1);
     expect(code).toBe(143);
     expect(said).toContain('error: a file is in use');
@@ -295,7 +295,7 @@ describe('processes', () => {
       );
     });
 
-    test('fails by its name if it is not there', async () => {
+    test('fails with its name if it does not exist', async () => {
       const program = new Processes(folder()).start('nothing', 'no-such-program', []);
       await program.ended;
       expect(() => program.check()).toThrow('nothing cannot be started: spawn no-such-program ENOENT');
@@ -325,7 +325,7 @@ describe('processes', () => {
       await waitFor('the child to end', 5, () => pids.every((pid) => !runs(pid)));
     });
 
-    test('tells what it writes to its standard output, to the last word, and keeps it', async () => {
+    test('passes all of its standard output to the listener and to the log', async () => {
       let said = '';
       const program = new Processes(folder()).start('shell', 'sh', ['-c', 'seq 5000; echo end; echo err >&2'], {
         onStdout: (text) => {
@@ -350,7 +350,7 @@ describe('processes', () => {
       expect(program.log).toBe('one\nerr\nfirst half, second half\nlast');
     });
 
-    test('is spoken to, and its answers fill no log', async () => {
+    test('takes input in a dialogue, and its answers are not logged', async () => {
       let said = '';
       const processes = new Processes(folder());
       const program = processes.start('cat', 'cat', [], {
@@ -375,7 +375,7 @@ describe('processes', () => {
 });
 
 describe('run', () => {
-  test('the end of a run is the end of its programs and of its folder', async () => {
+  test('stopping a run stops its programs and removes its folder', async () => {
     const run = new Run();
     const program = run.processes.start('sleep', 'sleep', ['300']);
     expect([existsSync(run.folder.path), program.hasEnded]).toEqual([true, false]);
@@ -397,11 +397,11 @@ describe('still working', () => {
     return stderr;
   }
 
-  test('it says that something goes on while a program is waited for, and no more when that has ended', () => {
+  test('progress is printed while the process waits for a program', () => {
     expect(said(3)).toMatch(/^ {2}still building etcd, after 1 s\n {2}still building etcd, after 2 s\n/);
   }, 30_000);
 
-  test('nothing is said of what is quick', () => {
+  test('no progress is printed for a quick program', () => {
     expect(said(0)).toBe('');
   }, 30_000);
 });
@@ -413,19 +413,19 @@ describe('wait', () => {
     expect(answers).toEqual([]);
   });
 
-  test('fails by what it waited for, and for how long', async () => {
+  test('a wait that times out says what it waited for, and for how long', async () => {
     await expect(waitFor('a pod', 0.02, () => undefined, 5)).rejects.toThrow(
       new WaitedTooLong('waited 0.02 s for a pod'),
     );
   });
 
-  test('fails with the last error of the probe', async () => {
+  test('a wait that times out includes the last error of the probe', async () => {
     await expect(waitFor('a pod', 0.02, () => Promise.reject(new Error('404')), 5)).rejects.toThrow(
       'waited 0.02 s for a pod; last answer: 404',
     );
   });
 
-  test('fails at once where waiting is of no use', async () => {
+  test('a wait fails immediately if the program has ended', async () => {
     const from = performance.now();
     await expect(
       waitFor('a pod', 60, () => {
@@ -435,18 +435,18 @@ describe('wait', () => {
     expect(performance.now() - from).toBeLessThan(1000);
   });
 
-  test('what comes in time is given on, an error too', async () => {
+  test('a result or an error that arrives in time is passed on', async () => {
     await expect(within(5, 'it', Promise.resolve(1))).resolves.toBe(1);
     await expect(within(5, 'it', Promise.reject(new Error('no')))).rejects.toThrow('no');
   });
 
-  test('fails by what did not come in time', async () => {
+  test('a timeout names the result that did not arrive', async () => {
     await expect(within(0.02, 'a pod', new Promise(() => undefined))).rejects.toThrow(
       new WaitedTooLong('waited 0.02 s for a pod'),
     );
   });
 
-  test('what fails to start is started once more, and the reason is printed', async () => {
+  test('a failed start is retried once, and the reason is printed', async () => {
     const reported: string[] = [];
     let tries = 0;
     const start = async () => {
@@ -457,7 +457,7 @@ describe('wait', () => {
     expect(reported).toEqual(['once more: waited 400 s for the cluster']);
   });
 
-  test('fails when it fails to start twice', async () => {
+  test('a start that fails twice throws the second error', async () => {
     let tries = 0;
     await expect(
       twice(
