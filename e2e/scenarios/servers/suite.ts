@@ -83,9 +83,9 @@ async function runFaults(
   const trial = new Trial(context, driver, nodes[0]);
   const { gitVersion: kubernetes } = await context.client.get('/version');
   const failures = new Map<string, string>();
-  let [version, healthy] = ['', false];
+  let [version, isReusable] = ['', false];
   for (const fault of faults) {
-    if (!healthy && !fault.fresh) {
+    if (!isReusable && !fault.fresh) {
       await trial.create();
       await trial.verify();
       await driver.whenFormed?.(trial);
@@ -99,7 +99,8 @@ async function runFaults(
       context.step(
         `${fault.name}: ${passed ? 'passed' : 'failed'} after ${seconds} s, with ${writes} confirmed writes${pause === undefined ? '' : ` and a pause of ${pause} s`}`,
       );
-      healthy = passed;
+      // A fault that creates its own server may leave one with other props, such as a server without TLS.
+      isReusable = passed && !fault.fresh;
       if (!recording) return;
       const date = start.toISOString().slice(0, 10);
       const result = { passed, note, writes, seconds, pause, version, kubernetes, date, hash };
