@@ -9,6 +9,7 @@ import { extract, releasedLibrary } from './released-sources';
 import { commitOf, RELEASES } from './releases';
 import { Declaration, Library, serverDeclarations } from './server-declarations';
 import { v1Declarations } from './v1-declarations';
+import { v2Declarations } from './v2-declarations';
 import { cachedFolder, runTool } from '../build/cached-folder';
 
 type Program = (library: Library) => Declaration[];
@@ -16,6 +17,7 @@ type Program = (library: Library) => Declaration[];
 const PROGRAMS: Readonly<Record<string, Program>> = {
   '0.3.0': serverDeclarations,
   '0.4.0': (library) => [...serverDeclarations(library), ...v1Declarations(library)],
+  '0.5.0': (library) => [...serverDeclarations(library), ...v1Declarations(library), ...v2Declarations(library)],
 };
 const ROOT = resolve(__dirname, '../..');
 /** Inside this package, so that an example finds the compiled library by its name. */

@@ -10,7 +10,7 @@ const SCHEDULE = { schedule: Cron.daily() };
 const STORAGE = Size.gibibytes(10);
 const HELPER_POD = { podMetadata: { labels: { team: 'data' } }, priorityClassName: 'low' };
 
-function bucketOf({ Bucket, BucketCredentials }: Library, kind: 'keys' | 'identity') {
+export function bucketOf({ Bucket, BucketCredentials }: Library, kind: 'keys' | 'identity') {
   return kind === 'keys'
     ? Bucket.s3({
         name: 'backups',
@@ -89,7 +89,7 @@ function cache(lib: Library): ServerClass {
   };
 }
 
-export function v1Declarations(lib: Library): Declaration[] {
+export function v1Classes(lib: Library): Readonly<Record<string, ServerClass>> {
   const credentials = lib.Credentials.fromSecretName('billing');
   const additions: Readonly<Record<string, Additions>> = {
     Redis: withTrialsAndCopies(lib),
@@ -104,7 +104,12 @@ export function v1Declarations(lib: Library): Declaration[] {
       options: { ...earlier.options, ...additions[name]?.options },
       alternatives: { ...earlier.alternatives, ...additions[name]?.alternatives },
     };
-    return [`${name} with V1`, corrected];
+    return [name, corrected];
   });
+  return Object.fromEntries(classes);
+}
+
+export function v1Declarations(lib: Library): Declaration[] {
+  const classes = Object.entries(v1Classes(lib)).map(([name, serverClass]) => [`${name} with V1`, serverClass]);
   return declarationsOf(Object.fromEntries(classes));
 }
