@@ -195,11 +195,11 @@ describe('run init', () => {
 
   test('an app that a clone writes installs a tarball in its own folder, and says so if that is missing', () => {
     expect(runInit('redis', 'without')).toContain(
-      'from file:cdk8s-stateful-0.5.0.tgz. Put that file there first: run npm pack',
+      'from file:cdk8s-stateful-0.6.0.tgz. Put that file there first: run npm pack',
     );
-    writeFileSync('cdk8s-stateful-0.5.0.tgz', '');
+    writeFileSync('cdk8s-stateful-0.6.0.tgz', '');
     expect(runInit('redis', '.')).toContain(
-      '\nCommit cdk8s-stateful-0.5.0.tgz, because npm ci installs the library from it.\n',
+      '\nCommit cdk8s-stateful-0.6.0.tgz, because npm ci installs the library from it.\n',
     );
   });
 
