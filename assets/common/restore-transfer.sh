@@ -15,7 +15,8 @@ serve() {
   fi
   # The link is resolved once, so that all members get the same backup even if a newer backup is made.
   backup=$(readlink -f "$BACKUP_FILE")
-  folder=$(mktemp -d)
+  # With a read-only root file system, only /dev/shm is writable. The folder holds nothing but links.
+  folder=$(mktemp -d 2> /dev/null || mktemp -d /dev/shm/restore.XXXXXX)
   ln -s "$backup" "$folder/$token"
   echo "Serving $backup."
   exec httpd -f -p "$1" -h "$folder"

@@ -64,7 +64,8 @@ serve() {
     ls "$(dirname "$BACKUP_FILE")" >&2
     exit 1
   fi
-  folder=$(mktemp -d)
+  # With a read-only root file system, only /dev/shm is writable. The folder holds nothing but links.
+  folder=$(mktemp -d 2> /dev/null || mktemp -d /dev/shm/restore.XXXXXX)
   mkdir "$folder/cgi-bin"
   ln -s "$BACKUP_FILE" "$folder/$token"
   ln -s /scripts/restore-once.sh "$folder/cgi-bin/$token"

@@ -1,7 +1,7 @@
 import { execFileSync } from 'child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
-import { join } from 'path';
+import { join, relative } from 'path';
 import { scriptOutsidePod } from './script-text';
 
 const SCRIPT = scriptOutsidePod('restore/restore-once.sh');
@@ -33,4 +33,42 @@ test('a member keeps a backup that it has already downloaded', () => {
 
 test('a member gets a new copy of a running server, which may have had writes since the last one', () => {
   expect(answerToKeep({ ON_DEMAND: 'copy' })).toBe('wait Waiting for the copy.\n');
+});
+
+/** Runs `serve` with a stand-in for httpd, which prints its folder and then the file that it would serve. */
+function served(script: string, temporaryFolder: string): { folder: string; content: string } {
+  const pod = mkdtempSync(join(tmpdir(), 'restore-'));
+  try {
+    for (const name of ['tmp', 'shm']) mkdirSync(join(pod, name));
+    writeFileSync(join(pod, 'attempt-1'), 'none source 2026-01-01 00:00 UTC\n');
+    writeFileSync(join(pod, 'data'), 'the backup');
+    writeFileSync(join(pod, 'httpd'), '#!/bin/sh\ndirname "$5"; find "$5" -maxdepth 1 -type l -exec cat {} +\n', {
+      mode: 0o755,
+    });
+    const text = scriptOutsidePod(script)
+      .replace('/receipt/', `${pod}/`)
+      .replace('. /scripts/volume-lock.sh', 'lock_volume() { :; }')
+      .replaceAll('/dev/shm', join(pod, 'shm'));
+    const env = {
+      PATH: `${pod}:${process.env.PATH}`,
+      TMPDIR: join(pod, temporaryFolder),
+      ATTEMPT: '1',
+      BACKUP_FILE: join(pod, 'data'),
+    };
+    const output = execFileSync('sh', ['-c', text, 'script', 'serve', '8080'], { env, encoding: 'utf8' });
+    const [, folder, content] = output.split('\n');
+    return { folder: relative(pod, folder), content };
+  } finally {
+    rmSync(pod, { recursive: true });
+  }
+}
+
+describe.each(['restore/restore-once.sh', 'common/restore-transfer.sh'])('%s', (script) => {
+  test('the backup is served from a temporary folder', () => {
+    expect(served(script, 'tmp')).toEqual({ folder: 'tmp', content: 'the backup' });
+  });
+
+  test('the backup is served from shared memory if no temporary folder can be created', () => {
+    expect(served(script, 'missing')).toEqual({ folder: 'shm', content: 'the backup' });
+  });
 });
