@@ -122,3 +122,19 @@ test('long sets are summed up in their orders and listed in full', () => {
   expect(text).toContain('start             0, then 1, then 2, then …, then 19, each when the one before is ready');
   expect(text).toContain('19  db-19');
 });
+
+test('a Service is not called headless after a patch has removed clusterIP: None', () => {
+  const { chart: scope, workload } = db();
+  workload.service.addJsonPatch(JsonPatch.remove('/spec/clusterIP'));
+  const { text, json } = IdentitySnapshot.of(scope);
+  expect(text.split('\n')[1]).toBe('  Service           db.prod.svc.cluster.local (not headless)');
+  expect(JSON.parse(json)[0].serviceNotHeadless).toBe(true);
+});
+
+test('a Service that gives the pods no DNS names because of its selector is marked', () => {
+  const { chart: scope, workload } = db();
+  workload.service.addJsonPatch(JsonPatch.replace('/spec/selector', { app: 'other' }));
+  expect(IdentitySnapshot.of(scope).text.split('\n')[1]).toBe(
+    '  headless Service  db.prod.svc.cluster.local (does not select these pods)',
+  );
+});

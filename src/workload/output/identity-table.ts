@@ -1,10 +1,12 @@
 import { POD_NAME_LABEL } from '../../model/identity/labels';
-import { Names, hostFqdn, peerFqdn, peerServiceName, serviceFqdn } from '../../model/identity/names';
+import { DEFAULT_NAMESPACE, Names, hostFqdn, peerFqdn, peerServiceName, serviceFqdn } from '../../model/identity/names';
 import { ordinals } from '../../model/identity/ordinals';
 import { majority, scaled } from '../../model/identity/quorum';
 import { ObjectSet } from '../../model/objects/object-set';
 import { voterCount } from '../../model/objects/server-conditions';
 import { SetView } from '../../model/objects/set-view';
+import { map } from '../../model/values/json';
+import { mapSelects } from '../../model/values/selector';
 
 export interface IdentityRow {
   readonly ordinal: number;
@@ -22,6 +24,10 @@ export interface IdentityTable {
   readonly statefulSet: string;
   readonly namespace: string;
   readonly service: string;
+  /** Present if the Service is in the manifests and has no `clusterIP: None`. */
+  readonly serviceNotHeadless?: true;
+  /** Present if the Service is in the manifests and its selector does not match the pods. */
+  readonly serviceSelectsOtherPods?: true;
   readonly publishNotReadyAddresses: boolean;
   readonly podManagementPolicy: string;
   readonly updateStrategy: string;
@@ -40,11 +46,14 @@ export interface IdentityTable {
 
 /** Builds a table for each StatefulSet among the objects. */
 export function identityTables(objects: readonly any[], clusterDomain: string): IdentityTable[] {
-  return new ObjectSet(objects).sets.map((set) => table(set, clusterDomain));
+  return new ObjectSet(objects).sets.map((set) =>
+    identityTable(set, set.namespace || DEFAULT_NAMESPACE, clusterDomain),
+  );
 }
 
-function table(set: SetView, domain: string): IdentityTable {
-  const names: Names = { set: set.name, service: set.serviceName ?? '', namespace: set.namespace || 'default', domain };
+/** @param namespace the namespace to use in DNS names */
+export function identityTable(set: SetView, namespace: string, domain: string): IdentityTable {
+  const names: Names = { set: set.name, service: set.serviceName ?? '', namespace, domain };
   const all = ordinals(set.start, set.replicas);
   const range = set.replicasWritten ? undefined : set.range;
   const possible = range ? ordinals(set.start, Math.max(range[1], set.replicas)) : all;
@@ -52,6 +61,8 @@ function table(set: SetView, domain: string): IdentityTable {
     statefulSet: set.name,
     namespace: names.namespace,
     service: serviceFqdn(names),
+    ...(set.service && set.service.spec?.clusterIP !== 'None' ? { serviceNotHeadless: true } : {}),
+    ...(selectsOtherPods(set) ? { serviceSelectsOtherPods: true } : {}),
     publishNotReadyAddresses: set.service?.spec?.publishNotReadyAddresses === true,
     podManagementPolicy: set.parallel ? 'Parallel' : 'OrderedReady',
     updateStrategy: strategy(set),
@@ -70,6 +81,12 @@ function table(set: SetView, domain: string): IdentityTable {
     update: updateOrder(set, all),
     scaleDown: order([...all].reverse(), set.parallel, 'all surplus ones at once', 'each when the one before is gone'),
   };
+}
+
+/** A Service without a selector does not count, because its endpoints may be managed by hand. */
+function selectsOtherPods(set: SetView): boolean {
+  const selector = map(set.service?.spec?.selector);
+  return Object.keys(selector).length > 0 && !mapSelects(selector, set.templateLabels);
 }
 
 function hasPeer(set: SetView, pod: string): boolean {
@@ -98,7 +115,7 @@ function order(sequence: readonly number[], parallel: boolean, together: string,
   return parallel ? `${text.join(' ')}, ${together}` : `${text.join(', then ')}, ${apart}`;
 }
 
-function selectorText(selector: any): string {
+export function selectorText(selector: any): string {
   const labels = Object.entries(selector?.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
   const expressions = (selector?.matchExpressions ?? []).map((e: any) =>
     `${e.key} ${e.operator} ${(e.values ?? []).join('|')}`.trim(),
@@ -106,7 +123,7 @@ function selectorText(selector: any): string {
   return [...labels.sort(), ...expressions].join(', ');
 }
 
-function budgetText(budget: any, set: SetView): string {
+export function budgetText(budget: any, set: SetView): string {
   const { minAvailable, maxUnavailable, unhealthyPodEvictionPolicy: policy } = budget.spec ?? {};
   const n = set.replicas;
   const least = minAvailable !== undefined ? scaled(minAvailable, n) : n - (scaled(maxUnavailable, n) ?? n);
@@ -123,7 +140,7 @@ export function tableText(tables: readonly IdentityTable[]): string {
     .map((t) => {
       const head = [
         `StatefulSet ${t.namespace}/${t.statefulSet}`,
-        `  headless Service  ${t.service}${t.publishNotReadyAddresses ? ' (not-ready addresses published)' : ''}`,
+        serviceLine(t),
         `  selector          ${t.selector}`,
         `  policy            ${t.podManagementPolicy}, ${t.updateStrategy}`,
         `  budget            ${t.budget}`,
@@ -156,7 +173,18 @@ export function tableText(tables: readonly IdentityTable[]): string {
     .join('\n');
 }
 
-function aligned(rows: readonly string[][]): string[] {
+function serviceLine(table: IdentityTable): string {
+  const label = table.serviceNotHeadless ? 'Service         ' : 'headless Service';
+  const notes = [
+    ...(table.serviceNotHeadless ? ['not headless'] : []),
+    ...(table.serviceSelectsOtherPods ? ['does not select these pods'] : []),
+    ...(table.publishNotReadyAddresses ? ['not-ready addresses published'] : []),
+  ];
+  return `  ${label}  ${table.service}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
+}
+
+/** Formats rows as lines whose columns are aligned. */
+export function aligned(rows: readonly string[][]): string[] {
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
   return rows.map((row) =>
     row
