@@ -53,7 +53,7 @@ async function write(command: string, server: string, app: string): Promise<void
 async function build(app: string, compile: boolean): Promise<void> {
   if (compile) await succeed(app, offline(['npm', 'run', 'compile']), 3 * MINUTE);
   const tested = await succeed(app, offline(['npm', 'test']), 3 * MINUTE);
-  expect(/Snapshots: +2 passed/.test(tested), 'the test of the app compares no snapshot', tested);
+  expect(/Snapshots: +1 passed/.test(tested), 'the test of the app compares no snapshot', tested);
   const synthesized = await succeed(app, offline(['npm', 'run', 'synth', '--', NO_UPGRADE_CHECK]), 3 * MINUTE);
   expect(synthesized.includes('Performing validations'), 'the synth holds nothing against the rules', synthesized);
   const written = fs.readdirSync(path.join(app, 'dist'));
@@ -88,7 +88,7 @@ async function main(args: readonly string[]): Promise<void> {
       if (i === 0) await install(app);
       else fs.symlinkSync(path.join(work, `my-${servers[0]}`, 'node_modules'), path.join(app, 'node_modules'));
       await build(app, i === 0);
-      const hasClaim = SERVERS.some(({ id, claims }) => id === server && claims !== '[]');
+      const hasClaim = SERVERS.some(({ id, gibibytes }) => id === server && gibibytes !== undefined);
       if (i === 0 && hasClaim) await expectGuardsToFail(app);
     }
     console.log(`all passed: ${servers.join(', ')}`);

@@ -12,7 +12,7 @@ def chart(request: pytest.FixtureRequest) -> Chart:
 
 
 def test_every_name_claim_budget_and_order_is_kept(chart: Chart, snapshot) -> None:
-    assert IdentitySnapshot.of(chart).text == snapshot
+    assert IdentitySnapshot.complete(chart).text == snapshot
 
 
 def test_the_manifests_hold(chart: Chart) -> None:

@@ -49,15 +49,14 @@ const read = (file: string) => readFileSync(file, 'utf8');
 const quoted = (text: string) => `'${text.replace(/[\\']/g, '\\$&')}'`;
 const literal = (text: string) => `\`${text.replace(/[\\`]|\$\{/g, '\\$&')}\``;
 
-/** Runs the declaration, and adds what the tests of a new app compare with. */
+/** Runs and checks the declaration, and adds what the test of a new app compares with. */
 function withSnapshots(server: TemplateServer): TemplateServer {
   const chart = new Chart(Testing.app(), 'example', { namespace: NAMESPACE });
   compileFunction(declaration(server), [], { contextExtensions: [{ ...library, Size }] }).call(chart);
-  const claims = Testing.synth(chart).flatMap((object) => object.spec?.volumeClaimTemplates ?? []);
+  Testing.synth(chart);
   return {
     ...server,
-    identities: library.IdentitySnapshot.of(chart).text,
-    claims: JSON.stringify(claims.map((claim) => claim.spec)),
+    identities: library.IdentitySnapshot.complete(chart).text,
   };
 }
 
@@ -72,7 +71,6 @@ function serverOf(id: string): TemplateServer {
     version: versions.example + (versions.suffix ?? ''),
     needsPassword: !credentialsOptional,
     identities: '',
-    claims: '',
   });
 }
 
@@ -82,7 +80,7 @@ function serversText(): string {
     .map((server) =>
       [
         '  {',
-        ...(['id', 'title', 'about', 'className', 'version', 'claims'] as const).map(
+        ...(['id', 'title', 'about', 'className', 'version'] as const).map(
           (name) => `    ${name}: ${quoted(server[name])},`,
         ),
         ...(['replicas', 'hasDatabase', 'gibibytes', 'needsPassword'] as const)

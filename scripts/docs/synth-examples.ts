@@ -125,7 +125,7 @@ function main(check: boolean): number {
     try {
       const { chart, manifests } = synthExample(name);
       const paths = [...manifests.keys()].map((file) => `  ${relative(ROOT, join(folder, file))}\n`);
-      console.log(`${IdentitySnapshot.of(chart).text}${paths.join('')}`);
+      console.log(`${IdentitySnapshot.complete(chart).text}${paths.join('')}`);
       differing.push(...bring(folder, manifests, check));
     } catch (error) {
       refused.push(name);

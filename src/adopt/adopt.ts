@@ -94,7 +94,7 @@ export function adopt(input: readonly Json[], { target, packages, chartName, sev
     })),
     findings: withSeverityOfCheck([...findings.values()].flat(), input, target, severities),
     manifests,
-    identities: IdentitySnapshot.of(chart).text,
+    identities: IdentitySnapshot.complete(chart).text,
   };
 }
 

@@ -238,6 +238,15 @@ export class CoreDnsPatch extends Construct {
     return files.length === 0 ? [] : writeAll(folder, files);
   }
 
+  /**
+   * The DNS zones that this patch is for. Throws if the change cannot be generated.
+   *
+   * @internal
+   */
+  public _coveredZones(): readonly string[] {
+    return this.advice().zones;
+  }
+
   private text(format: Format): string | undefined {
     const advice = this.advice();
     const { deliver, formatsOf } = dnsDelivery();

@@ -1,18 +1,45 @@
 import { IConstruct } from 'constructs';
-import { type IdentityTable, identityTables, tableText } from './output/identity-table';
+import { identityTables, tableText } from './output/identity-table';
+import { blocksText } from './output/snapshot-block';
 import type { CheckedConstruct } from './synth/checked-construct';
 import { Registry } from './synth/registry';
+import { blocksBelow } from './synth/snapshot-scope';
 
 /**
- * A summary of the names, selectors and PodDisruptionBudgets of your workloads, for use in a snapshot test.
+ * A summary of the names, volumes and start order of your StatefulSets, for use in a snapshot test.
  *
  * Changing these in a running cluster can cause data loss or an outage. With
- * `expect(IdentitySnapshot.of(chart).text).toMatchSnapshot()`, a Jest test fails when a name, PVC, selector,
- * PodDisruptionBudget or start order changes. The snapshot includes the effect of JSON patches.
+ * `expect(IdentitySnapshot.complete(chart).text).toMatchSnapshot()`, a Jest test fails when a name, Service, selector,
+ * volume, PodDisruptionBudget or start order changes. The snapshot includes the effect of JSON patches.
  */
 export class IdentitySnapshot {
   /**
-   * Takes a snapshot of all workloads in a scope.
+   * Takes a snapshot of everything in a scope that holds data or identity.
+   *
+   * It covers all StatefulSets, including those of `Helm`, `Include` and cdk8s-plus, with their Services, volumes and
+   * PodDisruptionBudgets. It also covers PVCs, PersistentVolumes, Namespaces and the names of each `CoreDnsPatch`. It
+   * does not change with images, container resources, or labels that select nothing.
+   *
+   * @param scope an app, a chart or any other construct
+   * @throws if the scope has no StatefulSet and no `CoreDnsPatch`, because such a test could never fail
+   */
+  public static complete(scope: IConstruct): IdentitySnapshot {
+    const blocks = blocksBelow(scope);
+    if (!blocks.some(({ kind }) => kind === 'StatefulSet' || kind === 'CoreDnsPatch')) {
+      const where = scope.node.path === '' ? 'the app' : JSON.stringify(scope.node.path);
+      throw new Error(
+        `${where} contains no StatefulSet and no CoreDnsPatch, so its snapshot would protect no pod; ` +
+          'pass the app or the chart that contains them, after they have been added',
+      );
+    }
+    return new IdentitySnapshot(blocksText(blocks), blocks);
+  }
+
+  /**
+   * Takes a short snapshot of the `StatefulWorkload`s and servers in a scope. Prefer `complete()` for a new test.
+   *
+   * It has only their DNS names, PVC names, selectors, PodDisruptionBudgets and order. It does not notice a change of a
+   * StorageClass, a size, a mount or a client Service, and it is empty if the scope has no such workload.
    *
    * @param scope an app, a chart or any other construct
    */
@@ -22,23 +49,22 @@ export class IdentitySnapshot {
         construct._objects.map((object) => object._render()),
         construct._target.clusterDomain,
       );
-    return new IdentitySnapshot(Registry.of(scope).below(scope).flatMap(byDomain));
+    const tables = Registry.of(scope).below(scope).flatMap(byDomain);
+    return new IdentitySnapshot(tableText(tables), tables);
   }
 
-  private constructor(private readonly tables: readonly IdentityTable[]) {}
+  private constructor(
+    private readonly formatted: string,
+    private readonly entries: readonly object[],
+  ) {}
 
-  /**
-   * The snapshot as plain text.
-   *
-   * Each StatefulSet has a block with its Service, selector, PodDisruptionBudget and start order. Each pod has a line
-   * with its DNS name, PVCs and peer Service.
-   */
+  /** The snapshot as plain text, with a block for each StatefulSet and a line for each of its pods. */
   public get text(): string {
-    return tableText(this.tables);
+    return this.formatted;
   }
 
   /** The snapshot as a JSON string. */
   public get json(): string {
-    return JSON.stringify(this.tables, null, 2);
+    return JSON.stringify(this.entries, null, 2);
   }
 }

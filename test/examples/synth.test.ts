@@ -69,7 +69,7 @@ describe.each(exampleNames())('the example %s', (name) => {
   });
 
   test('keeps every name, claim, budget and order', () => {
-    expect(IdentitySnapshot.of(synthesized().chart).text).toMatchSnapshot();
+    expect(IdentitySnapshot.complete(synthesized().chart).text).toMatchSnapshot();
   });
 });
 

@@ -1,30 +1,23 @@
 import { AppFile, AppPlan, appFiles } from './app';
 import { SERVERS } from './servers';
 
-/** The code that `adopt` generated, with the data for the app's test snapshots. */
+/** The code that `adopt` generated, with the data for the app's test snapshot. */
 export interface AdoptedProgram {
   readonly program: string;
   readonly identities: string;
-  readonly manifests: readonly any[];
 }
 
 export const STEPS_AFTER_ADOPTING = `\
   npm install              installs cdk8s, jest and the library
-  npm test                 compares pod names, PVCs and start order with the snapshot
+  npm test                 compares names, volumes and start order with the snapshot
   npm run synth            checks the manifests and writes them to dist/
   kubectl diff -f dist/    must show no change under spec.template
   kubectl apply -f dist/   takes over the existing objects
 `;
 
-/** The files of an adopted app: those of `init`, with a different main.ts, snapshots and help text. */
-export function adoptedAppFiles(
-  plan: Omit<AppPlan, 'server'>,
-  { program, identities, manifests }: AdoptedProgram,
-): AppFile[] {
-  const claims = JSON.stringify(
-    manifests.flatMap(({ spec }) => spec?.volumeClaimTemplates ?? []).map(({ spec }) => spec),
-  );
-  const server = { ...SERVERS[0], identities, claims };
+/** The files of an adopted app: those of `init`, with a different main.ts, snapshot and help text. */
+export function adoptedAppFiles(plan: Omit<AppPlan, 'server'>, { program, identities }: AdoptedProgram): AppFile[] {
+  const server = { ...SERVERS[0], identities };
   const own: Record<string, string> = { 'main.ts': program, 'help': STEPS_AFTER_ADOPTING };
   return appFiles({ ...plan, server }).map(({ fileName, text }) => ({ fileName, text: own[fileName] ?? text }));
 }

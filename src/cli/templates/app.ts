@@ -29,9 +29,7 @@ export interface AppPlan {
 /** Matches Git dependencies, which npm 12 installs only if `allow-git` permits it. */
 const FROM_GIT = /^(git[+:@]|github:|gitlab:|bitbucket:|ssh:|[\w-]+\/[\w.-]+(#|$))|\.git(#|$)/;
 
-const TEST = 'pod names, PVCs, PodDisruptionBudget and start order stay the same';
-const CLAIMS_TEST =
-  'size and StorageClass of the volume claim templates stay the same, because Kubernetes rejects changes to them';
+const TEST = 'names, Services, volumes, PodDisruptionBudgets and start order stay the same';
 
 const TEST_OUTDIR = `// Importing main.ts synthesizes the app. In a test, that must not overwrite dist/.
 process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
@@ -81,25 +79,17 @@ function test(packageName: string): string {
 
 test('${TEST}', () => {
   const chart = new MyChart(Testing.app(), 'test-chart');
-  expect(IdentitySnapshot.of(chart).text).toMatchSnapshot();
-});
-
-test('${CLAIMS_TEST}', () => {
-  const sets = Testing.synth(new MyChart(Testing.app(), 'test-chart')).filter(({ kind }) => kind === 'StatefulSet');
-  const claims = [];
-  for (const set of sets) claims.push(...set.spec.volumeClaimTemplates ?? []);
-  expect(JSON.stringify(claims.map((claim) => claim.spec))).toMatchSnapshot();
+  expect(IdentitySnapshot.complete(chart).text).toMatchSnapshot();
 });
 `;
 }
 
 /** The snapshot file in Jest's format, so that even the first test run has something to compare with, also in CI. */
-function snapshot({ identities, claims }: TemplateServer): string {
+function snapshot({ identities }: TemplateServer): string {
   const escaped = (text: string) => text.replace(/[\\`]|\$\{/g, '\\$&');
   return [
     '// Jest Snapshot v1, https://goo.gl/fbAQLP\n',
     `exports[\`${TEST} 1\`] = \`\n"${escaped(identities)}"\n\`;\n`,
-    `exports[\`${CLAIMS_TEST} 1\`] = \`"${escaped(claims)}"\`;\n`,
   ].join('\n');
 }
 
@@ -148,7 +138,7 @@ export function nextSteps({ name, server, from }: AppPlan): string {
         ? 'takes a few minutes, because npm builds the library from git'
         : 'installs cdk8s, jest and the library',
     ],
-    ['npm test', 'compares pod names, PVCs and start order with the snapshot'],
+    ['npm test', 'compares names, volumes and start order with the snapshot'],
     ['npm run synth', `checks the manifests and writes dist/${name}.k8s.yaml; commit that too`],
     [`kubectl create namespace ${NAMESPACE}`, 'if it does not exist yet'],
     ...(createSecret === undefined ? [] : [[createSecret, ''] as const]),

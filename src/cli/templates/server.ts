@@ -16,8 +16,6 @@ export interface TemplateServer {
   readonly gibibytes?: number;
   /** Whether the server needs a Secret with its password in order to start. */
   readonly needsPassword: boolean;
-  /** The example's pod names, PVCs and start order, as `IdentitySnapshot` prints them. */
+  /** The example's names, volumes and start order, as `IdentitySnapshot.complete()` prints them. */
   readonly identities: string;
-  /** The specs of the example's volume claim templates, as JSON. */
-  readonly claims: string;
 }

@@ -9,14 +9,22 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'ZooKeeper 3.9, as a cluster of three pods',
     className: 'ZooKeeper',
     version: '3.9.5',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"10Gi"}},"volumeMode":"Filesystem"}]',
     gibibytes: 10,
     needsPassword: true,
     identities: `StatefulSet prod/zookeeper
   headless Service  zookeeper.prod.svc.cluster.local (not-ready addresses published)
+                    ports client 2181, election 3888, server 2888, state 2182
+  Service           zookeeper-client.prod.svc.cluster.local
+                    port client 2181 (targetPort client)
   selector          app.kubernetes.io/name=zookeeper, cdk8s-stateful.dev/set=zookeeper
+  volume            data: 10Gi, ReadWriteOnce, default StorageClass
+                    mounted at /data (read-only) in state
+                    mounted at /data in zookeeper
+                    ZOO_DATA_DIR=/data
+                    ZOO_DATA_LOG_DIR=/data/log
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
+  budget            zookeeper: maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
   start             0 1 2, all at once
   update            2, then 1, then 0, each when the one before is ready
   scale down        2 1 0, all surplus ones at once
@@ -32,14 +40,20 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'Kafka 4.3 without ZooKeeper (KRaft)',
     className: 'Kafka',
     version: '4.3.1',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/kafka
   headless Service  kafka.prod.svc.cluster.local (not-ready addresses published)
+                    ports broker 9092, controller 9093, state 9095
+  Service           kafka-client.prod.svc.cluster.local
+                    port broker 9092 (targetPort broker)
   selector          app.kubernetes.io/name=kafka, cdk8s-stateful.dev/set=kafka
+  volume            data: 20Gi, ReadWriteOnce, default StorageClass
+                    mounted at /var/lib/kafka/data in kafka
+                    KAFKA_LOG_DIRS=/var/lib/kafka/data/logs
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
+  budget            kafka: maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
   start             0 1 2, all at once
   update            2, then 1, then 0, each when the one before is ready
   scale down        2 1 0, all surplus ones at once
@@ -55,16 +69,25 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'MySQL 8.4, as one pod with a database for your application',
     className: 'MySql',
     version: '8.4.11',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
     replicas: 1,
     hasDatabase: true,
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/mysql
   headless Service  mysql.prod.svc.cluster.local (not-ready addresses published)
+                    port mysql 3306
+  Service           mysql-primary.prod.svc.cluster.local
+                    port mysql 3306 (targetPort mysql)
+                    selects only mysql-0
+  Service           mysql-read.prod.svc.cluster.local
+                    port mysql 3306 (targetPort mysql)
   selector          app.kubernetes.io/name=mysql, cdk8s-stateful.dev/set=mysql
+  volume            data: 20Gi, ReadWriteOnce, default StorageClass
+                    mounted at /var/lib/mysql in mysql
+                    --datadir=/var/lib/mysql/data
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
+  budget            mysql: maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
   start             0
   update            0
   scale down        0
@@ -78,15 +101,24 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'Redis 8, as one pod that keeps its data on a volume',
     className: 'Redis',
     version: '8.8.2',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"10Gi"}},"volumeMode":"Filesystem"}]',
     replicas: 1,
     gibibytes: 10,
     needsPassword: true,
     identities: `StatefulSet prod/redis
   headless Service  redis.prod.svc.cluster.local (not-ready addresses published)
+                    port redis 6379
+  Service           redis-primary.prod.svc.cluster.local
+                    port redis 6379 (targetPort redis)
+                    selects only redis-0
+  Service           redis-read.prod.svc.cluster.local
+                    port redis 6379 (targetPort redis)
   selector          app.kubernetes.io/name=redis, cdk8s-stateful.dev/set=redis
+  volume            data: 10Gi, ReadWriteOnce, default StorageClass
+                    mounted at /data in redis
+                    --dir=/data
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
+  budget            redis: maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
   start             0
   update            0
   scale down        0
@@ -100,14 +132,20 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'etcd 3.6, as a cluster of three pods',
     className: 'Etcd',
     version: '3.6.16',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/etcd
   headless Service  etcd.prod.svc.cluster.local (not-ready addresses published)
+                    ports client 2379, metrics 2381, peer 2380, state 2382
+  Service           etcd-client.prod.svc.cluster.local
+                    port client 2379 (targetPort client)
   selector          app.kubernetes.io/name=etcd, cdk8s-stateful.dev/set=etcd
+  volume            data: 20Gi, ReadWriteOnce, default StorageClass
+                    mounted at /var/lib/etcd in etcd
+                    --data-dir=/var/lib/etcd/data
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
+  budget            etcd: maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
   start             0 1 2, all at once
   update            2, then 1, then 0, each when the one before is ready
   scale down        2 1 0, all surplus ones at once
@@ -123,16 +161,25 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'Postgres 17, as one pod with a database for your application',
     className: 'Postgres',
     version: '17.11-trixie',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
     replicas: 1,
     hasDatabase: true,
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/postgres
   headless Service  postgres.prod.svc.cluster.local (not-ready addresses published)
+                    port postgres 5432
+  Service           postgres-primary.prod.svc.cluster.local
+                    port postgres 5432 (targetPort postgres)
+                    selects only postgres-0
+  Service           postgres-read.prod.svc.cluster.local
+                    port postgres 5432 (targetPort postgres)
   selector          app.kubernetes.io/name=postgres, cdk8s-stateful.dev/set=postgres
+  volume            data: 20Gi, ReadWriteOnce, default StorageClass
+                    mounted at /var/lib/postgresql/data in postgres
+                    PGDATA=/var/lib/postgresql/data/pgdata
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
+  budget            postgres: maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
   start             0
   update            0
   scale down        0
@@ -146,14 +193,20 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'NATS 2.14 with JetStream, as a cluster of three pods',
     className: 'Nats',
     version: '2.14.5',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"10Gi"}},"volumeMode":"Filesystem"}]',
     gibibytes: 10,
     needsPassword: true,
     identities: `StatefulSet prod/nats
   headless Service  nats.prod.svc.cluster.local (not-ready addresses published)
+                    ports cluster 6222, monitor 8222, nats 4222
+  Service           nats-client.prod.svc.cluster.local
+                    port nats 4222 (targetPort nats)
   selector          app.kubernetes.io/name=nats, cdk8s-stateful.dev/set=nats
+  volume            data: 10Gi, ReadWriteOnce, default StorageClass
+                    mounted at /data in nats, wait-for-volume
+                    --store_dir=/data
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
+  budget            nats: maxUnavailable 1 of 3: a drain may take 1, a majority is 2 (IfHealthyBudget)
   start             0 1 2, all at once
   update            2, then 1, then 0, each when the one before is ready
   scale down        2 1 0, all surplus ones at once
@@ -169,14 +222,20 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'Prometheus 3, whose replicas each scrape all targets',
     className: 'Prometheus',
     version: '3.13.2',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
     gibibytes: 20,
     needsPassword: false,
     identities: `StatefulSet prod/prometheus
   headless Service  prometheus.prod.svc.cluster.local
+                    port web 9090
+  Service           prometheus-client.prod.svc.cluster.local
+                    port web 9090 (targetPort web)
   selector          app.kubernetes.io/name=prometheus, cdk8s-stateful.dev/set=prometheus
+  volume            data: 20Gi, ReadWriteOnce, default StorageClass
+                    mounted at /prometheus in prometheus
+                    --storage.tsdb.path=/prometheus
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1 (AlwaysAllow)
+  budget            prometheus: maxUnavailable 1 of 3: a drain may take 1 (AlwaysAllow)
   start             0 1 2, all at once
   update            2, then 1, then 0, each when the one before is ready
   scale down        2 1 0, all surplus ones at once
@@ -192,13 +251,14 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'Memcached 1.6, as independent pods that store nothing on disk',
     className: 'Memcached',
     version: '1.6.45',
-    claims: '[]',
     needsPassword: false,
     identities: `StatefulSet prod/memcached
   headless Service  memcached.prod.svc.cluster.local
+                    port memcached 11211
   selector          app.kubernetes.io/name=memcached, cdk8s-stateful.dev/set=memcached
+  volume            none that outlives a pod
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 3: a drain may take 1 (AlwaysAllow)
+  budget            memcached: maxUnavailable 1 of 3: a drain may take 1 (AlwaysAllow)
   start             0 1 2, all at once
   update            2, then 1, then 0, each when the one before is ready
   scale down        2 1 0, all surplus ones at once
@@ -214,15 +274,24 @@ export const SERVERS: readonly TemplateServer[] = [
     about: 'MariaDB 11.8, as one pod with a database for your application',
     className: 'MariaDb',
     version: '11.8.8',
-    claims: '[{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"20Gi"}},"volumeMode":"Filesystem"}]',
     hasDatabase: true,
     gibibytes: 20,
     needsPassword: true,
     identities: `StatefulSet prod/mariadb
   headless Service  mariadb.prod.svc.cluster.local (not-ready addresses published)
+                    port mysql 3306
+  Service           mariadb-primary.prod.svc.cluster.local
+                    port mysql 3306 (targetPort mysql)
+                    selects only mariadb-0
+  Service           mariadb-read.prod.svc.cluster.local
+                    port mysql 3306 (targetPort mysql)
   selector          app.kubernetes.io/name=mariadb, cdk8s-stateful.dev/set=mariadb
+  volume            data: 20Gi, ReadWriteOnce, default StorageClass
+                    mounted at /var/lib/mysql in mariadb
+                    --datadir=/var/lib/mysql/data
+  retention         PVCs are kept on a scale-down, and kept when the StatefulSet is deleted
   policy            Parallel, RollingUpdate
-  budget            maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
+  budget            mariadb: maxUnavailable 1 of 1: a drain may take 1 (IfHealthyBudget)
   start             0
   update            0
   scale down        0
