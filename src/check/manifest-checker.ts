@@ -46,6 +46,15 @@ export interface ManifestCheckerProps {
    * @default - only the built-in rules
    */
   readonly rules?: string[];
+  /**
+   * Whether findings contain only names, fields, line numbers and this library's own sentences.
+   *
+   * They then quote nothing from Secrets, ConfigMaps, variables, commands or annotations. Use this if the manifests
+   * contain real secrets.
+   *
+   * @default false - values are quoted, and only those that are recognized as secrets are hidden
+   */
+  readonly hideValues?: boolean;
 }
 
 /**
@@ -130,7 +139,7 @@ export class ManifestChecker {
 
   private check() {
     const { Check, DEFAULT_SETTINGS, parseDomain, parseMinor, versionsOf } = checker();
-    const { kubernetesVersion, clusterDomain, closedWorld, disable } = this.props;
+    const { kubernetesVersion, clusterDomain, closedWorld, disable, hideValues } = this.props;
     const { target } = DEFAULT_SETTINGS;
     return new Check({
       ...DEFAULT_SETTINGS,
@@ -140,6 +149,7 @@ export class ManifestChecker {
         closedWorld,
       },
       rules: this.rules,
+      hideValues,
       disabled: new Map((disable ?? []).map((id, i) => [id, { path: `disable[${i}]` }])),
     });
   }

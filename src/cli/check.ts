@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { COVERED_VERSIONS } from './covered-versions';
+import { addHideValues } from './hide-values';
 import { Exit } from './output';
 import type * as running from './run-check';
 
@@ -57,6 +58,7 @@ export function addCheck(program: Command, out: (text: string) => void, ended: (
     .option('--prune-baseline', 'remove findings that have been fixed from the baseline')
     .option('--explain <id>', 'explain a rule, without reading any manifests')
     .addHelpText('after', EXAMPLES);
+  addHideValues(command);
   command.action(async (paths: string[], options: Omit<running.CheckArguments, 'paths'>) => {
     try {
       // Loaded on demand, so that --help does not have to load the rules.

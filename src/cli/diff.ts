@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { COVERED_VERSIONS } from './covered-versions';
+import { addHideValues } from './hide-values';
 import { Exit } from './output';
 import type * as running from './run-diff';
 
@@ -39,6 +40,7 @@ export function addDiff(program: Command, out: (text: string) => void, ended: (e
     )
     .option('--config <file>', 'settings file (default: .cdk8s-stateful.yaml in the working directory or above it)')
     .addHelpText('after', EXAMPLES);
+  addHideValues(command);
   command.action(async (paths: string[], options: Omit<running.DiffArguments, 'paths'>) => {
     try {
       // Loaded on demand, so that --help does not have to load the comparison.

@@ -38,6 +38,7 @@ export interface CheckArguments extends BaselineArguments {
   readonly minSeverity: string;
   readonly maxWarnings?: string;
   readonly explain?: string;
+  readonly hideValues?: boolean;
 }
 
 /** Runs `check`, writes the report and returns the exit code. */
@@ -110,7 +111,7 @@ export function explain(
 }
 
 function settings(
-  { kubernetesVersion, closedWorld, config, disable = [], recordRule = [] }: CheckArguments,
+  { kubernetesVersion, closedWorld, config, disable = [], recordRule = [], hideValues }: CheckArguments,
   file: string | undefined,
 ): Settings {
   // A file passed with --config may be in another folder, so its globs also match from the working directory.
@@ -131,7 +132,12 @@ function settings(
     closedWorld: closedWorld ?? base.target.closedWorld,
   };
   const byFlag = { path: '--disable' };
-  return { ...base, target, disabled: new Map([...disable.map((id) => [id, byFlag] as const), ...base.disabled]) };
+  return {
+    ...base,
+    target,
+    hideValues: hideValues ?? base.hideValues,
+    disabled: new Map([...disable.map((id) => [id, byFlag] as const), ...base.disabled]),
+  };
 }
 
 /** Parses --max-warnings. As in ESLint, a negative number means no limit. */

@@ -10,6 +10,7 @@ import { DEFAULT_SETTINGS, type Settings, Texts } from '../check/engine';
 import {
   APPLIED_BY_CHOICES,
   CHANGE_REPORTS,
+  type ProblemOptions,
   compareTexts,
   isAppliedBy,
   needsManualSteps,
@@ -27,6 +28,7 @@ export interface DiffArguments {
   readonly appliedBy?: string;
   readonly failOnReview?: boolean;
   readonly all?: boolean;
+  readonly hideValues?: boolean;
 }
 
 /** Runs `diff`, writes the report and returns the exit code. */
@@ -40,7 +42,7 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   const minor = minorOf(kubernetesVersion) ?? settings.target.minor;
 
   const progress = new Progress(process.stderr);
-  const { before, after, problems, notes } = await readRenderings(inputs, progress);
+  const { before, after, problems, notes } = await readRenderings(inputs, progress, settings);
   progress.show('comparing');
   const compared = problems.length === 0 ? compareTexts(before, after, minor, settings, assetsNamed) : undefined;
   progress.clear();
@@ -62,8 +64,9 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
   return needsReview || compared.changes.some(needsManualSteps) ? Exit.REFUSED : Exit.DONE;
 }
 
-function settingsOf({ config = findConfig(process.cwd()), appliedBy }: DiffArguments): Settings {
-  const settings = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
+function settingsOf({ config = findConfig(process.cwd()), appliedBy, hideValues }: DiffArguments): Settings {
+  const ofFile = config === undefined ? DEFAULT_SETTINGS : fromFile(config, false);
+  const settings = { ...ofFile, hideValues: hideValues ?? ofFile.hideValues };
   if (appliedBy === undefined) return settings;
   if (!isAppliedBy(appliedBy)) {
     throw new UsageError(`--applied-by ${appliedBy} is not a known tool; ${APPLIED_BY_CHOICES}`);
@@ -79,7 +82,7 @@ interface ReadRenderings {
   readonly notes: readonly string[];
 }
 
-async function readRenderings(inputs: Sides, progress: Progress): Promise<ReadRenderings> {
+async function readRenderings(inputs: Sides, progress: Progress, { hideValues }: Settings): Promise<ReadRenderings> {
   const [before, after] = [new Texts(), new Texts()];
   const [oldFilter, newFilter] = [
     new ManifestsOnly(before, inputs.found),
@@ -97,8 +100,8 @@ async function readRenderings(inputs: Sides, progress: Progress): Promise<ReadRe
   const [hadObjects, hasObjects] = [before.loaded.length > 0, after.loaded.length > 0];
   const mayBeEmpty = inputs.isOnePath === true && (hadObjects || hasObjects);
   const found = [
-    problemsIn('old', before, mayBeEmpty, 'diff - NEW'),
-    problemsIn('new', after, mayBeEmpty, 'diff OLD -'),
+    problemsIn('old', before, 'diff - NEW', { mayBeEmpty, hideValues }),
+    problemsIn('new', after, 'diff OLD -', { mayBeEmpty, hideValues }),
   ];
   const [ofOld, ofNew] = found;
   const repeated = ofNew.aboutKustomize.length > 0 ? ofOld.aboutKustomize : [];
@@ -122,9 +125,15 @@ async function readRenderings(inputs: Sides, progress: Progress): Promise<ReadRe
   return { before, after, problems: found.flatMap(({ unusable }) => unusable), notes };
 }
 
-function problemsIn(which: string, texts: Texts, mayBeEmpty: boolean, command: string): ReturnType<typeof problemsOf> {
+function problemsIn(
+  which: string,
+  texts: Texts,
+  command: string,
+  options: ProblemOptions,
+): ReturnType<typeof problemsOf> {
+  const { mayBeEmpty } = options;
   texts.settle(mayBeEmpty);
-  const { unusable, ...remarks } = problemsOf(which, texts, command, mayBeEmpty);
+  const { unusable, ...remarks } = problemsOf(which, texts, command, options);
   if (texts.unusable || texts.loaded.length > 0 || mayBeEmpty) return { unusable, ...remarks };
   const withoutObjects =
     `the ${which} manifests: no file contains a Kubernetes object (with apiVersion and kind): ` +

@@ -21,6 +21,15 @@ export interface ManifestDiffProps {
    * @default - a generated password that differs is a hazard
    */
   readonly appliedBy?: string;
+  /**
+   * Whether the result contains only names, fields, line numbers and this library's own sentences.
+   *
+   * It then quotes nothing from Secrets, ConfigMaps, variables, commands or annotations. Use this if the manifests
+   * contain real secrets.
+   *
+   * @default false - values are quoted, and only those that are recognized as secrets are hidden
+   */
+  readonly hideValues?: boolean;
 }
 
 /**
@@ -42,7 +51,7 @@ export class ManifestDiff {
    * @throws if the version is not 1.27 or later, or if the tool is not known
    */
   constructor(props: ManifestDiffProps = {}) {
-    const { kubernetesVersion, appliedBy } = props ?? {};
+    const { kubernetesVersion, appliedBy, hideValues } = props ?? {};
     const { APPLIED_BY_CHOICES, DEFAULT_SETTINGS, isAppliedBy, parseMinor, versionsOf } = changes();
     const minor = parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && kubernetesVersion !== null && minor === undefined) {
@@ -53,8 +62,11 @@ export class ManifestDiff {
     if (appliedBy !== undefined && appliedBy !== null && !isAppliedBy(appliedBy)) {
       throw new Error(`appliedBy ${describeArgument(appliedBy)} is not a known tool; ${APPLIED_BY_CHOICES}`);
     }
+    if (typeof (hideValues ?? false) !== 'boolean') {
+      throw new Error(`hideValues ${describeArgument(hideValues)} is neither true nor false; write true or false`);
+    }
     this.minor = versionsOf(minor).minor;
-    this.settings = { ...DEFAULT_SETTINGS, appliedBy: appliedBy ?? undefined };
+    this.settings = { ...DEFAULT_SETTINGS, appliedBy: appliedBy ?? undefined, hideValues };
   }
 
   /**
@@ -101,8 +113,8 @@ export class ManifestDiff {
       notices,
       notJudged,
     } = changes().compareTexts(
-      rendering('old', before),
-      rendering('new', after),
+      rendering('old', before, this.settings),
+      rendering('new', after, this.settings),
       this.minor,
       this.settings,
       assetsNamed,
@@ -126,19 +138,19 @@ export class ManifestDiff {
   }
 }
 
-function rendering(which: string, manifests: any) {
+function rendering(which: string, manifests: any, { hideValues }: Settings) {
   const { objects, texts, apps, problems } = manifestParts([manifests]);
   for (const app of apps) objects.push(...ofApp(app));
   if (problems.length > 0) {
     throw new Error(
-      `the ${which} manifests: ${describeArgument(manifests)} contains no manifests; pass a Chart, an App, a YAML string or objects`,
+      `the ${which} manifests: ${hideValues ? 'the argument' : describeArgument(manifests)} contains no manifests; pass a Chart, an App, a YAML string or objects`,
     );
   }
   const { Texts, problemsOf } = changes();
   const all = new Texts();
   for (const [name, text] of texts) all.add({ file: texts.length === 1 ? '-' : name, text });
   all.settle(objects.length > 0);
-  const { unusable } = problemsOf(which, all, 'diff');
+  const { unusable } = problemsOf(which, all, 'diff', { hideValues });
   if (all.unusable || all.loaded.length + objects.length === 0) {
     throw new Error(unusable.join('\n') || `the ${which} manifests contain no objects`);
   }

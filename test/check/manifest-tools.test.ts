@@ -354,7 +354,7 @@ describe('manifest checker', () => {
     ],
     [
       { closedworld: true } as any,
-      'there is no property "closedworld", for example closedWorld; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules',
+      'there is no property "closedworld", for example closedWorld; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, hideValues',
     ],
     [
       { clusterDomain: 'a b' },
@@ -569,7 +569,7 @@ describe('manifest validation', () => {
       new Error(
         [
           'the properties of ManifestValidation cannot be used:',
-          '  there is no property "kubernetesversion", for example kubernetesVersion; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules',
+          '  there is no property "kubernetesversion", for example kubernetesVersion; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, hideValues',
           '  kubernetesVersion 1.3 is not a Kubernetes version of 1.27 or later; write it in quotes, because YAML reads 1.30 as 1.3',
           '  closedWorld "yes" is neither true nor false; write true or false',
           '  clusterDomain 5 is not a string; write the cluster domain of the kubelet, for example cluster.local',
@@ -578,7 +578,7 @@ describe('manifest validation', () => {
       ),
     );
     expect(() => new ManifestValidation(['1.31'] as any)).toThrow(
-      'expected a mapping of properties, got ["1.31"]; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, each with a value',
+      'expected a mapping of properties, got ["1.31"]; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, hideValues, each with a value',
     );
     expect(() => new ManifestValidation(null as any)).not.toThrow();
   });

@@ -354,7 +354,7 @@ suppressions:
     expect(() => readConfig(FILE, config)).toThrow(
       new ConfigError(
         [
-          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, acceptedHazards, appliedBy`,
+          `${FILE}:2:14 closedworld: there is no setting "closedworld", for example closedWorld; write one of kubernetesVersion, clusterDomain, closedWorld, disable, severities, suppressions, rules, acceptedHazards, appliedBy, hideValues`,
           `${FILE}:1:20 kubernetesVersion: "1.20" is not a Kubernetes version of 1.27 or later; write a version such as '1.31'`,
           `${FILE}:3:14 closedWorld: 1 is neither true nor false; write true or false`,
           `${FILE}:4:10 disable: expected a list of rule ids; write one id per line, each after a dash`,
@@ -436,13 +436,13 @@ describe('prop problems', () => {
 
   test('fails on an unknown prop, and says which one may be meant', () => {
     expect(propProblems({ disabled: [] })).toEqual([
-      'there is no property "disabled", for example disable; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules',
+      'there is no property "disabled", for example disable; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, hideValues',
     ]);
   });
 
   test('fails on texts and lists in place of props, and names what can be said', () => {
     expect(propProblems('1.31')).toEqual([
-      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, each with a value',
+      'expected a mapping of properties, got "1.31"; write any of kubernetesVersion, clusterDomain, closedWorld, disable, rules, hideValues, each with a value',
     ]);
     expect(propProblems({ disable: [3] })).toEqual([
       'disable [3] is not a list of rule ids; write them in a list, for example [pdb-present]',

@@ -1,7 +1,10 @@
 import { acknowledgementProblems } from './acknowledgements';
 import { stableField } from './baseline';
 import type { CheckResult } from './check-result';
-import { GuardedRules } from './guarded-rules';
+import { GuardedRules, RuleError } from './guarded-rules';
+import { BlankCopies } from './hiding/blank-copies';
+import { withoutValues } from './hiding/findings';
+import { attemptSecondRun, withoutQuotingErrors } from './hiding/safe-texts';
 import { inputRule } from './input-rules';
 import { itemsOf } from './list-items';
 import { FilePosition, made, named } from './made-finding';
@@ -57,6 +60,24 @@ export class Check {
 
   /** @throws RuleError if a custom rule fails */
   run(): CheckResult {
+    if (!this.settings.hideValues) return this.result();
+    return withoutQuotingErrors(
+      () => this.resultWithoutValues(),
+      (error) => error instanceof RuleError,
+    );
+  }
+
+  private resultWithoutValues(): CheckResult {
+    const result = this.result();
+    const copies = new BlankCopies(this.objects());
+    // Custom rules do not run again, because they could remember values from the first run.
+    const second = new Check({ ...this.settings, rules: undefined, hideValues: false });
+    second.addObjects(this.objects().map((object) => copies.of(object)));
+    const blank = attemptSecondRun(() => second.run());
+    return withoutValues(result, blank, copies.kept);
+  }
+
+  private result(): CheckResult {
     const places = new PositionFinder();
     this.texts.settle(this.bare.length > 0);
     const findings = [
@@ -133,7 +154,7 @@ export class Check {
     this.open = joinOmitted(objects);
     const origin = new Map(this.texts.loaded.map((loaded) => [loaded.object, loaded]));
     const order = new Map(objects.map((object, i) => [object, i]));
-    const own = new GuardedRules(this.settings.rules ?? [], objects);
+    const own = new GuardedRules(this.settings.rules ?? [], objects, this.settings.hideValues);
     const known = ruleIds(own.rules);
     const about = objects.flatMap((object) =>
       acknowledgementProblems(object, known).map((problem) => ({ object, problem })),

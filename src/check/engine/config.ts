@@ -26,6 +26,7 @@ const FIELDS = [
   'rules',
   'acceptedHazards',
   'appliedBy',
+  'hideValues',
 ];
 const NARROWING = ['kind', 'namespace', 'name', 'file'] as const;
 
@@ -97,7 +98,7 @@ class ConfigReader {
         );
       }
     }
-    const { clusterDomain, closedWorld } = config;
+    const { clusterDomain, closedWorld, hideValues } = config;
     const kubernetesVersion = this.asWritten(['kubernetesVersion'], config.kubernetesVersion);
     const minor = kubernetesVersion === undefined ? undefined : parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && minor === undefined) {
@@ -107,8 +108,10 @@ class ConfigReader {
         "write a version such as '1.31'",
       );
     }
-    if (closedWorld !== undefined && typeof closedWorld !== 'boolean') {
-      this.problem(['closedWorld'], `${JSON.stringify(closedWorld)} is neither true nor false`, 'write true or false');
+    for (const [name, value] of Object.entries({ closedWorld, hideValues })) {
+      if (value !== undefined && typeof value !== 'boolean') {
+        this.problem([name], `${JSON.stringify(value)} is neither true nor false`, 'write true or false');
+      }
     }
     const domain = typeof clusterDomain === 'string' ? parseDomain(clusterDomain) : undefined;
     if (clusterDomain !== undefined && domain === undefined) {
@@ -137,6 +140,7 @@ class ConfigReader {
       suppressions: this.suppressions(config.suppressions),
       acceptedHazards: this.acceptedHazards(config.acceptedHazards),
       appliedBy: this.appliedBy(config.appliedBy),
+      hideValues,
     };
   }
 

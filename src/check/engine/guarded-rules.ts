@@ -1,5 +1,6 @@
 import type { ForeignRule } from './foreign-rules';
 import { correctionIn, splitMessage } from './foreign-wording';
+import { SHOW_VALUES } from './hiding/safe-texts';
 import { named } from './made-finding';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { isMap, shown, stated } from '../../model/values/json';
@@ -26,9 +27,11 @@ export class GuardedRules {
   private readonly failures = new Map<string, Failure>();
   private known?: ReadonlySet<Json>;
 
+  /** @param hideValues whether to leave out how a rule has failed, because its exception may quote a value */
   constructor(
     rules: readonly ForeignRule[],
     private readonly objects: readonly Json[],
+    private readonly hideValues = false,
   ) {
     this.rules = rules.map((rule): Rule => ({
       ...rule,
@@ -123,10 +126,13 @@ export class GuardedRules {
   }
 
   private fail(rule: ForeignRule, message: string, fix: string, cause = message): void {
-    const key = `${rule.id} ${cause}`;
+    const key = this.hideValues ? rule.id : `${rule.id} ${cause}`;
+    const [what, advice] = this.hideValues
+      ? ['it fails, and the reason may quote a value', SHOW_VALUES]
+      : [message, fix];
     const known = this.failures.get(key);
     if (known) known.more++;
-    else this.failures.set(key, { message: `${rule.file}: ${rule.id}: ${message}`, fix, more: 0 });
+    else this.failures.set(key, { message: `${rule.file}: ${rule.id}: ${what}`, fix: advice, more: 0 });
   }
 }
 

@@ -9,23 +9,24 @@ type PropProblem = string | undefined;
 const PROPS: ReadonlyMap<string, (value: unknown, others: readonly ForeignRule[]) => PropProblem> = new Map([
   ['kubernetesVersion', version],
   ['clusterDomain', domain],
-  [
-    'closedWorld',
-    (value: unknown): PropProblem =>
-      typeof value === 'boolean' ? undefined : 'is neither true nor false; write true or false',
-  ],
+  ['closedWorld', flag],
   ['disable', disable],
   [
     'rules',
     (value: unknown): PropProblem =>
       isFiles(value) ? undefined : 'is not a list of files; write their paths in a list, for example [rules/acme.js]',
   ],
+  ['hideValues', flag],
 ]);
 
 /** The custom rules that the props name. */
 export function ownRules(props: unknown, load: LoadModule): ReturnType<typeof foreignRules> {
   const { rules } = (props ?? {}) as { readonly rules?: unknown };
   return foreignRules(isFiles(rules) ? rules : [], load);
+}
+
+function flag(value: unknown): PropProblem {
+  return typeof value === 'boolean' ? undefined : 'is neither true nor false; write true or false';
 }
 
 function isFiles(value: unknown): value is string[] {

@@ -38,6 +38,8 @@ export interface Settings {
   readonly appliedBy?: AppliedBy;
   /** The reason for each accepted hazard of `diff`, by hazard id. */
   readonly acceptedHazards?: ReadonlyMap<string, string>;
+  /** Whether reports show only names, fields, positions and our own sentences. */
+  readonly hideValues?: boolean;
   /** Findings about the settings themselves. */
   readonly findings: readonly Finding[];
   /**

@@ -1,32 +1,24 @@
 import type { Change, NotJudged } from './change';
 import { compare } from './compare';
-import type { Comparison, Review, ShippedScripts } from './comparison';
+import type { ComparedTexts, PlacedChange } from './compared-texts';
+import type { Review, ShippedScripts } from './comparison';
 import { Locations } from './locations';
+import { BlankCopies } from '../../check/engine/hiding/blank-copies';
+import { attemptSecondRun, withoutQuotingErrors } from '../../check/engine/hiding/safe-texts';
 import type { Settings } from '../../check/engine/settings';
 import type { Texts } from '../../check/engine/texts';
 import { Secrets } from '../../model/secrets';
-import type { Finding } from '../../rules/finding';
 import type { Json } from '../../rules/rule';
 import { entriesOf } from '../reports/entries';
-import type { ReportEntry } from '../reports/entry';
 import { Rows } from '../reports/rows';
 import { changeWithoutSecrets, remarksWithoutSecrets } from '../reports/without-secrets';
+import { withoutValues } from '../reports/without-values';
 import { reviewKustomizations } from '../review/kustomize';
 
 /** The largest number of pods that a Kubernetes cluster is designed for. */
 export const PODS_OF_A_CLUSTER = 150_000;
 
-/**
- * A change with its position in the new manifests, or in the old ones for a removal. A hazard has the position of the
- * line that causes it.
- */
-export interface PlacedChange extends Change, Pick<Finding, 'file' | 'line' | 'column'> {}
-
-export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | 'notices' | 'notJudged' | 'procedures'> {
-  readonly changes: readonly PlacedChange[];
-  /** The changes in the form in which the text and Markdown reports show them. */
-  readonly entries: () => ReportEntry[];
-}
+export type { ComparedTexts, PlacedChange };
 
 export interface Rendering extends Pick<Texts, 'loaded'>, Partial<Pick<Texts, 'sources'>> {
   /** Objects without a source text; undefined if all were read from files. */
@@ -41,9 +33,44 @@ export function compareTexts(
   settings?: Settings,
   shippedScripts?: ShippedScripts,
 ): ComparedTexts {
-  const objects = ({ loaded, bare = [] }: Rendering) => [...loaded.map(({ object }) => object), ...bare];
   refuseHugeSets('old', objects(before));
   refuseHugeSets('new', objects(after));
+  const run = (old: Rendering, next: Rendering) => compareRenderings(old, next, minor, settings, shippedScripts);
+  if (!settings?.hideValues) return run(before, after);
+
+  return withoutQuotingErrors(() => {
+    const copies = new BlankCopies([...objects(before), ...objects(after)]);
+    const [old, next] = [before, after].map((rendering) => blankCopyOf(rendering, copies));
+    const blank = attemptSecondRun(() => run(old, next));
+    return withoutValues(run(before, after), blank, copies.kept);
+  });
+}
+
+function objects({ loaded, bare = [] }: Rendering): Json[] {
+  return [...loaded.map(({ object }) => object), ...bare];
+}
+
+/** The copy has the names of the files, which manual steps need, but none of their text. */
+function blankCopyOf({ loaded, bare }: Rendering, copies: BlankCopies): Rendering {
+  const chunk = { start: 0, text: '' };
+  return {
+    loaded: loaded.map(({ object, source: { file } }) => ({
+      object: copies.of(object),
+      source: { file, text: '' },
+      chunk,
+      path: [],
+    })),
+    bare: bare?.map((object) => copies.of(object)),
+  };
+}
+
+function compareRenderings(
+  before: Rendering,
+  after: Rendering,
+  minor: number,
+  settings?: Settings,
+  shippedScripts?: ShippedScripts,
+): ComparedTexts {
   const locations = new Locations([...before.loaded, ...after.loaded]);
   // Objects from stdin or from the API have no file that `kubectl apply` could be given.
   const fileOf = (object: Json) =>

@@ -1,7 +1,7 @@
 export { needsManualSteps, type Change } from './change';
 export { compareTexts, type ComparedTexts } from './compare-texts';
 export { CHANGE_REPORTS } from '../reports';
-export { problemsOf } from './text-problems';
+export { problemsOf, type ProblemOptions } from './text-problems';
 export { APPLIED_BY_CHOICES, isAppliedBy } from '../../check/engine/applied-by';
 export { DEFAULT_SETTINGS } from '../../check/engine/settings';
 export { Texts } from '../../check/engine/texts';

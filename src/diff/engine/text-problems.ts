@@ -1,8 +1,11 @@
+import { findingWithoutValues } from '../../check/engine/hiding/findings';
+import { SafeTexts } from '../../check/engine/hiding/safe-texts';
 import { isUnusable, CHECK_STDIN } from '../../check/engine/input-rules';
 import { KUSTOMIZED, kustomized } from '../../check/engine/kustomization';
 import { made } from '../../check/engine/made-finding';
 import { PositionFinder } from '../../check/engine/place';
 import { Redactor } from '../../check/engine/redactor';
+import type { Settings } from '../../check/engine/settings';
 import type { Texts } from '../../check/engine/texts';
 import { text } from '../../model/values/json';
 import { messageOf } from '../../rules/details';
@@ -18,6 +21,11 @@ export interface Problems {
   readonly aboutKustomize: readonly string[];
 }
 
+export interface ProblemOptions extends Pick<Settings, 'hideValues'> {
+  /** Whether this side may have no objects. */
+  readonly mayBeEmpty?: boolean;
+}
+
 const HOLDS_DATA = new Set(['StatefulSet', 'PersistentVolumeClaim']);
 
 /** The input rules that mean that the applied objects differ from the files. Other findings are left to `check`. */
@@ -29,14 +37,17 @@ const NOTED = new Set([KUSTOMIZED, 'yaml-document-end']);
  * @param which `old` or `new`
  * @param command the subcommand and arguments that read this side from stdin, for use in suggested fixes
  */
-export function problemsOf(which: string, all: Texts, command: string, mayBeEmpty = false): Problems {
+export function problemsOf(which: string, all: Texts, command: string, options: ProblemOptions = {}): Problems {
+  const { mayBeEmpty, hideValues } = options;
   const isEmpty = all.loaded.length === 0 && !mayBeEmpty;
   const redactor = new Redactor(
     all.sources,
     all.loaded.map(({ object }) => object),
   );
   const places = new PositionFinder();
-  const found = [...all.findings(places)].map((finding) => redactor.finding(finding));
+  const hidden = (finding: Finding): Finding =>
+    hideValues ? findingWithoutValues(finding, new SafeTexts(new Set())) : redactor.finding(finding);
+  const found = [...all.findings(places)].map(hidden);
   const line = (finding: Finding) => {
     const { ruleId, file, line: at, column, message, fix } = finding;
     const place = ruleId === 'input-unreadable' ? file : `${file}:${at}:${column}`;
@@ -48,7 +59,7 @@ export function problemsOf(which: string, all: Texts, command: string, mayBeEmpt
   const broken = withoutPatches(
     [
       ...found.filter(({ ruleId }) => ruleId === 'input-kind'),
-      ...all.unreadObjects(places).map((finding) => redactor.finding(finding)),
+      ...all.unreadObjects(places).map(hidden),
       ...(which === 'old' ? unpairable(all, places) : []),
     ],
     all,

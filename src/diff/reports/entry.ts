@@ -1,5 +1,5 @@
 import type { ReportRow } from './rows';
-import type { Accept, Change } from '../engine/change';
+import type { Accept, Change, Topic } from '../engine/change';
 
 /**
  * The levels of report entries, the most urgent first. `change` is for changes that diff does not evaluate, such as a
@@ -31,6 +31,8 @@ export interface ReportEntry {
   readonly isSpecific?: boolean;
   /** The rule that produced the entry; undefined for entries such as reviews and harmless changes. */
   readonly ruleId?: string;
+  /** The topic of an entry to review. */
+  readonly topic?: Topic;
   /** Further remarks on the same fields. */
   readonly remarks?: readonly string[];
   /** How to accept a hazard, and the object that gets the annotation. */

@@ -124,6 +124,7 @@ function entryOf(
     {
       owner: { kind, namespace, name },
       level: 'review',
+      topic: concern.topic,
       rows: ownRows,
       message,
       isSpecific: failure !== undefined,

@@ -164,7 +164,7 @@ class ChangesPage {
     const { margin } = this;
     // The rows of an entry to review are never truncated.
     const rows = level === 'review' ? allRows : this.firstOf(allRows, MOST_ITEMS);
-    const hasLocations = this.report.showsAll === true || ruleId !== undefined;
+    const hasLocations = this.report.showsAll === true || this.report.hidesValues === true || ruleId !== undefined;
     const groups = hasLocations ? rows.map((row) => [row]) : sharedLines(rows);
     const hanging = (text: string): string[] => this.prose(text, margin, margin + INDENT);
     const changes = [

@@ -73,6 +73,22 @@ export function fieldsOf(type: string): FieldsByName | undefined {
   return fields;
 }
 
+let fieldNames: ReadonlySet<string> | undefined;
+
+/** The names of the fields of all types. */
+export function allFieldNames(): ReadonlySet<string> {
+  return (fieldNames ??= new Set([...QUANTITIES, ...KNOWN.match(/(?<= )\w+/g)!]));
+}
+
+let kinds: readonly string[] | undefined;
+
+/** The type of an object, or that of another version of its kind. Undefined if the kind is not in `KNOWN`. */
+export function typeOfKind(apiVersion: unknown, kind: unknown): string | undefined {
+  kinds ??= KNOWN.match(/^\S+\/\w+/gm)!;
+  const versions = kinds.filter((type) => type.endsWith(`/${String(kind)}`));
+  return versions.find((type) => type === `${String(apiVersion)}/${String(kind)}`) ?? versions[0];
+}
+
 const isKnownIn = (field: KnownField, minor: number) => minor >= field.since && minor < field.until;
 
 /** The fields of an object that this Kubernetes version does not know. Empty if the kind is not in `KNOWN`. */

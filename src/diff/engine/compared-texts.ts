@@ -1,0 +1,18 @@
+import type { Change } from './change';
+import type { Comparison } from './comparison';
+import type { Finding } from '../../rules/finding';
+import type { ReportEntry } from '../reports/entry';
+
+/**
+ * A change with its position in the new manifests, or in the old ones for a removal. A hazard has the position of the
+ * line that causes it.
+ */
+export interface PlacedChange extends Change, Pick<Finding, 'file' | 'line' | 'column'> {}
+
+export interface ComparedTexts extends Pick<Comparison, 'forecasts' | 'sets' | 'notices' | 'notJudged' | 'procedures'> {
+  readonly changes: readonly PlacedChange[];
+  /** The changes in the form in which the text and Markdown reports show them. */
+  readonly entries: () => ReportEntry[];
+  /** Whether all values are hidden, and not only the recognized secrets. */
+  readonly hidesValues?: boolean;
+}

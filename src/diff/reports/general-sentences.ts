@@ -1,0 +1,60 @@
+// What a report says about a change if values are hidden and the change's own message may quote one.
+import { describe } from '../../check/engine/catalogue';
+import { DETAILS_HIDDEN } from '../../check/engine/hiding/findings';
+import type { Topic } from '../engine/change';
+
+const OF_RULES: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    'diff-backups-moved': 'the backups go to another place',
+    'diff-backups-removed': 'the server is no longer backed up',
+    'diff-backups-suspended': 'the backups are suspended',
+    'diff-claim-exists': 'a PVC that should be filled from a snapshot already exists',
+    'diff-claim-removed': 'a PVC is removed from the manifests',
+    'diff-data-ephemeral': 'a restart erases the only copy of the data',
+    'diff-data-format': 'the new version or image cannot open the existing data',
+    'diff-data-moved': 'the data directory, its mount or its volume changes',
+    'diff-data-owner': 'the server runs as a user who does not own the data',
+    'diff-data-zone': 'the pods can no longer run where their volumes are',
+    'diff-database-added': 'a Job sets up databases or changes rights',
+    'diff-database-removed': 'a database is removed from the manifests',
+    'diff-destructive-setting': 'a setting endangers the data',
+    'diff-init-scripts': 'the init scripts change, but they only run on an empty volume',
+    'diff-kind-changed': 'the StatefulSet is replaced by another kind of workload',
+    'diff-namespace': 'the StatefulSet moves to another namespace',
+    'diff-new-error': 'check finds a new error, or a new reason why a pod cannot start',
+    'diff-object-removed': 'an object that pods still need is removed',
+    'diff-old-pods-cut-off': 'the old pods lose traffic during the rollout',
+    'diff-pdb-quorum': 'the PodDisruptionBudget allows so many evictions that the quorum is lost',
+    'diff-quorum-restart': 'StatefulSets that form one quorum restart together',
+    'diff-replicas-down': 'the number of pods goes down',
+    'diff-replicas-up': 'the number of pods goes up',
+    'diff-restore-not-loaded': 'the backup to restore is not loaded into a server that has data',
+    'diff-rollback': 'the data is replaced with a backup',
+    'diff-setting-removed': 'the new version no longer starts with one of the settings',
+    'diff-stored-setting': 'a setting changes that is stored with the data, shared by all members, or limits retention',
+    'diff-sts-removed': 'the StatefulSet is removed',
+    'diff-sts-rename': 'the StatefulSet gets a new name',
+    'diff-template': 'the pod template changes',
+  }),
+);
+
+const OF_TOPICS: Readonly<Partial<Record<Topic, string>>> = {
+  data: 'check that the server still finds and can read its data',
+  version: 'check that the new version can use the existing data and settings',
+  credentials: 'check that the server, its clients and its peers agree on the key or password',
+  command: 'check what the container runs now',
+  settings: 'check that the server accepts the new settings',
+  probes: 'check that the probe still succeeds',
+};
+
+/** @param ruleId the id of a hazard or other change, or of a rule of `check` that finds something new */
+export function sentenceOfRule(ruleId: string): string {
+  const sentence = ruleId.startsWith('diff-')
+    ? (OF_RULES.get(ruleId) ?? 'this changes')
+    : `the new manifests break the rule that ${describe(ruleId).title}`;
+  return `${sentence}; ${DETAILS_HIDDEN}`;
+}
+
+export function sentenceOfTopic(topic: Topic | undefined): string {
+  return (topic && OF_TOPICS[topic]) ?? 'check this change in the manifests';
+}

@@ -1,0 +1,15 @@
+import { SOFTWARE } from '../../software';
+
+/** The names of the server classes, such as `Postgres`. */
+export function classNames(): string[] {
+  return SOFTWARE.flatMap(({ serverClass }) => serverClass?.name ?? []);
+}
+
+/** The parts of the known servers' data directories, such as `var`, `lib` and `postgresql`. */
+export function directoryNames(): string[] {
+  const paths = SOFTWARE.flatMap(({ data = [], directories = [] }) => [
+    ...data.flatMap(({ directory }) => directory ?? []),
+    ...directories,
+  ]);
+  return paths.flatMap((path) => path.split('/'));
+}

@@ -1,0 +1,263 @@
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
+import { tmpdir } from 'os';
+import { join } from 'path';
+import * as fc from 'fast-check';
+import { PLANTED, allReports, apiOutput, checkReports, diffReports, objectsIn, planted, yamlOf } from './planting';
+import { ManifestChecker, ManifestDiff } from '../../../src';
+import { DEFAULT_SETTINGS, type Settings } from '../../../src/check/engine';
+import { foreignRules } from '../../../src/check/engine/foreign-rules';
+import { withoutValues } from '../../../src/diff/reports/without-values';
+import type { ManifestRule } from '../../../src/rules/manifest-rule';
+import { ran } from '../../cli/terminal';
+
+const ROOT = join(__dirname, '../../..');
+const MANIFESTS = readFileSync(join(ROOT, 'test/fixtures/values-everywhere.yaml'), 'utf8');
+const OBJECTS = objectsIn(MANIFESTS);
+
+const word = fc.stringMatching(/^(?:[qxzj]{4,9}|[QXZJ]{4,9}|Q[qxzj]{3,6}2001)$/);
+const secret = fc.oneof(
+  word,
+  fc
+    .tuple(word, fc.constantFrom(' ', '-', '.', '/', ': ', '; ', '"', '\n', '=', '\u00a0'), word)
+    .map((a) => a.join('')),
+);
+/** Most ways keep a part of the value, so that rules and hazards still recognize it, and quote it. */
+const way = secret.chain((text) =>
+  fc.constantFrom<(value: string) => unknown>(
+    () => text,
+    (value) => value + text,
+    (value) => text + value,
+    (value) => `${value} ${text}`,
+    (value) => `${value}/${text}`,
+    (value) => value.replace(/[a-z]+/, text),
+    (value) => value.replace(/$/gm, text),
+    () => 735190,
+    () => ({ [text]: null }),
+  ),
+);
+const unchanged = fc.constant((value: string): unknown => value);
+const everywhere = fc.array(way, { minLength: 1, maxLength: 5 });
+const hereAndThere = fc
+  .tuple(way, fc.array(unchanged, { minLength: 2, maxLength: 9 }), fc.nat(9))
+  .map(([one, rest, at]) => {
+    return [...rest.slice(0, at), one, ...rest.slice(at)];
+  });
+const ways = fc.oneof(everywhere, hereAndThere, hereAndThere);
+
+/** Changes that cause hazards and manual steps. */
+const CHANGES: Array<(text: string) => string> = [
+  (text) => text,
+  (text) => text.replace('postgres:17.1', 'postgres:18.0'),
+  (text) => text.replace('replicas: 3', 'replicas: 2'),
+  (text) => text.replace('serviceName: db', 'serviceName: other'),
+  (text) => text.replace(/(kind: StatefulSet\s+metadata:\s+name: db)/, '$1-new'),
+  (text) => text.replace('enabled: true', 'enabled: false'),
+  (text) => text.slice(0, text.indexOf('apiVersion: helm')),
+];
+
+describe('with hideValues, no output holds a piece of a value', () => {
+  test('that is planted in scalars other than names', () => {
+    fc.assert(
+      fc.property(ways, ways, fc.constantFrom(...CHANGES), (inOld, inNew, change) => {
+        const [old, next] = [yamlOf(planted(OBJECTS, inOld)), change(yamlOf(planted(OBJECTS, inNew)))];
+        expect(PLANTED.exec(allReports(old, next))?.[0]).toBeUndefined();
+      }),
+      { numRuns: 25, endOnFailure: true },
+    );
+  });
+
+  test('that is planted in the examples of any rule', () => {
+    const folder = join(ROOT, 'docs/rules');
+    const examples = readdirSync(folder).flatMap(
+      (page) => /## Incorrect\s+```yaml\n([^]*?)```/.exec(readFileSync(join(folder, page), 'utf8'))?.[1] ?? [],
+    );
+    expect(examples.length).toBeGreaterThan(100);
+    const samples = fc.sample(ways, examples.length);
+    const leaks = examples.flatMap((example, i) => {
+      const reports = checkReports(yamlOf(planted(objectsIn(example), samples[i])));
+      return PLANTED.exec(Object.values(reports).join('\n'))?.[0] ?? [];
+    });
+    expect(leaks).toEqual([]);
+  });
+
+  test('in a line that YAML rejects, or reads in another way than it was meant', () => {
+    const lines = MANIFESTS.split('\n');
+    const stray = fc.constantFrom(
+      ...['§', '- §', '*§', '&§ §', '!§ §', '!!int §', '"§', "'§'§'", '"§\\q"', '{§', '{§}', '[§]', '|§', '@§', '%§'],
+      ...['§ §: §', '§:§', 'a: §: §', '{{ § }}', '${§}', '\t§', '§\u200b', '§\ufffd', '# §', '--- §', '... §'],
+    );
+    const place = fc.tuple(fc.nat(lines.length - 1), fc.nat(18), fc.boolean());
+    fc.assert(
+      fc.property(stray, word, place, (pattern, text, [at, indent, isValue]) => {
+        const written = pattern.replaceAll('§', text);
+        // A bare word in the place of a name is a name.
+        const isName = /(?:name|namespace|kind|apiVersion|image|key|port|Name):/.test(lines[at]);
+        const line = isValue && !isName ? lines[at].replace(/: .*/, () => `: ${written}`) : lines[at];
+        const added = isValue ? [] : [' '.repeat(indent) + written];
+        const next = [...lines.slice(0, at), line, ...added, ...lines.slice(at + 1)].join('\n');
+        expect(PLANTED.exec(allReports(MANIFESTS, next))?.[0]).toBeUndefined();
+      }),
+      { numRuns: 60, endOnFailure: true },
+    );
+  });
+
+  test('that the API returns, or that a failed assertion lists', () => {
+    fc.assert(
+      fc.property(ways, fc.constantFrom(...CHANGES), fc.constantFrom('', 'a: *qxzj'), (inNew, change, end) => {
+        const next = change(yamlOf(planted(OBJECTS, inNew))) + end;
+        expect(PLANTED.exec(apiOutput(MANIFESTS, next))?.[0]).toBeUndefined();
+      }),
+      { numRuns: 6, endOnFailure: true },
+    );
+  });
+
+  test('although the same search finds it without the option', () => {
+    const next = MANIFESTS.replace('db-5.db', 'db-5.db,qxzj');
+    expect(checkReports(next, false).text).toMatch(PLANTED);
+    expect(diffReports(MANIFESTS, next, false).text).toMatch(PLANTED);
+  });
+});
+
+describe('code that knows nothing about hideValues', () => {
+  const text = MANIFESTS.replace('value: app', 'value: qxzj');
+  const withRule = (set: ManifestRule['set']): Settings => {
+    const rule = { id: 'acme/user', severity: 'error', title: 'the user is not shared', source: 'our policy', set };
+    return { ...DEFAULT_SETTINGS, rules: foreignRules(['acme.js'], () => ({ exported: [rule] })).rules };
+  };
+  const userOf = (object: any): string => object.spec.template.spec.containers[0].env[2].value;
+
+  test('cannot print a value through the message, fix or path of a custom rule', () => {
+    const settings = withRule(({ object }, report) => {
+      const user = userOf(object);
+      report({ object, path: ['spec', user], message: `the user is ${user.toUpperCase()}`, fix: `remove ${user}` });
+    });
+    const reports = checkReports(text, true, settings);
+    expect(Object.values(reports).join('\n')).not.toMatch(PLANTED);
+    expect(reports.text).toContain(
+      'error acme/user StatefulSet prod/db: spec.[hidden] breaks the rule that the user is not shared\n',
+    );
+  });
+
+  test('cannot print a value through the exception of a custom rule', () => {
+    const settings = withRule(({ object }) => {
+      throw new Error(userOf(object));
+    });
+    expect(() => checkReports(text, true, settings)).toThrow(
+      /^acme\.js: acme\/user: it fails, and the reason may quote a value; to see it, run the command with --no-hide-values/,
+    );
+  });
+
+  test('cannot print a value through a new hazard, a new field, a note or a manual step', () => {
+    const about = { kind: 'StatefulSet', namespace: '', name: 'db', path: 'spec', from: 'qxzj', to: null };
+    const change = { ...about, ruleId: 'diff-new', severity: 'error', effect: 'hazard', message: 'qxzj is lost' };
+    const steps = [{ what: 'log in', command: 'psql qxzj', check: 'true', prints: '' }];
+    const compared: any = {
+      changes: [{ ...change, procedure: ['psql qxzj'], more: { list: ['qxzj'] } }],
+      notices: ['qxzj'],
+      procedures: [{ namespace: '', name: 'db', ruleIds: [], before: [], steps, back: [] }],
+      ...{ forecasts: [], notJudged: [], sets: 1, entries: () => [], more: 'qxzj' },
+    };
+    const result = withoutValues(compared, undefined, new Set(['StatefulSet', 'db']));
+    expect(JSON.stringify(result)).not.toMatch(PLANTED);
+    expect(result.changes).toMatchObject([{ ruleId: 'diff-new', effect: 'hazard', name: 'db', from: '[hidden]' }]);
+    expect(result.notices).toEqual([
+      expect.stringContaining('the text of 1 note is hidden'),
+      expect.stringContaining('there is a procedure with manual steps for StatefulSet db'),
+    ]);
+  });
+});
+
+describe('a report with hideValues', () => {
+  const changed = (from: string, to: string) => diffReports(MANIFESTS, MANIFESTS.replace(from, to));
+  const unwrapped = (text: string) => text.replace(/\s+/g, ' ');
+
+  test('has the same findings, hazards, positions and lines to accept as one without it', () => {
+    const next = CHANGES[2](MANIFESTS.replace('data/pgdata', 'data/other'));
+    const verdicts = (hideValues: boolean) => {
+      const { changes, forecasts } = new ManifestDiff({ hideValues }).compareYaml(MANIFESTS, next);
+      return [
+        new ManifestChecker({ hideValues }).checkYaml(next).map(({ message, fix, ...rest }) => rest),
+        changes.map(({ message, from, to, procedure, ...rest }) => rest),
+        forecasts,
+      ];
+    };
+    expect(verdicts(true)).toEqual(verdicts(false));
+  });
+
+  test('keeps a sentence that quotes only names and numeric fields', () => {
+    expect(checkReports(MANIFESTS).text).toContain(
+      'warning spread-present StatefulSet prod/db: neither topologySpreadConstraints nor a pod anti-affinity spreads the 3 pods',
+    );
+    expect(unwrapped(changed('postgres:17.1', 'postgres:18.0').text)).toContain(
+      'Postgres 18.0 cannot open data written by 17.1',
+    );
+  });
+
+  test('keeps a sentence with a marker in place of the value that it quotes', () => {
+    expect(checkReports(MANIFESTS.replace('[ReadWriteOnce]', '[qxzj]')).text).toContain(
+      '"[hidden]" is not an access mode',
+    );
+  });
+
+  test('names the field and the rule if a message depends on a value', () => {
+    expect(checkReports(MANIFESTS).text).toContain(
+      'spec.template.spec.containers.db.env.PEERS.value breaks the rule that a peer name in a container',
+    );
+    expect(unwrapped(changed('data/pgdata', 'data/other').text)).toContain(
+      'hazard container db, variable PGDATA: "[hidden]" → "[hidden]" (db.yaml:73:22) the data directory, its mount or its volume changes',
+    );
+  });
+
+  test('says where a file changes, and by how many lines', () => {
+    expect(unwrapped(changed('exec postgres', 'cd /\n    exec env postgres').text)).toMatch(
+      /ConfigMap settings, key start.sh \(run by the command of container db\): \[hidden\] \(1 line removed, 2 lines added\) \(db.yaml:40:5\)/,
+    );
+  });
+
+  test('keeps manual steps that quote only names', () => {
+    const stepsOf = (hideValues: boolean) =>
+      JSON.parse(diffReports(MANIFESTS, CHANGES[3](MANIFESTS), hideValues).json).procedures;
+    expect(stepsOf(true)).toHaveLength(1);
+    expect(stepsOf(true)).toEqual(stepsOf(false));
+  });
+});
+
+describe('the commands', () => {
+  let folder: string;
+  const file = (name: string) => join(folder, name);
+
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'hide-values-'));
+    writeFileSync(file('old.yaml'), MANIFESTS);
+    writeFileSync(file('new.yaml'), MANIFESTS.replace('db-5.db', 'db-5.db,qxzj'));
+    writeFileSync(file('broken.yaml'), MANIFESTS.replace('value: app', 'value: *qxzj'));
+    writeFileSync(file('on.yaml'), 'hideValues: true\n');
+    writeFileSync(file('wrong.yaml'), 'hideValues: always\n');
+  });
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  const output = async (line: string) => {
+    const { out, err } = await ran(line.replace(/\S+\.(?:yaml|jsonl)/g, file));
+    return out + err;
+  };
+
+  test.each(['check new.yaml', 'check broken.yaml', 'diff old.yaml new.yaml', 'diff old.yaml broken.yaml'])(
+    '`%s` hides values by the flag or the settings, and the flag wins',
+    async (line) => {
+      expect(await output(`${line} --hide-values`)).not.toMatch(PLANTED);
+      expect(await output(`${line} --config on.yaml`)).not.toMatch(PLANTED);
+      expect(await output(`${line} --config on.yaml --no-hide-values`)).toMatch(PLANTED);
+    },
+  );
+
+  test('a baseline that was recorded without the option still applies with it', async () => {
+    await output('check new.yaml --record-baseline --baseline known.jsonl');
+    expect(await output('check new.yaml --baseline known.jsonl --hide-values')).toMatch(/^0 errors, 0 warnings/);
+  });
+
+  test('a value that is neither true nor false is refused, so that it does not silently show values', async () => {
+    expect(await output('check new.yaml --config wrong.yaml')).toContain('"always" is neither true nor false');
+    expect(() => new ManifestChecker({ hideValues: 'yes' as any })).toThrow('is neither true nor false');
+    expect(() => new ManifestDiff({ hideValues: 'yes' as any })).toThrow('is neither true nor false');
+  });
+});
