@@ -15,7 +15,10 @@ dump_properties_of_postgres() {
 
 PGDATABASE=postgres sql "${connection[@]}" --command="
   SELECT format('The backup leaves out the database %s, which allows no connections.', datname)
-  FROM pg_catalog.pg_database WHERE NOT datallowconn AND datname <> 'template0'"
+  FROM pg_catalog.pg_database WHERE NOT datallowconn AND datname <> 'template0'" --command="
+  SELECT format('The backup leaves out these settings of ALTER SYSTEM: %s. To keep them if the volume is lost, add them to the settings prop.',
+    string_agg(DISTINCT name, ', '))
+  FROM pg_catalog.pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf' HAVING count(name) > 0"
 {
   pg_dumpall "${connection[@]}"
   dump_properties_of_postgres

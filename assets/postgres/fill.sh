@@ -140,15 +140,16 @@ configured() {
 }
 
 # Prints maintenance_work_mem in kilobytes for building indexes during a restore. The value is raised to 256 MB, but limited to a quarter of
-# the container's memory that shared_buffers leaves free.
+# the container's memory that shared_buffers leaves free. The user's own value is lowered only if it is more than half of that memory.
 index_memory() {
-  local wanted limit spare
-  wanted=$(configured maintenance_work_mem)
-  wanted=$((wanted > 256 * 1024 ? wanted : 256 * 1024))
+  local own wanted limit free
+  own=$(configured maintenance_work_mem)
+  wanted=$((own > 256 * 1024 ? own : 256 * 1024))
   limit=$(cat /sys/fs/cgroup/memory.max 2> /dev/null || cat /sys/fs/cgroup/memory/memory.limit_in_bytes 2> /dev/null) || true
   if [[ $limit =~ ^[0-9]+$ ]]; then
-    spare=$(((limit / 1024 - $(configured shared_buffers) * 8) / 4))
-    wanted=$((spare < wanted ? spare : wanted))
+    free=$((limit / 1024 - $(configured shared_buffers) * 8))
+    if ((wanted > free / 4)); then wanted=$((free / 4)); fi
+    if ((wanted < own && own <= free / 2)); then wanted=$own; fi
   fi
   echo $((wanted > 4096 ? wanted : 4096))
 }
@@ -207,7 +208,11 @@ run_init_scripts() {
 create() {
   local arguments for_loading=() no_limits=(--statement_timeout=0)
   [ -e "$BACKUP" ] || [ ! -e "$VOLUME/restore.pending" ] || fail "$(cat "$VOLUME/restore.pending")"
-  echo "No member has data. Creating the database."
+  if [ -n "${LOAD_INTO:-}" ]; then
+    echo "Creating a second data folder for the rollback."
+  else
+    echo "No member has data. Creating the database."
+  fi
   read -ra arguments <<< "${POSTGRES_INITDB_ARGS:-}"
   init_folder --pgdata="$NEW" --data-checksums --no-sync "${arguments[@]}"
   # Timeouts that the user has set for clients would cancel a long restore.

@@ -16,6 +16,11 @@ VOLUME=$(dirname "${PGDATA:-}")
 # This file exists on a standby that has writes which its primary lacks.
 OTHER_HISTORY=$VOLUME/other-history
 
+# The arguments of env for a server process. In a trial restore, the server looks for a connection service that does not exist. That makes
+# every connection of libpq fail before it is opened, such as those of dblink and postgres_fdw.
+SERVER_ENVIRONMENT=(-u POSTGRES_PASSWORD -u APP_PASSWORD)
+[ -z "${IS_TRIAL:-}" ] || SERVER_ENVIRONMENT+=(PGSERVICE='a trial restore connects to no other server' PGSERVICEFILE=/dev/null PGSYSCONFDIR=/dev/null)
+
 # In the Debian image, /usr/bin/psql is a Perl wrapper that takes 40 ms of CPU time for each probe. The program itself is in this folder.
 [ -z "${PG_MAJOR:-}" ] || PATH=/usr/lib/postgresql/$PG_MAJOR/bin:$PATH
 
@@ -127,8 +132,7 @@ check_server() {
 
 # start_private_server FOLDER SETTING...
 start_private_server() {
-  env -u POSTGRES_PASSWORD -u APP_PASSWORD \
-    postgres -D "$@" --listen_addresses= "--unix_socket_directories=$PRIVATE" --synchronous_standby_names= &
+  env "${SERVER_ENVIRONMENT[@]}" postgres -D "$@" --listen_addresses= "--unix_socket_directories=$PRIVATE" --synchronous_standby_names= &
   server=$!
   until pg_isready --quiet --host="$PRIVATE"; do
     check_server

@@ -51,7 +51,7 @@ write_outline() {
   if is_archive; then unpacked | archive_properties | without_creation > "$PROPERTIES"; else : > "$PROPERTIES"; fi
   statements | sed -nE -e '1s/.*/first line\n&/p' -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
     -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-    -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW )/p" > "$OUTLINE"
+    -e "/^(-- $LEFT_OUT|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" > "$OUTLINE"
 }
 
 has() {
@@ -207,20 +207,44 @@ quoted() {
   printf '%s' "\$n${quotes#?}$1\$n${quotes#?}"
 }
 
-# Turns the errors of two kinds of statement into warnings. Both can fail for a healthy source, and neither contains data:
-# - OWNER TO for an object that only a superuser can own, if the owner is no longer a superuser.
-# - REFRESH MATERIALIZED VIEW, if the view's owner has lost a privilege that the view needs.
-# A statement is recognized only below the heading that pg_dump writes for it.
+# The next three functions print the replacement of a sed command in tolerate(), where & is the statement.
+
+# An object that only a superuser can own stays with postgres if its owner is no longer a superuser. \1 is the kind of the object, \2 is its
+# name, and \4 is the owner.
+owner_or_postgres() {
+  printf '%s ' "$TRY & EXCEPTION WHEN insufficient_privilege THEN" \
+    "RAISE WARNING 'In %, the % % moves from % to postgres, because its owner must be a superuser.'," \
+    "current_database(), lower('\1'), $(quoted '\2'), $(quoted '\4'); $END_TRY"
+}
+
+# A dump has only the query of a materialized view \1, which may fail on today's rows, lack a privilege, or need another server. OTHERS does
+# not include the two other conditions.
+refreshed_or_empty() {
+  echo "$TRY SET LOCAL row_security = on; & EXCEPTION WHEN OTHERS OR query_canceled OR assert_failure THEN" \
+    "RAISE WARNING 'In %, the materialized view % is empty until you refresh it: %', current_database(), $(quoted '\1'), SQLERRM; $END_TRY"
+}
+
+# pgvector refuses to build the ivfflat index \1 with too little maintenance_work_mem. The source may have built it with a higher value in one
+# session, or when the table was smaller. The value rises in small steps, because the build then uses all of it for sorting.
+built_with_enough_memory() {
+  local kilobytes="(SELECT setting::int FROM pg_settings WHERE name = 'maintenance_work_mem')" terabyte=$((1024 ** 3))
+  echo "$TRY LOOP BEGIN & EXIT; EXCEPTION WHEN program_limit_exceeded THEN" \
+    "IF $kilobytes > $terabyte THEN RAISE; END IF;" \
+    "RAISE WARNING 'In %, the index % needs more memory (%), so the load tries again with more. If the container runs out of memory, raise its limit.'," \
+    "current_database(), $(quoted '\1'), SQLERRM;" \
+    "PERFORM set_config('maintenance_work_mem', ($kilobytes * 1.25)::int::text, true); END; END LOOP; $END_TRY"
+}
+
+# Handles the errors of statements that can fail for a healthy source, and that contain no data. A statement is recognized only below the
+# heading that pg_dump writes for it.
 tolerate() {
   local for_superusers='(EVENT TRIGGER|FOREIGN DATA WRAPPER|SUBSCRIPTION)' heading='^-- Name: .*; Type:'
-  local keep_owner="EXCEPTION WHEN insufficient_privilege THEN RAISE WARNING 'In %, the % % moves from % to postgres, because its owner must be a superuser.',"
-  keep_owner+=" current_database(), lower('\1'), $(quoted '\2'), $(quoted '\4');"
-  local stay_empty="EXCEPTION WHEN syntax_error_or_access_rule_violation OR object_not_in_prerequisite_state THEN"
-  stay_empty+=" RAISE WARNING 'In %, the materialized view % is empty until you refresh it: %', current_database(), $(quoted '\1'), SQLERRM;"
-  has "^(ALTER $for_superusers |REFRESH )" || exec cat
+  local rest_of_statement="([^']|'[^']*')*;\$"
+  has "^(ALTER $for_superusers |REFRESH |CREATE INDEX )" || exec cat
   sed -E -e '/^COPY .* FROM stdin;$/,/^\\\.$/b' \
-    -e "/$heading $for_superusers; /,/ OWNER TO /s/^ALTER $for_superusers $NAME OWNER TO $NAME;\$/$TRY & $keep_owner $END_TRY/" \
-    -e "/$heading MATERIALIZED VIEW DATA; /,/^REFRESH /s/^REFRESH MATERIALIZED VIEW ($NAME\.$NAME);\$/$TRY SET LOCAL row_security = on; & $stay_empty $END_TRY/"
+    -e "/$heading $for_superusers; /,/ OWNER TO /s/^ALTER $for_superusers $NAME OWNER TO $NAME;\$/$(owner_or_postgres)/" \
+    -e "/$heading MATERIALIZED VIEW DATA; /,/^REFRESH /s/^REFRESH MATERIALIZED VIEW ($NAME\.$NAME);\$/$(refreshed_or_empty)/" \
+    -e "/$heading INDEX; /,/^CREATE /s/^CREATE INDEX $NAME ON $NAME\.$NAME USING ivfflat $rest_of_statement/$(built_with_enough_memory)/"
 }
 
 # is_true QUERY: the query may use :'user'.

@@ -83,7 +83,7 @@ if ! is_primary; then
   export PGPASSWORD
 fi
 
-env -u POSTGRES_PASSWORD -u APP_PASSWORD postgres "${settings[@]}" &
+env "${SERVER_ENVIRONMENT[@]}" postgres "${settings[@]}" &
 server=$!
 # With TERM, Postgres would wait for its clients to leave.
 trap 'kill -INT "$server"' INT TERM

@@ -6,7 +6,12 @@ set -euo pipefail
 
 # The temporary server must not connect to the real server, write to its WAL archive, or run its scheduled jobs.
 export PRIMARY_HOST=trial.invalid MEMBER_DOMAIN=invalid
-try_restore "$@" --archive_mode=off --cron.launch_active_jobs=off
+isolation=(--archive_mode=off --cron.launch_active_jobs=off)
+# This setting blocks foreign tables of every wrapper, but early minor versions of Postgres 15 and 16 lack it. See also SERVER_ENVIRONMENT.
+if postgres -C restrict_nonsystem_relation_kind -D "$VOLUME" --config_file=/dev/null &> /dev/null; then
+  isolation+=(--restrict_nonsystem_relation_kind=foreign-table)
+fi
+try_restore "$@" "${isolation[@]}"
 
 sql --command='SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1' | while IFS= read -r database; do
   PGDATABASE=$database sql --command="SELECT format('Tables in the database %I: %s', current_database(), count(*)) FROM pg_stat_user_tables"

@@ -8,8 +8,8 @@ try_restore() {
   [ -s "$BACKUP_FILE" ] || fail "There is no backup to restore."
   trap 'exit 1' INT TERM
   # No lock is needed, because no other pod mounts this scratch volume. Recovery is off, because this pod has no container for
-  # fetch-backup.sh.
-  VOLUME_IS_LOCKED=yes RECOVERY='' /scripts/start.sh "$@" &
+  # fetch-backup.sh. IS_TRIAL keeps foreign tables from connecting, because a real restore may not reach their servers.
+  IS_TRIAL=yes VOLUME_IS_LOCKED=yes RECOVERY='' /scripts/start.sh "$@" &
   trial_server=$!
   until /scripts/ready.sh > /dev/null 2>&1; do
     kill -0 "$trial_server" 2> /dev/null ||

@@ -7,6 +7,7 @@ import { parseArgs } from 'util';
 import { CASES } from './cases';
 import type { Major } from './container';
 import { judge } from './judge';
+import { LOAD_CASES, VECTOR_CASES } from './loads';
 import type { Fixture } from './servers';
 import { SOURCES } from './sources';
 import { DEBIAN_MAJOR } from '../images/postgres/debian';
@@ -20,7 +21,7 @@ type Test = readonly [name: string, run: (fixture: Fixture) => Promise<void>];
 function testsFor(isDebian: boolean): Test[] {
   const sources = Object.entries(SOURCES).filter(([, source]) => isDebian || !source.onlyOnDebian);
   const judged = sources.map(([name, source]): Test => [`the judge: ${name}`, (fixture) => judge(fixture, source)]);
-  return [...judged, ...Object.entries(CASES)];
+  return [...judged, ...Object.entries({ ...CASES, ...LOAD_CASES, ...(isDebian && VECTOR_CASES) })];
 }
 
 async function passes([name, test]: Test, oldMajor: Major, newMajor: Major): Promise<boolean> {

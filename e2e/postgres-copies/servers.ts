@@ -1,6 +1,6 @@
 import { ok } from 'assert';
-import { chmodSync, copyFileSync } from 'fs';
-import { dirname } from 'path';
+import { chmodSync, copyFileSync, mkdirSync, readFileSync } from 'fs';
+import { dirname, join } from 'path';
 import { App, Chart, Cron, Size } from 'cdk8s';
 import { Container, Major, Variables } from './container';
 import { Corrections, Postgres, PostgresProps, RestoreSource, SourceServerOptions } from '../../src';
@@ -128,6 +128,8 @@ export class NewServer extends Server {
     return server;
   }
 
+  /** What the last backup has logged. */
+  public backupLog = '';
   private version!: string;
   private objects: any[] = [];
 
@@ -194,8 +196,36 @@ export class NewServer extends Server {
   /** @returns the file on this machine */
   public async backUp(): Promise<string> {
     const { command, variables } = this.rendered('/scripts/backup.sh');
-    succeeded(await this.container.exec(command, { ...variables, BACKUP_FILE: DUMP }));
+    this.backupLog = succeeded(await this.container.exec(command, { ...variables, BACKUP_FILE: DUMP }));
     return this.container.file(DUMP);
+  }
+
+  /** Runs the container of a trial restore in place of the server, and returns its log. */
+  public async tryRestore(backup: string): Promise<string> {
+    this.receive(backup);
+    mkdirSync(this.container.file('/notes'));
+    this.container.write('/notes/name', 'the backup');
+    const { command, variables } = this.rendered('/scripts/verify.sh');
+    this.process = this.container.start(command, variables);
+    await this.process.ended;
+    this.kill();
+    return this.log;
+  }
+
+  /** Loads a backup beside the data of a stopped server and swaps the folders, as roll-back.sh does. Returns the log of the load. */
+  public async rollBack(backup: string): Promise<string> {
+    this.receive(backup);
+    this.container.write('/scripts/load.sh', readFileSync(join(__dirname, '../../assets/postgres/load.sh'), 'utf8'));
+    const steps = `mkdir "$LOAD_INTO"; mv ${this.dumpPlace()} "$LOAD_INTO/backup"
+      /scripts/load.sh --hba_file=/var/run/postgresql/pg_hba.conf
+      mv "$PGDATA" "$PGDATA.before"; mv "$LOAD_INTO/data" "$PGDATA"`;
+    const variables = { ...this.rendered('/scripts/start.sh').variables, LOAD_INTO: `${dirname(this.data)}/rollback` };
+    return succeeded(await this.container.exec(['bash', '-ec', steps], variables));
+  }
+
+  /** The data folder in the container. */
+  public get data(): string {
+    return this.rendered('/scripts/start.sh').variables.PGDATA;
   }
 
   /** The container whose command begins with these words. */
@@ -209,14 +239,15 @@ export class NewServer extends Server {
     return { command: [...container.command, ...(container.args ?? [])], variables };
   }
 
-  private receive(dump: string): void {
+  /** Puts a file of this machine where the next start loads it. */
+  public receive(dump: string): void {
     const file = this.container.file(this.dumpPlace());
     copyFileSync(dump, file);
     chmodSync(file, 0o644);
   }
 
   private dumpPlace(): string {
-    return `${dirname(this.rendered('/scripts/start.sh').variables.PGDATA)}/restore.sql.gz`;
+    return `${dirname(this.data)}/restore.sql.gz`;
   }
 }
 

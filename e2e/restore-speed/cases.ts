@@ -81,6 +81,14 @@ const CASES: Readonly<Record<string, (newMember: NewMember, major: number) => Pr
     deepStrictEqual(loaderSettings(member, 'maintenance_work_mem', 'max_wal_size'), ['32MB', '80MB']);
   },
 
+  "the loader keeps the user's maintenance_work_mem if the container has room for it": async (newMember) => {
+    const member = newMember(DUMP);
+    writeFileSync(join(member.root, 'cgroup', 'memory.max'), `${1024 * MEBIBYTE}\n`);
+    member.fill('--maintenance_work_mem=256MB');
+    await member.start();
+    deepStrictEqual(loaderSettings(member, 'maintenance_work_mem'), ['256MB']);
+  },
+
   'every table has statistics, also a partitioned one in a database with limits for its clients': async (newMember) => {
     const member = newMember(`CREATE DATABASE "a=b c";\n\\connect "dbname='a=b c'"\n${DUMP}
       ALTER DATABASE "a=b c" SET statement_timeout = 1; ALTER DATABASE "a=b c" SET default_transaction_read_only = on;`);
